@@ -47,6 +47,7 @@ type Server struct {
 	listener net.Listener
 	http     *http.Server
 	stopping atomic.Bool
+	open     connections
 }
 
 // Listen opens the port. Call Serve or Close afterwards.
@@ -56,9 +57,9 @@ func Listen(ctx context.Context, options Options) (*Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("listening for webhooks: %w", err)
 	}
-	s := &Server{options: options, listener: listener}
+	s := &Server{options: options, listener: listener, open: connections{states: map[net.Conn]http.ConnState{}}}
 	s.http = &http.Server{
-		Handler: http.HandlerFunc(s.handle),
+		Handler: http.HandlerFunc(s.handle), ConnState: s.open.track,
 		TLSConfig: &tls.Config{
 			GetCertificate: options.Certificate, MinVersion: tls.VersionTLS12,
 			// With HTTP/2 a stopping server reports which requests it has not started, so that the API server sends
@@ -73,8 +74,7 @@ func Listen(ctx context.Context, options Options) (*Server, error) {
 	return s, nil
 }
 
-// handle closes HTTP/1.1 connections during the shutdown. A request on an idle connection that ends is lost, and the
-// API server does not repeat it.
+// handle closes HTTP/1.1 connections during the shutdown, so that the next requests go to another replica.
 func (s *Server) handle(response http.ResponseWriter, request *http.Request) {
 	if s.stopping.Load() && request.ProtoMajor == 1 {
 		response.Header().Set("Connection", "close")
@@ -125,11 +125,13 @@ func (s *Server) Serve(ctx context.Context) error {
 	}
 	finish, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.options.Finish)
 	defer cancel()
-	err := s.http.Shutdown(finish)
-	if end := <-served; err == nil && !errors.Is(end, http.ErrServerClosed) {
-		err = end
+	_ = s.listener.Close() // served reports a listener that failed
+	failure := <-served
+	if errors.Is(failure, net.ErrClosed) {
+		failure = nil
 	}
-	if err != nil {
+	s.open.dismissAll(finish)
+	if err := errors.Join(failure, s.http.Shutdown(finish)); err != nil {
 		return fmt.Errorf("stopping the webhooks: %w", err)
 	}
 	return nil

@@ -27,6 +27,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 type running struct {
 	*server.Server
 	client *http.Client
+	roots  *x509.CertPool
 	stop   context.CancelFunc
 	ended  chan error
 }
@@ -47,7 +48,7 @@ func start(t *testing.T, handler http.HandlerFunc) *running {
 	require.True(t, roots.AppendCertsFromPEM(ca.Cert))
 	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}
 	ctx, cancel := context.WithCancel(context.Background())
-	r := &running{Server: s, client: &http.Client{Transport: transport}, stop: cancel, ended: make(chan error, 1)}
+	r := &running{Server: s, client: &http.Client{Transport: transport}, roots: roots, stop: cancel, ended: make(chan error, 1)}
 	go func() { r.ended <- s.Serve(ctx) }()
 	t.Cleanup(func() { cancel(); transport.CloseIdleConnections() })
 	return r
