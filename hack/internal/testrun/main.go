@@ -41,7 +41,7 @@ func run(args []string, out io.Writer) error {
 	}
 	results := newReport(out, chosen, chosen == e2e || slices.Contains(flags, "-v"))
 	var failed error
-	for _, b := range chosen.batches(packages, ci) {
+	for _, b := range chosen.batches(packages) {
 		if !slices.ContainsFunc(flags, selectsTests) {
 			results.expect(b.packages)
 		}
@@ -57,10 +57,10 @@ func selectsTests(flag string) bool {
 }
 
 func goTest(chosen tier, args []string, results *report) error {
-	// make check runs go vet. GOGC speeds the compiler up, and must not reach the programs under test.
-	common := []string{"test", "-json", "-vet=off", "-parallel=6", "-timeout=30m", "-toolexec=env GOGC=400"}
+	// make check runs go vet. The compiler's settings are those of the Makefile, and must not reach the programs under test.
+	common := []string{"test", "-json", "-vet=off", "-parallel=6", "-timeout=30m", "-toolexec=env GOGC=1600 GOMEMLIMIT=2GiB"}
 	cmd := exec.Command("go", append(common, args...)...)
-	cmd.Env = append(os.Environ(), chosen.environment()...)
+	cmd.Env = slices.Concat(os.Environ(), []string{"GOGC=400"}, chosen.environment()) // tests are short of CPU, not of memory
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {

@@ -57,10 +57,10 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 	}
 }
 
-func TestOnlyTestsThatStartNoProgramAreCachedAndNoneInCI(t *testing.T) {
+func TestOnlyTestsThatStartNoProgramAreCached(t *testing.T) {
 	for name, c := range map[string]struct{ ci, imports, want string }{
 		"pure":     {"", "", "1 of them cached"},
-		"CI":       {"true", "", "0 of them cached"},
+		"CI":       {"true", "", "1 of them cached"},
 		"programs": {"", "import _ \"os/exec\"\n", "0 of them cached"},
 	} {
 		t.Run(name, func(t *testing.T) {

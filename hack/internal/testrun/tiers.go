@@ -75,15 +75,16 @@ type batch struct {
 	packages []testPackage
 }
 
-// batches splits the tier into calls of go test. CI trusts no cached result.
-func (t tier) batches(packages []testPackage, ci bool) []batch {
-	pure, programs, timed := batch{tier: t, cached: !ci}, batch{tier: t}, batch{tier: t}
+// batches splits the tier into calls of go test. Results are cached unless they may depend on another program. The race
+// tier adds only the detector to what the core tier has run, so it caches all.
+func (t tier) batches(packages []testPackage) []batch {
+	pure, programs, timed := batch{tier: t, cached: true}, batch{tier: t}, batch{tier: t}
 	for _, p := range packages {
 		switch p.tests = t.testsOf(p); {
 		case len(p.tests) == 0:
 		case (t == slow || t == both) && p.in(timedFolders...):
 			timed.packages = append(timed.packages, p)
-		case t == slow, t == e2e, p.startsPrograms:
+		case t == slow, t == e2e, p.startsPrograms && t != race:
 			programs.packages = append(programs.packages, p)
 		default:
 			pure.packages = append(pure.packages, p)
