@@ -54,6 +54,10 @@ test-node: need-node cluster-build-node $(BIN)/testrun ## The real node of the c
 test-all: ## Every tier and check, as CI runs them; root on Debian
 	.ci/run
 
+# Tools that load Go packages need a quarter less CPU time when they collect less garbage.
+generate lint vet check-released check-macos: export GOGC = 400
+lint: export GOMEMLIMIT = 4GiB
+
 .PHONY: check
 check: verify lint vet check-released ## Generated files, linters, go vet, released names
 
@@ -74,11 +78,11 @@ lint: $(BIN)/golangci-lint $(BIN)/helm $(BIN)/shellcheck ## Linters of .golangci
 
 .PHONY: vet
 vet: ## go vet, also on tagged tests
-	GOGC=400 $(GO) vet -tags=$(TEST_TAGS) $(PACKAGES)
+	$(GO) vet -tags=$(TEST_TAGS) $(PACKAGES)
 
 .PHONY: check-macos
 check-macos: ## Compile programs and tests for macOS
-	GOOS=darwin GOARCH=arm64 GOGC=400 $(GO) list -export -test $(PACKAGES) >/dev/null
+	GOOS=darwin GOARCH=arm64 $(GO) list -export -test $(PACKAGES) >/dev/null
 	cd tools/image && GOOS=darwin GOARCH=arm64 $(GO) list -export . >/dev/null
 
 .PHONY: vulncheck
