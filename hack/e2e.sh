@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # End-to-end tests in real pods on a real node: the installation by manifests and Helm, then by OLM. Needs root and
-# Debian, and installs packages. Builds stay in dist/; the cluster's state is in .e2e while it runs.
-#   E2E_ONLY=manifests|olm   only one of the two
+# Debian, and installs packages. Builds stay in dist/; a cluster's state is in .e2e while it runs.
+#   E2E_ONLY=manifests|olm   only one of the two; they can run side by side
 #   E2E_FULL=1               also the slow steps
 #   E2E_KEEP=1               keep the cluster of the last test
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
-state=$root/.e2e
+state=$root/.e2e/${E2E_ONLY:-all}
 out=$root/dist/e2e
 arch=$(go env GOARCH)
 begin=$SECONDS
@@ -43,13 +43,13 @@ stop() {
 trap stop EXIT
 cluster down >/dev/null
 
-say "images"
-rm -rf "$out"
-mkdir -p "$out"
-test/gateway/image/build.sh "$out/simulator.tar"
 export DATAPOWER_BIN=$root/bin E2E=1 KUBECONFIG=$state/kubeconfig
 
 if [ "${E2E_ONLY:-manifests}" = manifests ]; then
+  say "images"
+  rm -rf "$out"
+  mkdir -p "$out"
+  test/gateway/image/build.sh "$out/simulator.tar"
   image() { bin/image --arch="$arch" "$@"; } # builds are reproducible
   image --repository=. --output="$out/operator.tar" --version=0.1.0
   export E2E_IMAGE=datapower-operator:0.1.0
@@ -78,6 +78,7 @@ fi
 if [ "${E2E_ONLY:-olm}" = olm ]; then
   say "the Operator Lifecycle Manager"
   tools/olm/images.sh
+  test/gateway/image/build.sh dist/olm/simulator.tar
   cluster down
   cluster up --real-node
   say "installation by OLM"

@@ -27,7 +27,7 @@ func folderWith(t *testing.T, name, script string) string {
 func TestCIRunsEveryTierAndFailsIfOneFails(t *testing.T) {
 	targets := []string{
 		"test-slow", "test-versions", "test-race", "test-tools", "test-node", "check",
-		"e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests",
+		"slow-programs", "e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests",
 	}
 	programs := folderWith(t, "make", `[ "$1" != --keep-going ] || shift; echo "made $* with CI=$CI"; [ "$*" != "$FAILING" ]`)
 	run := func(failing string) (string, error) {
@@ -53,9 +53,9 @@ func TestCIRunsEveryTierAndFailsIfOneFails(t *testing.T) {
 }
 
 func TestTiersThatWouldDisturbEachOtherNeverMeet(t *testing.T) {
-	const slow, programs, olm, manifests = "test-slow", "e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests"
+	const slow, programs, olm, manifests = "test-slow", "slow-programs", "e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests"
 	stub := folderWith(t, "make", `shift; echo "+$*" >>"$LOG"; [ "$*" != "$LONG" ] || sleep 1; echo "-$*" >>"$LOG"`)
-	for first, later := range map[string][]string{slow: {olm, "test-versions"}, programs: {olm}, olm: {manifests}} {
+	for first, later := range map[string][]string{slow: {"test-versions", "test-race"}, programs: {slow, olm, manifests}} {
 		log := filepath.Join(t.TempDir(), "log")
 		cmd := exec.Command(root + "/.ci/run")
 		cmd.Env = []string{"PATH=" + stub + ":" + os.Getenv("PATH"), "LOG=" + log, "LONG=" + first}

@@ -91,7 +91,7 @@ func (w *journey) provide() images {
 	found := images{
 		lifecycle:  w.load(filepath.Join(dist, "olm", "olm.tar"), byDigest),
 		registry:   w.load(filepath.Join(dist, "olm", "opm.tar"), byDigest),
-		gateway:    w.load(filepath.Join(dist, "e2e", "simulator.tar"), "datapower-nonprod:10.6.0."),
+		gateway:    w.load(filepath.Join(dist, "olm", "simulator.tar"), "datapower-nonprod:10.6.0."),
 		catalogues: map[string]string{},
 	}
 	for _, version := range versions {
