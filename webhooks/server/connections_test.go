@@ -6,8 +6,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptrace"
+	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -80,9 +83,31 @@ func TestARequestThatCrossesTheShutdownOfAnIdleConnectionReachesAnotherReplica(t
 
 	lagging.armed.Store(true)
 	stopping.stop()
-	<-lagging.arrived
+	select {
+	case <-lagging.arrived:
+	case <-time.After(time.Minute):
+		t.Fatal("nothing arrived on the idle connection")
+	}
 	assert.Equal(t, "other got two", post("two"))
 	require.NoError(t, <-stopping.ended)
+}
+
+func TestAConnectionThatWasJustDialledMaySendItsRequest(t *testing.T) {
+	r := replica(t, "stopping")
+	transport := &http.Transport{DialTLSContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return r.dialHTTP1(ctx) }}
+	t.Cleanup(transport.CloseIdleConnections)
+	// The client does not retry the first request of a connection.
+	ctx := httptrace.WithClientTrace(t.Context(), &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) {
+		r.stop()
+		time.Sleep(20 * time.Millisecond)
+	}})
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://127.0.0.1/", strings.NewReader("one"))
+	require.NoError(t, err)
+	response, err := transport.RoundTrip(request)
+	require.NoError(t, err)
+	defer response.Body.Close()
+	assert.Equal(t, http.StatusOK, response.StatusCode)
+	require.NoError(t, <-r.ended)
 }
 
 func TestAConnectionWithoutAnyRequestIsAskedToRetryAndCannotBlockTheShutdown(t *testing.T) {

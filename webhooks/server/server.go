@@ -43,11 +43,11 @@ type Options struct {
 
 // Server is an HTTPS server.
 type Server struct {
-	options  Options
-	listener net.Listener
-	http     *http.Server
-	stopping atomic.Bool
-	open     connections
+	options     Options
+	listener    net.Listener
+	http        *http.Server
+	stopping    atomic.Bool
+	connections connections
 }
 
 // Listen opens the port. Call Serve or Close afterwards.
@@ -57,9 +57,9 @@ func Listen(ctx context.Context, options Options) (*Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("listening for webhooks: %w", err)
 	}
-	s := &Server{options: options, listener: listener, open: connections{states: map[net.Conn]http.ConnState{}}}
+	s := &Server{options: options, listener: listener, connections: connections{open: map[net.Conn]*connection{}}}
 	s.http = &http.Server{
-		Handler: http.HandlerFunc(s.handle), ConnState: s.open.track,
+		Handler: http.HandlerFunc(s.handle), ConnState: s.connections.track,
 		TLSConfig: &tls.Config{
 			GetCertificate: options.Certificate, MinVersion: tls.VersionTLS12,
 			// With HTTP/2 a stopping server reports which requests it has not started, so that the API server sends
@@ -130,7 +130,7 @@ func (s *Server) Serve(ctx context.Context) error {
 	if errors.Is(failure, net.ErrClosed) {
 		failure = nil
 	}
-	s.open.dismissAll(finish)
+	s.connections.dismiss(finish)
 	if err := errors.Join(failure, s.http.Shutdown(finish)); err != nil {
 		return fmt.Errorf("stopping the webhooks: %w", err)
 	}
