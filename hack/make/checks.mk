@@ -30,9 +30,10 @@ slow-programs: test-programs need-slow $(BIN)/kube-score $(BIN)/versitygw
 test-slow: slow-programs ## Crashes, rotations, alerts, real Redis Sentinel, delivery; as root it installs Debian packages
 	@$(TEST_ENV) $(BIN)/testrun slow $(PACKAGES) $(TEST_FLAGS)
 
+# These tests read files outside their modules, which Go's test cache does not check.
 .PHONY: test-tools
 test-tools: $(BIN)/testrun ## Tests of the modules in tools/
-	@for test in $(sort $(dir $(wildcard tools/*/*_test.go))); do (cd $$test && $(BIN)/testrun core); done
+	@for test in $(sort $(dir $(wildcard tools/*/*_test.go))); do (cd $$test && $(BIN)/testrun core -count=1); done
 
 .PHONY: test-go
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
