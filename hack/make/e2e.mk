@@ -2,7 +2,7 @@ GATEWAY_ARCHIVE ?= dist/datapower-gateway-standin.tar
 
 ##@ Real pods
 
-# What make e2e would compile between its tests. .ci/run does it first.
+# The long compilations of make e2e, which .ci/run does before it starts tests side by side.
 .PHONY: e2e-programs
 e2e-programs: $(BIN)/cluster image-olm
 	$< build --real-node
