@@ -21,7 +21,7 @@ export KUBECONFIG
 GO          ?= go
 PACKAGES    := ./...
 # The compiler is faster when it collects less garbage.
-BUILD        = GOGC=1600 GOMEMLIMIT=2GiB $(GO) build -ldflags '-s -w'
+BUILD        = GOGC=1600 GOMEMLIMIT=1GiB $(GO) build -ldflags '-s -w'
 # Where tests find the programs that they start.
 TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" KUBEBUILDER_ASSETS=$(CLUSTER_BIN) DATAPOWER_CLUSTER_BIN=$(CLUSTER_BIN) DATAPOWER_BIN=$(BIN)
 

@@ -11,7 +11,7 @@ registry=github.com/operator-framework/operator-registry
 cd "$root/tools/olm"
 echo "building OLM's programs (about five minutes the first time)"
 mkdir -p "$programs" "$out"
-CGO_ENABLED=0 GOGC=1600 GOMEMLIMIT=2GiB go build -trimpath -ldflags '-s -w' \
+CGO_ENABLED=0 GOGC=1600 GOMEMLIMIT=1GiB go build -trimpath -ldflags '-s -w' \
   -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 -o "$programs/" \
   "$lifecycle/cmd/olm" "$lifecycle/cmd/catalog" "$lifecycle/cmd/package-server" "$lifecycle/cmd/copy-content" "$lifecycle/util/cpb" \
   "$registry/cmd/opm" ./cmd/grpc_health_probe

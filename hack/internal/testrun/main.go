@@ -58,9 +58,9 @@ func selectsTests(flag string) bool {
 
 func goTest(chosen tier, args []string, results *report) error {
 	// make check runs go vet. The compiler's settings are those of the Makefile, and must not reach the programs under test.
-	common := []string{"test", "-json", "-vet=off", "-parallel=6", "-timeout=30m", "-toolexec=env GOGC=1600 GOMEMLIMIT=2GiB"}
+	common := []string{"test", "-json", "-vet=off", "-parallel=6", "-timeout=30m", "-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB"}
 	cmd := exec.Command("go", append(common, args...)...)
-	cmd.Env = slices.Concat(os.Environ(), []string{"GOGC=400"}, chosen.environment()) // tests are short of CPU, not of memory
+	cmd.Env = slices.Concat([]string{"GOGC=400"}, os.Environ(), chosen.environment()) // tests are short of CPU, not of memory
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {
