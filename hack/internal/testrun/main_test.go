@@ -57,7 +57,7 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 	}
 }
 
-func TestOnlyTestsThatStartNoProgramAreCached(t *testing.T) {
+func TestTheCoreTierCachesOnlyTestsThatStartNoProgram(t *testing.T) {
 	for name, c := range map[string]struct{ ci, imports, want string }{
 		"pure":     {"", "", "1 of them cached"},
 		"CI":       {"true", "", "1 of them cached"},
@@ -73,6 +73,19 @@ func TestOnlyTestsThatStartNoProgramAreCached(t *testing.T) {
 			}
 			assert.Contains(t, out.String(), c.want)
 		})
+	}
+}
+
+func TestOnlyTheRaceTierCachesTestsThatStartPrograms(t *testing.T) {
+	packages := []testPackage{{path: "a", tests: []string{"TestA"}, slowTests: []string{"TestB"}, concurrent: true, startsPrograms: true}}
+	for _, each := range tiers {
+		batches := each.batches(packages)
+		require.Len(t, batches, 1, each)
+		if each == race {
+			assert.NotContains(t, batches[0].args(), "-count=1")
+		} else {
+			assert.Contains(t, batches[0].args(), "-count=1", each)
+		}
 	}
 }
 
