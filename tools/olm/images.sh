@@ -9,15 +9,16 @@ lifecycle=github.com/operator-framework/operator-lifecycle-manager
 registry=github.com/operator-framework/operator-registry
 
 cd "$root/tools/olm"
-echo "building OLM's programs (about five minutes the first time)"
+echo "building OLM's programs (the first time takes some minutes)"
 mkdir -p "$programs" "$out"
 CGO_ENABLED=0 GOGC=1600 GOMEMLIMIT=1GiB go build -trimpath -ldflags '-s -w' \
   -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 -o "$programs/" \
   "$lifecycle/cmd/olm" "$lifecycle/cmd/catalog" "$lifecycle/cmd/package-server" "$lifecycle/cmd/copy-content" "$lifecycle/util/cpb" \
-  "$registry/cmd/opm" ./cmd/grpc_health_probe
+  "$registry/cmd/opm" github.com/grpc-ecosystem/grpc-health-probe
 # OLM's Job that unpacks a bundle calls /bin/cp in OLM's image.
 "$root/hack/need.sh" busybox-static busybox
 cp "$(command -v busybox)" "$programs/cp"
+cp "$programs/grpc-health-probe" "$programs/grpc_health_probe" # the name in OLM's probes
 
 stamp=$(sha256sum "$programs"/* "$root/bin/image" images.sh | sha256sum)
 if [ "$stamp" = "$(cat "$out/stamp" 2>/dev/null)" ] && [ -e "$out/olm.tar" ] && [ -e "$out/opm.tar" ]; then

@@ -4,6 +4,7 @@
 package tools
 
 import (
+	_ "github.com/grpc-ecosystem/grpc-health-probe"
 	_ "github.com/operator-framework/operator-lifecycle-manager/cmd/catalog"
 	_ "github.com/operator-framework/operator-lifecycle-manager/cmd/copy-content"
 	_ "github.com/operator-framework/operator-lifecycle-manager/cmd/olm"

@@ -9,7 +9,7 @@ import (
 )
 
 // A package is compiled once for the operator and for a tool only if all that it imports is the same: one module of another
-// version makes a first run some minutes longer. To mend it, require the newer version in both go.mod files.
+// version makes a first run some minutes longer. To mend it, require the newer version in both go.mod files, or exclude it in the tool's.
 func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	root, err := RepositoryRoot(".")
 	require.NoError(t, err)
@@ -24,11 +24,17 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 		return versions
 	}
 	operator := modulesOf(root, "./cmd/...")
+	delete(operator, "github.com/operator-framework/api") // the operator imports one small package of it
 	for _, tool := range []struct {
 		dir      string
 		packages []string
 		shares   int
-	}{{toolsDir, ControlPlane.packages(), 50}, {NodeTools.dir, NodeTools.packages(), 30}} {
+	}{
+		{toolsDir, ControlPlane.packages(), 50},
+		{NodeTools.dir, NodeTools.packages(), 30},
+		{"tools/bundle", []string{"."}, 30},
+		{"tools/olm", []string{"github.com/operator-framework/operator-lifecycle-manager/cmd/olm"}, 50},
+	} {
 		shared := 0
 		for path, version := range modulesOf(root+"/"+tool.dir, tool.packages...) {
 			if own, both := operator[path]; both {
