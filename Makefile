@@ -22,6 +22,8 @@ GO          ?= go
 PACKAGES    := ./...
 # The compiler is faster when it collects less garbage.
 BUILD        = GOGC=1600 GOMEMLIMIT=1GiB $(GO) build -ldflags '-s -w'
+# For tools that share few packages with the operator and run briefly: without inlining, they compile in two thirds of the time.
+BUILD_TOOL   = $(BUILD) -gcflags='all=-dwarf=false -l' -gcflags=std=-dwarf=false
 # Where tests find the programs that they start.
 TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" KUBEBUILDER_ASSETS=$(CLUSTER_BIN) DATAPOWER_CLUSTER_BIN=$(CLUSTER_BIN) DATAPOWER_BIN=$(BIN)
 
@@ -173,21 +175,21 @@ verify: ## Fail if generated files are not up to date
 ##@ Tools
 
 $(BIN)/controller-gen: tools/dev/go.sum
-	cd tools/dev && $(BUILD) -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
+	cd tools/dev && $(BUILD_TOOL) -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
 
 $(BIN)/crd-ref-docs: tools/apidocs/go.sum
-	cd tools/apidocs && $(BUILD) -o $@ github.com/elastic/crd-ref-docs
+	cd tools/apidocs && $(BUILD_TOOL) -o $@ github.com/elastic/crd-ref-docs
 
 $(BIN)/olm/opm: tools/olm/go.sum
 	cd tools/olm && $(BUILD) -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 \
 		-o $@ github.com/operator-framework/operator-registry/cmd/opm
 
 $(BIN)/kube-score: tools/kubescore/go.sum
-	cd tools/kubescore && $(BUILD) -o $@ github.com/zegl/kube-score/cmd/kube-score
+	cd tools/kubescore && $(BUILD_TOOL) -o $@ github.com/zegl/kube-score/cmd/kube-score
 
 # An S3 server for the test of uploads.
 $(BIN)/versitygw: tools/s3/go.sum
-	cd tools/s3 && $(BUILD) -o $@ github.com/versity/versitygw/cmd/versitygw
+	cd tools/s3 && $(BUILD_TOOL) -o $@ github.com/versity/versitygw/cmd/versitygw
 
 $(BIN)/golangci-lint: tools/lint/go.sum hack/download.sh
 	@rm -f $@
