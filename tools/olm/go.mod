@@ -217,7 +217,7 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-// OLM asks for these, but works with the operator's older versions. With those, Go compiles Kubernetes' packages once for both.
+// OLM requires these versions but works with the operator's older ones, so Go compiles the shared packages once.
 exclude (
 	github.com/fsnotify/fsnotify v1.10.1
 	github.com/go-logr/logr v1.4.4

@@ -29,7 +29,8 @@ var slowFolders = []string{
 	"test/integration/apiconnect", "test/integration/idle", "test/integration/observability",
 }
 
-// timedFolders have slow tests with leases, certificates or elections of seconds. They run before the busy packages of the tier.
+// timedFolders have slow tests with leases, certificates or elections of seconds. They run apart from the tier's busy
+// packages, and first: they leave CPU time for the end-to-end tests, which .ci/run starts at the same moment.
 var timedFolders = []string{"sidecar/monitor", "test/gateway/peering", "test/integration/observability", "test/integration/webhooks"}
 
 // testsOf returns the tests that the tier has in a package.
@@ -103,7 +104,8 @@ func (b batch) args() []string {
 	}
 	switch b.tier {
 	case race:
-		args = append(args, "-race", "-gcflags=k8s.io/...=-dwarf=false -l") // all is compiled again, and inlining is a third of that work
+		// The detector recompiles every package. Kubernetes' libraries compile faster without inlining.
+		args = append(args, "-race", "-gcflags=k8s.io/...=-dwarf=false -l")
 	case both:
 		args = append(args, "-tags=slow")
 	case slow:

@@ -9,7 +9,8 @@ import (
 )
 
 // A package is compiled once for the operator and for a tool only if all that it imports is the same: one module of another
-// version makes a first run some minutes longer. To mend it, require the newer version in both go.mod files, or exclude it in the tool's.
+// version makes a first run some minutes longer. To fix it, require the newer version in both go.mod files, or exclude that
+// version in the tool's go.mod.
 func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	root, err := RepositoryRoot(".")
 	require.NoError(t, err)
@@ -24,7 +25,7 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 		return versions
 	}
 	operator := modulesOf(root, "./cmd/...")
-	delete(operator, "github.com/operator-framework/api") // the operator imports one small package of it
+	delete(operator, "github.com/operator-framework/api") // the operator imports one small package, which is cheap to compile twice
 	for _, tool := range []struct {
 		dir      string
 		packages []string
