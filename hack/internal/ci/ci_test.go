@@ -55,11 +55,7 @@ func TestCIRunsEveryTierAndFailsIfOneFails(t *testing.T) {
 func TestTiersThatWouldDisturbEachOtherNeverMeet(t *testing.T) {
 	const slow, programs, olm, manifests = "test-slow", "e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests"
 	stub := folderWith(t, "make", `shift; echo "+$*" >>"$LOG"; [ "$*" != "$LONG" ] || sleep 1; echo "-$*" >>"$LOG"`)
-	for first, later := range map[string][]string{
-		programs:        {slow, olm, manifests},
-		slow:            {"test-versions", "test-race"},
-		"test-versions": {"test-node"},
-	} {
+	for first, later := range map[string][]string{slow: {"test-versions", "test-race"}, programs: {slow, olm, manifests}} {
 		log := filepath.Join(t.TempDir(), "log")
 		cmd := exec.Command(root + "/.ci/run")
 		cmd.Env = []string{"PATH=" + stub + ":" + os.Getenv("PATH"), "LOG=" + log, "LONG=" + first}

@@ -29,8 +29,7 @@ var slowFolders = []string{
 	"test/integration/apiconnect", "test/integration/idle", "test/integration/observability",
 }
 
-// timedFolders have slow tests with leases, certificates or elections of seconds. They run apart from the tier's busy
-// packages, and first: they leave CPU time for the end-to-end tests, which .ci/run starts at the same moment.
+// timedFolders have slow tests with leases, certificates or elections of seconds. They run after the busy packages of the tier.
 var timedFolders = []string{"sidecar/monitor", "test/gateway/peering", "test/integration/observability", "test/integration/webhooks"}
 
 // testsOf returns the tests that the tier has in a package.
@@ -91,7 +90,7 @@ func (t tier) batches(packages []testPackage) []batch {
 			pure.packages = append(pure.packages, p)
 		}
 	}
-	return slices.DeleteFunc([]batch{pure, timed, programs}, func(b batch) bool { return len(b.packages) == 0 })
+	return slices.DeleteFunc([]batch{pure, programs, timed}, func(b batch) bool { return len(b.packages) == 0 })
 }
 
 func (b batch) args() []string {
