@@ -6,7 +6,7 @@ SHELL := /bin/bash
 MAKEFLAGS += --no-print-directory
 
 export CGO_ENABLED ?= 0
-# Use the same flags for all shared packages: with others Go recompiles all packages. Programs are stripped, so DWARF is wasted work.
+# Targets that share packages use the same flags, or Go compiles them again. Programs are stripped, so DWARF is wasted work.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
 
 VERSION     ?= 0.1.0
@@ -22,7 +22,7 @@ GO          ?= go
 PACKAGES    := ./...
 # The compiler is faster when it collects less garbage.
 BUILD        = GOGC=1600 GOMEMLIMIT=1GiB $(GO) build -ldflags '-s -w'
-# Tools that share only the standard library with the operator, and run briefly, compile faster without inlining. The last pattern wins.
+# Tools that share little with the operator and run briefly compile faster without inlining. The last pattern keeps the cached std.
 BUILD_TOOL   = $(BUILD) -gcflags='all=-dwarf=false -l' -gcflags=std=-dwarf=false
 # Where tests find the programs that they start.
 TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" KUBEBUILDER_ASSETS=$(CLUSTER_BIN) DATAPOWER_CLUSTER_BIN=$(CLUSTER_BIN) DATAPOWER_BIN=$(BIN)
