@@ -2466,7 +2466,9 @@ spec:
       - description: Name of the version or channel.
         displayName: Name
         path: versions.available.channels[0].name
-      - description: Versions that the operator knows.
+      - description: Versions that the operator knows, oldest first. If the chart
+          value catalogue.listOlderVersions is false, the list omits the versions
+          that are older than the version in use.
         displayName: Versions
         path: versions.available.versions
       - description: Licenses of the version or channel.

@@ -274,6 +274,9 @@ defaults:
 # @section -- Catalogue of versions, images and licences
 
 catalogue:
+  # -- Whether `status.versions.available` of a service also lists the versions that are older than the running one.
+  # `false` makes each service much smaller. All channels are always listed, and `version` can name any version.
+  listOlderVersions: true
   # -- (object) Newest version of each channel. A new DataPower release updates its channel here.
   channels:
     11.0-sc2:

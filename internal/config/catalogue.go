@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 )
 
@@ -26,8 +27,10 @@ type Catalogue struct {
 	aliases  map[string]string
 
 	advisories map[string]advisory
-	// sorted are the names of the versions, which each status lists.
+	// sorted has the names of the versions, oldest first.
 	sorted []string
+	// hideOlderVersions is true if the chart value catalogue.listOlderVersions is false.
+	hideOlderVersions bool
 }
 
 // The relevant fields of values.yaml. Other keys belong to the chart.
@@ -71,6 +74,8 @@ func ParseCatalogue(values []byte) (*Catalogue, error) {
 			Aliases  map[string]string  `json:"aliases"`
 
 			Advisories map[string]advisory `json:"advisories"`
+
+			ListOlderVersions *bool `json:"listOlderVersions"`
 		} `json:"catalogue"`
 	}
 	if err := yaml.Unmarshal(values, &file); err != nil {
@@ -87,6 +92,8 @@ func ParseCatalogue(values []byte) (*Catalogue, error) {
 
 		advisories: file.Catalogue.Advisories,
 		sorted:     names(file.Catalogue.Versions),
+
+		hideOlderVersions: !ptr.Deref(file.Catalogue.ListOlderVersions, true),
 	}, nil
 }
 
@@ -95,6 +102,18 @@ func (c *Catalogue) Channels() []string { return names(c.channels) }
 
 // Versions returns the known exact versions, oldest first.
 func (c *Catalogue) Versions() []string { return slices.Clone(c.sorted) }
+
+// ListedVersions returns the exact versions that the status of a service lists, oldest first. These are all known
+// versions, unless the chart value catalogue.listOlderVersions is false: the list then begins at current, which is a
+// version or a channel. An unknown channel has no place in the order, so it gets the complete list.
+func (c *Catalogue) ListedVersions(current string) []string {
+	exact, _ := c.Resolve(current)
+	if !c.hideOlderVersions || !exactVersion.MatchString(exact) {
+		return c.Versions()
+	}
+	first, _ := slices.BinarySearchFunc(c.sorted, exact, compareVersions)
+	return slices.Clone(c.sorted[first:])
+}
 
 // Resolve returns the exact version for a value of spec.version: an exact version, a channel or an old name of a
 // channel. known is false when the catalogue has no entry; exact is then the name itself.

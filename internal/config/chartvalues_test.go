@@ -80,6 +80,7 @@ func TestATypoInChartValuesIsReportedByItsPath(t *testing.T) {
 		"registrys: {}":                                         "'registrys' not allowed",
 		"networkPolicy: {enabled: perhaps}":                     "'/networkPolicy/enabled'",
 		"defaults:":                                             "'/defaults'",
+		"catalogue: {listOlderVersions: 'false'}":               "'/catalogue/listOlderVersions'",
 		"catalogue: {channels: }":                               "'/catalogue/channels': must not be empty",
 		"registries: {prodution: a}":                            "'/registries/prodution': unknown key",
 		"registries: {production: 'https://a.example.com'}":     "'/registries/production': must have the form",
@@ -138,4 +139,15 @@ func TestOnlyVariablesThatAreSetWinOverChartValues(t *testing.T) {
 	merged, err := overrides.Merge(map[string]any{"settings": map[string]any{"cors": false}}, nil)
 	require.NoError(t, err)
 	assert.Equal(t, true, merged["settings"].(map[string]any)["cors"], "a tenant's spec cannot change a setting")
+}
+
+func TestOlderVersionsAreListedUnlessTheChartValuesSayOtherwise(t *testing.T) {
+	for values, complete := range map[string]bool{"": true, "catalogue: {listOlderVersions: false}": false} {
+		loaded, err := withServiceValues(values)
+		require.NoError(t, err)
+		catalogue := loaded.Service.Catalogue
+		listed := catalogue.ListedVersions("10.6.0.11")
+		assert.Equal(t, complete, len(listed) == len(catalogue.Versions()), values)
+		assert.Subset(t, listed, []string{"10.6.0.11", "11.0.0.3"}, values)
+	}
 }

@@ -45,7 +45,7 @@ type Command struct {
 	Program string
 	// Kubeconfig is the path of the file with the API server and the program's identity.
 	Kubeconfig string
-	// Args come after those that every test wants: no Lease, no ports, the repository's watches.yaml. Later ones win.
+	// Args come after those that every test wants: no Lease, no ports, and [WatchesFile]. Later ones win.
 	Args []string
 	// Bare leaves those arguments out.
 	Bare bool
@@ -68,7 +68,8 @@ func StartProgram(t testing.TB, command Command) *Program {
 	args := command.Args
 	if !command.Bare {
 		args = append([]string{
-			"--leader-elect=false", "--metrics-bind-address=0", "--health-probe-bind-address=0", "--watches-file=" + File(t, "watches.yaml"),
+			"--leader-elect=false", "--metrics-bind-address=0", "--health-probe-bind-address=0",
+			"--watches-file=" + WatchesFile(t),
 		}, args...)
 	}
 	cmd := exec.Command(filepath.Join(NeedPrograms(t), command.Program), args...)

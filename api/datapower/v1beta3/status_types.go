@@ -96,7 +96,8 @@ type AvailableVersions struct {
 	// +listType=atomic
 	Channels []AvailableVersion `json:"channels"`
 
-	// Versions that the operator knows.
+	// Versions that the operator knows, oldest first. If the chart value catalogue.listOlderVersions is false, the
+	// list omits the versions that are older than the version in use.
 	// +optional
 	// +listType=atomic
 	Versions []AvailableVersion `json:"versions"`

@@ -6703,7 +6703,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       versions:
-                        description: Versions that the operator knows.
+                        description: |-
+                          Versions that the operator knows, oldest first. If the chart value catalogue.listOlderVersions is false, the
+                          list omits the versions that are older than the version in use.
                         items:
                           description: AvailableVersion is a version or a channel
                             and the licences that allow its use.

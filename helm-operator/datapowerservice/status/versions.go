@@ -1,6 +1,8 @@
 package status
 
 import (
+	"cmp"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -9,14 +11,16 @@ import (
 )
 
 // versionsOf reads the version in use from the StatefulSet's label, which the chart sets, and the available versions
-// from the catalogue.
+// from the catalogue. Before the first deployment, spec.version takes the place of the version in use.
 func versionsOf(in Input) v1beta3.Versions {
-	versions := v1beta3.Versions{Available: &v1beta3.AvailableVersions{
-		Channels: available(in, in.Catalogue.Channels()),
-		Versions: available(in, in.Catalogue.Versions()),
-	}}
-	versions.Reconciled = reconciledVersion(in)
-	return versions
+	reconciled := reconciledVersion(in)
+	return v1beta3.Versions{
+		Reconciled: reconciled,
+		Available: &v1beta3.AvailableVersions{
+			Channels: available(in, in.Catalogue.Channels()),
+			Versions: available(in, in.Catalogue.ListedVersions(cmp.Or(reconciled, in.Service.Spec.Version))),
+		},
+	}
 }
 
 // reconciledVersion returns the version in use. Without a StatefulSet it is the last one: its licence counts when the gateways

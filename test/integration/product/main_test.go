@@ -14,7 +14,7 @@ import (
 var shared *env.Env
 
 func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) { shared = start(t, env.File(t, "watches.yaml")) }))
+	os.Exit(env.Main(m, func(t testing.TB) { shared = start(t, env.WatchesFile(t)) }))
 }
 
 // start runs the operator on a cluster of its own.

@@ -17,7 +17,7 @@ func TestGatewaysRunOnOpenShiftAsInstalled(t *testing.T) {
 	s := newCluster(t).In(t, "openshift")
 	s.BecomeOpenShift(env.File(t))
 	s.BecomeProject("1000650000")
-	startOperator(s, env.File(t, "watches.yaml"))
+	startOperator(s, env.WatchesFile(t))
 	s.Apply(env.Service("gw"))
 	s.Ready("gw")
 	assert.Equal(t, "1000650000", s.Field("pod/gw-0", ".spec.securityContext.runAsUser"), "the first of the namespace's range")

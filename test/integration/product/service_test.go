@@ -34,7 +34,9 @@ func TestAServiceIsWhatTheDocumentsPromise(t *testing.T) {
 	} {
 		assert.Equal(t, want, s.Field("dp/gw", path), path)
 	}
-	assert.Regexp(t, `^10\.6\.0\.`, s.Field("dp/gw", ".status.versions.reconciled"))
+	reconciled := s.Field("dp/gw", ".status.versions.reconciled")
+	assert.Regexp(t, `^10\.6\.0\.`, reconciled)
+	assert.Equal(t, reconciled, s.Field("dp/gw", ".status.versions.available.versions[0].name"), "the short list")
 
 	lines := strings.Split(s.Kubectl("get", "dp"), "\n")
 	assert.Equal(t, []string{"NAME", "PHASE", "READY", "SUMMARY", "VERSION", "AGE"}, strings.Fields(lines[0]))

@@ -1,13 +1,10 @@
 package product_test
 
 import (
-	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -30,20 +27,13 @@ func withoutPolicy(t *testing.T, manifest string) []*unstructured.Unstructured {
 
 func TestEditedChartValuesChangeWhatNewServicesGet(t *testing.T) {
 	shared.With(t)
-	folder := t.TempDir()
-	require.NoError(t, os.CopyFS(filepath.Join(folder, "helm-charts"), os.DirFS(env.File(t, "helm-charts"))))
-	edit := func(file, from, to string) {
-		t.Helper()
-		data, err := os.ReadFile(env.File(t, file))
-		require.NoError(t, err)
-		require.Contains(t, string(data), from)
-		require.NoError(t, os.WriteFile(filepath.Join(folder, file), []byte(strings.ReplaceAll(string(data), from, to)), 0o600))
-	}
-	edit("helm-charts/datapowerservice/values.yaml", "memory: 8Gi", "memory: 12Gi")
+	watches := env.WatchesFile(t)
+	values := filepath.Join(filepath.Dir(watches), env.ServiceValuesFile)
+	env.EditFile(t, values, "memory: 8Gi", "memory: 12Gi")
 	const kind = "  kind: DataPowerService\n"
-	edit("watches.yaml", kind, kind+`  overrideValues: {"defaults.users[0].passwordSecret": house-admin}`+"\n")
+	env.EditFile(t, watches, kind, kind+`  overrideValues: {"defaults.users[0].passwordSecret": house-admin}`+"\n")
 
-	s := start(t, filepath.Join(folder, "watches.yaml")).In(t, "edited-values")
+	s := start(t, watches).In(t, "edited-values")
 	s.Apply(env.Service("gw"))
 	s.Ready("gw")
 	assert.Equal(t, "12Gi", s.Field("statefulset/gw", ".spec.template.spec.containers[0].resources.limits.memory"))
