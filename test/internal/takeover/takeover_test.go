@@ -4,15 +4,20 @@
 package takeover_test
 
 import (
+	"maps"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -47,47 +52,92 @@ spec:
 const virtualService = "virtualservice/orders"
 
 const (
-	uid     = ".metadata.uid"
-	content = "{.metadata.uid} {.metadata.deletionTimestamp} {.data}"
+	uid          = ".metadata.uid"
+	uidAndSpec   = "{.metadata.uid} {.spec}"
+	content      = "{.metadata.uid} {.metadata.deletionTimestamp} {.data} {.binaryData}"
+	versionLabel = `.metadata.labels.app\.kubernetes\.io/version`
 )
 
+// gatedService has a DataPowerRollout, because the operator replaces its pods.
+var gatedService = env.Service("gated", "rolloutGate: {}")
+
+// release is a released commit of this repository.
+type release struct {
+	commit string
+	// hasRevisions is true if the pods start from immutable revisions. This version then replaces no pod.
+	hasRevisions bool
+}
+
 func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
-	for _, release := range []string{"72b0c4d", "94e03e4"} {
-		t.Run(release, func(t *testing.T) {
-			e := deployWith(t, release)
-			kept := snapshot(e, map[string]string{
-				"dp/gw": "{.spec.domains} {.spec.storage}", "sts/gw": uid, "svc/gw-headless": uid, "dpm/gw": "{.metadata.uid} {.spec}",
-				"pvc/storage-data-gw-0": content, "pvc/storage-data-gw-1": content,
-				"secret/gw-shop-passphrase": content, "secret/gw-shop-db-password": content,
-				"exposedapi/orders": "{.metadata.uid} {.spec}", virtualService: "{.metadata.uid} {.spec}",
-			})
-			belowPartition := snapshot(e, map[string]string{"pod/gw-0": uid, "cm/gw-init": content, "cm/gw-user-commands": content})
-			replaced := e.Field("pod/gw-1", uid)
+	for _, r := range []release{{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true}} {
+		t.Run(r.commit, func(t *testing.T) { takeOver(deployWith(t, r), r) })
+	}
+}
 
-			env.InstallCRDs(t, e.Config)
-			e.Start(env.Command{Program: "helm-operator"})
-			e.Start(env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
-			updated := e.Changes("pod/gw-1", uid, replaced)
-			e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "1 2")
-			e.Becomes("dp/gw", ".metadata.finalizers", "")
-			e.Becomes("exposedapi/orders", ".metadata.finalizers", "")
-			belowPartition()
-
-			e.Patch("dp/gw", `{"spec":{"updateStrategy":null}}`)
-			e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "2 2")
-			e.Ready("gw")
-			assert.Equal(t, updated, e.Field("pod/gw-1", uid), "a gateway is replaced only once")
-			assert.Contains(t, e.Helm("", "status", "gw"), "STATUS: deployed")
-			kept()
-
-			e.Patch("exposedapi/orders", `{"spec":{"path":"/orders/v5"}}`)
-			e.Becomes(virtualService, ".spec.http[0].match[0].uri.prefix", "/orders/v5")
-
-			e.Delete("dp/gw")
-			e.Delete("exposedapi/orders")
-			e.Gone("dp/gw", "sts/gw", "cm/gw-init", "pvc/storage-data-gw-0", virtualService)
+func takeOver(e *env.Env, r release) {
+	permanent := map[string]string{
+		"dp/gw": "{.spec.domains} {.spec.storage}", "sts/gw": uid, "svc/gw-headless": uid, "dpm/gw": uidAndSpec,
+		"pvc/storage-data-gw-0": content, "pvc/storage-data-gw-1": content,
+		"secret/gw-shop-passphrase": content, "secret/gw-shop-db-password": content,
+		"exposedapi/orders": uidAndSpec, virtualService: uidAndSpec,
+	}
+	if r.hasRevisions {
+		maps.Copy(permanent, filesOf(e, "gw-1"))
+		maps.Copy(permanent, map[string]string{
+			"secret/gw-hash-key": content, "pod/gw-1": uid, "pod/gated-0": uid,
+			"dpr/" + e.Field("sts/gated", ".status.updateRevision"): uidAndSpec,
 		})
 	}
+	oldFiles := filesOf(e, "gw-0")
+	kept, keptFiles := snapshot(e, permanent), snapshot(e, oldFiles)
+	keptPod := snapshot(e, map[string]string{"pod/gw-0": uid})
+	updated := e.Field("pod/gw-1", uid)
+
+	env.InstallCRDs(e, e.Config)
+	e.Start(env.Command{Program: "helm-operator"})
+	e.Start(env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
+	if !r.hasRevisions {
+		updated = e.Changes("pod/gw-1", uid, updated)
+	}
+	// No release has the short list of versions, so this status comes from the new operator.
+	e.Becomes("dp/gw", ".status.versions.available.versions[0].name", e.Field("sts/gw", versionLabel))
+	e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "1 2")
+	e.Becomes("dp/gw", ".metadata.finalizers", "")
+	e.Becomes("exposedapi/orders", ".metadata.finalizers", "")
+	keptPod() // it is below the partition
+	keptFiles()
+
+	e.Patch("dp/gw", `{"spec":{"updateStrategy":null}}`)
+	e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "2 2")
+	e.Ready("gw")
+	assert.Equal(e, updated, e.Field("pod/gw-1", uid), "a gateway is replaced only once")
+	assert.Contains(e, e.Helm("", "status", "gw"), "STATUS: deployed")
+	kept()
+
+	e.Patch("exposedapi/orders", `{"spec":{"path":"/orders/v5"}}`)
+	e.Becomes(virtualService, ".spec.http[0].match[0].uri.prefix", "/orders/v5")
+
+	e.Delete("dp/gw")
+	e.Delete("exposedapi/orders")
+	e.Gone("dp/gw", "sts/gw", "pvc/storage-data-gw-0", virtualService)
+	e.Gone(slices.Collect(maps.Keys(oldFiles))...)
+}
+
+// filesOf returns the ConfigMaps and Secrets that a pod starts from and that the operator created, for [snapshot].
+func filesOf(e *env.Env, name string) map[string]string {
+	e.Helper()
+	pod := &corev1.Pod{}
+	require.NoError(e, e.Kube.Get(e.Context(), client.ObjectKey{Namespace: e.Namespace, Name: name}, pod))
+	files := map[string]string{}
+	for _, object := range revision.NamedBy(pod.Annotations, &pod.Spec) {
+		if strings.HasPrefix(object.Name, "gw-rev-") {
+			files[strings.ToLower(object.Kind)+"/"+object.Name] = content
+		}
+	}
+	if len(files) == 0 { // the pod is from a release without revisions
+		return map[string]string{"cm/gw-init": content, "cm/gw-user-commands": content}
+	}
+	return files
 }
 
 // snapshot reads a field of each object, and returns the check that none has changed.
@@ -104,16 +154,23 @@ func snapshot(e *env.Env, fields map[string]string) func() {
 }
 
 // deployWith builds a release from the Git history, and returns a cluster in which it has deployed the service and an API.
-func deployWith(t *testing.T, release string) *env.Env {
+func deployWith(t *testing.T, r release) *env.Env {
 	programs, source := env.NeedPrograms(t), t.TempDir()
-	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(source, "source.tar"), release)
+	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(source, "source.tar"), r.commit)
 	run(t, source, "tar", "-xf", "source.tar")
-	run(t, source, "go", "build", "-ldflags=-s -w", "-o", "bin/", "./cmd/helm-operator")
+	commands := []env.Command{{Program: "helm-operator"}}
+	if r.hasRevisions {
+		commands = append(commands, env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
+	}
 	crds := filepath.Join(source, "config", "crd")
 	e := env.New(t, cluster.Options{Nodes: 2}, filepath.Join(crds, "bases"), filepath.Join(crds, "oda", "bases"), env.IstioCRDs(t)).In(t, "team")
 
 	t.Setenv("DATAPOWER_BIN", filepath.Join(source, "bin"))
-	operator := e.Start(env.Command{Program: "helm-operator", Args: []string{"--watches-file=" + filepath.Join(source, "watches.yaml")}})
+	for _, command := range commands {
+		run(t, source, "go", "build", "-ldflags=-s -w", "-o", "bin/", "./cmd/"+command.Program)
+		command.Args = append(command.Args, "--watches-file="+filepath.Join(source, "watches.yaml"))
+		defer e.Start(command).Stop(syscall.SIGTERM)
+	}
 	t.Setenv("DATAPOWER_BIN", programs)
 
 	e.Apply(service)
@@ -122,8 +179,24 @@ func deployWith(t *testing.T, release string) *env.Env {
 	e.Says("exposedapi/orders", "Deployed", "True")
 	e.Becomes("sts/gw", ".status.readyReplicas", "2")
 	e.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":1234}}`)
-	operator.Stop(syscall.SIGTERM)
+	if r.hasRevisions {
+		storeRevisions(e)
+	}
 	return e
+}
+
+// storeRevisions leaves the two pods of gw on different revisions, and adds a service with a DataPowerRollout.
+func storeRevisions(e *env.Env) {
+	before := e.Field("pod/gw-1", uid)
+	e.Patch("cm/shop", `{"data":{"shop.cfg":"top; configure terminal;\nlogging category shop\n"}}`)
+	e.Changes("pod/gw-1", uid, before)
+	e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "1 2")
+	require.NotEqual(e, filesOf(e, "gw-0"), filesOf(e, "gw-1"))
+
+	e.Apply(gatedService)
+	e.There("sts/gated")
+	e.There("dpr/" + e.Changes("sts/gated", ".status.updateRevision", ""))
+	e.There("pod/gated-0")
 }
 
 func run(t *testing.T, dir string, command ...string) {
