@@ -4,11 +4,13 @@
 set -euo pipefail
 name=${1:?usage: download.sh NAME [LINK]}
 
-# Programs in Go need no other package, and kubernetes-server would bring the node's programs.
+# Programs in Go need no other package. Without this option, kubernetes-server would also install kubernetes-node.
 options=--no-deps
 case $name in
   kubernetes-1.34) packages='kubernetes-server=1.34.3 kubernetes-client=1.34.3' ;;
   kubernetes-1.30) packages='kubernetes-server=1.30.3 kubernetes-client=1.30.3' ;;
+  kubernetes-node-1.34) packages=kubernetes-node=1.34.3 ;;
+  kubernetes-node-1.30) packages=kubernetes-node=1.30.3 ;;
   helm-3) packages=kubernetes-helm=3.19.0 ;;
   helm-4) packages=kubernetes-helm=4.2.0 ;;
   golangci-lint) packages=golangci-lint=2.12.2 ;;

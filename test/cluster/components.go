@@ -1,7 +1,11 @@
 package cluster
 
 import (
+	"context"
 	"fmt"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster/node"
 )
@@ -88,6 +92,21 @@ func (c *Cluster) apiServerArgs() []string {
 		args = append(args, "--audit-policy-file="+auditPolicy, "--audit-log-path="+auditLog, "--audit-log-mode=blocking", "--audit-log-maxsize=0")
 	}
 	return append(args, c.options.APIServerArgs...)
+}
+
+// betaPolicyVersions matches the versions in which MutatingAdmissionPolicy is beta, and thus off by default.
+var betaPolicyVersions = regexp.MustCompile(`v1\.3[45]\.`)
+
+// mutatingPolicyArgs returns the flags with which the API server serves MutatingAdmissionPolicy, which tests use.
+func (c *Cluster) mutatingPolicyArgs(ctx context.Context) []string {
+	// If the program cannot run, its start fails next and reports the reason with the log.
+	version, _ := exec.CommandContext(ctx, filepath.Join(c.options.BinDir, kubeAPIServer), "--version").Output()
+	if !betaPolicyVersions.Match(version) {
+		return nil
+	}
+	return []string{
+		"--feature-gates=MutatingAdmissionPolicy=true", "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
+	}
 }
 
 func (c *Cluster) controllerManagerArgs() []string {

@@ -113,7 +113,10 @@ func (c *Cluster) prepareDirs() (err error) {
 // start brings the components up in the order in which they need each other: kube-controller-manager ends when it starts before the
 // API server has made its RBAC roles, which is what /readyz waits for.
 func (c *Cluster) start(ctx context.Context) error {
-	if err := errors.Join(c.launch(etcd, etcdArgs), c.launch(kubeAPIServer, c.apiServerArgs())); err != nil {
+	if err := c.launch(etcd, etcdArgs); err != nil {
+		return err
+	}
+	if err := c.launch(kubeAPIServer, append(c.mutatingPolicyArgs(ctx), c.apiServerArgs()...)); err != nil {
 		return err
 	}
 	err := c.await(ctx, kubeAPIServer+" is ready", func(ctx context.Context) error {

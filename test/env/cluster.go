@@ -21,11 +21,7 @@ func NeedCluster(t testing.TB) string {
 	if os.Getenv("DATAPOWER_UNIT_TESTS") != "" {
 		t.Skip("needs Kubernetes: make test runs it")
 	}
-	sets := []binaries.Set{binaries.ControlPlane}
-	if _, err := binaries.Find(binaries.RealNode()...); err == nil && os.Getenv("E2E") == "1" {
-		sets = binaries.RealNode() // for the kubectl of the node's version
-	}
-	dir, err := binaries.Find(sets...)
+	dir, err := binaries.Find(binaries.ControlPlane)
 	if errors.Is(err, binaries.ErrMissing) && os.Getenv(binaries.EnvDir) == "" {
 		t.Skip(err)
 	}
@@ -42,7 +38,6 @@ func StartCluster(t testing.TB, options cluster.Options) *cluster.Cluster {
 	if options.BinDir == "" {
 		options.BinDir = NeedCluster(t)
 	}
-	options.APIServerArgs = append(policyArgs(t, options.BinDir), options.APIServerArgs...)
 	if options.Progress == nil {
 		options.Progress = func(line string) { t.Log(line) }
 	}

@@ -118,7 +118,8 @@ func RepositoryRoot(dir string) (string, error) {
 // StateDir is where the repository's cluster and the links to its programs live.
 func StateDir(root string) string { return filepath.Join(root, ".cluster") }
 
-// BinDir is where Build links the programs of the sets. A real node has a directory of its own, because its Kubernetes differs.
+// BinDir is where Build links the programs of the sets. A real node has a directory of its own, so that it can run
+// beside simulated nodes with another version of Kubernetes.
 func BinDir(root string, sets ...Set) string {
 	if forRealNode(sets) {
 		return filepath.Join(StateDir(root), "node-bin")

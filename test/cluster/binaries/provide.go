@@ -12,14 +12,16 @@ import (
 	"strings"
 )
 
-// EnvVersion is the environment variable that chooses the Kubernetes of simulated nodes: a minor version that hack/download.sh
-// pins, or "source" for the one of tools/kubernetes. A real node always has the latter.
+// EnvVersion is the environment variable that chooses the version of Kubernetes: a minor version that
+// hack/download.sh pins, or "source" to compile the version of tools/kubernetes.
 const EnvVersion = "KUBERNETES"
 
 const (
 	defaultVersion = "1.34"
 	fromSource     = "source"
 )
+
+var errDownload = errors.New("download Kubernetes")
 
 // Build returns the directory of up-to-date programs: the one that EnvDir names, unchecked for its versions, else BinDir of the
 // repository at root. That holds links into the user's cache folder, so a new clone downloads and compiles nothing again.
@@ -29,14 +31,14 @@ func Build(ctx context.Context, root string, progress func(line string), sets ..
 		return Find(sets...)
 	}
 	dir := BinDir(root, sets...)
-	if version := os.Getenv(EnvVersion); !forRealNode(sets) && version != fromSource {
-		downloaded, err := download(ctx, root, cmp.Or(version, defaultVersion), progress)
-		if err == nil {
-			sets, err = []Set{notDownloaded}, link(downloaded, dir, downloadable)
-		} else if version == "" {
-			err = context.Cause(ctx) // compile instead
-		}
-		if err != nil {
+	if version := os.Getenv(EnvVersion); version != fromSource {
+		remaining, err := linkDownloads(ctx, root, cmp.Or(version, defaultVersion), sets, progress)
+		switch {
+		case err == nil:
+			sets = remaining
+		case version == "" && errors.Is(err, errDownload) && ctx.Err() == nil:
+			// The caller asked for no particular version, so all programs are compiled instead.
+		default:
 			return "", err
 		}
 	}
@@ -52,19 +54,40 @@ func Build(ctx context.Context, root string, progress func(line string), sets ..
 	return dir, nil
 }
 
-// download returns the directory of a downloaded Kubernetes.
-func download(ctx context.Context, root, version string, progress func(string)) (string, error) {
+// linkDownloads downloads the programs of Kubernetes that the sets contain, and links them from BinDir. It returns the
+// sets that still have to be compiled.
+func linkDownloads(ctx context.Context, root, version string, sets []Set, progress func(string)) ([]Set, error) {
+	type source struct {
+		name     string
+		programs Set
+	}
+	sources, remaining := []source{{"kubernetes-" + version, downloadable}}, []Set{notDownloaded}
+	if forRealNode(sets) {
+		sources, remaining = append(sources, source{"kubernetes-node-" + version, Kubelet}), append(remaining, NodeTools)
+	}
+	for _, s := range sources {
+		downloaded, err := download(ctx, root, s.name, progress)
+		if err != nil {
+			return nil, fmt.Errorf("%w %s (%s=%s compiles the newest instead): %w",
+				errDownload, version, EnvVersion, fromSource, err)
+		}
+		if err := link(downloaded, BinDir(root, sets...), s.programs); err != nil {
+			return nil, err
+		}
+	}
+	return remaining, nil
+}
+
+// download runs hack/download.sh for a name, and returns the directory of the programs.
+func download(ctx context.Context, root, name string, progress func(string)) (string, error) {
 	var messages bytes.Buffer
-	cmd := exec.CommandContext(ctx, filepath.Join(root, "hack", "download.sh"), "kubernetes-"+version)
+	cmd := exec.CommandContext(ctx, filepath.Join(root, "hack", "download.sh"), name)
 	cmd.Stderr, cmd.WaitDelay = &messages, killDelay
 	dir, err := cmd.Output()
 	for line := range strings.Lines(messages.String()) {
 		progress(strings.TrimSpace(line))
 	}
-	if err != nil {
-		return "", fmt.Errorf("download Kubernetes %s (%s=%s compiles the newest instead): %w", version, EnvVersion, fromSource, err)
-	}
-	return strings.TrimSpace(string(dir)), nil
+	return strings.TrimSpace(string(dir)), err
 }
 
 // link points to the programs of a set from dir. It replaces each link in one step, because tests may be using them.

@@ -11,11 +11,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// fakeConda installs empty programs into its --prefix.
+// fakeConda installs the programs of the requested packages into its --prefix, as empty files.
 const fakeConda = `#!/bin/sh
+case "$*" in
+*kubernetes-node=*) programs="kubelet kube-proxy" ;;
+*) programs="kube-apiserver kube-controller-manager kube-scheduler kubectl" ;;
+esac
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$2/bin"
-for name in kube-apiserver kube-controller-manager kube-scheduler kubectl; do
+for name in $programs; do
 	: > "$2/bin/$name"; chmod 755 "$2/bin/$name"
 done
 `
@@ -86,14 +90,29 @@ func TestWithoutADownloadKubernetesIsCompiledUnlessAVersionWasAskedFor(t *testin
 	}
 }
 
-func TestARealNodeHasTheCompiledKubernetesBesideTheChosenOne(t *testing.T) {
-	root := downloading(t)
-	write(t, fakeConda, 0o755, root, "path", "conda")
-	t.Setenv(EnvVersion, "1.30")
-	simulated, err := Build(t.Context(), root, quiet, ControlPlane)
-	require.NoError(t, err)
-	node, err := Build(t.Context(), root, quiet, RealNode()...)
-	require.NoError(t, err)
-	assert.Contains(t, target(t, simulated, "kube-apiserver"), "/kubernetes-1.30")
-	assert.Contains(t, target(t, node, "kube-apiserver"), "/compiled-")
+func TestARealNodeHasOneVersionOfKubernetesBesideThatOfSimulatedNodes(t *testing.T) {
+	const withoutNodePackage = fakeConda + `[ "$programs" != "kubelet kube-proxy" ]`
+	for name, c := range map[string]struct{ version, client, server, kubelet string }{
+		"the default":           {"", fakeConda, "/kubernetes-1.34", "/kubernetes-node-1.34"},
+		"a chosen version":      {"1.30", fakeConda, "/kubernetes-1.30", "/kubernetes-node-1.30"},
+		"source":                {"source", fakeConda, "/compiled-", "/compiled-"},
+		"only half is provided": {"", withoutNodePackage, "/compiled-", "/compiled-"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			root := downloading(t)
+			write(t, c.client, 0o755, root, "path", "conda")
+			t.Setenv(EnvVersion, "1.30")
+			simulated, err := Build(t.Context(), root, quiet, ControlPlane)
+			require.NoError(t, err)
+			t.Setenv(EnvVersion, c.version)
+			node, err := Build(t.Context(), root, quiet, RealNode()...)
+			require.NoError(t, err)
+
+			assert.Empty(t, missingIn(node, RealNode()...))
+			assert.Contains(t, target(t, node, "kube-apiserver"), c.server)
+			assert.Contains(t, target(t, node, "kubelet"), c.kubelet)
+			assert.Contains(t, target(t, node, "kube-proxy"), c.kubelet)
+			assert.Contains(t, target(t, simulated, "kube-apiserver"), "/kubernetes-1.30")
+		})
+	}
 }

@@ -48,7 +48,7 @@ Flags:
 %s
 The environment variable ` + binaries.EnvDir + ` names a directory with ready-made programs to use instead of building
 them. The state lives in .cluster of the repository; the administrator's kubeconfig is .cluster/kubeconfig.
-` + binaries.EnvVersion + ` chooses the version for simulated nodes: 1.30, 1.34 or source (compiled, as for a real node).
+` + binaries.EnvVersion + ` chooses the version of Kubernetes: 1.30, 1.34 (the default) or source (compiled).
 `
 
 func main() {
