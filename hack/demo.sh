@@ -59,22 +59,6 @@ install_crds() {
   kubectl wait --for=condition=Established --timeout=60s -f config/crd/bases >/dev/null
 }
 
-# load_image ARCHIVE: load an image into the nodes of an existing cluster.
-load_image() {
-  local context
-  context=$(kubectl config current-context)
-  if [ -n "${LOAD_IMAGE:-}" ]; then
-    # shellcheck disable=SC2086 # a command with its arguments
-    show $LOAD_IMAGE "$1"
-  elif [[ $context == kind-* ]]; then
-    show kind load image-archive "$1" --name "${context#kind-}"
-  elif [ "$context" = minikube ]; then
-    show minikube image load "$1"
-  else
-    fail "how do images come to the nodes of $context? Set LOAD_IMAGE to a command that takes an archive, for example LOAD_IMAGE='k3s ctr images import'"
-  fi
-}
-
 repair_service() {
   title "Delete the Service of $1: the operator creates it again"
   local uid
@@ -134,10 +118,14 @@ fi
 
 if [ "$mode" = existing ]; then
   title "Install the operator in the cluster $(kubectl config current-context)"
+  loader=$(image_loader)
   install_crds
-  load_image dist/datapower-operator.tar
-  load_image dist/datapower-gateway-standin.tar
+  for archive in dist/datapower-operator.tar dist/datapower-gateway-standin.tar; do
+    # shellcheck disable=SC2086 # a command with its arguments
+    show $loader $archive
+  done
   show kubectl apply --server-side -f - < <(IMAGE=datapower-operator:${VERSION:-0.1.0} hack/manifests.sh)
+  short_version_list
   show kubectl -n datapower-system rollout status deployment/datapower-operator --timeout=3m
   new_namespace
 
@@ -177,6 +165,8 @@ fi
 hack/operator.sh stop
 title "Install the CRDs and start the operator (helm-operator and sidecar, on this machine)"
 install_crds
+need_namespace
+short_version_list
 show hack/operator.sh start
 new_namespace
 

@@ -1,87 +1,155 @@
 #!/usr/bin/env bash
-# End-to-end tests in real pods on a real node: the installation by manifests and Helm, then by OLM. Needs root and
-# Debian, and installs packages. Builds stay in dist/; a cluster's state is in .e2e while it runs.
-#   E2E_ONLY=manifests|olm   only one of the two; they can run side by side
-#   E2E_FULL=1               also the slow steps
-#   E2E_KEEP=1               keep the cluster of the last test
+# e2e.sh [local|existing]: runs the end-to-end tests in real pods. They install the operator by manifests and Helm, and
+# then by OLM.
+#   local     starts a cluster with a real node in .e2e. This needs root and Debian, and installs packages
+#   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
+#             into the cluster's nodes; kind, minikube and the real node need none
+# Environment variables:
+#   E2E_ONLY=manifests|olm   runs only one of the two tests
+#   E2E_FULL=1               also runs the slow steps
+#   E2E_KEEP=1               keeps the local cluster
 set -euo pipefail
-root=$(cd "$(dirname "$0")/.." && pwd)
-cd "$root"
-state=$root/.e2e/${E2E_ONLY:-all}
-out=$root/dist/e2e
-arch=$(go env GOARCH)
-begin=$SECONDS
+cd "$(dirname "$0")/.."
+mode=${1:-local}
+out=$PWD/dist/e2e
+users_kubectl=$(command -v kubectl || true) # before lib.sh puts the local cluster's kubectl on the PATH
+# shellcheck source=hack/lib.sh
+. hack/lib.sh
 
-case ${E2E_ONLY:-olm} in
-  manifests | olm) ;;
-  *) echo "E2E_ONLY is '$E2E_ONLY': set it to manifests or olm, or leave it out for both" >&2 && exit 2 ;;
-esac
+step() { printf '\n[%4ds] %s\n' "$SECONDS" "$*"; }
 
-say() { printf '\n[%4ds] %s\n' "$((SECONDS - begin))" "$*"; }
+refuse() {
+  printf '%s\n' "$*" >&2
+  exit 2
+}
 
-if [ "$(id -u)" != 0 ]; then
-  if [ -n "${CI:-}" ]; then
-    echo "the end-to-end tests need root: a node has namespaces, mounts and cgroups of its own" >&2
-    exit 1
+kubectl() { "$DATAPOWER_KUBECTL" "$@"; }
+
+start_local_cluster() {
+  if [ "$(id -u)" != 0 ]; then
+    [ -z "${CI:-}" ] || fail "The real node needs root. Run sudo make e2e, or make e2e CLUSTER=existing."
+    say "NOT RUN: the real node needs root. Run sudo make e2e, or make e2e CLUSTER=existing."
+    exit 0
   fi
-  echo "NOT RUN: the end-to-end tests need root (a node has namespaces, mounts and cgroups of its own): sudo make e2e"
-  exit 0
-fi
+  step "a cluster with a real node"
+  make need-node
+  state=$PWD/.e2e/${E2E_ONLY:-all}
+  trap stop_local_cluster EXIT
+  bin/cluster down --dir "$state" >/dev/null
+  bin/cluster up --real-node --dir "$state"
+  KUBECONFIG=$state/kubeconfig
+  DATAPOWER_KUBECTL=${DATAPOWER_CLUSTER_BIN:-$PWD/.cluster/node-bin}/kubectl
+  LOAD_IMAGE=$(LOAD_IMAGE='' image_loader)
+}
 
-say "programs of the node"
-make need-node
-bin/cluster build --real-node
-
-cluster() { bin/cluster "$@" --dir "$state"; }
-stop() {
+stop_local_cluster() {
   if [ -n "${E2E_KEEP:-}" ]; then
-    say "the cluster stays: export KUBECONFIG=$state/kubeconfig; stop it with bin/cluster down --dir $state"
+    step "The cluster keeps running: export KUBECONFIG=$state/kubeconfig. Stop it with bin/cluster down --dir $state"
   else
-    cluster down
+    bin/cluster down --dir "$state"
   fi
 }
-trap stop EXIT
-cluster down >/dev/null
 
-export DATAPOWER_BIN=$root/bin E2E=1 KUBECONFIG=$state/kubeconfig
+use_existing_cluster() {
+  DATAPOWER_KUBECTL=$users_kubectl
+  [ -n "$DATAPOWER_KUBECTL" ] || refuse "kubectl is not on the PATH. Install it."
+  kubectl get --raw /readyz --request-timeout=20s >/dev/null ||
+    refuse "The cluster of $KUBECONFIG does not respond. Set KUBECONFIG, or create a cluster with 'kind create cluster'."
+  LOAD_IMAGE=$(image_loader)
+  step "the cluster $(kubectl config current-context)"
+  # KUBECONFIG may be a list of files, and the user may switch its context during the run.
+  pinned=$(mktemp)
+  trap 'rm -f "$pinned"' EXIT
+  kubectl config view --minify --flatten >"$pinned"
+  KUBECONFIG=$pinned
+  kubectl config set-context --current --namespace=default >/dev/null
+}
 
-if [ "${E2E_ONLY:-manifests}" = manifests ]; then
-  say "images"
+# The tests delete the CRDs of the operator, of OLM and of OpenShift, and with them all resources of these kinds. They
+# also delete namespaces with common names, and give the simulator the names of IBM's images.
+need_empty_cluster() {
+  local namespaces crds used
+  namespaces=$(kubectl get namespaces --output=name)
+  crds=$(kubectl get customresourcedefinitions --output=name)
+  used=$(
+    grep -vE '/(default|kube-.*|local-path-storage)$' <<<"$namespaces" || true
+    grep -E '\.(datapower\.ibm\.com|operators\.coreos\.com|openshift\.io)$' <<<"$crds" || true
+  )
+  [ -z "$used" ] || refuse "The cluster $(kubectl config current-context) is in use. The end-to-end tests delete" \
+    "namespaces and CRDs, so they need an empty cluster. Create one, for example with 'kind create cluster'." \
+    "This cluster has:"$'\n'"$used"
+}
+
+need_prerequisites() {
+  local kinds classes
+  kinds=$(kubectl api-resources --api-group=admissionregistration.k8s.io --output=name)
+  [[ $kinds == *mutatingadmissionpolicies* ]] || refuse "The cluster does not serve MutatingAdmissionPolicy." \
+    "Use Kubernetes 1.36 or later, or enable the feature gate and admissionregistration.k8s.io/v1beta1 in 1.34 or 1.35."
+  classes=$(kubectl get storageclasses)
+  [[ $classes == *'(default)'* ]] || refuse "The cluster has no default StorageClass. Create one."
+  hack/need.sh redis-server redis-server
+  command -v redis-server >/dev/null || refuse "The simulator's image needs redis-server for peering. Install it."
+}
+
+build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
+
+# build_previous builds the version from which the test upgrades: the newest tag, or else the commit in test/e2e/previous.
+build_previous() {
+  local previous
+  previous=$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)
+  if ! git cat-file -e "$previous^{commit}" 2>/dev/null; then
+    say "This checkout lacks $previous, so the upgrade is not tested. Run git fetch --unshallow." >&2
+    [ -z "${CI:-}" ] || exit 1
+    return
+  fi
+  mkdir -p "$out/previous"
+  git archive "$previous" | tar -x -C "$out/previous"
+  build_operator --repository="$out/previous" --output="$out/previous.tar" --version=previous
+  # These are the images that the samples of the previous version select.
+  LAYOUT=2018 test/gateway/image/build.sh "$out/simulator-2018.tar" \
+    cp.icr.io/cp/datapower/datapower-{nonprod:10.6.0.10sr1,deved:10.6.5.0}
+  export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
+}
+
+test_manifests() {
+  local archive
+  step "images"
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
-  image() { bin/image --arch="$arch" "$@"; } # builds are reproducible
-  image --repository=. --output="$out/operator.tar" --version=0.1.0
+  build_operator --repository=. --output="$out/operator.tar" --version=0.1.0
   export E2E_IMAGE=datapower-operator:0.1.0
-
-  # The previous version: the last release, before the first one a commit that test/e2e/previous names.
-  previous=$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)
-  if git cat-file -e "$previous^{commit}" 2>/dev/null; then
-    mkdir -p "$out/previous"
-    git archive "$previous" | tar -x -C "$out/previous"
-    image --repository="$out/previous" --output="$out/previous.tar" --version=previous
-    # The images that its samples select.
-    LAYOUT=2018 test/gateway/image/build.sh "$out/simulator-2018.tar" cp.icr.io/cp/datapower/datapower-{nonprod:10.6.0.10sr1,deved:10.6.5.0}
-    export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
-  else
-    echo "this checkout lacks $previous, so the upgrade is not tested: run git fetch --unshallow" >&2
-    [ -z "${CI:-}" ] || exit 1
-  fi
-
-  say "installation by manifests"
-  archives=()
-  for archive in "$out"/*.tar; do archives+=(--image "$archive"); done
-  cluster up --real-node "${archives[@]}"
+  build_previous
+  for archive in "$out"/*.tar; do
+    $LOAD_IMAGE "$archive"
+  done
+  step "installation by manifests and Helm"
   bin/testrun e2e ./test/e2e/gateways ./test/e2e/manifests -timeout=60m
-fi
+}
 
-if [ "${E2E_ONLY:-olm}" = olm ]; then
-  say "the Operator Lifecycle Manager"
+test_olm() {
+  step "the Operator Lifecycle Manager"
   tools/olm/images.sh
   test/gateway/image/build.sh dist/olm/simulator.tar
-  cluster down
-  cluster up --real-node
-  say "installation by OLM"
+  step "installation by OLM"
   bin/testrun e2e ./test/e2e/olm
-fi
-say "done"
+}
+
+case ${E2E_ONLY:-olm} in
+  manifests | olm) ;;
+  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to manifests or olm, or leave it out to run both." ;;
+esac
+case $mode in
+  local) start_local_cluster ;;
+  existing) use_existing_cluster ;;
+  *) refuse "CLUSTER is '$mode'. Set it to local or existing." ;;
+esac
+export DATAPOWER_BIN=$PWD/bin DATAPOWER_KUBECTL LOAD_IMAGE E2E=1
+
+need_empty_cluster
+need_prerequisites
+for test in ${E2E_ONLY:-manifests olm}; do
+  "test_$test"
+  need_empty_cluster # each test removes what it created
+done
+step "done"

@@ -19,6 +19,33 @@ need_cluster() {
   kubectl get --raw /readyz >/dev/null 2>&1 || fail "the API server of $KUBECONFIG does not answer: start the local cluster with 'make cluster-up' or set KUBECONFIG"
 }
 
+# image_loader prints the command that loads an image archive into the nodes of the cluster of KUBECONFIG.
+image_loader() {
+  local context folder
+  context=$(kubectl config current-context)
+  folder=$(dirname "$KUBECONFIG")
+  if [ -n "${LOAD_IMAGE:-}" ]; then
+    say "$LOAD_IMAGE"
+  elif [[ $context == kind-* ]]; then
+    say "kind load image-archive --name ${context#kind-}"
+  elif [ "$context" = minikube ]; then
+    say "minikube image load"
+  elif [ -S "$folder/run/node/containerd.sock" ]; then # the real node of bin/cluster
+    say "bin/cluster load --dir ${folder#"$PWD"/}"
+  else
+    fail "Cannot load images into the nodes of the cluster $context. Set LOAD_IMAGE to a command that takes an image" \
+      "archive, for example LOAD_IMAGE='k3s ctr images import'."
+  fi
+}
+
+# short_version_list switches the short list of versions on, unless the cluster has chart values already.
+short_version_list() {
+  local name=datapower-operator-chart-values
+  kubectl -n datapower-system get configmap $name >/dev/null 2>&1 ||
+    kubectl -n datapower-system create configmap $name \
+      --from-literal='datapowerservice.yaml=catalogue: {listOlderVersions: false}'
+}
+
 # need_namespace creates the namespace for the certificates of the sidecar's webhooks.
 need_namespace() {
   kubectl create namespace datapower-system --dry-run=client -o yaml | kubectl apply -f - >/dev/null

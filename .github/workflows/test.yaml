@@ -26,8 +26,25 @@ jobs:
         run: sudo make need-slow
       - run: make ${{ matrix.target }}
 
+  # The tests in real pods: installation by manifests and Helm, and by OLM.
+  kind:
+    strategy:
+      fail-fast: false
+      matrix:
+        test: [manifests, olm]
+    runs-on: ubuntu-24.04 # has Docker
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with: {fetch-depth: 0, persist-credentials: false} # the test upgrades from an earlier release
+      - uses: ./.github/actions/setup
+      - run: sudo hack/need.sh redis-server redis-server busybox-static busybox
+      - run: go install sigs.k8s.io/kind@v0.33.0 # its default node has Kubernetes 1.37
+      - run: kind create cluster --wait 5m
+      - run: make e2e CLUSTER=existing E2E_ONLY=${{ matrix.test }}
+
   # The real node needs root and cgroup v1, which GitHub's own runners lack. Code from forks never runs on this machine.
-  e2e:
+  real-node:
     if: vars.E2E_RUNNER != '' && (github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name == github.repository)
     runs-on: ${{ vars.E2E_RUNNER }}
     timeout-minutes: 90
@@ -35,4 +52,4 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: ./.github/actions/setup
-      - run: make test-node e2e
+      - run: make test-node e2e KUBERNETES=source

@@ -2,14 +2,13 @@ GATEWAY_ARCHIVE ?= dist/datapower-gateway-standin.tar
 
 ##@ Real pods
 
-# The long compilations of make e2e, which .ci/run does before it starts tests side by side.
 .PHONY: e2e-programs
-e2e-programs: $(BIN)/cluster image-olm
+e2e-programs: $(BIN)/cluster image-olm ## Download and compile the programs of make e2e in advance
 	$< build --real-node
 
 .PHONY: e2e
-e2e: $(BIN)/testrun $(BIN)/image $(BIN)/helm $(BIN)/cluster ## Install by manifests, by Helm and by OLM on a real node, in real pods; root on Debian. E2E_ONLY=manifests|olm
-	hack/e2e.sh
+e2e: $(BIN)/testrun $(BIN)/image $(BIN)/helm $(BIN)/cluster ## Install by manifests, Helm and OLM in real pods; root on Debian, or CLUSTER=existing. E2E_ONLY=manifests|olm
+	hack/e2e.sh $(CLUSTER)
 
 .PHONY: e2e-full
 e2e-full: ## make e2e with all conformance steps, and the previous version's faults

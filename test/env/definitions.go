@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 )
 
 // restrictedV2 has OpenShift's constraints for ordinary pods as admission policies, and says for which namespaces they hold.
@@ -20,6 +22,13 @@ func (e *Env) BecomeOpenShift(repository string) {
 	e.Apply(openShift(e, repository)+"---\n"+e.Policies(restrictedV2), "--server-side")
 	e.Says("crd/securitycontextconstraints.security.openshift.io", "Established", "True")
 	e.Says("crd/routes.route.openshift.io", "Established", "True")
+}
+
+// RemoveOpenShift deletes what [Env.BecomeOpenShift] installed.
+func (e *Env) RemoveOpenShift(repository string) {
+	e.Helper()
+	_, err := e.TryKubectl(openShift(e, repository)+"---\n"+e.Policies(restrictedV2), "delete", "--filename=-")
+	require.NoError(e, err)
 }
 
 // BecomeProject gives the namespace a range of user IDs, as OpenShift does. It waits until the rules of [Env.BecomeOpenShift]

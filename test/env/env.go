@@ -75,7 +75,7 @@ func Connect(t testing.TB, kubeconfig string) *Env {
 	require.NoError(t, err)
 	cached := memory.NewMemCacheClient(discover)
 	kinds := restmapper.NewDeferredDiscoveryRESTMapper(cached)
-	kubectl := os.Getenv("DATAPOWER_KUBECTL") // for a user's own cluster
+	kubectl := os.Getenv("DATAPOWER_KUBECTL") // hack/e2e.sh and hack/conformance.sh set it
 	if kubectl == "" {
 		kubectl = filepath.Join(NeedCluster(t), "kubectl")
 	}

@@ -7,13 +7,15 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/flowcontrol"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Journey is a test in phases on a cluster with a real node. Each phase begins where the one before has ended.
+// Journey is a test in phases on a cluster that runs pods. Each phase begins where the one before has ended.
 type Journey struct {
 	*Env
 	timings []string
@@ -24,8 +26,9 @@ func NewJourney(t *testing.T) *Journey {
 	t.Helper()
 	kubeconfig := os.Getenv("KUBECONFIG")
 	if os.Getenv("E2E") != "1" || kubeconfig == "" {
-		t.Skip("needs a real node: run make e2e, or set E2E=1 and KUBECONFIG to that of `cluster up --real-node`")
+		t.Skip("needs a cluster that runs pods: run make e2e")
 	}
+	klog.SetLogger(logr.Discard()) // port forwarding logs an error for each connection that a gateway closes
 	j := &Journey{Env: Connect(t, kubeconfig)}
 	// Waits poll, and the pods need the CPU.
 	config := rest.CopyConfig(j.Config)

@@ -3,6 +3,8 @@ package node
 import (
 	"bufio"
 	"context"
+	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -112,15 +114,34 @@ func TestTheProxyConnectsAndLosesNothingThatCameWithTheRequest(t *testing.T) {
 	require.NoError(t, conn.Close())
 }
 
+// dialThroughNode connects to a TCP address through the socket in a node's directory, as the API server does.
+func dialThroughNode(ctx context.Context, dir, address string) (net.Conn, error) {
+	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", filepath.Join(dir, EgressSocket))
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrNotRunning, err)
+	}
+	answer := make([]byte, len(established))
+	if _, err = fmt.Fprintf(conn, "CONNECT %s HTTP/1.1\r\nHost: %s\r\n\r\n", address, address); err == nil {
+		_, err = io.ReadFull(conn, answer)
+	}
+	if err == nil && string(answer) != established {
+		err = fmt.Errorf("the node's proxy answers %q", answer)
+	}
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("connect to %s: %w", address, err), conn.Close())
+	}
+	return conn, nil
+}
+
 func TestDialConnectsThroughTheNodesSocket(t *testing.T) {
 	dir := t.TempDir()
-	_, err := Dial(t.Context(), dir, "127.0.0.1:1")
+	_, err := dialThroughNode(t.Context(), dir, "127.0.0.1:1")
 	require.ErrorIs(t, err, ErrNotRunning)
 	listener, err := net.Listen("unix", filepath.Join(dir, EgressSocket))
 	require.NoError(t, err)
 	served := make(chan error, 1)
 	go func() { served <- serveEgress(listener) }()
-	conn, err := Dial(t.Context(), dir, echo(t))
+	conn, err := dialThroughNode(t.Context(), dir, echo(t))
 	require.NoError(t, err)
 	_, err = io.WriteString(conn, "hello")
 	require.NoError(t, err)
@@ -132,7 +153,7 @@ func TestDialConnectsThroughTheNodesSocket(t *testing.T) {
 	closed, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	require.NoError(t, closed.Close())
-	_, err = Dial(t.Context(), dir, closed.Addr().String())
+	_, err = dialThroughNode(t.Context(), dir, closed.Addr().String())
 	require.ErrorContains(t, err, "connect to "+closed.Addr().String()+": the node's proxy answers \"HTTP/1.1 502")
 	require.NoError(t, listener.Close())
 	require.Error(t, <-served)

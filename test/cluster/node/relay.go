@@ -4,11 +4,9 @@ import (
 	"bufio"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net"
 	"net/http"
-	"path/filepath"
 	"time"
 )
 
@@ -84,25 +82,6 @@ func connectProxy(writer http.ResponseWriter, request *http.Request) {
 
 // established is the proxy's answer to a request that it has connected.
 const established = "HTTP/1.1 200 Connection Established\r\n\r\n"
-
-// Dial connects to a TCP address of the network of the running node whose directory is dir, as the API server does.
-func Dial(ctx context.Context, dir, address string) (net.Conn, error) {
-	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", filepath.Join(dir, EgressSocket))
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrNotRunning, err)
-	}
-	answer := make([]byte, len(established))
-	if _, err = fmt.Fprintf(conn, "CONNECT %s HTTP/1.1\r\nHost: %s\r\n\r\n", address, address); err == nil {
-		_, err = io.ReadFull(conn, answer)
-	}
-	if err == nil && string(answer) != established {
-		err = fmt.Errorf("the node's proxy answers %q", answer)
-	}
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("connect to %s: %w", address, err), conn.Close())
-	}
-	return conn, nil
-}
 
 // pending reads what was buffered with the request, then the connection.
 func pending(buffered *bufio.Reader, conn net.Conn) io.Reader {

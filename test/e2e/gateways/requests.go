@@ -6,16 +6,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/url"
-	"path"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/tools/portforward"
-	"k8s.io/client-go/transport/spdy"
 )
 
 // REST sends a request such as "GET /mgmt/" to a gateway, and records the response. Without one, it returns 0 and the reason.
@@ -56,7 +52,7 @@ func (r *Run) send(pod string, port int, request *http.Request) (int, string) {
 	stop := make(chan struct{})
 	defer close(stop)
 	var err error
-	if request.URL.Host, err = r.forward(pod, port, stop); err != nil {
+	if request.URL.Host, err = r.ForwardPort(pod, port, stop); err != nil {
 		return 0, err.Error()
 	}
 	client := &http.Client{Timeout: time.Minute, Transport: &http.Transport{
@@ -73,28 +69,6 @@ func (r *Run) send(pod string, port int, request *http.Request) (int, string) {
 		return 0, err.Error()
 	}
 	return response.StatusCode, string(body)
-}
-
-// forward returns a local address for a port of a pod, as kubectl port-forward does.
-func (r *Run) forward(pod string, port int, stop <-chan struct{}) (string, error) {
-	transport, upgrader, err := spdy.RoundTripperFor(r.Config)
-	require.NoError(r, err)
-	server, err := url.Parse(r.Config.Host)
-	require.NoError(r, err)
-	server.Path = path.Join("/", server.Path, "api/v1/namespaces", r.Namespace, "pods", pod, "portforward")
-	ready, ended := make(chan struct{}), make(chan error, 1)
-	forwarder, err := portforward.NewOnAddresses(spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, server),
-		[]string{"127.0.0.1"}, []string{fmt.Sprintf("0:%d", port)}, stop, ready, io.Discard, io.Discard)
-	require.NoError(r, err)
-	go func() { ended <- forwarder.ForwardPorts() }()
-	select {
-	case err := <-ended:
-		return "", fmt.Errorf("forwarding to %s: %w", pod, err)
-	case <-ready:
-	}
-	ports, err := forwarder.GetPorts()
-	require.NoError(r, err)
-	return fmt.Sprintf("127.0.0.1:%d", ports[0].Local), nil
 }
 
 // password is that of admin in the guides.

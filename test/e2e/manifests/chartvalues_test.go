@@ -6,8 +6,29 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/mirror"
 )
+
+const (
+	// shortListFlag is the flag of the README's installation that switches the short list of versions on.
+	shortListFlag = "--set=chartValues.datapowerservice.catalogue.listOlderVersions=false"
+
+	runningVersion     = ".status.versions.reconciled"
+	firstListedVersion = ".status.versions.available.versions[0].name"
+)
+
+// shortenVersionList switches the short list of versions on while gateways run, as docs/guides/chart-values.md says.
+func (w *journey) shortenVersionList() {
+	before, running := w.pods(identity), w.Field("dp/gateway", runningVersion)
+	generation := w.Field("statefulset/gateway", ".metadata.generation")
+	assert.NotEqual(w, running, w.Field("dp/gateway", firstListedVersion), "the complete list is the default")
+	w.operator().Kubectl("create", "configmap", config.ChartValuesConfigMap,
+		"--from-literal="+config.ServiceValuesKey+"=catalogue: {listOlderVersions: false}")
+	w.Becomes("dp/gateway", firstListedVersion, running)
+	assert.Equal(w, generation, w.Field("statefulset/gateway", ".metadata.generation"), "the StatefulSet changed")
+	assert.Equal(w, before, w.pods(identity), "gateways were restarted")
+}
 
 // chartValuesByHelm upgrades the Helm release from the packaged chart. The node has the image, which is of another registry
 // than that of the edition production.

@@ -1,5 +1,6 @@
-// Package manifests proves the installation by manifests on a real node, as a user walks it with kubectl: the previous version is
-// installed, gateways run, the operator is upgraded, gone back from and upgraded again, loses its leader and is scraped, gateways pass
-// the conformance steps, and an uninstallation leaves nothing. There is nothing in it but a test, which hack/e2e.sh runs: it wants E2E=1, in
-// KUBECONFIG the cluster of `cluster up --real-node`, and names of images that the node has.
+// Package manifests tests the installation by manifests and by Helm in real pods, with the commands that a user runs.
+// The previous version is installed and runs gateways. The operator is then upgraded, downgraded and upgraded again,
+// loses its leader and is scraped. The gateways pass the conformance steps, and an uninstallation leaves nothing.
+//
+// The package contains only a test. hack/e2e.sh runs it in an empty cluster whose nodes have the images.
 package manifests

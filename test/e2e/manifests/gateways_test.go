@@ -1,14 +1,12 @@
 package manifests_test
 
 import (
-	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -19,8 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/cluster/node"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 )
 
@@ -67,44 +63,43 @@ func (w *journey) sample(from tree, name string, more func(spec map[string]any))
 
 func unchanged(map[string]any) {}
 
-// get makes a request to a pod from its node. The pod has to show a certificate of the CA for a name.
-func (w *journey) get(ca []byte, name, address, path string, authorize func(*http.Request)) (int, []byte) {
+// ask sends a GET request to the REST management interface of a gateway.
+func (w *journey) ask(c certificate, pod, path string) (int, []byte) {
 	w.Helper()
-	roots := x509.NewCertPool()
-	require.True(w, roots.AppendCertsFromPEM(ca))
-	client := &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
-		TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: name, MinVersion: tls.VersionTLS12}, DisableKeepAlives: true,
-		DialContext: func(ctx context.Context, _, address string) (net.Conn, error) {
-			return node.Dial(ctx, cluster.NodeIn(filepath.Dir(w.Kubeconfig)), address)
-		},
-	}}
-	request, err := http.NewRequestWithContext(w.Context(), http.MethodGet, "https://"+address+path, nil)
+	return w.send(c, pod, http.MethodGet, path, "")
+}
+
+// send calls the REST management interface of a gateway as admin. The gateway has to show the given certificate.
+func (w *journey) send(c certificate, pod, method, path, body string) (int, []byte) {
+	w.Helper()
+	stop := make(chan struct{})
+	defer close(stop)
+	address, err := w.ForwardPort(pod, 5554, stop)
 	require.NoError(w, err)
-	authorize(request)
+	roots := x509.NewCertPool()
+	require.True(w, roots.AppendCertsFromPEM(c.cert))
+	client := &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
+		TLSClientConfig:   &tls.Config{RootCAs: roots, ServerName: headless, MinVersion: tls.VersionTLS12},
+		DisableKeepAlives: true,
+	}}
+	request, err := http.NewRequestWithContext(w.Context(), method, "https://"+address+path, strings.NewReader(body))
+	require.NoError(w, err)
+	request.SetBasicAuth("admin", w.password)
 	response, err := client.Do(request)
 	require.NoError(w, err)
 	defer func() { _ = response.Body.Close() }()
-	body, err := io.ReadAll(response.Body)
+	content, err := io.ReadAll(response.Body)
 	require.NoError(w, err)
-	return response.StatusCode, body
-}
-
-// ask calls the REST management interface of a gateway with a password.
-func (w *journey) ask(c certificate, pod, password, path string) (int, []byte) {
-	w.Helper()
-	return w.get(c.cert, headless, w.Field("pod/"+pod, ".status.podIP")+":5554", path, func(r *http.Request) { r.SetBasicAuth("admin", password) })
+	return response.StatusCode, content
 }
 
 // lead makes a gateway the primary of both peerings. It refuses while it lacks data.
 func (w *journey) lead(c certificate, pod string) {
 	w.Helper()
-	address := w.Field("pod/"+pod, ".status.podIP") + ":5554"
 	for _, peering := range []string{"sessions", "limits"} {
 		w.Until(pod+" is the primary of "+peering, func() error {
-			status, body := w.get(c.cert, headless, address, "/mgmt/actionqueue/shop", func(r *http.Request) {
-				r.SetBasicAuth("admin", w.password)
-				r.Method, r.Body = http.MethodPost, io.NopCloser(strings.NewReader(`{"GatewayPeeringSwitchPrimary":{"ObjectName":"`+peering+`"}}`))
-			})
+			action := `{"GatewayPeeringSwitchPrimary":{"ObjectName":"` + peering + `"}}`
+			status, body := w.send(c, pod, http.MethodPost, "/mgmt/actionqueue/shop", action)
 			if status != http.StatusOK && !strings.Contains(string(body), "primary already") {
 				return fmt.Errorf("%d %s", status, body)
 			}
@@ -120,7 +115,7 @@ func (w *journey) linked(shown certificate) error {
 	alive := strings.Fields(w.Kubectl("get", "pods", "--selector=datapower.ibm.com/service=peers", "--output=jsonpath={.items[*].status.podIP}"))
 	slices.Sort(alive)
 	for i := range alive {
-		status, body := w.ask(shown, fmt.Sprintf("peers-%d", i), w.password, "/mgmt/status/shop/GatewayPeeringStatus")
+		status, body := w.ask(shown, fmt.Sprintf("peers-%d", i), "/mgmt/status/shop/GatewayPeeringStatus")
 		type row struct{ Name, Address, LinkStatus string }
 		var answer struct{ GatewayPeeringStatus []row } // there is no single row, which would be no list
 		if err := json.Unmarshal(body, &answer); err != nil || status != http.StatusOK {

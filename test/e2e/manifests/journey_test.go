@@ -3,7 +3,6 @@ package manifests_test
 import (
 	"encoding/base64"
 	"fmt"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -50,7 +49,10 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 		t.Log("E2E_PREVIOUS is empty: the journey begins with this version, nothing is upgraded")
 		w.then = w.now
 	}
-	w.Phase("the previous version is installed", func() { w.At("").Apply(smallRequests); w.install(w.then) })
+	w.Phase("the previous version is installed", func() {
+		w.At("").Apply(w.Policies(smallRequests))
+		w.install(w.then)
+	})
 	w.Phase("gateways run", func() { w.startGateways(shown) })
 	if w.then != w.now {
 		if full && w.Get("configmap/gateway-init") != nil { // it has no revisions
@@ -63,6 +65,7 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 		w.Phase("it is set back to the previous version", func() { w.removePeers(); w.upgrade(w.then, "gateway", "editor") })
 		w.Phase("it is upgraded again", func() { w.upgrade(w.now, "gateway", "editor") })
 	}
+	w.Phase("a chart value shortens the list of versions, and no gateway restarts", w.shortenVersionList)
 	w.Phase("gateways", func() {
 		w.sideBySide(map[string]func(*journey){
 			"peers are updated and scaled":                                     func(w *journey) { w.updateAndScale(shown) },
@@ -86,6 +89,7 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 	w.Phase("chart values change the registry", func() { w.chartValuesByHelm("icr.io/cpopen/datapower/datapower-limited:10.6.0.11") })
 	w.Phase("gateways run on OpenShift as installed", w.openShift)
 	w.Phase("the uninstallation leaves the gateways' data and nothing else", w.uninstall)
+	w.Phase("the objects of the test are removed", w.cleanUp)
 }
 
 // sideBySide runs parts that do not depend on each other. They mostly wait.
@@ -172,9 +176,12 @@ spec:
 	w.Delete("dp/old")
 }
 
-// scrape reads the metrics of all containers as the ServiceMonitor says: with the Service's name in the certificate, the CA of the operator's
-// Secret, and the token of an account that may read metrics.
+// scrape reads the metrics of all containers from another pod, as the ServiceMonitor says: with the Service's name in
+// the certificate, the CA of the operator's Secret, and the token of an account that may read metrics.
 func (w *journey) scrape() {
+	const host = "datapower-operator-metrics." + system + ".svc"
+	const curl = `cat >/tmp/ca.crt; curl --silent --show-error --fail --max-time 30 --cacert /tmp/ca.crt "$@"`
+	w.Kubectl("label", "namespace", shop, "metrics=enabled") // the operator's NetworkPolicy requires it
 	s := w.operator()
 	w.Kubectl("create", "serviceaccount", "scraper")
 	w.Kubectl("create", "clusterrolebinding", "scraper", "--clusterrole=datapower-operator-metrics-reader", "--serviceaccount="+shop+":scraper")
@@ -185,9 +192,13 @@ func (w *journey) scrape() {
 	token, all := w.Kubectl("create", "token", "scraper"), ""
 	for _, address := range addresses {
 		for _, port := range []string{"8443", "8444"} {
-			status, body := w.get(ca, "datapower-operator-metrics."+system+".svc", address+":"+port, "/metrics", func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) })
-			assert.Equal(w, http.StatusOK, status, "%s:%s", address, port)
-			all += string(body)
+			var body string
+			w.Until("the metrics of "+address+":"+port+" are read", func() (err error) { // a new label takes a moment
+				body, err = w.TryKubectl(string(ca), "exec", "--stdin", "gateway-0", "--", "/bin/sh", "-ec", curl, "curl",
+					"--connect-to", "::"+address+":", "--oauth2-bearer", token, "https://"+host+":"+port+"/metrics")
+				return err
+			})
+			all += body + "\n"
 		}
 	}
 	assert.Equal(w, 1, strings.Count(all, `datapower_operator_resources{kind="DataPowerService",phase="Running"} 3`), "the leader counts the services")
@@ -227,10 +238,10 @@ func (w *journey) checkHealth() {
 func (w *journey) byHelm() {
 	const release = "datapower-operator"
 	before, s, chart := w.pods(identity), w.operator(), filepath.Join(w.now.root, "config/chart")
-	s.Helm("", "install", release, chart, "--take-ownership", "--wait")
+	s.Helm("", "install", release, chart, "--take-ownership", "--wait", shortListFlag)
 	s.Helm("", "uninstall", release, "--wait")
 	assert.Equal(w, before, w.pods(identity), "the gateways must outlive the operator")
-	s.Helm("", "install", release, chart, "--wait")
+	s.Helm("", "install", release, chart, "--wait", shortListFlag)
 	s.Helm("", "test", release)
 	w.Delete("service/peers-headless")
 	w.There("service/peers-headless")
@@ -238,6 +249,7 @@ func (w *journey) byHelm() {
 	first := w.In(w, "first")
 	first.Apply(env.Shown(w, "README.md", "gateway.yaml"))
 	first.Ready("gateway")
+	assert.Equal(w, first.Field("dp/gateway", runningVersion), first.Field("dp/gateway", firstListedVersion))
 	w.Kubectl("delete", "namespace", "first")
 }
 
@@ -266,5 +278,12 @@ func (w *journey) uninstall() {
 		}
 		return nil
 	})
-	w.Delete("namespace/"+shop, "clusterrolebinding/scraper")
+}
+
+// cleanUp leaves the cluster empty, so that another test can follow.
+func (w *journey) cleanUp() {
+	w.Kubectl("delete", "namespace/"+shop, "clusterrolebinding/scraper")
+	_, err := w.At("").TryKubectl(w.Policies(smallRequests), "delete", "--filename=-")
+	require.NoError(w, err)
+	w.At("").RemoveOpenShift(w.now.root)
 }

@@ -1,7 +1,7 @@
-// Package olm proves the installation by the Operator Lifecycle Manager on a real node: what `operator-sdk run bundle` and
-// `run bundle-upgrade` do, through a catalogue and its channel, in two install modes, to the uninstallation. There is nothing in it
-// but a test, which wants E2E=1 and in KUBECONFIG the cluster of `cluster up --real-node`.
+// Package olm tests the installation by the Operator Lifecycle Manager in real pods. It does what `operator-sdk run
+// bundle` and `run bundle-upgrade` do, through a catalogue and its channel, in two install modes, and then uninstalls.
 //
-// There is no registry. OLM pulls images by digest only when the node lacks them, so all images of the test are named by digest and
-// given to the node before.
+// The package contains only a test. hack/e2e.sh runs it in an empty cluster, and sets LOAD_IMAGE to the command that
+// loads an image archive into the nodes. There is no registry: OLM does not pull an image that is named by digest if
+// the node has it, so the test names all images by digest and loads them first.
 package olm

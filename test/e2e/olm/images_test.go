@@ -13,9 +13,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/cluster/node"
 )
 
 // images are the references, by digest, of what the node has.
@@ -48,8 +45,7 @@ const byDigest = "@sha256:"
 func (w *journey) load(archive, part string) string {
 	w.Helper()
 	require.FileExists(w, archive, "make e2e builds it")
-	said, err := node.Load(w.Context(), cluster.NodeIn(filepath.Dir(w.Kubeconfig)), archive)
-	require.NoError(w, err, said)
+	w.run("", "sh", "-c", `${LOAD_IMAGE:?run make e2e} "$0"`, archive)
 	return w.named(archive, part)
 }
 

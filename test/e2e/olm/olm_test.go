@@ -77,7 +77,10 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 		w.Delete("namespace/" + everywhere)
 		w.Until("nothing of the operator is left", w.leftovers)
 	})
-	w.Phase("OLM is removed", func() { w.removeLifecycleManager(has) })
+	w.Phase("OLM and the objects of the test are removed", func() {
+		w.Kubectl("delete", "namespace", gateways)
+		w.removeLifecycleManager(has)
+	})
 }
 
 // leftovers returns an error with the objects of the cluster that bear a name of the operator.
