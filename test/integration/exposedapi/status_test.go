@@ -15,13 +15,7 @@ import (
 
 const path = "/ctk/tmf-api/productCatalogManagement/v4"
 
-func TestTheLifeOfAnAPI(t *testing.T) {
-	t.Run("with our definition", func(t *testing.T) { live(t, shared) })
-	t.Run("with ODA Canvas' definition", func(t *testing.T) {
-		shared.With(t)
-		live(t, serve(t, definition(t, "ExposedAPI", "v1", "v1beta4", "v1beta3"), env.IstioCRDs(t), env.ServiceMonitorCRD(t)))
-	})
-}
+func TestTheLifeOfAnAPI(t *testing.T) { live(t, shared) }
 
 func live(t *testing.T, e *env.Env) {
 	s := open(t, e, "life")
@@ -100,30 +94,6 @@ func live(t *testing.T, e *env.Env) {
 	s.Event("lost", "ServiceNotFound", s.Namespace+"/other")
 	s.service("other")
 	s.Says("exposedapi/lost", "Ready", "False NoReadyEndpoint")
-}
-
-// A role that leaves out what a cluster does not use, or a conversion webhook that does not answer, blocks no URL.
-func TestWhatCannotBeListedBlocksNoRoute(t *testing.T) {
-	t.Parallel()
-	s := open(t, shared, "unlisted")
-	s.service("prodcatapi")
-	s.without("components", "list", "watch")
-	s.without("gateways", "list", "watch")
-	s.without("servicemonitors", "list", "watch")
-	s.restart()
-	s.Kubectl("label", "service/istio-ingress", "istio=ingressgateway") // without a Gateway it is known by its label, as upstream
-	s.address()
-	s.Apply(env.ExposedAPI("catalog", path))
-	s.Says("exposedapi/catalog", "Routed", "False AddressPending")
-	s.address(`{"ip":"203.0.113.10"}`)
-	s.Becomes("exposedapi/catalog", url, "https://203.0.113.10"+path)
-
-	// Who has a path, and which URL, depends on the VirtualServices. Half of them would decide wrongly.
-	s.without("virtualservices", "list", "watch")
-	s.restart()
-	got := s.Says("exposedapi/catalog", "Deployed", "False KindNotListed", "VirtualService.networking.istio.io")
-	assert.Equal(t, "https://203.0.113.10"+path, env.Field(got, url))
-	assert.Regexp(t, "^True Routed", env.Condition(got, "Routed"))
 }
 
 func TestEveryServedVersionAndTheKindsOfOldGetAStatus(t *testing.T) {

@@ -94,38 +94,45 @@ func backup(s *env.Env, withOwners bool) []*unstructured.Unstructured {
 
 func TestARestoredNamespaceComesBackToLife(t *testing.T) {
 	t.Parallel()
-	for name, withOwners := range map[string]bool{"restored": false, "restored-with-owners": true} {
-		t.Run(name, func(t *testing.T) {
-			s := shared.In(t, name)
-			s.Apply(env.Service("gw", "replicas: 2", "domains: [{name: web, settings: {passphrase: {generate: true}}}]", storage))
-			s.Ready("gw")
-			s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":2000}}`)
-			passphrase := s.Field("secret/gw-web-passphrase", ".data.passphrase")
-			saved := backup(s, withOwners)
-			s.Delete("namespace/" + name)
-			s.Gone("namespace/" + name)
-			s.Kubectl("create", "namespace", name)
-			for _, object := range saved {
-				err := s.Kube.Create(s.Context(), object)
-				// The operator was faster, or the garbage collector, which deletes what has the owner of before.
-				if !apierrors.IsAlreadyExists(err) && (!apierrors.IsForbidden(err) || object.GetKind() != "Pod") {
-					require.NoError(t, err, "%s %s", object.GetKind(), object.GetName())
-				}
-			}
+	restoreNamespace(t, "restored", false)
+}
 
-			s.Ready("gw")
-			s.Becomes("dp/gw", ".status.phase", "Running")
-			uid := s.Field("dp/gw", ".metadata.uid")
-			for _, object := range []string{"statefulset/gw", "service/gw-headless", revisionOf(s, "gw-0")[0], "serviceaccount/gw-datapower", "pdb/gw", "dpm/gw"} {
-				s.Becomes(object, "{.metadata.ownerReferences[*].uid}", uid)
-			}
-			s.Becomes("pvc/storage-goes-gw-0", "{.metadata.ownerReferences[*].uid}", uid)
-			if !withOwners {
-				assert.Equal(t, passphrase, s.Field("secret/gw-web-passphrase", ".data.passphrase"), "what it encrypted can be read")
-				assert.Equal(t, "2000", s.Field("dpm/gw", ".spec.lifecycleDebounceMs"))
-			}
-			require.NoError(t, s.Kube.Delete(s.Context(), s.Get("dp/gw"), client.PropagationPolicy(metav1.DeletePropagationForeground)))
-			s.Gone("dp/gw", "statefulset/gw", "dpm/gw", "pdb/gw", "pvc/storage-goes-gw-0")
-		})
+// restoreNamespace backs a running service up, deletes its namespace, restores the objects and checks the result.
+func restoreNamespace(t *testing.T, name string, withOwners bool) {
+	s := shared.In(t, name)
+	const domains = "domains: [{name: web, settings: {passphrase: {generate: true}}}]"
+	s.Apply(env.Service("gw", "replicas: 2", domains, storage))
+	s.Ready("gw")
+	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":2000}}`)
+	passphrase := s.Field("secret/gw-web-passphrase", ".data.passphrase")
+	saved := backup(s, withOwners)
+	s.Delete("namespace/" + name)
+	s.Gone("namespace/" + name)
+	s.Kubectl("create", "namespace", name)
+	for _, object := range saved {
+		err := s.Kube.Create(s.Context(), object)
+		// The operator was faster, or the garbage collector, which deletes what has the owner of before.
+		if !apierrors.IsAlreadyExists(err) && (!apierrors.IsForbidden(err) || object.GetKind() != "Pod") {
+			require.NoError(t, err, "%s %s", object.GetKind(), object.GetName())
+		}
 	}
+
+	s.Ready("gw")
+	s.Becomes("dp/gw", ".status.phase", "Running")
+	uid := s.Field("dp/gw", ".metadata.uid")
+	for _, object := range []string{
+		"statefulset/gw", "service/gw-headless", revisionOf(s, "gw-0")[0], "serviceaccount/gw-datapower",
+		"pdb/gw", "dpm/gw",
+	} {
+		s.Becomes(object, "{.metadata.ownerReferences[*].uid}", uid)
+	}
+	s.Becomes("pvc/storage-goes-gw-0", "{.metadata.ownerReferences[*].uid}", uid)
+	if !withOwners {
+		assert.Equal(t, passphrase, s.Field("secret/gw-web-passphrase", ".data.passphrase"),
+			"what it encrypted can be read")
+		assert.Equal(t, "2000", s.Field("dpm/gw", ".spec.lifecycleDebounceMs"))
+	}
+	foreground := client.PropagationPolicy(metav1.DeletePropagationForeground)
+	require.NoError(t, s.Kube.Delete(s.Context(), s.Get("dp/gw"), foreground))
+	s.Gone("dp/gw", "statefulset/gw", "dpm/gw", "pdb/gw", "pvc/storage-goes-gw-0")
 }

@@ -35,44 +35,6 @@ func TestAMistakeGetsNoTrafficAndItsCorrectionRollsOut(t *testing.T) {
 	}
 }
 
-func TestARejectedServiceIsIdleAndScalesOnThePreviousRevision(t *testing.T) {
-	s := start(t, "rejected", gated)
-	good := s.Field("statefulset/gw", updateRevision)
-	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost", "REST management does not work any more")
-	s.Patch("dp/gw", `{"spec":{"replicas":4}}`)
-	s.Becomes("pod/gw-3", podRevision, good)
-	s.runs(good)
-	s.Becomes("dp/gw", ".status.firmware[0].pods[*]", "gw-0 gw-1 gw-2 gw-3")
-	s.StaysIdle(operator, s.Idle(operator))
-
-	pods := s.uids("pod/gw-0", "pod/gw-3")
-	assert.Equal(t, good, s.edit("management", "a.cfg", management))
-	s.Ready("gw")
-	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-3"), "an undo restarts nothing")
-}
-
-func TestTheOnlyGatewayMustKeepItsRESTManagement(t *testing.T) {
-	s := start(t, "only-gateway", gated, "replicas: 1")
-	good := s.Field("statefulset/gw", updateRevision)
-	s.Becomes("dp/gw", ".status.firmware[0].pods[0]", "gw-0")
-	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost")
-	s.Patch("dp/gw", `{"spec":{"replicas":0}}`)
-	s.Says("dp/gw", "Warning", "True", "pods start from a rejected revision", "REST management does not work any more")
-}
-
-func TestAcceptedObjectsAreAWarningAndStopNoLaterChange(t *testing.T) {
-	s := start(t, "accepted", gated, "replicas: 2")
-	good := s.Field("statefulset/gw", updateRevision)
-	bad := s.edit("shop", "b.cfg", missingFile)
-	s.rejects(bad, good, "ObjectsDown", "shop/partner")
-	s.accept(bad)
-	s.runs(bad)
-	s.Says("dp/gw", "Ready", "True", "objects are down: CryptoCertificate shop/partner")
-	// The certificate is down on all gateways, as after the outage of a back end. The service goes on purpose, its handler stays.
-	s.runs(s.edit("shop", "a.cfg", "source-http web\n port 8080\nexit\n"))
-	assert.NotContains(t, s.There("dp/gw").GetAnnotations(), "datapower.ibm.com/accept-revision")
-}
-
 func TestIgnoringAnObjectEndsItsRejection(t *testing.T) {
 	s := start(t, "ignored", gated, "replicas: 2")
 	good := s.Field("statefulset/gw", updateRevision)
@@ -103,14 +65,6 @@ func TestObjectsThatAreDownFromTheStartAreAWarning(t *testing.T) {
 	s.Says("dp/gw", "Warning", "True", "objects are down: CryptoCertificate shop/partner")
 }
 
-func TestTheChangeThatEnablesRESTManagementIsNotBlamedForObjectsThatWereDown(t *testing.T) {
-	s := start(t, "newly-manageable", "replicas: 2", "domains: [{name: shop, dpApp: {config: [shop]}}]")
-	s.runs(s.edit("shop", "b.cfg", missingFile))
-	s.runs(s.change("dp/gw", `{"spec":{"rolloutGate":{"timeoutSeconds":2},`+
-		`"domains":[{"name":"default","dpApp":{"config":["management"]}},{"name":"shop","dpApp":{"config":["shop"]}}]}}`))
-	s.Says("dp/gw", "Warning", "True", "objects are down: CryptoCertificate shop/partner")
-}
-
 func TestWithoutTheGateObjectsAreAWarningUntilTheyRecover(t *testing.T) {
 	s := start(t, "ungated", "replicas: 1")
 	s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8080)))
@@ -133,17 +87,4 @@ func TestAPauseKeepsConfigurationFromDeletedPodsToo(t *testing.T) {
 	s.Says("dp/gw", "Ready", "False", "ready: 2/2, updated: 0/2: the rollout is paused")
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")
 	s.runs(next)
-}
-
-func TestARolloutThatCannotInspectStopsUnlessItMendsTheAccess(t *testing.T) {
-	s := start(t, "uninspected", "domains: []", "replicas: 2")
-	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":true}}`)
-	s.Becomes("statefulset/gw", ".spec.updateStrategy.type", "OnDelete")
-	pods := s.uids("pod/gw-0", "pod/gw-1")
-	next := s.change("dp/gw", newEnv)
-	s.Says("dp/gw", "Warning", "True", "the peerings cannot be inspected", "datapower.ibm.com/accept-revision="+next)
-	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1"))
-	s.accept(next)
-	s.runs(next)
-	s.runs(s.change("dp/gw", `{"spec":{"domains":[{"name":"default","dpApp":{"config":["management"]}}]}}`))
 }

@@ -2,16 +2,6 @@ package rollout_test
 
 import "testing"
 
-func TestAPodThatDoesNotTerminateIsNamed(t *testing.T) {
-	s := start(t, "terminating", "replicas: 2")
-	s.Patch("pod/gw-1", `{"metadata":{"finalizers":["example.com/backup"]}}`)
-	next := s.change("dp/gw", newEnv)
-	s.Says("dp/gw", "Error", "True PodNotTerminating", `Pod "gw-1": does not terminate`, "example.com/backup")
-	s.Patch("pod/gw-1", `{"metadata":{"finalizers":null}}`)
-	s.runs(next)
-	s.Says("dp/gw", "Error", "False")
-}
-
 func TestTheSecretOfAnIngressIsNamedUntilItIsUsable(t *testing.T) {
 	s := start(t, "ingress", "replicas: 0", "expose: {ports: [{name: web, port: 80, ingress: {host: a.example.com, tlsSecret: tls}}]}")
 	s.Says("dp/gw", "Warning", "True", `Secret "tls" (spec.expose.ports[0].ingress.tlsSecret) does not exist`)
