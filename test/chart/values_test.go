@@ -58,8 +58,10 @@ func usedValues(t *testing.T) []string {
 }
 
 func TestEveryValueIsUsedByATemplate(t *testing.T) {
-	// The status uses the catalogue's licences and advisories, and the sidecar the timeout.
-	elsewhere := []string{"catalogue.licenses", "catalogue.advisories", "readinessTimeoutSeconds"}
+	// The status uses the values of the catalogue, and the sidecar uses the timeout.
+	elsewhere := []string{
+		"catalogue.licenses", "catalogue.advisories", "catalogue.listOlderVersions", "readinessTimeoutSeconds",
+	}
 	// These reach the pods through the revision: see TestAChangedConfigurationRollsThePods.
 	elsewhere = append(elsewhere, "initCmds", "debug", "cryptoMode", "rbm", "snmpAgent.allowedHosts",
 		"defaults.healthCheck.logLevel", "defaults.healthCheck.softTimeoutSeconds")
