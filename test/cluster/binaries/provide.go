@@ -63,7 +63,8 @@ func linkDownloads(ctx context.Context, root, version string, sets []Set, progre
 	}
 	sources, remaining := []source{{"kubernetes-" + version, downloadable}}, []Set{notDownloaded}
 	if forRealNode(sets) {
-		sources, remaining = append(sources, source{"kubernetes-node-" + version, Kubelet}), append(remaining, NodeTools)
+		sources = append(sources, source{"kubernetes-node-" + version, Kubelet})
+		remaining = append(remaining, NodeTools)
 	}
 	for _, s := range sources {
 		downloaded, err := download(ctx, root, s.name, progress)

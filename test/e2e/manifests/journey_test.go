@@ -194,8 +194,9 @@ func (w *journey) scrape() {
 		for _, port := range []string{"8443", "8444"} {
 			var body string
 			w.Until("the metrics of "+address+":"+port+" are read", func() (err error) { // a new label takes a moment
-				body, err = w.TryKubectl(string(ca), "exec", "--stdin", "gateway-0", "--", "/bin/sh", "-ec", curl, "curl",
-					"--connect-to", "::"+address+":", "--oauth2-bearer", token, "https://"+host+":"+port+"/metrics")
+				body, err = w.TryKubectl(string(ca), "exec", "--stdin", "gateway-0", "--",
+					"/bin/sh", "-ec", curl, "curl", "--connect-to", "::"+address+":", "--oauth2-bearer", token,
+					"https://"+host+":"+port+"/metrics")
 				return err
 			})
 			all += body + "\n"

@@ -19,7 +19,8 @@ func TestWhatCannotBeListedBlocksNoRoute(t *testing.T) {
 	s.without("gateways", "list", "watch")
 	s.without("servicemonitors", "list", "watch")
 	s.restart()
-	s.Kubectl("label", "service/istio-ingress", "istio=ingressgateway") // without a Gateway it is known by its label, as upstream
+	// Without a Gateway, the operator finds the ingress Service by its label, as TM Forum's operator does.
+	s.Kubectl("label", "service/istio-ingress", "istio=ingressgateway")
 	s.address()
 	s.Apply(env.ExposedAPI("catalog", path))
 	s.Says("exposedapi/catalog", "Routed", "False AddressPending")

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// olderOperator pauses the service and makes of it what a version of the operator left whose StatefulSet deletes its claims:
-// Kubernetes is the one who owns them.
+// olderOperator pauses the service, and recreates the state that an earlier version of the operator left: the
+// StatefulSet deletes its PVCs, and Kubernetes manages their owner references.
 func (s volumes) olderOperator() {
 	s.Helper()
 	s.owners("storage-goes-gw-0", "DataPowerService")

@@ -19,7 +19,8 @@ func TestAPausedRolloutSaysSoAndEndsWhenItIsResumed(t *testing.T) {
 	monitorPeering(s, true, "OnDelete")
 	s.Kubectl("annotate", "dp", "gw", "datapower.ibm.com/pause-rollout=true")
 	s.Patch("dp/gw", `{"spec":{"env":[{"name":"COLOUR","value":"blue"}]}}`)
-	s.Says("dp/gw", "Ready", "False", "ready: 1/1, updated: 0/1", "the rollout is paused by annotation datapower.ibm.com/pause-rollout")
+	s.Says("dp/gw", "Ready", "False", "ready: 1/1, updated: 0/1",
+		"the rollout is paused by annotation datapower.ibm.com/pause-rollout")
 	s.Says("dpr/"+s.Field("statefulset/gw", ".status.updateRevision"), "Progressing", "False Paused")
 	s.Kubectl("annotate", "dp", "gw", "datapower.ibm.com/pause-rollout-")
 	s.Ready("gw")

@@ -11,7 +11,8 @@ import (
 func TestARejectedServiceIsIdleAndScalesOnThePreviousRevision(t *testing.T) {
 	s := start(t, "rejected", gated)
 	good := s.Field("statefulset/gw", updateRevision)
-	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost", "REST management does not work any more")
+	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost",
+		"REST management does not work any more")
 	s.Patch("dp/gw", `{"spec":{"replicas":4}}`)
 	s.Becomes("pod/gw-3", podRevision, good)
 	s.runs(good)
@@ -41,7 +42,8 @@ func TestAcceptedObjectsAreAWarningAndStopNoLaterChange(t *testing.T) {
 	s.accept(bad)
 	s.runs(bad)
 	s.Says("dp/gw", "Ready", "True", "objects are down: CryptoCertificate shop/partner")
-	// The certificate is down on all gateways, as after the outage of a back end. The service goes on purpose, its handler stays.
+	// The certificate is down on all gateways, as after the outage of a back end.
+	// The change removes the service on purpose, and keeps its handler.
 	s.runs(s.edit("shop", "a.cfg", "source-http web\n port 8080\nexit\n"))
 	assert.NotContains(t, s.There("dp/gw").GetAnnotations(), "datapower.ibm.com/accept-revision")
 }
@@ -50,7 +52,8 @@ func TestTheChangeThatEnablesRESTManagementIsNotBlamedForObjectsThatWereDown(t *
 	s := start(t, "newly-manageable", "replicas: 2", "domains: [{name: shop, dpApp: {config: [shop]}}]")
 	s.runs(s.edit("shop", "b.cfg", missingFile))
 	s.runs(s.change("dp/gw", `{"spec":{"rolloutGate":{"timeoutSeconds":2},`+
-		`"domains":[{"name":"default","dpApp":{"config":["management"]}},{"name":"shop","dpApp":{"config":["shop"]}}]}}`))
+		`"domains":[{"name":"default","dpApp":{"config":["management"]}},`+
+		`{"name":"shop","dpApp":{"config":["shop"]}}]}}`))
 	s.Says("dp/gw", "Warning", "True", "objects are down: CryptoCertificate shop/partner")
 }
 
