@@ -6,7 +6,22 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
+
+func TestAMistakeGetsNoTrafficInOtherKindsOfService(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ spec, commands, cause string }{
+		"one-replica": {"replicas: 1", config.WebService("web2", 8080), "shop/web2 (Failed to install on port)"},
+		"ordered": {
+			"podManagementPolicy: OrderedReady", "mpgw web\n stylepolicy gone\nexit\n", "shop/web (A dependent object",
+		},
+		"peered": {"peering: [{name: sessions, domain: shop}]", missingFile, "shop/partner"},
+	} {
+		t.Run(name, func(t *testing.T) { start(t, name, gated, c.spec).rejectsAndRecovers(c.commands, c.cause) })
+	}
+}
 
 func TestARejectedServiceIsIdleAndScalesOnThePreviousRevision(t *testing.T) {
 	s := start(t, "rejected", gated)
@@ -68,4 +83,13 @@ func TestARolloutThatCannotInspectStopsUnlessItMendsTheAccess(t *testing.T) {
 	s.accept(next)
 	s.runs(next)
 	s.runs(s.change("dp/gw", `{"spec":{"domains":[{"name":"default","dpApp":{"config":["management"]}}]}}`))
+}
+
+func TestWithoutTheGateObjectsAreAWarningUntilTheyRecover(t *testing.T) {
+	s := start(t, "ungated", "replicas: 1")
+	s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8080)))
+	s.Says("dp/gw", "Warning", "True", `Pod "gw-0": objects are down: MultiProtocolGateway shop/web2`)
+	fleet.Instance(s.Namespace, "gw-0").SetStatus("shop", "ObjectStatus",
+		map[string]any{"Class": "MultiProtocolGateway", "Name": "web2", "AdminState": "enabled", "OpState": "up"})
+	s.Becomes("dp/gw", `.status.conditions[?(@.type=="Ready")].message`, "StatefulSet replicas ready: 1/1")
 }

@@ -9,30 +9,24 @@ import (
 )
 
 func TestAMistakeGetsNoTrafficAndItsCorrectionRollsOut(t *testing.T) {
-	t.Parallel()
-	const peered = "peering: [{name: sessions, domain: shop}]"
-	for name, c := range map[string]struct{ spec, commands, cause string }{
-		"missing-file": {"{}", missingFile, "CryptoCertificate shop/partner (Cannot read the file cert:///missing.pem)"},
-		"one-replica":  {"replicas: 1", config.WebService("web2", 8080), "shop/web2 (Failed to install on port)"},
-		"ordered":      {"podManagementPolicy: OrderedReady", "mpgw web\n stylepolicy gone\nexit\n", "shop/web (A dependent object"},
-		"peered":       {peered, missingFile, "shop/partner"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := start(t, name, gated, c.spec)
-			// A return must lead to the previous revision, and not to the first one.
-			good := s.change("dp/gw", newEnv)
-			s.runs(good)
-			s.Becomes("dp/gw", ".status.firmware[0].pods[0]", "gw-0")
-			first := s.uids("pod/gw-0")
-			s.rejects(s.edit("shop", "b.cfg", c.commands), good, "ObjectsDown", c.cause)
-			if name != "one-replica" {
-				assert.Equal(t, first, s.uids("pod/gw-0"))
-			}
-			s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8081)))
-			s.Ready("gw")
-			s.Says("dp/gw", "Warning", "False")
-		})
+	s := start(t, "missing-file", gated)
+	s.rejectsAndRecovers(missingFile, "CryptoCertificate shop/partner (Cannot read the file cert:///missing.pem)")
+}
+
+// rejectsAndRecovers adds a file with a mistake to the domain shop, waits for the rejection, and corrects the file.
+func (s *service) rejectsAndRecovers(commands, cause string) {
+	// A return must lead to the previous revision, and not to the first one.
+	good := s.change("dp/gw", newEnv)
+	s.runs(good)
+	s.Becomes("dp/gw", ".status.firmware[0].pods[0]", "gw-0")
+	first := s.uids("pod/gw-0")
+	s.rejects(s.edit("shop", "b.cfg", commands), good, "ObjectsDown", cause)
+	if s.Field("dp/gw", ".spec.replicas") != "1" {
+		assert.Equal(s, first, s.uids("pod/gw-0"))
 	}
+	s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8081)))
+	s.Ready("gw")
+	s.Says("dp/gw", "Warning", "False")
 }
 
 func TestIgnoringAnObjectEndsItsRejection(t *testing.T) {
@@ -63,15 +57,6 @@ func TestObjectsThatAreDownFromTheStartAreAWarning(t *testing.T) {
 	s.Kubectl("create", "configmap", "shop", "--from-literal=b.cfg="+missingFile)
 	create(s, gated, "replicas: 2").Ready("gw")
 	s.Says("dp/gw", "Warning", "True", "objects are down: CryptoCertificate shop/partner")
-}
-
-func TestWithoutTheGateObjectsAreAWarningUntilTheyRecover(t *testing.T) {
-	s := start(t, "ungated", "replicas: 1")
-	s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8080)))
-	s.Says("dp/gw", "Warning", "True", `Pod "gw-0": objects are down: MultiProtocolGateway shop/web2`)
-	fleet.Instance(s.Namespace, "gw-0").SetStatus("shop", "ObjectStatus",
-		map[string]any{"Class": "MultiProtocolGateway", "Name": "web2", "AdminState": "enabled", "OpState": "up"})
-	s.Becomes("dp/gw", `.status.conditions[?(@.type=="Ready")].message`, "StatefulSet replicas ready: 1/1")
 }
 
 func TestAPauseKeepsConfigurationFromDeletedPodsToo(t *testing.T) {
