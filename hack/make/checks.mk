@@ -19,6 +19,10 @@ test-unit: $(BIN)/testrun $(BIN)/shellcheck ## The part of make test that needs 
 test-race: $(BIN)/testrun $(BIN)/shellcheck ## Unit tests of the concurrent packages under the race detector; needs a C compiler
 	@PATH="$(BIN):$$PATH" $(BIN)/testrun race $(PACKAGES) $(TEST_FLAGS)
 
+.PHONY: coverage
+coverage: test-programs ## make test with statement coverage, also of the programs that tests start; writes coverage.out
+	@$(TEST_ENV) hack/coverage.sh $(PACKAGES) $(TEST_FLAGS)
+
 .PHONY: need-slow
 need-slow:
 	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl
@@ -40,10 +44,10 @@ test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test
 	@$(TEST_ENV) $(BIN)/testrun go $(PACKAGES) $(TEST_FLAGS)
 
 .PHONY: test-versions
-test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30 and 1.34, the charts with Helm 4; needs micromamba, mamba or conda
+test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1.34 and 1.37 (compiled), the charts with Helm 4; needs micromamba, mamba or conda
 	@! $(BIN)/cluster status >/dev/null || { echo "The local cluster is in use: make cluster-down first" >&2; exit 2; }
 	trap '$(MAKE) cluster-down' EXIT; unset DATAPOWER_CLUSTER_BIN; \
-		for version in 1.30 1.34; do $(MAKE) demo cluster-down CLUSTER=local KUBERNETES=$$version; done
+		for version in source 1.30 1.34; do $(MAKE) demo cluster-down CLUSTER=local KUBERNETES=$$version; done
 	$(BIN)/helm4/helm lint --strict $(CHARTS)
 	@$(TEST_ENV) DATAPOWER_HELM=$(BIN)/helm4/helm $(BIN)/testrun slow ./test/delivery -run TestTheChartOnARealAPIServer
 
@@ -52,8 +56,10 @@ test-node: need-node cluster-build-node $(BIN)/testrun ## The real node of the c
 	@$(BIN)/testrun e2e ./test/cluster -tags=manual -run TestARealNodeRunsPods
 
 .PHONY: test-all
-test-all: ## Every tier and check, as CI runs them; root on Debian
+test-all: ## What CI runs, then the tools, OLM and Kubernetes 1.37; root on Debian
 	.ci/run
+	CI=true $(MAKE) --keep-going test-tools test-versions
+	CI=true $(MAKE) --keep-going test-node e2e KUBERNETES=source
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.
 generate lint vet check-released check-macos: export GOGC = 400
@@ -67,11 +73,15 @@ CHARTS = $(dir $(wildcard helm-charts/*/Chart.yaml)) config/chart
 # Cached findings keep their file's path, and exclusions fail on the path of another clone. So each clone has its own cache.
 LINT_CACHE = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/datapower-operator/lint-$(firstword $(shell pwd -P | cksum))
 
+LINT_CONFIGS = .golangci.yml .golangci-new.yml
+
 .PHONY: lint
 lint: export GOLANGCI_LINT_CACHE = $(LINT_CACHE)
-lint: $(BIN)/golangci-lint $(BIN)/helm $(BIN)/shellcheck ## Linters of .golangci.yml on all Go code, shellcheck, helm lint
-	$(BIN)/golangci-lint run $(PACKAGES)
-	for module in $(TESTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run); done
+lint: $(BIN)/golangci-lint $(BIN)/helm $(BIN)/shellcheck ## golangci-lint on all Go code, stricter on new code; shellcheck; helm lint
+	for config in $(LINT_CONFIGS); do \
+		$(BIN)/golangci-lint run --config="$(CURDIR)/$$config" $(PACKAGES); \
+		for module in $(TESTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run --config="$(CURDIR)/$$config"); done; \
+	done
 	! gofmt -l tools | grep .
 	@PATH="$(BIN):$$PATH"; if command -v shellcheck >/dev/null; then shellcheck $$(git ls-files '*.sh') .ci/run; \
 		else echo "SKIPPED shellcheck: it is not installed"; [ -z "$${CI:-}" ]; fi

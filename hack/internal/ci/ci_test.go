@@ -1,6 +1,6 @@
 //go:build slow
 
-// Package ci_test tests .ci/run and the Makefile, with scripts in place of the programs that they call.
+// Package ci_test tests .ci/run, the Makefile and hack/e2e.sh, with scripts in place of the programs that they call.
 package ci_test
 
 import (
@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
 )
 
 const root = "../../.."
@@ -24,61 +25,57 @@ func folderWith(t *testing.T, name, script string) string {
 	return folder
 }
 
-func TestCIRunsEveryTierAndFailsIfOneFails(t *testing.T) {
-	targets := []string{
-		"test-slow", "test-versions", "test-race", "test-tools", "test-node", "check",
-		"slow-programs", "e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests",
-	}
-	programs := folderWith(t, "make", `[ "$1" != --keep-going ] || shift; echo "made $* with CI=$CI"; [ "$*" != "$FAILING" ]`)
-	run := func(failing string) (string, error) {
-		cmd := exec.Command(root + "/.ci/run")
-		cmd.Env = []string{"PATH=" + programs + ":" + os.Getenv("PATH"), "FAILING=" + failing}
-		output, err := cmd.CombinedOutput()
-		assert.True(t, strings.HasPrefix(string(output), "made test with CI=true\n"), "%s", output)
-		return string(output), err
-	}
-	output, err := run("none")
-	require.NoError(t, err, output)
-	assert.NotContains(t, output, "FAILED")
-	_, err = run("test")
-	require.Error(t, err)
-	for _, failing := range targets {
-		output, err := run(failing)
-		require.Error(t, err, failing)
-		assert.Regexp(t, `(?m)^FAILED +\d+s  make `+failing+`$`, output)
-		for _, target := range targets {
-			assert.Contains(t, output, "made "+target+" with CI=true\n")
-		}
-	}
-}
-
-func TestTiersThatWouldDisturbEachOtherNeverMeet(t *testing.T) {
-	const slow, programs, olm, manifests = "test-slow", "e2e-programs", "e2e E2E_ONLY=olm", "e2e E2E_ONLY=manifests"
-	stub := folderWith(t, "make", `shift; echo "+$*" >>"$LOG"; [ "$*" != "$LONG" ] || sleep 1; echo "-$*" >>"$LOG"`)
-	for first, later := range map[string][]string{slow: {"test-versions", "test-race"}, programs: {slow, olm, manifests}} {
-		log := filepath.Join(t.TempDir(), "log")
-		cmd := exec.Command(root + "/.ci/run")
-		cmd.Env = []string{"PATH=" + stub + ":" + os.Getenv("PATH"), "LOG=" + log, "LONG=" + first}
-		require.NoError(t, cmd.Run())
-		events, err := os.ReadFile(log)
-		require.NoError(t, err)
-		_, after, _ := strings.Cut(string(events), "-"+first+"\n")
-		for _, goal := range later {
-			assert.Contains(t, after, "+"+goal+"\n", "it started before %s was done", first)
-		}
-	}
-}
-
-func TestAStoppedRunShowsHowFarEachTierGot(t *testing.T) {
-	// The stub's parent is the lane, whose parent is .ci/run.
-	stub := folderWith(t, "make", `[ "$2" = test-race ] || exit 0; echo "it hangs here"; sleep 1
-		kill $(cut -d' ' -f4 /proc/$PPID/stat); exec sleep 600`)
+// runCI runs .ci/run with a make that fails for one call, and returns the calls.
+func runCI(t *testing.T, failing string) ([]string, error) {
+	t.Helper()
+	stub := folderWith(t, "make", `echo "CI=$CI $*" >&2; [ "CI=$CI $*" != "$FAILING" ]`)
+	var calls strings.Builder
 	cmd := exec.Command(root + "/.ci/run")
-	cmd.Env = []string{"PATH=" + stub + ":" + os.Getenv("PATH")}
-	output, err := cmd.CombinedOutput()
-	require.Error(t, err)
-	assert.Contains(t, string(output), "it hangs here")
-	assert.Regexp(t, `(?s)ok +\d+s  make test-slow\n.*UNFINISHED +make test-race\nUNFINISHED +make test-tools\n`, string(output))
+	cmd.Env, cmd.Stderr = []string{"PATH=" + stub + ":" + os.Getenv("PATH"), "FAILING=" + failing}, &calls
+	err := cmd.Run()
+	return strings.Split(strings.TrimSpace(calls.String()), "\n"), err
+}
+
+func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
+	// test-slow depends on timing, so nothing that compiles for minutes runs beside it.
+	want := []string{
+		"CI=true test", "CI=true check", "CI=true test-race", "CI=true need-node slow-programs",
+		"CI=true --jobs=2 --keep-going --output-sync=target test-slow e2e E2E_ONLY=manifests",
+	}
+	calls, err := runCI(t, "none")
+	require.NoError(t, err)
+	assert.Equal(t, want, calls)
+	for i, failing := range want {
+		calls, err := runCI(t, failing)
+		require.Error(t, err, failing)
+		assert.Equal(t, want[:i+1], calls)
+	}
+}
+
+func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
+	cmd := exec.Command("make", "--dry-run", "test-all", "MAKE=true")
+	cmd.Dir, cmd.Env = root, []string{"PATH=" + os.Getenv("PATH"), "HOME=" + os.Getenv("HOME")}
+	recipe, err := cmd.Output()
+	require.NoError(t, err)
+	assert.Subset(t, strings.Fields(string(recipe)),
+		[]string{".ci/run", "test-tools", "test-versions", "test-node", "e2e", "KUBERNETES=source"})
+	assert.NotContains(t, string(recipe), "E2E_ONLY")
+
+	text, err := os.ReadFile(root + "/.github/workflows/test.yaml")
+	require.NoError(t, err)
+	var workflow struct {
+		Jobs map[string]struct {
+			If       string
+			Strategy struct{ Matrix map[string][]string }
+		}
+	}
+	require.NoError(t, yaml.Unmarshal(text, &workflow))
+	assert.Subset(t, workflow.Jobs["make"].Strategy.Matrix["target"],
+		[]string{"test", "check", "test-race", "test-slow", "test-tools", "test-versions"})
+	assert.Equal(t, []string{"manifests", "olm"}, workflow.Jobs["kind"].Strategy.Matrix["test"])
+	assert.Empty(t, workflow.Jobs["kind"].If, "the tests in real pods run for every pull request")
+	assert.Contains(t, string(text), "run: make e2e CLUSTER=existing E2E_ONLY=${{ matrix.test }}")
+	assert.Contains(t, string(text), "run: make test-node e2e KUBERNETES=source")
 }
 
 func TestEachCloneHasItsOwnCacheOfTheLinter(t *testing.T) {
