@@ -10,7 +10,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
-func TestAMistakeGetsNoTrafficInOtherKindsOfService(t *testing.T) {
+func TestAMistakeGetsNoTrafficWithOneReplicaOrderedPodsOrPeering(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ spec, commands, cause string }{
 		"one-replica": {"replicas: 1", config.WebService("web2", 8080), "shop/web2 (Failed to install on port)"},

@@ -12,31 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
-
-const (
-	definition = "crd/" + install.CRDName
-	deployment = "deployment/" + install.ConversionName
-	managedBy  = `.metadata.annotations.datapower\.ibm\.com/managed-by`
-)
-
-// installation makes a namespace with the operator's Deployment, of which nothing runs.
-func installation(t *testing.T, e *env.Env, namespace string) *env.Env {
-	t.Helper()
-	s := e.In(t, namespace)
-	s.Apply(`
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: datapower-operator}
-spec:
-  replicas: 0
-  selector: {matchLabels: {app: operator}}
-  template:
-    metadata: {labels: {app: operator}}
-    spec: {containers: [{name: helm-operator, image: "operator:1"}, {name: sidecar, image: "operator:1"}]}`)
-	return s
-}
 
 // Without conversion the API server would store an old version without what only that has.
 func TestOldVersionsAreRefusedUntilConversionWorksAndThenMigrated(t *testing.T) {

@@ -1,0 +1,49 @@
+package webhooks_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/cluster"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/webhooks/install"
+)
+
+const (
+	definition = "crd/" + install.CRDName
+	deployment = "deployment/" + install.ConversionName
+	managedBy  = `.metadata.annotations.datapower\.ibm\.com/managed-by`
+)
+
+// installation makes a namespace with the operator's Deployment, of which nothing runs.
+func installation(t *testing.T, e *env.Env, namespace string) *env.Env {
+	t.Helper()
+	s := e.In(t, namespace)
+	s.Apply(`
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: datapower-operator}
+spec:
+  replicas: 0
+  selector: {matchLabels: {app: operator}}
+  template:
+    metadata: {labels: {app: operator}}
+    spec: {containers: [{name: helm-operator, image: "operator:1"}, {name: sidecar, image: "operator:1"}]}`)
+	return s
+}
+
+func TestTheConversionWebhookIsInstalledAndRepaired(t *testing.T) {
+	t.Parallel()
+	shared.With(t) // skips the test without a cluster
+	s := installation(t, env.New(t, cluster.Options{}), "operators")
+	start(s, "--conversion=both").untilReady()
+	s.Becomes(deployment, managedBy, "operators/datapower-operator")
+	makeOld(s, "old")
+
+	uid := s.Field(deployment, ".metadata.uid")
+	s.Delete(deployment)
+	s.Changes(deployment, ".metadata.uid", uid)
+	s.Becomes(deployment, ".spec.template.spec.containers[*].image", "operator:1")
+	require.NoError(t, converts(s, "old"))
+}
