@@ -3,7 +3,7 @@
 # then by OLM.
 #   local     starts a cluster with a real node in .e2e. This needs root and Debian, and installs packages
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
-#             into the cluster's nodes; kind, minikube and the real node need none
+#             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
 #   E2E_ONLY=manifests|olm   runs only one of the two tests
 #   E2E_FULL=1               also runs the slow steps
@@ -65,16 +65,20 @@ use_existing_cluster() {
   kubectl config set-context --current --namespace=default >/dev/null
 }
 
+# foreign_objects prints the namespaces and CRDs that an empty cluster does not have and that the tests could delete.
+foreign_objects() {
+  local namespaces crds
+  namespaces=$(kubectl get namespaces --output=name) || return
+  crds=$(kubectl get customresourcedefinitions --output=name) || return
+  grep -vE '/(default|kube-.*|local-path-storage)$' <<<"$namespaces" || true
+  grep -E '\.(datapower\.ibm\.com|operators\.coreos\.com|openshift\.io)$' <<<"$crds" || true
+}
+
 # The tests delete the CRDs of the operator, of OLM and of OpenShift, and with them all resources of these kinds. They
 # also delete namespaces with common names, and give the simulator the names of IBM's images.
 need_empty_cluster() {
-  local namespaces crds used
-  namespaces=$(kubectl get namespaces --output=name)
-  crds=$(kubectl get customresourcedefinitions --output=name)
-  used=$(
-    grep -vE '/(default|kube-.*|local-path-storage)$' <<<"$namespaces" || true
-    grep -E '\.(datapower\.ibm\.com|operators\.coreos\.com|openshift\.io)$' <<<"$crds" || true
-  )
+  local used
+  used=$(foreign_objects)
   [ -z "$used" ] || refuse "The cluster $(kubectl config current-context) is in use. The end-to-end tests delete" \
     "namespaces and CRDs, so they need an empty cluster. Create one, for example with 'kind create cluster'." \
     "This cluster has:"$'\n'"$used"
@@ -94,6 +98,7 @@ need_prerequisites() {
 build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 
 # build_previous builds the version from which the test upgrades: the newest tag, or else the commit in test/e2e/previous.
+# That commit is a release with another pod template, so that the upgrade replaces gateways under load.
 build_previous() {
   local previous
   previous=$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)
@@ -150,6 +155,7 @@ need_empty_cluster
 need_prerequisites
 for test in ${E2E_ONLY:-manifests olm}; do
   "test_$test"
-  need_empty_cluster # each test removes what it created
+  left=$(foreign_objects)
+  [ -z "$left" ] || fail "The test $test passed, but did not remove these objects:"$'\n'"$left"
 done
 step "done"

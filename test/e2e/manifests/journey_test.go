@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/gateways"
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
@@ -50,7 +51,7 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 		w.then = w.now
 	}
 	w.Phase("the previous version is installed", func() {
-		w.At("").Apply(w.Policies(smallRequests))
+		smallrequests.Install(w.Env)
 		w.install(w.then)
 	})
 	w.Phase("gateways run", func() { w.startGateways(shown) })
@@ -284,7 +285,6 @@ func (w *journey) uninstall() {
 // cleanUp leaves the cluster empty, so that another test can follow.
 func (w *journey) cleanUp() {
 	w.Kubectl("delete", "namespace/"+shop, "clusterrolebinding/scraper")
-	_, err := w.At("").TryKubectl(w.Policies(smallRequests), "delete", "--filename=-")
-	require.NoError(w, err)
+	smallrequests.Remove(w.Env)
 	w.At("").RemoveOpenShift(w.now.root)
 }

@@ -10,27 +10,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
-// smallRequests lets gateway pods request what the simulator needs, so that unchanged samples fit on one small node.
-const smallRequests = `
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicy
-metadata: {name: small-requests}
-spec:
-  reinvocationPolicy: Never
-  matchConstraints:
-    objectSelector: {matchExpressions: [{key: datapower.ibm.com/service, operator: Exists}]}
-    resourceRules: [{apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}]
-  mutations:
-  - patchType: JSONPatch
-    jsonPatch:
-      expression: '[JSONPatch{op: "add", path: "/spec/containers/0/resources/requests", value: {"cpu": "40m", "memory": "64Mi"}}]'
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicyBinding
-metadata: {name: small-requests}
-spec: {policyName: small-requests}
-`
-
 // pausing makes the simulator's primary pause writes during a switchover. Redis Sentinel alone may lose some, whatever the operator does.
 const pausing = `{"name":"GATEWAY_PEERING","value":"switch=pause"}`
 

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/watch"
 
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
@@ -40,6 +41,7 @@ type journey struct {
 func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	w := &journey{Journey: env.NewJourney(t), repository: env.File(t), scratch: t.TempDir()}
 	require.Nil(t, w.Get(definitions[0]), "the cluster has the operator's definitions already: uninstall the operator first")
+	smallrequests.Install(w.Env)
 	var has images
 	w.Phase("images", func() { has = w.provide() })
 	w.Phase("OLM is installed", func() { w.installLifecycleManager(has) })
@@ -80,6 +82,7 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	w.Phase("OLM and the objects of the test are removed", func() {
 		w.Kubectl("delete", "namespace", gateways)
 		w.removeLifecycleManager(has)
+		smallrequests.Remove(w.Env)
 	})
 }
 
