@@ -37,10 +37,9 @@ func runCI(t *testing.T, failing string) ([]string, error) {
 }
 
 func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
-	// test-slow depends on timing, so nothing that compiles for minutes runs beside it.
 	want := []string{
-		"CI=true test", "CI=true check", "CI=true test-race", "CI=true need-node slow-programs",
-		"CI=true --jobs=2 --keep-going --output-sync=target test-slow e2e E2E_ONLY=manifests",
+		"CI=true test", "CI=true check", "CI=true test-race", "CI=true need-node cluster-build-node slow-programs",
+		"CI=true --jobs=2 --keep-going test-slow e2e E2E_ONLY=manifests",
 	}
 	calls, err := runCI(t, "none")
 	require.NoError(t, err)
