@@ -13,8 +13,8 @@ echo "building the operator's programs with coverage counters"
 go build -ldflags '-s -w' -cover -coverpkg=$product -o "$out/bin/" ./cmd/...
 ln -s "$PWD/bin/helm" "$out/bin/helm"
 
-# go test gives each package a temporary folder for the counters, and deletes it. The last two flags name our folder
-# instead: -exec for the programs, and -test.gocoverdir for the tests.
+# go test gives each package a temporary folder for the counters, and deletes it. The flag -exec sends the counters of
+# the programs to our folder instead, and -test.gocoverdir does the same for the tests.
 DATAPOWER_BIN=$out/bin bin/testrun core "$@" -count=1 -cover -coverpkg=$product \
   -exec="env 'GOCOVERDIR=$out/data'" -args -test.gocoverdir="$out/data"
 

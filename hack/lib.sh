@@ -38,7 +38,7 @@ image_loader() {
   fi
 }
 
-# short_version_list switches the short list of versions on, unless the cluster has chart values already.
+# short_version_list creates the ConfigMap of chart values with listOlderVersions: false, unless the ConfigMap exists.
 short_version_list() {
   local name=datapower-operator-chart-values
   kubectl -n datapower-system get configmap $name >/dev/null 2>&1 ||
