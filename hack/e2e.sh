@@ -53,8 +53,11 @@ stop_local_cluster() {
 use_existing_cluster() {
   DATAPOWER_KUBECTL=$users_kubectl
   [ -n "$DATAPOWER_KUBECTL" ] || refuse "kubectl is not on the PATH. Install it."
+  kubectl config current-context >/dev/null 2>&1 ||
+    refuse "$KUBECONFIG does not exist or has no current context. Set KUBECONFIG, or run 'kind create cluster'."
   kubectl get --raw /readyz --request-timeout=20s >/dev/null ||
     refuse "The cluster of $KUBECONFIG does not respond. Set KUBECONFIG, or create a cluster with 'kind create cluster'."
+  need_empty_cluster
   LOAD_IMAGE=$(image_loader)
   step "the cluster $(kubectl config current-context)"
   # KUBECONFIG may be a list of files, and the user may switch its context during the run.
@@ -151,7 +154,6 @@ case $mode in
 esac
 export DATAPOWER_BIN=$PWD/bin DATAPOWER_KUBECTL LOAD_IMAGE E2E=1
 
-need_empty_cluster
 need_prerequisites
 for test in ${E2E_ONLY:-manifests olm}; do
   "test_$test"

@@ -41,9 +41,11 @@ image_loader() {
 # short_version_list creates the ConfigMap of chart values with listOlderVersions: false, unless the ConfigMap exists.
 short_version_list() {
   local name=datapower-operator-chart-values
-  kubectl -n datapower-system get configmap $name >/dev/null 2>&1 ||
-    kubectl -n datapower-system create configmap $name \
+  if ! kubectl -n datapower-system get configmap $name >/dev/null 2>&1; then
+    say "A chart value shortens the list of versions in the status of each service:"
+    kubectl -n datapower-system create configmap $name --save-config \
       --from-literal='datapowerservice.yaml=catalogue: {listOlderVersions: false}'
+  fi
 }
 
 # need_namespace creates the namespace for the certificates of the sidecar's webhooks.

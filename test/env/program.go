@@ -29,6 +29,10 @@ func NeedPrograms(t testing.TB) string {
 	return dir
 }
 
+// CoverageVariable returns the environment variable with which a program counts for make coverage. A test needs it
+// when it starts a program without its own environment.
+func CoverageVariable() string { return "GOCOVERDIR=" + os.Getenv("GOCOVERDIR") }
+
 // File is the path of a file of the repository.
 func File(t testing.TB, elements ...string) string {
 	t.Helper()

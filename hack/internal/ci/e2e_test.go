@@ -16,7 +16,7 @@ import (
 // that could change a cluster.
 const readOnlyKubectl = `case "$*" in
 "get --raw /readyz"*) [ -z "$DOWN" ] ;;
-"config current-context") echo "${CONTEXT:-kind-kind}" ;;
+"config current-context") [ -z "$NO_CONTEXT" ] && echo "${CONTEXT:-kind-kind}" ;;
 config*) ;;
 "get namespaces"*) printf 'namespace/%s\n' default kube-system local-path-storage $NAMESPACES ;;
 "get customresourcedefinitions"*) printf 'customresourcedefinition.apiextensions.k8s.io/%s\n' a.example.com $CRDS ;;
@@ -34,6 +34,7 @@ func TestEndToEndTestsRefuseAnUnfitClusterBeforeTheyChangeIt(t *testing.T) {
 		"CRDS=subscriptions.operators.coreos.com":  "is in use.*subscriptions",
 		"CRDS=routes.route.openshift.io":           "is in use.*routes",
 		"CONTEXT=production":                       "production. Set LOAD_IMAGE",
+		"NO_CONTEXT=true":                          "does not exist or has no current context",
 		"DOWN=true":                                "does not respond",
 		"KINDS=validatingadmissionpolicies":        "does not serve MutatingAdmissionPolicy",
 		"CLASSES=standard":                         "no default StorageClass",

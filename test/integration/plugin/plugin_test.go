@@ -71,7 +71,7 @@ func (u *user) run(args ...string) (string, error) {
 	var stderr bytes.Buffer
 	cmd := exec.CommandContext(u.t.Context(), u.program, args...)
 	cmd.Dir, cmd.Stderr = u.t.TempDir(), &stderr
-	cmd.Env = []string{"KUBECONFIG=" + u.kubeconfig, "HOME=" + cmd.Dir}
+	cmd.Env = []string{"KUBECONFIG=" + u.kubeconfig, "HOME=" + cmd.Dir, env.CoverageVariable()}
 	out, err := cmd.Output()
 	if err != nil {
 		err = fmt.Errorf("%w: %s", err, &stderr)
