@@ -103,15 +103,23 @@ func (c *Catalogue) Channels() []string { return names(c.channels) }
 // Versions returns the known exact versions, oldest first.
 func (c *Catalogue) Versions() []string { return slices.Clone(c.sorted) }
 
-// ListedVersions returns the exact versions that the status of a service lists, oldest first. These are all known
-// versions, unless the chart value catalogue.listOlderVersions is false: the list then begins at current, which is a
-// version or a channel. An unknown channel has no place in the order, so it gets the complete list.
-func (c *Catalogue) ListedVersions(current string) []string {
-	exact, _ := c.Resolve(current)
-	if !c.hideOlderVersions || !exactVersion.MatchString(exact) {
+// ListedVersions returns the exact versions that the status of a service lists, oldest first. By default these are all
+// known versions. If the chart value catalogue.listOlderVersions is false, the list begins at the oldest version of
+// inUse. Entries of inUse that are neither a version nor a known channel are ignored; if all are, the list is complete.
+func (c *Catalogue) ListedVersions(inUse ...string) []string {
+	if !c.hideOlderVersions {
 		return c.Versions()
 	}
-	first, _ := slices.BinarySearchFunc(c.sorted, exact, compareVersions)
+	var versions []string
+	for _, name := range inUse {
+		if exact, _ := c.Resolve(name); exactVersion.MatchString(exact) {
+			versions = append(versions, exact)
+		}
+	}
+	if len(versions) == 0 {
+		return c.Versions()
+	}
+	first, _ := slices.BinarySearchFunc(c.sorted, slices.MinFunc(versions, compareVersions), compareVersions)
 	return slices.Clone(c.sorted[first:])
 }
 

@@ -7,7 +7,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/jsonvalue"
 )
 
-// maxShared allows for each license.use, with this catalogue and with the one before an upgrade.
+// maxShared allows for each license.use, with this catalogue and with the one before an upgrade. With the short list of
+// versions, each running version has a list of its own, so fewer lists are shared.
 const maxShared = 8
 
 // shared has the latest distinct values of status.versions.available.
@@ -17,7 +18,8 @@ var shared struct {
 }
 
 // shareAvailable replaces versions.available of an unstructured status by an equal value that other services have too.
-// It lists the whole catalogue, and would be most of a service's memory. The status must not be changed afterwards.
+// By default it lists the whole catalogue, and would be most of a service's memory. The status must not be changed
+// afterwards.
 func shareAvailable(status map[string]any) {
 	versions, _ := status["versions"].(map[string]any)
 	if versions["available"] == nil {

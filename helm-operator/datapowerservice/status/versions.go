@@ -2,6 +2,7 @@ package status
 
 import (
 	"cmp"
+	"slices"
 
 	"k8s.io/utils/ptr"
 
@@ -11,16 +12,25 @@ import (
 )
 
 // versionsOf reads the version in use from the StatefulSet's label, which the chart sets, and the available versions
-// from the catalogue. Before the first deployment, spec.version takes the place of the version in use.
+// from the catalogue.
 func versionsOf(in Input) v1beta3.Versions {
-	reconciled := reconciledVersion(in)
 	return v1beta3.Versions{
-		Reconciled: reconciled,
+		Reconciled: reconciledVersion(in),
 		Available: &v1beta3.AvailableVersions{
 			Channels: available(in, in.Catalogue.Channels()),
-			Versions: available(in, in.Catalogue.ListedVersions(cmp.Or(reconciled, in.Service.Spec.Version))),
+			Versions: available(in, in.Catalogue.ListedVersions(versionsInUse(in)...)),
 		},
 	}
+}
+
+// versionsInUse returns the versions of the StatefulSet and of its pods, which differ during a rollout. Before the
+// first deployment, it returns spec.version.
+func versionsInUse(in Input) []string {
+	versions := []string{cmp.Or(reconciledVersion(in), in.Service.Spec.Version)}
+	for i := range in.Pods {
+		versions = append(versions, in.Pods[i].Labels[datapower.VersionLabel])
+	}
+	return slices.Compact(versions)
 }
 
 // reconciledVersion returns the version in use. Without a StatefulSet it is the last one: its licence counts when the gateways

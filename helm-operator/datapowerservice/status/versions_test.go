@@ -22,9 +22,11 @@ catalogue:
 	return func(in *Input) { in.Catalogue = catalogue }
 }
 
-func runningVersion(version string) func(*Input) {
-	return set("metadata: {labels: {app.kubernetes.io/version: " + version + "}}")
+func versionLabel(version string) string {
+	return "metadata: {labels: {app.kubernetes.io/version: " + version + "}}"
 }
+
+func runningVersion(version string) func(*Input) { return set(versionLabel(version)) }
 
 func versionNames(versions []v1beta3.AvailableVersion) []string {
 	var names []string
@@ -42,6 +44,14 @@ func TestTheShortListBeginsAtTheRunningVersion(t *testing.T) {
 		"the running version counts, not the desired one": {
 			[]func(*Input){runningVersion("10.6.0.9"), service("spec: {version: 10.5-lts}")},
 			[]string{"10.6.0.9", "10.6.0.9sr1", "10.6.0.10"},
+		},
+		"a paused or rejected upgrade keeps the version that the pods run": {
+			[]func(*Input){runningVersion("10.6.0.10"), pod(0, versionLabel("10.6.0.9sr1"))},
+			[]string{"10.6.0.9sr1", "10.6.0.10"},
+		},
+		"a pod label that the user has overridden is ignored": {
+			[]func(*Input){runningVersion("10.6.0.10"), pod(0, versionLabel("0-blue"))},
+			[]string{"10.6.0.10"},
 		},
 		"a version that the catalogue lacks has its place in the order": {
 			[]func(*Input){runningVersion("10.6.0.9sr2")},

@@ -99,8 +99,9 @@ func takeOver(e *env.Env, r release) {
 	if !r.hasRevisions {
 		updated = e.Changes("pod/gw-1", uid, updated)
 	}
-	// No release has the short list of versions, so this status comes from the new operator.
-	e.Becomes("dp/gw", ".status.versions.available.versions[0].name", e.Field("sts/gw", versionLabel))
+	// No release has the short list of versions, so this status comes from the new operator. gw-0 has the oldest
+	// version, because it is below the partition.
+	e.Becomes("dp/gw", ".status.versions.available.versions[0].name", e.Field("pod/gw-0", versionLabel))
 	e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "1 2")
 	e.Becomes("dp/gw", ".metadata.finalizers", "")
 	e.Becomes("exposedapi/orders", ".metadata.finalizers", "")
