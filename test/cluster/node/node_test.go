@@ -3,7 +3,6 @@ package node
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -114,47 +113,33 @@ func TestTheProxyConnectsAndLosesNothingThatCameWithTheRequest(t *testing.T) {
 	require.NoError(t, conn.Close())
 }
 
-// dialThroughNode connects to a TCP address through the socket in a node's directory, as the API server does.
-func dialThroughNode(ctx context.Context, dir, address string) (net.Conn, error) {
-	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", filepath.Join(dir, EgressSocket))
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrNotRunning, err)
-	}
-	answer := make([]byte, len(established))
-	if _, err = fmt.Fprintf(conn, "CONNECT %s HTTP/1.1\r\nHost: %s\r\n\r\n", address, address); err == nil {
-		_, err = io.ReadFull(conn, answer)
-	}
-	if err == nil && string(answer) != established {
-		err = fmt.Errorf("the node's proxy answers %q", answer)
-	}
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("connect to %s: %w", address, err), conn.Close())
-	}
-	return conn, nil
-}
-
-func TestDialConnectsThroughTheNodesSocket(t *testing.T) {
-	dir := t.TempDir()
-	_, err := dialThroughNode(t.Context(), dir, "127.0.0.1:1")
-	require.ErrorIs(t, err, ErrNotRunning)
-	listener, err := net.Listen("unix", filepath.Join(dir, EgressSocket))
+func TestTheNodesSocketConnectsOrReportsABadGateway(t *testing.T) {
+	listener, err := net.Listen("unix", filepath.Join(t.TempDir(), EgressSocket))
 	require.NoError(t, err)
 	served := make(chan error, 1)
 	go func() { served <- serveEgress(listener) }()
-	conn, err := dialThroughNode(t.Context(), dir, echo(t))
-	require.NoError(t, err)
-	_, err = io.WriteString(conn, "hello")
-	require.NoError(t, err)
-	require.NoError(t, conn.(*net.UnixConn).CloseWrite())
-	answer, err := io.ReadAll(conn)
-	require.NoError(t, err)
-	assert.Equal(t, "got hello", string(answer))
-	require.NoError(t, conn.Close())
+	// connect asks for a connection as the API server does, sends data, and returns all that comes back.
+	connect := func(address, data string) string {
+		conn, err := net.Dial("unix", listener.Addr().String())
+		require.NoError(t, err)
+		defer conn.Close()
+		_, err = fmt.Fprintf(conn, "CONNECT %s HTTP/1.1\r\nHost: %[1]s\r\n\r\n", address)
+		require.NoError(t, err)
+		reader := bufio.NewReader(conn)
+		status, err := reader.ReadString('\n')
+		require.NoError(t, err)
+		_, err = io.WriteString(conn, data)
+		require.NoError(t, err)
+		require.NoError(t, conn.(*net.UnixConn).CloseWrite())
+		rest, err := io.ReadAll(reader)
+		require.NoError(t, err)
+		return status + string(rest)
+	}
+	assert.Equal(t, "HTTP/1.1 200 Connection Established\r\n\r\ngot hello", connect(echo(t), "hello"))
 	closed, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	require.NoError(t, closed.Close())
-	_, err = dialThroughNode(t.Context(), dir, closed.Addr().String())
-	require.ErrorContains(t, err, "connect to "+closed.Addr().String()+": the node's proxy answers \"HTTP/1.1 502")
+	assert.Regexp(t, "^HTTP/1.1 502", connect(closed.Addr().String(), ""))
 	require.NoError(t, listener.Close())
 	require.Error(t, <-served)
 }
