@@ -23,7 +23,7 @@ grep -v /zz_generated "$out/with-generated.out" >coverage.out
 go tool cover -html=coverage.out -o "$out/index.html"
 
 # Each line of the profile has a block of a file, the number of its statements, and how often it ran.
-printf '\nStatements that the tests execute, without generated code and packages that no test loads:\n'
+printf '\nStatement coverage. Generated code and packages that no test loads are not counted.\n'
 awk -v module="$(go list -m)/" 'NR > 1 {
     folder = substr($1, length(module) + 1); sub("/.*", "", folder)
     all[folder] += $2; total += $2

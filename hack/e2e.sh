@@ -57,18 +57,20 @@ use_existing_cluster() {
     refuse "$KUBECONFIG does not exist or has no current context. Set KUBECONFIG, or run 'kind create cluster'."
   kubectl get --raw /readyz --request-timeout=20s >/dev/null ||
     refuse "The cluster of $KUBECONFIG does not respond. Set KUBECONFIG, or create a cluster with 'kind create cluster'."
-  need_empty_cluster
-  LOAD_IMAGE=$(image_loader)
-  step "the cluster $(kubectl config current-context)"
-  # KUBECONFIG may be a list of files, and the user may switch its context during the run.
+  # KUBECONFIG may be a list of files, and the user may switch its context during the run. So the checks and the tests
+  # use a copy of the current context.
+  local original=$KUBECONFIG
   pinned=$(mktemp)
   trap 'rm -f "$pinned"' EXIT
   kubectl config view --minify --flatten >"$pinned"
   KUBECONFIG=$pinned
   kubectl config set-context --current --namespace=default >/dev/null
+  need_empty_cluster
+  LOAD_IMAGE=$(KUBECONFIG=$original image_loader)
+  step "the cluster $(kubectl config current-context)"
 }
 
-# foreign_objects prints the namespaces and CRDs that an empty cluster does not have and that the tests could delete.
+# foreign_objects prints all namespaces except those of the system, and the CRDs that the tests would delete.
 foreign_objects() {
   local namespaces crds
   namespaces=$(kubectl get namespaces --output=name) || return

@@ -29,8 +29,8 @@ func NeedPrograms(t testing.TB) string {
 	return dir
 }
 
-// CoverageVariable returns the environment variable with which a program counts for make coverage. A test needs it
-// when it starts a program without its own environment.
+// CoverageVariable returns the environment variable that tells a program where to write its counters for make coverage.
+// Add it to the environment of a program that does not inherit the test's environment.
 func CoverageVariable() string { return "GOCOVERDIR=" + os.Getenv("GOCOVERDIR") }
 
 // File is the path of a file of the repository.
