@@ -1,0 +1,44 @@
+package rolloutstate
+
+import (
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+)
+
+// Policy says how the revisions of a service are rolled out. It follows from the effective spec.
+type Policy struct {
+	// Gate is set if the rollout gate verifies each candidate. It is nil in manual mode.
+	Gate *v1beta3.RolloutGate `json:"gate,omitempty"`
+	// Operated is true if the sidecar replaces the pods, and false if Kubernetes does.
+	Operated bool `json:"operated,omitempty"`
+	// Manual is true if the user sets the partition.
+	Manual bool `json:"manual,omitempty"`
+	// Partition is the user's partition in manual mode.
+	Partition int32 `json:"partition,omitempty"`
+}
+
+// PolicyOf returns the policy of a service with its effective spec. monitored is true if its peering is monitored.
+func PolicyOf(service *v1beta3.DataPowerService, monitored bool) Policy {
+	if Manual(service) {
+		return Policy{Manual: true, Partition: ptr.Deref(service.Spec.UpdateStrategy.Partition, 0)}
+	}
+	gate := service.Spec.RolloutGate
+	return Policy{Gate: gate, Operated: monitored || gate != nil}
+}
+
+// Manual reports whether the user sets the partition. Then the operator neither gates nor pauses a rollout.
+func Manual(service *v1beta3.DataPowerService) bool {
+	return service.Spec.UpdateStrategy != nil && service.Spec.UpdateStrategy.Mode == "manual"
+}
+
+// PauseRequested reports whether the user has paused the rollouts of a service.
+func PauseRequested(service *v1beta3.DataPowerService) bool {
+	return service.Annotations[datapower.PauseRolloutAnnotation] == "true" && !Manual(service)
+}
+
+// Accepted reports whether the user lets a revision go on without checks.
+func Accepted(service *v1beta3.DataPowerService, revision string) bool {
+	return revision != "" && service.Annotations[datapower.AcceptRevisionAnnotation] == revision
+}

@@ -1,0 +1,122 @@
+package rolloutstate
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/gzippool"
+)
+
+const (
+	// RecordKey is the key of the record in its ConfigMap.
+	RecordKey = "record.json.gz"
+	// maxRecordSize limits a record after decompression, in bytes. The API server stores no service above 1.5 MiB,
+	// and a record holds up to three specs and three pod templates.
+	maxRecordSize = 16 << 20
+)
+
+var errRecordTooLarge = errors.New("the record exceeds 16 MiB")
+
+// RecordName returns the name of the ConfigMap that holds the record of a service.
+func RecordName(service string) string { return service + "-rollout-record" }
+
+// Revision is a pod template, and what the operator knows about it.
+type Revision struct {
+	// Name is the name that Kubernetes gave the template. Pods carry it in the label controller-revision-hash. It is
+	// empty until the StatefulSet controller has observed the template.
+	Name string `json:"name,omitempty"`
+	// Hash identifies the template as the chart rendered it.
+	Hash string `json:"hash,omitempty"`
+	// Template is the corev1.PodTemplateSpec. It names the Secrets and ConfigMaps that a gateway starts from.
+	Template json.RawMessage `json:"template,omitempty"`
+	// Spec is the newest stored spec of the service that was deployed with this template. It is empty for a revision
+	// that was recovered from running pods.
+	Spec json.RawMessage `json:"spec,omitempty"`
+	// Mistakes are the lint findings of the revision that take objects of a gateway down.
+	Mistakes []Mistake `json:"mistakes,omitempty"`
+}
+
+// Mistake is a lint finding that takes an object of a gateway down.
+type Mistake struct {
+	// ID identifies the finding. It does not change when the command moves to another line.
+	ID string `json:"id"`
+	// Message names the file and the line, and says what is wrong.
+	Message string `json:"message"`
+}
+
+// PodTemplate decodes the template of the revision.
+func (r Revision) PodTemplate() (*corev1.PodTemplateSpec, error) {
+	template := &corev1.PodTemplateSpec{}
+	if err := json.Unmarshal(r.Template, template); err != nil {
+		return nil, fmt.Errorf("decode the pod template of revision %q: %w", r.Name, err)
+	}
+	return template, nil
+}
+
+// Record is the operator's own memory of the revisions of a service. The helm-operator is its only writer.
+type Record struct {
+	// Namespace is the namespace that the templates were rendered for. It differs after a restore elsewhere.
+	Namespace string `json:"namespace"`
+	// Desired is the revision of the last valid spec and inputs. It is the candidate while it differs from Stable.
+	Desired Revision `json:"desired"`
+	// Stable is the newest revision that was promoted. It is nil until a first gateway has become ready.
+	Stable *Revision `json:"stable,omitempty"`
+	// Previous is the revision that was stable before Stable, or nil. Only rollout undo uses it.
+	Previous *Revision `json:"previous,omitempty"`
+	// Rejection is the verdict against Desired. The record keeps it, because a restore loses the DataPowerRollouts.
+	Rejection Verdict `json:"rejection,omitzero"`
+	// Policy is how Desired is rolled out.
+	Policy Policy `json:"policy"`
+	// StatefulSet is the rendered StatefulSet without its pod template. With it, a rollback needs no inputs.
+	StatefulSet json.RawMessage `json:"statefulSet,omitempty"`
+}
+
+// HasCandidate reports whether the desired revision differs from an existing stable revision.
+func (r Record) HasCandidate() bool { return r.Stable != nil && r.Stable.Hash != r.Desired.Hash }
+
+// Encode returns the record as it is stored under [RecordKey].
+func (r Record) Encode() ([]byte, error) {
+	var zipped bytes.Buffer
+	zipper := gzippool.Get(&zipped)
+	defer gzippool.Put(zipper)
+	if err := errors.Join(json.NewEncoder(zipper).Encode(r), zipper.Close()); err != nil {
+		return nil, fmt.Errorf("encode the rollout record: %w", err)
+	}
+	return zipped.Bytes(), nil
+}
+
+// DecodeRecord is the inverse of [Record.Encode].
+func DecodeRecord(data []byte) (Record, error) {
+	unzipped, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return Record{}, fmt.Errorf("decompress the rollout record: %w", err)
+	}
+	var record Record
+	limited := &io.LimitedReader{R: unzipped, N: maxRecordSize}
+	if err = json.NewDecoder(limited).Decode(&record); limited.N <= 0 {
+		err = errRecordTooLarge
+	}
+	if err != nil {
+		return Record{}, fmt.Errorf("decode the rollout record: %w", err)
+	}
+	return record, nil
+}
+
+// ReadRecord reads the record of a service for display. It does not check the seal, which needs the service's hash key.
+// The error wraps the API server's NotFound if the operator has not written a record.
+func ReadRecord(ctx context.Context, reader client.Reader, service client.ObjectKey) (Record, error) {
+	stored := &corev1.ConfigMap{}
+	key := client.ObjectKey{Namespace: service.Namespace, Name: RecordName(service.Name)}
+	if err := reader.Get(ctx, key, stored); err != nil {
+		return Record{}, fmt.Errorf("read ConfigMap %s: %w", key, err)
+	}
+	return DecodeRecord(stored.BinaryData[RecordKey])
+}

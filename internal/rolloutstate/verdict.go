@@ -1,0 +1,52 @@
+package rolloutstate
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+)
+
+// Verdict is the result of the rollout gate for one revision. The zero value means that there is no result yet.
+type Verdict struct {
+	Passed bool `json:"passed,omitempty"`
+	// Reason and Message explain a rejection.
+	Reason  string `json:"reason,omitempty"`
+	Message string `json:"message,omitempty"`
+	// Settings identifies the settings of the gate that rejected the revision.
+	Settings string `json:"settings,omitempty"`
+}
+
+// Rejected reports whether the revision must get no traffic.
+func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
+
+// Reject returns a verdict against a revision.
+func Reject(gate *v1beta3.RolloutGate, reason, message string) Verdict {
+	return Verdict{Reason: reason, Message: message, Settings: settingsOf(gate)}
+}
+
+// Under returns the verdict as it applies under the given settings of the gate, which may be nil. A rejection ends
+// when the settings change, so that the revision is verified again.
+func (v Verdict) Under(gate *v1beta3.RolloutGate) Verdict {
+	if gate == nil || (!v.Passed && v.Settings != settingsOf(gate)) {
+		return Verdict{}
+	}
+	return v
+}
+
+func settingsOf(gate *v1beta3.RolloutGate) string {
+	return datapower.ShortHash(fmt.Sprintf("%d %q", ptr.Deref(gate.TimeoutSeconds, 0), gate.Ignore))
+}
+
+// VerdictOf returns the verdict that the sidecar has stored on a rollout. The rollout may be nil.
+func VerdictOf(rollout *v1beta1.DataPowerRollout) Verdict {
+	var verdict Verdict
+	if rollout == nil || json.Unmarshal([]byte(rollout.Annotations[datapower.VerdictAnnotation]), &verdict) != nil {
+		return Verdict{}
+	}
+	return verdict
+}
