@@ -17,3 +17,11 @@ const (
 	// Unknown on one that the rollout gate could not check.
 	PodConditionObjectsUp = "datapower.ibm.com/objects-up"
 )
+
+// RolloutPlanAnnotation on the StatefulSet of a service holds the state of its rollout as JSON. Only the operator
+// writes it.
+const RolloutPlanAnnotation = "datapower.ibm.com/rollout-plan"
+
+// ReasonLintFailed is a reason of a DataPowerRollout's condition Progressing. The change adds a lint error, and the
+// service has only one gateway, so the gateway is not replaced.
+const ReasonLintFailed = "LintFailed"

@@ -53,6 +53,7 @@ func (m *sources) sourceFor(w config.Watch) (values.Source, error) {
 	}
 	return datapowerservice.Source{
 		Source: guarded, KindRequirer: own, Watcher: own, Reconciler: keeper, Reporter: reporter, Revisions: own.Store(),
+		Rollouts: own.Stager(),
 	}, nil
 }
 

@@ -2,6 +2,7 @@ package datapowerservice
 
 import (
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"maps"
 	"slices"
 	"unicode/utf8"
@@ -33,12 +34,14 @@ type assembled struct {
 	refs  []revision.Ref
 	// With problems there is no revision.
 	problems, warnings []string
+	mistakes           []rolloutstate.Mistake
 }
 
 // assemble returns the revision for the inputs, and its objects. secretHashes are keyed.
 func assemble(packer revision.Packer, in gatewayconfig.Input, secretHashes map[string]string) (assembled, []revision.Object, error) {
 	result := gatewayconfig.Assemble(in)
 	out := assembled{warnings: firstFindings(result.Findings.Warnings().Strings())}
+	out.mistakes = mistakesOf(result.Findings)
 	copies, problems := copiesOf(in)
 	if out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...)); len(out.problems) > 0 {
 		return out, nil, nil

@@ -40,7 +40,12 @@ func (s *store) leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([
 		if client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("read %s: %w", ref, err)
 		}
-		if err != nil || !metav1.IsControlledBy(object, svc) {
+		isOurs := err == nil && metav1.IsControlledBy(object, svc)
+		if wasHibernated := err != nil; (isOurs || wasHibernated) && s.stableNeeds(svc, ref) {
+			kinds = append(kinds, ref.Kind)
+			continue
+		}
+		if !isOurs {
 			continue
 		}
 		// The cache has no pod template. So it shows only that an update is under way.
@@ -56,6 +61,16 @@ func (s *store) leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([
 		}
 	}
 	return kinds, nil
+}
+
+// stableNeeds reports whether pods of the stable revision need an object that the spec no longer asks for.
+func (s *store) stableNeeds(svc *v1beta3.DataPowerService, ref revision.Ref) bool {
+	stable := s.record(svc).Stable
+	if stable == nil || (ref.Kind == serviceAccountKind && ref.Name == svc.Spec.ServiceAccountName) {
+		return false
+	}
+	template, err := stable.PodTemplate()
+	return err == nil && slices.Contains(neededBy(template), ref)
 }
 
 func isUpdating(set *appsv1.StatefulSet) bool {

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"k8s.io/utils/ptr"
 	"maps"
 	"slices"
 
@@ -31,6 +33,7 @@ type workload struct {
 	set     *appsv1.StatefulSet
 	pods    []corev1.Pod
 	history []appsv1.ControllerRevision
+	record  rolloutstate.Record
 }
 
 // decided reports whether the StatefulSet's status names all revisions from which pods may still be created. A missing
@@ -54,10 +57,13 @@ func (l workload) revisions() sets.Set[string] {
 	return names
 }
 
-// retained returns the objects that present and future pods need, and the ConfigMaps of the previous revision. Its
-// Secrets are not kept: a revoked password must not return.
-func (l workload) retained() (needed, forUndo sets.Set[revision.Ref]) {
-	needed, forUndo = sets.New[revision.Ref](), sets.New[revision.Ref]()
+// retained returns the objects that present and future pods need, and the ConfigMaps that rollout undo needs.
+//
+// While there is a candidate, undo returns to the stable revision, so the previous one is not kept. The Secrets of the
+// previous revision are never kept, because a revoked password must not return.
+func (l workload) retained(service string) (needed, forUndo sets.Set[revision.Ref]) {
+	needed, forUndo = sets.New(namedByRecorded(l.record.Stable)...), sets.New[revision.Ref]()
+	needed.Insert(namedByRecorded(&l.record.Desired)...)
 	for i := range l.pods {
 		needed.Insert(revision.NamedBy(l.pods[i].Annotations, &l.pods[i].Spec)...)
 	}
@@ -65,21 +71,32 @@ func (l workload) retained() (needed, forUndo sets.Set[revision.Ref]) {
 		return needed, forUndo
 	}
 	needed.Insert(revision.NamedBy(l.set.Spec.Template.Annotations, &l.set.Spec.Template.Spec)...)
-	var previous appsv1.ControllerRevision
+	// Only a partition makes Kubernetes create pods from its current revision.
+	rolling := l.set.Spec.UpdateStrategy.RollingUpdate
+	usesCurrent := l.record.Stable == nil || (rolling != nil && ptr.Deref(rolling.Partition, 0) > 0)
 	for _, r := range l.history {
-		if r.Name == l.set.Status.CurrentRevision {
+		if usesCurrent && r.Name == l.set.Status.CurrentRevision {
 			needed.Insert(namedByRevision(r)...)
 		}
-		if r.Name != l.set.Status.UpdateRevision && r.Revision > previous.Revision && metav1.IsControlledBy(&r, l.set) {
-			previous = r
-		}
 	}
-	for _, ref := range namedByRevision(previous) {
-		if ref.Kind == revision.ConfigMap && !isLegacy(l.set.Name, ref) {
+	for _, ref := range namedByRecorded(l.record.Previous) {
+		if ref.Kind == revision.ConfigMap && !isLegacy(service, ref) && !l.record.HasCandidate() {
 			forUndo.Insert(ref)
 		}
 	}
 	return needed, forUndo
+}
+
+// namedByRecorded returns the objects that a revision of the record names. The revision may be nil.
+func namedByRecorded(r *rolloutstate.Revision) []revision.Ref {
+	if r == nil {
+		return nil
+	}
+	template, err := r.PodTemplate()
+	if err != nil {
+		return nil // The record is empty.
+	}
+	return revision.NamedBy(template.Annotations, &template.Spec)
 }
 
 func namedByRevision(r appsv1.ControllerRevision) []revision.Ref {
@@ -96,7 +113,7 @@ type storedObjects map[revision.Ref]*metav1.PartialObjectMetadata
 // specs, and may lack a new pod.
 func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists values.ExistenceCheck, hibernating bool) error {
 	w := s.writerFor(cr, exists)
-	cached, err := w.workload(ctx, s.cached)
+	cached, err := w.workload(ctx, s.cached, s.record(cr))
 	if err != nil || !cached.decided(hibernating) {
 		return err
 	}
@@ -112,7 +129,7 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 		w.state.pruned, w.state.lost = situation, nil
 		return nil
 	}
-	live, err := w.workload(ctx, s.live)
+	live, err := w.workload(ctx, s.live, cached.record)
 	if err != nil || !live.decided(hibernating) {
 		return err
 	}
@@ -132,7 +149,10 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 func situationOf(l workload, stored storedObjects, desired []revision.Ref) [sha256.Size]byte {
 	facts := l.revisions()
 	if l.set != nil {
-		facts.Insert("update " + l.set.Status.UpdateRevision)
+		facts.Insert("update "+l.set.Status.UpdateRevision, fmt.Sprint("on hold ", rolloutstate.OnHold(l.set)))
+	}
+	if facts.Insert("desired " + l.record.Desired.Hash); l.record.Stable != nil {
+		facts.Insert("stable " + l.record.Stable.Hash)
 	}
 	for ref, m := range stored {
 		facts.Insert(ref.String() + " " + m.ResourceVersion)
@@ -145,7 +165,7 @@ func situationOf(l workload, stored storedObjects, desired []revision.Ref) [sha2
 
 // prune deletes what is not retained, also from stored, and records what is lost.
 func (w revisionWriter) prune(ctx context.Context, live workload, stored storedObjects) error {
-	needed, forUndo := live.retained()
+	needed, forUndo := live.retained(w.owner.Name)
 	desired := sets.New(w.state.desired.refs...)
 	lost := needed.Difference(desired)
 	for ref, m := range stored {
@@ -184,8 +204,10 @@ func (w revisionWriter) ofService() []client.ListOption {
 }
 
 // workload reads the StatefulSet before the pods. So a pod that it misses has a revision that the status names.
-func (w revisionWriter) workload(ctx context.Context, from client.Reader) (workload, error) {
-	l := workload{set: &appsv1.StatefulSet{}}
+func (w revisionWriter) workload(
+	ctx context.Context, from client.Reader, record rolloutstate.Record,
+) (workload, error) {
+	l := workload{set: &appsv1.StatefulSet{}, record: record}
 	if err := from.Get(ctx, w.key(w.owner.Name), l.set); apierrors.IsNotFound(err) {
 		l.set = nil
 	} else if err != nil {

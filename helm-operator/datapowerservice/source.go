@@ -9,6 +9,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -33,6 +35,8 @@ type Values struct {
 	assembler *assembler
 	// store is nil outside of the operator.
 	store *store
+	// stager is nil outside of the operator.
+	stager *rollouts.Stager
 }
 
 var (
@@ -72,6 +76,7 @@ func (v Values) References(cr *unstructured.Unstructured) ([]values.Reference, e
 			refs = append(refs, reference("Secret", port.Ingress.TLSSecret))
 		}
 	}
+	refs = append(refs, reference("ConfigMap", rolloutstate.RecordName(cr.GetName())))
 	return append(refs, reference("Secret", hashKeyOf(cr.GetName()).Name)), nil
 }
 

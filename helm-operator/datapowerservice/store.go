@@ -6,6 +6,8 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"slices"
 	"strings"
 	"sync"
@@ -31,6 +33,8 @@ var errNotReproduced = errors.New("the same inputs gave another revision")
 type store struct {
 	cached, live client.Reader
 	writer       client.Writer
+	// record returns the rollout record of a service, which names the revisions to keep.
+	record func(metav1.Object) rolloutstate.Record
 
 	// large is held by the one reconcile that has a large revision in memory.
 	large sync.Mutex
@@ -67,9 +71,14 @@ type desiredRevision struct {
 // WithStore returns Values that store the revisions that they name. cached must have the metadata of Secrets and
 // ConfigMaps, and the pods and StatefulSets of services.
 func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Values {
+	v.stager = &rollouts.Stager{Cached: cached, Live: live, Writer: writer}
 	if v.assembler != nil {
-		v.store = &store{cached: cached, live: live, writer: writer, services: map[types.NamespacedName]*serviceState{}}
+		v.store = &store{
+			cached: cached, live: live, writer: writer, record: v.stager.Record,
+			services: map[types.NamespacedName]*serviceState{},
+		}
 	}
+	v.stager.Services = services{v}
 	return v
 }
 

@@ -21,17 +21,19 @@ type Source struct {
 	*status.Reporter
 	// Revisions is the result of [Values.Store].
 	Revisions values.Store
+	// Rollouts is the result of [Values.Stager].
+	Rollouts values.Stager
 }
 
 // Values implements [values.Source].
-func (s Source) Values(ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster) (map[string]any, error) {
-	out, err := s.Source.Values(ctx, cr, cluster)
-	if err != nil || s.Reporter == nil {
-		return out, err
-	}
-	out["hold"], err = s.Hold(ctx, cr)
-	return out, err
+func (s Source) Values(
+	ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster,
+) (map[string]any, error) {
+	return s.Source.Values(ctx, cr, cluster)
 }
+
+// Stager implements [values.Staged].
+func (s Source) Stager() values.Stager { return s.Rollouts }
 
 // Store implements [values.Storer].
 func (s Source) Store() values.Store { return s.Revisions }

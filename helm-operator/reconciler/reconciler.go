@@ -59,6 +59,7 @@ type Reconciler struct {
 	overrides *config.Overrides
 	source    values.Source
 	store     values.Store
+	stager    values.Stager
 	discovery *discovery.Capabilities
 	objects   *objects
 	recorder  events.EventRecorder
@@ -123,6 +124,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 func (r *Reconciler) forget(req reconcile.Request) {
 	r.memory.forget(req.NamespacedName)
 	r.store.Forget(req.NamespacedName)
+	r.stager.Forget(req.NamespacedName)
 	r.metrics.DeleteRelease(req.NamespacedName)
 }
 
@@ -157,7 +159,7 @@ func (q *request) run(ctx context.Context) error {
 	if refs, err := q.source.References(q.cr); err == nil { // otherwise Generated returns the error
 		q.known.references.Keep(refs)
 	}
-	act := q.converge
+	act := q.convergeAndAdvance
 	switch {
 	case q.options.paused:
 		if !q.options.until.IsZero() {
@@ -166,6 +168,9 @@ func (q *request) run(ctx context.Context) error {
 		return nil
 	case q.options.hibernate:
 		act = q.hibernate
+	}
+	if err := q.stager.Load(ctx, q.staging(ctx)); err != nil {
+		return err
 	}
 	if err := act(ctx); err != nil {
 		return err

@@ -121,7 +121,7 @@ func newKindController(mgr manager.Manager, w config.Watch, shared *objects, cap
 		live: mgr.GetAPIReader(), recorder: mgr.GetEventRecorder("datapower-helm-operator"),
 		clock: clock.RealClock{}, metrics: metrics.Kind(w.Kind), memory: memory{all: map[client.ObjectKey]*known{}},
 		store: storeOf(from), kinds: k.renderedKinds, read: &readKinds{kinds: map[schema.GroupKind]readKind{}},
-		statusWriter: status.NewWriter(mgr.GetClient(), conditionTypes(from)...),
+		statusWriter: status.NewWriter(mgr.GetClient(), conditionTypes(from)...), stager: stagerOf(from),
 	}
 	return k, nil
 }

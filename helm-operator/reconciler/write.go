@@ -31,13 +31,22 @@ const (
 	drifted scope = true
 )
 
-// write checks all objects that may need a change before it changes the first one. Then it prunes objects that are no
-// longer rendered.
-func (q *request) write(ctx context.Context, now current, result render.Result, which scope) ([]apply.Change, error) {
-	w := apply.Writer{
+func (q *request) writer() apply.Writer {
+	return apply.Writer{
 		Client: q.client, Owner: apply.OwnerOf(q.cr), PrunedManagers: q.watch.DriftManagers,
 		Ignored: slices.Concat(q.watch.IgnoreDrift, q.options.ignored),
 	}
+}
+
+// write checks all objects that may need a change before it changes the first one. Then it prunes objects that are no
+// longer rendered.
+func (q *request) write(ctx context.Context, now current, result render.Result, which scope) ([]apply.Change, error) {
+	w := q.writer()
+	staged, commit, err := q.stager.Stage(ctx, q.staging(ctx), result.Objects, which == drifted)
+	if err != nil {
+		return nil, err
+	}
+	result.Objects = staged
 	plans, rendered, err := q.check(ctx, w, now, result, which)
 	if err != nil {
 		return nil, err
@@ -52,6 +61,9 @@ func (q *request) write(ctx context.Context, now current, result render.Result, 
 		if err := q.store.Write(ctx, q.cr, func() error { return nil }); err != nil { // its existence was just checked
 			return nil, err
 		}
+	}
+	if err := commit(ctx); err != nil {
+		return nil, err
 	}
 	if which == all && len(plans) > 0 {
 		q.known.inputs = "" // until all objects are written

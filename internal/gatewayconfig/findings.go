@@ -49,6 +49,8 @@ type Finding struct {
 	Line int    `json:"line,omitempty"`
 	// Message says what is wrong and what to do.
 	Message string `json:"message"`
+	// Certain marks a mistake that takes an object down although the gateway starts. lint reports it as an error.
+	Certain bool `json:"-"`
 }
 
 // String returns the location and the message.

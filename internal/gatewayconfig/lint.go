@@ -53,12 +53,15 @@ func newLinter(a *assembler, domain, generated string) *linter {
 	return l
 }
 
-// severity returns that of a mistake with which the gateway still starts.
-func (l *linter) severity(certain bool) Severity {
+// mistakef reports a mistake with which the gateway still starts. certain is false if the inputs cannot prove it.
+func (l *linter) mistakef(certain bool, at origin, rule, format string, args ...any) {
+	severity, first := Warning, len(l.findings)
 	if l.Strict && certain {
-		return Error
+		severity = Error
 	}
-	return Warning
+	if l.addf(severity, at, rule, format, args...); len(l.findings) > first && l.findings[first].Rule == rule {
+		l.findings[first].Certain = certain
+	}
 }
 
 func (l *linter) check(file *source, s statement) {
@@ -69,7 +72,8 @@ func (l *linter) check(file *source, s statement) {
 	for i, c := range s.commands() {
 		at := file.at(c.Line)
 		if c.Unclosed {
-			l.addf(l.severity(true), at, RuleUnclosedQuote, `a quote is not closed: add it, or write \" for a quote within a value`)
+			l.mistakef(true, at, RuleUnclosedQuote,
+				`a quote is not closed: add it, or write \" for a quote within a value`)
 			continue
 		}
 		if s.disabled() {
@@ -106,7 +110,7 @@ func (l *linter) checkReference(at origin, c Command) {
 	if term == "" || name == "" || builtIn || l.defined[objectName{c.Word(0), name}] || l.unknown[configArea.path(l.domain, "")] {
 		return
 	}
-	l.addf(l.severity(!l.incomplete), at, RuleUndefinedObject,
+	l.mistakef(!l.incomplete, at, RuleUndefinedObject,
 		"no earlier command of domain %s defines the %s %q: define it first, or correct the name", l.domain, term, name)
 }
 
@@ -131,10 +135,10 @@ func (l *linter) checkFiles(at origin, c Command) {
 		}
 		own := in.path(l.domain, name)
 		if file := l.entries[own]; file.secret && len(file.Data) == 0 {
-			l.addf(l.severity(true), file.from, RuleInvalidValue, "is empty, but %s uses it: set a value", at)
+			l.mistakef(true, file.from, RuleInvalidValue, "is empty, but %s uses it: set a value", at)
 		}
 		if !l.has(own) && !l.optional[word.Text] && !l.unknown[in.path(l.domain, "")] {
-			l.addf(l.severity(!l.incomplete), at, RuleMissingFile,
+			l.mistakef(!l.incomplete, at, RuleMissingFile,
 				"no input has the file %q: add it to %s of domain %s, or correct the URL", word.Text, areaFields[in], l.domain)
 		}
 	}

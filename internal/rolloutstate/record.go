@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -33,7 +34,7 @@ type Revision struct {
 	// Name is the name that Kubernetes gave the template. Pods carry it in the label controller-revision-hash. It is
 	// empty until the StatefulSet controller has observed the template.
 	Name string `json:"name,omitempty"`
-	// Hash identifies the template as the chart rendered it.
+	// Hash identifies the content of Template.
 	Hash string `json:"hash,omitempty"`
 	// Template is the corev1.PodTemplateSpec. It names the Secrets and ConfigMaps that a gateway starts from.
 	Template json.RawMessage `json:"template,omitempty"`
@@ -50,6 +51,20 @@ type Mistake struct {
 	ID string `json:"id"`
 	// Message names the file and the line, and says what is wrong.
 	Message string `json:"message"`
+}
+
+// NewRevision returns the revision of a pod template, which is given as JSON.
+func NewRevision(template []byte) Revision {
+	return Revision{Hash: fmt.Sprintf("%.8x", sha256.Sum256(template)), Template: template}
+}
+
+// same reports whether two revisions give the same pods. The names decide if both are known, because Kubernetes adds
+// defaults to a template, and other controllers may add fields.
+func (r Revision) same(other Revision) bool {
+	if r.Name != "" && other.Name != "" {
+		return r.Name == other.Name
+	}
+	return r.Hash == other.Hash
 }
 
 // PodTemplate decodes the template of the revision.
@@ -80,7 +95,7 @@ type Record struct {
 }
 
 // HasCandidate reports whether the desired revision differs from an existing stable revision.
-func (r Record) HasCandidate() bool { return r.Stable != nil && r.Stable.Hash != r.Desired.Hash }
+func (r Record) HasCandidate() bool { return r.Stable != nil && !r.Stable.same(r.Desired) }
 
 // Encode returns the record as it is stored under [RecordKey].
 func (r Record) Encode() ([]byte, error) {

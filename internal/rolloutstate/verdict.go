@@ -24,6 +24,11 @@ type Verdict struct {
 // Rejected reports whether the revision must get no traffic.
 func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 
+// Advice returns the message of a rejection, followed by what the user can do about it.
+func (v Verdict) Advice(service string) string {
+	return v.Message + ": correct the change, or run kubectl datapower rollout undo (or accept) " + service
+}
+
 // Reject returns a verdict against a revision.
 func Reject(gate *v1beta3.RolloutGate, reason, message string) Verdict {
 	return Verdict{Reason: reason, Message: message, Settings: settingsOf(gate)}

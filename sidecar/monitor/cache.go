@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -42,7 +43,7 @@ func slim(object any) (any, error) {
 			o.Status.Versions.Available = nil // the whole catalogue, and most of a service's memory
 		}
 	case *appsv1.StatefulSet:
-		o.ManagedFields, o.Annotations = nil, nil
+		o.ManagedFields, o.Annotations = nil, rolloutstate.PlanAnnotations(o)
 		o.Spec.Template = corev1.PodTemplateSpec{}
 		o.Spec.VolumeClaimTemplates = nil
 	case *corev1.Pod:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"slices"
 	"time"
 
@@ -180,9 +181,8 @@ func (r *Reconciler) find(ctx context.Context, monitor *v1beta2.DataPowerMonitor
 		}
 		return s, nil
 	}
-	s.set = set
-	var err error
-	s.pods, err = inspection.Pods(ctx, r.Client, set)
+	pods, err := inspection.Pods(ctx, r.Client, set)
+	s.set, s.pods = rolloutstate.TowardsDesired(set, rolloutstate.PodsOf(pods)), pods
 	return s, err
 }
 

@@ -22,7 +22,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 func cached(t *testing.T, objects ...client.Object) client.Client {
@@ -181,7 +181,9 @@ func TestRolloutsAreReportedUntilTheyAreComplete(t *testing.T) {
 			rollout.Labels = map[string]string{datapower.ServiceLabel: "gw"}
 			compare(t, "datapower_operator_rollout", test.want, set, rollout)
 			if test.strategy == appsv1.RollingUpdateStatefulSetStrategyType { // unless it is on hold
-				set.Spec.UpdateStrategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{Partition: new(int32(hold.Partition))}
+				set.Spec.UpdateStrategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{
+					Partition: new(int32(rolloutstate.HoldPartition)),
+				}
 				compare(t, "datapower_operator_rollout", []string{"ns GatewayFailed gw"}, set, rollout)
 			}
 		})

@@ -1,12 +1,12 @@
-// Package rollout replaces outdated gateways one by one. With monitored peering or spec.rolloutGate, the StatefulSet has the
-// update strategy OnDelete, so Kubernetes replaces none. What is left to do follows from the revisions of the pods, so a newer
-// template needs no special care, and neither does a new process.
+// Package rollout is the sidecar's side of the protocol in the package rolloutstate. It replaces outdated gateways one
+// by one if the service has monitored peering or spec.rolloutGate. The work that is left follows from the revisions of
+// the pods, so neither a newer template nor a new process needs special care.
 //
 // The rollout gate keeps the first updated gateway from becoming ready until its objects are up. See [Roller.Gate].
 //
-// Without either, Kubernetes updates the pods. Then this package only deletes broken pods that stop the update.
+// For all other services, Kubernetes updates the pods. Then this package only deletes broken pods that stop the update.
 //
-// In both cases it restarts gateways that are not ready for spec.readinessTimeoutSeconds.
+// In both cases, the package restarts gateways that are not ready for spec.readinessTimeoutSeconds.
 package rollout
 
 import (
@@ -26,7 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -165,54 +165,34 @@ type State struct {
 	Unknown string
 	// MayMendAccess means that the new revision may end Unknown, and Accepted that the user wants it regardless.
 	MayMendAccess, Accepted bool
-	// Verdict is that of the rollout gate.
-	Verdict hold.Verdict
+	// Verdict is the reason why the revision is rejected or blocked, if it is.
+	Verdict rolloutstate.Verdict
+	// Plan is the helm-operator's plan. The zero value allows all replacements.
+	Plan rolloutstate.Plan
 	// Overdue is [peering.Patience.Overdue].
 	Overdue func(peering.Wait) bool
 }
 
 // Decide returns the next step.
 func Decide(state State) Step {
-	if state.Verdict.Rejected() && state.Set.Status.CurrentRevision != state.Set.Status.UpdateRevision {
-		return rollBack(state)
-	}
 	var waits []peering.Wait
 	overdue := state.Overdue
 	state.Overdue = func(wait peering.Wait) bool {
 		waits = append(waits, wait)
 		return overdue(wait)
 	}
-	step := advance(state)
-	if hold.Active(state.Set) && (step.Delete != nil || len(step.Moves) > 0) && !state.Paused {
-		// A deleted pod would return with the previous revision.
-		step = Step{Ordinal: step.Ordinal, Reason: ReasonWaitingForPods, Message: "the StatefulSet is still on hold"}
+	var step Step
+	switch {
+	case state.Verdict.Rejected():
+		step = Step{Stopped: true, Reason: state.Verdict.Reason, Message: state.Verdict.Advice(state.Set.Name)}
+		step.Ordinal = max(0, ptr.Deref(state.Set.Spec.Replicas, 1)-1)
+	case state.Plan.MayReplace(state.Set.Status.UpdateRevision, rolloutstate.PodsOf(state.Pods)):
+		step = awaitBaseline(state, advance(state))
+	default:
+		step = observeOnly(state)
 	}
+	step = discard(state, step)
 	step.Waits = waits
-	return step
-}
-
-// rollBack deletes the pods of a rejected revision, once Kubernetes would create them again from the previous one. Ready
-// gateways stay: the previous revision may not start either, for example after a certificate has expired.
-func rollBack(state State) Step {
-	step := Step{Stopped: true, Reason: state.Verdict.Reason, Message: state.Verdict.Message +
-		": correct the change, or run kubectl datapower rollout undo (or accept) " + state.Set.Name}
-	step.Ordinal = max(0, ptr.Deref(state.Set.Spec.Replicas, 1)-1)
-	if !hold.Active(state.Set) {
-		return step
-	}
-	for _, pod := range state.Pods {
-		if !gateClosed(pod) || podRevision(pod) == state.Set.Status.CurrentRevision {
-			continue
-		}
-		needed := peering.MayEnd(state.Gateways, pod.UID)
-		if failure(pod) != "" || state.Reason != ReasonWaitingForPods && needed == "" {
-			step.Delete = pod
-			break
-		}
-		if needed != "" {
-			step.Message += "; pod " + pod.Name + " is kept: " + needed
-		}
-	}
 	return step
 }
 

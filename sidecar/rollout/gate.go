@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -19,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
@@ -55,8 +54,8 @@ type GateMemory struct {
 	readings int
 }
 
-// Gate decides whether the newest revision gets traffic, and opens the readiness gates of the pods that do. It also marks a
-// gateway that serves although the change took objects down. It returns when to be called again, 0 for never.
+// Gate opens the readiness gates of the pods that the plan admits, and verifies the canary. It also marks a gateway
+// that serves although the change took objects down. It returns when to be called again, or 0 for never.
 func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time.Duration, error) {
 	status := g.Set.Status
 	if status.ObservedGeneration != g.Set.Generation || status.UpdateRevision == "" {
@@ -65,46 +64,33 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 	if memory.revision != status.UpdateRevision {
 		*memory = GateMemory{revision: status.UpdateRevision, changed: memory.revision != "" || len(oldGateways(g)) > 0}
 	}
+	plan := rolloutstate.PlanOf(g.Set)
+	if err := r.open(ctx, g, plan, memory); err != nil {
+		return 0, err
+	}
 	history, err := r.history(ctx, g.Service)
 	if err != nil {
 		return 0, err
 	}
 	var current *v1beta1.DataPowerRollout
 	if len(history) > 0 && history[0].Name == status.UpdateRevision {
-		current = history[0]
+		current = &history[0]
 	}
-	if err := r.open(ctx, g, history, memory); err != nil {
-		return 0, err
+	var wait time.Duration
+	hasVerdict := rolloutstate.VerdictOf(current).Under(plan.Policy.Gate) != rolloutstate.Verdict{}
+	switch {
+	case plan.State != rolloutstate.Verifying:
+		wait, err = r.warn(ctx, g, memory)
+	case current != nil && current.Name == plan.Desired && !hasVerdict:
+		wait, err = r.verify(ctx, g, plan.Policy.Gate, current, memory)
 	}
-	if !admitted(g, history, status.UpdateRevision) {
-		if current == nil || hold.VerdictOf(g.Service, current).Rejected() {
-			return 0, nil // a change of the rollout calls again
-		}
-		wait, err := r.try(ctx, g, current, memory)
-		return retrySuccessor(current, wait), err
-	}
-	wait, err := r.warn(ctx, g, memory)
 	return retrySuccessor(current, wait), err
 }
 
-// admitted reports whether the pods of a revision may get traffic. history has the newest rollout first.
-func admitted(g Gateways, history []*v1beta1.DataPowerRollout, revision string) bool {
-	status := g.Set.Status
-	if revision == status.CurrentRevision || !hold.Gated(g.Service) && revision == status.UpdateRevision {
-		return true
-	}
-	at := slices.IndexFunc(history, func(rollout *v1beta1.DataPowerRollout) bool { return rollout.Name == revision })
-	if at < 0 || at > 0 && revision == status.UpdateRevision { // a revision that returns gets a new rollout
-		return false
-	}
-	return hold.VerdictOf(g.Service, history[at]).Passed
-}
-
-// open opens the readiness gates of the admitted pods, also before their containers are ready.
-func (r *Roller) open(ctx context.Context, g Gateways, history []*v1beta1.DataPowerRollout, memory *GateMemory) error {
+// open opens the readiness gates of the admitted pods, even before their containers are ready.
+func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, memory *GateMemory) error {
 	for _, pod := range g.Pods {
-		// Kubernetes replaces no pod below the user's partition, whatever its revision.
-		if !gateClosed(pod) || !admitted(g, history, podRevision(pod)) && !hold.Manual(g.Service) {
+		if !gateClosed(pod) || !plan.Admits(podRevision(pod), rolloutstate.NextRevision(g.Set)) {
 			continue
 		}
 		memory.changed = true
@@ -116,13 +102,15 @@ func (r *Roller) open(ctx context.Context, g Gateways, history []*v1beta1.DataPo
 	return nil
 }
 
-// try checks the first updated gateway, and records the verdict once there is one.
-func (r *Roller) try(ctx context.Context, g Gateways, current *v1beta1.DataPowerRollout, memory *GateMemory) (time.Duration, error) {
+// verify checks the canary, and records the verdict once there is one.
+func (r *Roller) verify(
+	ctx context.Context, g Gateways, gate *v1beta3.RolloutGate, current *v1beta1.DataPowerRollout, memory *GateMemory,
+) (time.Duration, error) {
 	pod := candidate(g)
 	if pod == nil {
 		return 0, nil
 	}
-	t := trial{pod: pod, timeout: time.Duration(ptr.Deref(g.Service.Spec.RolloutGate.TimeoutSeconds, defaultTimeout)) * time.Second}
+	t := trial{pod: pod, timeout: time.Duration(ptr.Deref(gate.TimeoutSeconds, defaultTimeout)) * time.Second}
 	t.readiness = time.Duration(max(0, min(ptr.Deref(g.Service.Spec.ReadinessTimeoutSeconds, 0), math.MaxInt32))) * time.Second
 	if containersReady(pod) {
 		if wait := memory.next.Sub(r.Clock.Now()); wait > 0 {
@@ -140,31 +128,19 @@ func (r *Roller) try(ctx context.Context, g Gateways, current *v1beta1.DataPower
 	switch {
 	case result.passed:
 		memory.verified = t.reading.problem.Reason == "" && len(t.reading.down) == 0
-		return 0, r.record(ctx, current, hold.Verdict{Passed: true})
+		return 0, r.record(ctx, current, rolloutstate.Verdict{Passed: true})
+	case result.clean != "" && !gateClosed(pod): // A gateway that already serves keeps its traffic while it is healthy.
+		return result.wait, nil
 	case result.wait > 0:
 		return result.wait, r.setCondition(ctx, pod, corev1.PodCondition{
 			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionFalse, Reason: result.reason, Message: result.message,
 		})
 	}
-	if never, err := r.neverServed(ctx, g); err != nil {
-		return 0, err
-	} else if never {
-		return 0, r.record(ctx, current, hold.Verdict{Passed: true})
-	}
-	return 0, r.record(ctx, current, hold.Reject(g.Service, result.reason, result.message))
-}
-
-// neverServed reports whether the previous revision is an installation that did not come up. A return to it would not help.
-func (r *Roller) neverServed(ctx context.Context, g Gateways) (bool, error) {
-	history, err := r.history(ctx, g.Service)
-	return len(oldGateways(g)) == 0 && slices.ContainsFunc(history, func(old *v1beta1.DataPowerRollout) bool {
-		served := slices.ContainsFunc(old.Status.Gateways, func(gw v1beta1.RolloutGateway) bool { return gw.State == stateUpdated })
-		return old.Name == g.Set.Status.CurrentRevision && revisionOf(old) == 1 && !old.Status.WorkComplete && !served
-	}), err
+	return 0, r.record(ctx, current, rolloutstate.Reject(gate, result.reason, result.message))
 }
 
 // record stores a verdict before anything follows from it. A conflict keeps a stale cache from overturning an earlier one.
-func (r *Roller) record(ctx context.Context, current *v1beta1.DataPowerRollout, verdict hold.Verdict) error {
+func (r *Roller) record(ctx context.Context, current *v1beta1.DataPowerRollout, verdict rolloutstate.Verdict) error {
 	encoded, err := json.Marshal(verdict)
 	if err != nil {
 		return fmt.Errorf("encode the verdict: %w", err)

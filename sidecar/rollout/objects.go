@@ -11,8 +11,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -157,7 +157,7 @@ func (r *Roller) warn(ctx context.Context, g Gateways, memory *GateMemory) (time
 			condition.Status, condition.Reason = corev1.ConditionTrue, "ObjectsUp"
 		}
 	case len(memory.down) > 0:
-	case hold.Gated(g.Service):
+	case rolloutstate.PlanOf(g.Set).Policy.Gate != nil:
 		condition.Status, condition.Reason = corev1.ConditionUnknown, string(found.problem.Reason)
 		condition.Message = "spec.rolloutGate cannot check objects: " + found.problem.Message
 	}

@@ -28,8 +28,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
 	"github.com/datapower-operator/datapower-operator/internal/olm"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
@@ -63,10 +63,14 @@ func (r *Roller) Idle(ctx context.Context, service types.NamespacedName) error {
 	return r.Upgradeable.Report(ctx, service.String(), false)
 }
 
-// Managed reports whether the operator replaces the pods of a service, and not Kubernetes.
+// Managed reports whether the operator replaces the pods of a service, and not Kubernetes. The StatefulSet's plan says
+// so. The other arguments count only until the helm-operator has written a plan.
 func Managed(service *v1beta3.DataPowerService, set *appsv1.StatefulSet, monitored bool) bool {
-	operated := !hold.Manual(service) && (monitored || hold.Gated(service))
-	return operated && (set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType || hold.Active(set))
+	plan := rolloutstate.PlanOf(set)
+	if plan.Hash == "" {
+		return plan.Policy.Operated && rolloutstate.PolicyOf(service, monitored).Operated
+	}
+	return plan.Policy.Operated
 }
 
 // Unblock deletes a pod that keeps Kubernetes from updating the others. It ends the rollouts that Kubernetes took over.
@@ -75,12 +79,13 @@ func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService,
 	if err != nil {
 		return err
 	}
-	for _, old := range history {
-		if err := r.supersede(ctx, old, "Kubernetes updates the gateways now"); err != nil {
+	for i := range history {
+		if err := r.supersede(ctx, &history[i], "Kubernetes updates the gateways now"); err != nil {
 			return err
 		}
 	}
-	if pod := Blocking(set, pods); pod != nil && !Held(service) {
+	isReleased := rolloutstate.PlanOf(set).Stage == rolloutstate.UseDesired
+	if pod := Blocking(set, pods); pod != nil && isReleased && !Held(service) {
 		return r.delete(ctx, service, pod, corev1.EventTypeNormal, strings.TrimSuffix("it is not ready and has a former revision: "+failure(pod), ": "))
 	}
 	return nil
@@ -105,44 +110,35 @@ func (r *Roller) Current(
 		created, err := r.create(ctx, service, set, history, slices.ContainsFunc(pods, responded))
 		return created, err == nil, err
 	}
-	current = history[0]
-	outdated := slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return inspection.Outdated(set, pod) })
-	return current, outdated || !current.Status.WorkComplete, nil
+	current = &history[0]
+	unfinished := func(pod *corev1.Pod) bool {
+		return inspection.Outdated(set, pod) || (gateClosed(pod) && podRevision(pod) != rolloutstate.PlanOf(set).Stable)
+	}
+	return current, slices.ContainsFunc(pods, unfinished) || !current.Status.WorkComplete, nil
 }
 
 // history returns the rollouts of a service, newest first.
-func (r *Roller) history(ctx context.Context, service *v1beta3.DataPowerService) ([]*v1beta1.DataPowerRollout, error) {
+func (r *Roller) history(ctx context.Context, service *v1beta3.DataPowerService) ([]v1beta1.DataPowerRollout, error) {
 	list := &v1beta1.DataPowerRolloutList{}
 	if err := r.Client.List(ctx, list, client.InNamespace(service.Namespace)); err != nil {
 		return nil, fmt.Errorf("list the rollouts: %w", err)
 	}
-	var found []*v1beta1.DataPowerRollout
-	for i := range list.Items {
-		if metav1.IsControlledBy(&list.Items[i], service) {
-			found = append(found, &list.Items[i])
-		}
-	}
-	slices.SortFunc(found, func(a, b *v1beta1.DataPowerRollout) int { return cmp.Compare(revisionOf(b), revisionOf(a)) })
-	return found, nil
-}
-
-func revisionOf(rollout *v1beta1.DataPowerRollout) int64 {
-	revision, _ := strconv.ParseInt(rollout.Annotations[datapower.RevisionAnnotation], 10, 64)
-	return revision
+	return rolloutstate.History(service, list.Items), nil
 }
 
 // create makes the newest rollout and deletes those that are too many. When the service returns to a former revision, its
 // rollout is made anew, as Kubernetes does with the revisions of a Deployment.
 func (r *Roller) create(
-	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, history []*v1beta1.DataPowerRollout,
-	wasManageable bool,
+	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet,
+	history []v1beta1.DataPowerRollout, wasManageable bool,
 ) (*v1beta1.DataPowerRollout, error) {
 	limit, number := defaultHistory, int64(1)
 	if strategy := service.Spec.UpdateStrategy; strategy != nil && strategy.RolloutHistoryLimit != nil {
 		limit = int(*strategy.RolloutHistoryLimit)
 	}
-	for at, old := range history {
-		number = max(number, revisionOf(old)+1)
+	for at := range history {
+		old := &history[at]
+		number = max(number, rolloutstate.Number(old)+1)
 		if surplus := limit > 0 && at >= limit-1; !surplus && old.Name != set.Status.UpdateRevision {
 			if err := r.supersede(ctx, old, "a newer revision came before all gateways had this one"); err != nil {
 				return nil, err
@@ -159,7 +155,7 @@ func (r *Roller) create(
 		return nil, fmt.Errorf("encode the spec of the service: %w", err)
 	}
 	annotations := map[string]string{datapower.RevisionAnnotation: strconv.FormatInt(number, 10)}
-	if wasManageable && hold.Gated(service) {
+	if wasManageable && rolloutstate.PlanOf(set).Policy.Gate != nil {
 		annotations[manageableAnnotation] = "true"
 	}
 	if len(spec) <= maxSpec {
@@ -245,7 +241,10 @@ func (r *Roller) Step(
 func (r *Roller) plan(
 	ctx context.Context, service *v1beta3.DataPowerService, current *v1beta1.DataPowerRollout, state State,
 ) (step Step, err error) {
-	state.Verdict, state.Accepted = hold.VerdictOf(service, current), hold.Accepted(service, current.Name)
+	state.Plan, state.Accepted = rolloutstate.PlanOf(state.Set), rolloutstate.Accepted(service, current.Name)
+	if state.Verdict = state.Plan.Verdict; state.Plan.Hash == "" && service.Spec.RolloutGate != nil {
+		state.Plan.State = rolloutstate.Paused // No canary can be promoted until the helm-operator has written a plan.
+	}
 	if state.Unknown != "" && state.MayMendAccess {
 		if state.MayMendAccess, err = r.changesAccess(ctx, state.Set); err != nil {
 			return Step{}, err

@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
 
@@ -71,7 +71,7 @@ func TestAnAcceptanceEndsWithTheNextRollout(t *testing.T) {
 		_, _, err := r.Current(t.Context(), service, &appsv1.StatefulSet{Status: appsv1.StatefulSetStatus{UpdateRevision: revision}}, nil)
 		require.NoError(t, err)
 		require.NoError(t, writer.Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "gw"}, service))
-		return hold.Accepted(service, revision)
+		return rolloutstate.Accepted(service, revision)
 	}
 	assert.True(t, accepted("gw-1"))
 	assert.False(t, accepted("gw-2"))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"slices"
 	"time"
 
@@ -140,11 +141,13 @@ func (r *Reporter) observe(ctx context.Context, service *v1beta3.DataPowerServic
 	if err != nil {
 		return in, fmt.Errorf("list the pods: %w", err)
 	}
+	var summaries []rolloutstate.Pod
 	for _, pod := range list.Items {
 		if ownedBy(&pod, set.UID) {
-			in.Pods = append(in.Pods, pod)
+			in.Pods, summaries = append(in.Pods, pod), append(summaries, rolloutstate.PodOf(&pod))
 		}
 	}
+	in.StatefulSet = rolloutstate.TowardsDesired(set, summaries)
 	if in.PodEvents, err = r.podEvents(ctx, in); err != nil {
 		return in, err
 	}
@@ -160,13 +163,7 @@ func (r *Reporter) rollouts(ctx context.Context, service *v1beta3.DataPowerServi
 	if err := r.Cached.List(ctx, list, client.InNamespace(service.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("list the rollouts: %w", err)
 	}
-	var owned []v1beta1.DataPowerRollout
-	for _, rollout := range list.Items {
-		if ownedBy(&rollout, service.UID) {
-			owned = append(owned, rollout)
-		}
-	}
-	return owned, nil
+	return rolloutstate.History(service, list.Items), nil
 }
 
 func ownedBy(object metav1.Object, owner types.UID) bool {
@@ -268,7 +265,7 @@ func slimBudget(budget *unstructured.Unstructured) {
 func Slim(object any) (any, error) {
 	switch o := object.(type) {
 	case *appsv1.StatefulSet:
-		o.Annotations = nil
+		o.Annotations = rolloutstate.PlanAnnotations(o)
 		o.Spec.Template = corev1.PodTemplateSpec{}
 		o.Spec.VolumeClaimTemplates = nil
 	case *corev1.Pod:

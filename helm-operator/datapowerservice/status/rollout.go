@@ -2,6 +2,7 @@ package status
 
 import (
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/utils/ptr"
@@ -29,7 +30,7 @@ func rolloutOf(in Input) rollout {
 	desired := desiredReplicas(set)
 	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d", set.Status.ReadyReplicas, desired)
 	target := updateTarget(set, desired)
-	if onHold(in) {
+	if rolloutstate.OnHold(set) && !rolloutstate.Manual(in.Service) {
 		target = desired
 	}
 	switch {
@@ -42,8 +43,9 @@ func rolloutOf(in Input) rollout {
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
 	case set.Status.ReadyReplicas != desired:
-		if set.Status.CurrentRevision != set.Status.UpdateRevision { // the only gateway may be the one that is stopped
-			return rollout{message: message, halted: stoppedBy(in)}
+		plan := rolloutstate.PlanOf(set)
+		if set.Status.CurrentRevision != set.Status.UpdateRevision || plan.Verdict.Rejected() {
+			return rollout{message: message, halted: stoppedBy(in)} // The only gateway may be the one that is stopped.
 		}
 		return rollout{message: message}
 	case set.Status.UpdatedReplicas < target:
@@ -76,7 +78,11 @@ func hasOutdated(set *appsv1.StatefulSet) bool {
 	return set.Status.CurrentRevision != set.Status.UpdateRevision
 }
 
-// replacedByOperator reports whether the sidecar replaces the pods, and not Kubernetes.
+// replacedByOperator reports whether the operator decides when pods are replaced, and not Kubernetes.
 func replacedByOperator(set *appsv1.StatefulSet) bool {
-	return set != nil && set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
+	if set == nil {
+		return false
+	}
+	plan := rolloutstate.PlanOf(set)
+	return plan.Policy.Operated || plan.Stage != rolloutstate.UseDesired
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // exactVersion matches exact versions, for example 10.6.0.1 or 10.0.4.0sr1. Other names are channels, and the chart
@@ -25,7 +25,7 @@ var exactVersion = regexp.MustCompile(`^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+(sr[0-9]+|
 // warningsOf lists settings that work differently from what the user may expect.
 func warningsOf(in Input, rollout rollout) []string {
 	return slices.Concat(foreignDefinitions(in), missingKinds(in), controlWarnings(in), rolloutWarnings(in, rollout), ignoredFields(in),
-		lostHold(in), objectWarnings(in), advisories(in), cryptoWarnings(in), versionWarnings(in), licenseWarnings(in), in.Warnings)
+		objectWarnings(in), advisories(in), cryptoWarnings(in), versionWarnings(in), licenseWarnings(in), in.Warnings)
 }
 
 // objectWarnings repeats what the sidecar has found out about the objects of updated gateways.
@@ -101,11 +101,13 @@ func rolloutWarnings(in Input, rollout rollout) []string {
 	switch pause := in.Service.Annotations[datapower.PauseRolloutAnnotation]; {
 	case rollout.halted != "":
 		return []string{rollout.halted}
+	case in.StatefulSet != nil && rolloutstate.PlanOf(in.StatefulSet).Verdict.Rejected(): // The service has no pods.
+		return []string{stoppedBy(in)}
 	case in.StatefulSet == nil || pause == "" || pause == "false":
 		return nil
 	case pause != "true":
 		return []string{"annotation " + datapower.PauseRolloutAnnotation + ` has no effect: only the value "true" pauses a rollout`}
-	case hold.Paused(in.Service):
+	case rolloutstate.PauseRequested(in.Service):
 		return []string{"the next change reaches no gateway, because of annotation " + datapower.PauseRolloutAnnotation}
 	}
 	return []string{"annotation " + datapower.PauseRolloutAnnotation + " has no effect: Kubernetes updates the pods, " +
@@ -127,7 +129,7 @@ func ignoredFields(in Input) []string {
 	if spec.ODTracing != nil {
 		warnings = append(warnings, "spec.odTracing is deprecated and ignored")
 	}
-	if spec.RolloutGate != nil && hold.Manual(in.Service) {
+	if spec.RolloutGate != nil && rolloutstate.Manual(in.Service) {
 		warnings = append(warnings, "spec.rolloutGate stops no change while spec.updateStrategy.mode is manual")
 	}
 	if spec.JaegerTracing != nil {

@@ -21,7 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	servicestatus "github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // ErrTimeout is returned when a rollout takes longer than --timeout.
@@ -131,9 +131,9 @@ func progressOf(r revisions) progress {
 		}
 	}
 	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
-	outdated := r.set.Status.UpdatedReplicas < r.set.Status.Replicas && !hold.Manual(r.service)
+	outdated := r.set.Status.UpdatedReplicas < r.set.Status.Replicas && !rolloutstate.Manual(r.service)
 	switch problem := r.holds(datapower.ConditionError); {
-	case outdated && hold.Paused(r.service):
+	case outdated && rolloutstate.PauseRequested(r.service):
 		p.state, p.reason = stateStopped, "Paused: go on with kubectl datapower rollout resume"
 	case ready.Status == metav1.ConditionTrue && !outdated:
 		p.state = stateComplete

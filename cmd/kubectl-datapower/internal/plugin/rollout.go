@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/spf13/cobra"
 	appsv1 "k8s.io/api/apps/v1"
@@ -19,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 var (
@@ -50,7 +49,7 @@ func newRollout(o Options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if hold.Manual(r.service) {
+			if rolloutstate.Manual(r.service) {
 				return fmt.Errorf("%w: spec.updateStrategy.mode of %s/%s is manual: set its partition instead", ErrNotPausable,
 					c.Namespace, name)
 			}
@@ -108,6 +107,7 @@ func readRevisions(ctx context.Context, c Clients, name string) (revisions, erro
 	if err := client.IgnoreNotFound(c.Objects.Get(ctx, key, r.set)); err != nil {
 		return r, fmt.Errorf("read StatefulSet %s/%s: %w", c.Namespace, name, err)
 	}
+	r.set = rolloutstate.TowardsDesired(r.set, nil)
 	var err error
 	r.rollouts, err = rolloutsOf(ctx, c, r.service)
 	return r, err
@@ -119,19 +119,16 @@ func rolloutsOf(ctx context.Context, c Clients, service *v1beta3.DataPowerServic
 	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
 		return nil, fmt.Errorf("list DataPowerRollouts in %s: %w", c.Namespace, err)
 	}
-	out := slices.DeleteFunc(list.Items, func(r v1beta1.DataPowerRollout) bool { return !metav1.IsControlledBy(&r, service) })
-	slices.SortFunc(out, func(a, b v1beta1.DataPowerRollout) int { return cmp.Compare(numberOf(b), numberOf(a)) })
-	return out, nil
+	return rolloutstate.History(service, list.Items), nil
 }
 
 // numberOf returns the number of the rollout's revision, 0 for none.
-func numberOf(r v1beta1.DataPowerRollout) int64 {
-	number, _ := strconv.ParseInt(r.Annotations[datapower.RevisionAnnotation], 10, 64)
-	return number
-}
+func numberOf(r v1beta1.DataPowerRollout) int64 { return rolloutstate.Number(&r) }
 
 func (r revisions) byKubernetes() bool {
-	return r.set.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType && !hold.Active(r.set)
+	plan := rolloutstate.PlanOf(r.set)
+	return r.set.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType &&
+		plan.Stage == rolloutstate.UseDesired
 }
 
 // recorded reports whether the newest revision of the StatefulSet has a rollout.
@@ -168,4 +165,10 @@ func (r revisions) current() *v1beta1.DataPowerRollout {
 }
 
 // rejected reports whether the rollout gate has rejected the revision of the service's spec.
-func (r revisions) rejected() bool { return hold.VerdictOf(r.service, r.current()).Rejected() }
+func (r revisions) rejected() bool {
+	if plan := rolloutstate.PlanOf(r.set); plan.Hash != "" {
+		return plan.Verdict.Rejected()
+	}
+	// An earlier version of the operator writes no plan.
+	return rolloutstate.VerdictOf(r.current()).Under(rolloutstate.PolicyOf(r.service, false).Gate).Rejected()
+}

@@ -1,0 +1,159 @@
+package rollouts
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// setOf returns the StatefulSet of a service, or nil if it does not exist.
+func setOf(ctx context.Context, from client.Reader, cr client.Object) (*appsv1.StatefulSet, error) {
+	set := &appsv1.StatefulSet{}
+	switch err := from.Get(ctx, client.ObjectKeyFromObject(cr), set); {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("read the StatefulSet: %w", err)
+	}
+	return set, nil
+}
+
+// newestSet reads the StatefulSet from the API server, unless the caches agree that it does not exist.
+func (s *Stager) newestSet(ctx context.Context, in values.Staging) (*appsv1.StatefulSet, error) {
+	cached, err := setOf(ctx, s.Cached, in.Resource)
+	if err != nil || (cached == nil && in.Objects.UID(statefulSetKind, in.Resource.GetName()) == "") {
+		return nil, err
+	}
+	return setOf(ctx, s.Live, in.Resource)
+}
+
+// observe returns the state of the cluster, and the record that follows from it. set may be nil.
+func (s *Stager) observe(
+	ctx context.Context, cr *unstructured.Unstructured, set *appsv1.StatefulSet,
+) (rolloutstate.Record, rolloutstate.Observation, error) {
+	record, annotations := s.Record(cr), cr.GetAnnotations()
+	o := rolloutstate.Observation{
+		Paused:   annotations[datapower.PauseRolloutAnnotation] == "true",
+		Accepted: annotations[datapower.AcceptRevisionAnnotation],
+	}
+	if set != nil {
+		o.Set = rolloutstate.SetOf(set)
+	}
+	o.Replicas = desiredReplicas(record, o.Set)
+	var err error
+	if o.Pods, err = s.pods(ctx, cr); err != nil {
+		return record, o, err
+	}
+	if o.VerdictFor, o.Verdict, err = s.newestVerdict(ctx, cr); err != nil {
+		return record, o, err
+	}
+	if record = record.Observe(o); record.NeedsRecovery(o) {
+		record, err = s.recoverStable(ctx, cr, record, o)
+	}
+	return record, o, err
+}
+
+func ofService(cr client.Object) []client.ListOption {
+	return []client.ListOption{
+		client.InNamespace(cr.GetNamespace()), client.MatchingLabels{datapower.ServiceLabel: cr.GetName()},
+	}
+}
+
+// pods returns the pods that the StatefulSet owns or would adopt.
+func (s *Stager) pods(ctx context.Context, cr client.Object) ([]rolloutstate.Pod, error) {
+	list := &corev1.PodList{}
+	if err := s.Cached.List(ctx, list, append(ofService(cr), client.UnsafeDisableDeepCopy)...); err != nil {
+		return nil, fmt.Errorf("list the pods: %w", err)
+	}
+	var pods []rolloutstate.Pod
+	for i := range list.Items {
+		ordinal, found := strings.CutPrefix(list.Items[i].Name, cr.GetName()+"-")
+		if _, err := strconv.ParseUint(ordinal, 10, 31); found && err == nil {
+			pods = append(pods, rolloutstate.PodOf(&list.Items[i]))
+		}
+	}
+	return pods, nil
+}
+
+// newestVerdict returns the revision and the verdict of the newest DataPowerRollout. The verdicts of older rollouts do
+// not count, because a revision that returns is verified again.
+func (s *Stager) newestVerdict(ctx context.Context, cr client.Object) (string, rolloutstate.Verdict, error) {
+	list := &v1beta1.DataPowerRolloutList{}
+	err := s.Cached.List(ctx, list, client.InNamespace(cr.GetNamespace()), client.UnsafeDisableDeepCopy)
+	if err != nil && !meta.IsNoMatchError(err) {
+		return "", rolloutstate.Verdict{}, fmt.Errorf("list the rollouts: %w", err)
+	}
+	history := rolloutstate.History(cr, list.Items)
+	if len(history) == 0 {
+		return "", rolloutstate.Verdict{}, nil
+	}
+	return history[0].Name, rolloutstate.VerdictOf(&history[0]), nil
+}
+
+// desiredReplicas returns the number of pods after the next write of the StatefulSet. set may be nil.
+func desiredReplicas(record rolloutstate.Record, set *rolloutstate.Set) int32 {
+	var rendered struct {
+		Metadata metav1.ObjectMeta
+		Spec     struct{ Replicas *int32 }
+	}
+	if json.Unmarshal(record.StatefulSet, &rendered) == nil && rendered.Spec.Replicas != nil {
+		return *rendered.Spec.Replicas
+	}
+	if set != nil && set.Replicas > 0 { // An autoscaler owns the field.
+		return set.Replicas
+	}
+	// The StatefulSet starts with the autoscaler's minimum. It is 0 for a stopped service without a record.
+	least, _ := strconv.ParseInt(rendered.Metadata.Annotations[apply.MinReplicasAnnotation], 10, 32)
+	return int32(least)
+}
+
+// recoverStable finds the stable revision among the ControllerRevisions of the StatefulSet.
+func (s *Stager) recoverStable(
+	ctx context.Context, cr *unstructured.Unstructured, record rolloutstate.Record, o rolloutstate.Observation,
+) (rolloutstate.Record, error) {
+	list := &appsv1.ControllerRevisionList{}
+	if err := s.Live.List(ctx, list, ofService(cr)...); err != nil {
+		return record, fmt.Errorf("list the revisions of the StatefulSet: %w", err)
+	}
+	slices.SortFunc(list.Items, func(a, b appsv1.ControllerRevision) int { return cmp.Compare(a.Revision, b.Revision) })
+	var history []rolloutstate.Revision
+	for _, stored := range list.Items {
+		var patch struct {
+			Spec struct{ Template map[string]any }
+		}
+		if json.Unmarshal(stored.Data.Raw, &patch) != nil || patch.Spec.Template == nil {
+			continue // Kubernetes cannot create a pod from this revision either.
+		}
+		delete(patch.Spec.Template, "$patch")
+		template, err := json.Marshal(patch.Spec.Template)
+		if err != nil {
+			return record, fmt.Errorf("encode the template of revision %s: %w", stored.Name, err)
+		}
+		revision := rolloutstate.NewRevision(template)
+		revision.Name = stored.Name
+		history = append(history, revision)
+	}
+	gated := record.Policy.Gate != nil
+	if service, err := s.Services.Effective(cr); err == nil && record.StatefulSet == nil {
+		gated = rolloutstate.PolicyOf(service, false).Gate != nil
+	}
+	return record.Recover(o, gated, history), nil
+}

@@ -1,0 +1,85 @@
+package rollouts
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// withoutUnusableStable drops a stable revision from which a new StatefulSet could not start any pod. The desired
+// revision then starts as a first installation does, unless it was rejected.
+func (s *Stager) withoutUnusableStable(ctx context.Context, record rolloutstate.Record) (rolloutstate.Record, error) {
+	if !record.HasCandidate() {
+		return record, nil
+	}
+	missing, err := s.missingForStable(ctx, record)
+	if missing != "" {
+		log.FromContext(ctx).Info("Dropping the stable revision, because its pods cannot start", "missing", missing)
+		record.Stable = nil
+	}
+	return record, err
+}
+
+// missingForStable names a volume or a file that the stable revision needs and that does not exist. An incomplete
+// restore can lose files, and a new StatefulSet can have other claim templates.
+func (s *Stager) missingForStable(ctx context.Context, record rolloutstate.Record) (string, error) {
+	var set appsv1.StatefulSet
+	if err := json.Unmarshal(record.StatefulSet, &set); err != nil {
+		return "", fmt.Errorf("decode the StatefulSet in the rollout record: %w", err)
+	}
+	stable, err := record.Stable.PodTemplate()
+	if err != nil {
+		return "", err
+	}
+	if volume := missingVolume(&stable.Spec, set.Spec.VolumeClaimTemplates); volume != "" {
+		return "volume " + volume, nil
+	}
+	desired, err := record.Desired.PodTemplate()
+	if err != nil {
+		return "", err
+	}
+	aboutToBeStored := revision.NamedBy(desired.Annotations, &desired.Spec)
+	for _, ref := range revision.NamedBy(stable.Annotations, &stable.Spec) {
+		if !revision.IsName(set.Name, ref.Name) || slices.Contains(aboutToBeStored, ref) {
+			continue
+		}
+		object := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: ref.Kind}}
+		switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: record.Namespace, Name: ref.Name}, object); {
+		case apierrors.IsNotFound(err):
+			return ref.String(), nil
+		case err != nil:
+			return "", fmt.Errorf("read %s: %w", ref, err)
+		}
+	}
+	return "", nil
+}
+
+func missingVolume(pod *corev1.PodSpec, claims []corev1.PersistentVolumeClaim) string {
+	volumes := sets.New[string]()
+	for _, volume := range pod.Volumes {
+		volumes.Insert(volume.Name)
+	}
+	for _, claim := range claims {
+		volumes.Insert(claim.Name)
+	}
+	for _, container := range pod.Containers {
+		for _, mount := range container.VolumeMounts {
+			if !volumes.Has(mount.Name) {
+				return mount.Name
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,57 @@
+package datapowerservice
+
+import (
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// Stager implements [values.Staged]. It returns nil before [Values.WithStore].
+func (v Values) Stager() values.Stager {
+	if v.stager == nil {
+		return nil
+	}
+	return v.stager
+}
+
+// services gives the stager access to the specs, the revisions and the keys of services.
+type services struct{ Values }
+
+func (s services) Effective(cr *unstructured.Unstructured) (*v1beta3.DataPowerService, error) {
+	return s.decode(cr)
+}
+
+func (s services) Mistakes(cr metav1.Object) []rolloutstate.Mistake {
+	if s.store == nil {
+		return nil
+	}
+	return s.store.stateOf(cr).assembled.mistakes
+}
+
+func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
+	content, err := cluster.Content(ctx, reference("Secret", hashKeyOf(cr.GetName()).Name), cr.GetNamespace())
+	if content == nil {
+		return "", err
+	}
+	return content.Hash, nil
+}
+
+// mistakesOf returns the findings that lint reports as errors, although the gateway starts.
+func mistakesOf(findings gatewayconfig.Findings) []rolloutstate.Mistake {
+	var mistakes []rolloutstate.Mistake
+	for _, finding := range findings {
+		if finding.Certain {
+			id := datapower.ShortHash(fmt.Sprint(finding.Rule, finding.Message))
+			mistakes = append(mistakes, rolloutstate.Mistake{ID: id, Message: finding.String()})
+		}
+	}
+	return mistakes
+}

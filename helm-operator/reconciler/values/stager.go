@@ -1,0 +1,41 @@
+package values
+
+import (
+	"context"
+	"errors"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// ErrNotStaged is returned by [Stager.Advance] when the stager needs the rendered objects again.
+var ErrNotStaged = errors.New("the rendered workload is not known")
+
+// Staged is a Source whose workload reaches its rendered state in several stages.
+type Staged interface {
+	// Stager returns nil when the workload is applied as it is rendered.
+	Stager() Stager
+}
+
+// Stager decides in which form the workload of a custom resource is applied.
+type Stager interface {
+	// Load reads what the stager has stored. It runs first in each reconcile, also for a hibernating resource.
+	Load(ctx context.Context, in Staging) error
+	// Stage returns the objects to apply instead of the rendered ones. The reconciler calls commit after it has checked
+	// the objects, and before it applies them. isRepair is true if the objects were rendered from earlier values.
+	Stage(ctx context.Context, in Staging, rendered []*unstructured.Unstructured, isRepair bool) (
+		staged []*unstructured.Unstructured, commit func(context.Context) error, err error)
+	// Advance returns the workload if it must be applied again, and nil otherwise. It needs no rendering, so it also
+	// runs while the custom resource or its references are invalid.
+	Advance(ctx context.Context, in Staging) (*unstructured.Unstructured, error)
+	// Forget drops the state of a custom resource that is gone.
+	Forget(name types.NamespacedName)
+}
+
+// Staging gives a [Stager] access to one reconcile.
+type Staging struct {
+	Resource *unstructured.Unstructured
+	Cluster  Cluster
+	Objects  Objects
+	Exists   ExistenceCheck
+}

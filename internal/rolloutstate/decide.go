@@ -1,0 +1,120 @@
+package rolloutstate
+
+import (
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+)
+
+// Decide returns the state of the rollout, and how the StatefulSet must be written. Call [Record.Observe] first.
+func Decide(r Record, o Observation) Plan {
+	plan := Plan{Policy: r.Policy, Desired: r.Desired.Name, Hash: r.Desired.Hash, FirstInstallation: r.Stable == nil}
+	plan.State, plan.Verdict = stateOf(r, o)
+	plan.Stage = stageOf(r, o, plan.State)
+	if r.Stable != nil {
+		plan.Stable = r.Stable.Name
+	}
+	if plan.Stage.HasStableTemplate() {
+		plan.Hash = r.Stable.Hash
+	}
+	if !r.Policy.Operated && plan.Stage == UseDesired {
+		// Kubernetes updates the pods by itself. The StatefulSet is not written again only to show the progress.
+		return Plan{Policy: plan.Policy, Hash: plan.Hash}
+	}
+	return plan
+}
+
+func stateOf(r Record, o Observation) (State, Verdict) {
+	unverified := r.Policy.Gate != nil && r.HasCandidate()
+	upToDate := !r.HasCandidate() && !o.anyOutdated(r.Desired.Name)
+	rejection, mistake := r.Rejection.Under(r.Policy.Gate), addedMistake(r)
+	switch {
+	case rejection.Rejected():
+		return Rejected, rejection
+	case unverified && anyRuns(o.Pods, r.Desired.Name):
+		return Verifying, Verdict{} // A pause does not interrupt the check of an existing canary.
+	case unverified && o.Replicas == 1 && mistake != "":
+		return Blocked, Reject(r.Policy.Gate, datapower.ReasonLintFailed,
+			"the change would take objects of the only gateway down: "+mistake)
+	case upToDate:
+		return Stable, Verdict{}
+	case isPaused(r, o):
+		return Paused, Verdict{}
+	case unverified:
+		return Verifying, Verdict{}
+	}
+	return Progressing, Verdict{}
+}
+
+func isPaused(r Record, o Observation) bool { return o.Paused && !r.Policy.Manual }
+
+// addedMistake returns the message of the first mistake that the desired revision has and the stable one has not.
+func addedMistake(r Record) string {
+	for _, mistake := range r.Desired.Mistakes {
+		isSame := func(other Mistake) bool { return other.ID == mistake.ID }
+		if r.Stable != nil && !slices.ContainsFunc(r.Stable.Mistakes, isSame) {
+			return mistake.Message
+		}
+	}
+	return ""
+}
+
+func stageOf(r Record, o Observation, state State) Stage {
+	if r.Stable == nil {
+		if isPaused(r, o) {
+			return HoldDesired
+		}
+		return UseDesired
+	}
+	keep := keepStable(r, o)
+	switch {
+	case r.Policy.Manual:
+		return manualStage(r, o, keep)
+	case state == Verifying && mayCreateCanary(r, o, keep):
+		return UseDesired
+	case state == Blocked && r.Desired.Name == "" && keep == UseStable && mayCreateCanary(r, o, keep):
+		return UseDesired // Kubernetes must name the revision, or the user could not accept it.
+	case state == Verifying, state == Rejected, state == Blocked, isPaused(r, o):
+		return keep
+	case r.Policy.Operated && !r.HasCandidate() && keep == AdvanceCurrent:
+		return AdvanceCurrent
+	}
+	return UseDesired
+}
+
+// keepStable returns the stage in which no pod is replaced, and every new pod starts from the stable revision.
+func keepStable(r Record, o Observation) Stage {
+	stable := r.Stable.Name
+	switch {
+	case o.Set == nil || stable == "":
+		return UseStable
+	case o.Set.Current == stable && o.Replicas > 0:
+		return HoldDesired
+	case o.Set.Current != stable && o.Set.InSync && o.Set.Update == stable && o.allServe(stable):
+		return AdvanceCurrent
+	}
+	// This includes a StatefulSet without pods, in which Kubernetes makes any template current at once.
+	return UseStable
+}
+
+// manualStage makes sure that the pods below the user's partition start from the stable revision. Kubernetes creates
+// these pods from its current revision.
+func manualStage(r Record, o Observation, keep Stage) Stage {
+	wouldResetCurrent := o.Set == nil || o.Set.Current == "" || o.Replicas == 0
+	if r.Policy.Partition > 0 && r.HasCandidate() && (wouldResetCurrent || keep == AdvanceCurrent) {
+		return keep
+	}
+	return UseDesired
+}
+
+// mayCreateCanary reports whether the next pod may start from the candidate. It is false whenever Kubernetes may be
+// about to create several pods.
+func mayCreateCanary(r Record, o Observation, keep Stage) bool {
+	switch {
+	case o.Set == nil || o.Replicas == 0 || anyRuns(o.Pods, r.Desired.Name):
+		return false
+	case keep == AdvanceCurrent, keep == HoldDesired && r.Desired.Name == "":
+		return false // Kubernetes needs only a moment for either. The template may also turn out to be the stable one.
+	}
+	return o.Set.InSync && o.Replicas <= o.Set.Replicas && o.terminating() <= 1
+}

@@ -1,0 +1,41 @@
+// Package rolloutstate decides which revision the pods of a DataPowerService start from. Both containers and the plugin
+// use it, and only carry out or display its results.
+//
+// # Terms
+//
+// A revision is a pod template. The desired revision is rendered from the last valid spec and inputs. The stable
+// revision is the newest one that was promoted: it passed the rollout gate, the user accepted it, or, without a gate,
+// all pods ran it. The desired revision is the candidate while it differs from the stable one. The canary is the one
+// pod that runs a candidate for the gate. The canary gets no traffic.
+//
+// # The protocol
+//
+// Each of three objects has one writer:
+//
+//   - The helm-operator keeps the [Record] in a sealed ConfigMap. The record survives the StatefulSet, hibernation and
+//     a restore, and it holds everything that a rollback needs.
+//   - The helm-operator writes the [Plan] as an annotation of the StatefulSet, in the same request as the pod template
+//     and the update strategy that the plan calls for.
+//   - The sidecar writes the gate's [Verdict] as an annotation of the candidate's DataPowerRollout.
+//
+// A change of a gated service takes these steps:
+//
+//  1. The helm-operator records the new revision with [Record.Desire]. [Decide] returns the state Verifying, and lets
+//     Kubernetes create the next pod from the candidate.
+//  2. The sidecar deletes one pod, because [Plan.MayReplace] allows it. Kubernetes creates the canary.
+//  3. The helm-operator sees the canary. From now on, every other pod starts from the stable revision.
+//  4. The sidecar compares the canary with an old gateway, and writes the verdict.
+//  5. If the canary passed, [Record.Observe] promotes the candidate. The state is Progressing, [Plan.Admits] opens the
+//     readiness gates, and the sidecar replaces the other pods. Then the state is Stable.
+//  6. If the canary failed, the state is Rejected. The sidecar deletes the pods that [Plan.Discards] returns, and they
+//     come back with the stable revision.
+//
+// Without a gate, a change goes straight to Progressing.
+//
+// # Kubernetes' current revision
+//
+// The StatefulSet's status.currentRevision is not the stable revision. Kubernetes resets the field when the StatefulSet
+// is created again or has no pods, and before version 1.37 it does not advance the field under OnDelete. So [Decide]
+// relies on a partition only while both revisions are equal. Otherwise it puts the stable template into the
+// StatefulSet. See [Stage].
+package rolloutstate

@@ -1,0 +1,102 @@
+package rolloutstate
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+)
+
+// Observation is the state of the cluster that a decision is based on.
+type Observation struct {
+	// Set is nil if the StatefulSet does not exist.
+	Set *Set
+	// Pods are all pods of the service, also those that a deleted StatefulSet has left behind.
+	Pods []Pod
+	// Replicas is the number of pods that the service should have.
+	Replicas int32
+	// Paused is true if the user has paused the rollout.
+	Paused bool
+	// Accepted is the name of the revision that the user has accepted, or empty.
+	Accepted string
+	// Verdict is the verdict on the newest DataPowerRollout, and VerdictFor is the name of that rollout's revision.
+	Verdict    Verdict
+	VerdictFor string
+}
+
+// Set is what a decision needs to know about the StatefulSet.
+type Set struct {
+	// Plan is the plan that the StatefulSet was last written with.
+	Plan Plan
+	// Replicas is spec.replicas.
+	Replicas int32
+	// Current and Update are status.currentRevision and status.updateRevision.
+	Current, Update string
+	// InSync is true if the status describes the last write to the StatefulSet.
+	InSync bool
+}
+
+// Pod is what a decision needs to know about a pod.
+type Pod struct {
+	// Name is the name of the pod, and Revision is the name of its revision.
+	Name, Revision     string
+	Ready, Terminating bool
+	// GateClosed is true if the pod waits for its readiness gate.
+	GateClosed bool
+}
+
+// PodOf summarizes a pod.
+func PodOf(pod *corev1.Pod) Pod {
+	ready, _ := gatewaypod.Ready(pod)
+	return Pod{
+		Name: pod.Name, Revision: pod.Labels[appsv1.ControllerRevisionHashLabelKey],
+		Ready: ready, Terminating: pod.DeletionTimestamp != nil, GateClosed: gatewaypod.GateClosed(pod),
+	}
+}
+
+// PodsOf summarizes pods, and keeps their order.
+func PodsOf(pods []*corev1.Pod) []Pod {
+	summaries := make([]Pod, 0, len(pods))
+	for _, pod := range pods {
+		summaries = append(summaries, PodOf(pod))
+	}
+	return summaries
+}
+
+// runs reports whether the pod has the revision and is not terminating.
+func (p Pod) runs(revision string) bool {
+	return revision != "" && p.Revision == revision && !p.Terminating
+}
+
+func anyRuns(pods []Pod, revision string) bool {
+	return slices.ContainsFunc(pods, func(pod Pod) bool { return pod.runs(revision) })
+}
+
+func (o Observation) anyServes(revision string) bool {
+	return slices.ContainsFunc(o.Pods, func(pod Pod) bool { return pod.runs(revision) && pod.Ready })
+}
+
+// allRun reports whether no pod is missing and every pod runs the revision.
+func (o Observation) allRun(revision string) bool {
+	other := func(pod Pod) bool { return !pod.runs(revision) }
+	return len(o.Pods) >= int(o.Replicas) && !slices.ContainsFunc(o.Pods, other)
+}
+
+func (o Observation) allServe(revision string) bool {
+	return o.allRun(revision) && !slices.ContainsFunc(o.Pods, func(pod Pod) bool { return !pod.Ready })
+}
+
+func (o Observation) anyOutdated(revision string) bool {
+	return slices.ContainsFunc(o.Pods, func(pod Pod) bool { return pod.Revision != revision })
+}
+
+func (o Observation) terminating() (count int) {
+	for _, pod := range o.Pods {
+		if pod.Terminating {
+			count++
+		}
+	}
+	return count
+}

@@ -1,0 +1,111 @@
+package rolloutstate
+
+import (
+	"slices"
+)
+
+// State is the state of a service's rollout.
+type State string
+
+// The states.
+const (
+	// Stable means that all pods run the desired revision.
+	Stable State = "Stable"
+	// Verifying means that the rollout gate checks the candidate on one pod, or is about to.
+	Verifying State = "Verifying"
+	// Progressing means that the outdated pods are being replaced.
+	Progressing State = "Progressing"
+	// Paused means that pods are outdated, but the user has paused the rollout.
+	Paused State = "Paused"
+	// Rejected means that the rollout gate has rejected the candidate.
+	Rejected State = "Rejected"
+	// Blocked means that the candidate has a new lint error, and the service has only one gateway to try it on.
+	Blocked State = "Blocked"
+)
+
+// Stage says which pod template and update strategy the StatefulSet gets.
+type Stage string
+
+// The stages. In each of them except UseDesired, new pods start from the stable revision.
+const (
+	// UseDesired is the StatefulSet as the chart renders it. New pods start from the desired revision.
+	UseDesired Stage = ""
+	// HoldDesired is the desired template with a partition above all ordinals. Kubernetes replaces no pod, and creates
+	// missing pods from its current revision.
+	HoldDesired Stage = "HoldDesired"
+	// UseStable is the stable template with the strategy OnDelete.
+	UseStable Stage = "UseStable"
+	// AdvanceCurrent is the stable template with a rolling update. All pods run that template already, so Kubernetes
+	// only makes it the current revision. See https://github.com/kubernetes/kubernetes/issues/73492.
+	AdvanceCurrent Stage = "AdvanceCurrent"
+)
+
+// HasStableTemplate reports whether the StatefulSet gets the stable template instead of the desired one.
+func (s Stage) HasStableTemplate() bool { return s == UseStable || s == AdvanceCurrent }
+
+// Plan is the result of [Decide]. While Kubernetes updates the pods by itself, only Policy and Hash are set.
+type Plan struct {
+	State State `json:"state,omitempty"`
+	Stage Stage `json:"stage,omitempty"`
+	// Stable and Desired are the names of the revisions. A name is empty until Kubernetes has observed the template.
+	Stable  string `json:"stable,omitempty"`
+	Desired string `json:"desired,omitempty"`
+	// FirstInstallation is true while there is no stable revision.
+	FirstInstallation bool `json:"firstInstallation,omitempty"`
+	// Verdict explains the states Rejected and Blocked.
+	Verdict Verdict `json:"verdict,omitzero"`
+	Policy  Policy  `json:"policy,omitzero"`
+	// Hash identifies the template in the StatefulSet.
+	Hash string `json:"hash,omitempty"`
+}
+
+// Admits reports whether the pods of a revision may get traffic. next is the revision that Kubernetes creates pods
+// from.
+func (p Plan) Admits(revision, next string) bool {
+	switch {
+	case p.Policy.Manual: // The user decides which pods run which revision.
+		return true
+	case p.FirstInstallation:
+		return p.State != Rejected && revision == next
+	}
+	return revision != "" && revision == p.Stable
+}
+
+// MayReplace reports whether the sidecar may delete an outdated pod, so that the pod returns with the revision target.
+func (p Plan) MayReplace(target string, pods []Pod) bool {
+	if p.Stage != UseDesired {
+		return false
+	}
+	switch p.State {
+	case "":
+		return true
+	case Stable, Progressing:
+		return p.Desired == target
+	case Verifying:
+		return p.Desired == target && !anyRuns(pods, target)
+	default:
+		return false
+	}
+}
+
+// Discards returns the names of the pods that will never get traffic, and that would return with the stable revision
+// if they were deleted. target is the revision that the rollout is heading for.
+//
+// Pods with an open readiness gate always stay. The stable revision may no longer start, for example after a
+// certificate has expired.
+func (p Plan) Discards(target string, pods []Pod) []string {
+	if p.Stable == "" || p.Stage == UseDesired {
+		return nil
+	}
+	canary := -1
+	if p.State == Verifying {
+		canary = slices.IndexFunc(pods, func(pod Pod) bool { return pod.runs(target) })
+	}
+	var names []string
+	for at, pod := range pods {
+		if pod.GateClosed && pod.Revision != p.Stable && at != canary {
+			names = append(names, pod.Name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,151 @@
+package rolloutstate
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+)
+
+// Desire returns the record after the chart has rendered a revision. A rejection ends when the template changes.
+func (r Record) Desire(rendered Revision, policy Policy) Record {
+	if rendered.Hash != r.Desired.Hash {
+		r.Rejection = Verdict{}
+	}
+	for _, known := range []*Revision{r.Previous, r.Stable, &r.Desired} {
+		if known != nil && known.Hash == rendered.Hash {
+			rendered.Name = known.Name
+		}
+	}
+	r.Desired, r.Policy = rendered, policy
+	return r.refreshStable()
+}
+
+// Observe returns the record after an observation. It learns the names that Kubernetes gave to the templates, stores
+// a rejection, and promotes the desired revision once that revision has worked.
+func (r Record) Observe(o Observation) Record {
+	r = r.learnNames(o.Set).refreshStable()
+	isStable := r.Stable != nil && !r.HasCandidate()
+	if isStable || r.Desired.Name == "" {
+		return r
+	}
+	var verdict Verdict
+	if o.VerdictFor == r.Desired.Name {
+		verdict = o.Verdict.Under(r.Policy.Gate)
+	}
+	if verdict.Rejected() {
+		r.Rejection = verdict
+	}
+	accepted := r.Policy.Gate != nil && o.Accepted == r.Desired.Name
+	if verdict.Passed || accepted || r.hasWorked(o) {
+		r.Previous, r.Stable, r.Rejection = r.Stable, new(r.Desired), Verdict{}
+	}
+	return r
+}
+
+func (r Record) learnNames(set *Set) Record {
+	if set == nil || !set.InSync || set.Update == "" {
+		return r
+	}
+	switch written := set.Plan; {
+	case !written.Stage.HasStableTemplate() && written.Hash == r.Desired.Hash:
+		r.Desired.Name = set.Update
+	case written.Stage.HasStableTemplate() && r.Stable != nil && written.Hash == r.Stable.Hash:
+		if !r.HasCandidate() {
+			r.Desired.Name = set.Update
+		}
+		r.Stable = new(*r.Stable)
+		r.Stable.Name = set.Update
+	}
+	return r
+}
+
+// refreshStable gives the stable revision the newest spec that went with its template.
+func (r Record) refreshStable() Record {
+	if r.Stable != nil && !r.HasCandidate() {
+		r.Stable, r.Rejection = new(r.Desired), Verdict{}
+	}
+	return r
+}
+
+// hasWorked reports whether the pods show, without a verdict, that the desired revision works.
+func (r Record) hasWorked(o Observation) bool {
+	name := r.Desired.Name
+	switch {
+	case !o.anyServes(name):
+		return false
+	case r.Stable == nil: // There is nothing to go back to on the first installation.
+		return true
+	case r.Policy.Gate != nil: // The user has undone a rollout that had not reached all pods yet.
+		return r.Previous != nil && r.Previous.Name == name
+	}
+	// Kubernetes advances its current revision when all pods are ready, and a pod may have failed since.
+	return o.allServe(name) || (o.allRun(name) && o.Set != nil && o.Set.Current == name)
+}
+
+// NeedsRecovery reports whether the stable revision must be recovered from the cluster with [Record.Recover]. That is
+// the case after an upgrade from a version without records, or after the record was lost.
+func (r Record) NeedsRecovery(o Observation) bool {
+	if r.Stable != nil {
+		return false
+	}
+	unrecorded := r.Desired.Hash == "" && o.Set != nil && o.Set.Plan.Hash == ""
+	return unrecorded || slices.ContainsFunc(o.Pods, func(pod Pod) bool {
+		return pod.Ready && pod.Revision != r.Desired.Name
+	})
+}
+
+// Recover returns the record with the stable revision that the pods run. history has the revisions of the StatefulSet,
+// the oldest first.
+//
+// With a gate, only promoted revisions have ready pods, so the newest of them is stable. Without a gate, the oldest is
+// the last one that all pods ran. If no pod is ready, Kubernetes' current revision is used, unless it was rejected.
+func (r Record) Recover(o Observation, gated bool, history []Revision) Record {
+	found := slices.DeleteFunc(slices.Clone(history), func(one Revision) bool { return !o.anyServes(one.Name) })
+	if len(found) == 0 && o.Set != nil && o.Set.Plan.Hash == "" {
+		found = slices.DeleteFunc(slices.Clone(history), func(one Revision) bool {
+			rejected := one.Name == o.VerdictFor && o.Verdict.Rejected() && one.Name != o.Accepted
+			return one.Name != o.Set.Current || rejected
+		})
+	}
+	if gated {
+		slices.Reverse(found)
+	}
+	if len(found) > 0 {
+		r.Stable = &found[0]
+	}
+	return r
+}
+
+// MoveTo returns the record of a service that was restored into another namespace. The namespace appears in a label of
+// the pods and in the DNS name of their peers, so the templates change and get new names.
+func (r Record) MoveTo(namespace, service string) Record {
+	if r.Namespace == namespace {
+		return r
+	}
+	places := func(namespace string) [][]byte {
+		instance := datapower.Labels(namespace, service)[datapower.InstanceLabel]
+		return [][]byte{
+			[]byte(`"` + datapower.InstanceLabel + `":"` + instance + `"`),
+			[]byte(`"` + service + "-headless." + namespace + `.svc"`),
+		}
+	}
+	move := func(old Revision) *Revision {
+		template := []byte(old.Template)
+		for i, text := range places(r.Namespace) {
+			template = bytes.ReplaceAll(template, text, places(namespace)[i])
+		}
+		moved := NewRevision(template)
+		moved.Spec, moved.Mistakes = old.Spec, old.Mistakes
+		return &moved
+	}
+	if r.Stable != nil {
+		r.Stable = move(*r.Stable)
+	}
+	if r.Previous != nil {
+		r.Previous = move(*r.Previous)
+	}
+	r.Desired = *move(r.Desired)
+	r.Namespace, r.StatefulSet = namespace, nil
+	return r
+}

@@ -1,0 +1,69 @@
+package rollout
+
+import (
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/peering"
+)
+
+// observeOnly returns the step while the plan allows no replacement. It describes the progress, and deletes nothing.
+func observeOnly(state State) Step {
+	for at, pod := range state.Pods {
+		if gw := state.Gateways[at]; !gw.Ready && !gw.Terminating && !inspection.Outdated(state.Set, pod) {
+			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
+		}
+	}
+	step := advance(state)
+	isEarlyEnd := step.Reason == ReasonComplete && state.Plan.State == rolloutstate.Verifying && len(state.Pods) > 0
+	switch {
+	case step.Delete != nil && state.Paused:
+		return Step{Ordinal: step.Ordinal, Reason: ReasonPaused, Message: "paused by the user before pod " + step.Delete.Name}
+	case step.Delete != nil, isEarlyEnd, len(step.Moves) > 0 && state.Plan.State != rolloutstate.Stable:
+		return Step{Ordinal: step.Ordinal, Reason: ReasonWaitingForPods, Message: "the StatefulSet is still on hold"}
+	}
+	return step
+}
+
+// awaitBaseline delays the canary while the first gateways of the stable revision are still starting, for example
+// after hibernation. These gateways serve sooner than a canary would, and the gate compares the canary with them.
+func awaitBaseline(state State, step Step) Step {
+	pod := step.Delete
+	if pod == nil || state.Plan.State != rolloutstate.Verifying || podRevision(pod) != state.Plan.Stable {
+		return step
+	}
+	if ready := state.Gateways[slices.Index(state.Pods, pod)].Ready; ready || startFailure(pod) != "" {
+		return step
+	}
+	hasBaseline := slices.ContainsFunc(state.Gateways, func(gw *peering.Gateway) bool { return gw.Ready })
+	if hasBaseline || state.Overdue(peering.Boot(pod.UID)) {
+		return step
+	}
+	return Step{
+		Ordinal: step.Ordinal, Reason: ReasonWaitingForPods,
+		Message: "pod " + pod.Name + " starts with the stable revision before the change is verified",
+	}
+}
+
+// discard adds the deletion of a pod that will never get traffic to a step. The pod returns with the stable revision.
+func discard(state State, step Step) Step {
+	names := state.Plan.Discards(state.Set.Status.UpdateRevision, rolloutstate.PodsOf(state.Pods))
+	for _, pod := range state.Pods {
+		if !slices.Contains(names, pod.Name) {
+			continue
+		}
+		needed := peering.MayEnd(state.Gateways, pod.UID)
+		if mayEnd := state.Reason != ReasonWaitingForPods && needed == ""; mayEnd || failure(pod) != "" {
+			if step.Delete, step.Moves = pod, nil; !state.Verdict.Rejected() {
+				step.Stopped, step.Reason = false, ReasonReplacingGateway
+				step.Message = "pod " + pod.Name + " has an unverified revision, and returns with the stable one"
+			}
+			break
+		}
+		if needed != "" {
+			step.Message += "; pod " + pod.Name + " is kept: " + needed
+		}
+	}
+	return step
+}
