@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package histories explores what can happen to a DataPowerService. A history is the shape of a service and a sequence
+// of events. [Generate] draws a history from a seed, a [Checker] judges what happens while the history runs, and
+// [Shrink] makes a failing history short. [Parse] reads a printed history, so that it can be replayed.
+//
+// The package knows neither Kubernetes nor the operator. So the test of the pure state machine and the test of the real
+// programs can share it. Each of these tests runs a history in the same way:
+//
+//  1. Install a service of the shape, and wait until all its pods are ready.
+//  2. Carry out each event and its wait. An event that does not apply, such as a resume without a pause, does nothing.
+//  3. Carry out the events of [Recovery], wait until all is quiet, and call [Checker.End].
+package histories
+
+// History is a service and what happens to it.
+type History struct {
+	Shape  Shape
+	Events []Event
+}
+
+// MaxReplicas is the largest number of gateways in a history.
+const MaxReplicas = 4
+
+// Shape is the service at its installation.
+type Shape struct {
+	Replicas int
+	// Gate means that the service's own spec has the rollout gate. See also [GateValueOn].
+	Gate         bool
+	Peering      bool
+	Volumes      bool
+	OrderedReady bool
+	// Partition is the partition of the manual update mode. With 0, the mode is automatic.
+	Partition int
+}
+
+// Manual reports whether the user decides which pods are updated.
+func (s Shape) Manual() bool { return s.Partition > 0 }
+
+// Event is something that a user does or that goes wrong, and the wait before the next event.
+type Event struct {
+	Kind Kind
+	// Number is the number of replicas for [Scale] and the pod's ordinal for [DeletePod].
+	Number int
+	Wait   Wait
+}
+
+// Kind says what happens in an event. Its value is its text form.
+type Kind string
+
+// These events change the inputs of the service. A mistake stays in later changes until it is corrected or undone.
+const (
+	// GoodSpec changes the pod template through the spec.
+	GoodSpec Kind = "good-spec"
+	// GoodFile changes a configuration file in a ConfigMap.
+	GoodFile Kind = "good-file"
+	// BadFile makes a configuration file name a missing file. The pod starts, but an object of the gateway is down.
+	BadFile Kind = "bad-file"
+	FixFile Kind = "fix-file"
+	// BadNode sets a node selector that no node has, so the pod cannot start.
+	BadNode Kind = "bad-node"
+	FixNode Kind = "fix-node"
+	// Invalid makes the spec name a ConfigMap that does not exist, so the operator refuses the spec.
+	Invalid    Kind = "invalid"
+	FixInvalid Kind = "fix-invalid"
+	// DeleteInput deletes a ConfigMap that the spec names, and RestoreInput creates it again as it was.
+	DeleteInput  Kind = "delete-input"
+	RestoreInput Kind = "restore-input"
+	// Expose adds a Service to the spec. It changes no pod.
+	Expose Kind = "expose"
+	// Values changes the pod template through a chart value.
+	Values Kind = "values"
+	// GateValueOn sets the chart value rolloutGate, and GateValueOff removes it.
+	GateValueOn  Kind = "gate-value-on"
+	GateValueOff Kind = "gate-value-off"
+)
+
+// These events are commands of the user.
+const (
+	Pause     Kind = "pause"
+	Resume    Kind = "resume"
+	Accept    Kind = "accept"
+	Undo      Kind = "undo"
+	Scale     Kind = "scale"
+	Stop      Kind = "stop"
+	Start     Kind = "start"
+	Hibernate Kind = "hibernate"
+	Wake      Kind = "wake"
+)
+
+// These events are losses.
+const (
+	DeletePod Kind = "delete-pod"
+	// DeleteStatefulSet deletes the StatefulSet with its pods, and OrphanStatefulSet deletes it without them.
+	DeleteStatefulSet Kind = "delete-statefulset"
+	OrphanStatefulSet Kind = "orphan-statefulset"
+	// Restore takes a backup and restores it into another namespace, where the history goes on.
+	Restore Kind = "restore"
+	// KillHelmOperator and KillSidecar kill a container of the operator, which starts again after the event's wait.
+	KillHelmOperator Kind = "kill-helm-operator"
+	KillSidecar      Kind = "kill-sidecar"
+)
+
+// Wait says how long a history waits after an event. Its value is its text form.
+type Wait string
+
+// The waits let the next event meet a rollout at different points.
+const (
+	NoWait Wait = "now"
+	// Briefly is long enough for the operator to react, and too short for a rollout.
+	Briefly Wait = "briefly"
+	// UntilPod waits until a pod of the desired version exists, or else until all is quiet.
+	UntilPod Wait = "pod"
+	// UntilReady waits until a pod of the desired version is ready, or else until all is quiet.
+	UntilReady Wait = "ready"
+	UntilQuiet Wait = "quiet"
+)
+
+// Recovery returns the events that end every history. They correct all inputs and let the service run.
+func Recovery() []Event {
+	var events []Event
+	for _, kind := range []Kind{RestoreInput, FixInvalid, FixFile, FixNode, Resume, Wake, Start} {
+		events = append(events, Event{Kind: kind, Wait: NoWait})
+	}
+	return events
+}
