@@ -74,6 +74,10 @@ func stageOf(r Record, o Observation, state State) Stage {
 		return UseDesired
 	case state == Blocked && r.Desired.Name == "" && keep == UseStable && mayCreateCanary(r, o, keep):
 		return UseDesired // Kubernetes must name the revision, or the user could not accept it.
+	case state == Paused && r.Policy.Gate == nil && keep == HoldDesired && r.Desired.Name != "":
+		// A StatefulSet that is restored from a backup loses its current revision. Without a gate, the pods that it
+		// creates from the desired template would get traffic.
+		return UseStable
 	case state == Verifying, state == Rejected, state == Blocked, isPaused(r, o):
 		return keep
 	case r.Policy.Operated && !r.HasCandidate() && keep == AdvanceCurrent:

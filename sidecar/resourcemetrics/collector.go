@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
@@ -201,8 +201,8 @@ func (c *Collector) rollouts(ctx context.Context, metrics chan<- prometheus.Metr
 func (c *Collector) current(ctx context.Context, r *v1beta1.DataPowerRollout) bool {
 	set := &appsv1.StatefulSet{}
 	err := c.cached.Get(ctx, client.ObjectKey{Namespace: r.Namespace, Name: r.Labels[datapower.ServiceLabel]}, set)
-	return err == nil && set.Status.UpdateRevision == r.Name &&
-		(set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType || hold.Active(set))
+	return err == nil && rolloutstate.TowardsDesired(set, nil).Status.UpdateRevision == r.Name &&
+		rolloutstate.PlanOf(set).Policy.Operated
 }
 
 // quotaSeries is a limit, or what is used of it.

@@ -202,24 +202,21 @@ func advance(state State) Step {
 		return Step{Delete: broken, Ordinal: ordinal(broken), Reason: ReasonReplacingGateway,
 			Message: fmt.Sprintf("pod %s does not run and has a former revision: %s", broken.Name, failure(broken))}
 	}
-	var next *corev1.Pod
-	nextReady := true
 	for at, pod := range state.Pods {
-		gw := state.Gateways[at]
-		switch {
+		switch gw := state.Gateways[at]; {
 		case gw.Terminating:
 			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " ends"}
 		case !gw.Ready && !inspection.Outdated(state.Set, pod):
 			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
-		case !inspection.Outdated(state.Set, pod):
-		case next == nil || nextReady && !gw.Ready || nextReady == gw.Ready && ordinal(pod) > ordinal(next):
-			next, nextReady = pod, gw.Ready
 		}
 	}
-	if next != nil && !nextReady && !state.Paused && state.Reason != ReasonWaitingForPods && peering.MayEnd(state.Gateways, next.UID) == "" {
-		return Step{Delete: next, Ordinal: ordinal(next), Reason: ReasonReplacingGateway, Message: "pod " + next.Name + " is not ready and has a former revision"}
+	next, nextReady := nextOutdated(state)
+	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
+	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.Gateways, next.UID) == "" {
+		return Step{Delete: next, Ordinal: ordinal(next), Reason: ReasonReplacingGateway,
+			Message: "pod " + next.Name + " is not ready and has a former revision"}
 	}
-	switch missing := ptr.Deref(state.Set.Spec.Replicas, 1) - int32(len(state.Pods)); {
+	switch missing := missingPods(state); {
 	case missing > 0:
 		return Step{Ordinal: int32(len(state.Pods)), Reason: ReasonReplacingGateway, Message: fmt.Sprintf("Kubernetes creates %d pods", missing)}
 	case next == nil:
@@ -228,6 +225,33 @@ func advance(state State) Step {
 		return Step{Ordinal: ordinal(next), Reason: ReasonPaused, Message: "paused by the user before pod " + next.Name}
 	}
 	return replace(state, next)
+}
+
+// nextOutdated returns the outdated pod to replace next, or nil. Pods that are not ready come first, and among equals
+// the highest ordinal does.
+func nextOutdated(state State) (next *corev1.Pod, nextReady bool) {
+	for at, pod := range state.Pods {
+		if !inspection.Outdated(state.Set, pod) {
+			continue
+		}
+		ready := state.Gateways[at].Ready
+		if next == nil || (nextReady && !ready) || (nextReady == ready && ordinal(pod) > ordinal(next)) {
+			next, nextReady = pod, ready
+		}
+	}
+	return next, nextReady
+}
+
+// missingPods counts the pods that Kubernetes has yet to create. A pod that a scale-down will delete replaces none.
+func missingPods(state State) int32 {
+	replicas := ptr.Deref(state.Set.Spec.Replicas, 1)
+	missing := replicas
+	for _, pod := range state.Pods {
+		if ordinal(pod) < replicas {
+			missing--
+		}
+	}
+	return missing
 }
 
 // starting describes a pod of the newest revision that is not ready.

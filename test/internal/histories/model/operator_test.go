@@ -1,0 +1,207 @@
+package model_test
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/sidecar/peering"
+	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
+)
+
+// passTicks and rejectTicks are the ages of a canary at which the gate passes or rejects it.
+const passTicks, rejectTicks = startTicks + 2, startTicks + 9
+
+// deployment is what the helm-operator deploys: the inputs, and the number of pods.
+type deployment struct {
+	inputs    inputs
+	replicas  int
+	namespace string
+}
+
+func (s *system) observation() rolloutstate.Observation {
+	o := rolloutstate.Observation{
+		Pods: rolloutstate.PodsOf(s.existingPods()), Replicas: int32(s.deployed.replicas),
+		Paused: s.paused, Accepted: s.accepted, VerdictFor: s.rollout, Verdict: s.verdict,
+	}
+	if set := s.set; set != nil {
+		o.Set = &rolloutstate.Set{
+			Plan: set.plan, Replicas: *set.Spec.Replicas, InSync: set.Status.ObservedGeneration == set.Generation,
+			Current: set.Status.CurrentRevision, Update: set.Status.UpdateRevision,
+		}
+	}
+	return o
+}
+
+// helmOperator calls the state machine in the order in which the real stager does.
+func (s *system) helmOperator() {
+	if s.hibernating {
+		s.deleteStatefulSet(true)
+		return
+	}
+	desired := deployment{s.inputs, s.desiredReplicas(), s.namespace}
+	mustDeploy := !s.invalid && !s.inputLost && (s.set == nil || desired != s.deployed)
+	if isInSync := s.set != nil && s.set.Status.ObservedGeneration == s.set.Generation; !mustDeploy && !isInSync {
+		return
+	}
+	s.record = s.record.MoveTo(s.namespace, "gw")
+	if !mustDeploy && s.deployed.namespace != s.namespace {
+		return // The record has no StatefulSet for this namespace.
+	}
+	s.observe()
+	if mustDeploy {
+		s.deployed = desired
+		s.announceInputs()
+		s.record = s.record.Desire(s.render(desired.inputs), s.policy()).Observe(s.observation())
+	}
+	if plan := rolloutstate.Decide(s.record, s.observation()); mustDeploy || !reflect.DeepEqual(plan, s.set.plan) {
+		s.apply(plan)
+	}
+}
+
+func (s *system) observe() {
+	o := s.observation()
+	if s.record = s.record.Observe(o); !s.record.NeedsRecovery(o) {
+		return
+	}
+	var history []rolloutstate.Revision
+	for _, p := range s.pods {
+		if p != nil {
+			revision := s.render(p.inputs)
+			revision.Name = p.revision()
+			history = append(history, revision)
+		}
+	}
+	s.record = s.record.Recover(o, s.record.Policy.Gate != nil, history)
+}
+
+func (s *system) policy() rolloutstate.Policy {
+	service := &v1beta3.DataPowerService{}
+	if s.inputs.gated {
+		service.Spec.RolloutGate = &v1beta3.RolloutGate{}
+	}
+	if s.shape.Manual() {
+		service.Spec.UpdateStrategy = &v1beta3.UpdateStrategy{Mode: "manual", Partition: new(int32(s.shape.Partition))}
+	}
+	return rolloutstate.PolicyOf(service, s.shape.Peering)
+}
+
+func (s *system) apply(plan rolloutstate.Plan) {
+	if s.set == nil {
+		s.set = &statefulSet{}
+		s.set.Name = "gw"
+	}
+	set, template := s.set, s.record.Desired
+	if plan.Stage.HasStableTemplate() {
+		template = *s.record.Stable
+	}
+	spec := appsv1.StatefulSetSpec{Replicas: new(int32(s.deployed.replicas)), UpdateStrategy: s.strategyOf(plan)}
+	if !s.shape.OrderedReady {
+		spec.PodManagementPolicy = appsv1.ParallelPodManagement
+	}
+	if template.Hash != set.template.Hash || !reflect.DeepEqual(spec, set.Spec) {
+		set.Generation++
+	}
+	annotation, err := json.Marshal(plan)
+	s.mustSucceed(err)
+	set.Spec, set.template, set.plan = spec, template, plan
+	set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(annotation)}
+	s.wrote("StatefulSet %s %s %s", plan.State, plan.Stage, s.inputsOf(template).version().Name)
+}
+
+func (s *system) strategyOf(plan rolloutstate.Plan) (strategy appsv1.StatefulSetUpdateStrategy) {
+	if staged := plan.Stage.Strategy(); staged != nil {
+		text, err := json.Marshal(staged)
+		s.mustSucceed(err)
+		s.mustSucceed(json.Unmarshal(text, &strategy))
+		return strategy
+	}
+	if strategy.Type = appsv1.OnDeleteStatefulSetStrategyType; !plan.Policy.Operated {
+		strategy.Type = appsv1.RollingUpdateStatefulSetStrategyType
+		strategy.RollingUpdate = &appsv1.RollingUpdateStatefulSetStrategy{Partition: &plan.Policy.Partition}
+	}
+	return strategy
+}
+
+// sidecar opens readiness gates, verifies the canary, and deletes the pod that the real decider chooses.
+func (s *system) sidecar() {
+	if s.set == nil || s.set.Status.ObservedGeneration != s.set.Generation {
+		return
+	}
+	plan, pods := s.set.plan, s.existingPods()
+	set := &s.set.StatefulSet
+	if plan.Stage.HasStableTemplate() {
+		set = rolloutstate.TowardsDesired(set, rolloutstate.PodsOf(pods))
+	}
+	for _, p := range s.pods {
+		if p != nil && gatewaypod.GateClosed(&p.Pod) && plan.Admits(p.revision(), rolloutstate.NextRevision(set)) {
+			p.setCondition(datapower.PodConditionRolloutGate, true)
+			s.wrote("the gate of %s", p.Name)
+		}
+	}
+	var doomed *corev1.Pod
+	if plan.Policy.Operated {
+		s.verify(plan, set.Status.UpdateRevision)
+		doomed = rollout.Decide(s.rolloutState(plan, set, pods)).Delete
+	} else if plan.Stage == rolloutstate.UseDesired {
+		doomed = rollout.Blocking(set, pods)
+	}
+	if at := slices.IndexFunc(s.pods[:], func(p *pod) bool { return p != nil && &p.Pod == doomed }); at >= 0 {
+		s.deletePod(at, true)
+	}
+}
+
+func (s *system) rolloutState(plan rolloutstate.Plan, set *appsv1.StatefulSet, pods []*corev1.Pod) rollout.State {
+	state := rollout.State{
+		Set: set, Pods: pods, Plan: plan, Verdict: plan.Verdict, Paused: s.paused,
+		Overdue: func(peering.Wait) bool { return false },
+	}
+	for _, summary := range rolloutstate.PodsOf(pods) {
+		state.Gateways = append(state.Gateways, &peering.Gateway{
+			Name: summary.Name, UID: pods[len(state.Gateways)].UID,
+			Ready: summary.Ready, Terminating: summary.Terminating,
+		})
+	}
+	return state
+}
+
+// verify keeps the newest DataPowerRollout, and writes the verdict of the gate on it.
+func (s *system) verify(plan rolloutstate.Plan, revision string) {
+	if s.rollout != revision {
+		if s.accepted != revision {
+			s.accepted = ""
+		}
+		s.rollout, s.verdict = revision, rolloutstate.Verdict{}
+		s.wrote("rollout %s", revision)
+	}
+	hasVerdict := s.verdict.Under(plan.Policy.Gate) != rolloutstate.Verdict{}
+	at := slices.IndexFunc(s.pods[:], func(p *pod) bool {
+		return p != nil && !p.terminating() && p.revision() == revision
+	})
+	if plan.State != rolloutstate.Verifying || plan.Desired != revision || hasVerdict || at < 0 {
+		return
+	}
+	canary := s.pods[at]
+	isOldFlaw := slices.ContainsFunc(s.pods[:], func(p *pod) bool {
+		return p.serves() && p.revision() != revision && p.inputs.flaw == canary.inputs.flaw
+	})
+	isHealthy := canary.started && (canary.inputs.flaw == "" || isOldFlaw)
+	switch age := s.now - canary.created; {
+	case isHealthy && age >= passTicks:
+		s.verdict = rolloutstate.Verdict{Passed: true}
+		s.checker.Accept(canary.inputs.version()) // The promotion comes before the canary is ready.
+	case age >= rejectTicks:
+		s.verdict = rolloutstate.Reject(plan.Policy.Gate, rollout.ReasonObjectsDown, "objects are down")
+	default:
+		s.active = s.now
+		return
+	}
+	s.wrote("the verdict %+v", s.verdict)
+}

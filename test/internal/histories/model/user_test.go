@@ -1,0 +1,157 @@
+package model_test
+
+import (
+	"fmt"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/test/internal/histories"
+)
+
+// inputs are everything that the pod template depends on.
+type inputs struct {
+	spec, file, values int
+	flaw               string
+	badNode, gated     bool
+}
+
+func (in inputs) version() histories.Version {
+	return histories.Version{Name: fmt.Sprint(in), Gated: in.gated, Flaw: in.flaw}
+}
+
+// render returns the revision of some inputs. Half of all flaws are mistakes that lint finds.
+func (s *system) render(in inputs) rolloutstate.Revision {
+	spec := fmt.Appendf(nil, "%q", in.version().Name)
+	revision := rolloutstate.NewRevision(fmt.Appendf(nil, `{"%s":"%s-gw","inputs":%s}`,
+		datapower.InstanceLabel, s.namespace, spec))
+	if revision.Spec, s.specs[string(spec)] = spec, in; in.flaw != "" && s.lintFindsFlaws {
+		revision.Mistakes = []rolloutstate.Mistake{{ID: in.flaw, Message: "a file is missing"}}
+	}
+	return revision
+}
+
+func (s *system) inputsOf(revision rolloutstate.Revision) inputs {
+	return s.specs[string(revision.Spec)]
+}
+
+func (s *system) desiredReplicas() int {
+	if s.isStopped || s.hibernating {
+		return 0
+	}
+	return s.replicas
+}
+
+// announceInputs tells the checker about valid inputs. It is called when the operator deploys them, or should have.
+// The operator never sees inputs that are replaced at once.
+func (s *system) announceInputs() {
+	if !s.invalid && !s.inputLost && s.inputs != s.announced {
+		s.announced = s.inputs
+		s.checker.Desire(s.inputs.version())
+	}
+}
+
+// carryOut makes an event happen.
+func (s *system) carryOut(event histories.Event) {
+	s.logf("EVENT %s", event)
+	s.active = s.now
+	replicas := s.desiredReplicas()
+	s.edit(event.Kind)
+	s.command(event)
+	s.lose(event)
+	if s.desiredReplicas() != replicas {
+		s.checker.Scale(s.desiredReplicas())
+	}
+}
+
+func (s *system) edit(kind histories.Kind) {
+	switch kind {
+	case histories.GoodSpec:
+		s.inputs.spec = s.now
+	case histories.GoodFile:
+		s.inputs.file = s.now
+	case histories.Values:
+		s.inputs.values = s.now
+	case histories.BadFile:
+		s.inputs.flaw = fmt.Sprint("flaw-", s.now)
+	case histories.FixFile:
+		s.inputs.flaw = ""
+	case histories.BadNode, histories.FixNode:
+		s.inputs.badNode = kind == histories.BadNode
+	case histories.Invalid, histories.FixInvalid:
+		s.invalid = kind == histories.Invalid
+	case histories.DeleteInput, histories.RestoreInput:
+		s.inputLost = kind == histories.DeleteInput
+	case histories.GateValueOn, histories.GateValueOff:
+		s.inputs.gated = s.shape.Gate || kind == histories.GateValueOn
+	default:
+	}
+}
+
+func (s *system) command(event histories.Event) {
+	switch kind := event.Kind; kind {
+	case histories.Pause, histories.Resume:
+		s.paused = kind == histories.Pause
+		s.checker.Pause(s.paused)
+	case histories.Stop, histories.Start:
+		s.isStopped = kind == histories.Stop
+	case histories.Hibernate, histories.Wake:
+		s.hibernating = kind == histories.Hibernate
+	case histories.Scale:
+		s.replicas = event.Number
+	case histories.Accept:
+		if s.set != nil && s.set.plan.Verdict.Rejected() && s.rollout == s.set.plan.Desired {
+			s.accepted = s.rollout
+			s.checker.Accept(s.revisions[s.rollout].version())
+		}
+	case histories.Undo:
+		s.undo()
+	default:
+	}
+}
+
+// undo restores the spec and the files of the stable revision, or of the previous one. Chart values stay.
+func (s *system) undo() {
+	target := s.record.Previous
+	if s.record.HasCandidate() || s.invalid || s.inputLost || s.inputs != s.deployed.inputs {
+		target = s.record.Stable
+	}
+	if target != nil {
+		restored := s.inputsOf(*target)
+		restored.values, restored.gated = s.inputs.values, s.inputs.gated
+		s.inputs, s.invalid, s.inputLost = restored, false, false
+	}
+}
+
+func (s *system) lose(event histories.Event) {
+	switch kind := event.Kind; kind {
+	case histories.DeletePod:
+		s.deletePod(event.Number, false)
+	case histories.DeleteStatefulSet, histories.OrphanStatefulSet:
+		s.deleteStatefulSet(kind == histories.DeleteStatefulSet)
+	case histories.KillHelmOperator, histories.KillSidecar:
+		s.killed = kind
+		s.checker.OperatorRuns(false)
+	case histories.Restore:
+		s.restore()
+	default:
+	}
+}
+
+func (s *system) deleteStatefulSet(withPods bool) {
+	if s.set == nil {
+		return
+	}
+	s.set, s.active = nil, s.now
+	for ordinal := range s.pods {
+		if withPods {
+			s.deletePod(ordinal, false)
+		}
+	}
+}
+
+// restore continues in a new namespace with the service and its record, but without pods and DataPowerRollouts.
+func (s *system) restore() {
+	s.namespace, s.set, s.pods = fmt.Sprint("restored-", s.now), nil, [histories.MaxReplicas]*pod{}
+	s.rollout, s.verdict = "", rolloutstate.Verdict{}
+	s.checker.Restored()
+}
