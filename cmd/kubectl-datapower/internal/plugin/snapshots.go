@@ -18,9 +18,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // unavailable reports whether the inputs of a revision were pruned, or the user may not read them.
@@ -28,49 +28,39 @@ func unavailable(err error) bool {
 	return errors.Is(err, revision.ErrNotKept) || apierrors.IsNotFound(err) || apierrors.IsForbidden(err)
 }
 
-// snapshotOf returns the inputs of a revision of the StatefulSet.
-func (r revisions) snapshotOf(ctx context.Context, c Clients, name string) (*revision.Snapshot, error) {
+// snapshotOf returns the inputs of a revision. If the revision has only a name, Kubernetes has its pod template.
+func (h history) snapshotOf(ctx context.Context, c Clients, of rolloutstate.Revision) (*revision.Snapshot, error) {
+	if len(of.Template) > 0 {
+		template, err := of.PodTemplate()
+		if err != nil {
+			return nil, err
+		}
+		return revision.Inputs(ctx, c.Objects, c.Namespace, &template.Spec)
+	}
 	stored := &appsv1.ControllerRevision{}
-	if err := c.Objects.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, stored); err != nil {
+	if err := c.Objects.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: of.Name}, stored); err != nil {
 		return nil, err
 	}
 	var set appsv1.StatefulSet
-	if !metav1.IsControlledBy(stored, r.set) || json.Unmarshal(stored.Data.Raw, &set) != nil {
+	if !metav1.IsControlledBy(stored, h.set) || json.Unmarshal(stored.Data.Raw, &set) != nil {
 		return nil, revision.ErrNotKept
 	}
 	return revision.Inputs(ctx, c.Objects, c.Namespace, &set.Spec.Template.Spec)
 }
 
-// edited reports whether a ConfigMap has content that the StatefulSet does not have yet. Such an edit changes no generation.
-func (r revisions) edited(ctx context.Context, c Clients) (bool, error) {
-	var changed []restore
-	snapshot, err := revision.Inputs(ctx, c.Objects, c.Namespace, &r.set.Spec.Template.Spec)
-	if err == nil {
-		changed, err = restoresOf(ctx, c, r.service, snapshot)
+// desiredSnapshot returns the last valid inputs. The StatefulSet is only the second choice, because it sometimes has
+// the stable template although a candidate exists.
+func (h history) desiredSnapshot(ctx context.Context, c Clients) (*revision.Snapshot, error) {
+	if h.record != nil {
+		return h.snapshotOf(ctx, c, h.record.Desired)
 	}
-	if unavailable(err) {
-		return false, nil
-	}
-	return len(changed) > 0, err
+	return revision.Inputs(ctx, c.Objects, c.Namespace, &h.set.Spec.Template.Spec)
 }
 
-// previous returns the revision of the StatefulSet that all pods had before the last change, "" if there is none.
-func (r revisions) previous(ctx context.Context, c Clients, unapplied bool) (string, error) {
-	if status := r.set.Status; unapplied || status.CurrentRevision != status.UpdateRevision {
-		return status.CurrentRevision, nil
-	}
-	list := &appsv1.ControllerRevisionList{}
-	err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace), client.MatchingLabels{datapower.ServiceLabel: r.set.Name})
-	if err != nil {
-		return "", fmt.Errorf("list the revisions of StatefulSet %s: %w", r.set.Name, err)
-	}
-	var newest appsv1.ControllerRevision
-	for _, stored := range list.Items {
-		if metav1.IsControlledBy(&stored, r.set) && stored.Name != r.set.Status.UpdateRevision && stored.Revision > newest.Revision {
-			newest = stored
-		}
-	}
-	return newest.Name, nil
+// edited reports whether a ConfigMap has content that is not deployed yet. Such an edit changes no generation.
+func (r revisions) edited(ctx context.Context, c Clients) (bool, error) {
+	h, err := readHistory(ctx, c, r)
+	return h.inputsEdited, err
 }
 
 // restore is a ConfigMap, and the other content that it had in a revision.

@@ -3,23 +3,20 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // ErrNoRevision is returned when there is no revision to go back to.
@@ -30,17 +27,13 @@ func newUndo(o Options) *cobra.Command {
 	var number int64
 	const short = "Restore the spec and the ConfigMaps of an earlier revision"
 	cmd := newCommand(o, "undo NAME", short, func(ctx context.Context, c Clients, name string) error {
-		r, err := readRevisions(ctx, c, name)
-		if err != nil {
-			return err
-		}
-		u, err := planUndo(ctx, c, r, number)
+		u, err := planUndo(ctx, c, name, number)
 		if err != nil {
 			return err
 		}
 		if len(u.changed) == 0 {
 			return fmt.Errorf("%w: %s", ErrNoRevision,
-				strings.Join(append([]string{"found no change since " + u.title + "."}, u.notes...), " "))
+				strings.Join(append([]string{"found no change since " + u.target.title + "."}, u.notes...), " "))
 		}
 		fmt.Fprint(o.Out, u.diff)
 		for _, note := range u.notes {
@@ -49,20 +42,25 @@ func newUndo(o Options) *cobra.Command {
 		if err := u.write(ctx, client.NewDryRunClient(c.Objects)); err != nil {
 			return fmt.Errorf("nothing was changed: %w", err)
 		}
+		if len(u.deleted) > 0 {
+			fmt.Fprintf(o.ErrOut, "The operator will delete these objects: %s.\n", strings.Join(u.deleted, ", "))
+		}
 		what := strings.Join(u.changed, " and ")
-		if !yes && !confirmed(o, fmt.Sprintf("This changes %s of %s/%s, and replaces gateways.", what, c.Namespace, name)) {
+		consequence := u.consequence(u.target, !u.partial)
+		if !yes && !confirmed(o, fmt.Sprintf("This changes %s of %s/%s, and %s.", what, c.Namespace, name, consequence)) {
 			return ErrNotConfirmed
 		}
 		if err := u.write(ctx, c.Objects); err != nil {
 			return err
 		}
-		fmt.Fprintf(o.Out, "%s/%s has %s of %s. %s\n", c.Namespace, name, what, u.title, nextStep(r.service))
+		fmt.Fprintf(o.Out, "%s/%s has %s of %s. %s\n", c.Namespace, name, what, u.target.title, nextStep(u.service))
 		return nil
 	})
-	cmd.Long = short + `, by default of the last one that reached all gateways.
+	cmd.Long = short + `, by default of the one before the last change.
 
-The number of replicas stays, and so do size and deleteClaim of persistent volumes. Secrets that differ are named,
-not restored. The command shows the difference and asks first.`
+Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. Secrets
+that differ are named, not restored. The command shows the difference, names the objects that will be deleted, and
+asks first.`
 	cmd.Flags().Int64Var(&number, "to-revision", 0, "a revision of rollout history; 0 for the last complete one")
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask")
 	return cmd
@@ -70,7 +68,7 @@ not restored. The command shows the difference and asks first.`
 
 func nextStep(service *v1beta3.DataPowerService) string {
 	next := "status"
-	if hold.Paused(service) {
+	if rolloutstate.PauseRequested(service) {
 		next = "resume"
 	}
 	return fmt.Sprintf("Go on with kubectl datapower rollout %s %s -n %s", next, service.Name, service.Namespace)
@@ -78,83 +76,157 @@ func nextStep(service *v1beta3.DataPowerService) string {
 
 // undo is the way back to a revision.
 type undo struct {
-	title, diff    string
-	changed, notes []string
-	// after is before if the spec stays.
-	before, after *v1beta3.DataPowerService
-	restores      []restore
+	history
+	target undoTarget
+	// after is the service after the undo. It is the same pointer as service if the spec stays.
+	after    *v1beta3.DataPowerService
+	restores []restore
+	// partial is true if the spec, a ConfigMap or a Secret may still differ from the target after the undo.
+	partial bool
+
+	diff                    string
+	changed, deleted, notes []string
 }
 
-func planUndo(ctx context.Context, c Clients, r revisions, number int64) (*undo, error) {
-	unapplied, err := r.edited(ctx, c)
+func planUndo(ctx context.Context, c Clients, name string, number int64) (*undo, error) {
+	r, err := readRevisions(ctx, c, name)
 	if err != nil {
 		return nil, err
 	}
-	unapplied = unapplied || !r.applied() || r.failure() != nil
-	u := &undo{before: r.service, after: r.service}
-	if number == 0 && r.set.Status.UpdateRevision != "" && r.previousUnrecorded(unapplied) {
-		name, err := r.previous(ctx, c, unapplied)
-		if err != nil || name == "" {
-			return nil, cmp.Or(err, fmt.Errorf("%w: there is no earlier revision", ErrNoRevision))
+	u := &undo{after: r.service}
+	if u.history, err = readHistory(ctx, c, r); err != nil {
+		return nil, err
+	}
+	if u.target, err = u.findTarget(number); err != nil {
+		return nil, err
+	}
+	if failure := r.failure(); failure != nil { // A Secret that was refused is in no revision.
+		u.notes = append(u.notes, "The operator refused the last change: "+oneLine(failure.Message)+".")
+	}
+	if len(u.target.Spec) == 0 {
+		u.leaveOut("The spec stays as it is, because the operator has no record of the earlier spec.")
+	} else if err := u.addSpec(ctx, c); err != nil {
+		return nil, fmt.Errorf("compare the spec with %s: %w: edit the DataPowerService instead", u.target.title, err)
+	}
+	return u, u.addInputs(ctx, c)
+}
+
+// leaveOut tells the user about a part of the target that the undo does not restore.
+func (u *undo) leaveOut(note string) {
+	u.notes, u.partial = append(u.notes, note), true
+}
+
+// addSpec plans the change of the spec, and finds the objects that the change deletes.
+func (u *undo) addSpec(ctx context.Context, c Clients) error {
+	p, err := newPredictor(ctx, c, u.service)
+	if err != nil {
+		return err
+	}
+	specs, err := u.specs(p)
+	if err != nil {
+		return err
+	}
+	result, err := u.admittedResult(ctx, c, specs)
+	if err != nil {
+		return err
+	}
+	kept := slices.DeleteFunc(result.differences(specs.target), func(field string) bool {
+		return slices.Contains(result.differences(specs.live), field)
+	})
+	if len(kept) > 0 {
+		u.notes = append(u.notes, "These settings stay, because they restart no gateway: "+strings.Join(kept, ", ")+".")
+	}
+	if len(result.differences(specs.live)) == 0 {
+		return nil
+	}
+	if u.after, err = result.applyTo(u.service); err != nil {
+		return err
+	}
+	if u.deleted, err = p.deletions(ctx, c, result, specs.live, specs.deployed); err != nil {
+		return err
+	}
+	u.changed = []string{"the spec"}
+	u.diff, err = diffSpecs(u.service.Spec, u.after.Spec, u.target.title)
+	return err
+}
+
+// specs collects the specs that the undo chooses from.
+func (u *undo) specs(p predictor) (specs specUndo, err error) {
+	specs.effectsOf = p.effectsOf
+	if specs.live, err = fieldsOf(u.service.Spec); err != nil {
+		return specs, err
+	}
+	if specs.target, err = recordedFields(u.target.Spec, u.service.Spec); err != nil {
+		return specs, err
+	}
+	specs.deployed = specs.target.with("replicas", specs.live) // Without a record, this is the best guess.
+	if u.record != nil && len(u.record.Desired.Spec) > 0 {
+		if specs.deployed, err = recordedFields(u.record.Desired.Spec, u.service.Spec); err != nil {
+			return specs, err
 		}
-		u.title, u.notes = "revision "+name, []string{"The spec stays as it is. " + whenRecorded + "."}
-		return u, u.addInputs(ctx, c, r, name)
 	}
-	target, err := r.find(number, unapplied)
-	if err != nil {
-		return nil, err
-	}
-	u.title = fmt.Sprintf("revision %d", numberOf(*target))
-	if target.Annotations[datapower.ServiceSpecAnnotation] == "" {
-		u.notes = []string{"The spec stays as it is: it was too large to be recorded."}
-	} else if after, diff, err := withSpecOf(r.service, target); err != nil {
-		return nil, err
-	} else if diff != "" {
-		u.after, u.diff, u.changed = after, diff, []string{"the spec"}
-	}
-	return u, u.addInputs(ctx, c, r, target.Name)
+	specs.refused = specs.blame(u.failure(), u.inputsEdited)
+	return specs, nil
 }
 
-// previousUnrecorded reports whether Kubernetes rolled out the revision before the last change, so that it has no rollout. That
-// is also so for the change that switches the gate on.
-func (r revisions) previousUnrecorded(unapplied bool) bool {
-	if len(r.rollouts) == 0 || r.byKubernetes() && !r.recorded() {
-		return true
+// admittedResult returns the spec after the undo. If the API server refuses the newer settings together with the
+// target, the API server is asked about each setting.
+func (u *undo) admittedResult(ctx context.Context, c Clients, specs specUndo) (specFields, error) {
+	var failure error
+	admitted := func(spec specFields) bool {
+		after, err := spec.applyTo(u.service)
+		if err == nil {
+			err = c.Objects.Patch(ctx, after, client.MergeFrom(u.service), client.DryRunAll)
+		}
+		if refused := apierrors.IsInvalid(err) || apierrors.IsForbidden(err); !refused && err != nil {
+			failure = err // A lost connection is no reason to take a setting back.
+		}
+		return err == nil
 	}
-	if status := r.set.Status; status.CurrentRevision != "" && status.CurrentRevision != status.UpdateRevision {
-		return !slices.ContainsFunc(r.rollouts, func(one v1beta1.DataPowerRollout) bool { return one.Name == status.CurrentRevision })
+	result, err := specs.result(func(specFields) bool { return true })
+	if err == nil && !admitted(result) {
+		result, err = specs.result(admitted)
 	}
-	return !unapplied && len(r.rollouts) == 1 && r.recorded()
+	return result, errors.Join(err, failure)
 }
 
-// addInputs compares ConfigMaps and Secrets with those of a revision of the StatefulSet.
-func (u *undo) addInputs(ctx context.Context, c Clients, r revisions, name string) error {
-	snapshot, err := r.snapshotOf(ctx, c, name)
+func diffSpecs(live, after v1beta3.DataPowerServiceSpec, title string) (string, error) {
+	texts := make([]string, 2)
+	for i, spec := range []v1beta3.DataPowerServiceSpec{live, after} {
+		data, err := yaml.Marshal(spec)
+		if err != nil {
+			return "", fmt.Errorf("write the spec: %w", err)
+		}
+		texts[i] = string(data)
+	}
+	return diffTexts("live", title, texts[0], texts[1])
+}
+
+// addInputs compares ConfigMaps and Secrets with those of the target.
+func (u *undo) addInputs(ctx context.Context, c Clients) error {
+	snapshot, err := u.snapshotOf(ctx, c, u.target.Revision)
 	if unavailable(err) {
-		u.notes = append(u.notes, fmt.Sprintf("ConfigMaps stay as they are: %v.", err))
+		u.leaveOut(fmt.Sprintf("ConfigMaps stay as they are: %v.", err))
 		return nil
 	} else if err != nil {
-		return fmt.Errorf("read %s: %w", u.title, err)
+		return fmt.Errorf("read %s: %w", u.target.title, err)
 	}
 	if u.restores, err = restoresOf(ctx, c, u.after, snapshot); err != nil {
 		return err
 	}
 	for _, one := range u.restores {
 		path := "/ConfigMap/" + one.live.Name
-		diff, err := diffContent("live"+path, u.title+path, revision.DataOf(one.live), one.data)
+		diff, err := diffContent("live"+path, u.target.title+path, revision.DataOf(one.live), one.data)
 		if err != nil {
 			return err
 		}
 		u.diff, u.changed = u.diff+diff, append(u.changed, "ConfigMap "+one.live.Name)
 	}
-	if failure := r.failure(); failure != nil { // a Secret that was refused is in no revision
-		u.notes = append(u.notes, "The operator refused the last change: "+oneLine(failure.Message)+".")
-	}
-	newest, err := revision.Inputs(ctx, c.Objects, c.Namespace, &r.set.Spec.Template.Spec)
+	newest, err := u.desiredSnapshot(ctx, c)
 	if err != nil {
-		u.notes = append(u.notes, fmt.Sprintf("Secrets were not compared: %v.", err))
+		u.leaveOut(fmt.Sprintf("Secrets were not compared: %v.", err))
 	} else if names := differingSecrets(snapshot, newest); len(names) > 0 {
-		u.notes = append(u.notes, "These Secrets differ, restore them yourself: "+oneLine(strings.Join(names, ", "))+".")
+		u.leaveOut("These Secrets differ, restore them yourself: " + oneLine(strings.Join(names, ", ")) + ".")
 	}
 	return nil
 }
@@ -166,57 +238,12 @@ func (u *undo) write(ctx context.Context, objects client.Client) error {
 			return fmt.Errorf("restore ConfigMap %s: %w", one.live.Name, err)
 		}
 	}
-	if u.after == u.before {
+	if u.after == u.service {
 		return nil
 	}
 	// The patch has only the differences that the user saw.
-	if err := objects.Patch(ctx, u.after.DeepCopy(), client.MergeFrom(u.before)); err != nil {
-		return fmt.Errorf("change DataPowerService %s/%s: %w", u.before.Namespace, u.before.Name, err)
+	if err := objects.Patch(ctx, u.after.DeepCopy(), client.MergeFrom(u.service)); err != nil {
+		return fmt.Errorf("change DataPowerService %s/%s: %w", u.service.Namespace, u.service.Name, err)
 	}
 	return nil
-}
-
-// find returns the rollout with the number, or for 0 the newest complete one before the last change.
-func (r revisions) find(number int64, unapplied bool) (*v1beta1.DataPowerRollout, error) {
-	current := r.current()
-	for i := range r.rollouts {
-		rollout := &r.rollouts[i]
-		if number == 0 && (rollout != current || unapplied) && rollout.Status.WorkComplete || number != 0 &&
-			numberOf(*rollout) == number {
-			return rollout, nil
-		}
-	}
-	if number != 0 {
-		return nil, fmt.Errorf("%w: there is no revision %d, see kubectl datapower rollout history", ErrNoRevision, number)
-	}
-	return nil, fmt.Errorf("%w: no earlier revision is complete. Choose one of kubectl datapower rollout history with --to-revision, "+
-		"or edit the DataPowerService. %s", ErrNoRevision, whenRecorded)
-}
-
-// withSpecOf returns the service with the spec of a rollout and its own replicas and volume settings, and the difference.
-func withSpecOf(service *v1beta3.DataPowerService, rollout *v1beta1.DataPowerRollout) (after *v1beta3.DataPowerService, diff string, err error) {
-	after = service.DeepCopy()
-	after.Spec = v1beta3.DataPowerServiceSpec{}
-	if err := json.Unmarshal([]byte(rollout.Annotations[datapower.ServiceSpecAnnotation]), &after.Spec); err != nil {
-		return nil, "", fmt.Errorf("read the spec in the annotation %s of DataPowerRollout %s: %w", datapower.ServiceSpecAnnotation, rollout.Name, err)
-	}
-	after.Spec.Replicas = service.Spec.Replicas
-	for i, earlier := range after.Spec.Storage {
-		for _, live := range service.Spec.Storage {
-			if live.Path == earlier.Path && live.Type == v1beta3.StorageTypePersistent {
-				// The webhook refuses a smaller size, and an undo must not decide that data is deleted.
-				after.Spec.Storage[i].Size, after.Spec.Storage[i].DeleteClaim = live.Size, live.DeleteClaim
-			}
-		}
-	}
-	texts := make([]string, 2)
-	for i, s := range []*v1beta3.DataPowerService{service, after} {
-		data, err := yaml.Marshal(s.Spec)
-		if err != nil {
-			return nil, "", fmt.Errorf("write the spec: %w", err)
-		}
-		texts[i] = string(data)
-	}
-	diff, err = diffTexts("live", fmt.Sprintf("revision %d", numberOf(*rollout)), texts[0], texts[1])
-	return after, diff, err
 }

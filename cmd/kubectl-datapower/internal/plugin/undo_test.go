@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -27,7 +26,7 @@ func shopCommands(port int) string { return fmt.Sprintf("port %d\npassword hush\
 
 // twoRevisions returns a service whose ConfigMap had port 1, then port 2, and now has this one; 0 means that it was deleted.
 // Its Secret changed too.
-func twoRevisions(t *testing.T, recorded bool, port int) *terminal {
+func twoRevisions(t *testing.T, port int) *terminal {
 	s, set := running(2, "True"), statefulSet("gw-2", appsv1.RollingUpdateStatefulSetStrategyType)
 	s.Spec.Domains = []v1beta3.Domain{{Name: "shop", DPApp: &v1beta3.DPApp{Config: []string{"shop"}}}}
 	set.UID, set.Status.CurrentRevision = "set", "gw-2"
@@ -54,11 +53,9 @@ func twoRevisions(t *testing.T, recorded bool, port int) *terminal {
 		stored.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))}
 		stored.Data.Raw, err = json.Marshal(set)
 		require.NoError(t, err)
-		if objects = append(objects, stored); recorded {
-			r := rollout(number, true)
-			r.Annotations[datapower.ServiceSpecAnnotation] = string(spec)
-			objects = append(objects, r)
-		}
+		r := rollout(number, true)
+		r.Annotations[datapower.ServiceSpecAnnotation] = string(spec)
+		objects = append(objects, stored, r)
 	}
 	if port != 0 {
 		objects = append(objects, &corev1.ConfigMap{ObjectMeta: named("shop"), Data: map[string]string{"shop.cfg": shopCommands(port)}})
@@ -72,33 +69,21 @@ func shopOf(t *testing.T, u *terminal) string {
 	return shop.Data["shop.cfg"]
 }
 
-func TestUndoRestoresConfigMaps(t *testing.T) {
-	for _, recorded := range []bool{true, false} {
-		for name, c := range map[string]struct{ live, want int }{"rolled out": {2, 1}, "not applied": {3, 2}, "deleted": {0, 2}} {
-			t.Run(fmt.Sprint(name, ", with rollouts: ", recorded), func(t *testing.T) {
-				u := twoRevisions(t, recorded, c.live)
-				require.NoError(t, u.run("rollout", "undo", "gw", "--yes"))
-				assert.Equal(t, shopCommands(c.want), shopOf(t, u))
-				assert.NotContains(t, u.out.String(), "foreign", "the spec does not name it")
-			})
-		}
-	}
-}
-
-func TestUndoRestoresConfigMapsFromBeforeTheFirstRollout(t *testing.T) {
-	for current, complete := range map[string]bool{"gw-1": false, "gw-2": true} {
-		u, set := twoRevisions(t, false, 2), &appsv1.StatefulSet{}
-		require.NoError(t, u.objects.Create(t.Context(), rollout(2, complete)))
-		require.NoError(t, u.objects.Get(t.Context(), client.ObjectKey{Namespace: "prod", Name: "gw"}, set))
-		set.Status.CurrentRevision = current
-		require.NoError(t, u.objects.Status().Update(t.Context(), set))
-		require.NoError(t, u.run("rollout", "undo", "gw", "--yes"), current)
-		assert.Equal(t, shopCommands(1), shopOf(t, u))
+func TestUndoRestoresConfigMapsWithoutARecord(t *testing.T) {
+	for name, c := range map[string]struct{ live, want int }{
+		"rolled out": {2, 1}, "not applied": {3, 2}, "deleted": {0, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := twoRevisions(t, c.live)
+			require.NoError(t, u.run("rollout", "undo", "gw", "--yes"))
+			assert.Equal(t, shopCommands(c.want), shopOf(t, u))
+			assert.NotContains(t, u.out.String(), "foreign", "the spec does not name it")
+		})
 	}
 }
 
 func TestUndoShowsContentAndNamesSecrets(t *testing.T) {
-	u := twoRevisions(t, true, 2)
+	u := twoRevisions(t, 2)
 	require.ErrorIs(t, u.run("rollout", "undo", "gw"), ErrNotConfirmed)
 	assert.Contains(t, u.out.String(),
 		"+++ revision 1/ConfigMap/shop/shop.cfg\n@@ -1,2 +1,2 @@\n-port 2\n+port 1\n password \"<removed>\"\n")
@@ -106,24 +91,11 @@ func TestUndoShowsContentAndNamesSecrets(t *testing.T) {
 	assert.Equal(t, shopCommands(2), shopOf(t, u))
 }
 
-func TestUndoKeepsSizeAndDeleteClaimOfAVolume(t *testing.T) {
-	service, earlier, size := running(2, "True"), rollout(1, true), resource.MustParse("5Gi")
-	service.Spec.Storage = []v1beta3.Storage{
-		{Type: v1beta3.StorageTypePersistent, Path: "/data", Size: &size}, {Type: "ephemeral", Path: "/scratch", Size: &size},
-	}
-	earlier.Annotations[datapower.ServiceSpecAnnotation] = `{"storage": [
-		{"type": "ephemeral", "path": "/scratch", "size": "1Gi"}, {"type": "persistent", "path": "/data", "size": "1Gi", "deleteClaim": true}]}`
-	after, _, err := withSpecOf(service, earlier)
-	require.NoError(t, err)
-	assert.Equal(t, "1Gi", after.Spec.Storage[0].Size.String())
-	assert.Equal(t, service.Spec.Storage[0], after.Spec.Storage[1])
-}
-
 func TestRolloutStatusWaitsForAnEditedConfigMap(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		require.NoError(t, twoRevisions(t, true, 2).run("rollout", "status", "gw", "--timeout", "9s"))
+		require.NoError(t, twoRevisions(t, 2).run("rollout", "status", "gw", "--timeout", "9s"))
 		start := time.Now()
-		err := twoRevisions(t, true, 3).run("rollout", "status", "gw", "--timeout", "9s")
+		err := twoRevisions(t, 3).run("rollout", "status", "gw", "--timeout", "9s")
 		require.ErrorIs(t, err, ErrTimeout)
 		assert.ErrorContains(t, err, notApplied)
 		assert.Equal(t, 9*time.Second, time.Since(start))
