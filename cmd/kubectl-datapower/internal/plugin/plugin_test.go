@@ -71,13 +71,13 @@ func (u *terminal) run(args ...string) error {
 	u.out.Reset()
 	u.problem.Reset()
 	core := kubefake.NewClientset()
-	offers := &discoveryfake.FakeDiscovery{Fake: &core.Fake, FakedServerVersion: &version.Info{GitVersion: "v1.37.0"}}
+	apis := &discoveryfake.FakeDiscovery{Fake: &core.Fake, FakedServerVersion: &version.Info{GitVersion: "v1.37.0"}}
 	cmd := New(Options{
 		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(u.input), Out: &u.out, ErrOut: &u.problem},
 		Clock:     clocktesting.NewFakePassiveClock(now.Add(1)), Version: "v1.2.3",
 		Connect: func() (Clients, error) {
 			require.NotNil(u.t, u.objects, "this command must not need a cluster")
-			return Clients{Objects: u.objects, Logs: core, Discovery: offers, Forward: u.forward, Namespace: "prod"}, nil
+			return Clients{Objects: u.objects, Logs: core, Discovery: apis, Forward: u.forward, Namespace: "prod"}, nil
 		},
 	})
 	cmd.SetArgs(args)

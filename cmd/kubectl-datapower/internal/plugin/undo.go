@@ -46,8 +46,9 @@ func newUndo(o Options) *cobra.Command {
 			fmt.Fprintf(o.ErrOut, "The operator will delete these objects: %s.\n", strings.Join(u.deleted, ", "))
 		}
 		what := strings.Join(u.changed, " and ")
-		consequence := u.consequence(u.target, !u.partial)
-		if !yes && !confirmed(o, fmt.Sprintf("This changes %s of %s/%s, and %s.", what, c.Namespace, name, consequence)) {
+		question := fmt.Sprintf("This changes %s of %s/%s, and %s.", what, c.Namespace, name,
+			u.consequence(u.target, !u.partial))
+		if !yes && !confirmed(o, question) {
 			return ErrNotConfirmed
 		}
 		if err := u.write(ctx, c.Objects); err != nil {

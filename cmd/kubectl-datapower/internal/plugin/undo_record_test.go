@@ -223,7 +223,9 @@ func TestUndoTakesBackOnlyTheSettingThatWasRefused(t *testing.T) {
 		"by the API server": {
 			newShop(t, exposed).refuse("UpgradeError", noIngress, withIngress, scaled), []string{exposed, scaled},
 		},
-		"by the chart":                  {newShop(t).refuse("ReconcileError", "no", invalidScaling, exposed), []string{exposed}},
+		"by the chart": {
+			newShop(t).refuse("ReconcileError", "no", invalidScaling, exposed), []string{exposed},
+		},
 		"without a name in the message": {newShop(t).refuse("UpgradeError", "no", exposed), nil},
 		"on top of a rejected change": {
 			newShop(t).deploy(badImage, exposed).reject().refuse("UpgradeError", noIngress, badImage, withIngress),
