@@ -51,6 +51,9 @@ type Writer struct {
 	Ignored Ignored
 	// PrunedManagers are patterns of field managers whose additions are removed; nil means DefaultPrunedManagers.
 	PrunedManagers []string
+	// Staging is true for the writes between the stages of a rollout. Such a write is checked for pods that the
+	// namespace would refuse only if Kubernetes then replaces pods by itself, so that a rollback is never refused.
+	Staging bool
 }
 
 // Plan is the result of a check of one object.

@@ -25,7 +25,7 @@ func (w Writer) checkSuccessors(ctx context.Context, live, result *unstructured.
 	if err := errors.Join(decode(live.Object, &before), decode(result.Object, &after)); err != nil {
 		return fmt.Errorf("decode %s: %w", RefOf(live), err)
 	}
-	if !replacesPods(&before, &after) {
+	if !replacesPods(&before, &after) || (w.Staging && !updatesByItself(&after)) {
 		return nil
 	}
 	return successor.Check(ctx, w.Client, w.Client, &after, &before.Spec.Template.Spec)
@@ -38,6 +38,11 @@ func replacesPods(before, after *appsv1.StatefulSet) bool {
 	}
 	released := partitionOf(after) < partitionOf(before) && before.Status.UpdatedReplicas < before.Status.Replicas
 	return released || !equality.Semantic.DeepEqual(before.Spec.Template, after.Spec.Template)
+}
+
+func updatesByItself(set *appsv1.StatefulSet) bool {
+	isRolling := set.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType
+	return isRolling && partitionOf(set) < ptr.Deref(set.Spec.Replicas, 1)
 }
 
 func partitionOf(set *appsv1.StatefulSet) int32 {

@@ -61,6 +61,7 @@ func (q *request) applyStage(ctx context.Context, workload *unstructured.Unstruc
 		return err
 	}
 	w := q.writer()
+	w.Staging = true
 	plan, err := w.Check(ctx, workload, true)
 	if err != nil {
 		return err

@@ -81,6 +81,12 @@ func TestDecide(t *testing.T) {
 	}
 }
 
+func TestASurplusPodDoesNotStandInForAMissingOne(t *testing.T) {
+	state := stateOf(old, latest, latest)
+	state.Pods[1].Name, state.Pods[2].Name = "gw-2", "gw-3"
+	assert.Nil(t, rollout.Decide(state).Delete, "gw-1 is missing")
+}
+
 func with(state rollout.State, change func(*rollout.State)) rollout.State {
 	change(&state)
 	return state

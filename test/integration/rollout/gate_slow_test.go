@@ -46,7 +46,10 @@ func TestTheOnlyGatewayMustKeepItsRESTManagement(t *testing.T) {
 	s.Becomes("dp/gw", ".status.firmware[0].pods[0]", "gw-0")
 	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost")
 	s.Patch("dp/gw", `{"spec":{"replicas":0}}`)
-	s.Says("dp/gw", "Warning", "True", "pods start from a rejected revision", "REST management does not work any more")
+	s.Gone("pod/gw-0")
+	s.Says("dp/gw", "Warning", "True", "the rollout is stopped", "REST management does not work any more")
+	s.Patch("dp/gw", `{"spec":{"replicas":1}}`)
+	s.runs(good)
 }
 
 func TestAcceptedObjectsAreAWarningAndStopNoLaterChange(t *testing.T) {

@@ -4,12 +4,14 @@ package rollout_test
 
 import (
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"os"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -103,12 +105,39 @@ func create(e *env.Env, spec ...string) *service {
 	return s
 }
 
+// statefulSet reads the StatefulSet. It is empty while there is none.
+func (s *service) statefulSet() *appsv1.StatefulSet {
+	s.Helper()
+	set := &appsv1.StatefulSet{}
+	err := s.Kube.Get(s.Context(), client.ObjectKey{Namespace: s.Namespace, Name: "gw"}, set)
+	require.NoError(s, client.IgnoreNotFound(err))
+	return set
+}
+
+// desired returns the revision that the rollout is heading for. It is empty until Kubernetes has named it.
+func (s *service) desired() string {
+	s.Helper()
+	set := s.statefulSet()
+	if plan := rolloutstate.PlanOf(set); plan.State != "" {
+		return plan.Desired
+	}
+	if set.Status.ObservedGeneration != set.Generation {
+		return ""
+	}
+	return set.Status.UpdateRevision
+}
+
 // change patches an object and returns the revision that follows.
 func (s *service) change(object, patch string) string {
 	s.Helper()
-	before := s.Field("statefulset/gw", updateRevision)
+	var before, after string
+	s.Eventually("the desired revision has a name", func() bool { before = s.desired(); return before != "" })
 	s.Patch(object, patch)
-	return s.Changes("statefulset/gw", updateRevision, before)
+	s.Eventually("the desired revision changes", func() bool {
+		after = s.desired()
+		return after != "" && after != before
+	})
+	return after
 }
 
 // edit writes a file of a ConfigMap and returns the revision that follows.

@@ -35,7 +35,7 @@ const byKubernetes = "replaced by Kubernetes itself, because peering is not moni
 const progressing = "Progressing"
 
 // whenRecorded says why a service has no DataPowerRollouts.
-const whenRecorded = "The operator records the spec of revisions only with spec.rolloutGate or monitored peering"
+const whenRecorded = "The operator numbers revisions only with spec.rolloutGate or monitored peering"
 
 func newRollout(o Options) *cobra.Command {
 	cmd := &cobra.Command{
@@ -56,7 +56,7 @@ func newRollout(o Options) *cobra.Command {
 			if err := annotate(ctx, c, r.service, datapower.PauseRolloutAnnotation, "true"); err != nil {
 				return err
 			}
-			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. One that is deleted returns with the previous revision.\n"+
+			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. One that is deleted returns with the stable revision.\n"+
 				"Go on with kubectl datapower rollout resume %s -n %s\n", c.Namespace, name, name, c.Namespace)
 			return nil
 		}),
@@ -78,7 +78,7 @@ func newRolloutHistory(o Options) *cobra.Command {
 			return err
 		}
 		if len(r.rollouts) == 0 {
-			fmt.Fprintf(o.Out, "No revisions. %s. rollout undo still restores ConfigMaps.\n", whenRecorded)
+			fmt.Fprintf(o.Out, "No revisions. %s. rollout undo still takes back the last change.\n", whenRecorded)
 			return nil
 		}
 		table(o.Out, "REVISION\tNAME\tCOMPLETE\tAGE", func(row func(...any)) {

@@ -5,6 +5,7 @@ package plugin
 import (
 	"encoding/json"
 	"fmt"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -18,7 +19,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/hold"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -140,7 +140,7 @@ func failedGateway(t *testing.T, rejected bool) *terminal {
 	s.Spec.RolloutGate = &v1beta3.RolloutGate{}
 	s.Status.Conditions = append(s.Status.Conditions, metav1.Condition{Type: "Pending", Status: "True", Reason: "Unschedulable"})
 	if rejected {
-		verdict, err := json.Marshal(hold.Reject(s, "GatewayFailed", "why"))
+		verdict, err := json.Marshal(rolloutstate.Reject(s.Spec.RolloutGate, "GatewayFailed", "why"))
 		require.NoError(t, err)
 		r.Annotations[datapower.VerdictAnnotation] = string(verdict)
 	}

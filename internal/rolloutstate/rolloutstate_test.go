@@ -1,0 +1,106 @@
+package rolloutstate
+
+import (
+	"bytes"
+	"compress/gzip"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+)
+
+// The sequences of events are tested in test/internal/histories/model. These tests cover what no history reaches.
+
+func named(name string) Revision {
+	revision := NewRevision([]byte(`{"metadata":{"name":"` + name + `"}}`))
+	revision.Name = name
+	return revision
+}
+
+func ready(revisions ...string) []Pod {
+	var pods []Pod
+	for _, revision := range revisions {
+		pods = append(pods, Pod{Revision: revision, Ready: true})
+	}
+	return pods
+}
+
+func TestTheStableRevisionIsRecoveredFromWhatThePodsRun(t *testing.T) {
+	history := []Revision{named("a"), named("b"), named("c")}
+	rejection := Verdict{Reason: "ObjectsDown"}
+	for name, c := range map[string]struct {
+		pods    []Pod
+		current string
+		gated   bool
+		verdict Verdict
+		want    string
+	}{
+		"no pod has Kubernetes' current revision":   {pods: ready("b", "b"), current: "a", want: "b"},
+		"without a gate, a rollout has not ended":   {pods: ready("b", "c"), current: "a", want: "b"},
+		"with a gate, a ready pod has passed":       {pods: ready("b", "c"), current: "a", gated: true, want: "c"},
+		"the canary is not ready":                   {pods: append(ready("b"), Pod{Revision: "c"}), gated: true, want: "b"},
+		"the only pod is the canary":                {pods: []Pod{{Revision: "c"}}, current: "b", gated: true, want: "b"},
+		"the service is stopped":                    {current: "c", gated: true, want: "c"},
+		"the service was stopped after a rejection": {current: "c", gated: true, verdict: rejection},
+	} {
+		o := Observation{Pods: c.pods, Set: &Set{Current: c.current}, VerdictFor: "c", Verdict: c.verdict}
+		require.True(t, Record{}.NeedsRecovery(o), name)
+		var got string
+		if stable := (Record{}).Recover(o, c.gated, history).Stable; stable != nil {
+			got = stable.Name
+		}
+		assert.Equal(t, c.want, got, name)
+	}
+}
+
+func TestARejectionEndsWithOtherSettingsOfTheGate(t *testing.T) {
+	gate := &v1beta3.RolloutGate{}
+	verdict := Reject(gate, "ObjectsDown", "")
+	assert.True(t, verdict.Under(gate).Rejected())
+	assert.Zero(t, verdict.Under(&v1beta3.RolloutGate{TimeoutSeconds: new(int32(600))}))
+	assert.Zero(t, verdict.Under(nil))
+}
+
+func TestOnlyANewMistakeBlocksTheOnlyGateway(t *testing.T) {
+	stable, desired := named("a"), named("b")
+	stable.Mistakes = []Mistake{{ID: "old", Message: "line 1"}}
+	desired.Mistakes = []Mistake{{ID: "old", Message: "line 2"}}
+	record := Record{Stable: &stable, Desired: desired, Policy: Policy{Gate: &v1beta3.RolloutGate{}, Operated: true}}
+	assert.Equal(t, Verifying, Decide(record, Observation{Replicas: 1}).State)
+	record.Desired.Mistakes = append(record.Desired.Mistakes, Mistake{ID: "new", Message: "line 3"})
+	assert.Equal(t, Verifying, Decide(record, Observation{Replicas: 2}).State)
+	plan := Decide(record, Observation{Replicas: 1})
+	assert.Equal(t, Blocked, plan.State)
+	assert.Contains(t, plan.Verdict.Message, "line 3")
+}
+
+func TestARestoredRecordHasTheTemplatesOfItsNewNamespace(t *testing.T) {
+	template := func(namespace string) Revision {
+		return NewRevision([]byte(`{"app.kubernetes.io/instance":"` + namespace + `-gw",` +
+			`"peers":"gw-headless.` + namespace + `.svc","text":"old-gw"}`))
+	}
+	stable := template("old")
+	stable.Name = "gw-1"
+	moved := Record{Namespace: "old", Stable: &stable, Desired: stable}.MoveTo("new", "gw")
+	assert.Equal(t, template("new"), *moved.Stable)
+	assert.Equal(t, template("new"), moved.Desired)
+}
+
+func TestARecordIsReadBackUnlessItIsTooLarge(t *testing.T) {
+	record := Record{Namespace: "team", Desired: named("b"), Stable: new(named("a")), Rejection: Verdict{Reason: "X"}}
+	data, err := record.Encode()
+	require.NoError(t, err)
+	decoded, err := DecodeRecord(data)
+	require.NoError(t, err)
+	assert.Equal(t, record, decoded)
+
+	var bomb bytes.Buffer
+	zipper := gzip.NewWriter(&bomb)
+	_, err = zipper.Write(bytes.Repeat([]byte(" "), 17<<20))
+	require.NoError(t, err)
+	require.NoError(t, zipper.Close())
+	_, err = DecodeRecord(bomb.Bytes())
+	require.ErrorContains(t, err, "exceeds 16 MiB")
+}
