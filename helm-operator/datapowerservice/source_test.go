@@ -60,6 +60,8 @@ func ref(kind, name string) values.Reference {
 	return values.Reference{GroupVersionKind: schema.GroupVersionKind{Version: "v1", Kind: kind}, Name: name}
 }
 
+var record = ref("ConfigMap", "gw-rollout-record")
+
 func TestEveryObjectThatThePodsNeedIsWatched(t *testing.T) {
 	got, err := datapowerservice.Values{}.References(service(t, everything))
 	require.NoError(t, err)
@@ -67,7 +69,7 @@ func TestEveryObjectThatThePodsNeedIsWatched(t *testing.T) {
 		ref("Secret", "admin-credentials"), ref("Secret", "web-cert"), ref("ConfigMap", "web-config"), ref("ConfigMap", "web-local"),
 		ref("Secret", "web-phrase"), ref("Secret", "db-password"), ref("ConfigMap", "tools"), ref("Secret", "env-secret"),
 		ref("ConfigMap", "env-config"), ref("ConfigMap", "snmp-config"),
-		ref("Secret", "gw-web-mq-password"), ref("Secret", "gw-api-passphrase"), hashKey,
+		ref("Secret", "gw-web-mq-password"), ref("Secret", "gw-api-passphrase"), hashKey, record,
 	}, got)
 }
 
@@ -77,7 +79,7 @@ func TestAServiceWithoutUsersNeedsThoseOfTheDefaultUsers(t *testing.T) {
 	})
 	got, err := source.References(service(t, "version: 10.6-lts"))
 	require.NoError(t, err)
-	assert.Equal(t, []values.Reference{ref("Secret", "admin-credentials"), hashKey}, got)
+	assert.Equal(t, []values.Reference{ref("Secret", "admin-credentials"), record, hashKey}, got)
 	got, err = source.References(service(t, "users: [{name: me, passwordSecret: mine}]"))
 	require.NoError(t, err)
 	assert.Equal(t, []values.Reference{ref("Secret", "mine"), hashKey}, got)

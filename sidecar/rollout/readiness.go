@@ -14,7 +14,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
 
@@ -136,8 +135,7 @@ func (r *Roller) RestartUnready(
 		return false, wait, nil
 	}
 	// The rollout gate rejects such a pod's revision. A restart would begin its timeout again.
-	isCanary := rolloutstate.PlanOf(set).Policy.Gate != nil && gateClosed(pod)
-	if isCanary || !mayEnd(pod) {
+	if gateClosed(pod) || !mayEnd(pod) {
 		return false, keptTime, nil
 	}
 	// When the cache is behind, the events of the changed pods follow.

@@ -107,14 +107,12 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 	if err != nil || key == "" {
 		return err
 	}
-	cached, err := s.cachedVersion(ctx, cr)
+	version, err := s.presentVersion(ctx, in, stored.version)
 	if err != nil {
-		return err
+		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", recordKey(cr).Name, err)
 	}
-	order, orderErr := resourceversion.CompareResourceVersion(cached, stored.version)
-	isUntouched := orderErr == nil && order <= 0
-	isKnown := stored.key == key && reflect.DeepEqual(record, stored.record)
-	if isKnown && isUntouched {
+	isIntact := version != "" && version == stored.version && stored.key == key
+	if isIntact && reflect.DeepEqual(record, stored.record) {
 		return nil
 	}
 	data, err := record.Encode()
@@ -123,50 +121,52 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 	}
 	desired := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutstate.RecordKey: data}}
 	desired.ObjectMeta = metav1.ObjectMeta{
-		Namespace: cr.GetNamespace(), Name: recordKey(cr).Name,
+		Namespace: cr.GetNamespace(), Name: recordKey(cr).Name, ResourceVersion: version,
 		Labels:          datapower.Labels(cr.GetNamespace(), cr.GetName()),
 		Annotations:     map[string]string{revision.SealAnnotation: sealOf(cr, key, data)},
 		OwnerReferences: []metav1.OwnerReference{apply.OwnerOf(cr).Reference()},
 	}
-	if !isUntouched {
-		err = s.replace(ctx, in, desired, cached == "" && stored.version == "")
-	} else {
-		desired.ResourceVersion = stored.version
-		err = s.Writer.Patch(ctx, desired, client.Merge, client.FieldOwner(apply.FieldManager))
-	}
-	if err != nil {
-		stored.version = "" // The next attempt reads the ConfigMap first.
+	if err := s.write(ctx, desired); err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", desired.Name, err)
 	}
 	stored.loaded, stored.record, stored.version, stored.key = true, record, desired.ResourceVersion, key
 	return nil
 }
 
-// replace writes the ConfigMap when its present state is unknown. It never overwrites a user's ConfigMap.
-func (s *Stager) replace(ctx context.Context, in values.Staging, desired *corev1.ConfigMap, isNew bool) error {
-	owner := client.FieldOwner(apply.FieldManager)
-	if isNew {
-		err := s.Writer.Create(ctx, desired, owner)
-		if apierrors.IsAlreadyExists(err) { // The cache is behind. The next reconcile loads the record.
-			return apierrors.NewConflict(corev1.Resource("configmaps"), desired.Name, err)
-		}
-		return err
+// presentVersion returns the resourceVersion of the record's ConfigMap, or "" if the ConfigMap does not exist. written
+// is the version that this process knows. The function fails if the ConfigMap belongs to a user.
+func (s *Stager) presentVersion(ctx context.Context, in values.Staging, written string) (string, error) {
+	cached, err := s.cachedVersion(ctx, in.Resource)
+	if err != nil || cached == written {
+		return written, err
 	}
-	live := &corev1.ConfigMap{}
-	readErr := s.Live.Get(ctx, client.ObjectKeyFromObject(desired), live)
+	if order, err := resourceversion.CompareResourceVersion(cached, written); err == nil && order < 0 {
+		return written, nil // The cache is behind.
+	}
+	live := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
+	err = s.Live.Get(ctx, recordKey(in.Resource), live)
+	isOurs := live.Labels[datapower.ManagedByLabel] == datapower.OperatorName || metav1.IsControlledBy(live, in.Resource)
 	switch {
-	case client.IgnoreNotFound(readErr) != nil:
-		return readErr
-	case readErr == nil && live.Labels[datapower.ManagedByLabel] != datapower.OperatorName &&
-		!metav1.IsControlledBy(live, in.Resource):
-		return fmt.Errorf("%w (delete or rename it, or rename the resource)", apply.ErrForeign)
+	case client.IgnoreNotFound(err) != nil:
+		return "", err
+	case err == nil && live.ResourceVersion == written:
+		return written, nil
+	case err == nil && !isOurs:
+		return "", fmt.Errorf("%w (delete or rename it, or rename the resource)", apply.ErrForeign)
 	}
-	if err := in.Exists(); err != nil {
-		return err
+	return live.ResourceVersion, in.Exists() // The write gives the ConfigMap its owner reference back.
+}
+
+// write creates the ConfigMap, or patches the version that desired names.
+func (s *Stager) write(ctx context.Context, desired *corev1.ConfigMap) error {
+	var err error
+	if owner := client.FieldOwner(apply.FieldManager); desired.ResourceVersion == "" {
+		err = s.Writer.Create(ctx, desired, owner)
+	} else {
+		err = s.Writer.Patch(ctx, desired, client.Merge, owner)
 	}
-	if readErr != nil {
-		return s.Writer.Create(ctx, desired, owner)
+	if apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) { // The cache is behind.
+		return apierrors.NewConflict(corev1.Resource("configmaps"), desired.Name, err)
 	}
-	desired.ResourceVersion = live.ResourceVersion
-	return s.Writer.Patch(ctx, desired, client.Merge, owner)
+	return err
 }
