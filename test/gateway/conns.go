@@ -10,19 +10,34 @@ import (
 
 // Ports returns the ports on which the gateway listens now.
 func (i *Instance) Ports() []int {
-	running := i.Config()
 	var ports []int
+	for _, l := range i.listeners() {
+		ports = append(ports, l.object.Number(config.LocalPort))
+	}
+	return ports
+}
+
+// listeningObject is an object that has opened its port.
+type listeningObject struct {
+	domain string
+	object *config.Object
+}
+
+// listeners returns the objects that listen now.
+func (i *Instance) listeners() []listeningObject {
+	running := i.Config()
+	var found []listeningObject
 	if rest := restMgmt(running); rest.Enabled() {
-		ports = append(ports, rest.Number(config.LocalPort))
+		found = append(found, listeningObject{config.DefaultDomain, rest})
 	}
 	for _, domain := range running.Domains {
 		for handler := range domain.All(config.ClassHTTPHandler) {
-			if port := handler.Number(config.LocalPort); i.serves(domain.Name, handler) {
-				ports = append(ports, port)
+			if i.serves(domain.Name, handler) {
+				found = append(found, listeningObject{domain.Name, handler})
 			}
 		}
 	}
-	return ports
+	return found
 }
 
 // restMgmt is the REST management interface.

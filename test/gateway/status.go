@@ -36,6 +36,7 @@ var statusProviders = []struct {
 	{"OpenTelemetryExporterStatus", nothing},
 	{"ServicesStatus", (*call).servicesStatus},
 	{"TCPSummary", (*call).tcpSummary},
+	{"TCPTable", (*call).tcpTable},
 }
 
 // nothing is the status of objects that the stand-in never has.

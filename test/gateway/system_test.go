@@ -45,6 +45,8 @@ func TestSystemStatus(t *testing.T) {
 		{"the disk", "10.0.0.1", "default/FilesystemStatus", []any{"FilesystemStatus", "TotalTemporary"}, 49580.0},
 		{"interfaces", "10.0.0.1", "default/NetworkInterfaceStatus", []any{"NetworkInterfaceStatus", 1, "IP"}, "10.0.0.1"},
 		{"services", "10.0.0.1", "default/ServicesStatus", []any{"ServicesStatus", "ServiceName"}, "rest-mgmt"},
+		{"listeners", "10.0.0.1", "default/TCPTable", []any{"TCPTable", 0, "localPort"}, 5554.0},
+		{"those of all domains", "10.0.0.2", "default/TCPTable", []any{"TCPTable", 1, "state"}, "listen"},
 		{"counts", "10.0.0.2", "apiconnect/ObjectInstanceCounts", []any{"ObjectInstanceCounts", 3, "Class"}, "HTTPSourceProtocolHandler"},
 		{"log targets", "10.0.0.1", "apiconnect/LogTargetStatus", []any{"LogTargetStatus", "LogTarget", "value"}, "default-log"},
 		{"connections", "10.0.0.1", "default/TCPSummary", []any{"TCPSummary", "closing"}, 0.0},
