@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 )
 
 // Objects holds the content of ConfigMaps or Secrets, by name and key.
@@ -51,6 +52,8 @@ type assembler struct {
 	unsignalled map[string]bool
 	// unknown are the folders of the tree that lack the files of an absent or invalid input.
 	unknown map[string]bool
+	// ports collects the listeners of all domains.
+	ports *portSearch
 }
 
 // Assemble checks the inputs and returns the revision. The same input gives the same bytes. It does not change the input.
@@ -59,6 +62,7 @@ func Assemble(in Input) Result {
 		Input: in, budget: NewBudget(), service: origin{kind: "DataPowerService", name: in.Name},
 		tree:     &tree{report: newReport(), entries: map[string]entry{}, folders: map[string]origin{}},
 		accounts: map[string]bool{adminUser: true}, unsignalled: map[string]bool{}, unknown: map[string]bool{},
+		ports: newPortSearch(expose.TargetPorts(in.Spec)),
 	}
 	domains := a.domains()
 	if a.failed() {
@@ -73,6 +77,7 @@ func Assemble(in Input) Result {
 	for _, domain := range domains {
 		a.addStartup(domain)
 	}
+	a.checkExposedPorts()
 	a.addScriptInput()
 	a.addInventories(persistentFolders(a.Spec.Storage), a.service)
 	extra := a.extraParts()

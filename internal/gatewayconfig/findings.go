@@ -36,6 +36,7 @@ const (
 	RuleUndefinedObject = "undefined-object"
 	RuleDuplicatePort   = "duplicate-port"
 	RulePeeringAddress  = "peering-address"
+	RuleUnservedPort    = "unserved-port"
 )
 
 // Finding is a problem of an input. It never contains a value of a Secret.

@@ -147,6 +147,7 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 				l.linter.check(file, s)
 			}
 			l.noteUnsignalled(s)
+			l.ports.add(l.domain.Name, s)
 		}
 	}
 	out.WriteString(strings.TrimSuffix(file.text[copied:], "\n") + "\n")

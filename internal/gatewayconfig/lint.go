@@ -44,13 +44,18 @@ func newLinter(a *assembler, domain, generated string) *linter {
 	l := &linter{
 		assembler: a, domain: domain, optional: map[string]bool{},
 		defined: map[objectName]bool{}, listeners: map[endpoint]objectName{}, endpoints: map[objectName]endpoint{},
-		incomplete: a.Spec.Image != "" || len(a.Spec.InitCmds) > 0 || len(persistentFolders(a.Spec.Storage)) > 0,
+		incomplete: a.mayHaveOtherSources(),
 	}
 	for s := range statements(generated) {
 		l.checkPort(a.service, s)
 		l.define(s)
 	}
 	return l
+}
+
+// mayHaveOtherSources reports whether a custom image, initCmds or a volume may add files or commands.
+func (a *assembler) mayHaveOtherSources() bool {
+	return a.Spec.Image != "" || len(a.Spec.InitCmds) > 0 || len(persistentFolders(a.Spec.Storage)) > 0
 }
 
 // severity returns that of a mistake with which the gateway still starts.

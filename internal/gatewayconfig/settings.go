@@ -25,7 +25,8 @@ type Settings struct {
 			HardTimeoutSeconds int64  `json:"hardTimeoutSeconds"`
 		} `json:"healthCheck"`
 		SNMP struct {
-			Port int32 `json:"port"`
+			Port         int32 `json:"port"`
+			ExporterPort int32 `json:"exporterPort"`
 		} `json:"snmp"`
 	} `json:"defaults"`
 }

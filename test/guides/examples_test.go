@@ -50,6 +50,9 @@ func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 			if name != "README.md" && strings.Contains(text, "kind: DataPowerService") {
 				s.Apply(basics + guide.Inputs(s, "docs/guides/"+name))
 			}
+			if strings.Contains(text, "(domains-and-certificates.md#prepare)") {
+				s.Apply(guide.Inputs(s, "docs/guides/domains-and-certificates.md"))
+			}
 			for _, block := range yamlBlock.FindAllStringSubmatch(text, -1) {
 				shown += block[1] + "---\n"
 			}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gatewayconfig
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func exposing(port int) string {
+	return fmt.Sprintf("expose: {ports: [{name: a, port: 1, targetPort: %d}, {name: b, port: %[1]d}]}\n", port)
+}
+
+func unservedPorts(r Result) (messages []string) {
+	for _, f := range r.Findings {
+		if f.Rule == RuleUnservedPort {
+			messages = append(messages, string(f.Severity)+" "+f.String())
+		}
+	}
+	return messages
+}
+
+func TestAnExposedPortNeedsAListener(t *testing.T) {
+	const handler = "source-http a\n port 8080\nexit\n"
+	for _, c := range []struct {
+		port     int
+		file     string
+		unserved bool
+	}{
+		{8080, handler, false},
+		{8008, handler, true},
+		{80, handler, true},
+		{8080, "", true},
+		{8080, "# port 8080", true},
+		{80, "source-http a; exit", false},
+		{443, "source-https a; exit", false},
+		{8080, handler + "source-http a; admin-state disabled; exit", true},
+		{8080, handler + "source-http a; admin-state disabled; exit\nsource-http a; admin-state enabled; exit", false},
+		{8080, "source-http a; po 8080; exit", false},
+		{8080, "xmlfirewall f\n local-address 0.0.0.0 8080\nexit", false},
+		{8080, "xmlfirewall f\n local-address 0.0.0.0 8080\n admin-state disabled\nexit", true},
+		{8080, "xmlfirewall f\n remote-address backend 8080\nexit", true},
+		{8080, "tcpproxy p 0.0.0.0 8080 backend 80", false},
+		{21, "source-ftp-server f\nexit", false},
+		{8080, "source-ftp-server f\nexit", true},
+		{9090, "", false},
+		{5554, "", false},
+		{7879, "", false},
+		{9443, "apic-gw-service\n admin-state enabled\nexit", false},
+		{9443, "apic-gw-service\n local-port 3000\nexit\nlogging target t\n admin-state disabled\nexit", false},
+		{9443, "apic-gw-service\n admin-state disabled\nexit", true},
+		{8080, "exec local:///more.cfg", false},
+		{8080, "include-config i\n config-url http://example.test/a.cfg\nexit", false},
+		{8080, "import-package p\n source-url local:///a.zip\nexit", false},
+		{8080, "domain d\n config-mode import\nexit", false},
+		{8080, "exec config:///auto-user.cfg", true},
+	} {
+		in := input(t, configSpec+exposing(c.port), keys{"configmap/c/a": c.file})
+		in.Strict = true
+		var want []string
+		if c.unserved {
+			want = []string{fmt.Sprintf("warning DataPowerService gw: spec.expose sends clients to port %d, but no "+
+				"command opens that port: add a handler with this port, or correct targetPort", c.port)}
+		}
+		assert.Equal(t, want, unservedPorts(Assemble(in)), "port %d with %q", c.port, c.file)
+	}
+}
+
+func TestAListenerMayComeFromElsewhere(t *testing.T) {
+	for spec, port := range map[string]int{
+		"image: own": 8080, "initCmds: [fetch]": 8080, volumes: 8080, "extraExe: [c]": 8080,
+		"domains: [{name: shop, dpApp: {config: [absent]}}]":                            8080,
+		"domains: [{name: a, dpApp: {config: [c]}}, {name: b, dpApp: {config: [off]}}]": 8081,
+		"healthCheck: {probe: {port: 8080}}":                                            8080,
+		"snmp: {exporter: {enabled: true}}":                                             63512,
+		"snmp: {exporter: {enabled: true, port: 9116}}":                                 9116,
+		"peering: [{name: p, domain: default, port: 16380}]":                            16380,
+	} {
+		in := input(t, exposing(port)+spec, keys{
+			"configmap/c/a":   "source-http a; port 8081; exit",
+			"configmap/off/a": "source-http a; admin-state disabled; exit",
+		})
+		in.Offline = true
+		assert.Empty(t, unservedPorts(Assemble(in)), spec)
+	}
+	assert.Len(t, unservedPorts(Assemble(input(t, exposing(8080), nil))), 1, "a service without domains")
+}
+
+func TestExposedPortsDoNotChangeTheRevision(t *testing.T) {
+	files := keys{"configmap/c/a": "source-http a; port 8080; exit"}
+	plain := Assemble(input(t, configSpec, files))
+	require.NotEmpty(t, plain.Parts)
+	for _, port := range []int{8080, 8008} {
+		assert.Equal(t, plain.Parts, Assemble(input(t, configSpec+exposing(port), files)).Parts)
+	}
+}
