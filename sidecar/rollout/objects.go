@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/hold"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
@@ -32,6 +33,8 @@ const (
 // reading is one comparison of an updated gateway with an old one.
 type reading struct {
 	down []objectstatus.Finding
+	// closedPorts are the target ports of spec.expose on which only the old gateway listens.
+	closedPorts []int32
 	// problem is why the updated gateway could not be read. lost means that the old ones could.
 	problem peering.Problem
 	lost    bool
@@ -39,7 +42,8 @@ type reading struct {
 	uncompared bool
 }
 
-// read returns the objects that are down on an updated gateway because of the change. only limits it to earlier findings.
+// read returns the objects that are down on an updated gateway because of the change. only limits it to earlier
+// findings. For a pod that waits for the rollout gate, read also returns the ports that the change closed.
 func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []objectstatus.Finding) reading {
 	ctx, cancel := context.WithTimeout(ctx, readingTimeout)
 	defer cancel()
@@ -58,7 +62,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 	}
 	for _, other := range old[:min(len(old), maxBaselines)] {
 		baseline, problem := g.Connect(ctx, other)
-		if problem.Passing && gateClosed(pod) && other.DeletionTimestamp == nil {
+		if problem.Passing && gateClosed(pod) {
 			return reading{problem: problem}
 		}
 		if problem.Reason != "" {
@@ -66,9 +70,18 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 		}
 		check.Old = baseline
 		down, err := check.Run(ctx)
-		if baseline.Close(); !errors.Is(err, objectstatus.ErrOldGateway) {
-			return readingOf(ctx, g, down, err)
+		if errors.Is(err, objectstatus.ErrOldGateway) {
+			baseline.Close()
+			continue
 		}
+		found := readingOf(ctx, g, down, err)
+		if err == nil && gateClosed(pod) {
+			found.closedPorts = objectstatus.PortCheck{
+				Updated: updated, Old: baseline, Ports: expose.TargetPorts(&g.Service.Spec), Ignore: check.Ignore,
+			}.Run(ctx)
+		}
+		baseline.Close()
+		return found
 	}
 	check.Old = nil
 	down, err := check.Run(ctx)

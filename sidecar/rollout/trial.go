@@ -64,12 +64,16 @@ func (t trial) decide() outcome {
 		limit = max(limit, managementTimeout)
 		result.reason, result.message = ReasonManagementLost, "REST management does not work any more: "+
 			text.OneLine(t.reading.problem.Message, text.MaxNote)
+	// Objects that are down come first, because they may be why a port is closed. But once a closed port is the
+	// reason, it stays the reason, so that an object that flaps does not restart the timeout.
+	case len(t.reading.closedPorts) > 0 && (len(t.reading.down) == 0 || before.Reason == ReasonPortClosed):
+		result.reason, result.message = ReasonPortClosed, describeClosedPorts(t.reading.closedPorts)
 	case len(t.reading.down) > 0 && !t.reading.uncompared:
 		result.reason, result.message = ReasonObjectsDown, "objects are down: "+objectstatus.Describe(t.reading.down)
 	default:
 		result.clean = gatewaypod.Run(t.pod)
 		result.passed, result.reason, result.message = t.clean == result.clean, ReasonGatewayStarting, "its objects are checked"
-		if before.Reason == ReasonObjectsDown || before.Reason == ReasonManagementLost {
+		if slices.Contains([]string{ReasonObjectsDown, ReasonManagementLost, ReasonPortClosed}, before.Reason) {
 			result.reason, result.message = before.Reason, before.Message // an object that flaps does not restart the timeout
 		}
 		return result
@@ -115,11 +119,12 @@ func candidate(g Gateways) *corev1.Pod {
 	return found
 }
 
-// oldGateways returns the ready pods of previous revisions.
+// oldGateways returns the ready pods of previous revisions. It leaves out terminating pods: the operator quiesces
+// them, so their objects are down and their ports are closed, which would excuse the same on the updated gateway.
 func oldGateways(g Gateways) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(g.Pods), func(pod *corev1.Pod) bool {
 		ready, _ := gatewaypod.Ready(pod)
-		return !ready || !inspection.Outdated(g.Set, pod)
+		return !ready || pod.DeletionTimestamp != nil || !inspection.Outdated(g.Set, pod)
 	})
 }
 

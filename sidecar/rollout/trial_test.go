@@ -35,6 +35,16 @@ status: {containerStatuses: [{name: datapower, state: {running: {startedAt: "202
 	assert.False(t, due())
 }
 
+func TestATerminatingGatewayIsNoBaseline(t *testing.T) {
+	set, serving := &appsv1.StatefulSet{Status: appsv1.StatefulSetStatus{UpdateRevision: "new"}}, &corev1.Pod{}
+	require.NoError(t, yaml.Unmarshal([]byte(`
+metadata: {labels: {controller-revision-hash: old}}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}`), serving))
+	terminating := serving.DeepCopy()
+	terminating.DeletionTimestamp = new(metav1.Now())
+	assert.Equal(t, []*corev1.Pod{serving}, oldGateways(Gateways{Set: set, Pods: []*corev1.Pod{terminating, serving}}))
+}
+
 func TestTheGateDecides(t *testing.T) {
 	const (
 		ready    = `{conditions: [{type: ContainersReady, status: "True"}], containerStatuses: [{name: datapower, containerID: run}]}`
@@ -43,6 +53,8 @@ func TestTheGateDecides(t *testing.T) {
 		noImage  = `containerStatuses: [{name: datapower, state: {waiting: {reason: ErrImagePull}}}]`
 	)
 	down := reading{down: []objectstatus.Finding{{}}}
+	closed := trial{reading: reading{closedPorts: []int32{8080}}, clean: "run"}
+	both := trial{reading: reading{closedPorts: []int32{8080}, down: down.down}}
 	for name, c := range map[string]struct {
 		status string
 		trial  trial
@@ -59,6 +71,11 @@ func TestTheGateDecides(t *testing.T) {
 		"at the timeout":                    {ready, trial{reading: down}, "ObjectsDown", 120, "ObjectsDown 0s"},
 		"flapping keeps the timeout":        {ready, trial{}, "ObjectsDown", 60, "ObjectsDown 2s"},
 		"REST management is lost":           {ready, trial{reading: reading{lost: true}}, "ManagementLost", 120, "ManagementLost 0s"},
+		"a port gets the whole timeout":     {ready, closed, "GatewayStarting", 999, "PortClosed 2s"},
+		"a port stays closed":               {ready, closed, "PortClosed", 120, "PortClosed 0s"},
+		"a port that flaps":                 {ready, trial{}, "PortClosed", 60, "PortClosed 2s"},
+		"objects explain a closed port":     {ready, both, "ObjectsDown", 120, "ObjectsDown 0s"},
+		"unless the port was closed before": {ready, both, "PortClosed", 120, "PortClosed 0s"},
 		"a slow start is no failure":        {booting, trial{}, "GatewayStarting", 600, "GatewayStarting 5m0s"},
 		"an endless one is":                 {booting, trial{}, "GatewayStarting", 900, "GatewayFailed 0s"},
 		"the user allows less":              {booting, trial{readiness: 5 * time.Minute}, "GatewayStarting", 300, "GatewayFailed 0s"},

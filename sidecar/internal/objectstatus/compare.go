@@ -1,5 +1,6 @@
 // Package objectstatus finds the objects that a change took down. It reads the status provider ObjectStatus of an updated
 // gateway and of an old one at the same time, so no baseline is stored and the outage of a back end cancels out.
+// [PortCheck] finds the ports that a change closed in the same way.
 package objectstatus
 
 import (
@@ -40,6 +41,12 @@ const codeNotConfigured = 0x00350022
 func (s state) faulty() bool {
 	code, err := strconv.ParseUint(s.code, 0, 64)
 	return err == nil && code != 0 && code != codeNotConfigured
+}
+
+// configured reports whether a command has configured the object. Every domain has default objects without one.
+func (s state) configured() bool {
+	code, _ := strconv.ParseUint(s.code, 0, 64)
+	return code != codeNotConfigured
 }
 
 // compare returns the objects that are worse off than on the old gateway. old is nil without such a gateway. declared

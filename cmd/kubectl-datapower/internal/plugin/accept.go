@@ -20,7 +20,7 @@ var ErrNotAcceptable = errors.New("nothing to accept")
 
 // overridable are the reasons for a stop that accepting overrides, besides every rejection by the rollout gate. Nothing
 // overrides the wait for a pod that cannot start.
-var overridable = []string{"ObjectsDown", "ManagementLost", "GatewaysNotInspected"}
+var overridable = []string{"ObjectsDown", "PortClosed", "ManagementLost", "GatewaysNotInspected"}
 
 func newAccept(o Options) *cobra.Command {
 	var yes bool

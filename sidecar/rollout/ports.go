@@ -1,0 +1,23 @@
+package rollout
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/datapower-operator/datapower-operator/internal/text"
+)
+
+// ReasonPortClosed means that the rollout gate rejected the revision, because it closes a target port of spec.expose.
+const ReasonPortClosed = "PortClosed"
+
+// describeClosedPorts returns the message for [ReasonPortClosed].
+func describeClosedPorts(ports []int32) string {
+	const maxNamed = 10
+	names := make([]string, len(ports))
+	for at, port := range ports {
+		names[at] = "port " + strconv.Itoa(int(port))
+	}
+	return fmt.Sprintf("the gateway no longer listens on %s, to which spec.expose sends clients "+
+		"(restore the listener, or update spec.expose and accept the revision)",
+		text.Join(names, maxNamed, text.MaxNote))
+}
