@@ -19,6 +19,9 @@
     # Claim templates are immutable: the operator expands the PVCs themselves.
     - kind: StatefulSet
       paths: [/spec/volumeClaimTemplates/*/spec/resources/requests/storage]
+    # Kubernetes 1.30 and 1.31 refuse to change this limit, and earlier versions of the chart rendered other values.
+    - kind: StatefulSet
+      paths: [/spec/revisionHistoryLimit]
 # APIs of ODA Canvas. The names of the environment variables are those of TM Forum's own operator, as far as it has them.
 - group: oda.tmforum.org
   version: v1

@@ -2289,8 +2289,8 @@ spec:
         path: updateStrategy.partition
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: 'RolloutHistoryLimit is the number of old revisions, and of DataPowerRollouts,
-          to keep when mode is automatic; 0 keeps all. Default: 10.'
+      - description: 'RolloutHistoryLimit is the number of DataPowerRollouts to keep
+          when mode is automatic; 0 keeps all. Default: 10.'
         displayName: Rollout History Limit
         path: updateStrategy.rolloutHistoryLimit
         x-descriptors:

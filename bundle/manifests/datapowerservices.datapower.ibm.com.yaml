@@ -6310,7 +6310,7 @@ spec:
                     type: integer
                   rolloutHistoryLimit:
                     description: |-
-                      RolloutHistoryLimit is the number of old revisions, and of DataPowerRollouts, to keep when mode is automatic; 0 keeps all.
+                      RolloutHistoryLimit is the number of DataPowerRollouts to keep when mode is automatic; 0 keeps all.
                       Default: 10.
                     format: int32
                     minimum: 0

@@ -133,8 +133,7 @@ storage: []
 podManagementPolicy: Parallel
 
 # -- (object) `mode: manual` does not update pods below `partition`; `mode: automatic` updates all, one by one.
-# `rolloutHistoryLimit` (automatic only) is the number of old revisions and of DataPowerRollouts to keep. 0 keeps all;
-# Kubernetes has no such value, so the maximum is rendered.
+# `rolloutHistoryLimit` (automatic only) is the number of DataPowerRollouts to keep. 0 keeps all.
 updateStrategy: null
 
 # -- (object) Keeps traffic from the first updated gateway until its objects are as healthy as an old gateway's:
@@ -268,7 +267,7 @@ defaults:
     # -- Target CPU utilization in percent of the request for an HPA without a target.
     targetCPUUtilizationPercentage: 80
   updateStrategy:
-    # -- Number of old revisions and of DataPowerRollouts to keep.
+    # -- Number of DataPowerRollouts to keep.
     rolloutHistoryLimit: 10
 
 # @section -- Catalogue of versions, images and licences

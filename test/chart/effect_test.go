@@ -28,7 +28,7 @@ var operators = map[string]bool{
 	"readinessTimeoutSeconds": true, // sidecar/monitor
 	// sidecar/rollout
 	"rolloutGate.timeoutSeconds": true, "rolloutGate.ignore[].domain": true, "rolloutGate.ignore[].class": true,
-	"rolloutGate.ignore[].name": true,
+	"rolloutGate.ignore[].name": true, "updateStrategy.rolloutHistoryLimit": true,
 }
 
 // passedOn are fields of Kubernetes types, which reach the pod as they are. One effect stands for all fields within.

@@ -61,9 +61,11 @@ func TestValuesThatDecideTogether(t *testing.T) {
 		policy     = "VerticalPodAutoscaler|spec|resourcePolicy|containerPolicies|0|"
 		deprecated = "service: {enabled: true, ports: [{port: 53, protocol: UDP}]}\n"
 		stopped    = "\noperator: {stopped: true}"
+		automatic  = "updateStrategy: {mode: automatic, partition: 3, rolloutHistoryLimit: 2}"
+		limited    = "updateStrategy: {rolloutHistoryLimit: 2}"
 		replicas   = "StatefulSet|spec|replicas"
 		minimum    = "StatefulSet|metadata|annotations|helm.sdk.operatorframework.io/min-replicas"
-		rolling    = "StatefulSet|spec|updateStrategy|rollingUpdate"
+		partition  = "StatefulSet|spec|updateStrategy|rollingUpdate|partition"
 		history    = "StatefulSet|spec|revisionHistoryLimit"
 		metrics    = "HorizontalPodAutoscaler|spec|metrics|"
 		exporter   = pod + "containers|name=snmp-exporter"
@@ -83,9 +85,9 @@ func TestValuesThatDecideTogether(t *testing.T) {
 		"and 0 is none":                                     {bounded, policy + "maxAllowed", map[string]any{"cpu": "8"}},
 		"a bound is for the limit, here twice the request":  {"podAutoScaling: {method: VPA, vpa: {maxAllowedMemory: 16Gi}}", policy + "maxAllowed|memory", "8589934592000m"},
 		"a bound below the request has no effect":           {"podAutoScaling: {method: VPA, vpa: {maxAllowedMemory: 6Gi}}", policy + "maxAllowed|memory", "4Gi"},
-		"only manual updates have a partition":              {"updateStrategy: {mode: automatic, partition: 3}", rolling, nil},
-		"automatic updates without a limit keep all":        {"updateStrategy: {mode: automatic, rolloutHistoryLimit: 0}", history, int64(2147483647)},
-		"manual updates ignore a limit":                     {"updateStrategy: {mode: manual, partition: 0, rolloutHistoryLimit: 2}", history, int64(10)},
+		"only manual updates have a partition":              {automatic, partition, int64(0)},
+		"the history limit is constant":                     {automatic, history, int64(10)},
+		"whatever its default is":                           {"defaults: {" + limited + "}", history, int64(10)},
 		"pods have only one budget":                         {"replicas: 3\noperator: {budgeted: true}", "PodDisruptionBudget|spec", nil},
 		"a budget has one rule":                             {"replicas: 3\npodDisruptionBudget: {minAvailable: 50%}", "PodDisruptionBudget|spec|maxUnavailable", nil},
 		"without claims there is no policy for them":        {"storage: [{path: /a, type: ephemeral, deleteClaim: true}]", "StatefulSet|spec|persistentVolumeClaimRetentionPolicy", nil},

@@ -62,6 +62,8 @@ func TestEveryValueIsUsedByATemplate(t *testing.T) {
 	elsewhere := []string{
 		"catalogue.licenses", "catalogue.advisories", "catalogue.listOlderVersions", "readinessTimeoutSeconds",
 	}
+	// The sidecar limits the number of DataPowerRollouts.
+	elsewhere = append(elsewhere, "defaults.updateStrategy.rolloutHistoryLimit")
 	// These reach the pods through the revision: see TestAChangedConfigurationRollsThePods.
 	elsewhere = append(elsewhere, "initCmds", "debug", "cryptoMode", "rbm", "snmpAgent.allowedHosts",
 		"defaults.healthCheck.logLevel", "defaults.healthCheck.softTimeoutSeconds")

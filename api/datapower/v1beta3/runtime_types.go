@@ -260,7 +260,7 @@ type UpdateStrategy struct {
 	// +kubebuilder:validation:Minimum=0
 	Partition *int32 `json:"partition,omitempty"`
 
-	// RolloutHistoryLimit is the number of old revisions, and of DataPowerRollouts, to keep when mode is automatic; 0 keeps all.
+	// RolloutHistoryLimit is the number of DataPowerRollouts to keep when mode is automatic; 0 keeps all.
 	// Default: 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

@@ -91,7 +91,8 @@ maximum is not scaled. The user's maximum is for the limit, which the autoscaler
 {{/*
 Update strategy of the StatefulSet. With OnDelete the operator deletes the pods one by one, after it moved the primaries
 of their gateway peerings away, and as far as the rollout gate allows. On hold the partition is above all ordinals, so
-deleted pods return with the previous revision.
+deleted pods return with the previous revision. The partition 0 is explicit: without rollingUpdate, Kubernetes creates a
+deleted pod from the previous revision until the update reaches its ordinal, so a broken pod would never get its fix.
 */}}
 {{- define "datapowerservice.updateStrategy" -}}
 {{- if eq (.Values.updateStrategy).mode "manual" -}}
@@ -106,18 +107,7 @@ rollingUpdate:
 type: OnDelete
 {{- else -}}
 type: RollingUpdate
+rollingUpdate:
+  partition: 0
 {{- end -}}
-{{- end -}}
-
-{{/*
-Number of old revisions that the StatefulSet keeps. The user's number applies in mode automatic. Its 0 means all, but
-Kubernetes keeps none for 0, so it becomes the maximum.
-*/}}
-{{- define "datapowerservice.revisionHistoryLimit" -}}
-{{- $limit := .Values.defaults.updateStrategy.rolloutHistoryLimit -}}
-{{- if eq (.Values.updateStrategy).mode "automatic" -}}
-{{- $given := .Values.updateStrategy.rolloutHistoryLimit -}}
-{{- $limit = ternary $limit $given (kindIs "invalid" $given) -}}
-{{- end -}}
-{{- int64 $limit | default 2147483647 -}}
 {{- end -}}

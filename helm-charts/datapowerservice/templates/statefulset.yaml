@@ -21,7 +21,8 @@ spec:
   {{- end }}
   updateStrategy:
     {{- include "datapowerservice.updateStrategy" . | nindent 4 }}
-  revisionHistoryLimit: {{ include "datapowerservice.revisionHistoryLimit" . }}
+  {{- /* The limit is a constant, because Kubernetes 1.30 and 1.31 refuse to change it. */}}
+  revisionHistoryLimit: 10
   selector:
     matchLabels:
       {{- include "datapowerservice.selectorLabels" . | nindent 6 }}

@@ -302,7 +302,7 @@ metadata:
   namespace: gateways
 spec:
   podManagementPolicy: Parallel
-  revisionHistoryLimit: 3
+  revisionHistoryLimit: 10
   selector:
     matchLabels:
       datapower.ibm.com/service: horizontal
@@ -480,4 +480,6 @@ spec:
           name: horizontal-snmp
         name: snmp-exporter
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate

@@ -219,4 +219,6 @@ spec:
           - configMap:
               name: minimal-rev-b5c405ef77c49b6e
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate

@@ -249,6 +249,8 @@ spec:
           - configMap:
               name: vertical-rev-fe2370d7d0981c08
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: RollingUpdate
   volumeClaimTemplates:
   - apiVersion: v1
