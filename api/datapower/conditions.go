@@ -24,6 +24,14 @@ const (
 	ConditionWarning = "Warning"
 )
 
+// ConditionPeeringHealthy of a DataPowerMonitor sums up all peerings. It is True while no gateway has a problem, False
+// while a gateway has one, and Unknown while the operator cannot tell.
+const ConditionPeeringHealthy = "PeeringHealthy"
+
+// ConditionProgressing of a DataPowerRollout says what the rollout waits for. It is False when the rollout is complete,
+// paused or stopped.
+const ConditionProgressing = "Progressing"
+
 // ConditionReconcileError is the condition in v1beta1's Error column. Only the conversion to v1beta1 creates it.
 const ConditionReconcileError = "ReconcileError"
 

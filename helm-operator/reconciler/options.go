@@ -17,8 +17,6 @@ const (
 	ReconcilePeriodAnnotation = "helm.sdk.operatorframework.io/reconcile-period"
 	// pauseDurationAnnotation records the duration that the expiration of a pause was computed from.
 	pauseDurationAnnotation = "datapower.ibm.com/pause-duration"
-	// minimumPause is the shortest pause that is accepted.
-	minimumPause = time.Minute
 	// minimumPeriod keeps a user from filling the workers with reconciles of one resource.
 	minimumPeriod = 10 * time.Second
 )
@@ -82,24 +80,23 @@ func readOptions(annotations map[string]string, now time.Time) options {
 // expiration, which the operator writes into a second annotation. Another duration starts the pause anew. After the
 // expiration the operator removes the annotations.
 func (o *options) readPause(annotations map[string]string, now time.Time) {
-	value, hasPause := annotations[datapower.PauseAnnotation]
+	value, pause := annotations[datapower.PauseAnnotation], datapower.PauseOf(annotations)
 	expiration, hasExpiration := annotations[datapower.PauseExpirationAnnotation]
 	recorded, hasDuration := annotations[pauseDurationAnnotation]
-	if !hasPause || value == "true" || value == "false" {
-		o.paused = value == "true"
+	if pause.Invalid {
+		o.reject(datapower.PauseAnnotation, value, `"true" or a duration of at least 1m`)
+		return
+	}
+	if pause.Duration == 0 {
+		o.paused = pause.Indefinite
 		if hasExpiration || hasDuration {
 			o.remove = []string{datapower.PauseExpirationAnnotation, pauseDurationAnnotation}
 		}
 		return
 	}
-	d, err := time.ParseDuration(value)
-	if err != nil || d < minimumPause {
-		o.reject(datapower.PauseAnnotation, value, `"true" or a duration of at least 1m`)
-		return
-	}
 	until, err := time.Parse(time.RFC3339, expiration)
 	if !hasExpiration || err != nil || hasDuration && recorded != value {
-		until = now.Add(d).Truncate(time.Second)
+		until = now.Add(pause.Duration).Truncate(time.Second)
 		o.set = map[string]string{
 			datapower.PauseExpirationAnnotation: until.UTC().Format(time.RFC3339), pauseDurationAnnotation: value,
 		}

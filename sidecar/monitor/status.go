@@ -24,7 +24,7 @@ import (
 
 // conditionPeeringHealthy is True while no gateway has a problem, False while one has, and Unknown before the first
 // inspection or without monitoring.
-const conditionPeeringHealthy = "PeeringHealthy"
+const conditionPeeringHealthy = datapower.ConditionPeeringHealthy
 
 // Reasons of the conditions. That of PeeringHealthy can also be the reason of a gateway or a peering.
 const (

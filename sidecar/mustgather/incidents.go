@@ -17,9 +17,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
 
-// conditionPeeringHealthy is the monitor's condition that sums up all peerings.
-const conditionPeeringHealthy = "PeeringHealthy"
-
 // unhealthyTime is how long a peering is unhealthy before that is an event.
 const unhealthyTime = 5 * time.Minute
 
@@ -82,7 +79,7 @@ func rolloutIncidents(rollouts []v1beta1.DataPowerRollout) []incident {
 
 // peeringIncident returns an unhealthy peering, or when it will have been so for long enough.
 func peeringIncident(m *v1beta2.DataPowerMonitor, now time.Time) (found []incident, wait time.Duration) {
-	healthy := meta.FindStatusCondition(m.Status.Conditions, conditionPeeringHealthy)
+	healthy := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionPeeringHealthy)
 	if !ptr.Deref(m.Spec.MonitorGatewayPeering, false) || healthy == nil || healthy.Status != metav1.ConditionFalse {
 		return nil, 0
 	}

@@ -147,9 +147,7 @@ func (r *Roller) RestartUnready(
 	return true, 0, r.delete(ctx, service, pod, corev1.EventTypeWarning, why)
 }
 
-// Held reports whether the operator must change nothing. The helm-operator writes the end of a pause, and removes both
-// annotations then.
+// Held reports whether the user has paused the service, so that the operator must change nothing.
 func Held(service *v1beta3.DataPowerService) bool {
-	pause := service.Annotations[datapower.PauseAnnotation]
-	return pause == "true" || pause != "" && service.Annotations[datapower.PauseExpirationAnnotation] != ""
+	return datapower.PauseOf(service.Annotations).Active()
 }

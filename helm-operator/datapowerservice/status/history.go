@@ -16,7 +16,7 @@ import (
 )
 
 // conditionProgressing of a DataPowerRollout is False when the rollout is complete, paused or stopped.
-const conditionProgressing = "Progressing"
+const conditionProgressing = datapower.ConditionProgressing
 
 // maxHistory bounds status.rolloutHistory, because a service can keep all its rollouts.
 const maxHistory = 100

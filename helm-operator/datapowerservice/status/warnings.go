@@ -77,10 +77,10 @@ func missingKinds(in Input) []string {
 func controlWarnings(in Input) []string {
 	var warnings []string
 	annotations := in.Service.Annotations
-	switch until := annotations[datapower.PauseExpirationAnnotation]; {
-	case until != "" && annotations[datapower.PauseAnnotation] != "":
-		warnings = append(warnings, "Reconciliation is paused until "+until)
-	case annotations[datapower.PauseAnnotation] == "true":
+	switch pause := datapower.PauseOf(annotations); {
+	case pause.Expiration != "":
+		warnings = append(warnings, "Reconciliation is paused until "+pause.Expiration)
+	case pause.Indefinite:
 		warnings = append(warnings, "Reconciliation is paused indefinitely")
 	}
 	if annotations[datapower.StopAnnotation] == "true" {

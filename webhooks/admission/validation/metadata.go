@@ -3,7 +3,6 @@ package validation
 import (
 	"fmt"
 	"regexp"
-	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -11,9 +10,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
-
-// minimumPause is the shortest duration that the pause annotation accepts.
-const minimumPause = time.Minute
 
 // serviceName matches valid names of a DataPowerService, which are also names of a Kubernetes Service.
 var serviceName = regexp.MustCompile(`^[a-z][-a-z0-9]*$`)
@@ -44,10 +40,8 @@ func (f *findings) annotations(svc, old *v1beta3.DataPowerService) {
 		was, wasSet := old.Annotations[key]
 		return value, !wasSet || was != value
 	}
-	if value, isSet := changed(datapower.PauseAnnotation); isSet && value != "true" && value != "false" {
-		if pause, err := time.ParseDuration(value); err != nil || pause < minimumPause {
-			f.invalid(path.Key(datapower.PauseAnnotation), `must be "true" or a duration of at least 1m, for example "2h"`)
-		}
+	if _, isSet := changed(datapower.PauseAnnotation); isSet && datapower.PauseOf(svc.Annotations).Invalid {
+		f.invalid(path.Key(datapower.PauseAnnotation), `must be "true" or a duration of at least 1m, for example "2h"`)
 	}
 	for _, key := range []string{datapower.StopAnnotation, datapower.HibernateAnnotation} {
 		if value, isSet := changed(key); isSet && value != "true" && value != "false" {

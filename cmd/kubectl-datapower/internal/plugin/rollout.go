@@ -33,7 +33,7 @@ var (
 const byKubernetes = "replaced by Kubernetes itself, because peering is not monitored or spec.updateStrategy.mode is manual"
 
 // progressing is the condition of a DataPowerRollout that says what it waits for.
-const progressing = "Progressing"
+const progressing = datapower.ConditionProgressing
 
 // whenRecorded says why a service has no DataPowerRollouts.
 const whenRecorded = "The operator records the spec of revisions only with spec.rolloutGate or monitored peering"

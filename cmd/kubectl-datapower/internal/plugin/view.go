@@ -26,9 +26,6 @@ import (
 // shownEvents is the number of events on a screen.
 const shownEvents = 8
 
-// peeringHealthy is the monitor's condition that sums up all peerings.
-const peeringHealthy = "PeeringHealthy"
-
 // found has the objects of one service.
 type found struct {
 	service *v1beta3.DataPowerService
@@ -233,7 +230,8 @@ func peeringOf(m *v1beta2.DataPowerMonitor) PeeringScreen {
 	if m == nil {
 		return PeeringScreen{Monitor: "none", Healthy: "Unknown", Gateways: []v1beta2.MonitoredGateway{}}
 	}
-	healthy := ptr.Deref(meta.FindStatusCondition(m.Status.Conditions, peeringHealthy), metav1.Condition{Status: metav1.ConditionUnknown})
+	condition := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionPeeringHealthy)
+	healthy := ptr.Deref(condition, metav1.Condition{Status: metav1.ConditionUnknown})
 	return PeeringScreen{
 		Monitor: cmp.Or(string(m.Status.Phase), "Pending"), Monitoring: ptr.Deref(m.Spec.MonitorGatewayPeering, false),
 		Healthy: string(healthy.Status), Reason: healthy.Reason, Conditions: m.Status.Conditions,
