@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -25,8 +26,8 @@ const reasonInvalid = "Invalid"
 // be registered, and the resource may be older than a rule.
 type guard struct {
 	values.Source
-	defaults  defaults.Defaults
-	catalogue *config.Catalogue
+	defaults defaults.Defaults
+	config   *config.Service
 	// checked has digests of the latest valid resources. One change of a spec causes several reconciles.
 	checked *lru.Cache
 }
@@ -40,7 +41,7 @@ func newGuard(next values.Source, service *config.Service) (*guard, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &guard{Source: next, defaults: defaults, catalogue: service.Catalogue, checked: lru.New(maxChecked)}, nil
+	return &guard{Source: next, defaults: defaults, config: service, checked: lru.New(maxChecked)}, nil
 }
 
 // Values implements values.Source. Messages contain field paths, never values.
@@ -59,9 +60,20 @@ func (g *guard) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 	return g.Source.Values(ctx, cr, cluster)
 }
 
-// problems returns the validation errors. The next source reports resources that do not decode.
+// problems returns the validation errors of the effective spec. The next source reports resources that do not decode.
 func (g *guard) problems(cr *unstructured.Unstructured) []string {
+	stored, _ := cr.Object["spec"].(map[string]any)
+	spec, err := g.config.EffectiveSpec(stored)
+	if err != nil {
+		return nil
+	}
+	// The chart values may have an empty map for a field whose content the API requires, such as "odTracing: {}".
+	maps.DeleteFunc(spec, func(name string, value any) bool {
+		fields, isMap := value.(map[string]any)
+		return isMap && len(fields) == 0 && stored[name] == nil
+	})
 	filled := cr.DeepCopy()
+	filled.Object["spec"] = runtime.DeepCopyJSON(spec)
 	if err := defaults.Object(filled.Object, g.defaults); err != nil {
 		return nil
 	}
@@ -69,7 +81,7 @@ func (g *guard) problems(cr *unstructured.Unstructured) []string {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(filled.Object, svc); err != nil {
 		return nil
 	}
-	found, _ := validation.Stored(svc, g.catalogue)
+	found, _ := validation.Stored(svc, g.config.Catalogue)
 	var problems []string
 	for _, problem := range found {
 		problems = append(problems, problem.Error())

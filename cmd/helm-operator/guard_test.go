@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -9,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -79,4 +82,42 @@ func TestAValidResourceIsCheckedAgainWhenItChanges(t *testing.T) {
 		_, err = g.Values(t.Context(), cr, nil)
 		require.ErrorContains(t, err, "spec.version")
 	}
+}
+
+func TestTheEffectiveSpecIsValidated(t *testing.T) {
+	source, err := render.Load("../../helm-charts/datapowerservice")
+	require.NoError(t, err)
+	problems := func(storedVersion, override string) []string {
+		service, err := config.NewService(source.Values(), map[string]any{"version": override}, nil)
+		require.NoError(t, err)
+		g, err := newGuard(reached{}, service)
+		require.NoError(t, err)
+		return g.problems(minimalService(t, storedVersion))
+	}
+	assert.Empty(t, problems("unknown", "10.6-lts"))
+	assert.NotEmpty(t, problems("10.6-lts", "unknown"))
+}
+
+// The chart treats most empty maps as absent. So an accepted empty map must not stop the deployment of all services.
+func TestAnEmptyMapInTheChartValuesBlocksNoService(t *testing.T) {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[v1beta3.DataPowerServiceSpec]()) {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		loaded, err := config.LoadWith("../../watches.yaml", nil, config.ChartValues{config.ServiceValuesKey: name + ": {}"})
+		if err != nil {
+			require.ErrorIs(t, err, config.ErrMalformed)
+			continue
+		}
+		g, err := newGuard(reached{}, loaded.Service)
+		require.NoError(t, err)
+		assert.Empty(t, g.problems(minimalService(t, "10.6-lts")), name)
+	}
+}
+
+func minimalService(t *testing.T, version string) *unstructured.Unstructured {
+	t.Helper()
+	cr := &unstructured.Unstructured{}
+	require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService,
+  metadata: {name: gw},
+  spec: {license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC}, version: `+version+`}}`), &cr.Object))
+	return cr
 }

@@ -50,6 +50,7 @@ func (m *sources) sourceFor(w config.Watch) (values.Source, error) {
 	keeper := claims.New(m.mgr.GetCache(), m.mgr.GetAPIReader(), m.mgr.GetClient(), service.Values, service.Overrides)
 	reporter := &status.Reporter{
 		Cached: m.mgr.GetCache(), Live: m.mgr.GetAPIReader(), Catalogue: service.Catalogue, Clock: clock.RealClock{}, Claims: keeper,
+		Config: service,
 	}
 	return datapowerservice.Source{
 		Source: guarded, KindRequirer: own, Watcher: own, Reconciler: keeper, Reporter: reporter, Revisions: own.Store(),

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"reflect"
 
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -11,7 +10,7 @@ import (
 )
 
 // configuration loads the configuration of DataPowerService. The webhooks follow later changes of the chart values
-// while they serve. The controllers use only the default users, and restart for other ones.
+// while they serve. The controllers restart if a value changes that they decide from.
 func (o *options) configuration(
 	ctx context.Context, watchesFile, valuesFile string, getenv func(string) string,
 ) (*config.Service, error) {
@@ -21,7 +20,7 @@ func (o *options) configuration(
 	o.values = chartvalues.Follower{
 		WatchesFile: watchesFile, Getenv: getenv, Validate: defaults.Validate,
 		Restarts: func(before, after *config.Config) bool {
-			return !reflect.DeepEqual(before.Service.Users, after.Service.Users)
+			return !before.Service.DecidesLike(after.Service)
 		},
 	}
 	loaded, err := o.values.Load(ctx, name, o.shared)

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/pflag"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
@@ -22,8 +21,6 @@ type gatewayAccess struct {
 	proxyFlag string
 	// proxy is nil for direct connections.
 	proxy *url.URL
-	// users are those of a service without users.
-	users []v1beta3.User
 }
 
 func (a *gatewayAccess) bindFlags(flags *pflag.FlagSet) {
@@ -48,5 +45,5 @@ func (a *gatewayAccess) complete(getenv func(string) string) error {
 
 func (a *gatewayAccess) inspector(mgr ctrl.Manager, options gateway.Options) *inspection.Inspector {
 	options.Proxy = http.ProxyURL(a.proxy)
-	return &inspection.Inspector{Live: mgr.GetAPIReader(), Writer: mgr.GetClient(), DefaultUsers: a.users, Options: options}
+	return &inspection.Inspector{Live: mgr.GetAPIReader(), Writer: mgr.GetClient(), Options: options}
 }

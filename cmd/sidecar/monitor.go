@@ -9,6 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/olm"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/monitor"
@@ -35,7 +36,7 @@ func bindPolicy(policy *monitor.Policy, flags *pflag.FlagSet) {
 }
 
 // addMonitor adds the controller of DataPowerMonitors and rollouts to a manager.
-func addMonitor(mgr ctrl.Manager, policy monitor.Policy, gateways *gatewayAccess) error {
+func addMonitor(mgr ctrl.Manager, policy monitor.Policy, gateways *gatewayAccess, service *config.Service) error {
 	counters, err := monitorMetrics()
 	if err != nil {
 		return fmt.Errorf("registering the metrics of the monitors: %w", err)
@@ -48,9 +49,10 @@ func addMonitor(mgr ctrl.Manager, policy monitor.Policy, gateways *gatewayAccess
 	inspector := gateways.inspector(mgr, gateway.Options{Log: log.WithName("gateway"), Observe: counters.Called})
 	return (&monitor.Reconciler{
 		Client: mgr.GetClient(), Recorder: recorder, Log: log, Metrics: counters, Clock: clock, Policy: policy,
-		LegacySettings: conversion.MonitorSpec, Inspector: inspector,
+		LegacySettings: conversion.MonitorSpec, Inspector: inspector, Config: service,
 		Rollout: &rollout.Roller{
 			Client: mgr.GetClient(), Inspector: inspector, Recorder: recorder, Log: log.WithName("rollout"), Clock: clock, Upgradeable: upgradeable,
+			Config: service, StartTimeout: service.StartTimeout(),
 		},
 	}).SetupWithManager(mgr)
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/mustgather"
@@ -31,7 +32,9 @@ func (a *archives) bindFlags(flags *pflag.FlagSet) {
 }
 
 // addMustGather adds the controllers of DataPowerMustGathers and their managers.
-func addMustGather(mgr ctrl.Manager, a archives, shared *manager.Options, gateways *gatewayAccess) error {
+func addMustGather(
+	mgr ctrl.Manager, a archives, shared *manager.Options, gateways *gatewayAccess, service *config.Service,
+) error {
 	core, err := kubernetes.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return fmt.Errorf("create a client for logs: %w", err)
@@ -49,7 +52,7 @@ func addMustGather(mgr ctrl.Manager, a archives, shared *manager.Options, gatewa
 	_, pod := shared.Pod()
 	err = (&mustgather.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Logs: core, Recorder: mgr.GetEventRecorder("datapower-" + name),
-		Store: store, Clock: clock, Namespace: shared.OwnNamespace(), Pod: pod,
+		Store: store, Clock: clock, Namespace: shared.OwnNamespace(), Pod: pod, Config: service,
 		Inspector: gateways.inspector(mgr, gateway.Options{Log: log.WithName("gateway")}),
 		Upload:    mustgather.Uploader{Guard: mustgather.Guard}.Upload,
 	}).SetupWithManager(mgr)

@@ -86,17 +86,16 @@ func (o *options) serve(ctx context.Context, service *config.Service) error {
 	if err != nil {
 		return err
 	}
-	o.gateways.users = service.Users
-	if err := addMonitor(mgr, o.monitor, &o.gateways); err != nil {
+	if err := addMonitor(mgr, o.monitor, &o.gateways, service); err != nil {
 		return err
 	}
-	if err := addMustGather(mgr, o.archives, o.shared, &o.gateways); err != nil {
+	if err := addMustGather(mgr, o.archives, o.shared, &o.gateways, service); err != nil {
 		return err
 	}
 	if err := addResourceMetrics(mgr, o.shared); err != nil {
 		return err
 	}
-	if err := addGatewayMetrics(mgr, &o.gateways); err != nil {
+	if err := addGatewayMetrics(mgr, &o.gateways, service); err != nil {
 		return err
 	}
 	if err := leader.Add(mgr, o.shared, leader.Label); err != nil {

@@ -214,7 +214,7 @@ defaults:
     successThreshold: 1
     failureThreshold: 3
   # -- (object) Startup probe. It gives a gateway 15 minutes to load all domains, or to pass a liveness probe with the
-  # user's own handler.
+  # user's own handler. The operator waits as long for a gateway before it reports an error or stops a rollout.
   startupProbe:
     periodSeconds: 5
     failureThreshold: 180

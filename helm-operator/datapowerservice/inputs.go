@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"strings"
 	"sync"
 
@@ -23,17 +22,8 @@ import (
 
 var errNoData = errors.New("a revision needs a cluster that implements values.DataReader")
 
-// inputFields are the fields of the spec that a revision depends on.
-var inputFields = []string{
-	"cryptoMode", "debug", "domains", "env", "extraExe", "healthCheck", "image", "initCmds", "peering", "rbm",
-	"serviceAccountName", "snmp", "storage", "users",
-}
-
 // assembler turns the inputs of services into revisions.
 type assembler struct {
-	overrides *config.Overrides
-	// defaults are the chart's values of inputFields.
-	defaults map[string]any
 	settings func() (gatewayconfig.Settings, error)
 	// assembling bounds the memory of concurrent reconciles: a small archive may unpack to the limit.
 	assembling sync.Mutex
@@ -44,21 +34,9 @@ func newAssembler(service *config.Service) *assembler {
 	if _, found, _ := unstructured.NestedFieldNoCopy(service.Values, values.Key, "revision"); !found {
 		return nil
 	}
-	a := &assembler{overrides: service.Overrides, defaults: map[string]any{}}
+	a := &assembler{}
 	a.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) { return gatewayconfig.SettingsFrom(service.Values) })
-	for _, field := range inputFields {
-		a.defaults[field] = service.Values[field]
-	}
 	return a
-}
-
-// effective returns the fields of a resource with the spec that the chart gets: over the defaults, below the overrides.
-func (a *assembler) effective(cr *unstructured.Unstructured) (map[string]any, error) {
-	spec, _ := cr.Object["spec"].(map[string]any)
-	merged, err := a.overrides.Merge(a.defaults, spec)
-	fields := maps.Clone(cr.Object)
-	fields["spec"] = map[string]any(merged)
-	return fields, err
 }
 
 // inputs are what one reconcile knows of the inputs of a revision.

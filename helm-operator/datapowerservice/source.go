@@ -8,12 +8,12 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 
@@ -26,9 +26,9 @@ import (
 
 // Values implements values.Source for DataPowerService.
 type Values struct {
-	// defaultUsers apply to services without users.
-	defaultUsers []v1beta3.User
-	catalogue    config.Catalogue
+	// config computes the effective spec.
+	config    *config.Service
+	catalogue config.Catalogue
 	// assembler is nil for a chart that takes no revision.
 	assembler *assembler
 	// store is nil outside of the operator.
@@ -43,7 +43,7 @@ var (
 
 // NewValues returns the source of values. It names a revision without storing it: see [Values.WithStore].
 func NewValues(service *config.Service) Values {
-	return Values{defaultUsers: service.Users, catalogue: *service.Catalogue, assembler: newAssembler(service)}
+	return Values{config: service, catalogue: *service.Catalogue, assembler: newAssembler(service)}
 }
 
 // ReferencedKinds implements values.Source.
@@ -281,20 +281,14 @@ func reference(kind, name string) values.Reference {
 	return values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind(kind), Name: name}
 }
 
+// decode returns the service with its effective spec.
 func (v Values) decode(cr *unstructured.Unstructured) (*v1beta3.DataPowerService, error) {
-	svc := &v1beta3.DataPowerService{}
-	fields := cr.Object
-	if v.assembler != nil {
-		var err error
-		if fields, err = v.assembler.effective(cr); err != nil {
-			return nil, &values.BlockedError{Reason: "ValuesError", Message: err.Error()}
-		}
-	}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, svc); err != nil {
-		return nil, &values.BlockedError{Reason: "InvalidResource", Message: fmt.Sprintf("%s cannot be read: %v", datapower.Group, err)}
-	}
-	if len(svc.Spec.Users) == 0 {
-		svc.Spec.Users = v.defaultUsers
+	svc, err := v.config.Decode(cr)
+	switch {
+	case errors.Is(err, config.ErrUnreadable):
+		return nil, &values.BlockedError{Reason: "InvalidResource", Message: err.Error()}
+	case err != nil:
+		return nil, &values.BlockedError{Reason: "ValuesError", Message: err.Error()}
 	}
 	return svc, nil
 }

@@ -47,7 +47,9 @@ type Service struct {
 	// ChartFiles are those of the kind's [Watch].
 	ChartFiles []*loader.BufferedFile
 
-	latest func() *Service
+	// specDefaults are the chart's values for the fields of the spec, without the overrides.
+	specDefaults map[string]any
+	latest       func() *Service
 }
 
 // Follow sets the source of [Service.Latest]. Call it before the configuration is shared.
@@ -170,7 +172,7 @@ func NewService(chartValues, overrideValues map[string]any, getenv func(string) 
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{Overrides: overrides}
+	s := &Service{Overrides: overrides, specDefaults: specFieldsOf(chartValues)}
 	// This decoder preserves integers. encoding/json would convert them to floating-point numbers.
 	if err := utiljson.Unmarshal(text, &s.Values); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrMalformed, err)

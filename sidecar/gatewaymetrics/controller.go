@@ -32,6 +32,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
@@ -59,6 +60,9 @@ const (
 
 // Reconciler is the controller. Make it with [NewReconciler].
 type Reconciler struct {
+	// Config has the chart values. If it is nil, the stored spec is the effective spec.
+	Config *config.Service
+
 	cached    client.Reader
 	inspector *inspection.Inspector
 	collector *Collector
@@ -206,6 +210,10 @@ func (r *Reconciler) subject(ctx context.Context, name types.NamespacedName) (*s
 	}
 	if !metav1.IsControlledBy(set, s.service) || !metav1.IsControlledBy(s.pod, set) {
 		return nil, nil
+	}
+	var err error
+	if s.service, err = r.Config.Effective(s.service); err != nil {
+		return nil, err
 	}
 	return s, nil
 }

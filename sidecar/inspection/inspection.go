@@ -44,7 +44,7 @@ type Inspector struct {
 	Live client.Reader
 	// Writer annotates pods.
 	Writer client.Writer
-	// DefaultUsers are the users of a service without users.
+	// DefaultUsers are the users of a service without users. A service with its effective spec has them already.
 	DefaultUsers []v1beta3.User
 	// Options are those of all clients of gateways. Address, credentials and TLS are set for each gateway.
 	Options gateway.Options

@@ -36,6 +36,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
@@ -44,7 +45,7 @@ import (
 // ControllerName is the controller's name in metrics and logs.
 const ControllerName = "datapowermonitor"
 
-// Reconciler is the controller. All fields are required.
+// Reconciler is the controller. All fields except Config are required.
 type Reconciler struct {
 	// Client reads from caches and writes.
 	Client client.Client
@@ -59,6 +60,8 @@ type Reconciler struct {
 	Metrics *Metrics
 	Clock   clock.PassiveClock
 	Policy  Policy
+	// Config has the chart values. If it is nil, the stored spec is the effective spec.
+	Config *config.Service
 
 	memories memories
 }

@@ -35,7 +35,7 @@ type subject struct {
 	monitor *v1beta2.DataPowerMonitor
 	// status is the one to write.
 	status *v1beta2.DataPowerMonitorStatus
-	// service and set are nil when there is none.
+	// service and set are nil when there is none. service has the effective spec.
 	service *v1beta3.DataPowerService
 	set     *appsv1.StatefulSet
 	pods    []*corev1.Pod
@@ -163,6 +163,7 @@ const maxConflicts = 10
 func (r *Reconciler) find(ctx context.Context, monitor *v1beta2.DataPowerMonitor) (*subject, error) {
 	key := client.ObjectKeyFromObject(monitor)
 	s := &subject{memory: r.memories.of(key, r.Clock)}
+	s.patience.StartTimeout = r.Config.StartTimeout()
 	s.monitor = s.newest(monitor)
 	s.status = s.monitor.Status.DeepCopy()
 	service := &v1beta3.DataPowerService{}
@@ -172,7 +173,10 @@ func (r *Reconciler) find(ctx context.Context, monitor *v1beta2.DataPowerMonitor
 		}
 		return s, nil
 	}
-	s.service = service
+	var err error
+	if s.service, err = r.Config.Effective(service); err != nil {
+		return nil, err
+	}
 	set := &appsv1.StatefulSet{}
 	if err := r.Client.Get(ctx, key, set); err != nil || !metav1.IsControlledBy(set, service) {
 		if client.IgnoreNotFound(err) != nil {
@@ -181,7 +185,6 @@ func (r *Reconciler) find(ctx context.Context, monitor *v1beta2.DataPowerMonitor
 		return s, nil
 	}
 	s.set = set
-	var err error
 	s.pods, err = inspection.Pods(ctx, r.Client, set)
 	return s, err
 }

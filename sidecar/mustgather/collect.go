@@ -106,6 +106,9 @@ func (r *Reconciler) full(ctx context.Context, namespace string) (string, error)
 func (r *Reconciler) archive(
 	ctx context.Context, m *v1beta1.DataPowerMustGather, service *v1beta3.DataPowerService,
 ) (result v1beta1.AvailableArchive, incomplete bool, err error) {
+	if service, err = r.Config.Effective(service); err != nil {
+		return result, false, err
+	}
 	redactor, err := r.redactor(ctx, service)
 	if err != nil {
 		return result, false, err

@@ -34,6 +34,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
@@ -55,6 +56,8 @@ var errChanged = errors.New("the spec has changed meanwhile")
 
 // Reconciler is the controller. All exported fields are required.
 type Reconciler struct {
+	// Config has the chart values. If it is nil, the stored spec is the effective spec.
+	Config *config.Service
 	// Client reads from caches and writes. Live reads from the API server.
 	Client   client.Client
 	Live     client.Reader

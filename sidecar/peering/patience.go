@@ -1,11 +1,14 @@
 package peering
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 )
 
 // Wait identifies something that should happen soon without a change of a pod.
@@ -14,6 +17,9 @@ type Wait string
 // Patience measures how long such things take. It uses the time since this process saw them first, so a clock that is set
 // back delays nothing, and a new process waits once more.
 type Patience struct {
+	// StartTimeout is the limit of [Boot]. 0 means the time of the chart's own startup probe.
+	StartTimeout time.Duration
+
 	clock clock.PassiveClock
 	since map[Wait]time.Time
 	asked map[Wait]bool
@@ -31,8 +37,6 @@ const (
 	connectPatience = time.Minute
 	// longPatience is how long they wait for a gateway that starts, may be lost with its node, or copies data.
 	longPatience = 2 * time.Minute
-	// bootPatience is how long a gateway may take to start (the startup probe of the chart).
-	bootPatience = 15 * time.Minute
 )
 
 // Beginnings of the waits with other limits than patience.
@@ -70,7 +74,7 @@ func (p *Patience) Overdue(wait Wait) bool { return p.Waited(wait) >= p.limit(wa
 func (p *Patience) limit(wait Wait) time.Duration {
 	switch name := string(wait); {
 	case strings.HasPrefix(name, bootWait):
-		return bootPatience
+		return cmp.Or(p.StartTimeout, gatewaypod.DefaultStartTimeout)
 	case strings.HasPrefix(name, longWait), p.postponed[wait]:
 		return longPatience
 	case strings.HasPrefix(name, connectWait):

@@ -3,7 +3,6 @@ package rollout
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -27,6 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/hold"
 	"github.com/datapower-operator/datapower-operator/internal/olm"
@@ -37,10 +37,7 @@ import (
 )
 
 // ConditionProgressing is the condition of a DataPowerRollout.
-const ConditionProgressing = "Progressing"
-
-// defaultHistory is how many rollouts are kept when the service does not say.
-const defaultHistory = 10
+const ConditionProgressing = datapower.ConditionProgressing
 
 // maxSpec is the longest spec that a rollout records, in bytes. The API server limits all annotations to 256 KiB. Without the
 // spec the rollout cannot be undone to.
@@ -56,6 +53,10 @@ type Roller struct {
 	Clock     clock.PassiveClock
 	// Upgradeable holds upgrades of the operator while gateways are replaced. Nil without OLM.
 	Upgradeable *olm.Upgradeable
+	// Config has the chart values. It must be set if the methods get services with their effective spec.
+	Config *config.Service
+	// StartTimeout is how long a gateway may take to start. 0 means the time of the chart's own startup probe.
+	StartTimeout time.Duration
 }
 
 // Idle says that a service has no rollout any more, or was deleted.
@@ -137,10 +138,7 @@ func (r *Roller) create(
 	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, history []*v1beta1.DataPowerRollout,
 	wasManageable bool,
 ) (*v1beta1.DataPowerRollout, error) {
-	limit, number := defaultHistory, int64(1)
-	if strategy := service.Spec.UpdateStrategy; strategy != nil && strategy.RolloutHistoryLimit != nil {
-		limit = int(*strategy.RolloutHistoryLimit)
-	}
+	limit, number := r.Config.HistoryLimit(&service.Spec), int64(1)
 	for at, old := range history {
 		number = max(number, revisionOf(old)+1)
 		if surplus := limit > 0 && at >= limit-1; !surplus && old.Name != set.Status.UpdateRevision {
@@ -154,9 +152,9 @@ func (r *Roller) create(
 			return nil, fmt.Errorf("delete rollout %s: %w", old.Name, err)
 		}
 	}
-	spec, err := json.Marshal(service.Spec)
+	spec, err := r.storedSpec(ctx, service)
 	if err != nil {
-		return nil, fmt.Errorf("encode the spec of the service: %w", err)
+		return nil, fmt.Errorf("record the spec of the service: %w", err)
 	}
 	annotations := map[string]string{datapower.RevisionAnnotation: strconv.FormatInt(number, 10)}
 	if wasManageable && hold.Gated(service) {

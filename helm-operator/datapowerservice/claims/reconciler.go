@@ -33,22 +33,20 @@ var claimGVK = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 // Reconciler sets the owner references of claims as their services ask for. It reads claims from a cache, and
 // sends no requests while the references are correct.
 type Reconciler struct {
-	cache     cache.Cache
-	live      client.Reader
-	writer    client.Writer
-	defaults  map[string]any
-	overrides *config.Overrides
+	cache  cache.Cache
+	live   client.Reader
+	writer client.Writer
+	config *config.Service
 	// attempts are the expansions that were refused a moment ago, and refusals has the API server's reasons.
 	attempts, refusals *expiring.Expiring
 }
 
 var _ values.Preparer = (*Reconciler)(nil)
 
-// New returns a Reconciler. It computes the storage of a service as the chart does: from the chart's default values,
-// the resource and the overrides.
+// New returns a Reconciler. It reads the storage of a service from the effective spec.
 func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues map[string]any, overrides *config.Overrides) *Reconciler {
 	return &Reconciler{
-		cache: c, live: live, writer: writer, overrides: overrides, defaults: map[string]any{"storage": chartValues["storage"]},
+		cache: c, live: live, writer: writer, config: &config.Service{Values: chartValues, Overrides: overrides},
 		attempts: expiring.NewExpiring(), refusals: expiring.NewExpiring(),
 	}
 }
@@ -164,15 +162,8 @@ func (r *Reconciler) Outlives(cr *unstructured.Unstructured) (bool, error) {
 
 // service reads the storage of a custom resource.
 func (r *Reconciler) service(cr *unstructured.Unstructured) (service, error) {
-	spec, _, err := unstructured.NestedMap(cr.Object, "spec")
-	if err != nil {
-		return service{}, fmt.Errorf("read spec: %w", err)
-	}
-	own := map[string]any{}
-	if storage := spec["storage"]; storage != nil {
-		own["storage"] = storage
-	}
-	merged, err := r.overrides.Merge(r.defaults, own)
+	stored, _ := cr.Object["spec"].(map[string]any)
+	merged, err := r.config.EffectiveSpec(stored)
 	if err != nil {
 		return service{}, fmt.Errorf("read storage: %w", err)
 	}

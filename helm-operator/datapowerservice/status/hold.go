@@ -7,18 +7,16 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/hold"
 )
 
 // Hold returns the chart value operator.hold: whether pods must keep their previous revision. It reads only caches.
 func (r *Reporter) Hold(ctx context.Context, cr *unstructured.Unstructured) (bool, error) {
-	service := &v1beta3.DataPowerService{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(cr.Object, service); err != nil {
+	service, err := r.decode(cr)
+	if err != nil {
 		return false, fmt.Errorf("decode the service: %w", err)
 	}
 	set := &appsv1.StatefulSet{}

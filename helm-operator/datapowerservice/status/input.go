@@ -15,8 +15,8 @@ import (
 
 // Input has everything that [Compute] reads.
 type Input struct {
-	// Service is the DataPowerService. Its conditions are inputs, too: the result of the last deployment, and of the last
-	// [Compute].
+	// Service is the DataPowerService with its effective spec. Its conditions are inputs, too: the result of the last
+	// deployment, and of the last [Compute].
 	Service *v1beta3.DataPowerService
 	// StatefulSet is the service's own StatefulSet; nil when there is none.
 	StatefulSet *appsv1.StatefulSet
@@ -39,4 +39,6 @@ type Input struct {
 	// Catalogue has the versions and licences of the chart.
 	Catalogue *config.Catalogue
 	Now       time.Time
+	// StartTimeout is when a slow start becomes an error. 0 means the time of the chart's own startup probe.
+	StartTimeout time.Duration
 }

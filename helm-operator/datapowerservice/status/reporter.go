@@ -40,6 +40,8 @@ type Reporter struct {
 	Live      client.Reader
 	Catalogue *config.Catalogue
 	Clock     clock.PassiveClock
+	// Config has the chart values. If it is nil, the stored spec is the effective spec.
+	Config *config.Service
 	// Claims, unless nil, compares the PVCs with the spec, and expands them after the status is written.
 	Claims *claims.Reconciler
 
@@ -57,8 +59,8 @@ func (r *Reporter) ConditionTypes() []string { return conditionTypes }
 
 // Report implements [values.Reporter].
 func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, objects values.Objects) (values.Report, error) {
-	service := &v1beta3.DataPowerService{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(cr.Object, service); err != nil {
+	service, err := r.decode(cr)
+	if err != nil {
 		return values.Report{}, nil // a condition reports this already
 	}
 	service.Status.Conditions = objects.Conditions()
@@ -105,16 +107,25 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	return report, nil
 }
 
+// decode returns the service with its effective spec. If overrideValues do not fit the spec, nothing is deployed, and
+// the status must still show that error and the pods. So decode then falls back to the stored spec.
+func (r *Reporter) decode(cr *unstructured.Unstructured) (*v1beta3.DataPowerService, error) {
+	if service, err := r.Config.Decode(cr); err == nil {
+		return service, nil
+	}
+	stored := &v1beta3.DataPowerService{}
+	return stored, runtime.DefaultUnstructuredConverter.FromUnstructured(cr.Object, stored)
+}
+
 // deployedAsIs reports whether the present spec is deployed and not paused. An expansion cannot be undone, so it follows no
 // spec that was refused.
 func deployedAsIs(service *v1beta3.DataPowerService) bool {
-	pause := service.Annotations[datapower.PauseAnnotation]
-	paused := pause == "true" || pause != "" && service.Annotations[datapower.PauseExpirationAnnotation] != ""
-	return !paused && deployedGeneration(service) == service.Generation
+	return !datapower.PauseOf(service.Annotations).Active() && deployedGeneration(service) == service.Generation
 }
 
 func (r *Reporter) observe(ctx context.Context, service *v1beta3.DataPowerService) (Input, error) {
 	in := Input{Service: service, Catalogue: r.Catalogue, Now: r.Clock.Now(), Generated: sets.New[string]()}
+	in.StartTimeout = r.Config.StartTimeout()
 	for _, secret := range v1beta3.GeneratedSecrets(service) {
 		metadata := &metav1.PartialObjectMetadata{}
 		metadata.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(v1beta3.KindSecret))

@@ -33,8 +33,6 @@ const (
 	// startDelay is how long a pod may be unready before the status names it, and terminationDelay how long it may outlast
 	// its grace period.
 	startDelay, terminationDelay = time.Minute, 20 * time.Second
-	// startTimeout is when a slow start becomes an error, as in the chart's startup probe.
-	startTimeout = 15 * time.Minute
 	// eventsDelay is the time between two readings of the events of a pod that does not start. They are not watched.
 	eventsDelay = 30 * time.Second
 	// maxEventPods is the number of pods whose events are read.
@@ -96,6 +94,7 @@ func stuckProblems(pod *corev1.Pod, in Input) []problem {
 	case pod.DeletionTimestamp != nil:
 		return []problem{{reason: ReasonPodNotTerminating, text: "does not terminate: " + whyTerminating(pod)}}
 	}
+	startTimeout := cmp.Or(in.StartTimeout, gatewaypod.DefaultStartTimeout)
 	found := problem{reason: ReasonPodNotReady, waitUntil: stuckAt(pod).Add(startTimeout - startDelay)}
 	switch ready := gatewaypod.Condition(pod, corev1.PodReady); {
 	case ready.Reason == "ReadinessGatesNotReady":

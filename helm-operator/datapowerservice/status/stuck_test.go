@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 )
 
 func TestAStuckPodIsNamedWithinTwoMinutes(t *testing.T) {
@@ -43,8 +45,14 @@ func TestAStuckPodIsNamedWithinTwoMinutes(t *testing.T) {
 		in.PodEvents, err = (&Reporter{Live: events}).podEvents(t.Context(), in)
 		require.NoError(t, err)
 		assert.Contains(t, summaryOf(t, Compute(in)), `Pod "gw-1": `+want)
-		in.Now = epoch.Add(startTimeout)
+		in.Now = epoch.Add(gatewaypod.DefaultStartTimeout)
 		assert.Contains(t, computed(Compute(in), "Error"), want)
+		if in.Pods[1].DeletionTimestamp == nil {
+			in.StartTimeout = time.Hour
+			assert.NotContains(t, computed(Compute(in), "Error"), want, "the chart values allow a slower start")
+			in.Now = epoch.Add(time.Hour)
+			assert.Contains(t, computed(Compute(in), "Error"), want)
+		}
 	}
 }
 
