@@ -13,7 +13,7 @@ type Pause struct {
 	Indefinite bool
 	// Duration is the length of a pause that ends by itself, and 0 otherwise.
 	Duration time.Duration
-	// Expiration is the end of a pause with a Duration, in RFC 3339. It is empty until the helm-operator has written it.
+	// Expiration is the end of a pause with a Duration, in RFC 3339. It is empty until the helm-operator writes it.
 	Expiration string
 	// Invalid is true if PauseAnnotation is neither "true", "false" nor a duration of at least one minute. The operator
 	// ignores such an annotation.

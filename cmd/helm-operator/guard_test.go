@@ -102,7 +102,8 @@ func TestTheEffectiveSpecIsValidated(t *testing.T) {
 func TestAnEmptyMapInTheChartValuesBlocksNoService(t *testing.T) {
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[v1beta3.DataPowerServiceSpec]()) {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-		loaded, err := config.LoadWith("../../watches.yaml", nil, config.ChartValues{config.ServiceValuesKey: name + ": {}"})
+		given := config.ChartValues{config.ServiceValuesKey: name + ": {}"}
+		loaded, err := config.LoadWith("../../watches.yaml", nil, given)
 		if err != nil {
 			require.ErrorIs(t, err, config.ErrMalformed)
 			continue
