@@ -44,11 +44,12 @@ func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.
 	return content.Hash, nil
 }
 
-// mistakesOf returns the findings that lint reports as errors, although the gateway starts.
+// mistakesOf returns the findings that lint reports as errors although the gateway starts. It adds exposed ports
+// without a listener, because the gate cannot compare the ports of a single gateway.
 func mistakesOf(findings gatewayconfig.Findings) []rolloutstate.Mistake {
 	var mistakes []rolloutstate.Mistake
 	for _, finding := range findings {
-		if finding.Certain {
+		if finding.Certain || finding.Rule == gatewayconfig.RuleUnservedPort {
 			id := datapower.ShortHash(fmt.Sprint(finding.Rule, finding.Message))
 			mistakes = append(mistakes, rolloutstate.Mistake{ID: id, Message: finding.String()})
 		}

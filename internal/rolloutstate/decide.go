@@ -27,7 +27,7 @@ func Decide(r Record, o Observation) Plan {
 func stateOf(r Record, o Observation) (State, Verdict) {
 	unverified := r.Policy.Gate != nil && r.HasCandidate()
 	upToDate := !r.HasCandidate() && !o.anyOutdated(r.Desired.Name)
-	rejection, mistake := r.Rejection.Under(r.Policy.Gate), addedMistake(r)
+	rejection, mistake := r.Rejection.Under(r.Policy), addedMistake(r)
 	switch {
 	case rejection.Rejected():
 		return Rejected, rejection

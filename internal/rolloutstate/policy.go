@@ -1,6 +1,7 @@
 package rolloutstate
 
 import (
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -11,6 +12,8 @@ import (
 type Policy struct {
 	// Gate is set if the rollout gate verifies each candidate. It is nil in manual mode.
 	Gate *v1beta3.RolloutGate `json:"gate,omitempty"`
+	// Ports are the target ports of spec.expose, which the gate protects.
+	Ports []int32 `json:"ports,omitempty"`
 	// Operated is true if the sidecar replaces the pods, and false if Kubernetes does.
 	Operated bool `json:"operated,omitempty"`
 	// Manual is true if the user sets the partition.
@@ -24,8 +27,10 @@ func PolicyOf(service *v1beta3.DataPowerService, monitored bool) Policy {
 	if Manual(service) {
 		return Policy{Manual: true, Partition: ptr.Deref(service.Spec.UpdateStrategy.Partition, 0)}
 	}
-	gate := service.Spec.RolloutGate
-	return Policy{Gate: gate, Operated: monitored || gate != nil}
+	if gate := service.Spec.RolloutGate; gate != nil {
+		return Policy{Gate: gate, Ports: expose.TargetPorts(&service.Spec), Operated: true}
+	}
+	return Policy{Operated: monitored}
 }
 
 // Manual reports whether the user sets the partition. Then the operator neither gates nor pauses a rollout.

@@ -31,7 +31,7 @@ func (r Record) Observe(o Observation) Record {
 	}
 	var verdict Verdict
 	if o.VerdictFor == r.Desired.Name {
-		verdict = o.Verdict.Under(r.Policy.Gate)
+		verdict = o.Verdict.Under(r.Policy)
 	}
 	if verdict.Rejected() {
 		r.Rejection = verdict

@@ -55,12 +55,14 @@ func TestTheStableRevisionIsRecoveredFromWhatThePodsRun(t *testing.T) {
 	}
 }
 
-func TestARejectionEndsWithOtherSettingsOfTheGate(t *testing.T) {
-	gate := &v1beta3.RolloutGate{}
-	verdict := Reject(gate, "ObjectsDown", "")
-	assert.True(t, verdict.Under(gate).Rejected())
-	assert.Zero(t, verdict.Under(&v1beta3.RolloutGate{TimeoutSeconds: new(int32(600))}))
-	assert.Zero(t, verdict.Under(nil))
+func TestARejectionEndsWithOtherSettingsOrPorts(t *testing.T) {
+	policy := Policy{Gate: &v1beta3.RolloutGate{}, Ports: []int32{8080}}
+	verdict := Reject(policy.Gate, "PortClosed", "")
+	verdict.Port = 8080
+	assert.True(t, verdict.Under(policy).Rejected())
+	assert.Zero(t, verdict.Under(Policy{Gate: policy.Gate, Ports: []int32{8008}}))
+	assert.Zero(t, verdict.Under(Policy{Gate: &v1beta3.RolloutGate{TimeoutSeconds: new(int32(600))}, Ports: policy.Ports}))
+	assert.Zero(t, verdict.Under(Policy{}))
 }
 
 func TestOnlyANewMistakeBlocksTheOnlyGateway(t *testing.T) {

@@ -3,6 +3,7 @@ package rolloutstate
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"k8s.io/utils/ptr"
 
@@ -17,6 +18,8 @@ type Verdict struct {
 	// Reason and Message explain a rejection.
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
+	// Port is an exposed port that the revision has closed, if that is the reason.
+	Port int32 `json:"port,omitempty"`
 	// Settings identifies the settings of the gate that rejected the revision.
 	Settings string `json:"settings,omitempty"`
 }
@@ -34,10 +37,15 @@ func Reject(gate *v1beta3.RolloutGate, reason, message string) Verdict {
 	return Verdict{Reason: reason, Message: message, Settings: settingsOf(gate)}
 }
 
-// Under returns the verdict as it applies under the given settings of the gate, which may be nil. A rejection ends
-// when the settings change, so that the revision is verified again.
-func (v Verdict) Under(gate *v1beta3.RolloutGate) Verdict {
-	if gate == nil || (!v.Passed && v.Settings != settingsOf(gate)) {
+// Under returns the verdict as it applies under a policy. A rejection ends when the settings of the gate change, or
+// when the closed port is no longer exposed. The revision is then verified again.
+func (v Verdict) Under(policy Policy) Verdict {
+	switch {
+	case policy.Gate == nil:
+		return Verdict{}
+	case v.Passed:
+		return v
+	case v.Settings != settingsOf(policy.Gate), v.Port != 0 && !slices.Contains(policy.Ports, v.Port):
 		return Verdict{}
 	}
 	return v

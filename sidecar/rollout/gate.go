@@ -77,7 +77,7 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 		current = &history[0]
 	}
 	var wait time.Duration
-	hasVerdict := rolloutstate.VerdictOf(current).Under(plan.Policy.Gate) != rolloutstate.Verdict{}
+	hasVerdict := rolloutstate.VerdictOf(current).Under(plan.Policy) != rolloutstate.Verdict{}
 	switch {
 	case plan.State != rolloutstate.Verifying:
 		wait, err = r.warn(ctx, g, memory)
@@ -112,6 +112,7 @@ func (r *Roller) verify(
 	}
 	t := trial{pod: pod, timeout: time.Duration(ptr.Deref(gate.TimeoutSeconds, defaultTimeout)) * time.Second}
 	t.readiness = time.Duration(max(0, min(ptr.Deref(g.Service.Spec.ReadinessTimeoutSeconds, 0), math.MaxInt32))) * time.Second
+	t.start = r.StartTimeout
 	if containersReady(pod) {
 		if wait := memory.next.Sub(r.Clock.Now()); wait > 0 {
 			return wait, nil
@@ -136,7 +137,11 @@ func (r *Roller) verify(
 			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionFalse, Reason: result.reason, Message: result.message,
 		})
 	}
-	return 0, r.record(ctx, current, rolloutstate.Reject(gate, result.reason, result.message))
+	verdict := rolloutstate.Reject(gate, result.reason, result.message)
+	if result.reason == ReasonPortClosed {
+		verdict.Port = t.reading.closedPorts[0]
+	}
+	return 0, r.record(ctx, current, verdict)
 }
 
 // record stores a verdict before anything follows from it. A conflict keeps a stale cache from overturning an earlier one.

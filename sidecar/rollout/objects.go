@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -10,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -29,6 +29,8 @@ const (
 	// maxRemembered is the number of objects whose recovery is awaited.
 	maxRemembered = 200
 )
+
+var errPodGone = errors.New("the pod was deleted")
 
 // reading is one comparison of an updated gateway with an old one.
 type reading struct {
@@ -53,11 +55,12 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 		return reading{problem: problem, lost: gateClosed(pod) && manageable(ctx, g, old)}
 	}
 	defer updated.Close()
-	check := objectstatus.Check{Updated: updated, Only: only, Declared: r.declared(ctx, g)}
+	check := objectstatus.Check{Updated: updated, Only: only, Declared: r.declared(ctx, g, pod)}
 	for _, domain := range g.Service.Spec.Domains {
 		check.Domains = append(check.Domains, domain.Name)
 	}
-	if gate := g.Service.Spec.RolloutGate; gate != nil {
+	policy := rolloutstate.PlanOf(g.Set).Policy
+	if gate := cmp.Or(policy.Gate, g.Service.Spec.RolloutGate); gate != nil {
 		check.Ignore = gate.Ignore
 	}
 	for _, other := range old[:min(len(old), maxBaselines)] {
@@ -77,7 +80,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 		found := readingOf(ctx, g, down, err)
 		if err == nil && gateClosed(pod) {
 			found.closedPorts = objectstatus.PortCheck{
-				Updated: updated, Old: baseline, Ports: expose.TargetPorts(&g.Service.Spec), Ignore: check.Ignore,
+				Updated: updated, Old: baseline, Ports: policy.Ports, Ignore: check.Ignore,
 			}.Run(ctx)
 		}
 		baseline.Close()
@@ -90,14 +93,16 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 	return found
 }
 
-// declared returns a function that reports whether the newest revision has an object. Only its first call sends requests.
-func (r *Roller) declared(ctx context.Context, g Gateways) func(objectstatus.Key) bool {
+// declared returns a function that reports whether a pod's revision has an object. Only its first call sends requests.
+func (r *Roller) declared(ctx context.Context, g Gateways, pod *corev1.Pod) func(objectstatus.Key) bool {
 	load := sync.OnceValues(func() (map[objectstatus.Key]bool, error) {
-		set, err := r.withTemplate(ctx, g.Set)
-		if err != nil {
-			return nil, err
+		// The cache keeps no pod specs, and the StatefulSet may have the stable template.
+		pods, err := inspection.Pods(ctx, r.Inspector.Live, g.Set)
+		at := slices.IndexFunc(pods, func(live *corev1.Pod) bool { return live.UID == pod.UID })
+		if err != nil || at < 0 {
+			return nil, cmp.Or(err, errPodGone)
 		}
-		inputs, err := revision.Inputs(ctx, r.Inspector.Live, set.Namespace, &set.Spec.Template.Spec)
+		inputs, err := revision.Inputs(ctx, r.Inspector.Live, pod.Namespace, &pods[at].Spec)
 		if err != nil {
 			return nil, err
 		}

@@ -18,6 +18,6 @@ func describeClosedPorts(ports []int32) string {
 		names[at] = "port " + strconv.Itoa(int(port))
 	}
 	return fmt.Sprintf("the gateway no longer listens on %s, to which spec.expose sends clients "+
-		"(restore the listener, or update spec.expose and accept the revision)",
+		"(restore the listener, or correct spec.expose)",
 		text.Join(names, maxNamed, text.MaxNote))
 }

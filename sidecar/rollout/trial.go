@@ -20,8 +20,6 @@ import (
 const (
 	// defaultTimeout is the CRD's default of spec.rolloutGate.timeoutSeconds.
 	defaultTimeout = 120
-	// startTimeout is how long a gateway may take to start without an error, as in the chart's startup probe.
-	startTimeout = 15 * time.Minute
 	// managementTimeout is the least time that REST management gets: no probe waits for it.
 	managementTimeout = 15 * time.Second
 	// readingPause is the time between two readings of the rollout gate.
@@ -38,7 +36,9 @@ type trial struct {
 	timeout time.Duration
 	// readiness is spec.readinessTimeoutSeconds, or 0.
 	readiness time.Duration
-	now       time.Time
+	// start is how long the chart's startup probe lets a gateway start.
+	start time.Duration
+	now   time.Time
 }
 
 // outcome is the gate's decision. The revision is rejected when it has not passed and there is nothing to wait for.
@@ -58,7 +58,7 @@ func (t trial) decide() outcome {
 	case why != "":
 		result = outcome{wait: limit, reason: ReasonGatewayFailed, message: "cannot start: " + text.OneLine(why, text.MaxNote)}
 	case !containersReady(t.pod):
-		limit = max(limit, cmp.Or(t.readiness, startTimeout))
+		limit = max(limit, cmp.Or(t.readiness, t.start, gatewaypod.DefaultStartTimeout))
 		result = outcome{wait: limit, reason: ReasonGatewayStarting, message: "its containers are not ready"}
 	case t.reading.lost:
 		limit = max(limit, managementTimeout)

@@ -170,5 +170,5 @@ func (r revisions) rejected() bool {
 		return plan.Verdict.Rejected()
 	}
 	// An earlier version of the operator writes no plan.
-	return rolloutstate.VerdictOf(r.current()).Under(rolloutstate.PolicyOf(r.service, false).Gate).Rejected()
+	return rolloutstate.VerdictOf(r.current()).Under(rolloutstate.PolicyOf(r.service, false)).Rejected()
 }

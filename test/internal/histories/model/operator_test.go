@@ -181,7 +181,7 @@ func (s *system) verify(plan rolloutstate.Plan, revision string) {
 		s.rollout, s.verdict = revision, rolloutstate.Verdict{}
 		s.wrote("rollout %s", revision)
 	}
-	hasVerdict := s.verdict.Under(plan.Policy.Gate) != rolloutstate.Verdict{}
+	hasVerdict := s.verdict.Under(plan.Policy) != rolloutstate.Verdict{}
 	at := slices.IndexFunc(s.pods[:], func(p *pod) bool {
 		return p != nil && !p.terminating() && p.revision() == revision
 	})
