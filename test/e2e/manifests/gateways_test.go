@@ -63,12 +63,6 @@ func (w *journey) sample(from tree, name string, more func(spec map[string]any))
 
 func unchanged(map[string]any) {}
 
-// ask sends a GET request to the REST management interface of a gateway.
-func (w *journey) ask(c certificate, pod, path string) (int, []byte) {
-	w.Helper()
-	return w.send(c, pod, http.MethodGet, path, "")
-}
-
 // send calls the REST management interface of a gateway as admin. The gateway has to show the given certificate.
 func (w *journey) send(c certificate, pod, method, path, body string) (int, []byte) {
 	w.Helper()
@@ -115,7 +109,8 @@ func (w *journey) linked(shown certificate) error {
 	alive := strings.Fields(w.Kubectl("get", "pods", "--selector=datapower.ibm.com/service=peers", "--output=jsonpath={.items[*].status.podIP}"))
 	slices.Sort(alive)
 	for i := range alive {
-		status, body := w.ask(shown, fmt.Sprintf("peers-%d", i), "/mgmt/status/shop/GatewayPeeringStatus")
+		const path = "/mgmt/status/shop/GatewayPeeringStatus"
+		status, body := w.send(shown, fmt.Sprintf("peers-%d", i), http.MethodGet, path, "")
 		type row struct{ Name, Address, LinkStatus string }
 		var answer struct{ GatewayPeeringStatus []row } // there is no single row, which would be no list
 		if err := json.Unmarshal(body, &answer); err != nil || status != http.StatusOK {

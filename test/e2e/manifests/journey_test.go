@@ -182,7 +182,6 @@ spec:
 func (w *journey) scrape() {
 	const host = "datapower-operator-metrics." + system + ".svc"
 	const curl = `cat >/tmp/ca.crt; curl --silent --show-error --fail --max-time 30 --cacert /tmp/ca.crt "$@"`
-	w.Kubectl("label", "namespace", shop, "metrics=enabled") // the operator's NetworkPolicy requires it
 	s := w.operator()
 	w.Kubectl("create", "serviceaccount", "scraper")
 	w.Kubectl("create", "clusterrolebinding", "scraper", "--clusterrole=datapower-operator-metrics-reader", "--serviceaccount="+shop+":scraper")
@@ -193,13 +192,9 @@ func (w *journey) scrape() {
 	token, all := w.Kubectl("create", "token", "scraper"), ""
 	for _, address := range addresses {
 		for _, port := range []string{"8443", "8444"} {
-			var body string
-			w.Until("the metrics of "+address+":"+port+" are read", func() (err error) { // a new label takes a moment
-				body, err = w.TryKubectl(string(ca), "exec", "--stdin", "gateway-0", "--",
-					"/bin/sh", "-ec", curl, "curl", "--connect-to", "::"+address+":", "--oauth2-bearer", token,
-					"https://"+host+":"+port+"/metrics")
-				return err
-			})
+			body, err := w.TryKubectl(string(ca), "exec", "--stdin", "gateway-0", "--", "/bin/sh", "-ec", curl, "curl",
+				"--connect-to", "::"+address+":", "--oauth2-bearer", token, "https://"+host+":"+port+"/metrics")
+			assert.NoError(w, err, "%s:%s", address, port)
 			all += body + "\n"
 		}
 	}

@@ -61,6 +61,7 @@ func (w *journey) applyServing(shown certificate) {
 // startGateways applies three samples of the previous version: one gateway, one on persistent volumes, three that are peers.
 func (w *journey) startGateways(shown certificate) {
 	w.Kubectl("create", "namespace", shop)
+	w.Kubectl("label", "namespace", shop, "metrics=enabled") // the operator's NetworkPolicy then admits the scrape
 	w.applyServing(shown)
 	w.Apply(env.Monitor("peers", "monitorGatewayPeering: true"))
 	noClients := w.fields("lifecycle: {preStop: {sleep: {seconds: 1}}}")
