@@ -7,6 +7,7 @@
 # Environment variables:
 #   E2E_ONLY=manifests|olm   runs only one of the two tests
 #   E2E_FULL=1               also runs the slow steps
+#   E2E_UPGRADE_FROM=commit  upgrades from another release
 #   E2E_KEEP=1               keeps the local cluster
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -106,7 +107,7 @@ build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 # That commit is a release with another pod template, so that the upgrade replaces gateways under load.
 build_previous() {
   local previous
-  previous=$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)
+  previous=${E2E_UPGRADE_FROM:-$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)}
   if ! git cat-file -e "$previous^{commit}" 2>/dev/null; then
     say "This checkout lacks $previous, so the upgrade is not tested. Run git fetch --unshallow." >&2
     [ -z "${CI:-}" ] || exit 1
@@ -133,6 +134,7 @@ test_manifests() {
   for archive in "$out"/*.tar; do
     $LOAD_IMAGE "$archive"
   done
+  go build -o bin/ ./cmd/kubectl-datapower
   step "installation by manifests and Helm"
   bin/testrun e2e ./test/e2e/gateways ./test/e2e/manifests -timeout=60m
 }

@@ -2,10 +2,11 @@ package datapowerservice
 
 import (
 	"fmt"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"maps"
 	"slices"
 	"unicode/utf8"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"

@@ -6,10 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"k8s.io/utils/ptr"
 	"maps"
 	"slices"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

@@ -1,8 +1,9 @@
 package rolloutstate
 
 import (
-	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"

@@ -4,9 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"slices"
 	"time"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"

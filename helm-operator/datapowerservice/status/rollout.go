@@ -2,6 +2,7 @@ package status
 
 import (
 	"fmt"
+
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	appsv1 "k8s.io/api/apps/v1"

@@ -34,8 +34,7 @@ func mistakes(r *Run) {
 	r.createShop("replicas: 3", "rolloutGate: {timeoutSeconds: 2}", "expose: {ports: [{name: http, port: 8080}]}",
 		"lifecycle: {preStop: {sleep: {seconds: 5}}}")
 	r.Ready("shop")
-	r.script("load", 1000, "bash", steadyLoad)
-	r.Eventually("requests arrive", func() bool { return r.Kubectl("logs", "load", "--tail=1") != "" })
+	r.startLoad()
 	good, kept := r.Field("statefulset/shop", revision), r.Field("pod/shop-1", ".metadata.uid")
 
 	const files, noFile = "configmap/shop-config", `{"data": {"zz.cfg": null}}`
@@ -77,14 +76,22 @@ func mistakes(r *Run) {
 			r.Becomes("statefulset/shop", ".status.currentRevision", r.Changes("statefulset/shop", revision, good))
 		})
 	}
-	r.Check("no request has failed", func() {
-		var sent, failed, seconds int
-		_, err := fmt.Sscan(r.Kubectl("logs", "load", "--tail=1"), &sent, &failed, &seconds)
-		require.NoError(r, err)
-		r.Note("%d of %d requests failed in %d s", failed, sent, seconds)
-		assert.Equal(r, "Running", r.Field("pod/load", ".status.phase"))
-		assert.Zero(r, failed)
-		// The note has the rate, which a busy machine lowers. Far below it, a gap could pass unseen.
-		assert.Greater(r, sent, 20*seconds, "too few requests to judge")
-	})
+	r.Check("no request has failed", r.noRequestFailed)
+}
+
+// startLoad starts [steadyLoad], and waits until its requests arrive.
+func (r *Run) startLoad() {
+	r.script("load", 1000, "bash", steadyLoad)
+	r.Eventually("requests arrive", func() bool { return r.Kubectl("logs", "load", "--tail=1") != "" })
+}
+
+func (r *Run) noRequestFailed() {
+	var sent, failed, seconds int
+	_, err := fmt.Sscan(r.Kubectl("logs", "load", "--tail=1"), &sent, &failed, &seconds)
+	require.NoError(r, err)
+	r.Note("%d of %d requests failed in %d s", failed, sent, seconds)
+	assert.Equal(r, "Running", r.Field("pod/load", ".status.phase"))
+	assert.Zero(r, failed)
+	// The note has the rate, which a busy machine lowers. Far below it, a gap could pass unseen.
+	assert.Greater(r, sent, 20*seconds, "too few requests to judge")
 }

@@ -1,7 +1,11 @@
 package manifests_test
 
 import (
+	"fmt"
 	"path/filepath"
+	"testing"
+
+	"github.com/datapower-operator/datapower-operator/test/e2e/gateways"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -30,6 +34,19 @@ func (w *journey) shortenVersionList() {
 	assert.Equal(w, before, w.pods(identity), "gateways were restarted")
 }
 
+// sequences runs [gateways.Sequences]. Its chart value replaces the pods of all services twice.
+func (w *journey) sequences() {
+	options := gateways.Options{Image: gatewayImage, Memory: "2Gi"}
+	gateways.Sequences(w.TB.(*testing.T), w.Env, options, func(values string) {
+		w.operator().Patch("configmap/"+config.ChartValuesConfigMap,
+			fmt.Sprintf(`{"data": {%q: %q}}`, config.ServiceValuesKey, "catalogue: {listOlderVersions: false}\n"+values))
+	})
+	for _, service := range []string{"gateway", "editor"} {
+		w.Becomes("pod/"+service+"-0", ".spec.readinessGates", "")
+		w.Ready(service)
+	}
+}
+
 // chartValuesByHelm upgrades the Helm release from the packaged chart. The node has the image, which is of another registry
 // than that of the edition production.
 func (w *journey) chartValuesByHelm(image string) {
@@ -42,10 +59,10 @@ func (w *journey) chartValuesByHelm(image string) {
 		_, err := s.TryHelm("", "upgrade", "datapower-operator", packaged[0], "--reuse-values", "--wait", value)
 		return err
 	}
-	gateways, operators := w.pods(identity), mirror.Operators(s)
+	before, operators := w.pods(identity), mirror.Operators(s)
 	require.NoError(w, upgrade("--set-json=chartValues.datapowerservice="+mirror.Values(image)))
 	require.ErrorContains(w, upgrade("--set=chartValues.datapowerservice.registrys.production=typo.example.com"), "registrys")
 	mirror.Serves(w.Env, image)
-	assert.Equal(w, gateways, w.pods(identity), "gateways of other editions were restarted")
+	assert.Equal(w, before, w.pods(identity), "gateways of other editions were restarted")
 	assert.Equal(w, operators, mirror.Operators(s), "the operator's containers were restarted")
 }

@@ -82,6 +82,9 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 			},
 		})
 	})
+	if full {
+		w.Phase("a second event meets a change, and no request fails", w.sequences)
+	}
 	w.Phase("published files of older versions are converted", w.convert)
 	w.Phase("every replica has metrics for those who may read them", w.scrape)
 	w.Phase("another replica leads when the leader dies", w.failOver)

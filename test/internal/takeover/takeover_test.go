@@ -88,6 +88,7 @@ func takeOver(e *env.Env, r release) {
 			"dpr/" + e.Field("sts/gated", ".status.updateRevision"): uidAndSpec,
 		})
 	}
+	inRollouts := snapshot(e, podsInRollouts(r))
 	oldFiles := filesOf(e, "gw-0")
 	kept, keptFiles := snapshot(e, permanent), snapshot(e, oldFiles)
 	keptPod := snapshot(e, map[string]string{"pod/gw-0": uid})
@@ -107,6 +108,7 @@ func takeOver(e *env.Env, r release) {
 	e.Becomes("exposedapi/orders", ".metadata.finalizers", "")
 	keptPod() // it is below the partition
 	keptFiles()
+	startsFromWhatItRan(e, r, inRollouts)
 
 	e.Patch("dp/gw", `{"spec":{"updateStrategy":null}}`)
 	e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "2 2")
@@ -183,6 +185,7 @@ func deployWith(t *testing.T, r release) *env.Env {
 	if r.hasRevisions {
 		storeRevisions(e)
 	}
+	beginRollouts(e, r)
 	return e
 }
 

@@ -5,10 +5,11 @@ package plugin
 import (
 	"encoding/json"
 	"fmt"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -1,0 +1,78 @@
+//go:build slow
+
+package takeover_test
+
+import (
+	"github.com/stretchr/testify/assert"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/test/env"
+)
+
+const (
+	podRevision = ".metadata.labels.controller-revision-hash"
+	// noNode is a change whose pods cannot start.
+	noNode = `{"spec":{"nodeSelector":{"no":"node"}}}`
+)
+
+// inRollouts returns the services whose rollouts are unfinished at the upgrade. Pod 0 of each runs the good revision.
+func inRollouts(r release) []string {
+	if r.hasRevisions {
+		return []string{"stuck", "paused", "rejected"}
+	}
+	return []string{"stuck", "paused"}
+}
+
+// beginRollouts leaves a rollout stuck at a broken pod, one paused, and one rejected if the release has a gate.
+func beginRollouts(e *env.Env, r release) {
+	for _, name := range inRollouts(r) {
+		spec := []string{"replicas: 2"}
+		if name == "rejected" {
+			spec = append(spec, "rolloutGate: {timeoutSeconds: 1}")
+		}
+		e.Apply(env.Service(name, spec...))
+	}
+	for _, name := range inRollouts(r) {
+		e.Becomes("sts/"+name, ".status.readyReplicas", "2")
+		if name == "paused" {
+			e.Kubectl("annotate", "dp/paused", "datapower.ibm.com/pause-rollout=true")
+		}
+		if name != "paused" || r.hasRevisions { // Earlier releases pause only services with monitored peering.
+			e.Patch("dp/"+name, noNode)
+			e.Changes("sts/"+name, ".status.updateRevision", e.Field("pod/"+name+"-0", podRevision))
+		}
+	}
+	e.Becomes("pod/stuck-1", ".spec.nodeSelector.no", "node")
+	if r.hasRevisions {
+		e.Says("dp/rejected", "Ready", "False", "ready: 2/2", "the rollout is stopped")
+	}
+}
+
+// podsInRollouts returns the pods that the upgrade must not replace, for [snapshot].
+func podsInRollouts(r release) map[string]string {
+	pods := map[string]string{"pod/stuck-0": uid, "pod/paused-0": uid, "pod/paused-1": uid}
+	if r.hasRevisions {
+		pods["pod/rejected-0"], pods["pod/rejected-1"] = uid, uid
+	}
+	return pods
+}
+
+// startsFromWhatItRan checks that each record has the revision of the running pods, and that lost pods return with it.
+func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
+	for _, name := range inRollouts(r) {
+		e.Eventually("the record of "+name+" has the revision of its pods", func() bool {
+			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, client.ObjectKey{Namespace: e.Namespace, Name: name})
+			return err == nil && record.HasCandidate() && record.Stable.Name == e.Field("pod/"+name+"-0", podRevision)
+		})
+	}
+	e.Says("dp/paused", "Ready", "False", "the rollout is paused")
+	keptPods()
+	for _, name := range inRollouts(r)[1:] {
+		pod := "pod/" + name + "-1"
+		before, revision := e.Field(pod, uid), e.Field(pod, podRevision)
+		e.Delete(pod)
+		e.Changes(pod, uid, before)
+		assert.Equal(e, revision, e.Field(pod, podRevision), pod)
+	}
+}
