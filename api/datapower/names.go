@@ -56,7 +56,7 @@ const (
 	StopAnnotation = "datapower.ibm.com/stop"
 	// HibernateAnnotation, when "true", deletes the rendered objects and keeps the DataPowerService.
 	HibernateAnnotation = "datapower.ibm.com/hibernate"
-	// PauseRolloutAnnotation, when "true", keeps further gateways on their previous revision.
+	// PauseRolloutAnnotation, when "true", keeps further gateways on the stable revision.
 	PauseRolloutAnnotation = "datapower.ibm.com/pause-rollout"
 	// MonitorSettingsAnnotation preserves the datapowerMonitor settings of a v1beta1 object, as JSON, while the object is
 	// stored in a version without this field.
