@@ -49,6 +49,7 @@ func TestTheOnlyGatewayMustKeepItsRESTManagement(t *testing.T) {
 	s.Gone("pod/gw-0")
 	s.Says("dp/gw", "Warning", "True", "the rollout is stopped", "REST management does not work any more")
 	s.Patch("dp/gw", `{"spec":{"replicas":1}}`)
+	s.There("pod/gw-0")
 	s.runs(good)
 }
 
