@@ -160,7 +160,7 @@ func (w Writer) compare(ctx context.Context, plan Plan) (Plan, error) {
 	}
 	unmanaged, err := w.unmanaged(result)
 	plan.unchanged = err == nil && switched == nil && len(unmanaged) == 0 && len(changedPaths(live.Object, result.Object)) == 0
-	if err != nil || plan.unchanged {
+	if err != nil || plan.unchanged || !w.mayRefusePods(plan.desired) {
 		return plan, err
 	}
 	if err = w.checkSuccessors(ctx, live, result); successor.NeedsAccount(err) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -25,7 +26,7 @@ func (w Writer) checkSuccessors(ctx context.Context, live, result *unstructured.
 	if err := errors.Join(decode(live.Object, &before), decode(result.Object, &after)); err != nil {
 		return fmt.Errorf("decode %s: %w", RefOf(live), err)
 	}
-	if !replacesPods(&before, &after) || (w.Staging && !updatesByItself(&after)) {
+	if !replacesPods(&before, &after) {
 		return nil
 	}
 	return successor.Check(ctx, w.Client, w.Client, &after, &before.Spec.Template.Spec)
@@ -40,9 +41,12 @@ func replacesPods(before, after *appsv1.StatefulSet) bool {
 	return released || !equality.Semantic.DeepEqual(before.Spec.Template, after.Spec.Template)
 }
 
-func updatesByItself(set *appsv1.StatefulSet) bool {
-	isRolling := set.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType
-	return isRolling && partitionOf(set) < ptr.Deref(set.Spec.Replicas, 1)
+// mayRefusePods reports whether a write is checked for pods that the namespace would refuse. See [Writer.Staging].
+func (w Writer) mayRefusePods(desired *unstructured.Unstructured) bool {
+	strategy, _, _ := unstructured.NestedString(desired.Object, "spec", "updateStrategy", "type")
+	partition, _, _ := unstructured.NestedInt64(desired.Object, "spec", "updateStrategy", "rollingUpdate", "partition")
+	updatesByItself := strategy != string(appsv1.OnDeleteStatefulSetStrategyType) && partition < math.MaxInt32
+	return !w.Staging || updatesByItself
 }
 
 func partitionOf(set *appsv1.StatefulSet) int32 {

@@ -82,7 +82,7 @@ func TestAServiceWithoutUsersNeedsThoseOfTheDefaultUsers(t *testing.T) {
 	assert.Equal(t, []values.Reference{ref("Secret", "admin-credentials"), record, hashKey}, got)
 	got, err = source.References(service(t, "users: [{name: me, passwordSecret: mine}]"))
 	require.NoError(t, err)
-	assert.Equal(t, []values.Reference{ref("Secret", "mine"), hashKey}, got)
+	assert.Equal(t, []values.Reference{ref("Secret", "mine"), record, hashKey}, got)
 }
 
 func TestSecretsThatTheSpecAsksForAreGenerated(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -120,7 +121,15 @@ func (q *request) upToDate(inputs string, now current) bool {
 func (q *request) deploy(ctx context.Context, inputs string, now current, result render.Result, missing string) error {
 	verb := q.verb(inputs)
 	start, written := q.clock.Now(), q.known.written
+	before := maps.Clone(q.known.objects)
 	changes, err := q.write(ctx, now, result, all)
+	changed := len(changes) > 0
+	if verb == repair { // An object that nobody else has changed is written only for the next stage of its rollout.
+		changes = slices.DeleteFunc(changes, func(c apply.Change) bool {
+			return c.Verb == apply.Changed && now.fingerprints[c.Ref] != "" &&
+				now.fingerprints[c.Ref] == before[c.Ref].fingerprint
+		})
+	}
 	if errors.Is(err, errDeleted) {
 		q.status = q.known.status.Copy() // nothing is written for a deleted resource
 		return nil
@@ -128,7 +137,7 @@ func (q *request) deploy(ctx context.Context, inputs string, now current, result
 	q.metrics.ObserveAction(verb, q.clock.Since(start), err)
 	if err == nil {
 		q.recordChanges(verb, inputs, changes)
-		err = q.writeRelease(ctx, now, result, len(changes) > 0)
+		err = q.writeRelease(ctx, now, result, changed)
 	}
 	if err != nil {
 		state := now

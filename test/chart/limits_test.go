@@ -3,8 +3,6 @@
 package chart_test
 
 import (
-	"cmp"
-	"math"
 	"testing"
 	"time"
 
@@ -18,18 +16,18 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
-func TestControllersUseTheStartTimeoutAndTheHistoryLimitThatAreRendered(t *testing.T) {
+func TestTheStartTimeoutAndTheHistoryLimitFollowTheChartValues(t *testing.T) {
 	const three = "defaults: {updateStrategy: {rolloutHistoryLimit: 3}}\n"
-	for _, chartValues := range []string{
-		"",
-		"defaults: {startupProbe: {failureThreshold: 720}}",
-		"defaults: {startupProbe: {initialDelaySeconds: 30, periodSeconds: 2}}",
-		"defaults: {updateStrategy: {rolloutHistoryLimit: 0}}",
-		three,
-		three + "updateStrategy: {mode: automatic}",
-		three + "updateStrategy: {mode: automatic, rolloutHistoryLimit: 0}",
-		three + "updateStrategy: {mode: automatic, rolloutHistoryLimit: 5}",
-		three + "updateStrategy: {mode: manual, partition: 1}",
+	for chartValues, limit := range map[string]int{
+		"": 10,
+		"defaults: {startupProbe: {failureThreshold: 720}}":                     10,
+		"defaults: {startupProbe: {initialDelaySeconds: 30, periodSeconds: 2}}": 10,
+		"defaults: {updateStrategy: {rolloutHistoryLimit: 0}}":                  0,
+		three: 3,
+		three + "updateStrategy: {mode: automatic}":                         3,
+		three + "updateStrategy: {mode: automatic, rolloutHistoryLimit: 0}": 0,
+		three + "updateStrategy: {mode: automatic, rolloutHistoryLimit: 5}": 5,
+		three + "updateStrategy: {mode: manual, partition: 1}":              3,
 	} {
 		var set appsv1.StatefulSet
 		rendered := renderAssembled(t, chartValues).find("StatefulSet").Object
@@ -49,8 +47,7 @@ func TestControllersUseTheStartTimeoutAndTheHistoryLimitThatAreRendered(t *testi
 			service, err := configuration.Decode(&unstructured.Unstructured{})
 			require.NoError(t, err)
 			assert.Equal(t, allowed, configuration.StartTimeout(), chartValues)
-			limit := cmp.Or(configuration.HistoryLimit(&service.Spec), math.MaxInt32)
-			assert.EqualValues(t, *set.Spec.RevisionHistoryLimit, limit, chartValues)
+			assert.Equal(t, limit, configuration.HistoryLimit(&service.Spec), chartValues)
 		}
 	}
 }

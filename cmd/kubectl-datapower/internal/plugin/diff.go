@@ -120,6 +120,8 @@ func diffOf(ctx context.Context, c Clients, namespace string, desired *unstructu
 		return "", fmt.Errorf("read it: %w", err)
 	}
 	after := desired.DeepCopy()
+	// The operator adds the plan to the rendered StatefulSet, so the plan is not a difference.
+	unstructured.RemoveNestedField(live.Object, "metadata", "annotations", datapower.RolloutPlanAnnotation)
 	err = c.Objects.Apply(ctx, client.ApplyConfigurationFromUnstructured(after),
 		client.DryRunAll, client.ForceOwnership, client.FieldOwner(datapower.HelmFieldManager))
 	if err != nil {
