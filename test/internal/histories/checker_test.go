@@ -79,6 +79,8 @@ func TestTheCheckerTellsFaultsFromLegalBehaviour(t *testing.T) {
 		{gated, first + "wait, desire v1, delete 1, create 1 v1", ""},
 		{plain, first + "wait, lose 0, create 0 v1", ""},
 		{plain, both + "wait, lose 0, create 0 v1", "outdated-pod"},
+		{plain, "desire v2, wait, desire v1, wait, lose 1, create 1 v2", ""},
+		{plain, "desire v2, scale 1, lose 0, up 0 v2, wait, lose 1, create 1 v1", ""},
 		{manual, both + "wait, lose 0, create 0 v1", ""},
 
 		{plain, "pause, desire v2, wait, lose 0, create 0 v2", "paused-pod"},

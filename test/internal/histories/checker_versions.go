@@ -9,6 +9,8 @@ import "time"
 type versions struct {
 	// order has the versions in the order in which they were desired. A version can occur more than once.
 	order []Version
+	// stable is the version that was last promoted for certain.
+	stable Version
 	// trusted has the versions that the operator may have promoted.
 	trusted map[Version]bool
 	// outdated has the versions that are older than the stable one, and since when.
@@ -45,10 +47,12 @@ func (v *versions) trust(version Version) {
 func (v *versions) hasStable() bool { return len(v.trusted) > 0 }
 
 // promote makes a version the stable one. Every version that was last desired before it becomes outdated.
+// A return to the stable version is no promotion, so it outdates nothing.
 func (v *versions) promote(version Version, at time.Duration) {
-	if _, old := v.outdated[version]; old {
+	if _, old := v.outdated[version]; old || version == v.stable {
 		return
 	}
+	v.stable = version
 	v.trust(version)
 	lastDesired := map[Version]int{}
 	for i, desired := range v.order {
@@ -67,19 +71,33 @@ func (c *Checker) gates(version Version) bool { return version.Gated && !c.shape
 // promoteWhatAllPodsRun is the promotion without a gate. The operator can miss a state that lasts only a moment, so the
 // version is trusted at once, but older versions are outdated only after the grace.
 func (c *Checker) promoteWhatAllPodsRun() {
-	first := c.pods[0]
-	if c.replicas == 0 || first == nil || !c.allReadyWith(first.version, 0) {
+	version, uniform := c.versionOfAllPods()
+	if uniform {
+		// The number of pods does not matter here, because the operator does not scale while the inputs are invalid.
+		c.trust(version)
+	}
+	// While the user wants another version, the operator need not promote this one.
+	if !uniform || version != c.desired || !c.allReadyWith(version, 0) {
 		c.everywhere = nil
 		return
 	}
-	if c.everywhere == nil || *c.everywhere != first.version {
-		c.everywhere, c.everywhereSince = &first.version, c.now
-		c.trust(first.version)
+	if c.everywhere == nil || *c.everywhere != version {
+		c.everywhere, c.everywhereSince = &version, c.now
 	}
-	// While the user wants another version, the operator need not promote this one.
-	if first.version == c.desired && c.hadTime(c.everywhereSince) {
-		c.promote(first.version, c.everywhereSince)
+	if c.hadTime(c.everywhereSince) {
+		c.promote(version, c.everywhereSince)
 	}
+}
+
+// versionOfAllPods returns the version with which all existing pods are ready, if there are pods and such a version.
+func (c *Checker) versionOfAllPods() (version Version, uniform bool) {
+	for _, p := range c.pods {
+		if !p.ready || (uniform && p.version != version) {
+			return Version{}, false
+		}
+		version, uniform = p.version, true
+	}
+	return version, uniform
 }
 
 // allReadyWith reports whether all wanted pods from an ordinal on are ready and run a version.
