@@ -115,6 +115,12 @@ test-faults: test-programs ## Every crash point and 20 rounds of kill -9 (make t
 	FAULTS=full $(LONG_RUN) ./test/faults $(LONG)
 	FAULTS=full $(LONG_RUN) ./test/integration/monitor $(LONG) -run TestKilling
 
+.PHONY: test-histories
+test-histories: export HISTORIES_COUNT ?= 1000000
+test-histories: export HISTORIES_SHRINK ?= $(if $(HISTORY),0,12)
+test-histories: test-programs ## An hour of random histories of rollouts (make test-slow runs a sample); see CONTRIBUTING.md
+	$(TEST_ENV) $(BIN)/testrun slow ./test/integration/histories -v -timeout=0
+
 .PHONY: test-idle
 test-idle: test-programs ## Check in the API server's audit log that the idle operator sends no request for ten minutes
 	IDLE=10m $(LONG_RUN) ./test/integration/idle $(LONG)

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package histories_test
+
+import (
+	"net/http"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+	"time"
+
+	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/test/env"
+)
+
+const (
+	helmOperator = "helm-operator"
+	sidecar      = "sidecar"
+)
+
+// program is a running program of the history's operator.
+type program struct {
+	*env.Program
+	healthAddress string
+}
+
+// startOperator starts those programs that do not run, for the history's present namespace.
+func (r *run) startOperator() {
+	for _, name := range []string{helmOperator, sidecar} {
+		if r.programs[name] != nil {
+			continue
+		}
+		health := env.FreeAddress(r)
+		args := []string{
+			"--leader-elect=false", "--metrics-bind-address=0", "--health-probe-bind-address=" + health,
+			"--watches-file=" + r.world.watchesFile,
+		}
+		if name == sidecar {
+			// Without --conversion=off, the sidecars of all histories would compete for the service's definition.
+			args = append(args, "--webhooks=false", "--conversion=off", "--monitor-retry-interval=2s",
+				"--must-gather-bind-address="+env.FreeAddress(r), "--must-gather-folder="+r.TempDir())
+		}
+		variables := append(env.GatewayProxy(r.world.fleet.ProxyURL().String()), "POD_NAMESPACE="+r.Namespace,
+			"WATCH_NAMESPACE="+r.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
+		r.programs[name] = &program{healthAddress: health, Program: env.StartProgram(r, env.Command{
+			Program: name, Kubeconfig: r.world.operatorKubeconfig, Bare: true, Args: args, Env: variables,
+		})}
+		r.disturbOperator()
+	}
+}
+
+func (r *run) kill(names ...string) {
+	for _, name := range names {
+		r.programs[name].Stop(syscall.SIGKILL)
+		delete(r.programs, name)
+	}
+	r.disturbOperator()
+}
+
+// disturbOperator tells the checker that the operator does not run until its programs report that they are ready.
+func (r *run) disturbOperator() {
+	r.disturbed, r.disturbedAt = true, r.world.now()
+	r.checker.OperatorRuns(false)
+}
+
+// observeOperator notices when a disturbed operator runs again, and fails the test if a program has ended by itself.
+func (r *run) observeOperator() {
+	for name, p := range r.programs {
+		select {
+		case <-p.Ended():
+			r.Fatalf("%s has ended by itself in the history %s", name, r.history)
+		default:
+		}
+	}
+	// After a change of the chart values, a program is still ready for a moment before it restarts.
+	if !r.disturbed || r.world.now()-r.disturbedAt < time.Second {
+		return
+	}
+	if r.programs[helmOperator].ready() && r.programs[sidecar].ready() {
+		r.disturbed, r.lastActivity = false, r.world.now()
+		r.checker.Advance(r.world.now())
+		r.checker.OperatorRuns(true)
+		r.note("the operator runs")
+	}
+}
+
+func (p *program) ready() bool {
+	if p == nil {
+		return false
+	}
+	response, err := (&http.Client{Timeout: time.Second}).Get("http://" + p.healthAddress + "/readyz")
+	if err != nil {
+		return false
+	}
+	_ = response.Body.Close()
+	return response.StatusCode == http.StatusOK
+}
+
+// rollout runs a command of the plugin, and reports whether it succeeded. The plugin may refuse, for example if there
+// is nothing to undo.
+func (r *run) rollout(command string) bool {
+	plugin := filepath.Join(env.NeedPrograms(r), "kubectl-datapower")
+	output, err := exec.CommandContext(r.Context(), plugin,
+		"--kubeconfig", r.Kubeconfig, "-n", r.Namespace, "rollout", command, "gw", "--yes").CombinedOutput()
+	r.note("the plugin says: %s", lastLine(string(output)))
+	return err == nil
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package histories_test
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	gatewayconfig "github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/histories"
+)
+
+// Each change leaves the number of its event in one of these places. So a pod shows which changes it has.
+const (
+	specVariable     = "SPEC_CHANGE"
+	valuesAnnotation = "example.com/values-change"
+	// goodFile and badFile are keys of the ConfigMap shop.
+	goodFile = "good.cfg"
+	badFile  = "bad.cfg"
+)
+
+var digits = regexp.MustCompile(`\d+`)
+
+var gate = map[string]any{"timeoutSeconds": gateTimeout.Seconds()}
+
+// domains returns the field of the spec with the domains, of which shop has some ConfigMaps.
+func domains(configMaps ...string) string {
+	return `{"domains": [{"name": "default", "dpApp": {"config": ["management"]}}, {"name": "shop", ` +
+		`"settings": {"passphrase": {"generate": true}}, "dpApp": {"config": ` + toJSON(configMaps) + `}}]}`
+}
+
+// install creates the service gw with its inputs.
+func (r *run) install() {
+	shape := r.history.Shape
+	spec := []string{fmt.Sprint("replicas: ", shape.Replicas), domains("shop")}
+	for field, wanted := range map[string]bool{
+		"rolloutGate: " + toJSON(gate):                                                shape.Gate,
+		"peering: [{name: sessions, domain: shop}]":                                   shape.Peering,
+		"storage: [{type: persistent, path: /data, size: 1Gi, deleteClaim: true}]":    shape.Volumes,
+		"podManagementPolicy: OrderedReady":                                           shape.OrderedReady,
+		fmt.Sprintf("updateStrategy: {mode: manual, partition: %d}", shape.Partition): shape.Manual(),
+	} {
+		if wanted {
+			spec = append(spec, field)
+		}
+	}
+	r.files = map[string]string{"web.cfg": gatewayconfig.WebService("web", 8080)}
+	r.createConfigMap("shop", r.files)
+	r.createConfigMap("management",
+		map[string]string{"rest.cfg": "rest-mgmt\n admin-state enabled\n local-address 0.0.0.0 5554\nexit\n"})
+	r.createConfigMap(config.ChartValuesConfigMap, nil)
+	for _, object := range env.Objects(r, env.Monitor("gw", "lifecycleDebounceMs: 1000",
+		fmt.Sprint("monitorGatewayPeering: ", shape.Peering))+"---\n"+env.Service("gw", spec...)) {
+		object.SetNamespace(r.Namespace)
+		require.NoError(r, r.Kube.Create(r.Context(), object))
+	}
+}
+
+func (r *run) createConfigMap(name string, data map[string]string) {
+	configMap := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Data: data}
+	require.NoError(r, client.IgnoreAlreadyExists(r.Kube.Create(r.Context(), configMap)))
+}
+
+func (r *run) service() *v1beta3.DataPowerService {
+	service := &v1beta3.DataPowerService{}
+	require.NoError(r, r.Kube.Get(r.Context(), client.ObjectKey{Namespace: r.Namespace, Name: "gw"}, service))
+	return service
+}
+
+// changes is what distinguishes the versions of a history.
+type changes struct {
+	env          []corev1.EnvVar
+	nodeSelector map[string]string
+	files        map[string]string
+	values       string
+	gated        bool
+}
+
+// version names the changes, for example "v0+spec2+bad3+gate".
+func (c changes) version() histories.Version {
+	flaw := digits.FindString(c.files[badFile])
+	name := "v0"
+	add := func(label, number string) {
+		if number != "" {
+			name += "+" + label + number
+		}
+	}
+	if i := slices.IndexFunc(c.env, func(v corev1.EnvVar) bool { return v.Name == specVariable }); i >= 0 {
+		add("spec", c.env[i].Value)
+	}
+	add("file", digits.FindString(c.files[goodFile]))
+	add("values", c.values)
+	add("bad", flaw)
+	add("node", c.nodeSelector["missing"])
+	if c.gated {
+		name += "+gate"
+	}
+	return histories.Version{Name: name, Gated: c.gated, Flaw: flaw}
+}
+
+// desiredVersion reads the inputs back from the cluster, because an undo changes them as the plugin sees fit.
+func (r *run) desiredVersion(service *v1beta3.DataPowerService) histories.Version {
+	shop := &corev1.ConfigMap{}
+	err := r.Kube.Get(r.Context(), client.ObjectKey{Namespace: r.Namespace, Name: "shop"}, shop)
+	require.NoError(r, client.IgnoreNotFound(err))
+	if err == nil {
+		r.files = shop.Data
+	}
+	return changes{
+		env: service.Spec.Env, nodeSelector: service.Spec.NodeSelector, files: r.files,
+		values: r.valuesChange, gated: service.Spec.RolloutGate != nil || r.gateValue,
+	}.version()
+}
+
+// versionOf returns the version of a pod. It is not known if the pod's files are gone, and such a pod cannot start.
+func (r *run) versionOf(pod *corev1.Pod) (version histories.Version, known bool) {
+	key := toJSON(revision.NamedBy(nil, &pod.Spec))
+	if r.filesOfPods[key] == nil {
+		inputs, err := revision.Inputs(r.Context(), r.Kube, pod.Namespace, &pod.Spec)
+		if err != nil {
+			r.note("the files of %s cannot be read: %v", pod.Name, err)
+			return histories.Version{}, false
+		}
+		shop := inputs.ConfigMaps["shop"]
+		r.filesOfPods[key] = map[string]string{goodFile: string(shop[goodFile]), badFile: string(shop[badFile])}
+	}
+	return changes{
+		env: pod.Spec.Containers[0].Env, nodeSelector: pod.Spec.NodeSelector, files: r.filesOfPods[key],
+		values: pod.Annotations[valuesAnnotation], gated: len(pod.Spec.ReadinessGates) > 0,
+	}.version(), true
+}
+
+func toJSON(value any) string {
+	text, err := json.Marshal(value)
+	if err != nil {
+		return err.Error()
+	}
+	return string(text)
+}
+
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return cmp.Or(text[strings.LastIndexByte(text, '\n')+1:], "nothing")
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package histories_test
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/test/cluster"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+)
+
+// operatorUser is the user of both programs in the audit log.
+const operatorUser = "operator"
+
+// tick is the step of the world's clock.
+const tick = 200 * time.Millisecond
+
+// world is what all histories share.
+type world struct {
+	env   *env.Env
+	fleet *gateway.Fleet
+	audit *auditLog
+	// watchesFile and operatorKubeconfig are the paths with which every operator starts.
+	watchesFile, operatorKubeconfig string
+
+	namespaces atomic.Int64
+	ticks      atomic.Int64
+}
+
+// newWorld starts the cluster. With a release, the programs, charts and definitions are those of that commit.
+func newWorld(t *testing.T, release string) *world {
+	env.NeedPrograms(t)
+	w := &world{watchesFile: env.WatchesFile(t)}
+	source := env.File(t)
+	if release != "" {
+		source = buildRelease(t, release)
+		t.Setenv("DATAPOWER_BIN", filepath.Join(source, "bin"))
+		w.watchesFile = filepath.Join(source, "watches.yaml")
+	}
+	w.env = env.New(t, cluster.Options{Nodes: 6, AuditLog: true}, filepath.Join(source, "config", "crd", "bases"))
+	w.fleet = fleettest.Start(t, w.env.Config, gateway.FleetOptions{})
+	w.audit = openAuditLog(t, w.env.Cluster.AuditLogPath())
+	w.operatorKubeconfig = w.env.KubeconfigFor(operatorUser)
+	go w.keepTime(t.Context())
+	return w
+}
+
+// keepTime advances the clock by one tick for each answer of the API server. On a busy machine the clock is therefore
+// slower than the wall clock, and an operator that waits for the CPU is not blamed as early.
+func (w *world) keepTime(ctx context.Context) {
+	for ctx.Err() == nil {
+		time.Sleep(tick)
+		if w.env.Kube.Get(ctx, client.ObjectKey{Name: "default"}, &corev1.Namespace{}) == nil || w.env.Cluster.Err() != nil {
+			w.ticks.Add(1)
+		}
+	}
+}
+
+func (w *world) now() time.Duration { return time.Duration(w.ticks.Load()) * tick }
+
+// buildRelease builds the programs of a commit into the folder bin of its source, and returns the source's folder.
+func buildRelease(t *testing.T, commit string) string {
+	source := t.TempDir()
+	execute := func(dir string, command ...string) {
+		cmd := exec.CommandContext(t.Context(), command[0], command[1:]...)
+		cmd.Dir = dir
+		output, err := cmd.CombinedOutput()
+		require.NoError(t, err, "%s (a shallow clone needs 'git fetch --unshallow'):\n%s",
+			strings.Join(command, " "), output)
+	}
+	execute(env.File(t), "git", "archive", "--output="+filepath.Join(source, "source.tar"), commit)
+	execute(source, "tar", "-xf", "source.tar")
+	execute(source, "go", "build", "-ldflags=-s -w", "-o", "bin/",
+		"./cmd/helm-operator", "./cmd/sidecar", "./cmd/kubectl-datapower")
+
+	// The complete list of versions slows the API server down. A release may be older than this chart value.
+	path := filepath.Join(source, env.ServiceValuesFile)
+	values, err := os.ReadFile(path)
+	require.NoError(t, err)
+	values = bytes.ReplaceAll(values, []byte("listOlderVersions: true"), []byte("listOlderVersions: false"))
+	require.NoError(t, os.WriteFile(path, values, 0o600))
+	return source
+}
