@@ -132,7 +132,7 @@ func explore(t *testing.T, w *world, p plan) (ran int, failures []failure) {
 				failures = append(failures, failure{name, h, found[0]})
 			})
 		})
-		// A program needs most CPU at its start, so the first histories do not begin at the same moment.
+		// A program needs most CPU at its start, so no two histories begin at the same moment.
 		time.Sleep(time.Second)
 	}
 	running.Wait()

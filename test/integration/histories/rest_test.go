@@ -79,7 +79,8 @@ func (r *run) checkPreserved() {
 	for _, name := range []string{"gw-shop-passphrase", "gw-hash-key"} {
 		var uid, content string
 		if secret := r.Get("secret/" + name); secret != nil {
-			uid, content = string(secret.GetUID()), fmt.Sprintf("%.6x", sha256.Sum256([]byte(toJSON(secret.Object["data"]))))
+			uid = string(secret.GetUID())
+			content = fmt.Sprintf("%.6x", sha256.Sum256([]byte(toJSON(secret.Object["data"]))))
 		}
 		r.checker.Keep("the Secret "+r.Namespace+"/"+name, uid)
 		r.checker.Keep("the content of the Secret "+name, content)

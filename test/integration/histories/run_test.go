@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/histories"
@@ -99,8 +101,10 @@ func (r *run) play() {
 // recover ends all faults, and checks that the service reaches the desired version and becomes quiet.
 func (r *run) recover() {
 	for _, event := range histories.Recovery() {
-		r.act(event)
-		r.observe()
+		if r.history.Needs(event.Kind) {
+			r.act(event)
+			r.observe()
+		}
 	}
 	r.waitFor(func() bool { return (r.checker.Converged() && r.idleFor(grace)) || r.idleFor(patience) })
 	if r.failed() {
@@ -178,13 +182,15 @@ func (r *run) enterNamespace() {
 	r.note("the namespace is %s", r.Namespace)
 }
 
-// leaveNamespace deletes the namespace, because its simulated gateways would go on using the CPU.
+// leaveNamespace stops the operator and the simulated gateways. The namespace stays, because its deletion would cost
+// the API server about a hundred requests.
 func (r *run) leaveNamespace() {
 	r.pods.stop()
 	for name := range r.programs {
 		r.kill(name)
 	}
-	r.Delete("namespace/" + r.Namespace)
+	r.remove(&appsv1.StatefulSet{}, "gw")
+	require.NoError(r, r.Kube.DeleteAllOf(r.Context(), &corev1.Pod{}, client.InNamespace(r.Namespace)))
 }
 
 func (r *run) note(format string, args ...any) { r.noteAt(r.world.now(), format, args...) }

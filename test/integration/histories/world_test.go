@@ -66,9 +66,9 @@ func newWorld(t *testing.T, release string) *world {
 func (w *world) keepTime(ctx context.Context) {
 	for ctx.Err() == nil {
 		time.Sleep(tick)
-		if w.env.Kube.Get(ctx, client.ObjectKey{Name: "default"}, &corev1.Namespace{}) == nil || w.env.Cluster.Err() != nil {
-			w.ticks.Add(1)
-		}
+		// An error is an answer too. Otherwise the waits would never end in a broken cluster.
+		_ = w.env.Kube.Get(ctx, client.ObjectKey{Name: "default"}, &corev1.Namespace{})
+		w.ticks.Add(1)
 	}
 }
 

@@ -86,3 +86,14 @@ func TestShrinkKeepsOnlyWhatTheFailureNeeds(t *testing.T) {
 		assert.True(t, fails(shrunk))
 	}
 }
+
+func TestAHistoryNeedsTheCorrectionOfEachMistakeThatAnUndoCouldBringBack(t *testing.T) {
+	h := parse(t, "replicas=1: bad-file/now fix-file/now good-spec/now stop/now")
+	var needed []histories.Kind
+	for _, event := range histories.Recovery() {
+		if h.Needs(event.Kind) {
+			needed = append(needed, event.Kind)
+		}
+	}
+	assert.Equal(t, []histories.Kind{histories.FixFile, histories.Start}, needed)
+}

@@ -12,6 +12,8 @@
 //  3. Carry out the events of [Recovery], wait until all is quiet, and call [Checker.End].
 package histories
 
+import "slices"
+
 // History is a service and what happens to it.
 type History struct {
 	Shape  Shape
@@ -122,4 +124,11 @@ func Recovery() []Event {
 		events = append(events, Event{Kind: kind, Wait: NoWait})
 	}
 	return events
+}
+
+// Needs reports whether an event of [Recovery] can have an effect after the history. A test may skip the others.
+func (h History) Needs(correction Kind) bool {
+	return slices.ContainsFunc(allOdds, func(o odds) bool {
+		return o.kind == correction && slices.ContainsFunc(h.Events, func(e Event) bool { return e.Kind == o.ends })
+	})
 }
