@@ -1,10 +1,7 @@
 package rolloutstate
 
 import (
-	"bytes"
 	"slices"
-
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 // Desire returns the record after the chart has rendered a revision. A rejection ends when the template changes.
@@ -114,38 +111,5 @@ func (r Record) Recover(o Observation, gated bool, history []Revision) Record {
 	if len(found) > 0 {
 		r.Stable = &found[0]
 	}
-	return r
-}
-
-// MoveTo returns the record of a service that was restored into another namespace. The namespace appears in a label of
-// the pods and in the DNS name of their peers, so the templates change and get new names.
-func (r Record) MoveTo(namespace, service string) Record {
-	if r.Namespace == namespace {
-		return r
-	}
-	places := func(namespace string) [][]byte {
-		instance := datapower.Labels(namespace, service)[datapower.InstanceLabel]
-		return [][]byte{
-			[]byte(`"` + datapower.InstanceLabel + `":"` + instance + `"`),
-			[]byte(`"` + service + "-headless." + namespace + `.svc"`),
-		}
-	}
-	move := func(old Revision) *Revision {
-		template := []byte(old.Template)
-		for i, text := range places(r.Namespace) {
-			template = bytes.ReplaceAll(template, text, places(namespace)[i])
-		}
-		moved := NewRevision(template)
-		moved.Spec, moved.Mistakes = old.Spec, old.Mistakes
-		return &moved
-	}
-	if r.Stable != nil {
-		r.Stable = move(*r.Stable)
-	}
-	if r.Previous != nil {
-		r.Previous = move(*r.Previous)
-	}
-	r.Desired = *move(r.Desired)
-	r.Namespace, r.StatefulSet = namespace, nil
 	return r
 }

@@ -48,6 +48,9 @@ func awaitBaseline(state State, step Step) Step {
 
 // discard adds the deletion of a pod that will never get traffic to a step. The pod returns with the stable revision.
 func discard(state State, step Step) Step {
+	if rolloutstate.OnHold(state.Set) && state.Set.Status.CurrentRevision != state.Plan.Stable {
+		return step // The StatefulSet was restored from a backup, and the helm-operator has not corrected it yet.
+	}
 	names := state.Plan.Discards(state.Set.Status.UpdateRevision, rolloutstate.PodsOf(state.Pods))
 	for _, pod := range state.Pods {
 		if !slices.Contains(names, pod.Name) {

@@ -154,14 +154,17 @@ func TestFindingsAreConditionsAndAnErrorChangesNothing(t *testing.T) {
 	assert.Equal(t, "1", s.Field("statefulset/gw", ".metadata.generation"))
 }
 
-func TestHibernationKeepsTheMonitorsSettingsAndNoRevision(t *testing.T) {
+func TestHibernationKeepsTheMonitorsSettingsAndTheStableRevision(t *testing.T) {
 	t.Parallel()
 	s := running(t, "hibernated-monitor")
 	objects := revisionOf(s, "gw-0")
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":7000}}`)
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/hibernate=true")
 	s.Gone("pod/gw-0")
-	s.Gone(objects...)
+	s.Says("dp/gw", "Deployed", "False Hibernated")
+	for _, object := range objects {
+		assert.NotNil(t, s.Get(object), object)
+	}
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/hibernate-")
 	s.There("pod/gw-0")
 	s.Ready("gw")

@@ -4,10 +4,11 @@ package rollout_test
 
 import (
 	"fmt"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"os"
 	"sync"
 	"testing"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/datapower-operator/datapower-operator/test/env"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -87,9 +89,9 @@ func TestAKnownMistakeDoesNotCostTheOnlyGateway(t *testing.T) {
 
 func TestTheRecordNeverOverwritesAUsersConfigMap(t *testing.T) {
 	t.Parallel()
-	e := shared.In(t, "foreign-record")
-	e.Kubectl("create", "configmap", "gw-rollout-record", "--from-literal=mine=yes")
-	s := create(e, "replicas: 1")
+	s := shared.In(t, "foreign-record")
+	s.Kubectl("create", "configmap", "gw-rollout-record", "--from-literal=mine=yes")
+	s.Apply(env.Service("gw"))
 	s.Says("dp/gw", "ReleaseFailed", "True", "gw-rollout-record", "delete or rename it")
 	assert.Equal(t, `{"mine":"yes"} `, s.Field(record, "{.data} {.binaryData}"))
 }

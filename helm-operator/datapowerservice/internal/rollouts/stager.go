@@ -10,6 +10,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -120,7 +122,7 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 
 // isSettled reports whether a cached StatefulSet belongs to the service, and shows the effect of the last write.
 func isSettled(set *appsv1.StatefulSet, in values.Staging) bool {
-	return set != nil && set.DeletionTimestamp == nil && metav1.IsControlledBy(set, in.Resource) &&
+	return set != nil && set.DeletionTimestamp == nil && apply.OwnerOf(in.Resource).MayWrite(set) == nil &&
 		set.Status.ObservedGeneration == set.Generation && !in.Objects.Outdated(statefulSetKind, set)
 }
 

@@ -52,9 +52,6 @@ func (s *system) helmOperator() {
 		return
 	}
 	s.record = s.record.MoveTo(s.namespace, "gw")
-	if !mustDeploy && s.deployed.namespace != s.namespace {
-		return // The record has no StatefulSet for this namespace.
-	}
 	s.observe()
 	if mustDeploy {
 		s.deployed = desired

@@ -1,0 +1,36 @@
+package rolloutstate
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+)
+
+// MoveTo returns the record of a service that was restored into another namespace. The namespace appears in a label of
+// the pods and in the DNS name of their peers, so the templates change and get new names.
+func (r Record) MoveTo(namespace, service string) Record {
+	if r.Namespace == namespace {
+		return r
+	}
+	label := func(namespace string) string {
+		instance := datapower.Labels(namespace, service)[datapower.InstanceLabel]
+		return fmt.Sprintf("%q:%q", datapower.InstanceLabel, instance)
+	}
+	peers := func(namespace string) string { return fmt.Sprintf(`"%s-headless.%s.svc"`, service, namespace) }
+	field := func(namespace string) string { return fmt.Sprintf(`"namespace":%q`, namespace) }
+	inTemplate := strings.NewReplacer(label(r.Namespace), label(namespace), peers(r.Namespace), peers(namespace))
+	inSet := strings.NewReplacer(label(r.Namespace), label(namespace), field(r.Namespace), field(namespace))
+
+	move := func(old *Revision) *Revision {
+		if old == nil {
+			return nil
+		}
+		moved := NewRevision([]byte(inTemplate.Replace(string(old.Template))))
+		moved.Spec, moved.Mistakes = old.Spec, old.Mistakes
+		return &moved
+	}
+	r.Desired, r.Stable, r.Previous = *move(&r.Desired), move(r.Stable), move(r.Previous)
+	r.Namespace, r.StatefulSet = namespace, []byte(inSet.Replace(string(r.StatefulSet)))
+	return r
+}
