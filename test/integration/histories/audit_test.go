@@ -36,9 +36,14 @@ func (r request) deletesPod() bool {
 	return r.Verb == "delete" && r.ObjectRef.Resource == "pods" && r.ResponseStatus.Code < http.StatusMultipleChoices
 }
 
-// auditLog follows the API server's audit log. The log grows to hundreds of megabytes, so each line is read only once.
+// auditRotation makes the API server begin a new audit log every 2 MB. A long run then fills no disk, and a short run
+// also tests that the reader follows a rotation.
+var auditRotation = []string{"--audit-log-maxsize=2", "--audit-log-maxbackup=1"}
+
+// auditLog follows the API server's audit log, and reads each line only once.
 type auditLog struct {
 	mutex  sync.Mutex
+	file   *os.File
 	reader *bufio.Reader
 	// line is the beginning of a line that the API server is still writing.
 	line []byte
@@ -47,22 +52,44 @@ type auditLog struct {
 }
 
 func openAuditLog(t *testing.T, path string) *auditLog {
+	a := &auditLog{operatorWrites: map[string][]request{}, podDeletions: map[string][]request{}}
+	a.open(t, path)
+	t.Cleanup(func() { _ = a.file.Close() })
+	return a
+}
+
+func (a *auditLog) open(t testing.TB, path string) {
 	file, err := os.Open(path)
 	require.NoError(t, err)
-	t.Cleanup(func() { _ = file.Close() })
-	return &auditLog{
-		reader: bufio.NewReader(file), operatorWrites: map[string][]request{}, podDeletions: map[string][]request{},
-	}
+	a.file, a.reader = file, bufio.NewReader(file)
 }
 
 // of returns the operator's writes and everybody's deletions of pods in a namespace, the oldest first.
 func (a *auditLog) of(t testing.TB, namespace string) (operatorWrites, podDeletions []request) {
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
+	if old := a.file; a.rotated(t) {
+		a.readNewLines(t)
+		a.open(t, old.Name())
+		require.NoError(t, old.Close())
+	}
+	a.readNewLines(t)
+	return a.operatorWrites[namespace], a.podDeletions[namespace]
+}
+
+// rotated reports whether the API server has finished the open file and begun a new one.
+func (a *auditLog) rotated(t testing.TB) bool {
+	opened, err := a.file.Stat()
+	require.NoError(t, err)
+	newest, err := os.Stat(a.file.Name())
+	return err == nil && !os.SameFile(opened, newest)
+}
+
+func (a *auditLog) readNewLines(t testing.TB) {
 	for {
 		part, err := a.reader.ReadBytes('\n')
 		if a.line = append(a.line, part...); err != nil {
-			return a.operatorWrites[namespace], a.podDeletions[namespace]
+			return
 		}
 		var r request
 		err, a.line = json.Unmarshal(a.line, &r), a.line[:0]

@@ -85,6 +85,7 @@ func (r *run) play() {
 	r.waitFor(func() bool { return r.checker.Converged() || r.idleFor(patience) })
 	require.True(r, r.checker.Converged(), "the service of the history %s did not start: %q", r.history, r.trace)
 	r.wait(histories.UntilQuiet)
+	require.Positive(r, r.writes, "the audit log shows no write of the operator, so the test cannot judge the operator")
 	for _, event := range r.history.Events {
 		if r.failed() {
 			return

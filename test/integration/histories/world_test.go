@@ -53,7 +53,8 @@ func newWorld(t *testing.T, release string) *world {
 		t.Setenv("DATAPOWER_BIN", filepath.Join(source, "bin"))
 		w.watchesFile = filepath.Join(source, "watches.yaml")
 	}
-	w.env = env.New(t, cluster.Options{Nodes: 6, AuditLog: true}, filepath.Join(source, "config", "crd", "bases"))
+	options := cluster.Options{Nodes: 6, AuditLog: true, APIServerArgs: auditRotation}
+	w.env = env.New(t, options, filepath.Join(source, "config", "crd", "bases"))
 	w.fleet = fleettest.Start(t, w.env.Config, gateway.FleetOptions{})
 	w.audit = openAuditLog(t, w.env.Cluster.AuditLogPath())
 	w.operatorKubeconfig = w.env.KubeconfigFor(operatorUser)
