@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -47,11 +48,8 @@ func unmanagedFields(live *unstructured.Unstructured, patterns []string) ([]fiel
 		if err := set.FromJSON(bytes.NewReader(mf.FieldsV1.GetRawBytes())); err != nil {
 			return nil, fmt.Errorf("read managed fields of %s: %w", mf.Manager, err)
 		}
-		if mf.Subresource == "" && pruned(mf.Manager, patterns) {
-			unmanaged = unmanaged.Union(set)
-		} else {
-			others = others.Union(set)
-		}
+		own := prunedPart(mf, set, patterns)
+		unmanaged, others = unmanaged.Union(own), others.Union(set.Difference(own))
 	}
 	var out []fieldpath.Path
 	outermost := fieldpath.NewSet()
@@ -65,6 +63,26 @@ func unmanagedFields(live *unstructured.Unstructured, patterns []string) ([]fiel
 		}
 	})
 	return out, nil
+}
+
+var (
+	managedByLabel = fieldpath.MakePathOrDie("metadata", "labels", "app.kubernetes.io/managed-by")
+	podTemplate    = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "template"))
+)
+
+// prunedPart returns the fields of one manager that are removed unless another manager owns them too.
+//
+// A tool that restores an object from a backup becomes a manager of all its fields, including our labels. Its fields in
+// a pod template are pruned. Otherwise nothing could ever be removed from the template, and a rollback would keep
+// what the rejected revision added.
+func prunedPart(mf metav1.ManagedFieldsEntry, set *fieldpath.Set, patterns []string) *fieldpath.Set {
+	switch {
+	case mf.Subresource == "" && pruned(mf.Manager, patterns):
+		return set
+	case mf.Manager != FieldManager && set.Has(managedByLabel):
+		return set.Difference(set.RecursiveDifference(podTemplate))
+	}
+	return fieldpath.NewSet()
 }
 
 // isInside reports whether the set contains a parent of p.

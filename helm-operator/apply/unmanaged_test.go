@@ -38,6 +38,10 @@ func TestWhatOnlyPrunedManagersOwnIsUnmanaged(t *testing.T) {
 		"the scale that kubectl set":           {[]metav1.ManagedFieldsEntry{fields("kubectl", "scale", `{"f:spec":{"f:replicas":{}}}`)}, nil},
 		"a rollout restart":                    {[]metav1.ManagedFieldsEntry{fields("kubectl-rollout", "", `{"f:spec":{"f:template":{"f:metadata":{"f:annotations":{"f:r":{}}}}}}`)}, nil},
 		"an entry without fields":              {[]metav1.ManagedFieldsEntry{{Manager: "kubectl-edit"}}, nil},
+		"what a restore put into the pod template": {[]metav1.ManagedFieldsEntry{fields("velero-server", "",
+			`{"f:metadata":{"f:labels":{"f:app.kubernetes.io/managed-by":{}}},`+
+				`"f:spec":{"f:replicas":{},"f:template":{"f:spec":{"f:nodeSelector":{}}}}}`),
+		}, []string{".spec.template.spec.nodeSelector"}},
 		"a field below which a controller has one": {[]metav1.ManagedFieldsEntry{
 			fields("kubectl-edit", "", `{"f:spec":{"f:strategy":{".":{},"f:type":{}}}}`),
 			fields("controller", "", `{"f:spec":{"f:strategy":{"f:rollingUpdate":{".":{},"f:maxSurge":{}}}}}`),
