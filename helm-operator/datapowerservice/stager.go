@@ -37,6 +37,12 @@ func (s services) Mistakes(cr metav1.Object) []rolloutstate.Mistake {
 }
 
 func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
+	return SealKey(ctx, cr, cluster)
+}
+
+// SealKey returns the key with which the operator seals the objects of a service. It is empty until the operator has
+// generated the service's hash key.
+func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
 	content, err := cluster.Content(ctx, reference("Secret", hashKeyOf(cr.GetName()).Name), cr.GetNamespace())
 	if content == nil {
 		return "", err

@@ -53,12 +53,16 @@ type knownObject struct {
 	rendered        string
 	fingerprint     string
 	resourceVersion string
+	generation      int64
 	// observed is true once the cache has shown the object. An observed object that is missing now was deleted.
 	observed bool
 }
 
 func (k *known) remember(ref apply.Ref, rendered string, m *metav1.PartialObjectMetadata) {
-	k.objects[ref] = knownObject{uid: m.UID, rendered: rendered, fingerprint: apply.Fingerprint(m), resourceVersion: m.ResourceVersion}
+	k.objects[ref] = knownObject{
+		uid: m.UID, rendered: rendered, fingerprint: apply.Fingerprint(m),
+		resourceVersion: m.ResourceVersion, generation: m.Generation,
+	}
 }
 
 // prune records that an object was deleted.

@@ -1,11 +1,18 @@
 package reconciler
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
@@ -22,7 +29,11 @@ func (q *request) staging(ctx context.Context) values.Staging {
 	}
 	return values.Staging{
 		Resource: q.cr, Cluster: q.known.references, Objects: rendered{request: q, now: now},
-		Exists: q.existenceCheck(ctx),
+		Exists: q.existenceCheck(ctx), Deployed: meta.IsStatusConditionTrue(q.status.Conditions, status.Deployed),
+		Unedited: func(kind schema.GroupKind, object metav1.Object) bool {
+			last := q.known.objects[apply.Ref{GroupKind: kind, Name: object.GetName()}]
+			return last.uid == object.GetUID() && last.generation == object.GetGeneration()
+		},
 	}
 }
 
@@ -35,8 +46,8 @@ func (q *request) convergeAndAdvance(ctx context.Context) error {
 	return errors.Join(err, q.advance(ctx))
 }
 
-// advance applies the next stage of the workload, if there is one. A refusal is left to a full deployment, which
-// reports it and retries with a backoff.
+// advance applies the next stage of the workload, if there is one. After a refusal, the chart is deployed again,
+// so that the conditions report the refusal. While the inputs are invalid, only an event reports it.
 func (q *request) advance(ctx context.Context) error {
 	workload, err := q.stager.Advance(ctx, q.staging(ctx))
 	if workload != nil {
@@ -49,8 +60,11 @@ func (q *request) advance(ctx context.Context) error {
 		return err
 	}
 	if q.known.inputs != "" && q.known.inputs != mustRender {
-		q.log.Info("Deploying again, because the next stage of the workload was not applied", "cause", err.Error())
 		q.known.inputs, q.requeue = mustRender, conflictRetry
+	}
+	if apply.Refused(err) {
+		q.requeue = cmp.Or(q.requeue, slowestRetry)
+		q.warn("RolloutStepRefused", "the API server refused the next step of the rollout: "+err.Error())
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -62,21 +63,12 @@ func (q *request) write(ctx context.Context, now current, result render.Result, 
 			return nil, err
 		}
 	}
-	if err := commit(ctx); err != nil {
-		return nil, err
-	}
 	if which == all && len(plans) > 0 {
 		q.known.inputs = "" // until all objects are written
 	}
-	var changes []apply.Change
-	for _, plan := range plans {
-		change, err := w.Apply(ctx, plan)
-		if err != nil {
-			return changes, err
-		}
-		q.known.written = q.clock.Now()
-		q.known.remember(plan.Ref, rendered[plan.Ref], change.Metadata)
-		changes = append(changes, change)
+	changes, err := q.applyPlans(ctx, w, plans, rendered, commit)
+	if err != nil {
+		return changes, err
 	}
 	if which == all {
 		pruned, err := q.prune(ctx, w, now, func(ref apply.Ref) bool { return rendered[ref] != "" || ref.Kind == secretGVK.Kind })
@@ -86,6 +78,29 @@ func (q *request) write(ctx context.Context, now current, result render.Result, 
 		}
 	}
 	return slices.DeleteFunc(changes, func(c apply.Change) bool { return c.Verb == apply.Unchanged }), nil
+}
+
+// applyPlans applies checked objects. It calls commit after all objects except the workloads have been written, so that
+// a rollout never begins without the objects that its pods need.
+func (q *request) applyPlans(
+	ctx context.Context, w apply.Writer, plans []apply.Plan, rendered map[apply.Ref]string,
+	commit func(context.Context) error,
+) ([]apply.Change, error) {
+	commitOnce := sync.OnceValue(func() error { return commit(ctx) })
+	var changes []apply.Change
+	for _, plan := range plans {
+		if isWorkload(plan.Ref.Group) && commitOnce() != nil {
+			break
+		}
+		change, err := w.Apply(ctx, plan)
+		if err != nil {
+			return changes, err
+		}
+		q.known.written = q.clock.Now()
+		q.known.remember(plan.Ref, rendered[plan.Ref], change.Metadata)
+		changes = append(changes, change)
+	}
+	return changes, commitOnce()
 }
 
 // check returns plans for the objects that may differ from the rendered ones, and the digests of all rendered objects.
@@ -133,8 +148,10 @@ func workloadsLast(objects []*unstructured.Unstructured) []*unstructured.Unstruc
 	return objects
 }
 
+func isWorkload(group string) bool { return group == "apps" || group == "batch" }
+
 func workload(u *unstructured.Unstructured) int {
-	if g := u.GroupVersionKind().Group; g == "apps" || g == "batch" {
+	if isWorkload(u.GroupVersionKind().Group) {
 		return 1
 	}
 	return 0

@@ -50,9 +50,11 @@ func isPaused(r Record, o Observation) bool { return o.Paused && !r.Policy.Manua
 
 // addedMistake returns the message of the first mistake that the desired revision has and the stable one has not.
 func addedMistake(r Record) string {
+	if r.Stable == nil || len(r.Stable.Spec) == 0 {
+		return "" // The mistakes of a revision that was recovered from running pods are unknown.
+	}
 	for _, mistake := range r.Desired.Mistakes {
-		isSame := func(other Mistake) bool { return other.ID == mistake.ID }
-		if r.Stable != nil && !slices.ContainsFunc(r.Stable.Mistakes, isSame) {
+		if !slices.ContainsFunc(r.Stable.Mistakes, func(other Mistake) bool { return other.ID == mistake.ID }) {
 			return mistake.Message
 		}
 	}

@@ -34,7 +34,7 @@ type Set struct {
 	Replicas int32
 	// Current and Update are status.currentRevision and status.updateRevision.
 	Current, Update string
-	// InSync is true if the status describes the last write to the StatefulSet.
+	// InSync is true if the status describes the operator's last write, and nobody has edited the spec since.
 	InSync bool
 }
 
@@ -43,7 +43,7 @@ type Pod struct {
 	// Name is the name of the pod, and Revision is the name of its revision.
 	Name, Revision     string
 	Ready, Terminating bool
-	// GateClosed is true if the pod waits for its readiness gate.
+	// GateClosed is true if the pod waits for its readiness gate. Only the sidecar's cache has this information.
 	GateClosed bool
 }
 

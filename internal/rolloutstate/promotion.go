@@ -108,8 +108,12 @@ func (r Record) Recover(o Observation, gated bool, history []Revision) Record {
 	if gated {
 		slices.Reverse(found)
 	}
-	if len(found) > 0 {
-		r.Stable = &found[0]
+	if len(found) == 0 {
+		return r
+	}
+	r.Stable = &found[0]
+	if at := slices.IndexFunc(history, r.Stable.same); at > 0 {
+		r.Previous = &history[at-1]
 	}
 	return r
 }

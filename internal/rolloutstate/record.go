@@ -84,7 +84,7 @@ type Record struct {
 	Desired Revision `json:"desired"`
 	// Stable is the newest revision that was promoted. It is nil until a first gateway has become ready.
 	Stable *Revision `json:"stable,omitempty"`
-	// Previous is the revision that was stable before Stable, or nil. Only rollout undo uses it.
+	// Previous is the revision that was stable before Stable, or nil. Its ConfigMaps are kept for rollout undo.
 	Previous *Revision `json:"previous,omitempty"`
 	// Rejection is the verdict against Desired. The record keeps it, because a restore loses the DataPowerRollouts.
 	Rejection Verdict `json:"rejection,omitzero"`
@@ -125,13 +125,19 @@ func DecodeRecord(data []byte) (Record, error) {
 	return record, nil
 }
 
-// ReadRecord reads the record of a service for display. It does not check the seal, which needs the service's hash key.
-// The error wraps the API server's NotFound if the operator has not written a record.
-func ReadRecord(ctx context.Context, reader client.Reader, service client.ObjectKey) (Record, error) {
+// ErrNotSealed is returned for a record that the operator did not write.
+var ErrNotSealed = errors.New("the rollout record has no valid seal")
+
+// ReadRecord reads the record of a service. It checks the seal unless sealKey is empty. The error wraps the API
+// server's NotFound if the operator has not written a record.
+func ReadRecord(ctx context.Context, reader client.Reader, service client.ObjectKey, sealKey string) (Record, error) {
 	stored := &corev1.ConfigMap{}
 	key := client.ObjectKey{Namespace: service.Namespace, Name: RecordName(service.Name)}
 	if err := reader.Get(ctx, key, stored); err != nil {
 		return Record{}, fmt.Errorf("read ConfigMap %s: %w", key, err)
+	}
+	if sealKey != "" && !IsSealed(stored, service.Name, sealKey) {
+		return Record{}, ErrNotSealed
 	}
 	return DecodeRecord(stored.BinaryData[RecordKey])
 }

@@ -67,6 +67,7 @@ func TestARejectionEndsWithOtherSettingsOrPorts(t *testing.T) {
 
 func TestOnlyANewMistakeBlocksTheOnlyGateway(t *testing.T) {
 	stable, desired := named("a"), named("b")
+	stable.Spec = []byte("{}")
 	stable.Mistakes = []Mistake{{ID: "old", Message: "line 1"}}
 	desired.Mistakes = []Mistake{{ID: "old", Message: "line 2"}}
 	record := Record{Stable: &stable, Desired: desired, Policy: Policy{Gate: &v1beta3.RolloutGate{}, Operated: true}}

@@ -90,7 +90,7 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 // open opens the readiness gates of the admitted pods, even before their containers are ready.
 func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, memory *GateMemory) error {
 	for _, pod := range g.Pods {
-		if !gateClosed(pod) || !plan.Admits(podRevision(pod), rolloutstate.NextRevision(g.Set)) {
+		if !gatewaypod.GateClosed(pod) || !plan.Admits(podRevision(pod), rolloutstate.NextRevision(g.Set)) {
 			continue
 		}
 		memory.changed = true
@@ -130,7 +130,7 @@ func (r *Roller) verify(
 	case result.passed:
 		memory.verified = t.reading.problem.Reason == "" && len(t.reading.down) == 0
 		return 0, r.record(ctx, current, rolloutstate.Verdict{Passed: true})
-	case result.clean != "" && !gateClosed(pod): // A gateway that already serves keeps its traffic while it is healthy.
+	case result.clean != "" && !gatewaypod.GateClosed(pod): // A gateway that already serves keeps its traffic while it is healthy.
 		return result.wait, nil
 	case result.wait > 0:
 		return result.wait, r.setCondition(ctx, pod, corev1.PodCondition{

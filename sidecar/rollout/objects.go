@@ -52,7 +52,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 	old := oldGateways(g)
 	updated, problem := g.Connect(ctx, pod)
 	if problem.Reason != "" {
-		return reading{problem: problem, lost: gateClosed(pod) && manageable(ctx, g, old)}
+		return reading{problem: problem, lost: gatewaypod.GateClosed(pod) && manageable(ctx, g, old)}
 	}
 	defer updated.Close()
 	check := objectstatus.Check{Updated: updated, Only: only, Declared: r.declared(ctx, g, pod)}
@@ -65,7 +65,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 	}
 	for _, other := range old[:min(len(old), maxBaselines)] {
 		baseline, problem := g.Connect(ctx, other)
-		if problem.Passing && gateClosed(pod) {
+		if problem.Passing && gatewaypod.GateClosed(pod) {
 			return reading{problem: problem}
 		}
 		if problem.Reason != "" {
@@ -78,7 +78,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 			continue
 		}
 		found := readingOf(ctx, g, down, err)
-		if err == nil && gateClosed(pod) {
+		if err == nil && gatewaypod.GateClosed(pod) {
 			found.closedPorts = objectstatus.PortCheck{
 				Updated: updated, Old: baseline, Ports: policy.Ports, Ignore: check.Ignore,
 			}.Run(ctx)
@@ -89,7 +89,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 	check.Old = nil
 	down, err := check.Run(ctx)
 	found := readingOf(ctx, g, down, err)
-	found.uncompared = len(down) > 0 && len(old) > 0 && gateClosed(pod) && !manageable(ctx, g, old)
+	found.uncompared = len(down) > 0 && len(old) > 0 && gatewaypod.GateClosed(pod) && !manageable(ctx, g, old)
 	return found
 }
 

@@ -135,7 +135,7 @@ func (r *Roller) RestartUnready(
 		return false, wait, nil
 	}
 	// The rollout gate rejects such a pod's revision. A restart would begin its timeout again.
-	if gateClosed(pod) || !mayEnd(pod) {
+	if gatewaypod.GateClosed(pod) || !mayEnd(pod) {
 		return false, keptTime, nil
 	}
 	// When the cache is behind, the events of the changed pods follow.

@@ -113,7 +113,8 @@ func (r *Roller) Current(
 	}
 	current = &history[0]
 	unfinished := func(pod *corev1.Pod) bool {
-		return inspection.Outdated(set, pod) || (gateClosed(pod) && podRevision(pod) != rolloutstate.PlanOf(set).Stable)
+		isUnverified := gatewaypod.GateClosed(pod) && podRevision(pod) != rolloutstate.PlanOf(set).Stable
+		return isUnverified || inspection.Outdated(set, pod)
 	}
 	return current, slices.ContainsFunc(pods, unfinished) || !current.Status.WorkComplete, nil
 }
@@ -240,7 +241,8 @@ func (r *Roller) plan(
 	ctx context.Context, service *v1beta3.DataPowerService, current *v1beta1.DataPowerRollout, state State,
 ) (step Step, err error) {
 	state.Plan, state.Accepted = rolloutstate.PlanOf(state.Set), rolloutstate.Accepted(service, current.Name)
-	if state.Verdict = state.Plan.Verdict; state.Plan.Hash == "" && service.Spec.RolloutGate != nil {
+	state.Verdict = state.Plan.Verdict
+	if state.Plan.Hash == "" && service.Spec.RolloutGate != nil {
 		state.Plan.State = rolloutstate.Paused // No canary can be promoted until the helm-operator has written a plan.
 	}
 	if state.Unknown != "" && state.MayMendAccess {

@@ -128,12 +128,6 @@ func oldGateways(g Gateways) []*corev1.Pod {
 	})
 }
 
-// gateClosed reports whether a pod waits for the rollout gate.
-func gateClosed(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil && gatewaypod.Condition(pod, datapower.PodConditionRolloutGate).Status != corev1.ConditionTrue &&
-		slices.Contains(pod.Spec.ReadinessGates, corev1.PodReadinessGate{ConditionType: datapower.PodConditionRolloutGate})
-}
-
 func containersReady(pod *corev1.Pod) bool {
 	return gatewaypod.Condition(pod, corev1.ContainersReady).Status == corev1.ConditionTrue
 }

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 )
 
@@ -21,8 +23,8 @@ type Staged interface {
 type Stager interface {
 	// Load reads what the stager has stored. It runs first in each reconcile, also for a hibernating resource.
 	Load(ctx context.Context, in Staging) error
-	// Stage returns the objects to apply instead of the rendered ones. The reconciler calls commit after it has checked
-	// the objects, and before it applies them. isRepair is true if the objects were rendered from earlier values.
+	// Stage returns the objects to apply instead of the rendered ones. The reconciler calls commit just before it
+	// applies the workload. isRepair is true if the objects were rendered from earlier values.
 	Stage(ctx context.Context, in Staging, rendered []*unstructured.Unstructured, isRepair bool) (
 		staged []*unstructured.Unstructured, commit func(context.Context) error, err error)
 	// Advance returns the workload if it must be applied again, and nil otherwise. It needs no rendering, so it also
@@ -38,4 +40,8 @@ type Staging struct {
 	Cluster  Cluster
 	Objects  Objects
 	Exists   ExistenceCheck
+	// Deployed is true if the chart is deployed. The reconciler then repairs drift by itself.
+	Deployed bool
+	// Unedited reports whether an object still has the spec that the reconciler wrote or checked last.
+	Unedited func(kind schema.GroupKind, object metav1.Object) bool
 }

@@ -18,7 +18,8 @@ const record = "configmap/gw-rollout-record"
 
 func (s *service) record() rolloutstate.Record {
 	s.Helper()
-	found, err := rolloutstate.ReadRecord(s.Context(), s.Kube, client.ObjectKey{Namespace: s.Namespace, Name: "gw"})
+	key := client.ObjectKey{Namespace: s.Namespace, Name: "gw"}
+	found, err := rolloutstate.ReadRecord(s.Context(), s.Kube, key, "")
 	require.NoError(s, err)
 	return found
 }
@@ -70,6 +71,11 @@ func TestARejectionOutlastsTheStatefulSetAndTheRecordsConfigMap(t *testing.T) {
 	s.promotes(good)
 	s.Delete(record)
 	s.There(record)
+	for range 3 { // Kubernetes may observe the edited template before the operator restores it.
+		s.Kubectl("rollout", "undo", "statefulset/gw")
+		s.Becomes("statefulset/gw", updateRevision, bad)
+	}
+	assert.True(t, s.record().HasCandidate())
 	s.orphanStatefulSet()
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")
 	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1"))

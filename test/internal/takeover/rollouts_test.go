@@ -62,7 +62,8 @@ func podsInRollouts(r release) map[string]string {
 func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 	for _, name := range inRollouts(r) {
 		e.Eventually("the record of "+name+" has the revision of its pods", func() bool {
-			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, client.ObjectKey{Namespace: e.Namespace, Name: name})
+			key := client.ObjectKey{Namespace: e.Namespace, Name: name}
+			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, key, "")
 			return err == nil && record.HasCandidate() && record.Stable.Name == e.Field("pod/"+name+"-0", podRevision)
 		})
 	}

@@ -131,7 +131,7 @@ func progressOf(r revisions) progress {
 		}
 	}
 	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
-	outdated := r.set.Status.UpdatedReplicas < r.set.Status.Replicas && !rolloutstate.Manual(r.service)
+	outdated := r.set.Status.UpdatedReplicas < r.set.Status.Replicas && !r.manual()
 	switch problem := r.holds(datapower.ConditionError); {
 	case outdated && rolloutstate.PauseRequested(r.service):
 		p.state, p.reason = stateStopped, "Paused: go on with kubectl datapower rollout resume"

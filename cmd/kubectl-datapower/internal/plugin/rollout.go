@@ -49,7 +49,7 @@ func newRollout(o Options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if rolloutstate.Manual(r.service) {
+			if r.manual() {
 				return fmt.Errorf("%w: spec.updateStrategy.mode of %s/%s is manual: set its partition instead", ErrNotPausable,
 					c.Namespace, name)
 			}
@@ -124,6 +124,11 @@ func rolloutsOf(ctx context.Context, c Clients, service *v1beta3.DataPowerServic
 
 // numberOf returns the number of the rollout's revision, 0 for none.
 func numberOf(r v1beta1.DataPowerRollout) int64 { return rolloutstate.Number(&r) }
+
+// manual reports whether the user sets the partition, in the spec or through the operator's chart values.
+func (r revisions) manual() bool {
+	return rolloutstate.Manual(r.service) || rolloutstate.PlanOf(r.set).Policy.Manual
+}
 
 func (r revisions) byKubernetes() bool {
 	plan := rolloutstate.PlanOf(r.set)

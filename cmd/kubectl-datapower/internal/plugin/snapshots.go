@@ -59,7 +59,7 @@ func (h history) desiredSnapshot(ctx context.Context, c Clients) (*revision.Snap
 
 // edited reports whether a ConfigMap has content that is not deployed yet. Such an edit changes no generation.
 func (r revisions) edited(ctx context.Context, c Clients) (bool, error) {
-	h, err := readHistory(ctx, c, r)
+	h, err := readHistory(ctx, c, r, "")
 	return h.inputsEdited, err
 }
 

@@ -95,7 +95,14 @@ func planUndo(ctx context.Context, c Clients, name string, number int64) (*undo,
 		return nil, err
 	}
 	u := &undo{after: r.service}
-	if u.history, err = readHistory(ctx, c, r); err != nil {
+	sealKey, err := sealKeyOf(ctx, c, r.service)
+	if apierrors.IsForbidden(err) {
+		u.notes = append(u.notes, "You may not read the service's hash key, so the earlier spec was not verified. "+
+			"Read the difference carefully.")
+	} else if err != nil {
+		return nil, err
+	}
+	if u.history, err = readHistory(ctx, c, r, sealKey); err != nil {
 		return nil, err
 	}
 	if u.target, err = u.findTarget(number); err != nil {

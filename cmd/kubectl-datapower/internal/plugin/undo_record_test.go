@@ -143,6 +143,12 @@ func assertUndone(t *testing.T, u *terminal, edits ...string) {
 	assert.JSONEq(t, string(mustJSON(t, specWith(t, edits...))), string(mustJSON(t, serviceOf(t, u).Spec)))
 }
 
+func TestUndoRefusesARecordThatTheOperatorDidNotSeal(t *testing.T) {
+	key := &corev1.Secret{ObjectMeta: ownedByService("gw-hash-key"), Data: map[string][]byte{"key": []byte("secret")}}
+	u := newShop(t).editConfigMap().terminal(key)
+	require.ErrorIs(t, u.run("rollout", "undo", "gw", "--yes"), rolloutstate.ErrNotSealed)
+}
+
 func TestUndoChoosesTheRevisionAndSaysWhetherGatewaysAreReplaced(t *testing.T) {
 	const two, three = "image: two", "image: three"
 	second := func() *recordedShop { return newShop(t).deploy(two).promote() }

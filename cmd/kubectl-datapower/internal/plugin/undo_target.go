@@ -6,7 +6,12 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -24,9 +29,18 @@ type history struct {
 	inputsEdited bool
 }
 
-func readHistory(ctx context.Context, c Clients, r revisions) (history, error) {
+// sealKeyOf returns the key that has sealed the record of a service. It is empty if the key does not exist.
+func sealKeyOf(ctx context.Context, c Clients, service client.Object) (string, error) {
+	return datapowerservice.SealKey(ctx, service, references.NewReader(c.Objects, c.Objects))
+}
+
+// readHistory checks the seal of the record unless sealKey is empty.
+func readHistory(ctx context.Context, c Clients, r revisions, sealKey string) (history, error) {
 	h := history{revisions: r}
-	switch record, err := rolloutstate.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(r.service)); {
+	switch record, err := rolloutstate.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(r.service), sealKey); {
+	case errors.Is(err, rolloutstate.ErrNotSealed):
+		return h, fmt.Errorf("ConfigMap %s: %w: wait until the operator has restored it, or edit the DataPowerService",
+			rolloutstate.RecordName(r.service.Name), err)
 	case err == nil:
 		h.record = &record
 	case !unavailable(err):
@@ -55,7 +69,7 @@ type undoTarget struct {
 
 // findTarget returns the revision with a number of rollout history, or for 0 the revision before the last change.
 func (h history) findTarget(number int64) (undoTarget, error) {
-	if number == 0 && h.record != nil {
+	if number == 0 && h.record != nil && !h.predatesRecord() {
 		return h.targetInRecord()
 	}
 	for i := range h.rollouts {
@@ -78,6 +92,16 @@ func (h history) selects(number int64, rollout *v1beta1.DataPowerRollout) bool {
 		return numberOf(*rollout) == number
 	}
 	return rollout.Status.WorkComplete && (rollout != h.current() || h.undeployed())
+}
+
+// predatesRecord reports whether the last change was complete before the operator kept a record. The DataPowerRollouts
+// then know better which revision came before.
+func (h history) predatesRecord() bool {
+	isRecovered := h.record.Previous == nil || len(h.record.Previous.Spec) == 0
+	hasEarlier := slices.ContainsFunc(h.rollouts, func(rollout v1beta1.DataPowerRollout) bool {
+		return rollout.Status.WorkComplete && rollout.Name != h.record.Desired.Name
+	})
+	return isRecovered && hasEarlier && !h.record.HasCandidate() && !h.undeployed()
 }
 
 func (h history) targetInRecord() (undoTarget, error) {

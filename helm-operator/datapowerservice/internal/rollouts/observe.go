@@ -47,15 +47,18 @@ func (s *Stager) newestSet(ctx context.Context, in values.Staging) (*appsv1.Stat
 
 // observe returns the state of the cluster, and the record that follows from it. set may be nil.
 func (s *Stager) observe(
-	ctx context.Context, cr *unstructured.Unstructured, set *appsv1.StatefulSet,
+	ctx context.Context, in values.Staging, set *appsv1.StatefulSet,
 ) (rolloutstate.Record, rolloutstate.Observation, error) {
-	record, annotations := s.Record(cr), cr.GetAnnotations()
+	cr := in.Resource
+	record, annotations := s.recordFor(cr, set), cr.GetAnnotations()
 	o := rolloutstate.Observation{
 		Paused:   annotations[datapower.PauseRolloutAnnotation] == "true",
 		Accepted: annotations[datapower.AcceptRevisionAnnotation],
 	}
 	if set != nil {
 		o.Set = rolloutstate.SetOf(set)
+		// After an edit such as kubectl rollout undo, the plan no longer says which template the StatefulSet has.
+		o.Set.InSync = o.Set.InSync && in.Unedited(statefulSetKind, set)
 	}
 	o.Replicas = desiredReplicas(record, o.Set)
 	var err error
@@ -148,8 +151,9 @@ func (s *Stager) recoverStable(
 			return record, fmt.Errorf("encode the template of revision %s: %w", stored.Name, err)
 		}
 		revision := rolloutstate.NewRevision(template)
-		revision.Name = stored.Name
-		history = append(history, revision)
+		if revision.Name = stored.Name; fitsClaims(revision, record) {
+			history = append(history, revision)
+		}
 	}
 	gated := record.Policy.Gate != nil
 	if service, err := s.Services.Effective(cr); err == nil && record.StatefulSet == nil {

@@ -56,6 +56,16 @@ func (s *Stager) Forget(name types.NamespacedName) { s.records.Delete(name) }
 // Record returns the record of a service. It is empty before [Stager.Load], and for a new service.
 func (s *Stager) Record(cr metav1.Object) rolloutstate.Record { return s.storedFor(cr).record }
 
+// recordFor returns the record of a service, unless the record is stale. That is the case after a downgrade: an earlier
+// version of the operator has written the StatefulSet without a plan, and has not kept the record up to date.
+func (s *Stager) recordFor(cr metav1.Object, set *appsv1.StatefulSet) rolloutstate.Record {
+	stored := s.storedFor(cr)
+	if set != nil && !stored.current && rolloutstate.PlanOf(set).Hash == "" {
+		return rolloutstate.Record{}
+	}
+	return stored.record
+}
+
 // Stage implements [values.Stager].
 func (s *Stager) Stage(
 	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, isRepair bool,
@@ -73,7 +83,7 @@ func (s *Stager) Stage(
 	if err != nil {
 		return nil, nil, err
 	}
-	record, observed, err := s.observe(ctx, in.Resource, set)
+	record, observed, err := s.observe(ctx, in, set)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -100,10 +110,13 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 	if err != nil || !isSettled(set, in) {
 		return nil, err // The next change of the StatefulSet starts another reconcile.
 	}
-	if s.Record(in.Resource).StatefulSet == nil {
+	if in.Deployed && !in.Unedited(statefulSetKind, set) {
+		return nil, nil // The next reconcile sees the drift, and repairs it.
+	}
+	if s.recordFor(in.Resource, set).StatefulSet == nil {
 		return nil, values.ErrNotStaged
 	}
-	record, observed, err := s.observe(ctx, in.Resource, set)
+	record, observed, err := s.observe(ctx, in, set)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +124,8 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 	saveErr := s.save(ctx, in, record)
 	plan := rolloutstate.Decide(record, observed)
 	isPromotion := plan.Stable != observed.Set.Plan.Stable && plan.Stage == rolloutstate.UseDesired
-	if equality.Semantic.DeepEqual(plan, observed.Set.Plan) || (saveErr != nil && isPromotion) {
+	isUpToDate := observed.Set.InSync && equality.Semantic.DeepEqual(plan, observed.Set.Plan)
+	if isUpToDate || (saveErr != nil && isPromotion) {
 		return nil, saveErr
 	}
 	log.FromContext(ctx).V(1).Info("Advancing the rollout",

@@ -2,7 +2,6 @@ package rollouts
 
 import (
 	"context"
-	"crypto/hmac"
 	"fmt"
 	"reflect"
 
@@ -25,8 +24,9 @@ import (
 // restores a ConfigMap that was changed or deleted. Only one reconcile at a time uses a storedRecord.
 type storedRecord struct {
 	service types.UID
-	loaded  bool
-	record  rolloutstate.Record
+	// loaded is true once the ConfigMap was read or written. current is true once this process has saved the record.
+	loaded, current bool
+	record          rolloutstate.Record
 	// version is the resourceVersion of the ConfigMap that holds exactly this record, and key has sealed it.
 	version, key string
 }
@@ -45,14 +45,6 @@ func (s *Stager) storedFor(cr metav1.Object) *storedRecord {
 
 func recordKey(cr metav1.Object) client.ObjectKey {
 	return client.ObjectKey{Namespace: cr.GetNamespace(), Name: rolloutstate.RecordName(cr.GetName())}
-}
-
-// sealOf returns the proof that the operator wrote a record. A user who may only write ConfigMaps cannot compute it.
-func sealOf(cr metav1.Object, key string, data []byte) string {
-	return revision.Packer{Service: cr.GetName(), Key: []byte(key)}.Seal(revision.Object{
-		Ref:  revision.Ref{Kind: revision.ConfigMap, Name: recordKey(cr).Name},
-		Data: map[string][]byte{rolloutstate.RecordKey: data},
-	})
 }
 
 // cachedVersion returns the resourceVersion of the record's ConfigMap in the cache. It is empty if there is none.
@@ -83,12 +75,11 @@ func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 		return client.IgnoreNotFound(err)
 	}
 	stored.loaded = true
-	data := live.BinaryData[rolloutstate.RecordKey]
-	if !hmac.Equal([]byte(sealOf(cr, key, data)), []byte(live.Annotations[revision.SealAnnotation])) {
+	if !rolloutstate.IsSealed(live, cr.GetName(), key) {
 		log.FromContext(ctx).Info("Ignoring a rollout record without a valid seal", "configMap", live.Name)
 		return nil
 	}
-	record, err := rolloutstate.DecodeRecord(data)
+	record, err := rolloutstate.DecodeRecord(live.BinaryData[rolloutstate.RecordKey])
 	if err != nil {
 		log.FromContext(ctx).Error(err, "Ignoring a rollout record that cannot be read", "configMap", live.Name)
 		return nil
@@ -113,6 +104,7 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 	}
 	isIntact := version != "" && version == stored.version && stored.key == key
 	if isIntact && reflect.DeepEqual(record, stored.record) {
+		stored.current = true
 		return nil
 	}
 	data, err := record.Encode()
@@ -123,13 +115,14 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 	desired.ObjectMeta = metav1.ObjectMeta{
 		Namespace: cr.GetNamespace(), Name: recordKey(cr).Name, ResourceVersion: version,
 		Labels:          datapower.Labels(cr.GetNamespace(), cr.GetName()),
-		Annotations:     map[string]string{revision.SealAnnotation: sealOf(cr, key, data)},
+		Annotations:     map[string]string{revision.SealAnnotation: rolloutstate.Seal(data, cr.GetName(), key)},
 		OwnerReferences: []metav1.OwnerReference{apply.OwnerOf(cr).Reference()},
 	}
 	if err := s.write(ctx, desired); err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", desired.Name, err)
 	}
-	stored.loaded, stored.record, stored.version, stored.key = true, record, desired.ResourceVersion, key
+	stored.loaded, stored.current = true, true
+	stored.record, stored.version, stored.key = record, desired.ResourceVersion, key
 	return nil
 }
 

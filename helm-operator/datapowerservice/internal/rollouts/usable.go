@@ -66,6 +66,16 @@ func (s *Stager) missingForStable(ctx context.Context, record rolloutstate.Recor
 	return "", nil
 }
 
+// fitsClaims reports whether the recorded StatefulSet has the claim templates that a revision mounts.
+func fitsClaims(r rolloutstate.Revision, record rolloutstate.Record) bool {
+	var set appsv1.StatefulSet
+	template, err := r.PodTemplate()
+	if err != nil || json.Unmarshal(record.StatefulSet, &set) != nil {
+		return err == nil // No StatefulSet has been recorded yet.
+	}
+	return missingVolume(&template.Spec, set.Spec.VolumeClaimTemplates) == ""
+}
+
 func missingVolume(pod *corev1.PodSpec, claims []corev1.PersistentVolumeClaim) string {
 	volumes := sets.New[string]()
 	for _, volume := range pod.Volumes {
