@@ -158,9 +158,12 @@ func (r *run) guardExpose() {
 func (r *run) undo() {
 	const setting = "spec.expose, which an earlier edit added,"
 	guarded := r.exposeGuarded && r.files[badFile] != ""
+	before := r.service()
 	if !r.rollout("undo") {
 		return
 	}
+	// The plugin restores the ConfigMaps before the spec, and the operator may deploy the state in between.
+	r.checker.Desire(r.desiredVersion(before))
 	r.exposeGuarded = false
 	if guarded {
 		r.checker.Keep(setting, "set")
