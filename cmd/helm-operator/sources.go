@@ -98,11 +98,12 @@ func cached(configured *config.Config) (map[client.Object]cache.ByObject, func(a
 	// Pods of any Service may be annotated.
 	return nil, func(object any) (any, error) {
 		if pod, ok := object.(*corev1.Pod); ok {
-			report := gatewaypod.Annotations(pod)
+			report, gates := gatewaypod.Annotations(pod), pod.Spec.ReadinessGates
 			if pods.Slim(pod); pod.Labels[datapower.ServiceLabel] == "" {
 				pod.Status = corev1.PodStatus{Phase: pod.Status.Phase}
 			} else {
 				maps.Copy(pod.Annotations, report)
+				pod.Spec.ReadinessGates = gates
 			}
 			return pod, nil
 		}

@@ -74,8 +74,6 @@ func stageOf(r Record, o Observation, state State) Stage {
 		return manualStage(r, o, keep)
 	case state == Verifying && mayCreateCanary(r, o, keep):
 		return UseDesired
-	case state == Blocked && r.Desired.Name == "" && keep == UseStable && mayCreateCanary(r, o, keep):
-		return UseDesired // Kubernetes must name the revision, or the user could not accept it.
 	case state == Paused && r.Policy.Gate == nil && keep == HoldDesired && r.Desired.Name != "":
 		// A StatefulSet that is restored from a backup loses its current revision. Without a gate, the pods that it
 		// creates from the desired template would get traffic.
@@ -119,6 +117,10 @@ func mayCreateCanary(r Record, o Observation, keep Stage) bool {
 	switch {
 	case o.Set == nil || o.Replicas == 0 || anyRuns(o.Pods, r.Desired.Name):
 		return false
+	case r.Stable.Name == "":
+		return false // After a restore, the stable revision needs its new name first.
+	case slices.ContainsFunc(o.Pods, func(pod Pod) bool { return pod.GateClosed && pod.Revision != r.Stable.Name }):
+		return false // The pods of an earlier candidate are discarded first.
 	case keep == AdvanceCurrent, keep == HoldDesired && r.Desired.Name == "":
 		return false // Kubernetes needs only a moment for either. The template may also turn out to be the stable one.
 	}

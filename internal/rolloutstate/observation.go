@@ -43,7 +43,7 @@ type Pod struct {
 	// Name is the name of the pod, and Revision is the name of its revision.
 	Name, Revision     string
 	Ready, Terminating bool
-	// GateClosed is true if the pod waits for its readiness gate. Only the sidecar's cache has this information.
+	// GateClosed is true if the pod waits for its readiness gate.
 	GateClosed bool
 }
 

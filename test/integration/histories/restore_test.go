@@ -25,7 +25,10 @@ func (r *run) restoreElsewhere() {
 	r.kill(helmOperator, sidecar)
 	var backup []unstructured.Unstructured
 	for _, kind := range restoredKinds {
-		backup = append(backup, r.list(kind)...)
+		// With a manual partition, the guide says to leave the StatefulSet out of a restore without pods.
+		if kind != "apps/v1 StatefulSet" || !r.history.Shape.Manual() {
+			backup = append(backup, r.list(kind)...)
+		}
 	}
 	r.leaveNamespace()
 	r.enterNamespace()

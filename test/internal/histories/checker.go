@@ -133,6 +133,7 @@ func (c *Checker) Restored() {
 	clear(c.pods)
 	clear(c.takenDown)
 	c.newAttempt()
+	c.pausedAt = c.now // Kubernetes may create pods before the operator sees the pause.
 	// The backup may lack a promotion that the operator had no time to record.
 	for version, since := range c.outdated {
 		if !c.hadTime(since) {

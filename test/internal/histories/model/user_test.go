@@ -3,6 +3,8 @@ package model_test
 import (
 	"fmt"
 
+	appsv1 "k8s.io/api/apps/v1"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/internal/histories"
@@ -149,9 +151,15 @@ func (s *system) deleteStatefulSet(withPods bool) {
 	}
 }
 
-// restore continues in a new namespace with the service and its record, but without pods and DataPowerRollouts.
+// restore continues in a new namespace without pods and DataPowerRollouts. Half of the backups have the StatefulSet,
+// which loses its status. With a manual partition, the guide says to leave the StatefulSet out.
 func (s *system) restore() {
-	s.namespace, s.set, s.pods = fmt.Sprint("restored-", s.now), nil, [histories.MaxReplicas]*pod{}
+	s.namespace, s.pods = fmt.Sprint("restored-", s.now), [histories.MaxReplicas]*pod{}
+	if s.set != nil && !s.shape.Manual() && s.random.IntN(2) == 0 {
+		s.set.Status = appsv1.StatefulSetStatus{}
+	} else {
+		s.set = nil
+	}
 	s.rollout, s.verdict = "", rolloutstate.Verdict{}
 	s.checker.Restored()
 }
