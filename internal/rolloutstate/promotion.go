@@ -35,7 +35,11 @@ func (r Record) Observe(o Observation) Record {
 	}
 	accepted := r.Policy.Gate != nil && o.Accepted == r.Desired.Name
 	if verdict.Passed || accepted || r.hasWorked(o) {
-		r.Previous, r.Stable, r.Rejection = r.Stable, new(r.Desired), Verdict{}
+		// kubectl rollout restart renames a template without changing it, and leaves nothing to undo.
+		if r.Stable != nil && r.Stable.Hash != r.Desired.Hash {
+			r.Previous = r.Stable
+		}
+		r.Stable, r.Rejection = new(r.Desired), Verdict{}
 	}
 	return r
 }

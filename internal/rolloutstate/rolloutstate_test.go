@@ -65,6 +65,14 @@ func TestARejectionEndsWithOtherSettingsOrPorts(t *testing.T) {
 	assert.Zero(t, verdict.Under(Policy{}))
 }
 
+func TestARestartKeepsThePreviousRevision(t *testing.T) {
+	record := Record{Previous: new(named("a")), Stable: new(named("b")), Desired: named("b")}
+	set := &Set{Plan: Plan{Hash: record.Desired.Hash}, Update: "restarted", InSync: true}
+	record = record.Observe(Observation{Set: set, Replicas: 1, Pods: ready("restarted")})
+	assert.Equal(t, "restarted", record.Stable.Name)
+	assert.Equal(t, "a", record.Previous.Name)
+}
+
 func TestOnlyANewMistakeBlocksTheOnlyGateway(t *testing.T) {
 	stable, desired := named("a"), named("b")
 	stable.Spec = []byte("{}")

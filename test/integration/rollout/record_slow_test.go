@@ -65,6 +65,18 @@ func TestAPauseOutlastsTheStatefulSet(t *testing.T) {
 	s.Says("dp/gw", "Ready", "False", "ready: 2/2, updated: 0/2: the rollout is paused")
 }
 
+func TestANewStatefulSetKeepsTheAutoscalersPods(t *testing.T) {
+	s := start(t, "autoscaled", gated, "replicas: 1", "podAutoScaling: {method: HPA, hpa: {maxReplicas: 4}}")
+	s.Kubectl("scale", "statefulset/gw", "--replicas=3")
+	s.Becomes("statefulset/gw", ".status.readyReplicas", "3")
+	pods := s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2")
+	s.orphanStatefulSet()
+	s.Ready("gw")
+	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2"))
+	s.runs(s.change("dp/gw", newEnv))
+	assert.Equal(t, "3", s.Field("statefulset/gw", ".spec.replicas"))
+}
+
 func TestTheCorrectionFitsIntoAQuotaForThreeRevisions(t *testing.T) {
 	s := start(t, "three-revisions", gated, "replicas: 2")
 	count := func(selector string) int {

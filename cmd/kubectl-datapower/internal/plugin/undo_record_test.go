@@ -200,6 +200,11 @@ func TestUndoKeepsSettingsThatRestartNoGateway(t *testing.T) {
 	}
 }
 
+func TestUndoSendsClientsBackToThePortOfTheEarlierRevision(t *testing.T) {
+	const moved = "expose: {ports: [{name: web, port: 8080, targetPort: 8008}]}"
+	assertUndone(t, newShop(t, exposed).deploy(moved, badImage).reject().terminal(), exposed)
+}
+
 func TestUndoTakesBackEverySettingThatReachesTheGateway(t *testing.T) {
 	const peering = "peering: [{name: a, domain: shop, port: 16380, monitorPort: 26380"
 	for _, c := range [][2]string{

@@ -13,6 +13,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -80,6 +81,25 @@ func (s specFields) differences(other specFields) []string {
 	})
 }
 
+// movesTargetPortOf reports whether a port that an earlier spec exposes has another target port now. Such an edit goes
+// together with a change of the gateway's listener, and the earlier revision listens on the earlier port.
+func (s specFields) movesTargetPortOf(earlier specFields) bool {
+	var before, after v1beta3.Expose
+	if json.Unmarshal(earlier["expose"], &before) != nil || json.Unmarshal(s["expose"], &after) != nil {
+		return false // One of the specs exposes nothing.
+	}
+	targets := map[string]int32{}
+	for _, port := range before.Ports {
+		targets[port.Name] = ptr.Deref(port.TargetPort, port.Port)
+	}
+	for _, port := range after.Ports {
+		if target, found := targets[port.Name]; found && target != ptr.Deref(port.TargetPort, port.Port) {
+			return true
+		}
+	}
+	return false
+}
+
 // specUndo decides which fields of the spec an undo takes back.
 type specUndo struct {
 	// live is the stored spec, deployed the last spec that the operator applied, and target the spec to go back to.
@@ -104,7 +124,8 @@ func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
 		}
 		for _, source := range sources {
 			trial := result.with(field, source)
-			if e, err := u.effectsOf(trial); err == nil && e.gateway == wanted.gateway && valid(trial) {
+			e, err := u.effectsOf(trial)
+			if err == nil && e.gateway == wanted.gateway && !trial.movesTargetPortOf(u.target) && valid(trial) {
 				result = trial
 				break
 			}

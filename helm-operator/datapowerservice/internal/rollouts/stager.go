@@ -101,6 +101,9 @@ func (s *Stager) Stage(
 	}
 	staged := slices.Clone(rendered)
 	staged[at], err = statefulSetFor(record, rolloutstate.Decide(record, observed), set)
+	if err == nil && set == nil {
+		err = keepScale(staged[at], observed.Pods)
+	}
 	return staged, func(ctx context.Context) error { return s.save(ctx, in, record) }, err
 }
 
@@ -150,6 +153,15 @@ func statefulSetFor(
 		set.SetUID(observed.UID)
 	}
 	return set, err
+}
+
+// keepScale gives a new StatefulSet of an autoscaled service as many replicas as its predecessor has left pods behind.
+// Kubernetes would otherwise scale it to one. The next write hands the field over to the autoscaler.
+func keepScale(set *unstructured.Unstructured, pods []rolloutstate.Pod) error {
+	if _, isRendered, _ := unstructured.NestedFieldNoCopy(set.Object, "spec", "replicas"); isRendered || len(pods) == 0 {
+		return nil
+	}
+	return unstructured.SetNestedField(set.Object, int64(len(pods)), "spec", "replicas")
 }
 
 // desire returns the record with a newly rendered StatefulSet.
