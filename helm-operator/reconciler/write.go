@@ -71,7 +71,8 @@ func (q *request) write(ctx context.Context, now current, result render.Result, 
 		return changes, err
 	}
 	if which == all {
-		pruned, err := q.prune(ctx, w, now, func(ref apply.Ref) bool { return rendered[ref] != "" || ref.Kind == secretGVK.Kind })
+		keep := func(ref apply.Ref) bool { return rendered[ref] != "" || ref.Kind == secretGVK.Kind }
+		pruned, err := q.prune(ctx, w, now, keep)
 		changes = append(changes, pruned...)
 		if err != nil {
 			return changes, err

@@ -37,13 +37,13 @@ func TestTheStableRevisionIsRecoveredFromWhatThePodsRun(t *testing.T) {
 		verdict Verdict
 		want    string
 	}{
-		"no pod has Kubernetes' current revision":   {pods: ready("b", "b"), current: "a", want: "b"},
-		"without a gate, a rollout has not ended":   {pods: ready("b", "c"), current: "a", want: "b"},
-		"with a gate, a ready pod has passed":       {pods: ready("b", "c"), current: "a", gated: true, want: "c"},
-		"the canary is not ready":                   {pods: append(ready("b"), Pod{Revision: "c"}), gated: true, want: "b"},
-		"the only pod is the canary":                {pods: []Pod{{Revision: "c"}}, current: "b", gated: true, want: "b"},
-		"the service is stopped":                    {current: "c", gated: true, want: "c"},
-		"the service was stopped after a rejection": {current: "c", gated: true, verdict: rejection},
+		"current revision has no pod": {pods: ready("b", "b"), current: "a", want: "b"},
+		"rollout without a gate":      {pods: ready("b", "c"), current: "a", want: "b"},
+		"rollout with a gate":         {pods: ready("b", "c"), current: "a", gated: true, want: "c"},
+		"the canary is not ready":     {pods: append(ready("b"), Pod{Revision: "c"}), gated: true, want: "b"},
+		"the only pod is the canary":  {pods: []Pod{{Revision: "c"}}, current: "b", gated: true, want: "b"},
+		"the service is stopped":      {current: "c", gated: true, want: "c"},
+		"stopped after a rejection":   {current: "c", gated: true, verdict: rejection},
 	} {
 		o := Observation{Pods: c.pods, Set: &Set{Current: c.current}, VerdictFor: "c", Verdict: c.verdict}
 		require.True(t, Record{}.NeedsRecovery(o), name)
@@ -61,7 +61,8 @@ func TestARejectionEndsWithOtherSettingsOrPorts(t *testing.T) {
 	verdict.Port = 8080
 	assert.True(t, verdict.Under(policy).Rejected())
 	assert.Zero(t, verdict.Under(Policy{Gate: policy.Gate, Ports: []int32{8008}}))
-	assert.Zero(t, verdict.Under(Policy{Gate: &v1beta3.RolloutGate{TimeoutSeconds: new(int32(600))}, Ports: policy.Ports}))
+	patient := &v1beta3.RolloutGate{TimeoutSeconds: new(int32(600))}
+	assert.Zero(t, verdict.Under(Policy{Gate: patient, Ports: policy.Ports}))
 	assert.Zero(t, verdict.Under(Policy{}))
 }
 

@@ -90,7 +90,8 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		was, before := e.ObjectOld.(*appsv1.StatefulSet)
 		is, after := e.ObjectNew.(*appsv1.StatefulSet)
 		return !before || !after || was.Generation != is.Generation || was.Status.UpdateRevision != is.Status.UpdateRevision ||
-			was.Status.ObservedGeneration != is.Status.ObservedGeneration || was.Status.CurrentRevision != is.Status.CurrentRevision ||
+			was.Status.ObservedGeneration != is.Status.ObservedGeneration ||
+			was.Status.CurrentRevision != is.Status.CurrentRevision ||
 			!maps.Equal(was.Annotations, is.Annotations) // The cache keeps only the rollout plan.
 	}}
 	verdicts := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {

@@ -130,7 +130,8 @@ func (r *Roller) verify(
 	case result.passed:
 		memory.verified = t.reading.problem.Reason == "" && len(t.reading.down) == 0
 		return 0, r.record(ctx, current, rolloutstate.Verdict{Passed: true})
-	case result.clean != "" && !gatewaypod.GateClosed(pod): // A gateway that already serves keeps its traffic while it is healthy.
+	case result.clean != "" && !gatewaypod.GateClosed(pod):
+		// A gateway that already serves keeps its traffic while it is healthy.
 		return result.wait, nil
 	case result.wait > 0:
 		return result.wait, r.setCondition(ctx, pod, corev1.PodCondition{

@@ -19,7 +19,8 @@ func observeOnly(state State) Step {
 	isEarlyEnd := step.Reason == ReasonComplete && state.Plan.State == rolloutstate.Verifying && len(state.Pods) > 0
 	switch {
 	case step.Delete != nil && state.Paused:
-		return Step{Ordinal: step.Ordinal, Reason: ReasonPaused, Message: "paused by the user before pod " + step.Delete.Name}
+		message := "paused by the user before pod " + step.Delete.Name
+		return Step{Ordinal: step.Ordinal, Reason: ReasonPaused, Message: message}
 	case step.Delete != nil, isEarlyEnd, len(step.Moves) > 0 && state.Plan.State != rolloutstate.Stable:
 		return Step{Ordinal: step.Ordinal, Reason: ReasonWaitingForPods, Message: "the StatefulSet is still on hold"}
 	}

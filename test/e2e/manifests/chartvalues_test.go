@@ -38,8 +38,9 @@ func (w *journey) shortenVersionList() {
 func (w *journey) sequences() {
 	options := gateways.Options{Image: gatewayImage, Memory: "2Gi"}
 	gateways.Sequences(w.TB.(*testing.T), w.Env, options, func(values string) {
+		values = "catalogue: {listOlderVersions: false}\n" + values
 		w.operator().Patch("configmap/"+config.ChartValuesConfigMap,
-			fmt.Sprintf(`{"data": {%q: %q}}`, config.ServiceValuesKey, "catalogue: {listOlderVersions: false}\n"+values))
+			fmt.Sprintf(`{"data": {%q: %q}}`, config.ServiceValuesKey, values))
 	})
 	for _, service := range []string{"gateway", "editor"} {
 		w.Becomes("pod/"+service+"-0", ".spec.readinessGates", "")

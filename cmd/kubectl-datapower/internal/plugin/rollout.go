@@ -56,7 +56,8 @@ func newRollout(o Options) *cobra.Command {
 			if err := annotate(ctx, c, r.service, datapower.PauseRolloutAnnotation, "true"); err != nil {
 				return err
 			}
-			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. One that is deleted returns with the stable revision.\n"+
+			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. "+
+				"One that is deleted returns with the stable revision.\n"+
 				"Go on with kubectl datapower rollout resume %s -n %s\n", c.Namespace, name, name, c.Namespace)
 			return nil
 		}),

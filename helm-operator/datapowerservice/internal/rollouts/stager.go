@@ -158,7 +158,8 @@ func statefulSetFor(
 // keepScale gives a new StatefulSet of an autoscaled service as many replicas as its predecessor has left pods behind.
 // Kubernetes would otherwise scale it to one. The next write hands the field over to the autoscaler.
 func keepScale(set *unstructured.Unstructured, pods []rolloutstate.Pod) error {
-	if _, isRendered, _ := unstructured.NestedFieldNoCopy(set.Object, "spec", "replicas"); isRendered || len(pods) == 0 {
+	_, isRendered, _ := unstructured.NestedFieldNoCopy(set.Object, "spec", "replicas")
+	if isRendered || len(pods) == 0 {
 		return nil
 	}
 	return unstructured.SetNestedField(set.Object, int64(len(pods)), "spec", "replicas")

@@ -62,7 +62,7 @@ func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 	if stored.loaded {
 		return nil
 	}
-	// A new service has no record. A restored record may be so new that the cache lacks it, so its absence is not final.
+	// A new service has no record. The cache may still lack a restored record, so its absence is not final.
 	if version, err := s.cachedVersion(ctx, cr); err != nil || version == "" {
 		return err
 	}
@@ -138,7 +138,8 @@ func (s *Stager) presentVersion(ctx context.Context, in values.Staging, written 
 	}
 	live := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
 	err = s.Live.Get(ctx, recordKey(in.Resource), live)
-	isOurs := live.Labels[datapower.ManagedByLabel] == datapower.OperatorName || metav1.IsControlledBy(live, in.Resource)
+	isOurs := live.Labels[datapower.ManagedByLabel] == datapower.OperatorName ||
+		metav1.IsControlledBy(live, in.Resource)
 	switch {
 	case client.IgnoreNotFound(err) != nil:
 		return "", err
