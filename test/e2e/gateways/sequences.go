@@ -15,6 +15,8 @@ import (
 const (
 	shopFiles = "configmap/shop-config"
 	exposed   = "expose: {ports: [{name: http, port: 8080}]}"
+	// noGate removes the gate that the guide's service has.
+	noGate = "rolloutGate: null"
 	// shortDrain gives the nodes enough time to remove a pod from the Service.
 	shortDrain  = "lifecycle: {preStop: {sleep: {seconds: 5}}}"
 	podRevision = ".metadata.labels.controller-revision-hash"
@@ -108,7 +110,7 @@ func secondEvents(r *Run) {
 func orderedFirstPod(r *Run) {
 	const label = "example.com/gateways"
 	r.Kubectl("label", "nodes", "--all", label+"=true")
-	r.createShop("replicas: 3", "podManagementPolicy: OrderedReady", exposed, shortDrain,
+	r.createShop("replicas: 3", "podManagementPolicy: OrderedReady", noGate, exposed, shortDrain,
 		"nodeSelector: {"+label+": 'true'}")
 	r.Ready("shop")
 	r.startLoad()
@@ -122,7 +124,7 @@ func orderedFirstPod(r *Run) {
 }
 
 func gateAsChartValue(r *Run, setChartValues func(yaml string)) {
-	r.createShop("replicas: 2", exposed, shortDrain)
+	r.createShop("replicas: 2", noGate, exposed, shortDrain)
 	r.Ready("shop")
 	r.startLoad()
 	before := r.Field("pod/shop-0", podRevision)
