@@ -124,5 +124,6 @@ func mayCreateCanary(r Record, o Observation, keep Stage) bool {
 	case keep == AdvanceCurrent, keep == HoldDesired && r.Desired.Name == "":
 		return false // Kubernetes needs only a moment for either. The template may also turn out to be the stable one.
 	}
-	return o.Set.InSync && o.Replicas <= o.Set.Replicas && o.terminating() <= 1
+	isAllowedAlready := o.Set.Plan.Stage == UseDesired && o.Set.Plan.Hash == r.Desired.Hash
+	return (o.Set.InSync || isAllowedAlready) && o.Replicas <= o.Set.Replicas && o.terminating() <= 1
 }

@@ -34,8 +34,11 @@ type Set struct {
 	Replicas int32
 	// Current and Update are status.currentRevision and status.updateRevision.
 	Current, Update string
-	// InSync is true if the status describes the operator's last write, and nobody has edited the spec since.
+	// InSync is true if the status describes the present spec.
 	InSync bool
+	// MaybeEdited is true until the operator has made sure that the spec is the one that it wrote. After an edit such
+	// as kubectl rollout undo, Plan no longer says which template the StatefulSet has.
+	MaybeEdited bool
 }
 
 // Pod is what a decision needs to know about a pod.

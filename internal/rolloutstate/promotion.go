@@ -45,7 +45,7 @@ func (r Record) Observe(o Observation) Record {
 }
 
 func (r Record) learnNames(set *Set) Record {
-	if set == nil || !set.InSync || set.Update == "" {
+	if set == nil || !set.InSync || set.MaybeEdited || set.Update == "" {
 		return r
 	}
 	switch written := set.Plan; {

@@ -74,6 +74,17 @@ func TestARestartKeepsThePreviousRevision(t *testing.T) {
 	assert.Equal(t, "a", record.Previous.Name)
 }
 
+func TestAnEditedTemplateNeverBecomesTheStableRevision(t *testing.T) {
+	record := Record{Stable: new(named("a")), Desired: named("b"), Policy: Policy{Gate: &v1beta3.RolloutGate{}}}
+	for update, plan := range map[string]Plan{
+		"b": {Stage: UseStable, Hash: record.Stable.Hash},
+		"a": {Stage: HoldDesired, Hash: record.Desired.Hash},
+	} {
+		set := &Set{Plan: plan, Update: update, InSync: true, MaybeEdited: true}
+		assert.Equal(t, record, record.Observe(Observation{Set: set}), plan.Stage)
+	}
+}
+
 func TestOnlyANewMistakeBlocksTheOnlyGateway(t *testing.T) {
 	stable, desired := named("a"), named("b")
 	stable.Spec = []byte("{}")

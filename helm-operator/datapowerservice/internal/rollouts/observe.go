@@ -57,8 +57,7 @@ func (s *Stager) observe(
 	}
 	if set != nil {
 		o.Set = rolloutstate.SetOf(set)
-		// After an edit such as kubectl rollout undo, the plan no longer says which template the StatefulSet has.
-		o.Set.InSync = o.Set.InSync && in.Unedited(statefulSetKind, set)
+		o.Set.MaybeEdited = !in.Unedited(statefulSetKind, set)
 	}
 	o.Replicas = desiredReplicas(record, o.Set)
 	var err error

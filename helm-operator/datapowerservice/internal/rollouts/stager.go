@@ -127,7 +127,7 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 	saveErr := s.save(ctx, in, record)
 	plan := rolloutstate.Decide(record, observed)
 	isPromotion := plan.Stable != observed.Set.Plan.Stable && plan.Stage == rolloutstate.UseDesired
-	isUpToDate := observed.Set.InSync && equality.Semantic.DeepEqual(plan, observed.Set.Plan)
+	isUpToDate := !observed.Set.MaybeEdited && equality.Semantic.DeepEqual(plan, observed.Set.Plan)
 	if isUpToDate || (saveErr != nil && isPromotion) {
 		return nil, saveErr
 	}
