@@ -69,7 +69,8 @@ type Checker struct {
 	deletions map[podOfVersion]int
 	kept      map[string]string
 
-	violations []Violation
+	secondCanaries []secondCanary
+	violations     []Violation
 }
 
 // NewChecker returns a checker for a service that is about to be installed. Call [Checker.Desire] next.
@@ -87,6 +88,7 @@ func (c *Checker) Violations() []Violation { return slices.Clone(c.violations) }
 // Advance sets the time of the observations that follow, measured from the start of the history.
 func (c *Checker) Advance(now time.Duration) {
 	c.now = now
+	c.judgeSecondCanaries()
 	c.promoteWhatAllPodsRun()
 }
 

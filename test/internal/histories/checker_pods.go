@@ -41,9 +41,27 @@ func (c *Checker) checkPodOfCandidate(ordinal int, candidate Version) {
 	}
 	for other := range MaxReplicas {
 		if p := c.pods[other]; p != nil && other != ordinal && p.version == candidate && c.hadTime(p.created) {
-			c.violate(Safe, "second-canary", "pod %d starts from %s, which pod %d is still verifying",
-				ordinal, candidate.Name, other)
+			c.secondCanaries = append(c.secondCanaries, secondCanary{podOfVersion{ordinal, candidate}, other, c.now})
 		}
+	}
+}
+
+// secondCanary is a pod that started from a candidate while the pod first was still verifying that candidate.
+type secondCanary struct {
+	podOfVersion
+	first   int
+	created time.Duration
+}
+
+// judgeSecondCanaries waits for the grace before it reports a second canary. The operator promotes a version a moment
+// before the first canary becomes ready, and from then on any pod may start from that version.
+func (c *Checker) judgeSecondCanaries() {
+	for len(c.secondCanaries) > 0 && c.now-c.secondCanaries[0].created >= c.grace {
+		if second := c.secondCanaries[0]; !c.trusted[second.version] {
+			c.violate(Safe, "second-canary", "pod %d starts from %s, which pod %d is still verifying",
+				second.ordinal, second.version.Name, second.first)
+		}
+		c.secondCanaries = c.secondCanaries[1:]
 	}
 }
 

@@ -86,7 +86,8 @@ func TestTheCheckerTellsFaultsFromLegalBehaviour(t *testing.T) {
 		{plain, "pause, desire v2, wait, lose 0, create 0 v2", "paused-pod"},
 		{plain, "pause, desire v2, wait, lose 0, create 0 v1", ""},
 		{plain, "desire v2, pause, lose 0, create 0 v2", ""},
-		{gated, canary + "wait, lose 0, create 0 bad", "second-canary"},
+		{gated, canary + "wait, lose 0, create 0 bad, wait", "second-canary"},
+		{gated, "desire v2, delete 1, create 1 v2, wait, lose 0, create 0 v2, up 1 v2, wait", ""},
 		{gated, canary + "wait, lose 0, create 0 v1", ""},
 		{gated, canary + "lose 0, create 0 bad", ""},
 
