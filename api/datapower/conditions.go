@@ -25,7 +25,7 @@ const (
 )
 
 // ConditionPeeringHealthy of a DataPowerMonitor sums up all peerings. It is True while no gateway has a problem, False
-// while a gateway has one, and Unknown while the operator cannot tell.
+// while a gateway has a problem, and Unknown while the peerings are not monitored or cannot be inspected.
 const ConditionPeeringHealthy = "PeeringHealthy"
 
 // ConditionProgressing of a DataPowerRollout says what the rollout waits for. It is False when the rollout is complete,

@@ -124,7 +124,8 @@ func (q *request) deploy(ctx context.Context, inputs string, now current, result
 	before := maps.Clone(q.known.objects)
 	changes, err := q.write(ctx, now, result, all)
 	changed := len(changes) > 0
-	if verb == repair { // An object that nobody else has changed is written only for the next stage of its rollout.
+	if verb == repair {
+		// A write to an object without drift only advances its rollout, so it is not reported as DriftCorrected.
 		changes = slices.DeleteFunc(changes, func(c apply.Change) bool {
 			return c.Verb == apply.Changed && now.fingerprints[c.Ref] != "" &&
 				now.fingerprints[c.Ref] == before[c.Ref].fingerprint

@@ -118,8 +118,8 @@ func (s *Service) Decode(stored *unstructured.Unstructured) (*v1beta3.DataPowerS
 // Effective is [Service.Decode] for a service that was read with its Go type. The result shares its metadata and its
 // status with the argument.
 //
-// A number or string that is no pointer cannot tell its zero value from an absent field. So a stored zero in such a
-// field, for example a probe's initialDelaySeconds, gets the chart value. Use Decode to decide from such a field.
+// In a field that is not a pointer, the zero value and an absent value are the same. So a stored zero in such a field,
+// for example a probe's initialDelaySeconds, gets the chart value. Use Decode to decide from such a field.
 func (s *Service) Effective(stored *v1beta3.DataPowerService) (*v1beta3.DataPowerService, error) {
 	if s == nil {
 		return stored, nil

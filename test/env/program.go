@@ -29,7 +29,7 @@ func NeedPrograms(t testing.TB) string {
 	return dir
 }
 
-// CoverageVariable returns the environment variable that tells a program where to write its counters for make coverage.
+// CoverageVariable returns the environment variable that names the folder for a program's coverage counters.
 // Add it to the environment of a program that does not inherit the test's environment.
 func CoverageVariable() string { return "GOCOVERDIR=" + os.Getenv("GOCOVERDIR") }
 

@@ -119,7 +119,7 @@ func planUndo(ctx context.Context, c Clients, name string, number int64) (*undo,
 	return u, u.addInputs(ctx, c)
 }
 
-// leaveOut tells the user about a part of the target that the undo does not restore.
+// leaveOut adds a note about a part of the target that the undo does not restore.
 func (u *undo) leaveOut(note string) {
 	u.notes, u.partial = append(u.notes, note), true
 }
