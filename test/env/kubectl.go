@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // Kubectl runs kubectl in the namespace and returns what it prints.
@@ -28,6 +29,18 @@ func (e *Env) TryKubectl(input string, args ...string) (string, error) {
 		args = append([]string{"--namespace=" + e.Namespace}, args...)
 	}
 	return e.command(input, args...)
+}
+
+// DeleteRecreated deletes an object that a controller creates again under the same name, and waits until the deleted
+// object is gone. The wait of kubectl 1.34 cannot be used, because it can mistake the successor for the deleted object.
+func (e *Env) DeleteRecreated(object string, flags ...string) {
+	e.Helper()
+	uid := types.UID(e.Field(object, ".metadata.uid"))
+	e.Kubectl(append([]string{"delete", object, "--wait=false"}, flags...)...)
+	e.Eventually("the deleted "+object+" is gone", func() bool {
+		found := e.Get(object)
+		return found == nil || found.GetUID() != uid
+	})
 }
 
 // Apply applies manifests as users do, and returns what kubectl prints.

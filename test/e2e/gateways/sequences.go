@@ -83,7 +83,7 @@ func secondEvents(r *Run) {
 	})
 	r.Check("a new StatefulSet keeps the rejected revision from all pods", func() {
 		before := r.Field("statefulset/shop", ".metadata.uid")
-		r.Kubectl("delete", "statefulset", "shop", "--cascade=orphan")
+		r.DeleteRecreated("statefulset/shop", "--cascade=orphan")
 		r.Changes("statefulset/shop", ".metadata.uid", before)
 		r.replace("shop-1")
 		for ordinal := range 3 {

@@ -71,7 +71,7 @@ func TestAnImmutableFieldChangesOnceTheUserHasDeletedTheObjectAsTheConditionSays
 	s.Patch("demo/app", `{"spec":{"claim":"2Gi"}}`)
 	s.Says("demo/app", "ReleaseFailed", "True", "apply StatefulSet app: ", // the reason is in the API server's words, which change
 		"'kubectl delete statefulsets.apps app --namespace=immutable --cascade=orphan'")
-	s.Kubectl("delete", "statefulsets.apps", "app", "--cascade=orphan")
+	s.DeleteRecreated("statefulset/app", "--cascade=orphan")
 	s.Says("demo/app", "Deployed", "True")
 	assert.NotEqual(t, uid, s.Field("statefulset/app", ".metadata.uid"))
 	assert.Equal(t, "2Gi", s.Field("statefulset/app", ".spec.volumeClaimTemplates[0].spec.resources.requests.storage"))

@@ -3,6 +3,7 @@ package monitor_test
 import (
 	"encoding/pem"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -78,7 +79,12 @@ func TestAnUpdateReplacesTheGatewaysOneByOneAndNoPrimaryEnds(t *testing.T) {
 func TestAllPodsAtOnceHeal(t *testing.T) {
 	t.Parallel()
 	s := peered(t, "all-pods")
-	s.Kubectl("delete", "pods", "--all")
+	before := strings.Fields(s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}"))
+	s.Kubectl("delete", "pods", "--all", "--wait=false") // See DeleteRecreated for why kubectl must not wait.
+	s.Eventually("the deleted pods are gone", func() bool {
+		now := s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}")
+		return !slices.ContainsFunc(before, func(uid string) bool { return strings.Contains(now, uid) })
+	})
 	s.healed(3)
 	s.checkWork(debounce)
 }

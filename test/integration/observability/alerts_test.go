@@ -187,7 +187,7 @@ func (p *prometheus) together(reader string, conversion *conversionWebhook) []st
 		}},
 		needsWorkers(step{
 			how:   "rendered Services are deleted again and again",
-			again: func() { _, _ = p.At(gateways).TryKubectl("", "delete", "service", "--all") },
+			again: func() { _, _ = p.At(gateways).TryKubectl("", "delete", "service", "--all", "--wait=false") },
 			fires: []firing{fires("DataPowerReleaseDriftLoop", "kind=DataPowerService", "object_kind=Service")},
 		}),
 		p.misdirect(),

@@ -47,7 +47,7 @@ func (s *service) forgeRecord() {
 func (s *service) orphanStatefulSet() {
 	s.Helper()
 	before := s.uids("statefulset/gw")[0]
-	s.Kubectl("delete", "statefulset/gw", "--cascade=orphan")
+	s.DeleteRecreated("statefulset/gw", "--cascade=orphan")
 	s.Changes("statefulset/gw", ".metadata.uid", before)
 }
 
