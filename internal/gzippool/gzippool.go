@@ -7,9 +7,15 @@ import (
 	"sync"
 )
 
-var pool = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+// Level compresses text almost as well as the default level, which is many times slower for some data.
+const Level = 4
 
-// Get returns a writer that behaves as gzip.NewWriter(to).
+var pool = sync.Pool{New: func() any {
+	w, _ := gzip.NewWriterLevel(nil, Level) // It fails only for an invalid level.
+	return w
+}}
+
+// Get returns a writer that behaves as gzip.NewWriterLevel(to, Level).
 func Get(to io.Writer) *gzip.Writer {
 	w := pool.Get().(*gzip.Writer)
 	w.Reset(to)

@@ -26,5 +26,7 @@ func TestAReusedWriterGivesTheBytesOfANewOne(t *testing.T) {
 	require.NoError(t, err)
 	gzippool.Put(abandoned)
 
-	require.Equal(t, compress(gzip.NewWriter(&fresh), &fresh), compress(gzippool.Get(&reused), &reused))
+	writer, err := gzip.NewWriterLevel(&fresh, gzippool.Level)
+	require.NoError(t, err)
+	require.Equal(t, compress(writer, &fresh), compress(gzippool.Get(&reused), &reused))
 }
