@@ -8,6 +8,7 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -42,7 +43,7 @@ type archive struct {
 // ReadArchive returns the regular files of a tar, tar.gz or ZIP archive in their order. It skips and names symbolic links,
 // devices and names with control characters. A path that leads outside is an error. Nested archives stay files.
 func ReadArchive(data []byte, budget *Budget) (files []File, skipped []string, err error) {
-	a, err := readArchive(data, budget)
+	a, err := readArchive(context.Background(), data, budget)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -53,16 +54,19 @@ func isZIP(data []byte) bool {
 	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("PK\x05\x06"))
 }
 
-func readArchive(data []byte, budget *Budget) (*archive, error) {
+func readArchive(ctx context.Context, data []byte, budget *Budget) (*archive, error) {
 	a := &archive{budget: budget, byPath: map[string][]byte{}}
+	content := io.NewSectionReader(cancellable{ctx, bytes.NewReader(data)}, 0, int64(len(data)))
 	switch {
 	case isZIP(data):
-		return a, a.readZIP(data)
+		return a, a.readZIP(content)
 	case bytes.HasPrefix(data, []byte{0x1f, 0x8b}):
-		return a, a.readGzip(data)
+		return a, a.readGzip(content)
 	}
-	return a, a.readTar(bytes.NewReader(data))
+	return a, a.readTar(content)
 }
+
+var errOverlap = errors.New("its members overlap")
 
 func damaged(err error) error { return fmt.Errorf("is a damaged archive (%w): pack it again", err) }
 
@@ -77,10 +81,10 @@ func (p paddedGzip) Read(buffer []byte) (int, error) {
 	return n, err
 }
 
-func (a *archive) readGzip(data []byte) error {
+func (a *archive) readGzip(data io.Reader) error {
 	// BSD tar pads its output with zeros. With enough of them, any padding ends the stream with gzip.ErrHeader.
 	const gzipHeader = 10
-	unzipped, err := gzip.NewReader(io.MultiReader(bytes.NewReader(data), bytes.NewReader(make([]byte, gzipHeader))))
+	unzipped, err := gzip.NewReader(io.MultiReader(data, bytes.NewReader(make([]byte, gzipHeader))))
 	if err != nil {
 		return damaged(err)
 	}
@@ -139,10 +143,13 @@ func (a *archive) readTar(stream io.Reader) error {
 	}
 }
 
-func (a *archive) readZIP(data []byte) error {
-	reader, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+func (a *archive) readZIP(data *io.SectionReader) error {
+	reader, err := zip.NewReader(data, data.Size())
 	if err != nil {
 		return damaged(err)
+	}
+	if overlap(reader.File, uint64(data.Size())) {
+		return damaged(errOverlap)
 	}
 	for _, member := range reader.File {
 		name, mode := strings.ReplaceAll(member.Name, `\`, "/"), member.Mode() // PowerShell writes backslashes
@@ -164,6 +171,18 @@ func (a *archive) readZIP(data []byte) error {
 		}
 	}
 	return nil
+}
+
+// overlap reports whether the members have more compressed bytes than their archive. The same bytes would then be
+// decompressed again and again, even for members that are empty.
+func overlap(members []*zip.File, archiveSize uint64) bool {
+	for _, member := range members {
+		if member.CompressedSize64 > archiveSize {
+			return true
+		}
+		archiveSize -= member.CompressedSize64
+	}
+	return false
 }
 
 func (a *archive) add(name string, mode fs.FileMode, size int64, content io.Reader) error {

@@ -96,7 +96,9 @@ func FuzzReadArchive(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		const limit = 1 << 16
-		files, _, err := ReadArchive(data, &Budget{Bytes: limit, Files: 100})
+		var files []File
+		var err error
+		requireBoundedMemory(t, len(data), func() { files, _, err = ReadArchive(data, &Budget{Bytes: limit, Files: 100}) })
 		if err != nil {
 			require.Empty(t, files)
 			return

@@ -3,6 +3,7 @@
 package gatewayconfig
 
 import (
+	"context"
 	"regexp"
 	"slices"
 
@@ -28,6 +29,9 @@ type Input struct {
 	Offline bool
 	// Strict makes errors of certain mistakes in commands. Without it they are warnings, because the gateway still starts.
 	Strict bool
+	// Share makes [AssembleContext] use only a part of every limit, and so of the time and the memory: 4 allows a
+	// quarter. 0 allows the whole.
+	Share int
 }
 
 // Result is a revision, or the reasons why there is none.
@@ -43,7 +47,6 @@ type Result struct {
 type assembler struct {
 	Input
 	*tree
-	budget *Budget
 	// service is the origin of what the spec states.
 	service origin
 	// accounts are the users whose password the spec decides.
@@ -56,31 +59,59 @@ type assembler struct {
 	ports *portSearch
 }
 
-// Assemble checks the inputs and returns the revision. The same input gives the same bytes. It does not change the input.
-func Assemble(in Input) Result {
-	a := &assembler{
-		Input: in, budget: NewBudget(), service: origin{kind: "DataPowerService", name: in.Name},
-		tree:     &tree{report: newReport(), entries: map[string]entry{}, folders: map[string]origin{}},
+// Assemble checks the inputs and returns the revision. The same input gives the same bytes, and the input is not
+// changed. Assemble ignores [Input.Share].
+func Assemble(in Input) Result { return newAssembler(context.Background(), in, 1).assemble() }
+
+// AssembleContext is [Assemble] for a caller that must bound its work. It returns the context's error after a
+// cancellation, and [ErrShareExceeded]. Mistakes in the input are findings, not errors.
+func AssembleContext(ctx context.Context, in Input) (Result, error) {
+	a := newAssembler(ctx, in, in.Share)
+	result := a.assemble()
+	if err := a.err(); err != nil {
+		return Result{}, err
+	}
+	return result, nil
+}
+
+func newAssembler(ctx context.Context, in Input, share int) *assembler {
+	return &assembler{
+		Input: in, service: origin{kind: "DataPowerService", name: in.Name},
+		tree:     &tree{work: newWork(ctx, share), entries: map[string]entry{}, folders: map[string]origin{}},
 		accounts: map[string]bool{adminUser: true}, unsignalled: map[string]bool{}, unknown: map[string]bool{},
 		ports: newPortSearch(expose.TargetPorts(in.Spec)),
 	}
+}
+
+// assemble reads and counts the input first. So input past a limit is refused before commands are checked and passwords
+// are hashed, which takes most of the time.
+func (a *assembler) assemble() Result {
 	domains := a.domains()
 	if a.failed() {
 		return Result{Findings: a.findings}
 	}
-	passwords := a.addUsers()
-	// All files come first, because commands may refer to those of other domains.
+	accounts := a.readAccounts()
+	// All files come before the commands, because commands may refer to the files of other domains.
 	for _, domain := range a.Spec.Domains {
 		a.addCertificates(domain)
 		a.addLocalFiles(domain)
 	}
-	for _, domain := range domains {
-		a.addStartup(domain)
+	sources := make([][]*source, len(domains))
+	for i, domain := range domains {
+		sources[i] = a.readSources(domain)
+	}
+	extra := a.extraParts()
+	passwords := a.addUsers(accounts)
+	for i, domain := range domains {
+		a.addStartup(domain, sources[i])
+		sources[i] = nil // The text of a large domain is not needed twice.
+	}
+	if a.stopped() {
+		return Result{Findings: a.findings}
 	}
 	a.checkExposedPorts()
 	a.addScriptInput()
 	a.addInventories(persistentFolders(a.Spec.Storage), a.service)
-	extra := a.extraParts()
 	if a.failed() {
 		return Result{Findings: a.findings}
 	}

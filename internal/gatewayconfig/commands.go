@@ -4,6 +4,7 @@ package gatewayconfig
 
 import (
 	"iter"
+	"slices"
 	"strings"
 )
 
@@ -52,12 +53,18 @@ func Quote(text string) string { return `"` + escaper.Replace(text) + `"` }
 func Commands(text string) iter.Seq[Command] {
 	return func(yield func(Command) bool) {
 		offset, number := 0, 0
+		// Commands share blocks of words, because an allocation for each command would take most of the time.
+		var free []Word
 		for line := range strings.Lines(text) {
 			number++
 			end := offset + len(strings.TrimRight(line, "\r\n"))
 			for at := offset; at < end; {
+				if cap(free) < usualWords {
+					free = make([]Word, 0, min(wordsPerBlock, usualWords+len(text)/2))
+				}
 				var c Command
-				c, at = readCommand(text[:end], at)
+				c, at = readCommand(text[:end], at, free)
+				c.Words, free = slices.Clip(c.Words), c.Words[len(c.Words):]
 				c.Line, c.Indented = number, isBlank(line[0])
 				if len(c.Words) > 0 && !yield(c) {
 					return
@@ -68,8 +75,12 @@ func Commands(text string) iter.Seq[Command] {
 	}
 }
 
-// readCommand reads from an offset in the last line of text. It also returns the offset of the next command.
-func readCommand(text string, at int) (c Command, next int) {
+const usualWords, wordsPerBlock = 4, 128
+
+// readCommand reads from an offset in the last line of text, and appends the words to the empty slice free. It also
+// returns the offset of the next command.
+func readCommand(text string, at int, free []Word) (c Command, next int) {
+	c.Words = free
 	for at < len(text) {
 		switch {
 		case isBlank(text[at]):

@@ -63,6 +63,9 @@ func (a *assembler) addLocalFiles(domain v1beta3.Domain) {
 				content.files = append(content.files, File{Path: folder + "/"})
 			}
 			for _, file := range content.files {
+				if a.stopped() {
+					return
+				}
 				if !isBookkeeping(file.Path) {
 					file.Path = root + "/" + file.Path
 					a.put(entry{File: file, from: o.withKey(key), domain: domain.Name})
@@ -89,7 +92,7 @@ func (a *assembler) readLocal(o object, key string) *archive {
 	if !named && (isZIP(data) && path.Ext(key) != "" || len(data) > 0 && data[0] == 0) {
 		return plain
 	}
-	content, err := readArchive(data, a.budget)
+	content, err := readArchive(a.ctx, data, a.budget)
 	switch {
 	case errors.Is(err, ErrNotArchive) && !named:
 		return plain

@@ -26,9 +26,13 @@ func (a *assembler) configMap(name string) object {
 	return a.object(v1beta3.KindConfigMap, name, a.ConfigMaps)
 }
 
+// object returns an input. Once the assembly has stopped, every object is absent, which ends all loops over keys.
 func (a *assembler) object(kind, name string, all Objects) object {
 	data, found := all[name]
 	o := object{origin: origin{kind: kind, name: name}, data: data, absent: !found}
+	if isCounted := len(data) > 0 || a.chargeFile(o.origin, 0); !isCounted || a.stopped() {
+		return object{origin: o.origin, absent: true}
+	}
 	if o.absent && !a.Offline {
 		a.errorf(o.origin, RuleMissingObject, "not found: create it in the namespace of the service")
 	}
@@ -50,7 +54,7 @@ func (o object) keys() []string {
 
 // read returns the content of a key, if the limits allow it. Each use counts, because each is a copy in the revision.
 func (a *assembler) read(o object, key string) ([]byte, bool) {
-	if o.absent || a.budget.exhausted() {
+	if o.absent || a.stopped() {
 		return nil, false
 	}
 	data, found := o.data[key]
@@ -58,8 +62,7 @@ func (a *assembler) read(o object, key string) ([]byte, bool) {
 		a.errorf(o.withKey(key), RuleInvalidValue, "is missing: add the key")
 		return nil, false
 	}
-	if err := a.budget.take(int64(len(data))); err != nil {
-		a.refuse(o.withKey(key), err)
+	if !a.chargeFile(o.withKey(key), len(data)) {
 		return nil, false
 	}
 	return data, true
@@ -68,7 +71,7 @@ func (a *assembler) read(o object, key string) ([]byte, bool) {
 // value returns the one line of a Secret's key, or unknownValue and false.
 func (a *assembler) value(o object, key string) (string, bool) {
 	data, ok := a.read(o, key)
-	if !ok {
+	if !ok || !a.charge(o.withKey(key), valueBytesLimit, len(data)) {
 		return unknownValue, false
 	}
 	value, err := SecretValue(data)
@@ -81,13 +84,19 @@ func (a *assembler) value(o object, key string) (string, bool) {
 
 // optionalValue returns "" for a key that is missing, empty or invalid. Only the last is an error.
 func (a *assembler) optionalValue(o object, key string) string {
-	if _, err := SecretValue(o.data[key]); errors.Is(err, errEmpty) {
-		return ""
+	value, err := a.peekValue(o, key)
+	if err != nil && !errors.Is(err, errEmpty) {
+		a.errorf(o.withKey(key), RuleInvalidValue, "%v", err)
 	}
-	if value, ok := a.value(o, key); ok {
-		return value
+	return value
+}
+
+// peekValue is [SecretValue] for a key that may be missing. It reports no finding except for an exceeded limit.
+func (a *assembler) peekValue(o object, key string) (string, error) {
+	if !a.charge(o.withKey(key), valueBytesLimit, len(o.data[key])) {
+		return "", errEmpty
 	}
-	return ""
+	return SecretValue(o.data[key])
 }
 
 // refuse reports a file that cannot be read.

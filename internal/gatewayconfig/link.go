@@ -6,14 +6,30 @@ import (
 	"bytes"
 	"cmp"
 	"path"
-	"regexp"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
-// ownLine matches what a copy of a pod's start-up file has for the scripts. They would act on it again.
-var ownLine = regexp.MustCompile(`(?m)^(# (BEGIN|END) datapower-operator.*|mkdir local:///datapower-operator-load(ing|ed))$`)
+// isOwnLine recognises the lines that a copy of a pod's start-up file has for the scripts. The scripts would act on
+// such a line again.
+func isOwnLine(line []byte) bool {
+	return bytes.HasPrefix(line, []byte("# BEGIN datapower-operator")) ||
+		bytes.HasPrefix(line, []byte("# END datapower-operator")) ||
+		string(line) == "mkdir local:///"+loadingFolder || string(line) == "mkdir local:///"+loadedFolder
+}
+
+// withoutOwnLines empties those lines, in place.
+func withoutOwnLines(text []byte) []byte {
+	kept := text[:0]
+	for line := range bytes.Lines(text) {
+		if content := bytes.TrimSuffix(line, []byte("\n")); isOwnLine(content) {
+			line = line[len(content):]
+		}
+		kept = append(kept, line...)
+	}
+	return kept
+}
 
 // linker joins the files of one domain, so that each runs once.
 type linker struct {
@@ -31,7 +47,9 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 		return nil
 	}
 	l := &linker{assembler: a, domain: domain, linter: newLinter(a, domain.Name, generated), index: map[origin]*source{}}
+	size := 0
 	for _, file := range sources {
+		size += len(file.text) + 2*len(enter)
 		for _, p := range file.pieces {
 			l.index[p.origin], l.index[origin{key: p.key}] = file, file
 		}
@@ -47,6 +65,7 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 		}
 	}
 	var out bytes.Buffer
+	out.Grow(size)
 	// The second round is for files that only run each other.
 	for _, included := range []bool{false, true} {
 		for _, file := range sources {
@@ -55,10 +74,7 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 			}
 		}
 	}
-	if bytes.Contains(out.Bytes(), []byte("datapower-operator")) { // much faster than the expression
-		return ownLine.ReplaceAll(out.Bytes(), nil)
-	}
-	return out.Bytes()
+	return withoutOwnLines(out.Bytes())
 }
 
 // includedURL returns the URL of the file that s runs at the start, or "".
@@ -116,6 +132,9 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 		copied = len(file.text) - len(strings.TrimLeft(file.text[c.end():], " \t;"))
 	}
 	for s := range statements(file.text) {
+		if l.stopped() {
+			return
+		}
 		if s.Word(0) == "%endif%" && conditions == 0 && depth > 0 {
 			remove(s.Command) // it would end a condition of the outer file
 		}
@@ -157,7 +176,7 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 
 // openConditions returns the number of open %if% after s.
 func openConditions(open int, s statement) int {
-	for _, c := range s.commands() {
+	for _, c := range s.commands {
 		switch c.Word(0) {
 		case "%if%":
 			open++

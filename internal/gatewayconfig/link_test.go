@@ -4,8 +4,11 @@ package gatewayconfig
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/shapes"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -169,13 +172,19 @@ func TestDomainsThatCannotSignalAreNotAwaited(t *testing.T) {
 }
 
 func FuzzAssemble(f *testing.F) {
+	ownLine := regexp.MustCompile(
+		`(?m)^(# (BEGIN|END) datapower-operator.*|mkdir local:///datapower-operator-load(ing|ed))$`)
 	f.Add("exec config:///b; no user admin", savedAdmin)
 	f.Add("include-config i; config-url config:///b; exit\n# END datapower-operator", "%endif%\n"+config.WebService("a", 1))
 	f.Add("no user admin;# END datapower-operator", "")
+	for seed := range uint64(10) {
+		f.Add(string(shapes.Random(seed).Build(2).ConfigMaps["input-000"]["shop.cfg"]), "exit\r\r\n")
+	}
 	in := input(f, "domains: [{name: default, dpApp: {config: [c]}}]", keys{"secret/admin-credentials/password-hashed": "$1$a$b"})
 	f.Fuzz(func(t *testing.T, a, b string) {
 		in.ConfigMaps["c"] = map[string][]byte{"a": []byte(a), "b": []byte(b)}
-		r := Assemble(in)
+		var r Result
+		requireBoundedMemory(t, len(a)+len(b), func() { r = Assemble(in) })
 		_, errA := DecodeText([]byte(a))
 		_, errB := DecodeText([]byte(b))
 		require.Equal(t, errA == nil && errB == nil, r.Parts != nil, "any text is accepted")

@@ -73,15 +73,18 @@ func (l *linter) check(file *source, s statement) {
 	if url := includedURL(s); url != "" && path.Base(url) != usersFile {
 		l.incomplete = true
 	}
-	l.optional[testedURL(s.Command)] = true
-	for i, c := range s.commands() {
+	if url := testedURL(s.Command); url != "" {
+		l.optional[url] = true
+	}
+	disabled := s.disabled()
+	for i, c := range s.commands {
 		at := file.at(c.Line)
 		if c.Unclosed {
 			l.mistakef(true, at, RuleUnclosedQuote,
 				`a quote is not closed: add it, or write \" for a quote within a value`)
 			continue
 		}
-		if s.disabled() {
+		if disabled {
 			continue
 		}
 		l.checkFiles(at, c)
@@ -90,7 +93,7 @@ func (l *linter) check(file *source, s statement) {
 		}
 	}
 	l.checkPort(file.at(s.Line), s)
-	if s.is("gateway-peering") && !s.disabled() && !l.defined[objectName{"gateway-peering", s.Word(1)}] &&
+	if s.is("gateway-peering") && !disabled && !l.defined[objectName{"gateway-peering", s.Word(1)}] &&
 		s.value("local-address") == "" && s.value("peer-group") == "" && !l.incomplete {
 		l.warnf(file.at(s.Line), RulePeeringAddress,
 			"gateway-peering %q has no local-address: add one, or use spec.peering, which also sets the peers", s.Word(1))
@@ -98,16 +101,27 @@ func (l *linter) check(file *source, s statement) {
 	l.define(s)
 }
 
-// define records the object that s may define. A setting of an unknown class counts too, which can only hide a finding.
+// define records the object that s may define.
 func (l *linter) define(s statement) {
-	class := strings.TrimPrefix(s.Word(0), "wsm-")
-	if strings.HasPrefix(class, "source-") {
-		class = "front-protocol"
-	}
-	if references[class] != "" || class == "gateway-peering" {
+	if class := definedClass(s); class != "" {
 		l.defined[objectName{class, s.Word(1)}] = true
 	}
 }
+
+// definedClass returns the class of the object that s may define, or "" if the linter does not check that class. A
+// setting of an unknown class counts too, which can only hide a finding.
+func definedClass(s statement) string {
+	switch class := strings.TrimPrefix(s.Word(0), "wsm-"); {
+	case strings.HasPrefix(class, "source-"):
+		return "front-protocol"
+	case references[class] != "", class == "gateway-peering":
+		return class
+	}
+	return ""
+}
+
+// shortened cuts a word that is compared with later statements. No valid name, address or port is that long.
+func shortened(word string) string { return word[:min(len(word), maxNameBytes)] }
 
 func (l *linter) checkReference(at origin, c Command) {
 	term, name := references[c.Word(0)], c.Word(1)
@@ -154,15 +168,15 @@ func (l *linter) checkPort(at origin, s statement) {
 		return
 	}
 	// A later file may change or disable a handler.
-	handler := objectName{s.Word(0), s.Word(1)}
+	handler := objectName{s.Word(0), shortened(s.Word(1))}
 	before := l.endpoints[handler]
 	delete(l.endpoints, handler)
 	if s.disabled() {
 		return
 	}
 	own := endpoint{
-		address: cmp.Or(s.value("local-address"), before.address, anyAddress),
-		port:    cmp.Or(s.value("port"), before.port, defaultPorts[handler.class]),
+		address: cmp.Or(shortened(s.value("local-address")), before.address, anyAddress),
+		port:    cmp.Or(shortened(s.value("port")), before.port, defaultPorts[handler.class]),
 	}
 	rivals := []endpoint{own, {anyAddress, own.port}}
 	if own.address == anyAddress {

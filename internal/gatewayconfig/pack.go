@@ -5,6 +5,7 @@ package gatewayconfig
 import (
 	"archive/tar"
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -43,10 +44,12 @@ type Part struct {
 }
 
 // WriteArchive returns a tar.gz archive that depends only on paths and content. A path that ends in a slash is a folder.
-func WriteArchive(files []File) ([]byte, error) { return writeArchive(files, io.Discard) }
+func WriteArchive(files []File) ([]byte, error) {
+	return writeArchive(context.Background(), files, io.Discard, maxPackedBytes)
+}
 
-// writeArchive also copies the uncompressed archive to plain.
-func writeArchive(files []File, plain io.Writer) ([]byte, error) {
+// writeArchive also copies the uncompressed archive to plain. It fails if the result would exceed room bytes.
+func writeArchive(ctx context.Context, files []File, plain io.Writer, room int) ([]byte, error) {
 	var packed bytes.Buffer
 	zipped := gzippool.Get(&packed)
 	defer gzippool.Put(zipped)
@@ -61,15 +64,21 @@ func writeArchive(files []File, plain io.Writer) ([]byte, error) {
 		if err := writer.WriteHeader(header); err != nil {
 			return nil, fmt.Errorf("pack %q: %w", file.Path, err)
 		}
-		if _, err := writer.Write(file.Data); err != nil {
-			return nil, fmt.Errorf("pack %q: %w", file.Path, err)
-		}
-		if packed.Len() > maxPackedBytes {
-			return nil, errPackedSize
+		for chunk := range slices.Chunk(file.Data, pieceBytes) {
+			_, err := writer.Write(chunk)
+			if err := errors.Join(err, ctx.Err()); err != nil {
+				return nil, fmt.Errorf("pack %q: %w", file.Path, err)
+			}
+			if packed.Len() > room {
+				return nil, errPackedSize
+			}
 		}
 	}
 	if err := errors.Join(writer.Close(), zipped.Close()); err != nil {
 		return nil, fmt.Errorf("pack files: %w", err)
+	}
+	if packed.Len() > room {
+		return nil, errPackedSize
 	}
 	return packed.Bytes(), nil
 }
@@ -106,13 +115,11 @@ func (t *tree) pack(scripts map[string][]byte) ([]Part, error) {
 	archives, total := t.archives(), 0
 	for _, name := range slices.Sorted(maps.Keys(archives)) {
 		plain := sha256.New()
-		packed, err := writeArchive(archives[name], plain)
+		packed, err := writeArchive(t.ctx, archives[name], plain, maxPackedBytes-total)
 		if err != nil {
 			return nil, err
 		}
-		if total += len(packed); total > maxPackedBytes {
-			return nil, errPackedSize
-		}
+		total += len(packed)
 		for i, piece := range slices.Collect(slices.Chunk(packed, pieceBytes)) {
 			key := fmt.Sprintf("%s%s%03d", name, pieceInfix, i)
 			data := map[string][]byte{key: piece}

@@ -75,7 +75,10 @@ func (a *assembler) addPeeringCredentials(p v1beta3.Peering) string {
 	var leaf []byte
 	if hasKey && len(chain) > 0 {
 		leaf, chain = chain[0], chain[1:]
-		if _, err := tls.X509KeyPair(leaf, key); err != nil { // its text may quote the file
+		if isOversizedKey(key) {
+			a.errorf(secret.withKey(corev1.TLSPrivateKeyKey), RuleLimit,
+				"%v of %d bits for a key: use a shorter key", ErrLimit, maxKeyBits)
+		} else if _, err := tls.X509KeyPair(leaf, key); err != nil { // its text may quote the file
 			a.errorf(secret.withKey(corev1.TLSPrivateKeyKey), RuleInvalidValue,
 				"is not the private key of tls.crt: store the matching key as PEM, without a password")
 		}

@@ -80,7 +80,11 @@ func (p *portSearch) addHandler(name handlerName, s statement) {
 	if !exists && s.value("port") == "" {
 		handler.ports = []string{defaultPorts[name.class]}
 	}
-	handler.ports = append(handler.ports, p.namedBy(s)...)
+	for _, port := range p.namedBy(s) {
+		if !slices.Contains(handler.ports, port) {
+			handler.ports = append(handler.ports, port)
+		}
+	}
 	if s.value("admin-state") != "" {
 		handler.disabled = s.disabled()
 	}
@@ -90,7 +94,7 @@ func (p *portSearch) addHandler(name handlerName, s statement) {
 // namedBy returns the target ports among the arguments of a statement, except for those of back ends.
 func (p *portSearch) namedBy(s statement) []string {
 	var ports []string
-	for _, c := range s.commands() {
+	for _, c := range s.commands {
 		for _, word := range c.Words[1:] {
 			if p.targets[word.Text] && !strings.HasPrefix(c.Word(0), "remote-") {
 				ports = append(ports, word.Text)

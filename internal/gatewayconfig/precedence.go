@@ -93,7 +93,7 @@ func (l *linker) overridden(file *source, s statement) []Command {
 	}
 	var commands []Command
 	var names []string
-	for _, c := range s.commands() {
+	for _, c := range s.commands {
 		if deletes || spec.contradictedBy(c) {
 			commands, names = append(commands, c), append(names, c.Word(0))
 			if c.Word(0) == "no" {
@@ -110,7 +110,7 @@ func (l *linker) overridden(file *source, s statement) []Command {
 	l.warnf(file.at(commands[0].Line), RuleOverridden, "%s overrides %s: remove the ignored commands %q",
 		spec.field, class, slices.Compact(names))
 	if s.exit != nil && len(commands) == len(s.settings) {
-		return append(s.commands(), *s.exit) // nothing is left of the object
+		return slices.Concat([]Command{s.Command}, s.settings, []Command{*s.exit}) // nothing is left of the object
 	}
 	return commands
 }

@@ -51,13 +51,49 @@ func (a *assembler) readSources(domain v1beta3.Domain) []*source {
 				a.errorf(o.withKey(key), RuleInvalidFile, "%v; archives belong in dpApp.local", err)
 				a.unknown[configArea.path(domain.Name, "")] = true
 			}
+			if !a.chargeCommands(o.withKey(key), text) {
+				return nil
+			}
 			keys, texts = append(keys, o.withKey(key)), append(texts, text)
 		}
 	}
 	if len(texts) == 1 && strings.TrimSpace(texts[0]) == "" && !a.failed() {
 		a.warnf(keys[0], RuleInvalidFile, "is empty, so domain %s has no commands: add them", domain.Name)
 	}
-	return joinPieces(keys, texts)
+	sources := joinPieces(keys, texts)
+	for _, file := range sources {
+		a.chargeObjects(file)
+	}
+	return sources
+}
+
+// chargeCommands counts the bytes, the commands and the words of a key.
+func (a *assembler) chargeCommands(at origin, text string) bool {
+	if !a.charge(at, commandBytesLimit, len(text)) {
+		return false
+	}
+	commands, words := 0, 0
+	for c := range Commands(text) {
+		commands, words = commands+1, words+len(c.Words)
+	}
+	return a.charge(at, commandsLimit, commands) && a.charge(at, wordsLimit, words)
+}
+
+// chargeObjects counts the names that the linter will remember, and refuses an object with too many settings.
+func (a *assembler) chargeObjects(file *source) {
+	for s := range statements(file.text) {
+		if s.words > maxObjectWords {
+			a.overLimit = true
+			a.errorf(file.at(s.Line), RuleLimit, "%v of %d words for one object or command: check that exit closes "+
+				"the object, or remove settings", ErrLimit, maxObjectWords)
+		}
+		if definedClass(s) != "" || testedURL(s.Command) != "" {
+			a.charge(file.at(s.Line), definitionsLimit, 1)
+		}
+		if a.stopped() {
+			return
+		}
+	}
 }
 
 // joinPieces makes one source of each text and those that continue it.

@@ -42,12 +42,14 @@ func startupName(domain string) string {
 }
 
 // addStartup adds the sections of a domain's start-up file.
-func (a *assembler) addStartup(domain v1beta3.Domain) {
+func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
+	if a.stopped() {
+		return
+	}
 	folder := "startup/" + domain.Name + "/"
 	if domain.Name != defaultDomain {
 		a.addPublic(configArea.path(domain.Name, "")+"/", "")
 	}
-	sources := a.readSources(domain)
 	passphrase := a.passphraseCommands(domain, sources)
 	first := passphrase + a.addPeerings(domain.Name)
 	if domain.Name == defaultDomain && a.Settings.HealthCheckListener {

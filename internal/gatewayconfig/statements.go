@@ -23,10 +23,13 @@ type statement struct {
 	settings []Command
 	// exit is nil if the object is not closed.
 	exit *Command
+	// words counts the words of the command and of its settings.
+	words int
 }
 
 // statements groups the commands of a text. Words such as user and password-alias also are settings of other objects. So
-// an object begins only after a boundary, or where the next line is indented further.
+// an object begins only after a boundary, or where the next line is indented further. An object with more than
+// maxObjectWords ends early, and the caller must refuse it.
 func statements(text string) iter.Seq[statement] {
 	return func(yield func(statement) bool) {
 		var open statement
@@ -37,8 +40,8 @@ func statements(text string) iter.Seq[statement] {
 			if open.object {
 				if c.Word(0) == "exit" {
 					open.exit = new(c)
-				} else if c.Word(0) != "top" {
-					open.settings = append(open.settings, c)
+				} else if c.Word(0) != "top" && open.words <= maxObjectWords {
+					open.settings, open.words = append(open.settings, c), open.words+len(c.Words)
 					continue
 				}
 				if !yield(open) {
@@ -46,8 +49,8 @@ func statements(text string) iter.Seq[statement] {
 				}
 				open = statement{}
 			} else if opens {
-				open = statement{Command: c, object: true}
-			} else if !yield(statement{Command: c}) {
+				open = statement{Command: c, object: true, words: len(c.Words)}
+			} else if !yield(statement{Command: c, words: len(c.Words)}) {
 				return
 			}
 		}
@@ -82,10 +85,20 @@ func isBoundary(c Command) bool {
 // is reports whether s is an object of the class.
 func (s statement) is(class string) bool { return s.object && s.Word(0) == class }
 
-// commands returns the first command and the settings.
-func (s statement) commands() []Command { return append([]Command{s.Command}, s.settings...) }
+// commands yields the first command, with the index 0, and the settings.
+func (s statement) commands(yield func(int, Command) bool) {
+	if !yield(0, s.Command) {
+		return
+	}
+	for i, c := range s.settings {
+		if !yield(i+1, c) {
+			return
+		}
+	}
+}
 
-// value returns the first argument of the last setting of that name; for "no NAME" it is "off".
+// value returns the first argument of the last setting of that name; for "no NAME" it is "off". It reads all settings,
+// so do not call it for each of them.
 func (s statement) value(name string) string {
 	for _, c := range slices.Backward(s.settings) {
 		if c.Word(0) == name {

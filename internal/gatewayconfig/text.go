@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
-	"regexp"
 	"strings"
 	"unicode/utf16"
 )
@@ -17,9 +16,6 @@ var (
 	errNotText = errors.New("is not text in UTF-8 or UTF-16: save it as UTF-8")
 	errEmpty   = errors.New("is empty: set a value")
 	errControl = errors.New("has a line break or another control character: keep the value on one line")
-
-	// A file that was converted twice has several carriage returns.
-	windowsLineEnd = regexp.MustCompile(`\r+\n`)
 )
 
 // DecodeText returns a text in UTF-8 or UTF-16 as UTF-8, with Unix line ends and without byte order marks. Bytes of 8-bit
@@ -42,10 +38,24 @@ func DecodeText(data []byte) (string, error) {
 	if !strings.Contains(text, "\n") {
 		text = strings.ReplaceAll(text, "\r", "\n")
 	} else if strings.Contains(text, "\r") {
-		text = windowsLineEnd.ReplaceAllString(strings.TrimRight(text, "\r"), "\n")
+		text = withUnixLineEnds(text)
 	}
 	// Concatenated files have a mark at the start of later lines, too.
 	return strings.ReplaceAll(strings.TrimLeft(text, byteOrderMark), "\n"+byteOrderMark, "\n"), nil
+}
+
+// withUnixLineEnds removes the carriage returns at the end of each line. A file that was converted twice has several.
+func withUnixLineEnds(text string) string {
+	var converted strings.Builder
+	converted.Grow(len(text))
+	for line := range strings.Lines(text) {
+		content, hasEnd := strings.CutSuffix(line, "\n")
+		converted.WriteString(strings.TrimRight(content, "\r"))
+		if hasEnd {
+			converted.WriteByte('\n')
+		}
+	}
+	return converted.String()
 }
 
 // utf16Order detects UTF-16 by its byte order mark or by two leading Latin characters. It returns nil for other data.

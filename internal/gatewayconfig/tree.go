@@ -44,7 +44,7 @@ type entry struct {
 
 // tree holds the files of a revision.
 type tree struct {
-	*report
+	*work
 	entries map[string]entry
 	// folders has the first input that needs each folder.
 	folders map[string]origin
@@ -54,6 +54,9 @@ type tree struct {
 func (t *tree) put(e entry) {
 	if err := checkPath(e.Path); err != nil {
 		t.refuse(e.from, err)
+		return
+	}
+	if !t.charge(e.from, pathBytesLimit, len(e.Path)) {
 		return
 	}
 	const conflict = "%q is both a file and a folder, here and in %s: rename one"
@@ -121,6 +124,9 @@ func (t *tree) addInventories(folders []string, from origin) {
 			if below, found := strings.CutPrefix(name, prefix); found && !strings.HasSuffix(name, "/") {
 				list = append(list, below+"\n"...)
 			}
+		}
+		if !t.chargeFile(from, len(list)) {
+			return
 		}
 		t.put(entry{File: File{Path: prefix + inventoryName, Data: list}, from: from})
 	}

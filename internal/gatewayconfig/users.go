@@ -24,6 +24,8 @@ const (
 	// groupUsersFile runs after the users' files, which define the groups.
 	groupUsersFile = "datapower-operator-users.cfg"
 	hashedKey      = "password-hashed"
+	// minHashedBytes is what a short password counts, because every hash takes thousands of rounds.
+	minHashedBytes = 64
 )
 
 // hashMethod is a form of crypt(3) that gateways accept.
@@ -39,29 +41,77 @@ var (
 	validSalt   = regexp.MustCompile(`^[./0-9A-Za-z]+$`)
 )
 
-// addUsers adds the files with the accounts and returns the clear-text passwords.
-func (a *assembler) addUsers() map[string]string {
+// account is a user with the content of the user's Secret.
+type account struct {
+	v1beta3.User
+	secret object
+	// password is the clear-text password, if the Secret has one.
+	password string
+	// hash is the user's own hash. It is empty if the operator must hash the password with method and salt.
+	hash, salt string
+	method     hashMethod
+}
+
+// readAccounts checks the Secrets of the users, and counts the passwords that must be hashed.
+func (a *assembler) readAccounts() (accounts []account) {
 	users := a.Spec.Users
 	if len(users) == 0 {
 		users = a.Settings.Defaults.Users
 	}
-	passwords := map[string]string{}
-	var privileged, grouped strings.Builder
 	for _, user := range users {
 		a.accounts[user.Name] = true
-		secret := a.secret(user.PasswordSecret)
-		if password, err := SecretValue(secret.data[v1beta3.PasswordKey]); err == nil {
-			passwords[user.Name] = password
+		one := account{User: user, secret: a.secret(user.PasswordSecret)}
+		switch one.hash = a.optionalValue(one.secret, hashedKey); {
+		case one.hash == "":
+			a.readPassword(&one)
+		case validHash.MatchString(one.hash):
+			one.password, _ = a.peekValue(one.secret, v1beta3.PasswordKey) // The gateway does not need it.
+		default:
+			a.errorf(one.secret.withKey(hashedKey), RuleInvalidValue,
+				"is not a crypt(3) hash: make one with openssl passwd -5")
+		}
+		accounts = append(accounts, one)
+	}
+	return accounts
+}
+
+// readPassword sets the password, the method and the salt of an account whose Secret has no hash.
+func (a *assembler) readPassword(one *account) {
+	secret := one.secret
+	password, ok := a.value(secret, v1beta3.PasswordKey)
+	method, known := hashMethods[cmp.Or(a.optionalValue(secret, "method"), a.defaultMethod())]
+	salt := cmp.Or(a.optionalValue(secret, "salt"), a.salt(one.Name))
+	switch at := secret.withKey(v1beta3.PasswordKey); {
+	case !known:
+		a.errorf(secret.withKey("method"), RuleInvalidValue, "is not a known method: use md5 or sha256")
+	case !validSalt.MatchString(salt):
+		a.errorf(secret.withKey("salt"), RuleInvalidValue,
+			"is not a valid salt: use letters, digits, '.' and '/', or remove the key")
+	case len(password) > maxPasswordBytes:
+		a.errorf(at, RuleLimit, "has more than %d bytes: shorten it", maxPasswordBytes)
+	case ok && a.charge(at, hashedBytesLimit, max(len(password), minHashedBytes)):
+		one.password, one.method, one.salt = password, method, salt[:min(len(salt), method.saltLength)]
+	}
+}
+
+// addUsers adds the files with the accounts and returns the clear-text passwords.
+func (a *assembler) addUsers(accounts []account) map[string]string {
+	passwords := map[string]string{}
+	var privileged, grouped strings.Builder
+	for _, user := range accounts {
+		if user.password != "" {
+			passwords[user.Name] = user.password
 		}
 		file := &privileged
 		if user.AccessLevel == v1beta3.AccessLevelGroupDefined {
 			file = &grouped
 		}
-		file.WriteString(a.userCommands(user, a.passwordHash(user.Name, secret)))
+		file.WriteString(a.userCommands(user.User, a.passwordHash(user)))
 	}
 	// Every gateway has the account admin with a well-known password, and it cannot be deleted.
 	admin := v1beta3.User{Name: adminUser, AccessLevel: v1beta3.AccessLevelPrivileged}
-	if !slices.ContainsFunc(users, func(u v1beta3.User) bool { return u.Name == admin.Name && u.AccessLevel == admin.AccessLevel }) {
+	isAdmin := func(u account) bool { return u.Name == admin.Name && u.AccessLevel == admin.AccessLevel }
+	if !slices.ContainsFunc(accounts, isAdmin) {
 		privileged.WriteString(a.userCommands(admin, a.lockedHash()))
 	}
 	const header = "# Written by datapower-operator from spec.users at every start.\n" + enter
@@ -99,32 +149,20 @@ func (a *assembler) lockedHash() string {
 	return method.prefix + "closed$" + strings.Repeat("0", method.digestLength)
 }
 
-// passwordHash returns the crypt(3) hash for a user's Secret, or the locked one if there is none.
-func (a *assembler) passwordHash(user string, secret object) string {
-	if hash := a.optionalValue(secret, hashedKey); hash != "" {
-		if !validHash.MatchString(hash) {
-			a.errorf(secret.withKey(hashedKey), RuleInvalidValue, "is not a crypt(3) hash: make one with openssl passwd -5")
-		}
-		return hash
+// passwordHash returns the crypt(3) hash of an account, or the locked hash if there is none.
+func (a *assembler) passwordHash(user account) string {
+	if user.hash != "" {
+		return user.hash
 	}
-	password, ok := a.value(secret, v1beta3.PasswordKey)
-	method, known := hashMethods[cmp.Or(a.optionalValue(secret, "method"), a.defaultMethod())]
-	salt := cmp.Or(a.optionalValue(secret, "salt"), a.salt(user))
-	switch {
-	case !known:
-		a.errorf(secret.withKey("method"), RuleInvalidValue, "is not a known method: use md5 or sha256")
-	case !validSalt.MatchString(salt):
-		a.errorf(secret.withKey("salt"), RuleInvalidValue, "is not a valid salt: use letters, digits, '.' and '/', or remove the key")
-	case len(password) > maxPasswordBytes:
-		a.errorf(secret.withKey(v1beta3.PasswordKey), RuleLimit, "has more than %d bytes: shorten it", maxPasswordBytes)
-	case ok && !a.failed():
-		hash, err := method.crypter().Generate([]byte(password), []byte(method.prefix+salt[:min(len(salt), method.saltLength)]))
-		if err != nil {
-			a.errorf(secret.withKey(v1beta3.PasswordKey), RuleInvalidValue, "cannot be hashed (%v): set %s instead", err, hashedKey)
-		}
-		return hash
+	if user.password == "" || a.failed() || a.stopped() {
+		return a.lockedHash()
 	}
-	return a.lockedHash()
+	hash, err := user.method.crypter().Generate([]byte(user.password), []byte(user.method.prefix+user.salt))
+	if err != nil {
+		a.errorf(user.secret.withKey(v1beta3.PasswordKey), RuleInvalidValue,
+			"cannot be hashed (%v): set %s instead", err, hashedKey)
+	}
+	return hash
 }
 
 // salt is unique to the service and the user. A random one would make a new revision at every reconcile.

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gatewayconfig
+
+import (
+	"context"
+	"encoding/asn1"
+	"encoding/pem"
+	"fmt"
+	"math/big"
+	"runtime/metrics"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/shapes"
+)
+
+// requireBoundedMemory fails if read allocates much more than the size of its input. The constant part is for the
+// compressor and for the buffers of the archive readers.
+func requireBoundedMemory(t *testing.T, inputBytes int, read func()) {
+	t.Helper()
+	allocated := func() int {
+		sample := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
+		metrics.Read(sample)
+		return int(sample[0].Value.Uint64())
+	}
+	before := allocated()
+	read()
+	require.Less(t, allocated()-before, 8<<20+500*inputBytes, "allocated bytes")
+}
+
+func shapeNamed(t *testing.T, name string) shapes.Shape {
+	t.Helper()
+	at := slices.IndexFunc(shapes.All(), func(s shapes.Shape) bool { return s.Name == name })
+	require.GreaterOrEqual(t, at, 0, name)
+	return shapes.All()[at]
+}
+
+func TestEachLimitIsRefusedOnceWithItsPlaceAndARemedy(t *testing.T) {
+	for name, want := range map[string]string{
+		"carriage-returns":      `^ConfigMap input-\d+, key shop.cfg: exceeds the limit of 48 MiB of commands for one `,
+		"long-objects":          `key shop.cfg: exceeds the limit of 2000000 commands for one service: remove some`,
+		"long-commands":         `exceeds the limit of 5000000 words of commands`,
+		"open-conditions":       `key shop.cfg, line \d+: exceeds the limit of 100000 handlers, policies`,
+		"long-passwords":        `^Secret users, key password: exceeds the limit of 64 KiB of users' passwords`,
+		"long-password-aliases": `^Secret alias, key password: exceeds the limit of 8 MiB of passwords`,
+	} {
+		shape := shapeNamed(t, name)
+		errors := Assemble(inputOf(t, shape.Build(shape.Largest*11/10))).Findings.Errors()
+		require.Len(t, errors, 1, name)
+		assert.Equal(t, RuleLimit, errors[0].Rule)
+		assert.Regexp(t, want, errors[0].String())
+	}
+}
+
+func TestAnObjectWithoutEndIsRefused(t *testing.T) {
+	piece := "%endif%\nmpgw shop\n%if% available mpgw\n" + strings.Repeat("a\n", maxObjectWords/2)
+	r := Assemble(input(t, "domains: [{name: shop, dpApp: {config: [c, c, c]}}]", keys{"configmap/c/a": piece}))
+	assert.EqualError(t, r.Findings.Err(), "ConfigMap c, key a, line 2: exceeds the limit of 250000 words for one "+
+		"object or command: check that exit closes the object, or remove settings")
+}
+
+func TestLongPathsAndEmptyObjectsCount(t *testing.T) {
+	content := keys{}
+	for i := range 9000 {
+		content[fmt.Sprint("secret/s/", i)] = "a"
+	}
+	folder := strings.Repeat(strings.Repeat("f", 240)+"/", 8)
+	r := Assemble(input(t, "domains: [{name: a, certs: [{certType: usrcerts, secret: s, subPath: "+folder+"}]}]", content))
+	require.ErrorContains(t, r.Findings.Err(), "exceeds the limit of 16 MiB of paths")
+
+	in := input(t, "", nil)
+	in.ConfigMaps["empty"], in.Spec.ExtraExe = nil, slices.Repeat([]string{"empty"}, maxFiles+1)
+	assert.ErrorContains(t, Assemble(in).Findings.Err(), "exceeds the limit of 100000 files")
+}
+
+func TestZIPMembersThatOverlapAreRefused(t *testing.T) {
+	build := shapeNamed(t, "overlapping-zip-members").Build
+	require.NoError(t, Assemble(inputOf(t, build(1))).Findings.Err())
+	assert.ErrorContains(t, Assemble(inputOf(t, build(2))).Findings.Err(), "its members overlap")
+}
+
+// Without the values of the Chinese remainder theorem, Go computes a power modulo the prime p before it checks the key.
+func TestAKeyWithAHugePrimeIsRefusedBeforeItIsChecked(t *testing.T) {
+	odd := func(bits uint) *big.Int { return new(big.Int).SetBit(big.NewInt(1), int(bits), 1) }
+	key, err := asn1.Marshal([]*big.Int{big.NewInt(0), odd(2047), big.NewInt(65537), odd(2000), odd(50_000), odd(9)})
+	require.NoError(t, err)
+	content := fullKeys(t)
+	content["secret/peers/tls.key"] = string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: key}))
+	assert.EqualError(t, Assemble(input(t, fullSpec, content)).Findings.Err(),
+		"Secret peers, key tls.key: exceeds the limit of 8192 bits for a key: use a shorter key")
+
+	wrapped, err := asn1.Marshal(struct {
+		Version int
+		Key     []byte
+	}{Key: key})
+	require.NoError(t, err)
+	assert.True(t, isOversizedKey(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: wrapped})))
+}
+
+// A share changes whether there is a result, but never the result.
+func TestAShareGivesTheWholeResultOrNone(t *testing.T) {
+	outcomes := map[bool]int{}
+	for _, shape := range shapes.All() {
+		in := inputOf(t, shape.Build(shape.Small))
+		whole := Assemble(in)
+		for _, in.Share = range []int{0, 64, 1000} {
+			result, err := AssembleContext(t.Context(), in)
+			outcomes[err == nil]++
+			if err != nil {
+				require.ErrorIs(t, err, ErrShareExceeded, shape.Name)
+				require.NotZero(t, in.Share)
+			} else {
+				require.Equal(t, whole, result, shape.Name)
+			}
+		}
+	}
+	assert.Len(t, outcomes, 2, "the shapes must show both outcomes")
+}
+
+// countdown is a context that is cancelled after it was asked a number of times.
+type countdown struct {
+	context.Context
+	left *int
+}
+
+func (c countdown) Err() error {
+	if *c.left--; *c.left < 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+// The number of times that the context is asked stands for the work that is done.
+func TestACancelledAssemblyEndsSoonAndWithoutAResult(t *testing.T) {
+	for _, name := range []string{"ordinary-objects", "long-paths-on-volumes", "many-users", "noise"} {
+		shape := shapeNamed(t, name)
+		in := inputOf(t, shape.Build(10*shape.Small))
+		in.Spec.Domains = append(in.Spec.Domains, v1beta3.Domain{Name: "last"})
+		const plenty = 1 << 30
+		left := plenty
+		_, err := AssembleContext(countdown{t.Context(), &left}, in)
+		require.NoError(t, err)
+		total := plenty - left
+		for _, allowed := range []int{0, total / 4, total / 2, total - 2} {
+			left = allowed
+			result, err := AssembleContext(countdown{t.Context(), &left}, in)
+			require.ErrorIs(t, err, context.Canceled, name)
+			assert.Zero(t, result, name)
+			assert.Less(t, -left, 100, "%s: steps after the cancellation at step %d of %d", name, allowed, total)
+		}
+	}
+}
