@@ -10,12 +10,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	apiresource "k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -36,15 +34,17 @@ type attempt struct {
 
 // Sizes is the comparison of a service's PVCs with its spec.
 type Sizes struct {
-	// Warnings name the PVCs that differ from the spec.
+	// Warnings name every PVC that differs from the spec. The webhook relies on that: it rejects a lower size only if
+	// the service has no Warning.
 	Warnings []string
 	// RequeueAfter is when to compare again without an event, 0 for never.
 	RequeueAfter time.Duration
 
-	small []expansion
+	patches []sizePatch
 }
 
-type expansion struct {
+// sizePatch sets the request of a PVC.
+type sizePatch struct {
 	claim metav1.ObjectMeta
 	size  string
 }
@@ -67,18 +67,20 @@ func (r *Reconciler) Compare(ctx context.Context, cr *unstructured.Unstructured,
 		if !used || !valid || claim.DeletionTimestamp != nil || !inUse(claim.Name, replicas) {
 			continue
 		}
-		size := storage.Size.String()
-		differences, expand := compare(&claim, storage, claim.Labels[datapower.ServiceLabel] == s.name)
-		if refusal, refused := r.refusals.Get(attempt{claim.UID, size}); expand && refused {
-			differences = append(differences, fmt.Sprintf("cannot grow from %s to %s: %s: have allowVolumeExpansion set on its "+
-				"StorageClass, or the quota raised", claim.Spec.Resources.Requests.Storage(), size, refusal))
+		key := attempt{claim.UID, storage.Size.String()}
+		difference, patch := compareSize(&claim, storage.Size, claim.Labels[datapower.ServiceLabel] == s.name)
+		if refusal, refused := r.refusals.Get(key); patch && refused {
+			difference = explainRefusal(&claim, storage.Size, fmt.Sprint(refusal))
 			sizes.RequeueAfter = cmp.Or(sizes.RequeueAfter, refusalRetry)
 		}
-		if _, tried := r.attempts.Get(attempt{claim.UID, size}); expand && !tried {
-			sizes.small, sizes.RequeueAfter = append(sizes.small, expansion{claim.ObjectMeta, size}), time.Second
+		if _, tried := r.attempts.Get(key); patch && !tried {
+			sizes.patches = append(sizes.patches, sizePatch{claim.ObjectMeta, key.size})
+			sizes.RequeueAfter = time.Second
 		}
-		for _, difference := range differences {
-			sizes.Warnings = append(sizes.Warnings, fmt.Sprintf("PVC %q %s", claim.Name, difference))
+		for _, difference := range []string{compareClass(&claim, storage.Class), difference} {
+			if difference != "" {
+				sizes.Warnings = append(sizes.Warnings, fmt.Sprintf("PVC %q %s", claim.Name, difference))
+			}
 		}
 	}
 	slices.Sort(sizes.Warnings)
@@ -92,51 +94,19 @@ func inUse(claim string, replicas int32) bool {
 	return found && err == nil && ordinal < int(replicas)
 }
 
-// compare returns how a PVC differs from its entry of spec.storage, and whether to expand it now.
-func compare(claim *corev1.PersistentVolumeClaim, storage v1beta3.Storage, labelled bool) (differences []string, expand bool) {
-	if class := ptr.Deref(claim.Spec.StorageClassName, ""); storage.Class != "" && class != storage.Class {
-		differences = append(differences, fmt.Sprintf("has StorageClass %q, not %q, and is used as it is", class, storage.Class))
-	}
-	requested, capacity, size := claim.Spec.Resources.Requests.Storage(), claim.Status.Capacity.Storage(), storage.Size
-	switch {
-	case requested.Cmp(*size) > 0:
-		return append(differences, fmt.Sprintf("requests %s, not %s: raise the size in spec.storage", requested, size)), false
-	case claim.Status.Phase != corev1.ClaimBound, capacity.Cmp(*size) >= 0: // Kubernetes expands only bound PVCs
-		return differences, false
-	case requested.Cmp(*size) == 0:
-		return append(differences, progress(claim, capacity, size)), false
-	case !labelled:
-		return append(differences, fmt.Sprintf("has %s, not %s: expand it, or give it the label %s with the service's name",
-			capacity, size, datapower.ServiceLabel)), false
-	}
-	return differences, true
-}
-
-// progress describes an expansion that the storage driver has not finished.
-func progress(claim *corev1.PersistentVolumeClaim, from, to *apiresource.Quantity) string {
-	state := "see kubectl describe pvc if this lasts"
-	for _, condition := range claim.Status.Conditions {
-		switch condition.Type {
-		case corev1.PersistentVolumeClaimControllerResizeError, corev1.PersistentVolumeClaimNodeResizeError:
-			return fmt.Sprintf("does not grow from %s to %s: %s: see kubectl describe pvc", from, to, condition.Message)
-		case corev1.PersistentVolumeClaimFileSystemResizePending:
-			state = "the node has to resize its file system; if this lasts, restart its pod, which keeps the volume"
-		}
-	}
-	return fmt.Sprintf("grows from %s to %s: %s", from, to, state)
-}
-
-// Expand raises the requests of the PVCs that are too small. The next comparison reports a refusal.
+// Expand sets the requests of the PVCs that have to grow to the size in the spec. It also lowers a request that the
+// volume has not reached. The next comparison reports a refusal.
 func (r *Reconciler) Expand(ctx context.Context, sizes Sizes) error {
-	for _, small := range sizes.small {
-		// The version keeps a stale cache from lowering a request that has been raised further.
+	for _, p := range sizes.patches {
+		// The version makes the patch fail if the cached PVC is stale.
 		patch := fmt.Appendf(nil, `{"metadata":{"resourceVersion":%q},"spec":{"resources":{"requests":{"storage":%q}}}}`,
-			small.claim.ResourceVersion, small.size)
-		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: small.claim.Namespace, Name: small.claim.Name}}
+			p.claim.ResourceVersion, p.size)
+		claim := &corev1.PersistentVolumeClaim{}
+		claim.Namespace, claim.Name = p.claim.Namespace, p.claim.Name
 		err := r.writer.Patch(ctx, claim, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(datapower.HelmFieldManager))
-		switch key := (attempt{small.claim.UID, small.size}); {
+		switch key := (attempt{p.claim.UID, p.size}); {
 		case err == nil:
-			log.FromContext(ctx).Info("expanded a claim", "claim", claim.Name, "size", small.size)
+			log.FromContext(ctx).Info("set the request of a PVC", "claim", claim.Name, "size", p.size)
 		case apply.Refused(err):
 			r.attempts.Set(key, nil, refusalRetry)
 			r.refusals.Set(key, text.OneLine(err.Error(), maxText), 3*refusalRetry) // the Warning stays during the next attempt

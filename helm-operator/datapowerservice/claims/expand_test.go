@@ -22,12 +22,12 @@ func TestOnlyBoundClaimsOfTheServiceAreExpanded(t *testing.T) {
 		fields, warning string
 		patches         int
 	}{
-		{"", "", 1},
+		{"", "grows from 1Gi to 2Gi", 1},
 		{"status: {phase: Pending}", "", 0},
 		{"status: {capacity: {storage: 20Gi}}", "", 0},
 		{"metadata: {name: storage-a-gw-1}", "", 0},
 		{"metadata: {name: storage-a-other-0}", "", 0},
-		{"metadata: {labels: null}", "has 1Gi, not 2Gi: expand it, or give it the label", 0},
+		{"metadata: {labels: null}", "requests 1Gi, not 2Gi: change its request, or give it the label", 0},
 		{"spec: {storageClassName: slow}", `has StorageClass "slow", not "fast"`, 1},
 		{asked + "status: {conditions: [{type: FileSystemResizePending}]}", "restart its pod, which keeps the volume", 0},
 		{asked + "status: {conditions: [{type: ControllerResizeError, message: pool is full}]}", "pool is full", 0},
