@@ -2,7 +2,7 @@
 // owner references. A claim of storage with deleteClaim has the service as an owner, and the garbage collector deletes
 // it with the service. No claim has the StatefulSet as an owner, because the data must outlive it.
 //
-// It also expands the claims when spec.storage asks for more.
+// It also expands the claims when spec.storage asks for more, and records which user wrote their files.
 package claims
 
 import (

@@ -58,6 +58,7 @@ func (r *Reconciler) Watches() []values.Watch {
 
 // requests returns the service of a claim that was created or deleted, or whose owners, labels or size changed. It finds the service by
 // the label that Kubernetes copies from the StatefulSet's selector. The next reconcile finds claims without this label.
+// If such a claim names its user, the request has no name, and so stands for all services of the namespace.
 func (r *Reconciler) requests(before, after client.Object) []reconcile.Request {
 	claim := after
 	switch {
@@ -67,7 +68,7 @@ func (r *Reconciler) requests(before, after client.Object) []reconcile.Request {
 		return nil
 	}
 	name := claim.GetLabels()[datapower.ServiceLabel]
-	if name == "" {
+	if name == "" && claim.GetLabels()[userLabel] == "" {
 		return nil
 	}
 	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: claim.GetNamespace(), Name: name}}}
@@ -130,6 +131,11 @@ func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstruct
 	s, err := r.service(cr)
 	if err != nil || !s.keepsAny() {
 		return err == nil, err
+	}
+	// Only the StatefulSet shows which user wrote the volumes of an older operator.
+	users := Users{Cached: r.cache, Live: r.live, Writer: r.writer}
+	if _, err := users.record(ctx, cr.GetNamespace(), s); err != nil {
+		return false, err
 	}
 	var set *unstructured.Unstructured
 	if set, s.taken, err = r.statefulSet(ctx, cr); err != nil {
