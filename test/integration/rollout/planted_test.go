@@ -15,7 +15,7 @@ func TestNoValueOfASecretReachesStatusEventsOrLogs(t *testing.T) {
 	const planted = "PLANTEDVALUE"
 	e := shared.In(t, "planted")
 	setValues := func(value string) {
-		e.Apply(fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: planted}, "+
+		e.Apply(fmt.Sprintf("---\n{apiVersion: v1, kind: Secret, metadata: {name: planted}, "+
 			"stringData: {password: %[1]q, passphrase: %[1]q, key.pem: %[1]q}}", value))
 	}
 	check := func(step string) {

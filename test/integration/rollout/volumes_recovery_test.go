@@ -20,7 +20,7 @@ import (
 const (
 	firstClaim = "pvc/storage-data-gw-0"
 	// claimManifest is that PVC as a user writes it. The arguments are its size and its volume.
-	claimManifest = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: storage-data-gw-0}, spec: {" +
+	claimManifest = "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: storage-data-gw-0}, spec: {" +
 		"accessModes: [ReadWriteOnce], storageClassName: expandable, resources: {requests: {storage: %s}}, " +
 		"volumeName: %q}}"
 )

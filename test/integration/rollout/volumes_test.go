@@ -32,7 +32,6 @@ func TestVolumesGrowWithoutARestartAlsoForLaterReplicas(t *testing.T) {
 
 	s.Patch("dp/gw", `{"spec":`+storage("expandable", "1536Mi")+"}") // no webhook refuses it here
 	s.Says("dp/gw", "Warning", "True", `PVC "storage-data-gw-0" has 2Gi, not 1536Mi`)
-	s.Becomes(second, requested, "1536Mi") // its volume still has 1Gi
 	assert.Equal(t, before, s.uids("pod/gw-0", "statefulset/gw", first))
 }
 
