@@ -572,13 +572,14 @@ verticalPodAutoscaler:
 
 operator:
   # -- (object) Names of the immutable objects that the pods start from: `sources` and `extraExe` of two projected volumes,
-  # `copies` for `env` and `snmp` by `Kind/name` of the original, and `login` with the credentials for the monitor.
+  # `copies` and `configMapCopies` for `env` and `snmp`, `login` with the credentials for the monitor, `inputs` for
+  # `rollout undo`, and `generated` with the copies of the generated Secrets.
   # `leftovers` has the kinds of the chart's objects that only pods of an earlier template still need.
   revision: {}
   references:
-    # -- (object) Hash of the content by Secret name. A change rolls the pods that use the Secret.
+    # -- (object) Hash of the used keys by Secret name. A change rolls the pods that use the Secret.
     secrets: {}
-    # -- (object) Hash of the content by ConfigMap name. A change rolls the pods that use the ConfigMap.
+    # -- (object) Hash of the used keys by ConfigMap name. A change rolls the pods that use the ConfigMap.
     configMaps: {}
   monitor:
     # -- True if a user created a DataPowerMonitor of the same name; the chart then renders none.

@@ -1,6 +1,7 @@
 package datapowerservice
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -22,9 +23,15 @@ type revisionNames struct {
 	// Sources and ExtraExe are those of the pod's two projected volumes.
 	Sources  []corev1.VolumeProjection `json:"sources"`
 	ExtraExe []corev1.VolumeProjection `json:"extraExe,omitempty"`
-	// Copies has the copies that env and snmp use, by "Kind/name" of the original.
+	// Inputs has the ConfigMaps of the snapshot, which no container mounts.
+	Inputs []corev1.VolumeProjection `json:"inputs"`
+	// Copies has the copies of the Secrets that env uses, by "Secret/name" of the original.
 	Copies map[string]string `json:"copies,omitempty"`
-	Login  string            `json:"login,omitempty"`
+	// ConfigMapCopies has the Secrets with the copies that env and snmp use, by the name of the ConfigMap. They are
+	// not in Copies, where an administrator's copy of an earlier chart would take them for ConfigMaps.
+	ConfigMapCopies map[string]string `json:"configMapCopies,omitempty"`
+	Login           string            `json:"login,omitempty"`
+	Generated       string            `json:"generated,omitempty"`
 	// Leftovers describe earlier revisions, so they do not change the pod template.
 	Leftovers []string `json:"leftovers,omitempty"`
 }
@@ -33,6 +40,8 @@ type revisionNames struct {
 type assembled struct {
 	names revisionNames
 	refs  []revision.Ref
+	// hashes has the keyed hashes of the used keys of the inputs, by kind and name.
+	hashes map[string]map[string]string
 	// With problems there is no revision.
 	problems, warnings []string
 	mistakes           []rolloutstate.Mistake
@@ -47,38 +56,78 @@ func assemble(packer revision.Packer, in gatewayconfig.Input, secretHashes map[s
 	if out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...)); len(out.problems) > 0 {
 		return out, nil, nil
 	}
-	snapshot, err := packer.Snapshot(revision.Snapshot{ConfigMaps: in.ConfigMaps, Secrets: secretHashes})
-	if err != nil {
+	snapshot := snapshotOf(in, secretHashes)
+	out.hashes = map[string]map[string]string{
+		revision.Secret: secretHashes, revision.ConfigMap: hashesOf(string(packer.Key), snapshot.ConfigMaps),
+	}
+	c := &collector{packer: packer}
+	c.addParts(result.Parts)
+	c.addCopies(copies)
+	if login, found := loginOf(in.Spec.Users, result.Passwords); found {
+		c.names.Login = c.add(packer.Login(login)).Name
+	}
+	if err := errors.Join(c.addSnapshot(snapshot), c.addGenerated(generatedOf(in))); err != nil {
 		return out, nil, err
 	}
-	var objects []revision.Object
-	add := func(object revision.Object) revision.Ref {
-		if !slices.Contains(out.refs, object.Ref) {
-			objects, out.refs = append(objects, object), append(out.refs, object.Ref)
-		}
-		return object.Ref
+	out.names, out.refs = c.names, c.refs
+	return out, c.objects, nil
+}
+
+// collector gathers the objects of a revision and their names.
+type collector struct {
+	packer  revision.Packer
+	names   revisionNames
+	refs    []revision.Ref
+	objects []revision.Object
+}
+
+func (c *collector) add(object revision.Object) revision.Ref {
+	if !slices.Contains(c.refs, object.Ref) {
+		c.objects, c.refs = append(c.objects, object), append(c.refs, object.Ref)
 	}
-	for _, part := range result.Parts {
-		kind, volume := revision.ConfigMap, &out.names.Sources
-		if part.Secret {
-			kind = revision.Secret
+	return object.Ref
+}
+
+// addParts stores all parts in Secrets, because the pod executes what they contain.
+func (c *collector) addParts(parts []gatewayconfig.Part) {
+	for _, part := range parts {
+		object, volume := c.packer.Compressed(revision.Secret, part.Digest, part.Data), &c.names.Sources
+		if !part.Secret {
+			object.Role = revision.RolePublic
 		}
 		if part.MountPath == gatewayconfig.ExtraPath {
-			volume = &out.names.ExtraExe
+			volume = &c.names.ExtraExe
 		}
-		*volume = append(*volume, projection(add(packer.Compressed(kind, part.Digest, part.Data))))
+		*volume = append(*volume, projection(c.add(object)))
 	}
-	for _, object := range snapshot {
-		out.names.Sources = append(out.names.Sources, projection(add(object)))
-	}
-	out.names.Copies = map[string]string{}
+}
+
+// addCopies stores all copies in Secrets, because a variable such as BASH_ENV decides what the pod executes.
+func (c *collector) addCopies(copies map[revision.Ref]map[string][]byte) {
+	c.names.Copies, c.names.ConfigMapCopies = map[string]string{}, map[string]string{}
 	for original, data := range copies {
-		out.names.Copies[original.Kind+"/"+original.Name] = add(packer.Object(original.Kind, data)).Name
+		if original.Kind == revision.Secret {
+			c.names.Copies[original.Kind+"/"+original.Name] = c.add(c.packer.Object(revision.Secret, data)).Name
+		} else {
+			c.names.ConfigMapCopies[original.Name] = c.add(c.packer.Public(data)).Name
+		}
 	}
-	if login, found := loginOf(in.Spec.Users, result.Passwords); found {
-		out.names.Login = add(packer.Login(login)).Name
+}
+
+func (c *collector) addSnapshot(snapshot revision.Snapshot) error {
+	objects, err := c.packer.Snapshot(snapshot)
+	for _, object := range objects {
+		c.names.Inputs = append(c.names.Inputs, projection(c.add(object)))
 	}
-	return out, objects, nil
+	return err
+}
+
+func (c *collector) addGenerated(secrets []revision.GeneratedSecret) error {
+	object, err := c.packer.Generated(secrets)
+	if err == nil {
+		c.names.Generated = c.add(object).Name
+	}
+	return err
 }
 
 // withFields describes findings, each with the field of the spec that names its object.
@@ -99,15 +148,16 @@ func projection(ref revision.Ref) corev1.VolumeProjection {
 	if ref.Kind == revision.Secret {
 		return corev1.VolumeProjection{Secret: &corev1.SecretProjection{LocalObjectReference: name}}
 	}
-	return corev1.VolumeProjection{ConfigMap: &corev1.ConfigMapProjection{LocalObjectReference: name}}
+	// Pods start without the snapshot.
+	optional := &corev1.ConfigMapProjection{LocalObjectReference: name, Optional: new(true)}
+	return corev1.VolumeProjection{ConfigMap: optional}
 }
 
 // copiesOf returns the data that the kubelet reads whenever a container starts, by their origin: the keys that env names,
 // and the files of the SNMP generator. An optional key that is absent stays absent for the life of the revision.
 func copiesOf(in gatewayconfig.Input) (copies map[revision.Ref]map[string][]byte, problems []string) {
 	copies = map[revision.Ref]map[string][]byte{}
-	if snmp := in.Spec.SNMP; snmp != nil && snmp.Generator != nil && snmp.Generator.Config != "" {
-		name := snmp.Generator.Config
+	if name := revision.SNMPGeneratorConfig(in.Spec); name != "" {
 		copies[revision.Ref{Kind: revision.ConfigMap, Name: name}] = maps.Clone(in.ConfigMaps[name])
 	}
 	seen := sets.New[string]()

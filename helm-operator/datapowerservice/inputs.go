@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 
@@ -93,20 +95,24 @@ func (in inputs) read(ctx context.Context) (input gatewayconfig.Input, secretHas
 		Name: in.service.Name, Spec: spec, Seed: keyed(in.key, "salt"), Offline: in.preview,
 		ConfigMaps: gatewayconfig.Objects{}, Secrets: gatewayconfig.Objects{},
 	}
-	secretHashes = map[string]string{}
-	for ref, content := range in.contents {
+	refs := slices.Collect(maps.Keys(in.contents))
+	if in.key != "" { // The revision keeps a copy of the hash key.
+		refs = append(refs, reference(revision.Secret, hashKeyOf(in.service.Name).Name))
+	}
+	for _, ref := range refs {
 		into := input.ConfigMaps
 		if ref.Kind == revision.Secret {
-			into, secretHashes[ref.Name] = input.Secrets, keyed(in.key, content.Hash)
+			into = input.Secrets
 		}
 		if into[ref.Name], err = reader.Data(ctx, ref, in.service.Namespace); err != nil {
 			return input, nil, err
 		}
 	}
-	return input, secretHashes, nil
+	return input, hashesOf(in.key, usedInputs(input, revision.Secret)), nil
 }
 
-// revisionValues returns the value operator.revision. It assembles only when the inputs have changed.
+// revisionValues returns the values operator.revision and operator.references.
+// It assembles only when the inputs have changed.
 func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, error) {
 	state := &serviceState{}
 	if v.store != nil {
@@ -146,5 +152,9 @@ func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, 
 			return nil, err
 		}
 	}
-	return runtime.DefaultUnstructuredConverter.ToUnstructured(&names)
+	hashes := state.assembled.hashes
+	return runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
+		Revision   revisionNames                `json:"revision"`
+		References map[string]map[string]string `json:"references"`
+	}{names, map[string]map[string]string{"secrets": hashes[revision.Secret], "configMaps": hashes[revision.ConfigMap]}})
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
 // MonitorKind must be cached whole, because users create DataPowerMonitors, too.
@@ -56,7 +57,10 @@ func monitorsPeering(monitor client.Object) bool {
 func (v Values) Watches() []values.Watch {
 	monitor := &unstructured.Unstructured{}
 	monitor.SetGroupVersionKind(MonitorKind)
-	return []values.Watch{{Object: monitor, Requests: monitorChanged, Required: true}, watchBudgets()}
+	return []values.Watch{
+		{Object: monitor, Requests: monitorChanged, Required: true}, watchBudgets(),
+		watchReplacements(revision.Secret), watchReplacements(revision.ConfigMap),
+	}
 }
 
 // monitorChanged returns the service of a monitor if the result of monitorOf may have changed.

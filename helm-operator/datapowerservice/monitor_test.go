@@ -55,7 +55,7 @@ func TestTheChartLearnsWhoseTheMonitorIsAndWhetherItMonitorsPeering(t *testing.T
 
 func TestAServiceIsReconciledWhenTheChartDependsOnTheChangeOfItsMonitor(t *testing.T) {
 	watches := datapowerservice.Values{}.Watches()
-	require.Len(t, watches, 2)
+	require.Len(t, watches, 4)
 	assert.True(t, watches[0].Required, "an unknown monitor must not look like a missing one")
 	plain := monitor(t, "", "")
 	for name, test := range map[string]struct {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,7 +23,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
@@ -59,34 +57,38 @@ func (l workload) revisions() sets.Set[string] {
 	return names
 }
 
-// retained returns the objects that present and future pods need, and the ConfigMaps that rollout undo needs.
-//
-// While there is a candidate, undo returns to the stable revision, so the previous one is not kept. The Secrets of the
-// previous revision are never kept, because a revoked password must not return.
-func (l workload) retained(service string) (needed, forUndo sets.Set[revision.Ref]) {
-	needed, forUndo = sets.New(namedByRecorded(l.record.Stable)...), sets.New[revision.Ref]()
-	needed.Insert(namedByRecorded(&l.record.Desired)...)
+// inUse returns the objects of each revision that present and future pods start from.
+func (l workload) inUse() [][]revision.Ref {
+	revisions := [][]revision.Ref{namedByRecorded(l.record.Stable), namedByRecorded(&l.record.Desired)}
 	for i := range l.pods {
-		needed.Insert(revision.NamedBy(l.pods[i].Annotations, &l.pods[i].Spec)...)
+		revisions = append(revisions, revision.NamedBy(l.pods[i].Annotations, &l.pods[i].Spec))
 	}
 	if l.set == nil {
-		return needed, forUndo
+		return revisions
 	}
-	needed.Insert(revision.NamedBy(l.set.Spec.Template.Annotations, &l.set.Spec.Template.Spec)...)
+	revisions = append(revisions, revision.NamedBy(l.set.Spec.Template.Annotations, &l.set.Spec.Template.Spec))
 	// Only a partition makes Kubernetes create pods from its current revision.
 	rolling := l.set.Spec.UpdateStrategy.RollingUpdate
 	usesCurrent := l.record.Stable == nil || (rolling != nil && ptr.Deref(rolling.Partition, 0) > 0)
 	for _, r := range l.history {
 		if usesCurrent && r.Name == l.set.Status.CurrentRevision {
-			needed.Insert(namedByRevision(r)...)
+			revisions = append(revisions, namedByRevision(r))
 		}
 	}
-	for _, ref := range namedByRecorded(l.record.Previous) {
-		if ref.Kind == revision.ConfigMap && !isLegacy(service, ref) && !l.record.HasCandidate() {
-			forUndo.Insert(ref)
-		}
+	return revisions
+}
+
+// forUndo returns the ConfigMaps that rollout undo needs.
+//
+// While there is a candidate, undo returns to the stable revision, so the previous one is not kept. The Secrets of the
+// previous revision are never kept, because a revoked password must not return.
+func (l workload) forUndo(service string) sets.Set[revision.Ref] {
+	if l.set == nil || l.record.HasCandidate() {
+		return nil
 	}
-	return needed, forUndo
+	return sets.New(slices.DeleteFunc(namedByRecorded(l.record.Previous), func(ref revision.Ref) bool {
+		return ref.Kind != revision.ConfigMap || isLegacy(service, ref)
+	})...)
 }
 
 // namedByRecorded returns the objects that a revision of the record names. The revision may be nil.
@@ -115,6 +117,11 @@ type storedObjects map[revision.Ref]*metav1.PartialObjectMetadata
 // specs, and may lack a new pod.
 func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists values.ExistenceCheck, hibernating bool) error {
 	w := s.writerFor(cr, exists)
+	// Without the hash key, neither the record nor the seals say what to keep, and a copy of the key must stay.
+	err := s.cached.Get(ctx, w.key(hashKeyOf(cr.GetName()).Name), metadataOf(revision.Secret))
+	if err != nil || s.awaitsKey(cr) {
+		return client.IgnoreNotFound(err)
+	}
 	cached, err := w.workload(ctx, s.cached, s.record(cr))
 	if err != nil || !cached.decided(hibernating) {
 		return err
@@ -124,10 +131,11 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 		return err
 	}
 	situation := situationOf(cached, stored, w.state.desired.refs)
-	if situation == w.state.pruned {
+	if situation == w.state.pruned && !w.hasReappeared(ctx) {
 		return nil
 	}
-	if desired := sets.New(w.state.desired.refs...); len(desired) > 0 && desired.Equal(sets.KeySet(stored)) && len(cached.revisions()) == 1 {
+	hasOnlyDesired := w.state.desired.written && sets.New(w.state.desired.refs...).Equal(sets.KeySet(stored))
+	if hasOnlyDesired && len(cached.revisions()) == 1 {
 		w.state.pruned, w.state.lost = situation, nil
 		return nil
 	}
@@ -157,7 +165,7 @@ func situationOf(l workload, stored storedObjects, desired []revision.Ref) [sha2
 		facts.Insert("stable " + l.record.Stable.Hash)
 	}
 	for ref, m := range stored {
-		facts.Insert(ref.String() + " " + m.ResourceVersion)
+		facts.Insert(fmt.Sprint(ref, " ", m.UID, " ", m.ResourceVersion))
 	}
 	for _, ref := range desired {
 		facts.Insert(ref.String())
@@ -165,40 +173,47 @@ func situationOf(l workload, stored storedObjects, desired []revision.Ref) [sha2
 	return sha256.Sum256(fmt.Append(nil, sets.List(facts)))
 }
 
-// prune deletes what is not retained, also from stored, and records what is lost.
+// prune deletes what is replaced or no longer needed, also from stored, and records what is lost.
 func (w revisionWriter) prune(ctx context.Context, live workload, stored storedObjects) error {
-	needed, forUndo := live.retained(w.owner.Name)
-	desired := sets.New(w.state.desired.refs...)
-	lost := needed.Difference(desired)
+	inUse, forUndo := live.inUse(), live.forUndo(w.owner.Name)
+	if err := w.verifyInUse(ctx, inUse, stored); err != nil {
+		return err
+	}
+	needed, desired := sets.New(slices.Concat(inUse...)...), sets.New(w.state.desired.refs...)
 	for ref, m := range stored {
 		switch {
 		case desired.Has(ref):
 		case !w.owner.Owns(m) && len(desired) > 0 && !isLegacy(w.owner.Name, ref):
-			// An orphan gets its owner back, so that it is deleted in its turn.
-			if err := w.claim(ctx, ref); apply.Refused(err) || errors.Is(err, apply.ErrFormerOwner) {
-				continue
-			} else if err != nil {
+			if err := w.adopt(ctx, ref); err != nil {
 				return fmt.Errorf("adopt %s: %w", ref, err)
 			}
 		case w.owner.Owns(m) && !needed.Has(ref) && !forUndo.Has(ref):
-			delete(w.state.verified, ref)
 			if err := w.writer.Delete(ctx, m, client.Preconditions{UID: &m.UID}); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("delete %s: %w", ref, err)
 			}
 			delete(stored, ref)
 			log.FromContext(ctx).V(1).Info("pruned an object of a revision", "object", ref.String())
 		}
-		lost.Delete(ref)
 	}
-	maps.DeleteFunc(w.state.verified, func(ref revision.Ref, _ types.UID) bool { return !desired.Has(ref) })
-	w.state.lost = nil
-	for ref := range lost {
-		if isStored(w.owner.Name, ref) {
-			w.state.lost = append(w.state.lost, ref.String())
-		}
-	}
-	slices.Sort(w.state.lost)
+	maps.DeleteFunc(w.state.verified, func(ref revision.Ref, _ types.UID) bool {
+		return !desired.Has(ref) && !needed.Has(ref)
+	})
+	w.state.lost = slices.DeleteFunc(needed.UnsortedList(), func(ref revision.Ref) bool {
+		return desired.Has(ref) || stored[ref] != nil || !isStored(w.owner.Name, ref)
+	})
 	return nil
+}
+
+// adopt gives a sealed orphan its owner back, so that it is deleted in its turn.
+func (w revisionWriter) adopt(ctx context.Context, ref revision.Ref) error {
+	live, sealed, err := w.read(ctx, w.state.desired.packer, ref)
+	if err == nil && sealed {
+		err = w.claim(ctx, ref, live)
+	}
+	if isUnwritable(err) {
+		return nil
+	}
+	return err
 }
 
 func (w revisionWriter) ofService() []client.ListOption {

@@ -10,6 +10,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
@@ -147,9 +148,11 @@ func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 		if out["legacyVolumes"], err = v.hasLegacyVolumes(ctx, svc, cluster); err != nil {
 			return nil, err
 		}
-		if out["revision"], err = v.revisionValues(ctx, in); err != nil {
+		ofRevision, err := v.revisionValues(ctx, in)
+		if err != nil {
 			return nil, err
 		}
+		maps.Copy(out, ofRevision) // Its hashes cover only the used keys.
 	}
 	return out, nil
 }

@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,7 +29,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
-var errNotReproduced = errors.New("the same inputs gave another revision")
+var (
+	errNotReproduced    = errors.New("the same inputs gave another revision")
+	errCreatedMeanwhile = errors.New("another writer has created the object in the meantime")
+)
 
 // store keeps the objects of the revisions of all services. It implements [values.Store].
 type store struct {
@@ -36,6 +40,8 @@ type store struct {
 	writer       client.Writer
 	// record returns the rollout record of a service, which names the revisions to keep.
 	record func(metav1.Object) rolloutstate.Record
+	// awaitsKey reports whether the record of a service could not be read, because the hash key was missing.
+	awaitsKey func(metav1.Object) bool
 
 	// large is held by the one reconcile that has a large revision in memory.
 	large sync.Mutex
@@ -59,7 +65,9 @@ type serviceState struct {
 	// pruned describes the cluster at the last pruning.
 	pruned [sha256.Size]byte
 	// lost are the objects that were needed and absent then.
-	lost []string
+	lost []revision.Ref
+	// events have not been recorded yet.
+	events []values.Event
 }
 
 type desiredRevision struct {
@@ -67,6 +75,8 @@ type desiredRevision struct {
 	refs   []revision.Ref
 	// objects may read the inputs again.
 	objects func(context.Context) ([]revision.Object, error)
+	// written is true once this reconcile has made sure that all objects exist.
+	written bool
 }
 
 // WithStore returns Values that store the revisions that they name. cached must have the metadata of Secrets and
@@ -75,7 +85,7 @@ func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Valu
 	v.stager = &rollouts.Stager{Cached: cached, Live: live, Writer: writer}
 	if v.assembler != nil {
 		v.store = &store{
-			cached: cached, live: live, writer: writer, record: v.stager.Record,
+			cached: cached, live: live, writer: writer, record: v.stager.Record, awaitsKey: v.stager.AwaitsKey,
 			services: map[types.NamespacedName]*serviceState{},
 		}
 	}
@@ -131,12 +141,21 @@ func (s *store) Finish(cr metav1.Object) []string {
 		state.holdsLarge = false
 		s.large.Unlock()
 	}
-	if len(state.lost) == 0 {
-		return state.assembled.warnings
+	return slices.Concat(lossWarnings(state.lost), regenerationWarnings(cr), state.assembled.warnings)
+}
+
+func lossWarnings(lost []revision.Ref) []string {
+	if len(lost) == 0 {
+		return nil
 	}
-	lost := fmt.Sprintf("a revision in use has lost %s, so its gateways may not start again: restore the inputs that they "+
-		"started from, or let the update replace them", strings.Join(firstFindings(state.lost), ", "))
-	return append([]string{lost}, state.assembled.warnings...)
+	var names []string
+	for _, ref := range lost {
+		names = append(names, ref.String())
+	}
+	slices.Sort(names)
+	return []string{fmt.Sprintf("a revision in use has lost %s, which was deleted or replaced, so its gateways may "+
+		"not start again: restore the inputs that they started from, or let the update replace them",
+		strings.Join(firstFindings(names), ", "))}
 }
 
 // Has implements [values.Store].
@@ -161,6 +180,7 @@ func (s *store) Write(ctx context.Context, cr *unstructured.Unstructured, exists
 			return fmt.Errorf("store the revision: %w", err)
 		}
 	}
+	w.state.desired.written = true
 	return nil
 }
 
@@ -206,10 +226,21 @@ func (w revisionWriter) ensure(ctx context.Context, ref revision.Ref) error {
 			return err
 		}
 	}
-	if err := w.claim(ctx, ref); !apierrors.IsNotFound(err) {
+	switch live, sealed, err := w.read(ctx, w.state.desired.packer, ref); {
+	case apierrors.IsNotFound(err):
+	case err != nil:
+		return err
+	case sealed:
+		return w.claim(ctx, ref, live)
+	default:
+		if err := w.discard(ctx, ref, live); err != nil {
+			return err
+		}
+	}
+	if err := w.create(ctx, ref); !apierrors.IsAlreadyExists(err) {
 		return err
 	}
-	return w.create(ctx, ref)
+	return apierrors.NewConflict(schema.GroupResource{Resource: ref.Kind}, ref.Name, errCreatedMeanwhile)
 }
 
 func (w revisionWriter) create(ctx context.Context, ref revision.Ref) error {
@@ -229,6 +260,9 @@ func (w revisionWriter) create(ctx context.Context, ref revision.Ref) error {
 		Annotations:     map[string]string{revision.SealAnnotation: w.state.desired.packer.Seal(objects[at])},
 		OwnerReferences: []metav1.OwnerReference{w.owner.Reference()},
 	})
+	if role := objects[at].Role; role != "" {
+		object.GetLabels()[revision.RoleLabel] = role
+	}
 	if err := w.writer.Create(ctx, object, client.FieldOwner(apply.FieldManager)); err != nil {
 		return err
 	}
@@ -240,27 +274,14 @@ func immutable(o revision.Object, meta metav1.ObjectMeta) client.Object {
 	if o.Kind == revision.Secret {
 		return &corev1.Secret{ObjectMeta: meta, Immutable: new(true), Data: o.Data}
 	}
-	configMap := &corev1.ConfigMap{ObjectMeta: meta, Immutable: new(true), Data: map[string]string{}, BinaryData: map[string][]byte{}}
-	for key, value := range o.Data {
-		if isText(value) { // variables cannot come from binaryData
-			configMap.Data[key] = string(value)
-		} else {
-			configMap.BinaryData[key] = value
-		}
-	}
-	return configMap
+	return &corev1.ConfigMap{ObjectMeta: meta, Immutable: new(true), BinaryData: o.Data}
 }
 
-// claim verifies an existing object, and gives one that was orphaned or restored its owner back. A tenant can forge labels
-// and owner references, so the seal decides.
-func (w revisionWriter) claim(ctx context.Context, ref revision.Ref) error {
-	live, sealed, err := w.read(ctx, ref)
-	if err != nil {
-		return err
-	}
-	if !sealed {
-		return fmt.Errorf("%w: %s is not what the operator stored (delete it)", apply.ErrForeign, ref)
-	}
+// isUnwritable reports whether an object cannot be written until somebody else acts.
+func isUnwritable(err error) bool { return apply.Refused(err) || errors.Is(err, apply.ErrFormerOwner) }
+
+// claim gives a sealed object that was orphaned or restored its owner back.
+func (w revisionWriter) claim(ctx context.Context, ref revision.Ref, live *metav1.PartialObjectMetadata) error {
 	if err := w.owner.MayWrite(live); err != nil {
 		return err
 	}
@@ -280,8 +301,11 @@ func (w revisionWriter) claim(ctx context.Context, ref revision.Ref) error {
 	return nil
 }
 
-// read returns the metadata of an object, and whether it is immutable and has the seal of its content.
-func (w revisionWriter) read(ctx context.Context, ref revision.Ref) (m *metav1.PartialObjectMetadata, sealed bool, err error) {
+// read returns the metadata of an object, and whether it is immutable and has the seal of its content. A tenant can
+// forge labels and owner references, so only the seal shows that the operator stored an object.
+func (w revisionWriter) read(
+	ctx context.Context, packer revision.Packer, ref revision.Ref,
+) (m *metav1.PartialObjectMetadata, sealed bool, err error) {
 	m = &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: ref.Kind}}
 	object := revision.Object{Ref: ref}
 	var isImmutable *bool
@@ -294,6 +318,6 @@ func (w revisionWriter) read(ctx context.Context, ref revision.Ref) (m *metav1.P
 		err = w.live.Get(ctx, w.key(ref.Name), configMap)
 		m.ObjectMeta, object.Data, isImmutable = configMap.ObjectMeta, revision.DataOf(configMap), configMap.Immutable
 	}
-	seal := w.state.desired.packer.Seal(object)
+	seal := packer.Seal(object)
 	return m, ptr.Deref(isImmutable, false) && hmac.Equal([]byte(seal), []byte(m.Annotations[revision.SealAnnotation])), err
 }

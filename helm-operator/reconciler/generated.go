@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,12 +19,13 @@ import (
 // generatedLength gives 120 random bits. DataPower accepts no longer passphrase.
 const generatedLength = 24
 
-// ensureGenerated creates missing Secrets with random text or a certificate. It never changes their data afterwards.
+// ensureGenerated creates the missing generated Secrets. It never changes the data of an existing Secret.
 func (q *request) ensureGenerated(ctx context.Context) error {
 	generated, err := q.source.Generated(q.cr)
 	if err != nil {
 		return err
 	}
+	var missing []values.GeneratedSecret
 	for _, g := range generated {
 		ref := values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: g.Name}
 		found, err := q.known.references.Metadata(ctx, ref, q.cr.GetNamespace())
@@ -33,44 +33,78 @@ func (q *request) ensureGenerated(ctx context.Context) error {
 		case err != nil:
 			return err
 		case found == nil:
-			err = q.createGenerated(ctx, g)
+			missing = append(missing, g)
 		case found.Labels[apply.OwnerUIDLabel] != "" && metav1.IsControlledBy(found, q.cr) == g.Outlives:
-			err = q.changeOwner(ctx, found, g.Outlives)
+			if err := q.changeOwner(ctx, found, g.Outlives); err != nil {
+				return fmt.Errorf("keep generated Secret %s: %w", g.Name, err)
+			}
 		}
-		if err != nil {
+	}
+	return q.createMissing(ctx, missing)
+}
+
+// createMissing restores the Secrets of which the store has a copy. It gives the others new content, unless the store
+// objects.
+func (q *request) createMissing(ctx context.Context, missing []values.GeneratedSecret) error {
+	var copies map[string]map[string][]byte
+	var objection error
+	if restorer, ok := q.store.(values.Restorer); ok && len(missing) > 0 {
+		var names []string
+		for _, g := range missing {
+			names = append(names, g.Name)
+		}
+		copies, objection = restorer.Restore(ctx, q.cr, names)
+	}
+	for _, g := range missing {
+		if copies[g.Name] == nil && objection != nil {
+			continue
+		}
+		if err := q.createGenerated(ctx, g, copies[g.Name]); err != nil {
 			return fmt.Errorf("keep generated Secret %s: %w", g.Name, err)
 		}
 	}
-	return nil
+	return objection
 }
 
-func (q *request) createGenerated(ctx context.Context, g values.GeneratedSecret) error {
-	s := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: g.Name, Namespace: q.cr.GetNamespace(),
-			Labels: map[string]string{apply.OwnerUIDLabel: string(q.cr.GetUID())},
-		},
-		Data: map[string][]byte{g.Key: []byte(rand.Text()[:generatedLength])},
-	}
-	if g.Certificate {
-		pair, ca, err := certs.NewPeerCertificate(q.cr.GetName(), q.clock.Now())
-		if err != nil {
+// createGenerated creates a Secret with its former data, or with new data if former is nil.
+func (q *request) createGenerated(ctx context.Context, g values.GeneratedSecret, former map[string][]byte) (err error) {
+	s := &corev1.Secret{Data: former, ObjectMeta: metav1.ObjectMeta{
+		Name: g.Name, Namespace: q.cr.GetNamespace(),
+		Labels: map[string]string{apply.OwnerUIDLabel: string(q.cr.GetUID())},
+	}}
+	if former == nil {
+		if s.Data, err = q.newData(g); err != nil {
 			return err
 		}
+	}
+	if g.Certificate {
 		s.Type = corev1.SecretTypeTLS
-		s.Data = map[string][]byte{corev1.TLSCertKey: pair.Cert, corev1.TLSPrivateKeyKey: pair.Key, "ca.crt": ca}
 	}
 	if !g.Outlives {
 		s.OwnerReferences = []metav1.OwnerReference{apply.OwnerOf(q.cr).Reference()}
 	}
-	err := q.client.Create(ctx, s, client.FieldOwner(apply.FieldManager))
-	if apierrors.IsAlreadyExists(err) { // the cache lags, or the user provided it
-		return nil
-	}
-	if err == nil {
+	switch err := q.client.Create(ctx, s, client.FieldOwner(apply.FieldManager)); {
+	case err != nil:
+		return client.IgnoreAlreadyExists(err) // The cache lags, or the user has provided the Secret.
+	case former == nil:
 		q.event(corev1.EventTypeNormal, "SecretGenerated", "Generate "+g.Name, "created Secret "+g.Name)
+	default:
+		q.event(corev1.EventTypeWarning, "SecretRestored", "Restore "+g.Name,
+			"Secret "+g.Name+" was missing, and the operator has restored its former content")
 	}
-	return err
+	return nil
+}
+
+// newData returns random text or a new certificate.
+func (q *request) newData(g values.GeneratedSecret) (map[string][]byte, error) {
+	if !g.Certificate {
+		return map[string][]byte{g.Key: []byte(rand.Text()[:generatedLength])}, nil
+	}
+	pair, ca, err := certs.NewPeerCertificate(q.cr.GetName(), q.clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	return map[string][]byte{corev1.TLSCertKey: pair.Cert, corev1.TLSPrivateKeyKey: pair.Key, "ca.crt": ca}, nil
 }
 
 // changeOwner adds or removes the owner reference of a generated Secret, so that the Secret is deleted with the

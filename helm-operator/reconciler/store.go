@@ -27,7 +27,17 @@ func (q *request) repairStored(ctx context.Context, missing string) error {
 	return nil
 }
 
+// recordStoreEvents records what the store has done since the last call.
+func (q *request) recordStoreEvents() {
+	if source, ok := q.store.(values.EventSource); ok {
+		for _, e := range source.TakeEvents(q.cr) {
+			q.event(e.Type, e.Reason, e.Note, e.Note)
+		}
+	}
+}
+
 func (q *request) pruneStored(ctx context.Context) error {
+	defer q.recordStoreEvents()
 	if err := q.store.Prune(ctx, q.cr, q.existenceCheck(ctx), q.options.hibernate); !errors.Is(err, errDeleted) {
 		return err
 	}

@@ -1,5 +1,8 @@
 // Package revision defines how the files that a gateway starts from are stored: in immutable Secrets and ConfigMaps
 // that are named by a keyed hash of their content. A pod mounts only these, so nothing changes under it.
+//
+// Everything that a container reads is in Secrets, so a user who may only write ConfigMaps cannot replace it. The
+// ConfigMaps hold the [Snapshot], which no container mounts. Revisions of earlier releases also mount ConfigMaps.
 package revision
 
 import (
@@ -23,6 +26,20 @@ const (
 	SealAnnotation = "datapower.ibm.com/revision-seal"
 	// Volume is the name of the projected volume with a pod's files.
 	Volume = "revision"
+	// SnapshotVolume is the name of the volume that names the ConfigMaps of the [Snapshot]. No container mounts it.
+	SnapshotVolume = "revision-inputs"
+	// GeneratedAnnotation on a pod names the Secret that [Packer.Generated] made.
+	GeneratedAnnotation = "datapower.ibm.com/generated-secrets"
+	// RoleLabel on a Secret of a revision has its role. Secrets with the secret values of a gateway have no role.
+	RoleLabel = "datapower.ibm.com/revision-role"
+)
+
+// Roles of Secrets.
+const (
+	// RolePublic is the role of a Secret whose content comes from the spec and from ConfigMaps.
+	RolePublic = "public"
+	// RoleGenerated is the role of the Secret with the copies of the generated Secrets.
+	RoleGenerated = "generated-secrets"
 )
 
 // Kinds of objects.
@@ -41,6 +58,8 @@ func (r Ref) String() string { return r.Kind + " " + r.Name }
 type Object struct {
 	Ref
 	Data map[string][]byte
+	// Role is the value of [RoleLabel]. It may be empty.
+	Role string
 }
 
 // Packer makes the objects of one service.
@@ -58,6 +77,14 @@ const (
 // Object names data.
 func (p Packer) Object(kind string, data map[string][]byte) Object {
 	return Object{Ref: Ref{Kind: kind, Name: p.Service + nameInfix + p.hash(kind, data)[:hashLength]}, Data: data}
+}
+
+// Public returns a Secret for data that are not secret.
+func (p Packer) Public(data map[string][]byte) Object { return p.withRole(RolePublic, data) }
+
+func (p Packer) withRole(role string, data map[string][]byte) Object {
+	name := p.Service + nameInfix + p.hash(role, data)[:hashLength]
+	return Object{Ref: Ref{Kind: Secret, Name: name}, Data: data, Role: role}
 }
 
 // Compressed names compressed data by the digest of their content. Another version of Go may compress differently, and
@@ -85,11 +112,19 @@ func IsName(service, name string) bool {
 	return found && len(hash) == hashLength && strings.Trim(hash, "0123456789abcdef") == ""
 }
 
-// NamedBy returns all Secrets and ConfigMaps that a pod or a pod template names in volumes, variables and [LoginAnnotation].
+// ServiceOf returns the service whose revisions can have an object of this name.
+func ServiceOf(name string) (service string, found bool) {
+	service = name[:max(0, len(name)-len(nameInfix)-hashLength)]
+	return service, service != "" && IsName(service, name)
+}
+
+// NamedBy returns all Secrets and ConfigMaps that a pod or a pod template names in volumes, variables and annotations.
 func NamedBy(annotations map[string]string, pod *corev1.PodSpec) []Ref {
 	var refs []Ref
-	if name := annotations[LoginAnnotation]; name != "" {
-		refs = append(refs, Ref{Secret, name})
+	for _, annotation := range []string{LoginAnnotation, GeneratedAnnotation} {
+		if name := annotations[annotation]; name != "" {
+			refs = append(refs, Ref{Secret, name})
+		}
 	}
 	for _, volume := range pod.Volumes {
 		refs = append(refs, sourcesOf(volume)...)

@@ -31,6 +31,9 @@ const (
 	// maxSnapshotSize leaves room for base64.
 	maxSnapshotSize = 2 * MaxInputSize
 	snapshotPrefix  = "input."
+	// secretsDocument is the part of a snapshot with the hashes of the Secrets, and maxSecretsSize is its limit.
+	secretsDocument = "secrets"
+	maxSecretsSize  = 4 << 20
 	// maxObjectSize leaves room for gzip's overhead. The API server accepts 1 MiB.
 	maxObjectSize = 1000 << 10
 	// ownObjectSize is the size from which a file has its own object, so that a change of other files does not copy it.
@@ -41,17 +44,31 @@ const (
 type Snapshot struct {
 	// ConfigMaps has the data of each ConfigMap, by its name.
 	ConfigMaps map[string]map[string][]byte `json:"configMaps,omitempty"`
-	// Secrets has a keyed hash of each Secret, by its name. Only hashes of the same service can be compared.
+	// Keys has the used keys of the ConfigMaps that were not used as a whole. The snapshot knows nothing about their
+	// other keys. Snapshots of earlier releases have all ConfigMaps as a whole.
+	Keys map[string][]string `json:"keys,omitempty"`
+	// Secrets has a keyed hash of the used keys of each Secret. Only hashes of the same service can be compared.
 	Secrets map[string]string `json:"secrets,omitempty"`
 }
 
-// Snapshot returns the ConfigMaps that [Inputs] reads from the pod's [Volume]. In the order of their keys, their files are
-// one gzip stream of JSON documents.
+// KeysOf returns the keys of a ConfigMap for which the snapshot knows the value, or knows that they were absent.
+func (s Snapshot) KeysOf(configMap string) Keys {
+	_, isKept := s.ConfigMaps[configMap]
+	names, isPartial := s.Keys[configMap]
+	return Keys{All: isKept && !isPartial, Names: names}
+}
+
+// Snapshot returns the ConfigMaps that [Inputs] reads from the pod's [SnapshotVolume]. In the order of their keys,
+// their files are one gzip stream of JSON documents.
 func (p Packer) Snapshot(s Snapshot) ([]Object, error) {
-	documents := map[string]Snapshot{"secrets": {Secrets: s.Secrets}}
+	documents := map[string]Snapshot{secretsDocument: {Secrets: s.Secrets}}
 	for name, data := range s.ConfigMaps {
 		id := fmt.Sprintf("%.8x", sha256.Sum256([]byte(name)))
-		documents[id] = Snapshot{ConfigMaps: map[string]map[string][]byte{name: data}}
+		document := Snapshot{ConfigMaps: map[string]map[string][]byte{name: data}}
+		if keys, isPartial := s.Keys[name]; isPartial {
+			document.Keys = map[string][]string{name: keys}
+		}
+		documents[id] = document
 	}
 	files := map[string][]byte{}
 	for id, document := range documents {
@@ -103,15 +120,48 @@ func distribute(files map[string][]byte) []map[string][]byte {
 
 // Inputs reads the snapshot of a pod's or a pod template's revision. It reads no Secret.
 func Inputs(ctx context.Context, reader client.Reader, namespace string, pod *corev1.PodSpec) (*Snapshot, error) {
-	at := slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == Volume })
-	if at < 0 {
-		return nil, ErrNotKept
+	files, err := readFiles(ctx, reader, namespace, pod, snapshotPrefix)
+	if err != nil {
+		return nil, err
 	}
-	files, size := map[string][]byte{}, 0
-	for _, ref := range sourcesOf(pod.Volumes[at]) {
-		if ref.Kind != ConfigMap {
-			continue
+	snapshot, err := decodeSnapshot(files, maxSnapshotSize)
+	if err != nil {
+		return nil, fmt.Errorf("decode the inputs of the revision: %w", err)
+	}
+	return snapshot, nil
+}
+
+// SecretsOf returns the names of the Secrets that a pod's revision was assembled from. It returns none if the snapshot
+// is gone or damaged.
+func SecretsOf(ctx context.Context, reader client.Reader, namespace string, pod *corev1.PodSpec) ([]string, error) {
+	files, err := readFiles(ctx, reader, namespace, pod, snapshotPrefix+secretsDocument)
+	if err != nil && !errors.Is(err, ErrNotKept) && !errors.Is(err, errTooLarge) {
+		return nil, err
+	}
+	var names []string
+	if snapshot, err := decodeSnapshot(files, maxSecretsSize); err == nil {
+		names = slices.Sorted(maps.Keys(snapshot.Secrets))
+	}
+	return names, nil
+}
+
+// snapshotHolders returns the ConfigMaps that may hold a pod's snapshot. Earlier releases named them in [Volume].
+func snapshotHolders(pod *corev1.PodSpec) []Ref {
+	var refs []Ref
+	for _, volume := range pod.Volumes {
+		if volume.Name == SnapshotVolume || volume.Name == Volume {
+			refs = append(refs, sourcesOf(volume)...)
 		}
+	}
+	return slices.DeleteFunc(refs, func(ref Ref) bool { return ref.Kind != ConfigMap })
+}
+
+// readFiles returns the files of a pod's snapshot whose names have a prefix.
+func readFiles(
+	ctx context.Context, reader client.Reader, namespace string, pod *corev1.PodSpec, prefix string,
+) (map[string][]byte, error) {
+	files, size := map[string][]byte{}, 0
+	for _, ref := range snapshotHolders(pod) {
 		configMap := &corev1.ConfigMap{}
 		switch err := reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, configMap); {
 		case apierrors.IsNotFound(err):
@@ -120,7 +170,7 @@ func Inputs(ctx context.Context, reader client.Reader, namespace string, pod *co
 			return nil, fmt.Errorf("read %s: %w", ref, err)
 		}
 		for name, data := range configMap.BinaryData {
-			if strings.HasPrefix(name, snapshotPrefix) {
+			if strings.HasPrefix(name, prefix) {
 				files[name], size = data, size+len(data)
 			}
 		}
@@ -131,14 +181,10 @@ func Inputs(ctx context.Context, reader client.Reader, namespace string, pod *co
 	if len(files) == 0 {
 		return nil, ErrNotKept
 	}
-	snapshot, err := decodeSnapshot(files)
-	if err != nil {
-		return nil, fmt.Errorf("decode the inputs of the revision: %w", err)
-	}
-	return snapshot, nil
+	return files, nil
 }
 
-func decodeSnapshot(files map[string][]byte) (*Snapshot, error) {
+func decodeSnapshot(files map[string][]byte, limit int64) (*Snapshot, error) {
 	var parts []io.Reader
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		parts = append(parts, bytes.NewReader(files[name]))
@@ -147,7 +193,7 @@ func decodeSnapshot(files map[string][]byte) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	limited := &io.LimitedReader{R: unzipped, N: maxSnapshotSize}
+	limited := &io.LimitedReader{R: unzipped, N: limit}
 	snapshot := &Snapshot{}
 	for decoder := json.NewDecoder(limited); ; {
 		switch err := decoder.Decode(snapshot); { // adds to the maps

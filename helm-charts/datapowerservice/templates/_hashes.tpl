@@ -1,7 +1,7 @@
 {{/*
 Content hashes in the annotations of the pods. They show which user or domain differs between two pods.
 
-Templates cannot read Secrets and ConfigMaps, so the operator passes hashes of their content in operator.references.
+Templates cannot read Secrets and ConfigMaps, so the operator passes hashes of their used keys in operator.references.
 */}}
 
 {{/*
@@ -37,7 +37,7 @@ Arguments (dict): root, value (any), secrets (list of names), configMaps (list o
 {{- dict "names" $names | toJson -}}
 {{- end -}}
 
-{{/* All reconciled annotations and the name of the revision's login Secret, as YAML. */}}
+{{/* All reconciled annotations and the names of the revision's Secrets that no pod mounts, as YAML. */}}
 {{- define "datapowerservice.hashes" -}}
 {{- $hashes := dict -}}
 {{- $users := (include "datapowerservice.users" . | fromJson).users -}}
@@ -57,6 +57,9 @@ Arguments (dict): root, value (any), secrets (list of names), configMaps (list o
 {{- $_ := set $hashes "datapower.ibm.com/init.reconciled" (include "datapowerservice.hash" (dict "root" $ "value" (omit ((.Values.operator).revision | default dict) "leftovers"))) -}}
 {{- with ((.Values.operator).revision).login -}}
 {{- $_ := set $hashes "datapower.ibm.com/login" . -}}
+{{- end -}}
+{{- with ((.Values.operator).revision).generated -}}
+{{- $_ := set $hashes "datapower.ibm.com/generated-secrets" . -}}
 {{- end -}}
 {{- $_ := set $hashes "datapower.ibm.com/references.reconciled" (include "datapowerservice.hash.others" .) -}}
 {{- toYaml $hashes -}}

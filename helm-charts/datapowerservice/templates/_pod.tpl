@@ -171,9 +171,14 @@ stays, at its position, because a variable may refer to earlier ones.
 {{- range concat $own (.Values.env | default list | deepCopy) | reverse -}}
 {{- if not (hasKey $seen .name) -}}
 {{- $_ := set $seen .name true -}}
-{{- range $kind, $selector := dict "Secret" (.valueFrom).secretKeyRef "ConfigMap" (.valueFrom).configMapKeyRef -}}
-{{- with ($selector).name -}}
-{{- $_ := set $selector "name" (include "datapowerservice.copyOf" (dict "root" $ "kind" $kind "name" .)) -}}
+{{- $from := .valueFrom -}}
+{{- with (($from).secretKeyRef).name -}}
+{{- $_ := set $from.secretKeyRef "name" (include "datapowerservice.copyOfSecret" (dict "root" $ "name" .)) -}}
+{{- end -}}
+{{- with (($from).configMapKeyRef).name -}}
+{{- with include "datapowerservice.copyOfConfigMap" (dict "root" $ "name" .) -}}
+{{- $_ := set $from "secretKeyRef" (set $from.configMapKeyRef "name" .) -}}
+{{- $_ := unset $from "configMapKeyRef" -}}
 {{- end -}}
 {{- end -}}
 {{- $env = prepend $env . -}}

@@ -41,8 +41,13 @@ prometheus.io/param_target: {{ printf "127.0.0.1:%s" (include "datapowerservice.
 {{- if include "datapowerservice.snmp.exporterPort" . }}
 {{- with include "datapowerservice.snmp.generatorConfig" . }}
 - name: snmp-generator
+  {{- with include "datapowerservice.copyOfConfigMap" (dict "root" $ "name" .) }}
+  secret:
+    secretName: {{ . | quote }}
+  {{- else }}
   configMap:
-    name: {{ include "datapowerservice.copyOf" (dict "root" $ "kind" "ConfigMap" "name" .) | quote }}
+    name: {{ . | quote }}
+  {{- end }}
 - name: snmp-exporter
   emptyDir: {}
 {{- else }}

@@ -7,9 +7,14 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
 /opt/datapower-operator
 {{- end -}}
 
-{{/* Name of the revision's copy of an object, else its own. Arguments (dict): root, kind, name. */}}
-{{- define "datapowerservice.copyOf" -}}
-{{- get (((.root.Values.operator).revision).copies | default dict) (printf "%s/%s" .kind .name) | default .name -}}
+{{/* Name of the revision's copy of a Secret, else its own. Arguments (dict): root, name. */}}
+{{- define "datapowerservice.copyOfSecret" -}}
+{{- get (((.root.Values.operator).revision).copies | default dict) (printf "Secret/%s" .name) | default .name -}}
+{{- end -}}
+
+{{/* Name of the Secret with the revision's copy of a ConfigMap, else "". Arguments (dict): root, name. */}}
+{{- define "datapowerservice.copyOfConfigMap" -}}
+{{- get (((.root.Values.operator).revision).configMapCopies | default dict) .name -}}
 {{- end -}}
 
 {{/* "true" if pods of an earlier template may still need the chart's object of a kind. Arguments (dict): root, kind. */}}
@@ -20,13 +25,20 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
 {{/* All volumes of a pod except the volume claims, as a YAML list. Without the operator, placeholders name the revision. */}}
 {{- define "datapowerservice.volumes" -}}
 {{- $revision := (.Values.operator).revision | default dict -}}
-{{- $placeholder := list (dict "configMap" (dict "name" (printf "%s-rev-placeholder" .Release.Name))) }}
+{{- $placeholder := list (dict "secret" (dict "name" (printf "%s-rev-placeholder" .Release.Name))) }}
 - name: revision
   projected:
     {{- /* 0440 where the volumes have a group, through which the gateway reads them; else 0444. */}}
     defaultMode: {{ ternary 288 292 (not (empty .Values.securityContext.fsGroup)) }}
     sources:
       {{- $revision.sources | default $placeholder | toYaml | nindent 6 }}
+{{- with $revision.inputs }}
+{{- /* No container may mount this volume. It only tells rollout undo where the inputs of the revision are. */}}
+- name: revision-inputs
+  projected:
+    sources:
+      {{- toYaml . | nindent 6 }}
+{{- end }}
 {{- if .Values.extraExe }}
 - name: extra-exe
   projected:

@@ -112,6 +112,19 @@ type Store interface {
 	Forget(name types.NamespacedName)
 }
 
+// Restorer is a [Store] that keeps copies of the generated Secrets.
+type Restorer interface {
+	// Restore returns the former data of missing generated Secrets, by name. The other Secrets get new content, unless
+	// Restore also returns an error. It returns a *BlockedError if new content would do harm.
+	Restore(ctx context.Context, cr *unstructured.Unstructured, missing []string) (map[string]map[string][]byte, error)
+}
+
+// EventSource is a [Store] that has events to record.
+type EventSource interface {
+	// TakeEvents returns the events since the last call.
+	TakeEvents(cr metav1.Object) []Event
+}
+
 // ExistenceCheck fails when the custom resource is being deleted. Call it before an object gets an owner reference.
 type ExistenceCheck func() error
 

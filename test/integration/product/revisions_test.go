@@ -73,9 +73,13 @@ func TestARevisionStaysAsLongAsItsPodsAndItsConfigMapsOneLonger(t *testing.T) {
 
 	s.Delete(first[0])
 	s.Says("dp/gw", "Warning", "True", "has lost Secret "+strings.TrimPrefix(first[0], "secret/"))
+	s.Kubectl("create", "secret", "generic", strings.TrimPrefix(first[0], "secret/"), "--from-literal=password=other")
+	s.Gone(first[0])
 
 	s.Patch("dp/gw", `{"spec":{"updateStrategy":null}}`)
-	s.Gone(slices.DeleteFunc(slices.Clone(first), func(o string) bool { return !strings.HasPrefix(o, "secret/") })...)
+	s.Gone(slices.DeleteFunc(slices.Clone(first), func(o string) bool {
+		return !strings.HasPrefix(o, "secret/") || o == first[1] // The generated Secrets have not changed.
+	})...)
 	s.Says("dp/gw", "Warning", "False")
 	inputs, err := revision.Inputs(t.Context(), s.Kube, s.Namespace, &old.Spec)
 	require.NoError(t, err)
@@ -110,7 +114,7 @@ func TestAPodBelowAPartitionReturnsAlthoughTheSpecDropsWhatItNeeds(t *testing.T)
 	assert.Equal(t, next, s.Field("statefulset/gw", ".status.updateRevision"), "no second update")
 }
 
-func TestADeletedObjectOfARevisionReturnsAndAPlantedOneIsRefused(t *testing.T) {
+func TestADeletedObjectOfARevisionReturnsAndAPlantedOneIsReplaced(t *testing.T) {
 	t.Parallel()
 	s := running(t, "revision-planted")
 	objects := revisionOf(s, "gw-0")
@@ -124,14 +128,18 @@ func TestADeletedObjectOfARevisionReturnsAndAPlantedOneIsRefused(t *testing.T) {
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause=true")
 	s.Says("dp/gw", "Warning", "True", "paused")
 	planted := s.Get(objects[0]) // with the labels, the owner and the seal of the real one
+	original := s.Field(objects[0], ".data")
 	s.Delete(objects[0])
+	planted.SetFinalizers([]string{"example.test/stay"})
 	planted.SetResourceVersion("")
 	planted.Object["stringData"] = map[string]any{"password": "planted"}
 	require.NoError(t, s.Kube.Create(t.Context(), planted))
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
-	s.Says("dp/gw", "ReleaseFailed", "True", planted.GetName(), "delete it")
-	assert.Equal(t, planted.GetResourceVersion(), s.Get(objects[0]).GetResourceVersion())
-	s.Delete(objects[0])
+	s.Becomes(objects[0], ".data", original)
+	s.Eventually("an event names the object", func() bool {
+		events := s.Kubectl("get", "events", "--field-selector=reason=RevisionObjectReplaced")
+		return strings.Contains(events, planted.GetName())
+	})
 	s.Says("dp/gw", "ReleaseFailed", "False")
 	assert.Equal(t, "1", s.Field("statefulset/gw", ".metadata.generation"))
 }

@@ -203,6 +203,7 @@ func TestGeneratedSecretsAppearOnceAndKeepTheirValue(t *testing.T) {
 	s.Becomes("dp/gw", revision, "2")
 	assert.Equal(t, passphrase, s.Field(secret, value))
 	was := s.Field("statefulset/gw", ".spec.template.metadata.annotations")
+	s.Kubectl("annotate", "dp/gw", regenerate+"=gw-default-passphrase")
 	s.Delete(secret)
 	s.Changes("statefulset/gw", ".spec.template.metadata.annotations", was)
 	s.Ready("gw")

@@ -53,7 +53,7 @@ func beginRollouts(e *env.Env, r release) {
 func podsInRollouts(r release) map[string]string {
 	pods := map[string]string{"pod/stuck-0": uid, "pod/paused-0": uid, "pod/paused-1": uid}
 	if r.hasRevisions {
-		pods["pod/rejected-0"], pods["pod/rejected-1"] = uid, uid
+		pods["pod/rejected-0"] = uid // The upgrade changes the candidate, so the gate tries it on pod 1 again.
 	}
 	return pods
 }
@@ -68,6 +68,14 @@ func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 		})
 	}
 	e.Says("dp/paused", "Ready", "False", "the rollout is paused")
+	if r.hasRevisions {
+		e.Eventually("the gate has rejected the candidate of this version", func() bool {
+			key := client.ObjectKey{Namespace: e.Namespace, Name: "rejected"}
+			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, key, "")
+			return err == nil && record.Rejection.Rejected()
+		})
+		e.Becomes("pod/rejected-1", podRevision, e.Field("pod/rejected-0", podRevision))
+	}
 	keptPods()
 	for _, name := range inRollouts(r)[1:] {
 		pod := "pod/" + name + "-1"

@@ -64,7 +64,7 @@ var gatedService = env.Service("gated", "rolloutGate: {}")
 // release is a released commit of this repository.
 type release struct {
 	commit string
-	// hasRevisions is true if the pods start from immutable revisions. This version then replaces no pod.
+	// hasRevisions is true if the pods start from immutable revisions.
 	hasRevisions bool
 }
 
@@ -82,9 +82,8 @@ func takeOver(e *env.Env, r release) {
 		"exposedapi/orders": uidAndSpec, virtualService: uidAndSpec,
 	}
 	if r.hasRevisions {
-		maps.Copy(permanent, filesOf(e, "gw-1"))
 		maps.Copy(permanent, map[string]string{
-			"secret/gw-hash-key": content, "pod/gw-1": uid, "pod/gated-0": uid,
+			"secret/gw-hash-key": content,
 			"dpr/" + e.Field("sts/gated", ".status.updateRevision"): uidAndSpec,
 		})
 	}
@@ -97,9 +96,7 @@ func takeOver(e *env.Env, r release) {
 	env.InstallCRDs(e, e.Config)
 	e.Start(env.Command{Program: "helm-operator"})
 	e.Start(env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
-	if !r.hasRevisions {
-		updated = e.Changes("pod/gw-1", uid, updated)
-	}
+	updated = e.Changes("pod/gw-1", uid, updated)
 	// No release has the short list of versions, so this status comes from the new operator. gw-0 has the oldest
 	// version, because it is below the partition.
 	e.Becomes("dp/gw", ".status.versions.available.versions[0].name", e.Field("pod/gw-0", versionLabel))

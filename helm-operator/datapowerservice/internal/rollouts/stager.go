@@ -128,7 +128,8 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 	plan := rolloutstate.Decide(record, observed)
 	isPromotion := plan.Stable != observed.Set.Plan.Stable && plan.Stage == rolloutstate.UseDesired
 	isUpToDate := !observed.Set.MaybeEdited && equality.Semantic.DeepEqual(plan, observed.Set.Plan)
-	if isUpToDate || (saveErr != nil && isPromotion) {
+	isSaved := saveErr == nil && !s.storedFor(in.Resource).lacksKey
+	if isUpToDate || (!isSaved && isPromotion) {
 		return nil, saveErr
 	}
 	log.FromContext(ctx).V(1).Info("Advancing the rollout",

@@ -26,7 +26,9 @@ type storedRecord struct {
 	service types.UID
 	// loaded is true once the ConfigMap was read or written. current is true once this process has saved the record.
 	loaded, current bool
-	record          rolloutstate.Record
+	// lacksKey is true if the hash key was missing when the record was to be read or written last.
+	lacksKey bool
+	record   rolloutstate.Record
 	// version is the resourceVersion of the ConfigMap that holds exactly this record, and key has sealed it.
 	version, key string
 }
@@ -56,6 +58,12 @@ func (s *Stager) cachedVersion(ctx context.Context, cr metav1.Object) (string, e
 	return cached.ResourceVersion, nil
 }
 
+// AwaitsKey reports whether a service has a record that was not read, because the hash key was missing.
+func (s *Stager) AwaitsKey(cr metav1.Object) bool {
+	stored := s.storedFor(cr)
+	return stored.lacksKey && !stored.loaded
+}
+
 // Load implements [values.Stager]. It reads the record once in each process, and ignores a record without a valid seal.
 func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 	cr, stored := in.Resource, s.storedFor(in.Resource)
@@ -67,7 +75,7 @@ func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 		return err
 	}
 	key, err := s.Services.SealKey(ctx, cr, in.Cluster)
-	if err != nil || key == "" {
+	if stored.lacksKey = key == ""; err != nil || key == "" {
 		return err
 	}
 	live := &corev1.ConfigMap{}
@@ -95,7 +103,7 @@ func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstate.Record) error {
 	cr, stored := in.Resource, s.storedFor(in.Resource)
 	key, err := s.Services.SealKey(ctx, cr, in.Cluster)
-	if err != nil || key == "" {
+	if stored.lacksKey = key == ""; err != nil || key == "" {
 		return err
 	}
 	version, err := s.presentVersion(ctx, in, stored.version)

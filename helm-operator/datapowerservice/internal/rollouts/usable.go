@@ -50,6 +50,11 @@ func (s *Stager) missingForStable(ctx context.Context, record rolloutstate.Recor
 	if err != nil {
 		return "", err
 	}
+	// Pods start without the snapshot and without the copies of the generated Secrets.
+	delete(stable.Annotations, revision.GeneratedAnnotation)
+	stable.Spec.Volumes = slices.DeleteFunc(stable.Spec.Volumes, func(volume corev1.Volume) bool {
+		return volume.Name == revision.SnapshotVolume
+	})
 	aboutToBeStored := revision.NamedBy(desired.Annotations, &desired.Spec)
 	for _, ref := range revision.NamedBy(stable.Annotations, &stable.Spec) {
 		if !revision.IsName(set.Name, ref.Name) || slices.Contains(aboutToBeStored, ref) {
@@ -64,6 +69,16 @@ func (s *Stager) missingForStable(ctx context.Context, record rolloutstate.Recor
 		}
 	}
 	return "", nil
+}
+
+// StableWithClaims returns the pod of the stable revision if that pod mounts claims, and otherwise an empty pod.
+func StableWithClaims(record rolloutstate.Record) *corev1.PodSpec {
+	if record.Stable != nil {
+		if template, err := record.Stable.PodTemplate(); err == nil && missingVolume(&template.Spec, nil) != "" {
+			return &template.Spec
+		}
+	}
+	return &corev1.PodSpec{}
 }
 
 // fitsClaims reports whether the recorded StatefulSet has the claim templates that a revision mounts.

@@ -185,7 +185,8 @@ spec:
         datapower.ibm.com/domains.Orders_EU1.reconciled: 8d831982eb4407f2
         datapower.ibm.com/domains.default.reconciled: 0aca21a686db5325
         datapower.ibm.com/domains.legacy.reconciled: 748d90cf28cc42ee
-        datapower.ibm.com/init.reconciled: 4b361ff32932eb03
+        datapower.ibm.com/generated-secrets: full-rev-70e3de9d120ba018
+        datapower.ibm.com/init.reconciled: 41ec801a8aebf26a
         datapower.ibm.com/login: full-rev-3b7224409ee22855
         datapower.ibm.com/references.reconciled: ad812d4876fa276b
         datapower.ibm.com/user.6d9a29bd.reconciled: 9fa33f8d8220a2ab
@@ -250,9 +251,9 @@ spec:
               name: full-rev-862507fa48c2b440
         - name: REGION
           valueFrom:
-            configMapKeyRef:
+            secretKeyRef:
               key: region
-              name: full-rev-1c252444e88e49ec
+              name: full-rev-3105a6c3e3612d7f
               optional: true
         image: registry.example.com/gateways/datapower:patched
         imagePullPolicy: Always
@@ -430,28 +431,32 @@ spec:
         projected:
           defaultMode: 288
           sources:
-          - configMap:
-              name: full-rev-b8633fc14dc22c17
+          - secret:
+              name: full-rev-c37a99af6c8cad7a
           - secret:
               name: full-rev-cc750c754b3641da
+      - name: revision-inputs
+        projected:
+          sources:
           - configMap:
-              name: full-rev-189753bbd8ffda0e
+              name: full-rev-dfda7a8ffbe8f2f1
+              optional: true
       - name: extra-exe
         projected:
           defaultMode: 365
           sources:
-          - configMap:
-              name: full-rev-f701f3b0300c63d4
-          - configMap:
-              name: full-rev-9736aa567f8650f7
+          - secret:
+              name: full-rev-5a40f19a960414c1
+          - secret:
+              name: full-rev-f7cdfd86dcb9edfb
       - emptyDir:
           sizeLimit: 1Gi
         name: storage-opt-ibm-datapower-drouter-temporary
       - emptyDir: {}
         name: storage-scratch
-      - configMap:
-          name: full-rev-78c23cdc2ac64489
-        name: snmp-generator
+      - name: snmp-generator
+        secret:
+          secretName: full-rev-018ecd3b8a329add
       - emptyDir: {}
         name: snmp-exporter
   updateStrategy:

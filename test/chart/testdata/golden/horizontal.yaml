@@ -310,7 +310,8 @@ spec:
   template:
     metadata:
       annotations:
-        datapower.ibm.com/init.reconciled: ed7ddaa5be76d6c6
+        datapower.ibm.com/generated-secrets: horizontal-rev-17597f01cb66cd27
+        datapower.ibm.com/init.reconciled: 94328bfc76cb39e5
         datapower.ibm.com/login: horizontal-rev-bec4be0085c09747
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -470,12 +471,16 @@ spec:
         projected:
           defaultMode: 288
           sources:
-          - configMap:
-              name: horizontal-rev-6cd2b6995c145679
+          - secret:
+              name: horizontal-rev-ca79d571b74a06b4
           - secret:
               name: horizontal-rev-eee9dffb7543e37a
+      - name: revision-inputs
+        projected:
+          sources:
           - configMap:
-              name: horizontal-rev-2ade4947d8a3ede3
+              name: horizontal-rev-7bb2cc056608ce52
+              optional: true
       - configMap:
           name: horizontal-snmp
         name: snmp-exporter

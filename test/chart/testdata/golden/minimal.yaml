@@ -84,7 +84,8 @@ spec:
   template:
     metadata:
       annotations:
-        datapower.ibm.com/init.reconciled: 2b9ea59fd80fcf4e
+        datapower.ibm.com/generated-secrets: minimal-rev-36ecab0203f15e6c
+        datapower.ibm.com/init.reconciled: b384932849ddf7ed
         datapower.ibm.com/login: minimal-rev-cb745720d4ffbb9f
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -212,12 +213,16 @@ spec:
         projected:
           defaultMode: 288
           sources:
-          - configMap:
-              name: minimal-rev-6411e386c02109f4
+          - secret:
+              name: minimal-rev-9450f72613a15ae2
           - secret:
               name: minimal-rev-582b3d6634c2da43
+      - name: revision-inputs
+        projected:
+          sources:
           - configMap:
-              name: minimal-rev-b5c405ef77c49b6e
+              name: minimal-rev-c99584fd3dbd0780
+              optional: true
   updateStrategy:
     rollingUpdate:
       partition: 0

@@ -106,7 +106,8 @@ spec:
   template:
     metadata:
       annotations:
-        datapower.ibm.com/init.reconciled: 2f53a8ab2ff072b1
+        datapower.ibm.com/generated-secrets: vertical-rev-a60148485edd8344
+        datapower.ibm.com/init.reconciled: d35220d7e3775904
         datapower.ibm.com/login: vertical-rev-003b7d7cccb76e99
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -242,12 +243,16 @@ spec:
         projected:
           defaultMode: 288
           sources:
-          - configMap:
-              name: vertical-rev-da84feae67bc72d6
+          - secret:
+              name: vertical-rev-e10d53be3d82899e
           - secret:
               name: vertical-rev-e9e120e8de9fb0df
+      - name: revision-inputs
+        projected:
+          sources:
           - configMap:
-              name: vertical-rev-fe2370d7d0981c08
+              name: vertical-rev-ac5f45c9972aab51
+              optional: true
   updateStrategy:
     rollingUpdate:
       partition: 0
