@@ -69,14 +69,14 @@ type restore struct {
 	data map[string][]byte
 }
 
-// restoresOf returns the ConfigMaps of a service that differ from a snapshot.
+// restoresOf returns the ConfigMaps of a service whose used keys differ from a snapshot.
 func restoresOf(
 	ctx context.Context, c Clients, service *v1beta3.DataPowerService, snapshot *revision.Snapshot,
 ) ([]restore, error) {
 	var restores []restore
+	used := revision.UsedKeys(service.Name, &service.Spec, nil)
 	for _, ref := range v1beta3.References(service) {
-		data, kept := snapshot.ConfigMaps[ref.Name]
-		if ref.Kind != v1beta3.KindConfigMap || !kept {
+		if _, kept := snapshot.ConfigMaps[ref.Name]; ref.Kind != v1beta3.KindConfigMap || !kept {
 			continue
 		}
 		live := &corev1.ConfigMap{}
@@ -84,12 +84,28 @@ func restoresOf(
 		if client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("read ConfigMap %s: %w", ref.Name, err)
 		}
-		if err != nil || !maps.EqualFunc(revision.DataOf(live), data, bytes.Equal) {
+		keys, present := used[revision.Ref{Kind: ref.Kind, Name: ref.Name}], revision.DataOf(live)
+		data := withKeysOf(snapshot, ref.Name, keys, present)
+		if isLost := err != nil && !ref.Optional; isLost || !maps.EqualFunc(present, data, bytes.Equal) {
 			live.Namespace, live.Name = c.Namespace, ref.Name
 			restores = append(restores, restore{live, data})
 		}
 	}
 	return restores, nil
+}
+
+// withKeysOf returns the data of a ConfigMap after an undo. A key stays as it is if the service does not use it, or if
+// the snapshot knows nothing about it, because other applications may share the ConfigMap.
+func withKeysOf(
+	snapshot *revision.Snapshot, name string, used revision.Keys, live map[string][]byte,
+) map[string][]byte {
+	known, data := snapshot.KeysOf(name), used.Of(snapshot.ConfigMaps[name])
+	for key, value := range live {
+		if !used.Has(key) || !known.Has(key) {
+			data[key] = value
+		}
+	}
+	return data
 }
 
 // write fails if the ConfigMap has changed since the user saw the difference.
