@@ -1,6 +1,7 @@
 package datapowerservice
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -48,8 +49,13 @@ type assembled struct {
 }
 
 // assemble returns the revision for the inputs, and its objects. secretHashes are keyed.
-func assemble(packer revision.Packer, in gatewayconfig.Input, secretHashes map[string]string) (assembled, []revision.Object, error) {
-	result := gatewayconfig.Assemble(in)
+func assemble(
+	ctx context.Context, packer revision.Packer, in gatewayconfig.Input, secretHashes map[string]string,
+) (assembled, []revision.Object, error) {
+	result, err := gatewayconfig.AssembleContext(ctx, in)
+	if err != nil {
+		return assembled{}, nil, err
+	}
 	out := assembled{warnings: firstFindings(result.Findings.Warnings().Strings())}
 	out.mistakes = mistakesOf(result.Findings)
 	copies, problems := copiesOf(in)

@@ -1,6 +1,7 @@
 package datapowerservice
 
 import (
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -14,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -27,8 +27,6 @@ var errNoData = errors.New("a revision needs a cluster that implements values.Da
 // assembler turns the inputs of services into revisions.
 type assembler struct {
 	settings func() (gatewayconfig.Settings, error)
-	// assembling bounds the memory of concurrent reconciles: a small archive may unpack to the limit.
-	assembling sync.Mutex
 }
 
 // newAssembler returns nil for a chart that takes no revision: an administrator's copy that mounts the inputs itself.
@@ -67,18 +65,38 @@ func (in inputs) digest() ([sha256.Size]byte, error) {
 	return sha256.Sum256(text), err
 }
 
-// build reads the inputs and assembles them.
-func (a *assembler) build(ctx context.Context, in inputs) (assembled, []revision.Object, error) {
+func (in inputs) size() (size revision.InputSize) {
+	for _, content := range in.contents {
+		size.Add(revision.InputSize{Objects: 1, Keys: content.Keys, Bytes: content.Size})
+	}
+	return size
+}
+
+// build reads the inputs and assembles them. Small inputs can need much work, for example an archive of zeros. So an
+// assembly that exceeds the share of its class starts again in the next lane.
+func (v Values) build(ctx context.Context, in inputs) (assembled, []revision.Object, error) {
+	class := max(lanes.ClassOf(in.size()), v.store.stateOf(in.service).ticket.Class())
+	if err := v.store.enter(in.service, class); err != nil {
+		return assembled{}, nil, err
+	}
 	input, secretHashes, err := in.read(ctx)
 	if err != nil {
 		return assembled{}, nil, err
 	}
-	if input.Settings, err = a.settings(); err != nil {
+	if input.Settings, err = v.assembler.settings(); err != nil {
 		return assembled{}, nil, &values.BlockedError{Reason: "ValuesError", Message: err.Error()}
 	}
-	a.assembling.Lock()
-	defer a.assembling.Unlock()
-	return assemble(in.packer(), input, secretHashes)
+	for {
+		input.Share = class.Share()
+		result, objects, err := assemble(ctx, in.packer(), input, secretHashes)
+		if !errors.Is(err, gatewayconfig.ErrShareExceeded) {
+			return result, objects, err
+		}
+		class++ // The share of the last class is the whole, which cannot be exceeded.
+		if err := v.store.enter(in.service, class); err != nil {
+			return assembled{}, nil, err
+		}
+	}
 }
 
 func (in inputs) read(ctx context.Context) (input gatewayconfig.Input, secretHashes map[string]string, err error) {
@@ -114,35 +132,26 @@ func (in inputs) read(ctx context.Context) (input gatewayconfig.Input, secretHas
 // revisionValues returns the values operator.revision and operator.references.
 // It assembles only when the inputs have changed.
 func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, error) {
-	state := &serviceState{}
-	if v.store != nil {
-		state = v.store.stateOf(in.service)
-	}
+	state := v.store.stateOf(in.service)
 	digest, err := in.digest()
 	if err != nil {
 		return nil, fmt.Errorf("hash the inputs: %w", err)
 	}
-	build := func(ctx context.Context) (assembled, []revision.Object, error) {
-		if v.store != nil {
-			v.store.reserve(state, in)
-		}
-		return v.assembler.build(ctx, in)
-	}
 	var objects []revision.Object
 	if state.inputs != digest {
 		var result assembled
-		if result, objects, err = build(ctx); err != nil {
+		if result, objects, err = v.build(ctx, in); err != nil {
 			return nil, err
 		}
 		state.inputs, state.assembled = digest, result
 	}
 	if problems := state.assembled.problems; len(problems) > 0 {
-		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: strings.Join(problems, "; ")}
+		return nil, unusableError(strings.Join(problems, "; "))
 	}
 	state.desired = desiredRevision{packer: in.packer(), refs: state.assembled.refs}
 	state.desired.objects = func(ctx context.Context) (_ []revision.Object, err error) {
 		if objects == nil {
-			_, objects, err = build(ctx)
+			_, objects, err = v.build(ctx, in)
 		}
 		return objects, err
 	}

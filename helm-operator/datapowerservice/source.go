@@ -11,7 +11,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"strings"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -25,7 +24,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
 // Values implements values.Source for DataPowerService.
@@ -102,6 +100,9 @@ func (v Values) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecr
 	if err != nil {
 		return nil, err
 	}
+	if err := checkCount(references(svc, false)); err != nil {
+		return nil, err
+	}
 	var out []values.GeneratedSecret
 	for _, g := range v1beta3.GeneratedSecrets(svc) {
 		out = append(out, values.GeneratedSecret{Name: g.Name, Key: g.Key, Certificate: g.Key == corev1.TLSPrivateKeyKey})
@@ -170,44 +171,6 @@ func (v Values) heldVersion(svc *v1beta3.DataPowerService) string {
 	return ""
 }
 
-// contentsOf describes the content of all referenced objects. It returns a *values.BlockedError when one of them is
-// missing or unusable.
-func (v Values) contentsOf(
-	ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster,
-) (map[values.Reference]values.Content, error) {
-	contents := map[values.Reference]values.Content{}
-	var missing []string
-	refs, size := references(svc, v.preview()), 0
-	for _, ref := range refs {
-		object := reference(ref.Kind, ref.Name)
-		content, err := cluster.Content(ctx, object, svc.Namespace)
-		switch {
-		case err != nil:
-			return nil, err
-		case content != nil:
-			contents[object] = *content
-			if size += content.Size; size > revision.MaxInputSize {
-				return nil, &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: fmt.Sprintf(
-					"with %s %q the Secrets and ConfigMaps of the service exceed %d MiB: put large files into spec.image (%s)",
-					ref.Kind, ref.Name, revision.MaxInputSize>>20, ref.Path)}
-			}
-		case !ref.Optional:
-			missing = append(missing, fmt.Sprintf("%s %q not found (%s)", ref.Kind, ref.Name, ref.Path))
-		}
-	}
-	if len(missing) > 0 {
-		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: strings.Join(missing, "; ")}
-	}
-	faults := missingKeys(refs, contents)
-	if v.assembler == nil {
-		faults = append(faults, unusable(svc, contents)...)
-	}
-	if len(faults) > 0 {
-		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: strings.Join(faults, "; ")}
-	}
-	return contents, nil
-}
-
 // hashKeyOf returns the generated Secret with the key for the hashes of a service. It belongs to the service: with a key of
 // the operator's own, a new installation of the operator would restart all gateways.
 func hashKeyOf(service string) values.GeneratedSecret {
@@ -236,54 +199,6 @@ func keyed(key, hash string) string {
 	sum := hmac.New(sha256.New, []byte(key))
 	sum.Write([]byte(hash))
 	return hex.EncodeToString(sum.Sum(nil)[:8])
-}
-
-// references returns the references of the spec and the Secrets that the operator generates.
-func references(svc *v1beta3.DataPowerService, preview bool) []v1beta3.Reference {
-	refs := v1beta3.References(svc)
-	for _, g := range v1beta3.GeneratedSecrets(svc) {
-		refs = append(refs, v1beta3.Reference{Kind: "Secret", Name: g.Name, Path: g.Path, Key: g.Key, Optional: preview})
-	}
-	return refs
-}
-
-// missingKeys lists the referenced objects that lack a required key.
-func missingKeys(refs []v1beta3.Reference, contents map[values.Reference]values.Content) []string {
-	var out []string
-	for _, ref := range refs {
-		if ref.Key == "" || ref.Optional {
-			continue
-		}
-		if _, has := contents[reference(ref.Kind, ref.Name)].SingleLine[ref.Key]; !has {
-			out = append(out, fmt.Sprintf("%s %q has no key %q (%s)", ref.Kind, ref.Name, ref.Key, ref.Path))
-		}
-	}
-	return out
-}
-
-// unusable lists the passwords and configuration files that a pod cannot read without a revision.
-func unusable(svc *v1beta3.DataPowerService, contents map[values.Reference]values.Content) []string {
-	var out []string
-	for i, user := range svc.Spec.Users {
-		keys := contents[reference("Secret", user.PasswordSecret)].SingleLine
-		if !keys["password-hashed"] && !keys["password"] {
-			out = append(out, fmt.Sprintf(
-				"Secret %q needs the key password or password-hashed with one line of text (spec.users[%d].passwordSecret)",
-				user.PasswordSecret, i))
-		}
-	}
-	for i, domain := range svc.Spec.Domains {
-		if domain.DPApp == nil {
-			continue
-		}
-		for j, name := range domain.DPApp.Config {
-			for _, key := range contents[reference("ConfigMap", name)].Binary {
-				out = append(out, fmt.Sprintf("ConfigMap %q: %s is no text in UTF-8; convert the file, for example with iconv -f UTF-16 -t UTF-8 "+
-					"(spec.domains[%d].dpApp.config[%d])", name, key, i, j))
-			}
-		}
-	}
-	return out
 }
 
 func reference(kind, name string) values.Reference {

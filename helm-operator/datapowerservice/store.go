@@ -1,6 +1,7 @@
 package datapowerservice
 
 import (
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -20,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -43,8 +45,7 @@ type store struct {
 	// awaitsKey reports whether the record of a service could not be read, because the hash key was missing.
 	awaitsKey func(metav1.Object) bool
 
-	// large is held by the one reconcile that has a large revision in memory.
-	large sync.Mutex
+	lanes *lanes.Lanes
 
 	mu       sync.Mutex
 	services map[types.NamespacedName]*serviceState
@@ -58,8 +59,10 @@ type serviceState struct {
 	assembled assembled
 	// desired is set during a reconcile whose inputs are usable.
 	desired desiredRevision
-	// holdsLarge is true while this reconcile holds store.large.
-	holdsLarge bool
+	// ticket has the lane that this reconcile occupies.
+	ticket lanes.Ticket
+	// contents are the results of the last reading. A result that the cluster returns again has cost no request.
+	contents map[values.Reference]*values.Content
 	// verified has the UIDs of the objects whose content is known to be ours. They are immutable.
 	verified map[revision.Ref]types.UID
 	// pruned describes the cluster at the last pruning.
@@ -86,7 +89,7 @@ func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Valu
 	if v.assembler != nil {
 		v.store = &store{
 			cached: cached, live: live, writer: writer, record: v.stager.Record, awaitsKey: v.stager.AwaitsKey,
-			services: map[types.NamespacedName]*serviceState{},
+			services: map[types.NamespacedName]*serviceState{}, lanes: lanes.New(clock.RealClock{}),
 		}
 	}
 	v.stager.Services = services{v}
@@ -101,7 +104,11 @@ func (v Values) Store() values.Store {
 	return v.store
 }
 
+// stateOf returns the state of a service. Outside of the operator the store is nil, and no state is kept.
 func (s *store) stateOf(cr metav1.Object) *serviceState {
+	if s == nil {
+		return &serviceState{}
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	name := types.NamespacedName{Namespace: cr.GetNamespace(), Name: cr.GetName()}
@@ -118,29 +125,19 @@ func (s *store) Forget(name types.NamespacedName) {
 	delete(s.services, name)
 }
 
-// largeInput is the size of inputs from which one service at a time is read, assembled and written, in bytes.
-const largeInput = 4 << 20
-
-// reserve waits until there is memory for a revision. [store.Finish] releases it.
-func (s *store) reserve(state *serviceState, in inputs) {
-	size := 0
-	for _, content := range in.contents {
-		size += content.Size
+// enter occupies the lane for inputs of a class until [store.Finish], or returns [values.ErrBusy].
+func (s *store) enter(cr metav1.Object, class lanes.Class) error {
+	if s == nil || class == lanes.Small {
+		return nil
 	}
-	if size > largeInput && !state.holdsLarge {
-		s.large.Lock()
-		state.holdsLarge = true
-	}
+	return s.lanes.Enter(&s.stateOf(cr).ticket, cr.GetNamespace(), class)
 }
 
 // Finish implements [values.Store].
 func (s *store) Finish(cr metav1.Object) []string {
 	state := s.stateOf(cr)
 	state.desired = desiredRevision{}
-	if state.holdsLarge {
-		state.holdsLarge = false
-		s.large.Unlock()
-	}
+	s.lanes.Leave(&state.ticket)
 	return slices.Concat(lossWarnings(state.lost), regenerationWarnings(cr), state.assembled.warnings)
 }
 

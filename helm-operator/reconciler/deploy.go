@@ -135,6 +135,9 @@ func (q *request) deploy(ctx context.Context, inputs string, now current, result
 		q.status = q.known.status.Copy() // nothing is written for a deleted resource
 		return nil
 	}
+	if errors.Is(err, values.ErrBusy) {
+		return err // Nothing has failed.
+	}
 	q.metrics.ObserveAction(verb, q.clock.Since(start), err)
 	if err == nil {
 		q.recordChanges(verb, inputs, changes)

@@ -1,6 +1,7 @@
 package reconciler
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -18,6 +19,9 @@ import (
 
 // generatedLength gives 120 random bits. DataPower accepts no longer passphrase.
 const generatedLength = 24
+
+// maxCreated is the number of Secrets that one reconcile creates before it gives way to other custom resources.
+const maxCreated = 100
 
 // ensureGenerated creates the missing generated Secrets. It never changes the data of an existing Secret.
 func (q *request) ensureGenerated(ctx context.Context) error {
@@ -39,6 +43,9 @@ func (q *request) ensureGenerated(ctx context.Context) error {
 				return fmt.Errorf("keep generated Secret %s: %w", g.Name, err)
 			}
 		}
+	}
+	if len(missing) > maxCreated {
+		return cmp.Or(q.createMissing(ctx, missing[:maxCreated]), values.ErrBusy)
 	}
 	return q.createMissing(ctx, missing)
 }

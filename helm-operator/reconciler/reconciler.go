@@ -41,6 +41,8 @@ const (
 	periodJitter = 0.1
 	// conflictRetry is the wait after another writer changed an object between read and write.
 	conflictRetry = 200 * time.Millisecond
+	// busyRetry is the wait after [values.ErrBusy]. A random part of the same length is added.
+	busyRetry = 500 * time.Millisecond
 	// waitingRetry is the time until a resource that waits is reconciled again, unless an event comes sooner.
 	waitingRetry = 10 * time.Second
 	// statusTimeout bounds the final status write, which runs even when the reconcile was cancelled.
@@ -113,7 +115,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, nil
 	}
 	q := r.newRequest(ctx, cr)
-	result, err := q.result(q.run(ctx))
+	err := q.run(ctx)
+	if errors.Is(err, values.ErrBusy) && q.known.inputs == "" {
+		// This process does not know the warnings about the inputs yet, and a report would remove them from the status.
+		return q.result(err)
+	}
+	result, err := q.result(err)
 	requeueAfter, reportErr := q.report(ctx)
 	if requeueAfter > 0 && (result.RequeueAfter == 0 || requeueAfter < result.RequeueAfter) {
 		result.RequeueAfter = requeueAfter
@@ -204,6 +211,8 @@ func (q *request) result(err error) (reconcile.Result, error) {
 	switch {
 	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		return reconcile.Result{}, nil // the deletion of the resource comes as an event
+	case errors.Is(err, values.ErrBusy):
+		return reconcile.Result{RequeueAfter: wait.Jitter(busyRetry, 1)}, nil
 	case apierrors.IsConflict(err):
 		q.log.V(1).Info("reconciling again", "conflict", err.Error())
 		return reconcile.Result{RequeueAfter: conflictRetry}, nil

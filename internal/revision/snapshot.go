@@ -26,14 +26,13 @@ var ErrNotKept = errors.New("the inputs of the revision are not kept")
 var errTooLarge = errors.New("the inputs exceed the limit")
 
 const (
-	// MaxInputSize bounds the Secrets and ConfigMaps of one service together, in bytes.
-	MaxInputSize = 32 << 20
 	// maxSnapshotSize leaves room for base64.
 	maxSnapshotSize = 2 * MaxInputSize
 	snapshotPrefix  = "input."
-	// secretsDocument is the part of a snapshot with the hashes of the Secrets, and maxSecretsSize is its limit.
+	// secretsDocument is the part of a snapshot with the hashes of the Secrets.
 	secretsDocument = "secrets"
-	maxSecretsSize  = 4 << 20
+	// maxDocumentSize is the limit for that part, and for the part with one ConfigMap.
+	maxDocumentSize = 4 << 20
 	// maxObjectSize leaves room for gzip's overhead. The API server accepts 1 MiB.
 	maxObjectSize = 1000 << 10
 	// ownObjectSize is the size from which a file has its own object, so that a change of other files does not copy it.
@@ -139,7 +138,7 @@ func SecretsOf(ctx context.Context, reader client.Reader, namespace string, pod 
 		return nil, err
 	}
 	var names []string
-	if snapshot, err := decodeSnapshot(files, maxSecretsSize); err == nil {
+	if snapshot, err := decodeSnapshot(files, maxDocumentSize); err == nil {
 		names = slices.Sorted(maps.Keys(snapshot.Secrets))
 	}
 	return names, nil
@@ -184,6 +183,7 @@ func readFiles(
 	return files, nil
 }
 
+// decodeSnapshot uses bounded memory, because a tenant can replace the ConfigMaps of a snapshot.
 func decodeSnapshot(files map[string][]byte, limit int64) (*Snapshot, error) {
 	var parts []io.Reader
 	for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -193,11 +193,17 @@ func decodeSnapshot(files map[string][]byte, limit int64) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	limited := &io.LimitedReader{R: unzipped, N: limit}
-	snapshot := &Snapshot{}
-	for decoder := json.NewDecoder(limited); ; {
-		switch err := decoder.Decode(snapshot); { // adds to the maps
-		case limited.N <= 0:
+	all := &io.LimitedReader{R: unzipped, N: limit}
+	one := &io.LimitedReader{R: all}
+	snapshot := &Snapshot{
+		ConfigMaps: map[string]map[string][]byte{}, Keys: map[string][]string{}, Secrets: map[string]string{},
+	}
+	for decoder, entries := json.NewDecoder(one), 0; ; {
+		var document Snapshot
+		one.N = maxDocumentSize
+		err := decoder.Decode(&document)
+		switch entries += snapshot.merge(document); {
+		case all.N <= 0, one.N <= 0, entries > 2*MaxInputKeys:
 			return nil, errTooLarge
 		case errors.Is(err, io.EOF):
 			return snapshot, nil
@@ -205,4 +211,17 @@ func decodeSnapshot(files map[string][]byte, limit int64) (*Snapshot, error) {
 			return nil, err
 		}
 	}
+}
+
+// merge adds a document to the snapshot. It returns the number of entries, in which the document itself counts as one.
+func (s *Snapshot) merge(document Snapshot) int {
+	entries := 1 + len(document.Secrets)
+	maps.Copy(s.Secrets, document.Secrets)
+	for name, data := range document.ConfigMaps {
+		s.ConfigMaps[name], entries = data, entries+1+len(data)
+	}
+	for name, keys := range document.Keys {
+		s.Keys[name], entries = keys, entries+1+len(keys)
+	}
+	return entries
 }

@@ -61,6 +61,9 @@ func (r *Redactor) LearnService(ctx context.Context, objects client.Reader, serv
 }
 
 func (r *Redactor) learnSecret(secret *corev1.Secret, users []v1beta3.User, budget *gatewayconfig.Budget) {
+	if secret.Labels[revision.RoleLabel] == revision.RolePublic {
+		return // Its content comes from ConfigMaps. Large domains would use up the budget for the real secrets.
+	}
 	for key, value := range secret.Data {
 		switch {
 		case secret.Labels[revision.Label] != "" && !utf8.Valid(value):

@@ -79,9 +79,23 @@ func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace st
 		return nil, err
 	}
 	r.hold(ref, data, size)
-	fresh := &values.Content{Hash: hash, Size: size, SingleLine: singleLineValues(u), Binary: binaryKeys(u)}
+	fresh := &values.Content{Hash: hash, Size: size, Keys: len(data)}
+	delete(r.contents, ref)
+	if fresh.KeysOmitted = r.rememberedKeys()+fresh.Keys > maxRememberedKeys; !fresh.KeysOmitted {
+		fresh.SingleLine, fresh.Binary = singleLineValues(u), binaryKeys(u)
+	}
 	r.contents[ref] = content{Content: fresh, version: versionOf(u)}
 	return fresh, nil
+}
+
+// maxRememberedKeys bounds the memory that a Reader keeps between reconciles.
+const maxRememberedKeys = 2000
+
+func (r *Reader) rememberedKeys() (count int) {
+	for _, known := range r.contents {
+		count += len(known.SingleLine)
+	}
+	return count
 }
 
 // singleLineValues reports for each key of a Secret whether its value is one line of text. A line break at the end is

@@ -3,6 +3,7 @@ package values
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -217,11 +218,20 @@ type Content struct {
 	Hash string
 	// Size of the keys and values, in bytes.
 	Size int
+	// Keys is the number of keys.
+	Keys int
+	// KeysOmitted is true if SingleLine and Binary are empty, because the objects of the custom resource have too many
+	// keys to remember.
+	KeysOmitted bool
 	// SingleLine reports for each key whether its value is one line of text that is not empty.
 	SingleLine map[string]bool
 	// Binary are the keys of a ConfigMap whose values contain zero bytes, which are not text.
 	Binary []string
 }
+
+// ErrBusy ends a reconcile that must give way to other custom resources. The reconcile is repeated soon. Neither the
+// status nor an event reports the error.
+var ErrBusy = errors.New("the operator is busy with large inputs")
 
 // BlockedError says that a custom resource cannot be rendered in the current state of the cluster. The deployed objects
 // stay as they are. Users read the message: it contains names and field paths, never values.

@@ -3,6 +3,9 @@ package objectstatus
 import (
 	"maps"
 	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
@@ -17,25 +20,40 @@ var classes = map[string]string{
 	"certificate": "CryptoCertificate", "key": "CryptoKey", "loadbalancer-group": "LoadBalancerGroup",
 }
 
-// Declared returns the objects that the configuration files of domains name. configMaps has the files by ConfigMap and key.
+// The spec may be newer than the files, and helm-operator may have refused it. So Declared has limits of its own. They
+// are above those of a revision.
+const (
+	maxDeclared = 200_000
+	maxBytes    = 64 << 20
+	// minBytes is what a short or empty file counts.
+	minBytes = 100
+)
+
+// Declared returns the objects that the configuration files of domains name. configMaps has the files by ConfigMap and
+// key. Files beyond the limits declare nothing.
 func Declared(domains []v1beta3.Domain, configMaps map[string]map[string][]byte) map[Key]bool {
-	declared := map[Key]bool{}
+	declared, bytes := map[Key]bool{}, 0
 	for _, domain := range domains {
-		if domain.DPApp == nil {
-			continue
-		}
-		for _, name := range domain.DPApp.Config {
+		for _, name := range ptr.Deref(domain.DPApp, v1beta3.DPApp{}).Config {
 			for _, key := range slices.Sorted(maps.Keys(configMaps[name])) {
-				text, _ := gatewayconfig.DecodeText(configMaps[name][key]) // what is not text declares nothing
-				for command := range gatewayconfig.Commands(text) {
-					if class, creates := classes[command.Word(0)]; creates {
-						declared[Key{domain.Name, class, command.Word(1)}] = true
-					} else if command.Word(0) == "no" {
-						delete(declared, Key{domain.Name, classes[command.Word(1)], command.Word(2)})
-					}
+				file := configMaps[name][key]
+				if bytes += max(len(file), minBytes); bytes > maxBytes || len(declared) > maxDeclared {
+					return declared
 				}
+				declare(declared, domain.Name, file)
 			}
 		}
 	}
 	return declared
+}
+
+func declare(declared map[Key]bool, domain string, file []byte) {
+	text, _ := gatewayconfig.DecodeText(file) // what is not text declares nothing
+	for command := range gatewayconfig.Commands(text) {
+		if class, creates := classes[command.Word(0)]; creates {
+			declared[Key{domain, class, strings.Clone(command.Word(1))}] = true
+		} else if command.Word(0) == "no" {
+			delete(declared, Key{domain, classes[command.Word(1)], command.Word(2)})
+		}
+	}
 }

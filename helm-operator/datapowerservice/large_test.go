@@ -1,0 +1,118 @@
+package datapowerservice_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+)
+
+// neighbour is another service that uses the store of a namespace.
+type neighbour struct {
+	n      *namespace
+	cr     *unstructured.Unstructured
+	reader *references.Reader
+}
+
+// neighbour returns a service whose local files are an archive of so many zeros.
+func (n *namespace) neighbour(name string, zeros int) neighbour {
+	archive, err := gatewayconfig.WriteArchive([]gatewayconfig.File{{Path: "zeros", Data: make([]byte, zeros)}})
+	require.NoError(n, err)
+	n.put(&corev1.ConfigMap{ObjectMeta: named(name), BinaryData: map[string][]byte{"a.tgz": archive}})
+	n.put(&corev1.Secret{ObjectMeta: named(name + "-hash-key"), Data: map[string][]byte{"key": []byte(name)}})
+	cr := n.cr.DeepCopy()
+	cr.SetName(name)
+	cr.SetUID(types.UID(name))
+	cr.Object["spec"].(map[string]any)["domains"] = []any{
+		map[string]any{"name": "shop", "dpApp": map[string]any{"local": []any{name}}},
+	}
+	return neighbour{n, cr, references.NewReader(n.api, n.api)}
+}
+
+// begin starts a reconcile, which lasts until finish.
+func (s neighbour) begin(ctx context.Context) error {
+	_, err := s.n.source.Values(ctx, s.cr, inputsOnly{s.reader})
+	return err
+}
+
+func (s neighbour) finish() { s.n.source.Store().Finish(s.cr) }
+
+func TestALargeServiceDelaysOnlyOtherLargeServices(t *testing.T) {
+	n, ctx := newNamespace(t), t.Context()
+	first, second := n.neighbour("first", 30<<20), n.neighbour("second", 30<<20)
+	medium, unchanged := n.neighbour("medium", 8<<20), n.neighbour("unchanged", 30<<20)
+	require.NoError(t, unchanged.begin(ctx))
+	unchanged.finish()
+
+	require.NoError(t, first.begin(ctx))
+	require.ErrorIs(t, second.begin(ctx), values.ErrBusy, "it must not occupy a worker while it waits")
+	second.finish()
+	require.NoError(t, medium.begin(ctx))
+	require.NoError(t, n.reconcile(), "a small service")
+	require.NoError(t, unchanged.begin(ctx), "a large service whose inputs have not changed")
+	first.finish()
+	assert.NoError(t, second.begin(ctx))
+}
+
+func TestACancelledAssemblyIsNotRemembered(t *testing.T) {
+	service := newNamespace(t).neighbour("cancelled", 1<<20)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	require.ErrorIs(t, service.begin(ctx), context.Canceled)
+	service.finish()
+	assert.NoError(t, service.begin(t.Context()))
+}
+
+func TestTooManyObjectsAreRefusedWithoutARequest(t *testing.T) {
+	n := newNamespace(t)
+	withScripts := func(count int) {
+		names := make([]string, count)
+		for i := range names {
+			names[i] = fmt.Sprint("missing-", i)
+		}
+		n.specify([]string{"admin"}, []string{"shop"}, "extraExe: ["+strings.Join(names, ",")+"]")
+	}
+	withScripts(revision.MaxInputObjects)
+	_, err := n.source.Generated(n.cr)
+	require.ErrorContains(t, err, "exceeds the limit of 10000")
+	_, err = n.source.Values(t.Context(), n.cr, inputsOnly{n.reader})
+	require.ErrorContains(t, err, "exceeds the limit of 10000")
+	assert.Zero(t, n.reads)
+
+	withScripts(5000)
+	require.ErrorContains(t, n.reconcile(), `ConfigMap "missing-0" not found (spec.extraExe[0])`)
+	assert.Less(t, n.reads, 30, "the search for missing objects ends early")
+}
+
+func TestManyKeysAreNotKeptInMemory(t *testing.T) {
+	n, data := newNamespace(t), map[string][]byte{}
+	for i := range 5000 {
+		data[fmt.Sprint("unused-", i)] = []byte("a")
+	}
+	n.put(&corev1.Secret{ObjectMeta: named("shared"), Data: data})
+	variable := func(key string) string {
+		return "env: [{name: A, valueFrom: {secretKeyRef: {name: shared, key: " + key + "}}}]"
+	}
+	n.specify([]string{"admin"}, []string{"shop"}, variable("unused-1"))
+	require.NoError(t, n.reconcile())
+	content, err := n.reader.Content(t.Context(), ref("Secret", "shared"), "prod")
+	require.NoError(t, err)
+	assert.Empty(t, content.SingleLine)
+	n.specify([]string{"admin"}, []string{"shop"}, variable("absent"))
+	require.ErrorContains(t, n.reconcile(), `Secret "shared" has no key "absent"`)
+
+	c := complete()
+	c.contents[ref("ConfigMap", "web-local")].Keys = revision.MaxInputKeys + 1
+	assert.Contains(t, blocked(t, service(t, everything), c), "exceed 200000 keys")
+}
