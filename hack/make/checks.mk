@@ -141,3 +141,7 @@ bench-storm: test-programs ## Measure the monitors when all pods of 1,000 servic
 .PHONY: bench-metrics
 bench-metrics: test-programs need-slow ## Measure the metrics of 300 gateways, one of which hangs; METRICS_FLEET=n (services of three)
 	METRICS_FLEET=$${METRICS_FLEET:-100} $(LONG_RUN) ./test/integration/monitor $(LONG) -run TestFleet
+
+.PHONY: bench-inputs
+bench-inputs: test-programs ## Measure helm-operator while ten services have inputs at the limits
+	$(TEST_ENV) $(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/largeinputs

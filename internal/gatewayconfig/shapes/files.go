@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
@@ -38,11 +40,26 @@ var fileShapes = []Shape{
 		s := newService()
 		names := strings.Fields(numbered("a/b/c/"+strings.Repeat("n", 150)+"%d ", size))
 		for _, folder := range []string{"local", "local/shop", "local/shop/a", "local/shop/a/b"} {
-			s.Spec.Storage = append(s.Spec.Storage,
-				v1beta3.Storage{Type: v1beta3.StorageTypePersistent, Path: "/opt/ibm/datapower/drouter/" + folder})
+			s.Spec.Storage = append(s.Spec.Storage, v1beta3.Storage{
+				Type: v1beta3.StorageTypePersistent, Path: "/opt/ibm/datapower/drouter/" + folder,
+				Size: new(resource.MustParse("1Gi")),
+			})
 		}
 		for chunk := range slices.Chunk(names, keysPerObject) {
 			s.withLocal("a.tgz", archiveOf(chunk, bytes.Repeat([]byte("a"), 400)))
+		}
+		return s
+	}},
+	{"all-limits-at-once", 1, 1000, func(permille int) *Service {
+		handlers := numbered("source-http h%d\n  local-address a%[1]d\n  port %[1]d\nexit\n", 99*permille)
+		s := newService().withCommands(handlers + strings.Repeat("# a comment with 32 characters.\n", 1300*permille))
+		for i, chunk := range slices.Collect(slices.Chunk(noise(22*permille<<10, 256), objectBytes)) {
+			s.withLocal(fmt.Sprint(i, ".bin"), chunk)
+		}
+		s.Spec.Domains = append(s.Spec.Domains,
+			v1beta3.Domain{Name: "copy", DPApp: &v1beta3.DPApp{Local: s.Spec.Domains[0].DPApp.Local}})
+		for names := range slices.Chunk(strings.Fields(numbered("%d ", 90*permille)), keysPerObject) {
+			s.withLocal("a.tgz", archiveOf(names, make([]byte, 400)))
 		}
 		return s
 	}},

@@ -34,8 +34,8 @@ func fieldsOf(spec v1beta3.DataPowerServiceSpec) (specFields, error) {
 	return fields, nil
 }
 
-// recordedFields decodes a recorded spec. Its persistent volumes get the size and deleteClaim of the live spec: the
-// webhook refuses a smaller size, and an undo must not decide that data is deleted.
+// recordedFields decodes a recorded spec. Its persistent volumes get the size and deleteClaim of the live spec: a
+// volume cannot shrink, and an undo must not decide that data is deleted.
 func recordedFields(recorded []byte, live v1beta3.DataPowerServiceSpec) (specFields, error) {
 	var spec v1beta3.DataPowerServiceSpec
 	if err := json.Unmarshal(recorded, &spec); err != nil {
