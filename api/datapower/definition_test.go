@@ -20,8 +20,8 @@ import (
 // object in one of them.
 const maxClientSideApply = 256 * 1024
 
-// definitions are those of IBM's operator up to 1.13: names, then the versions with their subresources and columns. All
-// columns that IBM's operator does not have are only shown by kubectl get -o wide.
+// definitions are those of IBM's operator up to 1.13: names, then the versions with their subresources and columns. The
+// columns that IBM's operator does not have come last.
 var definitions = map[string]string{
 	servicesFile: `datapowerservices datapowerservice [dp] DataPowerService DataPowerServiceList [all apic integration cp4i]
 v1beta1 served status
@@ -50,8 +50,8 @@ v1beta2 served stored status
   Work Pending boolean .status.workPending
   Work In-Progress boolean .status.workInProgress
   Age date .metadata.creationTimestamp
-  Peering Healthy string .status.conditions[?(@.type=="PeeringHealthy")].status wide
-  Reason string .status.conditions[?(@.type=="PeeringHealthy")].reason wide
+  Peering Healthy string .status.conditions[?(@.type=="PeeringHealthy")].status
+  Reason string .status.conditions[?(@.type=="PeeringHealthy")].reason
   Last Work string .status.lastWork.result wide
 `,
 	rolloutsFile: `datapowerrollouts datapowerrollout [dpr] DataPowerRollout DataPowerRolloutList [all apic integration cp4i]

@@ -423,6 +423,12 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
+      - description: Conditions has Stalled while the manager cannot work until the
+          user acts.
+        displayName: Conditions
+        path: conditions
+        x-descriptors:
+        - urn:alm:descriptor:io.kubernetes.conditions
       - description: Created are the DataPowerMustGathers for past events, the newest
           last.
         displayName: Created
@@ -436,6 +442,10 @@ spec:
       - description: Name of the DataPowerMustGather.
         displayName: Name
         path: created[0].name
+      - description: ObservedGeneration is the generation of the spec that the status
+          describes. It is -1 until the operator has seen the resource.
+        displayName: Observed Generation
+        path: observedGeneration
       version: v1beta1
     - description: 'DataPowerMustGather makes an archive for support: objects, events
         and logs of a DataPowerService, and from each of its gateways the error report,
@@ -651,6 +661,10 @@ spec:
           not ready), or Updated.
         displayName: State
         path: gateways[0].state
+      - description: ObservedGeneration is the generation of the spec that the status
+          describes. It is -1 until the operator has seen the resource.
+        displayName: Observed Generation
+        path: observedGeneration
       - description: 'ReadyPartition is the lowest ordinal that was released: gateways
           from it on may restart.'
         displayName: Ready Partition

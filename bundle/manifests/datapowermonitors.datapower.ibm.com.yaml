@@ -49,12 +49,10 @@ spec:
     - description: Whether every gateway lists live gateways only
       jsonPath: .status.conditions[?(@.type=="PeeringHealthy")].status
       name: Peering Healthy
-      priority: 1
       type: string
     - description: Why the peerings are healthy or not
       jsonPath: .status.conditions[?(@.type=="PeeringHealthy")].reason
       name: Reason
-      priority: 1
       type: string
     - description: How the last work ended
       jsonPath: .status.lastWork.result
@@ -176,6 +174,8 @@ spec:
                 type: object
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only the operator writes it.

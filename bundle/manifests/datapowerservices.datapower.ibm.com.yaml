@@ -6418,6 +6418,8 @@ spec:
                 == (has(oldSelf.podManagementPolicy) ? oldSelf.podManagementPolicy
                 : ''Parallel'')'
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only the operator writes it.

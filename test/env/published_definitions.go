@@ -17,11 +17,11 @@ import (
 var ownFields = map[string][]string{
 	"datapowerservices": {"spec.expose", "status.observedGeneration", "status.deployedRelease"},
 	"datapowermonitors": {"spec.restManagement", "spec.metrics", "status.observedGeneration", "status.lastWork", "status.gateways"},
-	"datapowerrollouts": {"status.gateways"},
+	"datapowerrollouts": {"status.observedGeneration", "status.gateways"},
 	"datapowermustgathers": {
 		"status.observedGeneration", "status.conditions", "status.available.pod", "status.available.size", "status.available.sha256", "status.expired.reason",
 	},
-	"datapowermustgathermanagers": {},
+	"datapowermustgathermanagers": {"status.observedGeneration", "status.conditions"},
 }
 
 // requiredFields are those that IBM's definitions require and ours do not, by the object that has them.
@@ -79,7 +79,7 @@ func asIBM(schema *apiextensionsv1.JSONSchemaProps, plural, path string) {
 			delete(schema.Properties, name)
 			continue
 		}
-		if plural == "datapowermonitors" {
+		if plural == "datapowermonitors" || below == "status" {
 			property.Default = nil
 		}
 		asIBM(&property, plural, below)

@@ -22,6 +22,10 @@ spec:
       disableSSL: true
       forcePathStyle: true
 status:
+  observedGeneration: 1
+  conditions:
+    - {type: Stalled, status: "True", reason: ServiceNotFound, message: m, observedGeneration: 1,
+       lastTransitionTime: "2026-01-02T03:04:05Z"}
   created:
     - name: complete-12c0fb30
       hash: 12c0fb30

@@ -7,6 +7,7 @@ metadata:
 spec:
   nextPartition: 1
 status:
+  observedGeneration: 1
   readyPartition: 2
   workInProgress: true
   workComplete: false

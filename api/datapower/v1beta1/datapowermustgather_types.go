@@ -33,6 +33,7 @@ type DataPowerMustGather struct {
 	// Status is the observed state.
 	// Only the operator writes it.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status DataPowerMustGatherStatus `json:"status,omitzero"`
 }
 

@@ -28,6 +28,7 @@ type DataPowerMustGatherManager struct {
 	// Status is the observed state.
 	// Only the operator writes it.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status DataPowerMustGatherManagerStatus `json:"status,omitzero"`
 }
 
@@ -79,6 +80,17 @@ const (
 
 // DataPowerMustGatherManagerStatus is the observed state of a DataPowerMustGatherManager.
 type DataPowerMustGatherManagerStatus struct {
+	// ObservedGeneration is the generation of the spec that the status describes.
+	// It is -1 until the operator has seen the resource.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// Conditions has Stalled while the manager cannot work until the user acts.
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+
 	// Created are the DataPowerMustGathers for past events, the newest last.
 	// +optional
 	// +listType=atomic

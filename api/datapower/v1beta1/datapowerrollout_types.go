@@ -34,6 +34,7 @@ type DataPowerRollout struct {
 	// Status is the observed state.
 	// Only the operator writes it.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status DataPowerRolloutStatus `json:"status,omitzero"`
 }
 
@@ -58,6 +59,11 @@ type DataPowerRolloutSpec struct {
 
 // DataPowerRolloutStatus is the observed state of a rollout.
 type DataPowerRolloutStatus struct {
+	// ObservedGeneration is the generation of the spec that the status describes.
+	// It is -1 until the operator has seen the resource.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
 	// ReadyPartition is the lowest ordinal that was released: gateways from it on may restart.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

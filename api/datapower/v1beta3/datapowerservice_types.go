@@ -35,6 +35,7 @@ type DataPowerService struct {
 	// Status is the observed state.
 	// Only the operator writes it.
 	// +optional
+	// +kubebuilder:default={observedGeneration:-1}
 	Status DataPowerServiceStatus `json:"status,omitzero"`
 }
 

@@ -32,6 +32,7 @@ type ExposedAPI struct {
 	// Only operators write it.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
+	// +kubebuilder:default={observedGeneration:-1}
 	Status ExposedAPIStatus `json:"status,omitzero"`
 }
 

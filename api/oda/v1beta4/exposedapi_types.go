@@ -33,6 +33,7 @@ type ExposedAPI struct {
 	// Only operators write it.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
+	// +kubebuilder:default={observedGeneration:-1}
 	Status v1.ExposedAPIStatus `json:"status,omitzero"`
 }
 

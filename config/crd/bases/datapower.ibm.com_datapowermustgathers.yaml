@@ -181,6 +181,8 @@ spec:
             - serviceName
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only the operator writes it.

@@ -89,6 +89,8 @@ spec:
             - nextPartition
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only the operator writes it.
@@ -182,6 +184,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the generation of the spec that the status describes.
+                  It is -1 until the operator has seen the resource.
+                format: int64
+                type: integer
               readyPartition:
                 description: 'ReadyPartition is the lowest ordinal that was released:
                   gateways from it on may restart.'

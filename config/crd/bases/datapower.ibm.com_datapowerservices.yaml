@@ -6419,6 +6419,8 @@ spec:
                 == (has(oldSelf.podManagementPolicy) ? oldSelf.podManagementPolicy
                 : ''Parallel'')'
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only the operator writes it.

@@ -270,6 +270,8 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only operators write it.
@@ -490,6 +492,8 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only operators write it.
@@ -710,6 +714,8 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only operators write it.
