@@ -7,6 +7,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
@@ -14,29 +15,29 @@ import (
 // Reasons why a gateway is not inspected.
 const (
 	// ReasonCredentialsMissing: no user of the service has a usable password Secret.
-	ReasonCredentialsMissing peering.Reason = "CredentialsMissing"
+	ReasonCredentialsMissing peering.Reason = datapower.ReasonCredentialsMissing
 	// ReasonPasswordHashed: the password Secrets have only password-hashed, which does not allow a login.
-	ReasonPasswordHashed peering.Reason = "PasswordHashedOnly"
+	ReasonPasswordHashed peering.Reason = datapower.ReasonPasswordHashedOnly
 	// ReasonCredentialsRefused: the gateway refused the user name or the password.
-	ReasonCredentialsRefused peering.Reason = "CredentialsRefused"
+	ReasonCredentialsRefused peering.Reason = datapower.ReasonCredentialsRefused
 	// ReasonNotAuthorized: the user may not see the peerings of a domain.
-	ReasonNotAuthorized peering.Reason = "NotAuthorized"
+	ReasonNotAuthorized peering.Reason = datapower.ReasonNotAuthorized
 	// ReasonCertificateNotTrusted: the certificate does not match the settings.
-	ReasonCertificateNotTrusted peering.Reason = "CertificateNotTrusted"
+	ReasonCertificateNotTrusted peering.Reason = datapower.ReasonCertificateNotTrusted
 	// ReasonCertificateChanged: the certificate is another one than at first contact, and the container did not restart.
-	ReasonCertificateChanged peering.Reason = "CertificateChanged"
+	ReasonCertificateChanged peering.Reason = datapower.ReasonCertificateChanged
 	// ReasonPinFailed: the certificate could not be recorded, so the password was not sent.
-	ReasonPinFailed peering.Reason = "PinFailed"
+	ReasonPinFailed peering.Reason = datapower.ReasonPinFailed
 	// ReasonTLSSettings: the monitor's TLS settings cannot be used.
-	ReasonTLSSettings peering.Reason = "TLSSettingsInvalid"
+	ReasonTLSSettings peering.Reason = datapower.ReasonTLSSettingsInvalid
 	// ReasonInterfaceOff: nothing listens on the port of the REST management interface.
-	ReasonInterfaceOff peering.Reason = "RestManagementOff"
+	ReasonInterfaceOff peering.Reason = datapower.ReasonRestManagementOff
 	// ReasonUnreachable: there was no complete answer.
-	ReasonUnreachable peering.Reason = "GatewayUnreachable"
+	ReasonUnreachable peering.Reason = datapower.ReasonGatewayUnreachable
 	// ReasonGatewayError: the gateway answered with an error of its own, such as 500.
-	ReasonGatewayError peering.Reason = "GatewayError"
+	ReasonGatewayError peering.Reason = datapower.ReasonGatewayError
 	// ReasonPodNotReady: the pod starts or ends.
-	ReasonPodNotReady peering.Reason = "PodNotReady"
+	ReasonPodNotReady peering.Reason = datapower.ReasonPodNotReady
 )
 
 // ErrNotRecorded is returned when the operator could not annotate the pod. That says nothing about the gateway.

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -54,10 +55,10 @@ func (r *Reconciler) promote(
 	r.Log.Info("Asked a gateway to become the primary", "Monitor.Name", s.monitor.Name, "Pod.Name", gw.Name,
 		"Pod.Namespace", s.monitor.Namespace, "Peering", key.String(), "error", errorText(err))
 	if err == nil {
-		r.event(s.monitor, podOf(found, gw.UID), corev1.EventTypeNormal, "PrimaryPromoted", "FailOver",
+		r.event(s.monitor, podOf(found, gw.UID), corev1.EventTypeNormal, datapower.ReasonPrimaryPromoted, "FailOver",
 			fmt.Sprintf("pod %s: promoted in peering %s, whose primary is gone and whose members elected none", gw.Name, key))
 	} else if attempt < len(promotion.Candidates) {
-		r.event(s.monitor, podOf(found, gw.UID), corev1.EventTypeWarning, "PromotionFailed", "FailOver",
+		r.event(s.monitor, podOf(found, gw.UID), corev1.EventTypeWarning, datapower.ReasonPromotionFailed, "FailOver",
 			fmt.Sprintf("pod %s: not promoted in peering %s: %v", gw.Name, key, err))
 	}
 	if refused(err) {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -72,7 +73,7 @@ func addMissing(found *inspection.Inspection, plan peering.Plan, declared []v1be
 			if _, runs := plan.Findings[peering.Target{UID: gw.UID, Key: key}]; runs || gw.Terminating || found.Problems[gw.UID].Reason != "" {
 				continue
 			}
-			found.Problems[gw.UID] = peering.Problem{Reason: reasonPeeringMissing, Passing: true, Message: "it does not run the peering " +
+			found.Problems[gw.UID] = peering.Problem{Reason: datapower.ReasonPeeringMissing, Passing: true, Message: "it does not run the peering " +
 				key.String() + " of spec.peering: if the pod is up to date, read the gateway's log, and check that the domain's " +
 				"configuration does not disable or delete the peering"}
 		}

@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -308,7 +309,7 @@ func (l *lab) health() string {
 	if monitor.Status.WorkPending || monitor.Status.WorkInProgress {
 		state = "busy"
 	}
-	health := ptr.Deref(meta.FindStatusCondition(monitor.Status.Conditions, conditionPeeringHealthy), metav1.Condition{})
+	health := ptr.Deref(meta.FindStatusCondition(monitor.Status.Conditions, datapower.ConditionPeeringHealthy), metav1.Condition{})
 	return fmt.Sprintf("%s PeeringHealthy=%s %s: %s", state, health.Status, health.Reason, health.Message)
 }
 

@@ -97,7 +97,7 @@ func (s *single) reconcile() time.Duration {
 }
 
 func (s *single) health() string {
-	health := meta.FindStatusCondition(s.monitor.Status.Conditions, conditionPeeringHealthy)
+	health := meta.FindStatusCondition(s.monitor.Status.Conditions, datapower.ConditionPeeringHealthy)
 	return string(health.Status) + " " + health.Reason
 }
 

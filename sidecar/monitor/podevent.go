@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
@@ -70,9 +71,9 @@ func (p podProblem) String() string {
 // eventReason returns the reason of the event.
 func (p podProblem) eventReason() string {
 	if p.Container == "" {
-		return "PodFailedToSchedule"
+		return datapower.ReasonPodFailedToSchedule
 	}
-	return "ContainerWaiting"
+	return datapower.ReasonContainerWaiting
 }
 
 // newProblems returns the problems of a pod that it did not have before.

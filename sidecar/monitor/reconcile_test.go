@@ -79,7 +79,7 @@ func TestARolloutThatCannotBeRecordedKeepsNoGatewayFromBeingInspected(t *testing
 	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(monitor)})
 	require.ErrorIs(t, err, refused)
 	require.NoError(t, r.Client.Get(t.Context(), client.ObjectKeyFromObject(monitor), monitor))
-	assert.Equal(t, reasonNoPods, monitor.Status.Conditions[2].Reason, "the inspection is complete")
+	assert.Equal(t, datapower.ReasonNoPods, monitor.Status.Conditions[2].Reason, "the inspection is complete")
 }
 
 func TestAPausedServiceKeepsAllItsPods(t *testing.T) {
@@ -168,6 +168,6 @@ func TestClustersAreReportedAsNotManaged(t *testing.T) {
 	found := &inspection.Inspection{Gateways: []*peering.Gateway{gw}, Pods: []*corev1.Pod{{}}}
 	health := healthOf(resultOf(found, peering.Decide(found.Gateways, peering.Timers{}.Overdue)))
 	assert.Equal(t, metav1.ConditionUnknown, health.Status)
-	assert.Equal(t, reasonNotManaged, health.Reason)
+	assert.Equal(t, datapower.ReasonNotManaged, health.Reason)
 	assert.Contains(t, health.Message, "cluster mode: peerings shop/limits")
 }

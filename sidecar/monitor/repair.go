@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -76,7 +77,7 @@ func (r *Reconciler) finish(
 	for _, reset := range ended {
 		r.Metrics.reset(reset.Strategy, resetHealed)
 	}
-	r.event(s.monitor, pod, corev1.EventTypeNormal, "PeeringReset", "ResetPeering",
+	r.event(s.monitor, pod, corev1.EventTypeNormal, datapower.ReasonPeeringReset, "ResetPeering",
 		fmt.Sprintf("pod %s: %s reset, and the stale peers are gone", pod.Name, names(ended)))
 	return nil
 }

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 )
 
@@ -60,10 +61,10 @@ func (r *Reconciler) adoptLegacySettings(ctx context.Context, s *subject) (chang
 	if err != nil {
 		return false, fmt.Errorf("adopt the settings of v1beta1: %w", err)
 	}
-	r.event(s.monitor, nil, corev1.EventTypeNormal, "V1beta1SettingsApplied", "ConvertSettings",
+	r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonV1beta1SettingsApplied, "ConvertSettings",
 		"applied datapowerMonitor of the v1beta1 DataPowerService: "+strings.Join(slices.Sorted(maps.Keys(fields)), ", "))
 	if len(kept) > 0 {
-		r.event(s.monitor, nil, corev1.EventTypeNormal, "V1beta1SettingsKept", "ConvertSettings",
+		r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonV1beta1SettingsKept, "ConvertSettings",
 			"not changed, because another user has set them: "+strings.Join(kept, ", "))
 	}
 	return true, nil

@@ -22,31 +22,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// conditionPeeringHealthy is True while no gateway has a problem, False while one has, and Unknown before the first
-// inspection or without monitoring.
-const conditionPeeringHealthy = datapower.ConditionPeeringHealthy
-
-// Reasons of the conditions. That of PeeringHealthy can also be the reason of a gateway or a peering.
-const (
-	reasonWatching        = "Watching"
-	reasonServiceNotFound = "ServiceNotFound"
-	reasonInsecure        = "InsecureSkipVerify"
-	reasonNoWarning       = "NoWarning"
-	reasonHealthy         = "NoStalePeers"
-	reasonNotMonitored    = "NotMonitored"
-	reasonNotInspected    = "NotInspectedYet"
-	reasonNotManaged      = "NotManaged"
-	reasonNoPods          = "NoPods"
-	reasonPeeringMissing  = "PeeringMissing"
-)
-
 // Results of a work.
 const (
 	resultClean        = "Clean"
 	resultHealed       = "Healed"
 	resultWaiting      = "Waiting"
 	resultFailed       = "Failed"
-	resultNotMonitored = "NotMonitored"
+	resultNotMonitored = datapower.ReasonNotMonitored
 )
 
 // maxMessage limits the message of a problem in the status.
@@ -88,7 +70,7 @@ func (s *subject) describe(now time.Time) {
 		condition.ObservedGeneration, condition.LastTransitionTime = s.monitor.Generation, seconds(now)
 		meta.SetStatusCondition(&s.status.Conditions, condition)
 	}
-	health := meta.FindStatusCondition(s.status.Conditions, conditionPeeringHealthy)
+	health := meta.FindStatusCondition(s.status.Conditions, datapower.ConditionPeeringHealthy)
 	switch {
 	case s.service == nil:
 		s.status.Phase = datapower.PhasePending
@@ -101,41 +83,41 @@ func (s *subject) describe(now time.Time) {
 
 func (s *subject) ready() metav1.Condition {
 	if s.service == nil {
-		return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionFalse, Reason: reasonServiceNotFound, Message: fmt.Sprintf(
+		return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionFalse, Reason: datapower.ReasonServiceNotFound, Message: fmt.Sprintf(
 			"there is no DataPowerService %q in this namespace: create it, or delete this monitor", s.monitor.Name)}
 	}
-	return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionTrue, Reason: reasonWatching,
+	return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionTrue, Reason: datapower.ReasonWatching,
 		Message: fmt.Sprintf("watching the pods of DataPowerService %q", s.monitor.Name)}
 }
 
 func (s *subject) warning() metav1.Condition {
 	rest := ptr.Deref(s.monitor.Spec.RestManagement, v1beta2.RestManagement{})
 	if s.monitoringEnabled() && rest.TLS != nil && ptr.Deref(rest.TLS.InsecureSkipVerify, false) {
-		return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionTrue, Reason: reasonInsecure,
+		return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionTrue, Reason: datapower.ReasonInsecureSkipVerify,
 			Message: "spec.restManagement.tls.insecureSkipVerify: the operator does not verify the gateways' certificates. An attacker who redirects " +
 				"its connections learns the administrator's password. Remove tls, and the operator accepts only the certificate that a gateway shows " +
 				"first, or name a Secret with ca.crt or tls.crt in secretName"}
 	}
-	return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionFalse, Reason: reasonNoWarning}
+	return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionFalse, Reason: datapower.ReasonNoWarning}
 }
 
 // health returns the condition PeeringHealthy. Between two inspections it keeps the last one.
 func (s *subject) health() metav1.Condition {
-	condition := metav1.Condition{Type: conditionPeeringHealthy, Status: metav1.ConditionUnknown}
-	last := meta.FindStatusCondition(s.status.Conditions, conditionPeeringHealthy)
+	condition := metav1.Condition{Type: datapower.ConditionPeeringHealthy, Status: metav1.ConditionUnknown}
+	last := meta.FindStatusCondition(s.status.Conditions, datapower.ConditionPeeringHealthy)
 	switch {
 	case s.service == nil:
-		condition.Reason = reasonServiceNotFound
+		condition.Reason = datapower.ReasonServiceNotFound
 	case !s.monitoringEnabled():
-		condition.Reason, condition.Message = reasonNotMonitored, "spec.monitorGatewayPeering is false"
+		condition.Reason, condition.Message = datapower.ReasonNotMonitored, "spec.monitorGatewayPeering is false"
 	case s.result != nil:
 		return healthOf(s.result)
 	case s.set == nil:
-		condition.Reason = reasonNoPods
-	case last != nil && last.Reason != reasonServiceNotFound && last.Reason != reasonNotMonitored:
+		condition.Reason = datapower.ReasonNoPods
+	case last != nil && last.Reason != datapower.ReasonServiceNotFound && last.Reason != datapower.ReasonNotMonitored:
 		return *last
 	default:
-		condition.Reason, condition.Message = reasonNotInspected, "the gateways have not been inspected yet"
+		condition.Reason, condition.Message = datapower.ReasonNotInspectedYet, "the gateways have not been inspected yet"
 	}
 	return condition
 }
@@ -208,7 +190,7 @@ func (r *result) word(resets int32) string {
 
 // healthOf makes the condition PeeringHealthy of an inspection.
 func healthOf(r *result) metav1.Condition {
-	condition := metav1.Condition{Type: conditionPeeringHealthy, Status: metav1.ConditionTrue, Reason: reasonHealthy}
+	condition := metav1.Condition{Type: datapower.ConditionPeeringHealthy, Status: metav1.ConditionTrue, Reason: datapower.ReasonNoStalePeers}
 	affected := map[string]bool{}
 	var messages []string
 	for _, trouble := range r.troubles {
@@ -218,11 +200,11 @@ func healthOf(r *result) metav1.Condition {
 	if len(r.clusters) > 0 {
 		messages = append(messages, "not managed, because they are in cluster mode: peerings "+strings.Join(r.clusters, ", "))
 		if !r.managed {
-			condition.Status, condition.Reason = metav1.ConditionUnknown, reasonNotManaged
+			condition.Status, condition.Reason = metav1.ConditionUnknown, datapower.ReasonNotManaged
 		}
 	}
 	if r.gateways == 0 {
-		condition.Status, condition.Reason = metav1.ConditionUnknown, reasonNoPods
+		condition.Status, condition.Reason = metav1.ConditionUnknown, datapower.ReasonNoPods
 	}
 	if len(r.troubles) > 0 {
 		condition.Status, condition.Reason = metav1.ConditionUnknown, string(r.troubles[0].Reason)
@@ -253,9 +235,9 @@ func (r *Reconciler) reportChanges(s *subject, before v1beta2.DataPowerMonitorSt
 			"Pod.Namespace", s.monitor.Namespace, "Peering", trouble.key.String(), "Reason", trouble.Reason, "Message", trouble.Message)
 		r.event(s.monitor, trouble.pod, corev1.EventTypeWarning, string(trouble.Reason), "InspectGateways", "pod "+trouble.String())
 	}
-	was := meta.FindStatusCondition(before.Conditions, conditionPeeringHealthy)
+	was := meta.FindStatusCondition(before.Conditions, datapower.ConditionPeeringHealthy)
 	if was != nil && was.Status == metav1.ConditionFalse && len(s.result.troubles) == 0 {
-		r.event(s.monitor, nil, corev1.EventTypeNormal, reasonHealthy, "InspectGateways", "the peerings are healthy again")
+		r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonNoStalePeers, "InspectGateways", "the peerings are healthy again")
 	}
 }
 

@@ -10,31 +10,32 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
 )
 
 // ConditionCollected is True once the archive of the present spec is complete.
-const ConditionCollected = "Collected"
+const ConditionCollected = datapower.ConditionCollected
 
 // Reasons of the condition.
 const (
-	ReasonCollecting      = "Collecting"
-	ReasonCollectingAgain = "CollectingAgain"
-	ReasonCollected       = "Collected"
-	ReasonInterrupted     = "Interrupted"
-	ReasonServiceNotFound = "ServiceNotFound"
-	ReasonNoVolume        = "NoVolume"
-	ReasonNoSpace         = "NoSpace"
-	ReasonFailed          = "CollectionFailed"
-	ReasonTooLate         = "TooLate"
+	ReasonCollecting      = datapower.ReasonCollecting
+	ReasonCollectingAgain = datapower.ReasonCollectingAgain
+	ReasonCollected       = datapower.ReasonCollected
+	ReasonInterrupted     = datapower.ReasonCollectionInterrupted
+	ReasonServiceNotFound = datapower.ReasonServiceNotFound
+	ReasonNoVolume        = datapower.ReasonNoVolume
+	ReasonNoSpace         = datapower.ReasonNoSpace
+	ReasonFailed          = datapower.ReasonCollectionFailed
+	ReasonTooLate         = datapower.ReasonTooLate
 )
 
 // Reasons why an archive is gone.
 const (
-	GoneExpired  = "Expired"
-	GoneUploaded = "Uploaded"
-	GoneLost     = "Lost"
+	GoneExpired  = datapower.ReasonArchiveExpired
+	GoneUploaded = datapower.ReasonArchiveUploaded
+	GoneLost     = datapower.ReasonArchiveLost
 )
 
 // Limits of one namespace, so that a tenant leaves room for the others.

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 // Reason is why a gateway or a peering is not healthy, in one word. Conditions, events and metrics use it.
@@ -15,23 +17,23 @@ type Reason string
 // Reasons of peerings. The package inspection has those of whole gateways.
 const (
 	// ReasonStalePeers: it still lists stale peers.
-	ReasonStalePeers Reason = "StalePeers"
+	ReasonStalePeers Reason = datapower.ReasonStalePeers
 	// ReasonLinkDown: running gateways are not connected.
-	ReasonLinkDown Reason = "LinkDown"
+	ReasonLinkDown Reason = datapower.ReasonLinkDown
 	// ReasonQuorumLost: there is no primary, or too few members are active.
-	ReasonQuorumLost Reason = "QuorumLost"
+	ReasonQuorumLost Reason = datapower.ReasonQuorumLost
 	// ReasonSplitBrain: several members are primaries, each with its own data.
-	ReasonSplitBrain Reason = "SplitBrain"
+	ReasonSplitBrain Reason = datapower.ReasonSplitBrain
 	// ReasonQuorumAtRisk: a reset would leave too few active members.
-	ReasonQuorumAtRisk Reason = "QuorumAtRisk"
+	ReasonQuorumAtRisk Reason = datapower.ReasonQuorumAtRisk
 	// ReasonWaitingForPods: a reset waits for a pod that starts or ends.
-	ReasonWaitingForPods Reason = "WaitingForPods"
+	ReasonWaitingForPods Reason = datapower.ReasonWaitingForPods
 	// ReasonResetFailed: every way to reset it was tried.
-	ReasonResetFailed Reason = "ResetFailed"
+	ReasonResetFailed Reason = datapower.ReasonResetFailed
 	// ReasonPeeringDisabled: a reset disabled it, and it could not be enabled again yet.
-	ReasonPeeringDisabled Reason = "PeeringLeftDisabled"
+	ReasonPeeringDisabled Reason = datapower.ReasonPeeringLeftDisabled
 	// ReasonBadAnswer: the gateway's report cannot be interpreted.
-	ReasonBadAnswer Reason = "BadAnswer"
+	ReasonBadAnswer Reason = datapower.ReasonBadAnswer
 )
 
 // Problem is why something is not healthy.

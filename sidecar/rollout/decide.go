@@ -35,31 +35,31 @@ import (
 // Reasons of the condition Progressing.
 const (
 	// ReasonComplete: all gateways have the revision.
-	ReasonComplete = "Complete"
+	ReasonComplete = datapower.ReasonRolloutComplete
 	// ReasonSuperseded: a newer revision came before all gateways had this one.
-	ReasonSuperseded = "Superseded"
+	ReasonSuperseded = datapower.ReasonRolloutSuperseded
 	// ReasonPaused: the user paused the rollout.
-	ReasonPaused = "Paused"
+	ReasonPaused = datapower.ReasonRolloutPausedByUser
 	// ReasonMovingPrimary: another gateway takes over the primaries.
-	ReasonMovingPrimary = "MovingPrimary"
+	ReasonMovingPrimary = datapower.ReasonMovingPrimary
 	// ReasonReplacingGateway: a gateway ends, and the next one starts.
-	ReasonReplacingGateway = "ReplacingGateway"
+	ReasonReplacingGateway = datapower.ReasonReplacingGateway
 	// ReasonGatewayStarting: a gateway of the revision is not ready yet.
-	ReasonGatewayStarting = "GatewayStarting"
+	ReasonGatewayStarting = datapower.ReasonGatewayStarting
 	// ReasonGatewayFailed: a gateway of the revision cannot start, or does not become ready. The others are kept.
-	ReasonGatewayFailed = "GatewayFailed"
+	ReasonGatewayFailed = datapower.ReasonGatewayFailed
 	// ReasonWaitingForPods: a pod has changed a moment ago, and its peers have still to react.
-	ReasonWaitingForPods = "WaitingForPods"
+	ReasonWaitingForPods = datapower.ReasonWaitingForPods
 	// ReasonPeeringNotHealthy: a peering must recover, or would lose its quorum.
-	ReasonPeeringNotHealthy = "PeeringNotHealthy"
+	ReasonPeeringNotHealthy = datapower.ReasonPeeringNotHealthy
 	// ReasonObjectsDown: the rollout gate rejected the revision, because it takes objects down.
-	ReasonObjectsDown = "ObjectsDown"
+	ReasonObjectsDown = datapower.ReasonObjectsDown
 	// ReasonManagementLost: the rollout gate rejected the revision, because REST management stopped working.
-	ReasonManagementLost = "ManagementLost"
+	ReasonManagementLost = datapower.ReasonManagementLost
 	// ReasonGatewaysNotInspected: the state of the peerings is unknown, so a replacement could lose their data.
-	ReasonGatewaysNotInspected = "GatewaysNotInspected"
+	ReasonGatewaysNotInspected = datapower.ReasonGatewaysNotInspected
 	// ReasonSuccessorRefused: the namespace would not admit the next pod.
-	ReasonSuccessorRefused = "SuccessorRefused"
+	ReasonSuccessorRefused = datapower.ReasonSuccessorRefused
 )
 
 // Step is what a rollout does now.

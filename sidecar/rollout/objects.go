@@ -172,7 +172,7 @@ func (r *Roller) warn(ctx context.Context, g Gateways, memory *GateMemory) (time
 		memory.changed, memory.down = true, slices.Clone(found.down[:min(len(found.down), maxRemembered)])
 	case found.problem.Reason == "":
 		if memory.verified, memory.down, wait = true, nil, 0; marked {
-			condition.Status, condition.Reason = corev1.ConditionTrue, "ObjectsUp"
+			condition.Status, condition.Reason = corev1.ConditionTrue, datapower.ReasonObjectsUp
 		}
 	case len(memory.down) > 0:
 	case rolloutstate.PlanOf(g.Set).Policy.Gate != nil:

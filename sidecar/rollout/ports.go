@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // ReasonPortClosed means that the rollout gate rejected the revision, because it closes a target port of spec.expose.
-const ReasonPortClosed = "PortClosed"
+const ReasonPortClosed = datapower.ReasonPortClosed
 
 // describeClosedPorts returns the message for [ReasonPortClosed].
 func describeClosedPorts(ports []int32) string {

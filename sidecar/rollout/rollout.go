@@ -329,7 +329,7 @@ func (r *Roller) move(
 		if !patience.First("report " + move.Wait()) {
 			continue
 		}
-		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, "PrimaryNotMoved", "MovePrimary", "%s",
+		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonPrimaryNotMoved, "MovePrimary", "%s",
 			text.OneLine(fmt.Sprintf("pod %s does not become the primary of peering %s: %v", move.To.Name, move.Key, err), text.MaxNote))
 	}
 }
@@ -343,7 +343,7 @@ func (r *Roller) delete(ctx context.Context, service *v1beta3.DataPowerService, 
 	if err != nil {
 		return fmt.Errorf("delete pod %s: %w", pod.Name, err)
 	}
-	r.Recorder.Eventf(service, pod, eventType, "GatewayReplaced", "Rollout", "%s", text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
+	r.Recorder.Eventf(service, pod, eventType, datapower.ReasonGatewayReplaced, "Rollout", "%s", text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
 	return nil
 }
 
@@ -369,7 +369,7 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 	}
 	before := meta.FindStatusCondition(current.Status.Conditions, ConditionProgressing)
 	if step.Stopped && (before == nil || before.Status == metav1.ConditionTrue || before.Reason != step.Reason) {
-		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, "RolloutStopped", "Rollout", "%s", text.OneLine(step.Message, text.MaxNote))
+		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s", text.OneLine(step.Message, text.MaxNote))
 	}
 	return nil
 }
