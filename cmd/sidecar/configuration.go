@@ -18,7 +18,7 @@ func (o *options) configuration(
 		return config.LoadServiceWith(watchesFile, getenv, valuesFile)
 	}
 	o.values = chartvalues.Follower{
-		WatchesFile: watchesFile, Getenv: getenv, Validate: defaults.Validate,
+		WatchesFile: watchesFile, Getenv: getenv, Validate: defaults.Validate, RecordsEvents: true,
 		Restarts: func(before, after *config.Config) bool {
 			return !before.Service.DecidesLike(after.Service)
 		},

@@ -18,14 +18,12 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/retry"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // Variable names the ConfigMap. Without it a program reads none, and needs no permission for it.
@@ -42,8 +40,6 @@ const (
 	deletionGrace = 30 * time.Second
 	// reminder repeats the warning before its event expires.
 	reminder = 30 * time.Minute
-	// maxProblem leaves room for the rest of an event's note.
-	maxProblem = 900
 )
 
 var errRestart = errors.New("the chart values changed")
@@ -57,9 +53,12 @@ type Follower struct {
 	Validate func(*config.Service) error
 	// Restarts reports whether a change needs a restart of the program. Nil means that every change does.
 	Restarts func(before, after *config.Config) bool
+	// RecordsEvents lets the leader among this program's replicas record the events on the ConfigMap. Every replica of
+	// every program follows the values, so only one program sets this field.
+	RecordsEvents bool
 
 	client       client.Client
-	recorder     events.EventRecorder
+	announcer    announcer
 	namespace    string
 	values       config.ChartValues // in force
 	current      atomic.Pointer[config.Config]
@@ -99,7 +98,13 @@ func (f *Follower) Run(ctx context.Context, mgr ctrl.Manager, run func(context.C
 	}
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	f.restart, f.recorder = stop, mgr.GetEventRecorder("datapower-operator")
+	f.restart = stop
+	if f.RecordsEvents {
+		f.announcer.recorder = mgr.GetEventRecorder("datapower-operator")
+		if err := mgr.Add(&f.announcer); err != nil {
+			return fmt.Errorf("adding the events about chart values: %w", err)
+		}
+	}
 	desired := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: f.Getenv(Variable)}}
 	accepted := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: config.AcceptedValuesConfigMap}}
 	watched, err := manager.NewNamedClient(mgr, f.namespace, desired.Name, accepted.Name)
@@ -139,18 +144,17 @@ func (f *Follower) reconcile(ctx context.Context, _ ctrl.Request) (ctrl.Result, 
 		restarts := f.Restarts == nil || f.Restarts(before, after)
 		ctrl.LoggerFrom(ctx).Info("the chart values changed", "restart", restarts)
 		if rejected == nil && exists(&found.desired) {
-			f.recorder.Eventf(&found.desired, nil, corev1.EventTypeNormal, ReasonAccepted, "Load", "The chart values are in force")
+			f.announcer.accepted(&found.desired)
 		}
 		if restarts {
 			f.restart(errRestart)
 		}
 	}
+	f.announcer.setProblem(&found.desired, rejected)
 	if rejected == nil {
 		return ctrl.Result{}, nil
 	}
 	ctrl.LoggerFrom(ctx).Info("rejected the chart values", "configMap", found.desired.Name, "problem", rejected.Error())
-	f.recorder.Eventf(&found.desired, nil, corev1.EventTypeWarning, ReasonRejected, "Load",
-		"The previous values stay in force until this is corrected: %s", text.Cut(rejected.Error(), maxProblem))
 	return ctrl.Result{RequeueAfter: reminder}, nil
 }
 
