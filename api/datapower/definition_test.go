@@ -39,9 +39,10 @@ v1beta2 served status
 v1beta3 served stored status scale .spec.replicas .status.replicas .status.labelSelector
   Phase string .status.phase
   Ready string .status.conditions[?(@.type=="Ready")].status
-  Summary string .status.conditions[?(@.type=="Ready")].message
+  Summary string .status.summary
   Version string .status.versions.reconciled
   Age date .metadata.creationTimestamp
+  Rollout string .status.rolloutState
 `,
 	monitorsFile: `datapowermonitors datapowermonitor [dpm] DataPowerMonitor DataPowerMonitorList [all apic integration cp4i]
 v1beta2 served stored status

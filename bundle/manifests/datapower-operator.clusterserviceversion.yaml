@@ -153,8 +153,8 @@ spec:
   customresourcedefinitions:
     owned:
     - description: DataPowerMonitor watches the pods of the DataPowerService of the
-        same name and keeps their gateway peering free of peers that are gone. The
-        operator makes one with default settings for each DataPowerService that has
+        same name and removes stale peers from their gateway peerings. The operator
+        creates a monitor with default settings for each DataPowerService that has
         none.
       displayName: DataPower Monitor
       kind: DataPowerMonitor
@@ -164,8 +164,9 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: LifecycleDebounceMs is how long the pods must be quiet before
-          work starts, in milliseconds. Every pod event starts the wait anew.
+      - description: LifecycleDebounceMs is the time between the last pod event and
+          the inspection of the gateways, in milliseconds. Every pod event restarts
+          the wait.
         displayName: Lifecycle Debounce Ms
         path: lifecycleDebounceMs
         x-descriptors:
@@ -185,8 +186,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: MonitorGatewayPeering lets the operator reset the peering of
-          gateways that hold connections to peers that are gone. Otherwise pod events
-          are only logged.
+          gateways that list stale peers. Otherwise pod events are only logged.
         displayName: Monitor Gateway Peering
         path: monitorGatewayPeering
         x-descriptors:
@@ -207,22 +207,22 @@ spec:
         path: restManagement.port
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: TLS says which certificates of the gateways are trusted. Without
-          it the operator accepts the certificate that a gateway shows first, and
-          no other until the gateway's container restarts. With an empty one a certificate
-          must be valid by the authorities of the operator's image.
+      - description: TLS says which certificates of the gateways are trusted. By default,
+          the operator trusts a gateway's certificate on first use, and pins it until
+          the container restarts. With an empty object, a CA in the operator's image
+          must have signed the certificate.
         displayName: Tls
         path: restManagement.tls
-      - description: InsecureSkipVerify trusts every certificate. Whoever can redirect
-          the operator's connections learns the gateways' administrator password.
+      - description: InsecureSkipVerify trusts every certificate. An attacker who
+          can redirect the operator's connections can then read the administrator
+          password.
         displayName: Insecure Skip Verify
         path: restManagement.tls.insecureSkipVerify
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: 'SecretName is the name of a Secret of the same namespace: its
-          key ca.crt holds the authorities that sign the gateways'' certificates,
-          its key tls.crt certificates of gateways that are trusted as they are, self-signed
-          ones too.'
+      - description: SecretName names a Secret in the same namespace. The key ca.crt
+          holds the CAs that sign the gateways' certificates. The key tls.crt holds
+          gateway certificates that are trusted directly, including self-signed ones.
         displayName: Secret Name
         path: restManagement.tls.secretName
         x-descriptors:
@@ -234,7 +234,9 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
-      - description: Conditions say what kubectl wait can wait for.
+      - description: Conditions describe the monitor and the health of the peerings.
+          Reconciling is present while the operator works on a problem, and Stalled
+          while it needs your action.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -246,7 +248,7 @@ spec:
       - description: Address is the pod's IP address.
         displayName: Address
         path: gateways[0].address
-      - description: Message says more about the reason, and what to do.
+      - description: Message explains the reason, and says what to do.
         displayName: Message
         path: gateways[0].message
       - description: Name of the pod.
@@ -256,14 +258,14 @@ spec:
           domain and name.
         displayName: Peerings
         path: gateways[0].peerings
-      - description: DisconnectedPeers are addresses of running gateways that it has
-          no connection to.
+      - description: DisconnectedPeers are the addresses of running gateways that
+          this gateway is not connected to.
         displayName: Disconnected Peers
         path: gateways[0].peerings[0].disconnectedPeers
       - description: Domain is the application domain.
         displayName: Domain
         path: gateways[0].peerings[0].domain
-      - description: Message says more about the reason, and what to do.
+      - description: Message explains the reason, and says what to do.
         displayName: Message
         path: gateways[0].peerings[0].message
       - description: Name of the GatewayPeering object.
@@ -276,40 +278,42 @@ spec:
           when it is healthy.
         displayName: Reason
         path: gateways[0].peerings[0].reason
-      - description: StalePeers are addresses of deleted gateways that it still lists.
+      - description: StalePeers are the addresses of deleted gateways that this gateway
+          still lists.
         displayName: Stale Peers
         path: gateways[0].peerings[0].stalePeers
       - description: Reason is why the gateway could not be inspected, in one word.
           Absent when it was inspected.
         displayName: Reason
         path: gateways[0].reason
-      - description: LastEvent is when the last pod event was seen (RFC 3339), empty
-          when there is nothing to do.
+      - description: LastEvent is the time of the last pod event (RFC 3339). It is
+          empty if there is nothing to do.
         displayName: Last Event
         path: lastEvent
-      - description: LastWork is the last work that followed pod events.
+      - description: LastWork is the result of the last inspection and repair after
+          pod events.
         displayName: Last Work
         path: lastWork
-      - description: Completed is when it ended.
+      - description: Completed is when the inspection and the repair ended.
         displayName: Completed
         path: lastWork.completed
       - description: ResetsDone counts the resets of peerings.
         displayName: Resets Done
         path: lastWork.resetsDone
-      - description: Result is Clean (no stale peers), Healed (stale peers were found
-          and are gone), Waiting (something is missing that comes by itself), Failed,
-          or NotMonitored (monitorGatewayPeering is off).
+      - description: Result is Clean (no stale peers), Healed (stale peers were removed),
+          Waiting (the operator will try again), Failed, or NotMonitored (monitorGatewayPeering
+          is off).
         displayName: Result
         path: lastWork.result
-      - description: StalePeersFound counts the stale peers that were found, an address
+      - description: StalePeersFound is the number of stale peers. An address counts
           once for each pod and peering that lists it.
         displayName: Stale Peers Found
         path: lastWork.stalePeersFound
-      - description: Started is when it began.
+      - description: Started is when the inspection began.
         displayName: Started
         path: lastWork.started
       - description: ObservedGeneration is the generation of the spec that the status
-          belongs to.
+          describes. It is -1 until the operator has seen the resource.
         displayName: Observed Generation
         path: observedGeneration
       - description: Phase is Pending (not initialised), Running or Failed.
@@ -325,9 +329,9 @@ spec:
         displayName: Work Pending
         path: workPending
       version: v1beta2
-    - description: DataPowerMustGatherManager makes a DataPowerMustGather when something
-        happens to a DataPowerService. It makes one for each event, at most one in
-        10 minutes, and keeps at most 10.
+    - description: DataPowerMustGatherManager creates a DataPowerMustGather when a
+        DataPowerService has a problem. It creates one for each event, but at most
+        one in 10 minutes, and keeps at most 10.
       displayName: DataPower MustGatherManager
       kind: DataPowerMustGatherManager
       name: datapowermustgathermanagers.datapower.ibm.com
@@ -336,15 +340,15 @@ spec:
         name: datapowermustgathers.datapower.ibm.com
         version: v1beta1
       specDescriptors:
-      - description: OnEvents are the events. PodEvent:Restart is a restart of a container,
-          PodEvent:OOMKilled one for lack of memory, PodEvent:CrashLoopBackOff one
-          that repeats. RolloutEvent:Stopped is a rollout that waits for a gateway
-          that failed. PeeringEvent:Unhealthy is a peering that is not healthy for
-          5 minutes, while peering is monitored.
+      - description: OnEvents are the events that trigger an archive. PodEvent:Restart
+          is any restart of a container. PodEvent:OOMKilled is a restart for lack
+          of memory, and PodEvent:CrashLoopBackOff is a repeated restart. RolloutEvent:Stopped
+          is a rollout that waits for a gateway that failed. PeeringEvent:Unhealthy
+          is a peering that is not healthy for 5 minutes, while peering is monitored.
         displayName: On Events
         path: onEvents
       - description: RemoteStoragePolicy also copies the archive to an object store.
-          Nothing there is ever deleted.
+          The operator never deletes the copy.
         displayName: Remote Storage Policy
         path: remoteStoragePolicy
       - description: 'DeleteOnUpload deletes the operator''s own file after a successful
@@ -374,8 +378,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: 'Endpoint is the host name of a compatible store, with a port
-          if it is not 443. It needs TLS. Loopback and link-local addresses, metadata
-          services, and the operator''s pod that uploads are refused. Default: Amazon
+          if it is not 443. The endpoint must support TLS. The operator refuses loopback
+          and link-local addresses, metadata services, and its own pod. Default: Amazon
           S3.'
         displayName: Endpoint
         path: remoteStoragePolicy.s3.endpoint
@@ -406,12 +410,12 @@ spec:
         path: retentionPolicy.days
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: Hours in addition.
+      - description: Hours to keep the archive, in addition to the days.
         displayName: Hours
         path: retentionPolicy.hours
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: Minutes in addition.
+      - description: Minutes to keep the archive, in addition to the days and hours.
         displayName: Minutes
         path: retentionPolicy.minutes
         x-descriptors:
@@ -423,8 +427,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
-      - description: Conditions has Stalled while the manager cannot work until the
-          user acts.
+      - description: Conditions include Stalled while the manager needs your action.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -433,7 +436,7 @@ spec:
           last.
         displayName: Created
         path: created
-      - description: Context is the event.
+      - description: Context describes the event.
         displayName: Context
         path: created[0].context
       - description: Hash identifies the event, so that it leads to one archive only.
@@ -447,10 +450,10 @@ spec:
         displayName: Observed Generation
         path: observedGeneration
       version: v1beta1
-    - description: 'DataPowerMustGather makes an archive for support: objects, events
-        and logs of a DataPowerService, and from each of its gateways the error report,
-        status and log files. Credentials are left out. The operator makes one archive
-        for each change of the spec.'
+    - description: DataPowerMustGather creates a must-gather archive. The archive
+        has the objects, events and logs of a DataPowerService, and each gateway's
+        error report, status and log files. Credentials are left out. The operator
+        creates one archive for each change of the spec.
       displayName: DataPower MustGather
       kind: DataPowerMustGather
       name: datapowermustgathers.datapower.ibm.com
@@ -459,14 +462,14 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: Context says why the archive is made. A DataPowerMustGatherManager
-          writes the event.
+      - description: Context says why the archive is created. A DataPowerMustGatherManager
+          describes the triggering event here.
         displayName: Context
         path: context
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: RemoteStoragePolicy also copies the archive to an object store.
-          Nothing there is ever deleted.
+          The operator never deletes the copy.
         displayName: Remote Storage Policy
         path: remoteStoragePolicy
       - description: 'DeleteOnUpload deletes the operator''s own file after a successful
@@ -496,8 +499,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: 'Endpoint is the host name of a compatible store, with a port
-          if it is not 443. It needs TLS. Loopback and link-local addresses, metadata
-          services, and the operator''s pod that uploads are refused. Default: Amazon
+          if it is not 443. The endpoint must support TLS. The operator refuses loopback
+          and link-local addresses, metadata services, and its own pod. Default: Amazon
           S3.'
         displayName: Endpoint
         path: remoteStoragePolicy.s3.endpoint
@@ -528,12 +531,12 @@ spec:
         path: retentionPolicy.days
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: Hours in addition.
+      - description: Hours to keep the archive, in addition to the days.
         displayName: Hours
         path: retentionPolicy.hours
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: Minutes in addition.
+      - description: Minutes to keep the archive, in addition to the days and hours.
         displayName: Minutes
         path: retentionPolicy.minutes
         x-descriptors:
@@ -548,17 +551,17 @@ spec:
       - description: Available are the archives that can be fetched.
         displayName: Available
         path: available
-      - description: Context says why the archive was made.
+      - description: Context says why the archive was created.
         displayName: Context
         path: available[0].context
       - description: ExpiresAt is when the operator deletes the file.
         displayName: Expires At
         path: available[0].expiresAt
-      - description: FileName is the name of the file in the folder that path says.
+      - description: FileName is the name of the file in the folder status.path.
         displayName: File Name
         path: available[0].fileName
-      - description: Pod is the operator's pod that has the file. It is empty when
-          all of them have it.
+      - description: Pod is the operator's pod that has the file. It is empty if all
+          pods of the operator have the file.
         displayName: Pod
         path: available[0].pod
       - description: SHA256 is the checksum of the file.
@@ -570,8 +573,9 @@ spec:
       - description: AvailableCount is the number of archives that can be fetched.
         displayName: Available Count
         path: availableCount
-      - description: 'Conditions has Collected: True once the archive of the present
-          spec is complete. Its message also says where the archive can be lost.'
+      - description: Conditions include Collected, which is True once the archive
+          for the current spec is complete. Reconciling is present while the operator
+          works on the archive, and Stalled while it needs your action.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -579,10 +583,10 @@ spec:
       - description: CopyCmd is the command that fetches the newest archive.
         displayName: Copy Cmd
         path: copyCmd
-      - description: Expired are archives that are gone.
+      - description: Expired are the archives that were deleted or lost.
         displayName: Expired
         path: expired
-      - description: Context says why the archive was made.
+      - description: Context says why the archive was created.
         displayName: Context
         path: expired[0].context
       - description: ExpiredAt is when the file was deleted, or found to be lost.
@@ -591,10 +595,11 @@ spec:
       - description: FileName was the name of the file.
         displayName: File Name
         path: expired[0].fileName
-      - description: Reason is Expired, Uploaded, or Lost with the operator's pod.
+      - description: Reason is Expired, Uploaded or Lost. An archive is lost when
+          the operator's pod is deleted.
         displayName: Reason
         path: expired[0].reason
-      - description: ExpiredCount is the number of archives that are gone.
+      - description: ExpiredCount is the number of archives that were deleted or lost.
         displayName: Expired Count
         path: expiredCount
       - description: ObservedGeneration is the generation of the spec that was collected
@@ -610,18 +615,18 @@ spec:
       - description: Complete is true once the archive is in the bucket.
         displayName: Complete
         path: uploadStatus.complete
-      - description: Error says why the last try failed.
+      - description: Error says why the last attempt failed.
         displayName: Error
         path: uploadStatus.error
       - description: URI of the copy.
         displayName: Uri
         path: uploadStatus.uri
       version: v1beta1
-    - description: 'DataPowerRollout is one change of the gateways of a DataPowerService:
-        the operator replaces their pods one by one, and moves the primaries of gateway
-        peerings away from a gateway before it ends. The operator makes one for each
-        revision while peering is monitored or spec.rolloutGate is set, and keeps
-        as many as spec.updateStrategy.rolloutHistoryLimit says.'
+    - description: DataPowerRollout is the rollout of one revision of a DataPowerService.
+        The operator replaces the pods one by one, and does a switchover before it
+        deletes a primary. The operator creates a rollout for each revision while
+        peering is monitored or spec.rolloutGate is set. spec.updateStrategy.rolloutHistoryLimit
+        of the service limits their number.
       displayName: DataPower Rollout
       kind: DataPowerRollout
       name: datapowerrollouts.datapower.ibm.com
@@ -637,12 +642,13 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       statusDescriptors:
-      - description: CompletionTimestamp is when it was complete (RFC 3339).
+      - description: CompletionTimestamp is when the rollout was complete (RFC 3339).
         displayName: Completion Timestamp
         path: completionTimestamp
-      - description: 'Conditions has Progressing: True while gateways are replaced,
-          False when the rollout is complete, paused or stopped. Its reason and message
-          say what the rollout waits for.'
+      - description: Conditions include Progressing, which is False when the rollout
+          is complete, paused or stopped. Its reason and message say what the rollout
+          waits for. Reconciling is present while the rollout goes on, and Stalled
+          while it needs your action.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -665,8 +671,8 @@ spec:
           describes. It is -1 until the operator has seen the resource.
         displayName: Observed Generation
         path: observedGeneration
-      - description: 'ReadyPartition is the lowest ordinal that was released: gateways
-          from it on may restart.'
+      - description: ReadyPartition is the lowest ordinal of the gateways that may
+          restart.
         displayName: Ready Partition
         path: readyPartition
       - description: WorkComplete is true once all gateways have the revision and
@@ -708,9 +714,8 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: Affinity of the pods. The schema of this version does not describe
-          its fields, to keep the definition small enough for kubectl apply; those
-          of a pod are meant.
+      - description: Affinity of the pods. The fields are those of a pod's affinity.
+          This API version does not describe them, to keep the CRD small.
         displayName: Affinity
         path: affinity
         x-descriptors:
@@ -719,8 +724,8 @@ spec:
         displayName: Annotations
         path: annotations
       - description: DatapowerMonitor held the settings of the monitor, which was
-          a Deployment of its own. Since 1.1 they are those of a DataPowerMonitor,
-          which gets them from here.
+          a Deployment of its own. Since 1.1, the operator copies these settings into
+          the DataPowerMonitor.
         displayName: Datapower Monitor
         path: datapowerMonitor
       - description: 'Env of the monitor. No effect: the monitor is part of the operator.'
@@ -732,8 +737,8 @@ spec:
         path: datapowerMonitor.image
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'LifecycleDebounceMs is how long the pods must be quiet before
-          work starts, in milliseconds. Default: 10000.'
+      - description: 'LifecycleDebounceMs is the time between the last pod event and
+          the inspection of the gateways, in milliseconds. Default: 10000.'
         displayName: Lifecycle Debounce Ms
         path: datapowerMonitor.lifecycleDebounceMs
         x-descriptors:
@@ -750,8 +755,8 @@ spec:
         path: datapowerMonitor.monitorGatewayPeering
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: 'PeeringRecoveryCheckIntervalMs is the wait between two looks
-          at a peering that recovers, in milliseconds. Default: 1000.'
+      - description: 'PeeringRecoveryCheckIntervalMs is the wait between two inspections
+          of a peering that recovers, in milliseconds. Default: 1000.'
         displayName: Peering Recovery Check Interval Ms
         path: datapowerMonitor.peeringRecoveryCheckIntervalMs
         x-descriptors:
@@ -767,8 +772,8 @@ spec:
         path: datapowerMonitor.xmlMgmtPort
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: 'Debug makes the preparation before DataPower''s start print
-          what it does. Default: false.'
+      - description: 'Debug makes the operator''s start script log each step. Default:
+          false.'
         displayName: Debug
         path: debug
         x-descriptors:
@@ -787,7 +792,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:sharedcerts
         - urn:alm:descriptor:com.tectonic.ui:select:usrcerts
       - description: Secret names the Secret. Every key becomes a file. A change of
-          the Secret rolls the pods.
+          the Secret starts a rollout.
         displayName: Secret
         path: domains[0].certs[0].secret
         x-descriptors:
@@ -814,16 +819,15 @@ spec:
         path: domains[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: Env adds environment variables to the DataPower container. Of
-          several entries with one name the last one counts.
+      - description: Env adds environment variables to the DataPower container. If
+          several entries have the same name, the last one is used.
         displayName: Env
         path: env
       - description: ExtraExe names ConfigMaps whose keys become executable files
           in /usr/local/extra.
         displayName: Extra Exe
         path: extraExe
-      - description: Image is used in place of the image that version and license.use
-          select.
+      - description: Image replaces the image that version and license.use select.
         displayName: Image
         path: image
         x-descriptors:
@@ -934,7 +938,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:resourceRequirements
       - description: 'ServiceAccountName of the pods. Default: a ServiceAccount that
-          the operator makes.'
+          the operator creates.'
         displayName: Service Account Name
         path: serviceAccountName
         x-descriptors:
@@ -944,14 +948,14 @@ spec:
         displayName: Storage
         path: storage
       - description: 'Class of persistent storage: the name of a StorageClass. Default:
-          that of the cluster.'
+          the cluster''s default StorageClass.'
         displayName: Class
         path: storage[0].class
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'DeleteClaim deletes the claims of this persistent storage with
-          the service. It may change at any time; hibernating and stopping the service
-          delete no claim. Default: false.'
+      - description: 'DeleteClaim deletes the PVCs of this storage when the DataPowerService
+          is deleted. You can change it at any time. Hibernating or stopping the service
+          never deletes a PVC. Default: false.'
         displayName: Delete Claim
         path: storage[0].deleteClaim
         x-descriptors:
@@ -991,13 +995,13 @@ spec:
           only "value". The requirements are ANDed.
         displayName: Match Labels
         path: storage[0].selector.matchLabels
-      - description: Size of the volume. Required for persistent storage; a limit
-          for ephemeral storage. Raising it expands the PVCs, if their StorageClass
+      - description: Size of the volume. Persistent storage requires a size. For ephemeral
+          storage, the size is a limit. Raising it expands the PVCs, if their StorageClass
           allows that.
         displayName: Size
         path: storage[0].size
       - description: Type is ephemeral for a directory that lives as long as its pod,
-          or persistent for a claim per pod.
+          or persistent for one PVC for each pod.
         displayName: Type
         path: storage[0].type
         x-descriptors:
@@ -1013,7 +1017,7 @@ spec:
         displayName: Users
         path: users
       - description: AccessLevel is privileged for all permissions, or group-defined
-          for those of group.
+          for the permissions of the user's group.
         displayName: Access Level
         path: users[0].accessLevel
         x-descriptors:
@@ -1026,17 +1030,17 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: Name of the user. It must not contain control characters, double
-          quotes or backslashes, which DataPower's command language cannot hold in
-          a name. That rule is this operator's own; DataPower's convention for names
-          of objects (letters, digits, '_', '-', '.') is narrower.
+          quotes or backslashes. DataPower's convention for names is letters, digits,
+          '_', '-' and '.'.
         displayName: Name
         path: users[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'PasswordSecret names the Secret with the password: key password-hashed
-          (crypt(3) text, preferred) or key password (clear text, with the optional
-          keys salt and method). A change of the Secret rolls the pods. The operator''s
-          own calls to the gateways need the clear-text form.'
+      - description: PasswordSecret names the Secret with the password. The Secret
+          needs the key password-hashed with a crypt(3) hash, or the key password
+          with clear text. The hash is preferred. The optional keys salt and method
+          say how clear text is hashed. A change of the Secret starts a rollout. The
+          operator needs a clear-text password to log in to the gateways.
         displayName: Password Secret
         path: users[0].passwordSecret
         x-descriptors:
@@ -1063,8 +1067,7 @@ spec:
         path: phase
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.phase
-      - description: Versions are the DataPower version in use and those that could
-          be.
+      - description: Versions are the DataPower version in use and the available versions.
         displayName: Versions
         path: versions
       - description: Available are the versions and channels that spec.version can
@@ -1118,9 +1121,8 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: Affinity of the pods. The schema of this version does not describe
-          its fields, to keep the definition small enough for kubectl apply; those
-          of a pod are meant.
+      - description: Affinity of the pods. The fields are those of a pod's affinity.
+          This API version does not describe them, to keep the CRD small.
         displayName: Affinity
         path: affinity
         x-descriptors:
@@ -1128,8 +1130,8 @@ spec:
       - description: Annotations of the pods.
         displayName: Annotations
         path: annotations
-      - description: 'Debug makes the preparation before DataPower''s start print
-          what it does. Default: false.'
+      - description: 'Debug makes the operator''s start script log each step. Default:
+          false.'
         displayName: Debug
         path: debug
         x-descriptors:
@@ -1148,7 +1150,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:sharedcerts
         - urn:alm:descriptor:com.tectonic.ui:select:usrcerts
       - description: Secret names the Secret. Every key becomes a file. A change of
-          the Secret rolls the pods.
+          the Secret starts a rollout.
         displayName: Secret
         path: domains[0].certs[0].secret
         x-descriptors:
@@ -1175,16 +1177,15 @@ spec:
         path: domains[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: Env adds environment variables to the DataPower container. Of
-          several entries with one name the last one counts.
+      - description: Env adds environment variables to the DataPower container. If
+          several entries have the same name, the last one is used.
         displayName: Env
         path: env
       - description: ExtraExe names ConfigMaps whose keys become executable files
           in /usr/local/extra.
         displayName: Extra Exe
         path: extraExe
-      - description: Image is used in place of the image that version and license.use
-          select.
+      - description: Image replaces the image that version and license.use select.
         displayName: Image
         path: image
         x-descriptors:
@@ -1303,7 +1304,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:resourceRequirements
       - description: 'ServiceAccountName of the pods. Default: a ServiceAccount that
-          the operator makes.'
+          the operator creates.'
         displayName: Service Account Name
         path: serviceAccountName
         x-descriptors:
@@ -1313,14 +1314,14 @@ spec:
         displayName: Storage
         path: storage
       - description: 'Class of persistent storage: the name of a StorageClass. Default:
-          that of the cluster.'
+          the cluster''s default StorageClass.'
         displayName: Class
         path: storage[0].class
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'DeleteClaim deletes the claims of this persistent storage with
-          the service. It may change at any time; hibernating and stopping the service
-          delete no claim. Default: false.'
+      - description: 'DeleteClaim deletes the PVCs of this storage when the DataPowerService
+          is deleted. You can change it at any time. Hibernating or stopping the service
+          never deletes a PVC. Default: false.'
         displayName: Delete Claim
         path: storage[0].deleteClaim
         x-descriptors:
@@ -1360,13 +1361,13 @@ spec:
           only "value". The requirements are ANDed.
         displayName: Match Labels
         path: storage[0].selector.matchLabels
-      - description: Size of the volume. Required for persistent storage; a limit
-          for ephemeral storage. Raising it expands the PVCs, if their StorageClass
+      - description: Size of the volume. Persistent storage requires a size. For ephemeral
+          storage, the size is a limit. Raising it expands the PVCs, if their StorageClass
           allows that.
         displayName: Size
         path: storage[0].size
       - description: Type is ephemeral for a directory that lives as long as its pod,
-          or persistent for a claim per pod.
+          or persistent for one PVC for each pod.
         displayName: Type
         path: storage[0].type
         x-descriptors:
@@ -1387,7 +1388,7 @@ spec:
         displayName: Users
         path: users
       - description: AccessLevel is privileged for all permissions, or group-defined
-          for those of group.
+          for the permissions of the user's group.
         displayName: Access Level
         path: users[0].accessLevel
         x-descriptors:
@@ -1400,17 +1401,17 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: Name of the user. It must not contain control characters, double
-          quotes or backslashes, which DataPower's command language cannot hold in
-          a name. That rule is this operator's own; DataPower's convention for names
-          of objects (letters, digits, '_', '-', '.') is narrower.
+          quotes or backslashes. DataPower's convention for names is letters, digits,
+          '_', '-' and '.'.
         displayName: Name
         path: users[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'PasswordSecret names the Secret with the password: key password-hashed
-          (crypt(3) text, preferred) or key password (clear text, with the optional
-          keys salt and method). A change of the Secret rolls the pods. The operator''s
-          own calls to the gateways need the clear-text form.'
+      - description: PasswordSecret names the Secret with the password. The Secret
+          needs the key password-hashed with a crypt(3) hash, or the key password
+          with clear text. The hash is preferred. The optional keys salt and method
+          say how clear text is hashed. A change of the Secret starts a rollout. The
+          operator needs a clear-text password to log in to the gateways.
         displayName: Password Secret
         path: users[0].passwordSecret
         x-descriptors:
@@ -1446,8 +1447,7 @@ spec:
         path: phase
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.phase
-      - description: Versions are the DataPower version in use and those that could
-          be.
+      - description: Versions are the DataPower version in use and the available versions.
         displayName: Versions
         path: versions
       - description: Available are the versions and channels that spec.version can
@@ -1501,20 +1501,19 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: 'Affinity of the pods. Default: nodes with an architecture that
-          DataPower runs on, and rather not two pods of one service on one node. A
-          value replaces the default whole.'
+      - description: 'Affinity of the pods. Default: the pods need a node with an
+          architecture that DataPower supports, and prefer different nodes. A value
+          replaces the whole default.'
         displayName: Affinity
         path: affinity
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:advanced
-      - description: Annotations of the pods. They win over the operator's own, for
-          example prometheus.io/scrape "true".
+      - description: Annotations of the pods. They override the operator's annotations,
+          for example prometheus.io/scrape.
         displayName: Annotations
         path: annotations
-      - description: 'CreateServiceBinding said when the IBM operator made a DataPowerServiceBinding,
-          from which other operators learn of a service. Accepted and ignored: this
-          operator makes none. Since 1.6.'
+      - description: CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+          This operator accepts the field and ignores it. Since 1.6.
         displayName: Create Service Binding
         path: createServiceBinding
         x-descriptors:
@@ -1522,26 +1521,25 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:always
         - urn:alm:descriptor:com.tectonic.ui:select:never
       - description: 'CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS
-          140-3 level 1. The condition Warning names gateways that are not in the
-          latter mode. Default: DataPower''s own. Since 1.13.'
+          140-3 level 1. With fips-140-3-l1, the condition Warning names the gateways
+          that run in another mode. Default: DataPower''s own. Since 1.13.'
         displayName: Crypto Mode
         path: cryptoMode
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:permissive
         - urn:alm:descriptor:com.tectonic.ui:select:fips-140-3-l1
-      - description: 'Debug makes the preparation before DataPower''s start print
-          what it does. Default: false.'
+      - description: 'Debug makes the operator''s start script log each step. Default:
+          false.'
         displayName: Debug
         path: debug
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: 'Domains of the gateways and their configuration. Merged by name:
-          a domain exists once. Default: none beside the domain "default", which every
-          gateway has.'
+      - description: 'Domains of the gateways and their configuration. Each name must
+          be unique. Default: only the domain "default", which every gateway has.'
         displayName: Domains
         path: domains
-      - description: 'Certs are certificates and keys for the domain. Replaced whole:
-          several entries may name one Secret.'
+      - description: Certs are certificates and keys for the domain. Several entries
+          may name the same Secret. Server-side apply replaces the whole list.
         displayName: Certs
         path: domains[0].certs
       - description: 'CertType is usrcerts for the domain''s own cert: directory,
@@ -1552,7 +1550,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:sharedcerts
         - urn:alm:descriptor:com.tectonic.ui:select:usrcerts
       - description: Secret names the Secret. Every key becomes a file. A change of
-          the Secret rolls the pods.
+          the Secret starts a rollout.
         displayName: Secret
         path: domains[0].certs[0].secret
         x-descriptors:
@@ -1567,12 +1565,12 @@ spec:
         displayName: Dp App
         path: domains[0].dpApp
       - description: Config names ConfigMaps with .cfg files, which are read in this
-          order. A change of their content rolls the pods.
+          order. A change of their content starts a rollout.
         displayName: Config
         path: domains[0].dpApp.config
-      - description: Local names ConfigMaps whose keys are tar, tar.gz or ZIP archives,
-          which are unpacked into local:///, or plain files. Where files clash the
-          last one wins. A change of their content rolls the pods.
+      - description: Local names ConfigMaps with files for local:///. Keys that are
+          tar, tar.gz or ZIP archives are unpacked. If several files have the same
+          path, the last one is used. A change of their content starts a rollout.
         displayName: Local
         path: domains[0].dpApp.local
       - description: 'Name of the domain: letters, digits, ''_'', ''-'' and ''.''.'
@@ -1585,8 +1583,8 @@ spec:
         path: domains[0].passphraseSecret
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes:Secret
-      - description: 'PasswordMap holds password aliases, through which the configuration
-          refers to passwords. Merged by alias: an alias has one password. Since 1.6.7.'
+      - description: PasswordMap holds password aliases, through which the configuration
+          refers to passwords. Each alias must be unique. Since 1.6.7.
         displayName: Password Map
         path: domains[0].passwordMap
       - description: Alias is the name by which the configuration refers to the password.
@@ -1623,14 +1621,14 @@ spec:
         path: domains[0].settings.passphrase.secret
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: Env adds environment variables to the DataPower container. Of
-          several entries with one name the last one counts; published resources do
-          that, so the list is replaced whole and not merged by name.
+      - description: Env adds environment variables to the DataPower container. If
+          several entries have the same name, the last one is used. Server-side apply
+          replaces the whole list.
         displayName: Env
         path: env
-      - description: 'Expose makes a Service for ports of the gateways, and an Ingress
-          for those with a host name. Default: none, and only the gateways themselves
-          reach each other, through a headless Service.'
+      - description: 'Expose creates a Service for ports of the gateways, and an Ingress
+          for each port that has a host name. Default: only a headless Service, through
+          which the gateways reach each other.'
         displayName: Expose
         path: expose
       - description: Annotations of the Service, for example for the load balancer
@@ -1638,18 +1636,19 @@ spec:
         displayName: Annotations
         path: expose.annotations
       - description: Ports of the Service. The configuration of the gateways must
-          open them. Merged by name.
+          listen on their target ports. Each name must be unique.
         displayName: Ports
         path: expose.ports
-      - description: 'Ingress publishes the port under a host name. OpenShift makes
-          a Route of it. Default: none.'
+      - description: 'Ingress publishes the port under a host name. OpenShift creates
+          a Route for the Ingress. Default: none.'
         displayName: Ingress
         path: expose.ports[0].ingress
-      - description: Annotations of the Ingress, for example for what the ingress
-          controller does with TLS. OpenShift copies them to the Route.
+      - description: Annotations of the Ingress, for example the TLS settings of the
+          ingress controller. OpenShift copies them to the Route.
         displayName: Annotations
         path: expose.ports[0].ingress.annotations
-      - description: 'ClassName names the IngressClass. Default: that of the cluster.'
+      - description: 'ClassName names the IngressClass. Default: the cluster''s default
+          IngressClass.'
         displayName: Class Name
         path: expose.ports[0].ingress.className
         x-descriptors:
@@ -1660,8 +1659,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: 'TLSSecret names a Secret of type kubernetes.io/tls with the
-          certificate that the ingress controller shows. Default: none, and the annotations
-          decide about TLS.'
+          certificate that the ingress controller presents. Default: none. The annotations
+          then determine how TLS is handled.'
         displayName: Tls Secret
         path: expose.ports[0].ingress.tlsSecret
         x-descriptors:
@@ -1690,8 +1689,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:NodePort
         - urn:alm:descriptor:com.tectonic.ui:select:LoadBalancer
       - description: ExtraExe names ConfigMaps whose keys become executable files
-          in /usr/local/extra. Later ones win. A change of their content rolls the
-          pods.
+          in /usr/local/extra. If several ConfigMaps have the same key, the last one
+          is used. A change of their content starts a rollout.
         displayName: Extra Exe
         path: extraExe
       - description: HealthCheck sets up the health check inside the DataPower container.
@@ -1709,7 +1708,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:dpanic
         - urn:alm:descriptor:com.tectonic.ui:select:panic
         - urn:alm:descriptor:com.tectonic.ui:select:fatal
-      - description: Probe is the listener that answers probes.
+      - description: Probe is the listener that responds to probes.
         displayName: Probe
         path: healthCheck.probe
       - description: 'Port on which the health check listens. Default: 7879.'
@@ -1717,8 +1716,7 @@ spec:
         path: healthCheck.probe.port
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: Watchdog restarts a container that does not answer its own health
-          check.
+      - description: Watchdog restarts a container whose health check does not respond.
         displayName: Watchdog
         path: healthCheck.watchdog
       - description: Enabled switches the watchdog on.
@@ -1726,26 +1724,25 @@ spec:
         path: healthCheck.watchdog.enabled
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: 'HardTimeoutSeconds restarts the container after so many seconds
-          without an answer. Default: 80.'
+      - description: 'HardTimeoutSeconds is how long the health check may fail to
+          respond before the container restarts. Default: 80.'
         displayName: Hard Timeout Seconds
         path: healthCheck.watchdog.hardTimeoutSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: 'SoftTimeoutSeconds logs warnings after so many seconds without
-          an answer. Default: 60.'
+      - description: 'SoftTimeoutSeconds is how long the health check may fail to
+          respond before warnings are logged. Default: 60.'
         displayName: Soft Timeout Seconds
         path: healthCheck.watchdog.softTimeoutSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: 'HostAliases become entries of the pods'' hosts files, which
-          DataPower reads. Merged by ip, as in a pod: one address, one entry with
-          all its names. Since 1.6.5.'
+      - description: HostAliases become entries of the pods' hosts files, which DataPower
+          reads. Each IP address must be unique. Since 1.6.5.
         displayName: Host Aliases
         path: hostAliases
-      - description: 'Image is used in place of the image that version and license.use
-          select. The version must still be set to the DataPower version in the image.
-          Default: none.'
+      - description: 'Image replaces the image that version and license.use select.
+          The version must still be set to the DataPower version in the image. Default:
+          none.'
         displayName: Image
         path: image
         x-descriptors:
@@ -1761,7 +1758,7 @@ spec:
         displayName: Image Pull Secrets
         path: imagePullSecrets
       - description: InitCmds are shell commands that run, in this order, after the
-          operator's own preparation and before DataPower starts.
+          operator's start script and before DataPower starts.
         displayName: Init Cmds
         path: initCmds
       - description: JaegerTracing set up a Jaeger agent.
@@ -1892,21 +1889,21 @@ spec:
         path: jaegerTracing.tls.skipHostVerify
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: Labels of the pods. They win over the operator's own, except
+      - description: Labels of the pods. They override the operator's labels, except
           datapower.ibm.com/service, which selects the pods.
         displayName: Labels
         path: labels
       - description: License accepts the licence and names it.
         displayName: License
         path: license
-      - description: 'Accept must be true: it accepts the licence that the field license
-          names.'
+      - description: Accept must be true. It accepts the licence that the field license
+          names.
         displayName: Accept
         path: license.accept
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: License is the identifier of the licence, for example L-EYGU-PVGRBC.
-          It belongs to version and use.
+          The licence must match the version and the use.
         displayName: License
         path: license.license
         x-descriptors:
@@ -1921,13 +1918,13 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:developers
         - urn:alm:descriptor:com.tectonic.ui:select:developers-limited
       - description: 'Lifecycle hooks of the DataPower container. Default: a preStop
-          that waits for 20 seconds, in which clients and peerings go over to other
-          gateways. Since 1.3.'
+          hook that waits for 20 seconds, so that clients and peerings can move to
+          other gateways. Since 1.3.'
         displayName: Lifecycle
         path: lifecycle
       - description: 'LivenessProbe of the DataPower container. Default: HTTP GET
-          of / on port 7879 every 5 seconds, after 5 seconds. Fields that are absent
-          keep their defaults; the handler does when no handler is named.'
+          of / on port 7879 every 5 seconds, after 5 seconds. Fields that you omit
+          keep their defaults, and so does the handler.'
         displayName: Liveness Probe
         path: livenessProbe
       - description: 'NodeSelector of the pods. Default: none. Since 1.1.'
@@ -2052,14 +2049,15 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: 'TargetCPUUtilizationPercentage is the CPU use to aim for, in
-          percent of the request. 0 leaves CPU out of account. Default: 80 when neither
-          target is given, else 0.'
+          percent of the request. With 0, the autoscaler ignores CPU. Default: 80
+          when neither target is given, else 0.'
         displayName: Target CPUUtilization Percentage
         path: podAutoScaling.hpa.targetCPUUtilizationPercentage
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: 'TargetMemoryUtilizationPercentage is the memory use to aim for,
-          in percent of the request. 0 leaves memory out of account. Default: 0.'
+          in percent of the request. With 0, the autoscaler ignores memory. Default:
+          0.'
         displayName: Target Memory Utilization Percentage
         path: podAutoScaling.hpa.targetMemoryUtilizationPercentage
         x-descriptors:
@@ -2094,9 +2092,9 @@ spec:
       - description: RBM sets up role-based management. Since 1.13.
         displayName: Rbm
         path: rbm
-      - description: 'PasswordHashAlgorithm hashes the passwords of users. The method
-          that a user''s Secret names goes before. Default: md5, or sha256 with cryptoMode
-          fips-140-3-l1.'
+      - description: 'PasswordHashAlgorithm hashes the passwords of users. The key
+          method in a user''s Secret takes precedence. Default: md5, or sha256 with
+          cryptoMode fips-140-3-l1.'
         displayName: Password Hash Algorithm
         path: rbm.passwordHashAlgorithm
         x-descriptors:
@@ -2106,14 +2104,14 @@ spec:
         displayName: Readiness Probe
         path: readinessProbe
       - description: 'ReadinessTimeoutSeconds is how long a running gateway may be
-          not ready, at its start or later, until it is replaced. Default: no limit.
-          Since 1.6.5.'
+          not ready before the operator replaces its pod. The limit also applies while
+          the gateway starts. Default: no limit. Since 1.6.5.'
         displayName: Readiness Timeout Seconds
         path: readinessTimeoutSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: Replicas is the number of gateway pods. With podAutoScaling.method
-          HPA the autoscaler decides.
+      - description: Replicas is the number of gateway pods. It has no effect if podAutoScaling.method
+          is HPA.
         displayName: Replicas
         path: replicas
         x-descriptors:
@@ -2128,7 +2126,7 @@ spec:
           the operator runs. Default: no gate.'
         displayName: Rollout Gate
         path: rolloutGate
-      - description: Ignore selects objects whose state never stops a rollout.
+      - description: Ignore selects the objects that the rollout gate does not check.
         displayName: Ignore
         path: rolloutGate.ignore
       - description: Class of the objects as the status provider ObjectStatus names
@@ -2153,15 +2151,15 @@ spec:
         path: rolloutGate.timeoutSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: 'RunAsRoot runs DataPower as root. Default: false. On OpenShift
-          that needs the security context constraints datapower-root. Since 1.4.'
+      - description: 'RunAsRoot runs DataPower as root. Default: false. On OpenShift,
+          this needs the SCC datapower-root. Since 1.4.'
         displayName: Run As Root
         path: runAsRoot
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: 'ServiceAccountName of the pods. The named ServiceAccount must
           exist and hold the pull Secrets it needs. Default: a ServiceAccount that
-          the operator makes.'
+          the operator creates.'
         displayName: Service Account Name
         path: serviceAccountName
         x-descriptors:
@@ -2189,8 +2187,8 @@ spec:
         path: snmp.exporter.enabled
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: 'Port of the exporter. Gateway images of 2018 use the default
-          port themselves. Name another one for them. Default: 63512.'
+      - description: 'Port of the exporter. Gateway images of 2018 need another port,
+          because they use the default port themselves. Default: 63512.'
         displayName: Port
         path: snmp.exporter.port
         x-descriptors:
@@ -2205,20 +2203,20 @@ spec:
         path: snmp.generator.config
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'Storage of the pods. Merged by path: one directory has one volume.
-          Persistent entries cannot be added or removed later, and only their size
-          and deleteClaim can change.'
+      - description: Storage of the pods. Each path must be unique. Persistent entries
+          cannot be added or removed later, and only their size and deleteClaim can
+          change.
         displayName: Storage
         path: storage
       - description: 'Class of persistent storage: the name of a StorageClass. Default:
-          that of the cluster.'
+          the cluster''s default StorageClass.'
         displayName: Class
         path: storage[0].class
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'DeleteClaim deletes the claims of this persistent storage with
-          the service. It may change at any time; hibernating and stopping the service
-          delete no claim. Default: false.'
+      - description: 'DeleteClaim deletes the PVCs of this storage when the DataPowerService
+          is deleted. You can change it at any time. Hibernating or stopping the service
+          never deletes a PVC. Default: false.'
         displayName: Delete Claim
         path: storage[0].deleteClaim
         x-descriptors:
@@ -2258,13 +2256,13 @@ spec:
           only "value". The requirements are ANDed.
         displayName: Match Labels
         path: storage[0].selector.matchLabels
-      - description: Size of the volume. Required for persistent storage; a limit
-          for ephemeral storage. Raising it expands the PVCs, if their StorageClass
+      - description: Size of the volume. Persistent storage requires a size. For ephemeral
+          storage, the size is a limit. Raising it expands the PVCs, if their StorageClass
           allows that.
         displayName: Size
         path: storage[0].size
       - description: Type is ephemeral for a directory that lives as long as its pod,
-          or persistent for a claim per pod.
+          or persistent for one PVC for each pod.
         displayName: Type
         path: storage[0].type
         x-descriptors:
@@ -2297,8 +2295,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:manual
         - urn:alm:descriptor:com.tectonic.ui:select:automatic
-      - description: Partition is the ordinal from which on pods are updated. Required
-          when mode is manual.
+      - description: Partition is the lowest ordinal of the pods that are updated.
+          Required when mode is manual.
         displayName: Partition
         path: updateStrategy.partition
         x-descriptors:
@@ -2311,11 +2309,11 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: 'Users of the gateways. Default, also for an empty list: the
           privileged user admin, whose password is in the Secret admin-credentials.
-          Merged by name: two users of one name would overwrite each other.'
+          Each name must be unique.'
         displayName: Users
         path: users
       - description: AccessLevel is privileged for all permissions, or group-defined
-          for those of group.
+          for the permissions of the user's group.
         displayName: Access Level
         path: users[0].accessLevel
         x-descriptors:
@@ -2328,31 +2326,34 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: Name of the user. It must not contain control characters, double
-          quotes or backslashes, which DataPower's command language cannot hold in
-          a name. That rule is this operator's own; DataPower's convention for names
-          of objects (letters, digits, '_', '-', '.') is narrower.
+          quotes or backslashes. DataPower's convention for names is letters, digits,
+          '_', '-' and '.'.
         displayName: Name
         path: users[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'PasswordSecret names the Secret with the password: key password-hashed
-          (crypt(3) text, preferred) or key password (clear text, with the optional
-          keys salt and method). A change of the Secret rolls the pods. The operator''s
-          own calls to the gateways need the clear-text form.'
+      - description: PasswordSecret names the Secret with the password. The Secret
+          needs the key password-hashed with a crypt(3) hash, or the key password
+          with clear text. The hash is preferred. The optional keys salt and method
+          say how clear text is hashed. A change of the Secret starts a rollout. The
+          operator needs a clear-text password to log in to the gateways.
         displayName: Password Secret
         path: users[0].passwordSecret
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes:Secret
-      - description: 'Version of DataPower: an exact version such as 10.6.0.1, or
-          a channel such as 10.6-lts, which means its newest version that the operator
-          knows. An update of the operator can therefore move a channel.'
+      - description: Version is an exact DataPower version such as 10.6.0.1, or a
+          channel such as 10.6-lts. A channel means the newest version of that channel
+          that the operator knows. An update of the operator can therefore update
+          the gateways.
         displayName: Version
         path: version
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
-      - description: 'Conditions are Ready, Pending, Error and Warning, and those
-          of the Helm release: Initialized, Deployed, ReleaseFailed and Irreconcilable.'
+      - description: Conditions describe the gateways (Ready, Pending, Error, Warning)
+          and the Helm release (Initialized, Deployed, ReleaseFailed, Irreconcilable).
+          Reconciling is present while the operator works on the spec, and Stalled
+          while it needs your action.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -2361,17 +2362,17 @@ spec:
           catalogue.
         displayName: Custom Images
         path: customImages
-      - description: DeployedRelease is the Helm release that is in place.
+      - description: DeployedRelease is the Helm release that is deployed.
         displayName: Deployed Release
         path: deployedRelease
       - description: 'Chart that was released: <name>-<version>.'
         displayName: Chart
         path: deployedRelease.chart
-      - description: InventoryDigest stands for what the objects were made from, and
-          for the state in which they were left.
+      - description: InventoryDigest is a hash of the release's inputs and of the
+          state of its objects.
         displayName: Inventory Digest
         path: deployedRelease.inventoryDigest
-      - description: Manifest of the release. This operator leaves it empty, the stock
+      - description: Manifest of the release. This operator leaves it empty. Other
           helm-operators fill it.
         displayName: Manifest
         path: deployedRelease.manifest
@@ -2382,11 +2383,10 @@ spec:
           that is deployed.'
         displayName: Revision
         path: deployedRelease.revision
-      - description: Firmware is what the gateways say about their firmware. Since
-          1.8.
+      - description: Firmware is the firmware that the gateways report. Since 1.8.
         displayName: Firmware
         path: firmware
-      - description: Info is what the gateways say.
+      - description: Info is the firmware that the gateways report.
         displayName: Info
         path: firmware[0].info
       - description: Build of the firmware.
@@ -2398,14 +2398,14 @@ spec:
       - description: Version of the firmware.
         displayName: Version
         path: firmware[0].info.version
-      - description: Pods that run it, by name.
+      - description: Pods are the names of the pods that run this firmware.
         displayName: Pods
         path: firmware[0].pods
       - description: 'Generated are the objects that the operator generated because
           the spec says "generate: true". Since 1.6.7.'
         displayName: Generated
         path: generated
-      - description: Context says why it exists.
+      - description: Context says why the object exists.
         displayName: Context
         path: generated[0].context
       - description: Alias is the password alias that uses the object.
@@ -2437,7 +2437,7 @@ spec:
         displayName: Port
         path: mgmtPorts[0].port
       - description: ObservedGeneration is the generation of the spec that the status
-          belongs to.
+          describes. It is -1 until the operator has seen the resource.
         displayName: Observed Generation
         path: observedGeneration
       - description: Phase is Pending (no error, not ready yet), Running (ready) or
@@ -2453,8 +2453,8 @@ spec:
       - description: Replicas is the number of pods. The scale subresource shows it.
         displayName: Replicas
         path: replicas
-      - description: RolloutHistory names the DataPowerRollouts, which exist for changes
-          while peering is monitored. Since 1.6.
+      - description: RolloutHistory names the DataPowerRollouts, which exist while
+          peering is monitored or spec.rolloutGate is set. Since 1.6.
         displayName: Rollout History
         path: rolloutHistory
       - description: Current rollout.
@@ -2463,8 +2463,17 @@ spec:
       - description: Previous rollouts, newest first.
         displayName: Previous
         path: rolloutHistory.previous
-      - description: Versions are the DataPower version in use and those that could
-          be.
+      - description: RolloutState is Stable, Verifying, Progressing, Paused, Rejected,
+          Blocked, Stalled or Hibernating. In the states Rejected, Blocked and Stalled,
+          the rollout needs your action.
+        displayName: Rollout State
+        path: rolloutState
+      - description: Summary is the cause of the first problem, or the number of ready
+          pods if there is no problem. It is shortened for kubectl get. The conditions
+          have the complete text.
+        displayName: Summary
+        path: summary
+      - description: Versions are the DataPower version in use and the available versions.
         displayName: Versions
         path: versions
       - description: Available are the versions and channels that spec.version can
@@ -2491,7 +2500,8 @@ spec:
       - description: Name of the version or channel.
         displayName: Name
         path: versions.available.versions[0].name
-      - description: Reconciled is the exact version in use.
+      - description: Reconciled is the exact version in use. It does not change while
+          an upgrade is verified, paused or rejected.
         displayName: Reconciled
         path: versions.reconciled
       version: v1beta3

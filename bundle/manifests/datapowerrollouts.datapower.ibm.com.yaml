@@ -54,9 +54,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerRollout is one change of the gateways of a DataPowerService: the operator replaces their pods one by one, and moves the
-          primaries of gateway peerings away from a gateway before it ends.
-          The operator makes one for each revision while peering is monitored or spec.rolloutGate is set, and keeps as many as spec.updateStrategy.rolloutHistoryLimit says.
+          DataPowerRollout is the rollout of one revision of a DataPowerService.
+          The operator replaces the pods one by one, and does a switchover before it deletes a primary.
+          The operator creates a rollout for each revision while peering is monitored or spec.rolloutGate is set.
+          spec.updateStrategy.rolloutHistoryLimit of the service limits their number.
         properties:
           apiVersion:
             description: |-
@@ -95,12 +96,14 @@ spec:
               Only the operator writes it.
             properties:
               completionTimestamp:
-                description: CompletionTimestamp is when it was complete (RFC 3339).
+                description: CompletionTimestamp is when the rollout was complete
+                  (RFC 3339).
                 type: string
               conditions:
                 description: |-
-                  Conditions has Progressing: True while gateways are replaced, False when the rollout is complete, paused or stopped.
+                  Conditions include Progressing, which is False when the rollout is complete, paused or stopped.
                   Its reason and message say what the rollout waits for.
+                  Reconciling is present while the rollout goes on, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -190,8 +193,8 @@ spec:
                 format: int64
                 type: integer
               readyPartition:
-                description: 'ReadyPartition is the lowest ordinal that was released:
-                  gateways from it on may restart.'
+                description: ReadyPartition is the lowest ordinal of the gateways
+                  that may restart.
                 format: int32
                 minimum: 0
                 type: integer

@@ -15,7 +15,9 @@ import (
 
 // ownFields are the fields that IBM's definitions do not have.
 var ownFields = map[string][]string{
-	"datapowerservices": {"spec.expose", "status.observedGeneration", "status.deployedRelease"},
+	"datapowerservices": {
+		"spec.expose", "status.observedGeneration", "status.deployedRelease", "status.summary", "status.rolloutState",
+	},
 	"datapowermonitors": {"spec.restManagement", "spec.metrics", "status.observedGeneration", "status.lastWork", "status.gateways"},
 	"datapowerrollouts": {"status.observedGeneration", "status.gateways"},
 	"datapowermustgathers": {

@@ -138,6 +138,8 @@ spec:
       reporterClientSecretName: reporter
       skipHostVerify: false
 status:
+  summary: "StatefulSet replicas ready: 3/3"
+  rolloutState: Stable
   observedGeneration: 7
   phase: Running
   conditions:

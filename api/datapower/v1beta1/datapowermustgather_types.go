@@ -6,10 +6,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// DataPowerMustGather makes an archive for support: objects, events and logs of a DataPowerService, and from each of its gateways the
+// DataPowerMustGather creates a must-gather archive.
+// The archive has the objects, events and logs of a DataPowerService, and each gateway's
 // error report, status and log files.
 // Credentials are left out.
-// The operator makes one archive for each change of the spec.
+// The operator creates one archive for each change of the spec.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
@@ -56,8 +57,8 @@ type DataPowerMustGatherSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	ServiceName string `json:"serviceName"`
 
-	// Context says why the archive is made.
-	// A DataPowerMustGatherManager writes the event.
+	// Context says why the archive is created.
+	// A DataPowerMustGatherManager describes the triggering event here.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Context string `json:"context,omitempty"`
@@ -73,14 +74,14 @@ type ArchivePolicy struct {
 	RetentionPolicy *RetentionPolicy `json:"retentionPolicy,omitempty"`
 
 	// RemoteStoragePolicy also copies the archive to an object store.
-	// Nothing there is ever deleted.
+	// The operator never deletes the copy.
 	// +optional
 	RemoteStoragePolicy *RemoteStoragePolicy `json:"remoteStoragePolicy,omitempty"`
 }
 
 // RetentionPolicy is the sum of its fields: from 5 minutes to 30 days.
 //
-// +kubebuilder:validation:XValidation:rule="!(has(self.days) || has(self.hours) || has(self.minutes)) || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours) ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0) >= 5 && (has(self.days) ? self.days : 0) * 1440 + (has(self.hours) ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0) <= 43200)",message="keep archives for 5 minutes to 30 days in total"
+// +kubebuilder:validation:XValidation:rule="!(has(self.days) || has(self.hours) || has(self.minutes)) || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours) ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0) >= 5 && (has(self.days) ? self.days : 0) * 1440 + (has(self.hours) ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0) <= 43200)",message="keep archives for 5 minutes to 30 days in total",reason=FieldValueForbidden
 type RetentionPolicy struct {
 	// Days to keep the archive.
 	// +optional
@@ -88,13 +89,13 @@ type RetentionPolicy struct {
 	// +kubebuilder:validation:Maximum=30
 	Days int32 `json:"days,omitempty"`
 
-	// Hours in addition.
+	// Hours to keep the archive, in addition to the days.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=720
 	Hours int32 `json:"hours,omitempty"`
 
-	// Minutes in addition.
+	// Minutes to keep the archive, in addition to the days and hours.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=43200
@@ -134,8 +135,8 @@ type S3Storage struct {
 	Region string `json:"region"`
 
 	// Endpoint is the host name of a compatible store, with a port if it is not 443.
-	// It needs TLS.
-	// Loopback and link-local addresses, metadata services, and the operator's pod that uploads are refused.
+	// The endpoint must support TLS.
+	// The operator refuses loopback and link-local addresses, metadata services, and its own pod.
 	// Default: Amazon S3.
 	// +optional
 	// +kubebuilder:validation:MaxLength=261
@@ -165,8 +166,8 @@ type DataPowerMustGatherStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Conditions has Collected: True once the archive of the present spec is complete.
-	// Its message also says where the archive can be lost.
+	// Conditions include Collected, which is True once the archive for the current spec is complete.
+	// Reconciling is present while the operator works on the archive, and Stalled while it needs your action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -177,7 +178,7 @@ type DataPowerMustGatherStatus struct {
 	// +listType=atomic
 	Available []AvailableArchive `json:"available,omitempty"`
 
-	// Expired are archives that are gone.
+	// Expired are the archives that were deleted or lost.
 	// +optional
 	// +listType=atomic
 	Expired []ExpiredArchive `json:"expired,omitempty"`
@@ -186,7 +187,7 @@ type DataPowerMustGatherStatus struct {
 	// +optional
 	AvailableCount int32 `json:"availableCount"`
 
-	// ExpiredCount is the number of archives that are gone.
+	// ExpiredCount is the number of archives that were deleted or lost.
 	// +optional
 	ExpiredCount int32 `json:"expiredCount"`
 
@@ -205,7 +206,7 @@ type DataPowerMustGatherStatus struct {
 
 // AvailableArchive is an archive that can be fetched.
 type AvailableArchive struct {
-	// FileName is the name of the file in the folder that path says.
+	// FileName is the name of the file in the folder status.path.
 	// +required
 	FileName string `json:"fileName"`
 
@@ -213,12 +214,12 @@ type AvailableArchive struct {
 	// +optional
 	ExpiresAt metav1.Time `json:"expiresAt,omitzero"`
 
-	// Context says why the archive was made.
+	// Context says why the archive was created.
 	// +optional
 	Context string `json:"context,omitempty"`
 
 	// Pod is the operator's pod that has the file.
-	// It is empty when all of them have it.
+	// It is empty if all pods of the operator have the file.
 	// +optional
 	Pod string `json:"pod,omitempty"`
 
@@ -241,11 +242,11 @@ type ExpiredArchive struct {
 	// +optional
 	ExpiredAt metav1.Time `json:"expiredAt,omitzero"`
 
-	// Context says why the archive was made.
+	// Context says why the archive was created.
 	// +optional
 	Context string `json:"context,omitempty"`
 
-	// Reason is Expired, Uploaded, or Lost with the operator's pod.
+	// Reason is Expired, Uploaded or Lost. An archive is lost when the operator's pod is deleted.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 }
@@ -256,7 +257,7 @@ type UploadStatus struct {
 	// +optional
 	Complete bool `json:"complete"`
 
-	// Error says why the last try failed.
+	// Error says why the last attempt failed.
 	// +optional
 	Error string `json:"error,omitempty"`
 

@@ -6,8 +6,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// DataPowerMustGatherManager makes a DataPowerMustGather when something happens to a DataPowerService.
-// It makes one for each event, at most one in 10 minutes, and keeps at most 10.
+// DataPowerMustGatherManager creates a DataPowerMustGather when a DataPowerService has a problem.
+// It creates one for each event, but at most one in 10 minutes, and keeps at most 10.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
@@ -21,7 +21,7 @@ type DataPowerMustGatherManager struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitzero"`
 
-	// Spec says for which events archives are made.
+	// Spec says which events trigger an archive.
 	// +required
 	Spec DataPowerMustGatherManagerSpec `json:"spec"`
 
@@ -43,7 +43,7 @@ type DataPowerMustGatherManagerList struct {
 	Items []DataPowerMustGatherManager `json:"items"`
 }
 
-// DataPowerMustGatherManagerSpec says for which events archives are made.
+// DataPowerMustGatherManagerSpec says which events trigger an archive.
 type DataPowerMustGatherManagerSpec struct {
 	// ServiceName is the name of the DataPowerService, in the same namespace.
 	// +required
@@ -51,9 +51,9 @@ type DataPowerMustGatherManagerSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	ServiceName string `json:"serviceName"`
 
-	// OnEvents are the events.
-	// PodEvent:Restart is a restart of a container, PodEvent:OOMKilled one for lack of memory, PodEvent:CrashLoopBackOff one that
-	// repeats.
+	// OnEvents are the events that trigger an archive.
+	// PodEvent:Restart is any restart of a container.
+	// PodEvent:OOMKilled is a restart for lack of memory, and PodEvent:CrashLoopBackOff is a repeated restart.
 	// RolloutEvent:Stopped is a rollout that waits for a gateway that failed.
 	// PeeringEvent:Unhealthy is a peering that is not healthy for 5 minutes, while peering is monitored.
 	// +required
@@ -85,7 +85,7 @@ type DataPowerMustGatherManagerStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Conditions has Stalled while the manager cannot work until the user acts.
+	// Conditions include Stalled while the manager needs your action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -97,7 +97,7 @@ type DataPowerMustGatherManagerStatus struct {
 	Created []CreatedMustGather `json:"created,omitempty"`
 }
 
-// CreatedMustGather is a DataPowerMustGather that was made for an event.
+// CreatedMustGather is a DataPowerMustGather that was created for an event.
 type CreatedMustGather struct {
 	// Name of the DataPowerMustGather.
 	// +required
@@ -107,7 +107,7 @@ type CreatedMustGather struct {
 	// +optional
 	Hash string `json:"hash,omitempty"`
 
-	// Context is the event.
+	// Context describes the event.
 	// +optional
 	Context string `json:"context,omitempty"`
 }

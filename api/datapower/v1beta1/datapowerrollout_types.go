@@ -6,9 +6,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// DataPowerRollout is one change of the gateways of a DataPowerService: the operator replaces their pods one by one, and moves the
-// primaries of gateway peerings away from a gateway before it ends.
-// The operator makes one for each revision while peering is monitored or spec.rolloutGate is set, and keeps as many as spec.updateStrategy.rolloutHistoryLimit says.
+// DataPowerRollout is the rollout of one revision of a DataPowerService.
+// The operator replaces the pods one by one, and does a switchover before it deletes a primary.
+// The operator creates a rollout for each revision while peering is monitored or spec.rolloutGate is set.
+// spec.updateStrategy.rolloutHistoryLimit of the service limits their number.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
@@ -64,7 +65,7 @@ type DataPowerRolloutStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// ReadyPartition is the lowest ordinal that was released: gateways from it on may restart.
+	// ReadyPartition is the lowest ordinal of the gateways that may restart.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ReadyPartition int32 `json:"readyPartition"`
@@ -81,12 +82,13 @@ type DataPowerRolloutStatus struct {
 	// +optional
 	CreationTimestamp string `json:"creationTimestamp,omitempty"`
 
-	// CompletionTimestamp is when it was complete (RFC 3339).
+	// CompletionTimestamp is when the rollout was complete (RFC 3339).
 	// +optional
 	CompletionTimestamp string `json:"completionTimestamp,omitempty"`
 
-	// Conditions has Progressing: True while gateways are replaced, False when the rollout is complete, paused or stopped.
+	// Conditions include Progressing, which is False when the rollout is complete, paused or stopped.
 	// Its reason and message say what the rollout waits for.
+	// Reconciling is present while the rollout goes on, and Stalled while it needs your action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

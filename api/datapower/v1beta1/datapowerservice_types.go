@@ -21,14 +21,14 @@ import (
 // +kubebuilder:printcolumn:name=Version,type=string,JSONPath=`.status.versions.reconciled`
 // +kubebuilder:printcolumn:name=Error,type=string,JSONPath=`.status.conditions[?(@.type=="ReconcileError")].message`
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.size() <= 52",message="metadata.name must have at most 52 characters, because names of pods and labels are built from it: choose a shorter name"
-// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')",message="metadata.name must start with a letter and contain only lower-case letters, digits and '-', because a Service is named after it: choose another name"
+// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.size() <= 52",message="metadata.name must have at most 52 characters, because names of pods and labels are built from it: choose a shorter name",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')",message="metadata.name must start with a letter and contain only lower-case letters, digits and '-', because a Service is named after it: choose another name",reason=FieldValueForbidden
 type DataPowerService struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitzero"`
 
-	// Spec is the wanted state.
+	// Spec is the desired state.
 	// +required
 	Spec DataPowerServiceSpec `json:"spec"`
 
@@ -49,7 +49,7 @@ type DataPowerServiceList struct {
 	Items []DataPowerService `json:"items"`
 }
 
-// DataPowerServiceSpec is the wanted state of a DataPowerService.
+// DataPowerServiceSpec is the desired state of a DataPowerService.
 // Fields mean what they mean in v1beta3.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.storage) || self.storage.all(s, s.type != 'persistent' || (has(oldSelf.storage) && oldSelf.storage.exists(o, o.type == 'persistent' && o.path == s.path)))",fieldPath=".storage",message="persistent storage must not be added to an existing service: undo the edit; docs/guides/persistence.md shows how to change storage and keep the data",reason=FieldValueForbidden
@@ -70,7 +70,7 @@ type DataPowerServiceSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// Image is used in place of the image that version and license.use select.
+	// Image replaces the image that version and license.use select.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	Image string `json:"image,omitempty"`
@@ -96,7 +96,7 @@ type DataPowerServiceSpec struct {
 	Domains []v1beta2.Domain `json:"domains,omitempty"`
 
 	// Env adds environment variables to the DataPower container.
-	// Of several entries with one name the last one counts.
+	// If several entries have the same name, the last one is used.
 	// +optional
 	// +listType=atomic
 	Env []corev1.EnvVar `json:"env,omitempty"`
@@ -111,7 +111,7 @@ type DataPowerServiceSpec struct {
 	// +listType=atomic
 	ExtraExe []string `json:"extraExe,omitempty"`
 
-	// Debug makes the preparation before DataPower's start print what it does.
+	// Debug makes the operator's start script log each step.
 	// Default: false.
 	// +optional
 	Debug *bool `json:"debug,omitempty"`
@@ -129,7 +129,7 @@ type DataPowerServiceSpec struct {
 	ReadinessProbe *corev1.Probe `json:"readinessProbe,omitempty"`
 
 	// Affinity of the pods.
-	// The schema of this version does not describe its fields, to keep the definition small enough for kubectl apply; those of a pod are meant.
+	// The fields are those of a pod's affinity. This API version does not describe them, to keep the CRD small.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=object
@@ -151,7 +151,7 @@ type DataPowerServiceSpec struct {
 	PodManagementPolicy v1beta3.PodManagementPolicy `json:"podManagementPolicy,omitempty"`
 
 	// ServiceAccountName of the pods.
-	// Default: a ServiceAccount that the operator makes.
+	// Default: a ServiceAccount that the operator creates.
 	// +optional
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 
@@ -164,14 +164,14 @@ type DataPowerServiceSpec struct {
 	Labels v1beta3.PodLabels `json:"labels,omitempty"`
 
 	// DatapowerMonitor held the settings of the monitor, which was a Deployment of its own.
-	// Since 1.1 they are those of a DataPowerMonitor, which gets them from here.
+	// Since 1.1, the operator copies these settings into the DataPowerMonitor.
 	// +optional
 	DatapowerMonitor *DatapowerMonitorSettings `json:"datapowerMonitor,omitempty"`
 
 	// ODTracing set up tracing for Cloud Pak for Integration.
 	//
 	// Deprecated: accepted and ignored.
-	// The feature is gone from DataPower.
+	// DataPower no longer has this feature.
 	// +optional
 	ODTracing *v1beta3.ODTracing `json:"odTracing,omitempty"`
 }

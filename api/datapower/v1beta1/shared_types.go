@@ -12,17 +12,17 @@ import (
 
 // Resources of the DataPower container.
 type Resources struct {
-	// Limits are the most that the container may use.
+	// Limits are the maximum resources that the container may use.
 	// The CPU limit equals the request.
 	// +optional
 	Limits *v1beta2.ResourceLimits `json:"limits,omitempty"`
 
-	// Requests are what the container is sure to get.
+	// Requests are the resources that are reserved for the container.
 	// +optional
 	Requests *ResourceRequests `json:"requests,omitempty"`
 }
 
-// ResourceRequests are what the DataPower container is sure to get.
+// ResourceRequests are the resources that are reserved for the DataPower container.
 type ResourceRequests struct {
 	// CPU request and limit, in whole cores.
 	// +optional
@@ -35,19 +35,19 @@ type ResourceRequests struct {
 }
 
 // DatapowerMonitorSettings are the settings of the monitor Deployment of operator 1.0.
-// Those without a counterpart in DataPowerMonitor have no effect.
+// Settings that DataPowerMonitor does not have are ignored.
 type DatapowerMonitorSettings struct {
 	// Image of the monitor.
 	// No effect: the monitor is part of the operator.
 	// +optional
 	Image string `json:"image,omitempty"`
 
-	// LifecycleDebounceMs is how long the pods must be quiet before work starts, in milliseconds.
+	// LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
 	// Default: 10000.
 	// +optional
 	LifecycleDebounceMs *int32 `json:"lifecycleDebounceMs,omitempty"`
 
-	// PeeringRecoveryCheckIntervalMs is the wait between two looks at a peering that recovers, in milliseconds.
+	// PeeringRecoveryCheckIntervalMs is the wait between two inspections of a peering that recovers, in milliseconds.
 	// Default: 1000.
 	// +optional
 	PeeringRecoveryCheckIntervalMs *int32 `json:"peeringRecoveryCheckIntervalMs,omitempty"`
@@ -100,7 +100,7 @@ type DataPowerServiceStatus struct {
 	// +listType=atomic
 	Nodes []string `json:"nodes,omitempty"`
 
-	// Versions are the DataPower version in use and those that could be.
+	// Versions are the DataPower version in use and the available versions.
 	// +optional
 	Versions *v1beta2.Versions `json:"versions,omitempty"`
 }

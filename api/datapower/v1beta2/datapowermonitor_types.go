@@ -8,8 +8,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
-// DataPowerMonitor watches the pods of the DataPowerService of the same name and keeps their gateway peering free of peers that are gone.
-// The operator makes one with default settings for each DataPowerService that has none.
+// DataPowerMonitor watches the pods of the DataPowerService of the same name and removes stale peers from their gateway
+// peerings.
+// The operator creates a monitor with default settings for each DataPowerService that has none.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
@@ -55,14 +56,14 @@ type DataPowerMonitorList struct {
 
 // DataPowerMonitorSpec holds the settings of a DataPowerMonitor.
 type DataPowerMonitorSpec struct {
-	// LifecycleDebounceMs is how long the pods must be quiet before work starts, in milliseconds.
-	// Every pod event starts the wait anew.
+	// LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
+	// Every pod event restarts the wait.
 	// +optional
 	// +kubebuilder:default=10000
 	// +kubebuilder:validation:Minimum=1000
 	LifecycleDebounceMs *int32 `json:"lifecycleDebounceMs,omitempty"`
 
-	// MonitorGatewayPeering lets the operator reset the peering of gateways that hold connections to peers that are gone.
+	// MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
 	// Otherwise pod events are only logged.
 	// +optional
 	// +kubebuilder:default=false
@@ -111,8 +112,8 @@ type RestManagement struct {
 	Port *int32 `json:"port,omitempty"`
 
 	// TLS says which certificates of the gateways are trusted.
-	// Without it the operator accepts the certificate that a gateway shows first, and no other until the gateway's container restarts.
-	// With an empty one a certificate must be valid by the authorities of the operator's image.
+	// By default, the operator trusts a gateway's certificate on first use, and pins it until the container restarts.
+	// With an empty object, a CA in the operator's image must have signed the certificate.
 	// +optional
 	TLS *GatewayTLS `json:"tls,omitempty"`
 }
@@ -121,8 +122,9 @@ type RestManagement struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.secretName) || !has(self.insecureSkipVerify) || !self.insecureSkipVerify",fieldPath=".insecureSkipVerify",message="secretName and insecureSkipVerify exclude each other: remove insecureSkipVerify to verify the gateways",reason=FieldValueForbidden
 type GatewayTLS struct {
-	// SecretName is the name of a Secret of the same namespace: its key ca.crt holds the authorities that sign the gateways' certificates,
-	// its key tls.crt certificates of gateways that are trusted as they are, self-signed ones too.
+	// SecretName names a Secret in the same namespace.
+	// The key ca.crt holds the CAs that sign the gateways' certificates.
+	// The key tls.crt holds gateway certificates that are trusted directly, including self-signed ones.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -135,15 +137,16 @@ type GatewayTLS struct {
 	ServerName string `json:"serverName,omitempty"`
 
 	// InsecureSkipVerify trusts every certificate.
-	// Whoever can redirect the operator's connections learns the gateways' administrator password.
+	// An attacker who can redirect the operator's connections can then read the administrator password.
 	// +optional
 	InsecureSkipVerify *bool `json:"insecureSkipVerify,omitempty"`
 }
 
 // DataPowerMonitorStatus is the observed state of a DataPowerMonitor.
-// No field is required, so that it can be written by server-side apply in parts.
+// All fields are optional.
 type DataPowerMonitorStatus struct {
-	// ObservedGeneration is the generation of the spec that the status belongs to.
+	// ObservedGeneration is the generation of the spec that the status describes.
+	// It is -1 until the operator has seen the resource.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
@@ -151,13 +154,14 @@ type DataPowerMonitorStatus struct {
 	// +optional
 	Phase datapower.Phase `json:"phase,omitempty"`
 
-	// Conditions say what kubectl wait can wait for.
+	// Conditions describe the monitor and the health of the peerings.
+	// Reconciling is present while the operator works on a problem, and Stalled while it needs your action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// LastEvent is when the last pod event was seen (RFC 3339), empty when there is nothing to do.
+	// LastEvent is the time of the last pod event (RFC 3339). It is empty if there is nothing to do.
 	// +optional
 	LastEvent string `json:"lastEvent"`
 
@@ -169,7 +173,7 @@ type DataPowerMonitorStatus struct {
 	// +optional
 	WorkInProgress bool `json:"workInProgress"`
 
-	// LastWork is the last work that followed pod events.
+	// LastWork is the result of the last inspection and repair after pod events.
 	// +optional
 	LastWork *MonitorWork `json:"lastWork,omitempty"`
 
@@ -195,7 +199,7 @@ type MonitoredGateway struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
-	// Message says more about the reason, and what to do.
+	// Message explains the reason, and says what to do.
 	// +optional
 	Message string `json:"message,omitempty"`
 
@@ -221,12 +225,12 @@ type MonitoredPeering struct {
 	// +optional
 	Primary bool `json:"primary,omitempty"`
 
-	// StalePeers are addresses of deleted gateways that it still lists.
+	// StalePeers are the addresses of deleted gateways that this gateway still lists.
 	// +optional
 	// +listType=atomic
 	StalePeers []string `json:"stalePeers,omitempty"`
 
-	// DisconnectedPeers are addresses of running gateways that it has no connection to.
+	// DisconnectedPeers are the addresses of running gateways that this gateway is not connected to.
 	// +optional
 	// +listType=atomic
 	DisconnectedPeers []string `json:"disconnectedPeers,omitempty"`
@@ -236,27 +240,27 @@ type MonitoredPeering struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
-	// Message says more about the reason, and what to do.
+	// Message explains the reason, and says what to do.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
 
 // MonitorWork is what the operator did after the last pod events.
 type MonitorWork struct {
-	// Started is when it began.
+	// Started is when the inspection began.
 	// +optional
 	Started metav1.Time `json:"started,omitzero"`
 
-	// Completed is when it ended.
+	// Completed is when the inspection and the repair ended.
 	// +optional
 	Completed metav1.Time `json:"completed,omitzero"`
 
-	// Result is Clean (no stale peers), Healed (stale peers were found and are gone), Waiting (something is missing that comes by itself),
+	// Result is Clean (no stale peers), Healed (stale peers were removed), Waiting (the operator will try again),
 	// Failed, or NotMonitored (monitorGatewayPeering is off).
 	// +optional
 	Result string `json:"result,omitempty"`
 
-	// StalePeersFound counts the stale peers that were found, an address once for each pod and peering that lists it.
+	// StalePeersFound is the number of stale peers. An address counts once for each pod and peering that lists it.
 	// +optional
 	StalePeersFound int32 `json:"stalePeersFound"`
 

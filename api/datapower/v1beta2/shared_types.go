@@ -11,7 +11,7 @@ import (
 )
 
 // License accepts a licence.
-// Which one follows from version and use: the identifier came with v1beta3.
+// The version and the use determine the licence. Only v1beta3 names its identifier.
 type License struct {
 	// Accept must be true.
 	// +required
@@ -62,24 +62,24 @@ type DPApp struct {
 
 // Resources of the DataPower container.
 type Resources struct {
-	// Limits are the most that the container may use.
+	// Limits are the maximum resources that the container may use.
 	// The CPU limit equals the request.
 	// +optional
 	Limits *ResourceLimits `json:"limits,omitempty"`
 
-	// Requests are what the container is sure to get.
+	// Requests are the resources that are reserved for the container.
 	// +optional
 	Requests *ResourceRequests `json:"requests,omitempty"`
 }
 
-// ResourceLimits are the most that the DataPower container may use.
+// ResourceLimits are the maximum resources that the DataPower container may use.
 type ResourceLimits struct {
 	// Memory, for example 8Gi.
 	// +optional
 	Memory string `json:"memory,omitempty"`
 }
 
-// ResourceRequests are what the DataPower container is sure to get.
+// ResourceRequests are the resources that are reserved for the DataPower container.
 type ResourceRequests struct {
 	// CPU request and limit.
 	// +optional
@@ -117,12 +117,12 @@ type DataPowerServiceStatus struct {
 	// +listType=atomic
 	Nodes []string `json:"nodes,omitempty"`
 
-	// Versions are the DataPower version in use and those that could be.
+	// Versions are the DataPower version in use and the available versions.
 	// +optional
 	Versions *Versions `json:"versions,omitempty"`
 }
 
-// Versions are the DataPower version in use and those that could be.
+// Versions are the DataPower version in use and the available versions.
 type Versions struct {
 	// Reconciled is the exact version in use.
 	// +optional

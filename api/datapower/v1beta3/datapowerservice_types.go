@@ -18,17 +18,18 @@ import (
 // +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.1.0"
 // +kubebuilder:printcolumn:name=Phase,type=string,JSONPath=`.status.phase`,description="Pending, Running or Failed"
 // +kubebuilder:printcolumn:name=Ready,type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`,description="Whether all wanted pods are ready"
-// +kubebuilder:printcolumn:name=Summary,type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`,description="How many pods are ready, and the first reason why the service is not as its spec asks"
+// +kubebuilder:printcolumn:name=Summary,type=string,JSONPath=`.status.summary`,description="The cause of the first problem, or the number of ready pods"
 // +kubebuilder:printcolumn:name=Version,type=string,JSONPath=`.status.versions.reconciled`,description="DataPower version in use"
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.size() <= 52",message="metadata.name must have at most 52 characters, because names of pods and labels are built from it: choose a shorter name"
-// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')",message="metadata.name must start with a letter and contain only lower-case letters, digits and '-', because a Service is named after it: choose another name"
+// +kubebuilder:printcolumn:name=Rollout,type=string,JSONPath=`.status.rolloutState`,description="The state of the rollout"
+// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.size() <= 52",message="metadata.name must have at most 52 characters, because names of pods and labels are built from it: choose a shorter name",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')",message="metadata.name must start with a letter and contain only lower-case letters, digits and '-', because a Service is named after it: choose another name",reason=FieldValueForbidden
 type DataPowerService struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitzero"`
 
-	// Spec is the wanted state.
+	// Spec is the desired state.
 	// +required
 	Spec DataPowerServiceSpec `json:"spec"`
 
@@ -61,32 +62,33 @@ type DataPowerServiceList struct {
 // CryptoModeFIPS is the value of spec.cryptoMode for FIPS 140-3 level 1.
 const CryptoModeFIPS = "fips-140-3-l1"
 
-// DataPowerServiceSpec is the wanted state of a DataPowerService.
-// A default that the API server does not set stands in the values of the operator's Helm chart.
-// "Since" names the release of IBM's operator that brought a field.
+// DataPowerServiceSpec is the desired state of a DataPowerService.
+// The defaults come from the CRD and from the operator's chart values.
+// "Since" names the release of IBM's operator that introduced a field.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.storage) || self.storage.all(s, s.type != 'persistent' || (has(oldSelf.storage) && oldSelf.storage.exists(o, o.type == 'persistent' && o.path == s.path)))",fieldPath=".storage",message="persistent storage must not be added to an existing service: undo the edit; docs/guides/persistence.md shows how to change storage and keep the data",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.storage) || oldSelf.storage.all(o, o.type != 'persistent' || (has(self.storage) && self.storage.exists(s, s.type == 'persistent' && s.path == o.path)))",fieldPath=".storage",message="persistent storage must not be removed from an existing service: undo the edit; docs/guides/persistence.md shows how to change storage and keep the data",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule="(has(self.podManagementPolicy) ? self.podManagementPolicy : 'Parallel') == (has(oldSelf.podManagementPolicy) ? oldSelf.podManagementPolicy : 'Parallel')",fieldPath=".podManagementPolicy",message="podManagementPolicy must not change, a StatefulSet keeps it for life: keep the previous value",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule="(has(self.podManagementPolicy) ? self.podManagementPolicy : 'Parallel') == (has(oldSelf.podManagementPolicy) ? oldSelf.podManagementPolicy : 'Parallel')",fieldPath=".podManagementPolicy",message="podManagementPolicy must not change, because it is immutable in a StatefulSet: keep the previous value",reason=FieldValueForbidden
 type DataPowerServiceSpec struct {
 	// License accepts the licence and names it.
 	// +required
 	License License `json:"license"`
 
-	// Version of DataPower: an exact version such as 10.6.0.1, or a channel such as 10.6-lts, which means its newest version that the operator knows.
-	// An update of the operator can therefore move a channel.
+	// Version is an exact DataPower version such as 10.6.0.1, or a channel such as 10.6-lts.
+	// A channel means the newest version of that channel that the operator knows.
+	// An update of the operator can therefore update the gateways.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	Version string `json:"version"`
 
 	// Replicas is the number of gateway pods.
-	// With podAutoScaling.method HPA the autoscaler decides.
+	// It has no effect if podAutoScaling.method is HPA.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// Image is used in place of the image that version and license.use select.
+	// Image replaces the image that version and license.use select.
 	// The version must still be set to the DataPower version in the image.
 	// Default: none.
 	// +optional
@@ -108,7 +110,7 @@ type DataPowerServiceSpec struct {
 
 	// Users of the gateways.
 	// Default, also for an empty list: the privileged user admin, whose password is in the Secret admin-credentials.
-	// Merged by name: two users of one name would overwrite each other.
+	// Each name must be unique.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -116,8 +118,8 @@ type DataPowerServiceSpec struct {
 	Users []User `json:"users,omitempty"`
 
 	// Domains of the gateways and their configuration.
-	// Merged by name: a domain exists once.
-	// Default: none beside the domain "default", which every gateway has.
+	// Each name must be unique.
+	// Default: only the domain "default", which every gateway has.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -135,24 +137,26 @@ type DataPowerServiceSpec struct {
 	Peering []Peering `json:"peering,omitempty"`
 
 	// Env adds environment variables to the DataPower container.
-	// Of several entries with one name the last one counts; published resources do that, so the list is replaced whole and not merged by name.
+	// If several entries have the same name, the last one is used.
+	// Server-side apply replaces the whole list.
 	// +optional
 	// +listType=atomic
 	Env []corev1.EnvVar `json:"env,omitempty"`
 
-	// InitCmds are shell commands that run, in this order, after the operator's own preparation and before DataPower starts.
+	// InitCmds are shell commands that run, in this order, after the operator's start script and before DataPower
+	// starts.
 	// +optional
 	// +listType=atomic
 	InitCmds []string `json:"initCmds,omitempty"`
 
 	// ExtraExe names ConfigMaps whose keys become executable files in /usr/local/extra.
-	// Later ones win.
-	// A change of their content rolls the pods.
+	// If several ConfigMaps have the same key, the last one is used.
+	// A change of their content starts a rollout.
 	// +optional
 	// +listType=atomic
 	ExtraExe []string `json:"extraExe,omitempty"`
 
-	// Debug makes the preparation before DataPower's start print what it does.
+	// Debug makes the operator's start script log each step.
 	// Default: false.
 	// +optional
 	Debug *bool `json:"debug,omitempty"`
@@ -163,7 +167,7 @@ type DataPowerServiceSpec struct {
 
 	// LivenessProbe of the DataPower container.
 	// Default: HTTP GET of / on port 7879 every 5 seconds, after 5 seconds.
-	// Fields that are absent keep their defaults; the handler does when no handler is named.
+	// Fields that you omit keep their defaults, and so does the handler.
 	// +optional
 	LivenessProbe *corev1.Probe `json:"livenessProbe,omitempty"`
 
@@ -177,7 +181,8 @@ type DataPowerServiceSpec struct {
 	// +optional
 	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
 
-	// ReadinessTimeoutSeconds is how long a running gateway may be not ready, at its start or later, until it is replaced.
+	// ReadinessTimeoutSeconds is how long a running gateway may be not ready before the operator replaces its pod.
+	// The limit also applies while the gateway starts.
 	// Default: no limit.
 	// Since 1.6.5.
 	// +optional
@@ -185,8 +190,8 @@ type DataPowerServiceSpec struct {
 	ReadinessTimeoutSeconds *int64 `json:"readinessTimeoutSeconds,omitempty"`
 
 	// Affinity of the pods.
-	// Default: nodes with an architecture that DataPower runs on, and rather not two pods of one service on one node.
-	// A value replaces the default whole.
+	// Default: the pods need a node with an architecture that DataPower supports, and prefer different nodes.
+	// A value replaces the whole default.
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
@@ -204,7 +209,7 @@ type DataPowerServiceSpec struct {
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
 	// Storage of the pods.
-	// Merged by path: one directory has one volume.
+	// Each path must be unique.
 	// Persistent entries cannot be added or removed later, and only their size and deleteClaim can change.
 	// +optional
 	// +listType=map
@@ -220,22 +225,22 @@ type DataPowerServiceSpec struct {
 
 	// ServiceAccountName of the pods.
 	// The named ServiceAccount must exist and hold the pull Secrets it needs.
-	// Default: a ServiceAccount that the operator makes.
+	// Default: a ServiceAccount that the operator creates.
 	// +optional
 	ServiceAccountName string `json:"serviceAccountName,omitempty"`
 
 	// Annotations of the pods.
-	// They win over the operator's own, for example prometheus.io/scrape "true".
+	// They override the operator's annotations, for example prometheus.io/scrape.
 	// +optional
 	Annotations PodAnnotations `json:"annotations,omitempty"`
 
 	// Labels of the pods.
-	// They win over the operator's own, except datapower.ibm.com/service, which selects the pods.
+	// They override the operator's labels, except datapower.ibm.com/service, which selects the pods.
 	// +optional
 	Labels PodLabels `json:"labels,omitempty"`
 
 	// Lifecycle hooks of the DataPower container.
-	// Default: a preStop that waits for 20 seconds, in which clients and peerings go over to other gateways.
+	// Default: a preStop hook that waits for 20 seconds, so that clients and peerings can move to other gateways.
 	// Since 1.3.
 	// +optional
 	Lifecycle *corev1.Lifecycle `json:"lifecycle,omitempty"`
@@ -255,13 +260,13 @@ type DataPowerServiceSpec struct {
 
 	// RunAsRoot runs DataPower as root.
 	// Default: false.
-	// On OpenShift that needs the security context constraints datapower-root.
+	// On OpenShift, this needs the SCC datapower-root.
 	// Since 1.4.
 	// +optional
 	RunAsRoot *bool `json:"runAsRoot,omitempty"`
 
 	// HostAliases become entries of the pods' hosts files, which DataPower reads.
-	// Merged by ip, as in a pod: one address, one entry with all its names.
+	// Each IP address must be unique.
 	// Since 1.6.5.
 	// +optional
 	// +listType=map
@@ -269,13 +274,13 @@ type DataPowerServiceSpec struct {
 	// +kubebuilder:validation:MaxItems=256
 	HostAliases []corev1.HostAlias `json:"hostAliases,omitempty"`
 
-	// Expose makes a Service for ports of the gateways, and an Ingress for those with a host name.
-	// Default: none, and only the gateways themselves reach each other, through a headless Service.
+	// Expose creates a Service for ports of the gateways, and an Ingress for each port that has a host name.
+	// Default: only a headless Service, through which the gateways reach each other.
 	// +optional
 	Expose *Expose `json:"expose,omitempty"`
 
-	// CreateServiceBinding said when the IBM operator made a DataPowerServiceBinding, from which other operators learn of a service.
-	// Accepted and ignored: this operator makes none.
+	// CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+	// This operator accepts the field and ignores it.
 	// Since 1.6.
 	// +optional
 	// +kubebuilder:validation:Enum=automatic;always;never
@@ -294,7 +299,7 @@ type DataPowerServiceSpec struct {
 	RolloutGate *RolloutGate `json:"rolloutGate,omitempty"`
 
 	// CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS 140-3 level 1.
-	// The condition Warning names gateways that are not in the latter mode.
+	// With fips-140-3-l1, the condition Warning names the gateways that run in another mode.
 	// Default: DataPower's own.
 	// Since 1.13.
 	// +optional
@@ -314,27 +319,27 @@ type DataPowerServiceSpec struct {
 	// ODTracing set up tracing for Cloud Pak for Integration.
 	//
 	// Deprecated: accepted and ignored.
-	// The feature is gone from DataPower.
+	// DataPower no longer has this feature.
 	// +optional
 	ODTracing *ODTracing `json:"odTracing,omitempty"`
 
 	// JaegerTracing set up a Jaeger agent.
 	//
 	// Deprecated: accepted and ignored.
-	// The feature is gone from DataPower.
+	// DataPower no longer has this feature.
 	// +optional
 	JaegerTracing *JaegerTracing `json:"jaegerTracing,omitempty"`
 }
 
 // License accepts and names a licence.
 type License struct {
-	// Accept must be true: it accepts the licence that the field license names.
+	// Accept must be true. It accepts the licence that the field license names.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self",message="license.accept must be true: accept the licence named in license.license to run DataPower"
 	Accept bool `json:"accept"`
 
 	// License is the identifier of the licence, for example L-EYGU-PVGRBC.
-	// It belongs to version and use.
+	// The licence must match the version and the use.
 	// +required
 	// +kubebuilder:validation:Pattern=`^L-[A-Z0-9]{4}-[A-Z0-9]{6}$`
 	License string `json:"license"`

@@ -7,22 +7,24 @@ package v1beta3
 // +kubebuilder:validation:XValidation:rule="self.accessLevel != 'group-defined' || (has(self.group) && self.group.size() > 0)",fieldPath=".group",message="group is required when accessLevel is group-defined: name a user group of the default domain",reason=FieldValueRequired
 type User struct {
 	// Name of the user.
-	// It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-	// That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+	// It must not contain control characters, double quotes or backslashes.
+	// DataPower's convention for names is letters, digits, '_', '-' and '.'.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`!self.matches(r'[\p{Cc}"\\]')`,message="name must not contain control characters, double quotes or backslashes: use letters, digits, '_', '-' and '.'"
 	Name string `json:"name"`
 
-	// PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-	// A change of the Secret rolls the pods.
-	// The operator's own calls to the gateways need the clear-text form.
+	// PasswordSecret names the Secret with the password.
+	// The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+	// The hash is preferred. The optional keys salt and method say how clear text is hashed.
+	// A change of the Secret starts a rollout.
+	// The operator needs a clear-text password to log in to the gateways.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	PasswordSecret string `json:"passwordSecret"`
 
-	// AccessLevel is privileged for all permissions, or group-defined for those of group.
+	// AccessLevel is privileged for all permissions, or group-defined for the permissions of the user's group.
 	// +required
 	AccessLevel AccessLevel `json:"accessLevel"`
 
@@ -57,7 +59,7 @@ type Domain struct {
 	Name string `json:"name"`
 
 	// Certs are certificates and keys for the domain.
-	// Replaced whole: several entries may name one Secret.
+	// Several entries may name the same Secret. Server-side apply replaces the whole list.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -76,7 +78,7 @@ type Domain struct {
 	PassphraseSecret string `json:"passphraseSecret,omitempty"`
 
 	// PasswordMap holds password aliases, through which the configuration refers to passwords.
-	// Merged by alias: an alias has one password.
+	// Each alias must be unique.
 	// Since 1.6.7.
 	// +optional
 	// +listType=map
@@ -108,7 +110,7 @@ type Cert struct {
 
 	// Secret names the Secret.
 	// Every key becomes a file.
-	// A change of the Secret rolls the pods.
+	// A change of the Secret starts a rollout.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	Secret string `json:"secret"`
@@ -135,15 +137,16 @@ const (
 // DPApp is the configuration and the files of a domain.
 type DPApp struct {
 	// Config names ConfigMaps with .cfg files, which are read in this order.
-	// A change of their content rolls the pods.
+	// A change of their content starts a rollout.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:items:MinLength=1
 	Config []string `json:"config,omitempty"`
 
-	// Local names ConfigMaps whose keys are tar, tar.gz or ZIP archives, which are unpacked into local:///, or plain files.
-	// Where files clash the last one wins.
-	// A change of their content rolls the pods.
+	// Local names ConfigMaps with files for local:///.
+	// Keys that are tar, tar.gz or ZIP archives are unpacked.
+	// If several files have the same path, the last one is used.
+	// A change of their content starts a rollout.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:items:MinLength=1
@@ -159,7 +162,7 @@ type DomainSettings struct {
 
 // Passphrase is a passphrase: the user's own or a generated one.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.secret) && self.secret.size() > 0) != (has(self.generate) && self.generate)",message="set exactly one of secret and 'generate: true' for the passphrase"
+// +kubebuilder:validation:XValidation:rule="(has(self.secret) && self.secret.size() > 0) != (has(self.generate) && self.generate)",message="set exactly one of secret and 'generate: true' for the passphrase",reason=FieldValueForbidden
 type Passphrase struct {
 	// Generate makes the operator create a Secret with a random passphrase.
 	// Default: false.
@@ -175,7 +178,7 @@ type Passphrase struct {
 
 // PasswordMapEntry is a password alias: the user's own password or a generated one.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.secret) && self.secret.size() > 0) != (has(self.generate) && self.generate)",message="set exactly one of secret and 'generate: true' for the password alias"
+// +kubebuilder:validation:XValidation:rule="(has(self.secret) && self.secret.size() > 0) != (has(self.generate) && self.generate)",message="set exactly one of secret and 'generate: true' for the password alias",reason=FieldValueForbidden
 type PasswordMapEntry struct {
 	// Alias is the name by which the configuration refers to the password.
 	// It must not contain control characters, double quotes or backslashes.

@@ -4,7 +4,7 @@ package v1beta3
 
 import corev1 "k8s.io/api/core/v1"
 
-// Expose describes the Service through which others reach the gateways.
+// Expose describes the Service through which clients reach the gateways.
 // The Service has the name of the DataPowerService.
 type Expose struct {
 	// Type of the Service.
@@ -18,14 +18,14 @@ type Expose struct {
 	Annotations map[string]string `json:"annotations,omitempty"`
 
 	// Ports of the Service.
-	// The configuration of the gateways must open them.
-	// Merged by name.
+	// The configuration of the gateways must listen on their target ports.
+	// Each name must be unique.
 	// +required
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=50
-	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, b.port == a.port))",message="ports must not contain a port twice: choose another port, and name the gateway's in targetPort"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, b.port == a.port))",message="ports must not contain a port twice: choose another port, and name the gateway's in targetPort",reason=FieldValueForbidden
 	Ports []ExposedPort `json:"ports"`
 }
 
@@ -51,7 +51,7 @@ type ExposedPort struct {
 	TargetPort *int32 `json:"targetPort,omitempty"`
 
 	// Ingress publishes the port under a host name.
-	// OpenShift makes a Route of it.
+	// OpenShift creates a Route for the Ingress.
 	// Default: none.
 	// +optional
 	Ingress *ExposedIngress `json:"ingress,omitempty"`
@@ -66,17 +66,17 @@ type ExposedIngress struct {
 	// +kubebuilder:validation:Pattern=`^(\*\.)?[-a-z0-9.]+$`
 	Host string `json:"host"`
 
-	// TLSSecret names a Secret of type kubernetes.io/tls with the certificate that the ingress controller shows.
-	// Default: none, and the annotations decide about TLS.
+	// TLSSecret names a Secret of type kubernetes.io/tls with the certificate that the ingress controller presents.
+	// Default: none. The annotations then determine how TLS is handled.
 	// +optional
 	TLSSecret string `json:"tlsSecret,omitempty"`
 
 	// ClassName names the IngressClass.
-	// Default: that of the cluster.
+	// Default: the cluster's default IngressClass.
 	// +optional
 	ClassName string `json:"className,omitempty"`
 
-	// Annotations of the Ingress, for example for what the ingress controller does with TLS.
+	// Annotations of the Ingress, for example the TLS settings of the ingress controller.
 	// OpenShift copies them to the Route.
 	// +optional
 	Annotations map[string]string `json:"annotations,omitempty"`

@@ -11,7 +11,7 @@ type RolloutGate struct {
 	// +kubebuilder:validation:Maximum=3600
 	TimeoutSeconds *int32 `json:"timeoutSeconds,omitempty"`
 
-	// Ignore selects objects whose state never stops a rollout.
+	// Ignore selects the objects that the rollout gate does not check.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

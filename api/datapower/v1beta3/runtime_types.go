@@ -13,7 +13,7 @@ type PodLabels map[string]string
 
 // PodAnnotations are annotations for the gateway pods.
 // +kubebuilder:validation:MaxProperties=1000
-// +kubebuilder:validation:XValidation:rule="self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))",message="annotations must not set keys of the form datapower.ibm.com/*.reconciled: the operator keeps content hashes there; use a key of your own to roll the pods",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule="self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))",message="annotations must not set keys of the form datapower.ibm.com/*.reconciled: the operator keeps content hashes there; use a key of your own to start a rollout",reason=FieldValueForbidden
 type PodAnnotations map[string]string
 
 // PodManagementPolicy is the order in which the StatefulSet starts and stops pods.
@@ -28,19 +28,19 @@ const (
 
 // Resources of the DataPower container.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.requests) || !has(self.requests.cpu) || !has(self.limits) || !has(self.limits.cpu) || !isQuantity(string(self.requests.cpu)) || !isQuantity(string(self.limits.cpu)) || quantity(string(self.requests.cpu)).compareTo(quantity(string(self.limits.cpu))) <= 0",fieldPath=".requests.cpu",message="requests.cpu must not exceed limits.cpu: lower the request or raise the limit"
-// +kubebuilder:validation:XValidation:rule="!has(self.requests) || !has(self.requests.memory) || !has(self.limits) || !has(self.limits.memory) || !isQuantity(string(self.requests.memory)) || !isQuantity(string(self.limits.memory)) || quantity(string(self.requests.memory)).compareTo(quantity(string(self.limits.memory))) <= 0",fieldPath=".requests.memory",message="requests.memory must not exceed limits.memory: lower the request or raise the limit"
+// +kubebuilder:validation:XValidation:rule="!has(self.requests) || !has(self.requests.cpu) || !has(self.limits) || !has(self.limits.cpu) || !isQuantity(string(self.requests.cpu)) || !isQuantity(string(self.limits.cpu)) || quantity(string(self.requests.cpu)).compareTo(quantity(string(self.limits.cpu))) <= 0",fieldPath=".requests.cpu",message="requests.cpu must not exceed limits.cpu: lower the request or raise the limit",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule="!has(self.requests) || !has(self.requests.memory) || !has(self.limits) || !has(self.limits.memory) || !isQuantity(string(self.requests.memory)) || !isQuantity(string(self.limits.memory)) || quantity(string(self.requests.memory)).compareTo(quantity(string(self.limits.memory))) <= 0",fieldPath=".requests.memory",message="requests.memory must not exceed limits.memory: lower the request or raise the limit",reason=FieldValueForbidden
 type Resources struct {
-	// Limits are the most that the container may use.
+	// Limits are the maximum resources that the container may use.
 	// +optional
 	Limits *ResourceLimits `json:"limits,omitempty"`
 
-	// Requests are what the container is sure to get.
+	// Requests are the resources that are reserved for the container.
 	// +optional
 	Requests *ResourceRequests `json:"requests,omitempty"`
 }
 
-// ResourceLimits are the most that the DataPower container may use.
+// ResourceLimits are the maximum resources that the DataPower container may use.
 type ResourceLimits struct {
 	// CPU, at least 500m.
 	// Default: the CPU request.
@@ -56,10 +56,10 @@ type ResourceLimits struct {
 	Memory *resource.Quantity `json:"memory,omitempty"`
 }
 
-// ResourceRequests are what the DataPower container is sure to get.
+// ResourceRequests are the resources that are reserved for the DataPower container.
 type ResourceRequests struct {
 	// CPU, at least 100m.
-	// Default: 4 with license.use production, else 1, or the CPU limit when that is less.
+	// Default: 4 if license.use is production, and 1 otherwise. The default never exceeds the CPU limit.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!isQuantity(string(self)) || quantity(string(self)).compareTo(quantity('100m')) >= 0",message="requests.cpu must be at least 100m: raise it"
 	CPU *resource.Quantity `json:"cpu,omitempty"`
@@ -79,16 +79,16 @@ type HealthCheck struct {
 	// +kubebuilder:validation:Enum=debug;info;warn;error;dpanic;panic;fatal
 	LogLevel string `json:"logLevel,omitempty"`
 
-	// Probe is the listener that answers probes.
+	// Probe is the listener that responds to probes.
 	// +optional
 	Probe *HealthCheckProbe `json:"probe,omitempty"`
 
-	// Watchdog restarts a container that does not answer its own health check.
+	// Watchdog restarts a container whose health check does not respond.
 	// +optional
 	Watchdog *Watchdog `json:"watchdog,omitempty"`
 }
 
-// HealthCheckProbe is the listener that answers probes.
+// HealthCheckProbe is the listener that responds to probes.
 type HealthCheckProbe struct {
 	// Port on which the health check listens.
 	// Default: 7879.
@@ -98,21 +98,21 @@ type HealthCheckProbe struct {
 	Port *int32 `json:"port,omitempty"`
 }
 
-// Watchdog restarts a container that does not answer its own health check.
+// Watchdog restarts a container whose health check does not respond.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.softTimeoutSeconds) || !has(self.hardTimeoutSeconds) || self.softTimeoutSeconds < self.hardTimeoutSeconds",fieldPath=".softTimeoutSeconds",message="softTimeoutSeconds must be less than hardTimeoutSeconds: warnings come before the restart"
+// +kubebuilder:validation:XValidation:rule="!has(self.softTimeoutSeconds) || !has(self.hardTimeoutSeconds) || self.softTimeoutSeconds < self.hardTimeoutSeconds",fieldPath=".softTimeoutSeconds",message="softTimeoutSeconds must be less than hardTimeoutSeconds: warnings come before the restart",reason=FieldValueForbidden
 type Watchdog struct {
 	// Enabled switches the watchdog on.
 	// +required
 	Enabled bool `json:"enabled"`
 
-	// HardTimeoutSeconds restarts the container after so many seconds without an answer.
+	// HardTimeoutSeconds is how long the health check may fail to respond before the container restarts.
 	// Default: 80.
 	// +optional
 	// +kubebuilder:validation:Minimum=20
 	HardTimeoutSeconds *int64 `json:"hardTimeoutSeconds,omitempty"`
 
-	// SoftTimeoutSeconds logs warnings after so many seconds without an answer.
+	// SoftTimeoutSeconds is how long the health check may fail to respond before warnings are logged.
 	// Default: 60.
 	// +optional
 	// +kubebuilder:validation:Minimum=20
@@ -125,7 +125,7 @@ type Watchdog struct {
 // +kubebuilder:validation:XValidation:rule="self.type != 'persistent' || oldSelf.type != 'persistent' || (has(self.class) == has(oldSelf.class) && (!has(self.class) || self.class == oldSelf.class))",fieldPath=".class",message="class of persistent storage must not change: undo the edit; docs/guides/persistence.md shows how to change storage and keep the data",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule="self.type != 'persistent' || oldSelf.type != 'persistent' || (has(self.selector) == has(oldSelf.selector) && (!has(self.selector) || self.selector == oldSelf.selector))",fieldPath=".selector",message="selector of persistent storage must not change: undo the edit; docs/guides/persistence.md shows how to change storage and keep the data",reason=FieldValueForbidden
 type Storage struct {
-	// Type is ephemeral for a directory that lives as long as its pod, or persistent for a claim per pod.
+	// Type is ephemeral for a directory that lives as long as its pod, or persistent for one PVC for each pod.
 	// +required
 	Type StorageType `json:"type"`
 
@@ -134,17 +134,17 @@ type Storage struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self == '' || self.startsWith('/')",message="path must be absolute: begin it with /"
-	// +kubebuilder:validation:XValidation:rule="!self.contains(':')",message="path must not contain ':', Kubernetes refuses such a mount: choose another directory"
+	// +kubebuilder:validation:XValidation:rule="!self.contains(':')",message="path must not contain ':', because Kubernetes refuses such a mount: choose another directory"
 	Path string `json:"path"`
 
 	// Size of the volume.
-	// Required for persistent storage; a limit for ephemeral storage.
+	// Persistent storage requires a size. For ephemeral storage, the size is a limit.
 	// Raising it expands the PVCs, if their StorageClass allows that.
 	// +optional
 	Size *resource.Quantity `json:"size,omitempty"`
 
 	// Class of persistent storage: the name of a StorageClass.
-	// Default: that of the cluster.
+	// Default: the cluster's default StorageClass.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Class string `json:"class,omitempty"`
@@ -153,8 +153,8 @@ type Storage struct {
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 
-	// DeleteClaim deletes the claims of this persistent storage with the service.
-	// It may change at any time; hibernating and stopping the service delete no claim.
+	// DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+	// You can change it at any time. Hibernating or stopping the service never deletes a PVC.
 	// Default: false.
 	// +optional
 	DeleteClaim *bool `json:"deleteClaim,omitempty"`
@@ -200,7 +200,7 @@ type PodAutoScaling struct {
 
 // HPA holds the settings of horizontal autoscaling.
 //
-// +kubebuilder:validation:XValidation:rule="self.maxReplicas > self.minReplicas",fieldPath=".maxReplicas",message="maxReplicas must be greater than minReplicas: raise maxReplicas or lower minReplicas"
+// +kubebuilder:validation:XValidation:rule="self.maxReplicas > self.minReplicas",fieldPath=".maxReplicas",message="maxReplicas must be greater than minReplicas: raise maxReplicas or lower minReplicas",reason=FieldValueForbidden
 type HPA struct {
 	// MaxReplicas is the largest number of pods.
 	// It must be greater than minReplicas.
@@ -214,14 +214,14 @@ type HPA struct {
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
 
 	// TargetCPUUtilizationPercentage is the CPU use to aim for, in percent of the request.
-	// 0 leaves CPU out of account.
+	// With 0, the autoscaler ignores CPU.
 	// Default: 80 when neither target is given, else 0.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	TargetCPUUtilizationPercentage *int32 `json:"targetCPUUtilizationPercentage,omitempty"`
 
 	// TargetMemoryUtilizationPercentage is the memory use to aim for, in percent of the request.
-	// 0 leaves memory out of account.
+	// With 0, the autoscaler ignores memory.
 	// Default: 0.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -254,7 +254,7 @@ type UpdateStrategy struct {
 	// +kubebuilder:validation:Enum=manual;automatic
 	Mode string `json:"mode"`
 
-	// Partition is the ordinal from which on pods are updated.
+	// Partition is the lowest ordinal of the pods that are updated.
 	// Required when mode is manual.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -270,7 +270,7 @@ type UpdateStrategy struct {
 // RBM sets up role-based management.
 type RBM struct {
 	// PasswordHashAlgorithm hashes the passwords of users.
-	// The method that a user's Secret names goes before.
+	// The key method in a user's Secret takes precedence.
 	// Default: md5, or sha256 with cryptoMode fips-140-3-l1.
 	// +optional
 	// +kubebuilder:validation:Enum=md5;sha256
@@ -310,7 +310,7 @@ type SNMPExporter struct {
 	Enabled bool `json:"enabled"`
 
 	// Port of the exporter.
-	// Gateway images of 2018 use the default port themselves. Name another one for them.
+	// Gateway images of 2018 need another port, because they use the default port themselves.
 	// Default: 63512.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

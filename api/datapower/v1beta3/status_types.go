@@ -9,10 +9,11 @@ import (
 )
 
 // DataPowerServiceStatus is the observed state of a DataPowerService.
-// No field is required: the status is written as far as it is known.
-// IBM's definitions require some fields, so versions, channels and licences are written also when they are empty.
+// All fields are optional.
+// IBM's CRDs require some fields, so versions, channels and licences are written also when they are empty.
 type DataPowerServiceStatus struct {
-	// ObservedGeneration is the generation of the spec that the status belongs to.
+	// ObservedGeneration is the generation of the spec that the status describes.
+	// It is -1 until the operator has seen the resource.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
@@ -20,7 +21,19 @@ type DataPowerServiceStatus struct {
 	// +optional
 	Phase datapower.Phase `json:"phase,omitempty"`
 
-	// Conditions are Ready, Pending, Error and Warning, and those of the Helm release: Initialized, Deployed, ReleaseFailed and Irreconcilable.
+	// Summary is the cause of the first problem, or the number of ready pods if there is no problem.
+	// It is shortened for kubectl get. The conditions have the complete text.
+	// +optional
+	Summary string `json:"summary,omitempty"`
+
+	// RolloutState is Stable, Verifying, Progressing, Paused, Rejected, Blocked, Stalled or Hibernating.
+	// In the states Rejected, Blocked and Stalled, the rollout needs your action.
+	// +optional
+	RolloutState string `json:"rolloutState,omitempty"`
+
+	// Conditions describe the gateways (Ready, Pending, Error, Warning) and the Helm release (Initialized, Deployed,
+	// ReleaseFailed, Irreconcilable).
+	// Reconciling is present while the operator works on the spec, and Stalled while it needs your action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -40,7 +53,7 @@ type DataPowerServiceStatus struct {
 	// +optional
 	CustomImages *bool `json:"customImages,omitempty"`
 
-	// Versions are the DataPower version in use and those that could be.
+	// Versions are the DataPower version in use and the available versions.
 	// +optional
 	Versions *Versions `json:"versions,omitempty"`
 
@@ -56,7 +69,7 @@ type DataPowerServiceStatus struct {
 	// +listMapKey=name
 	MgmtPorts []MgmtPort `json:"mgmtPorts,omitempty"`
 
-	// Firmware is what the gateways say about their firmware.
+	// Firmware is the firmware that the gateways report.
 	// Since 1.8.
 	// +optional
 	// +listType=atomic
@@ -68,19 +81,19 @@ type DataPowerServiceStatus struct {
 	// +listType=atomic
 	Generated []Generated `json:"generated,omitempty"`
 
-	// RolloutHistory names the DataPowerRollouts, which exist for changes while peering is monitored.
+	// RolloutHistory names the DataPowerRollouts, which exist while peering is monitored or spec.rolloutGate is set.
 	// Since 1.6.
 	// +optional
 	RolloutHistory *RolloutHistory `json:"rolloutHistory,omitempty"`
 
-	// DeployedRelease is the Helm release that is in place.
+	// DeployedRelease is the Helm release that is deployed.
 	// +optional
 	DeployedRelease *DeployedRelease `json:"deployedRelease,omitempty"`
 }
 
-// Versions are the DataPower version in use and those that could be.
+// Versions are the DataPower version in use and the available versions.
 type Versions struct {
-	// Reconciled is the exact version in use.
+	// Reconciled is the exact version in use. It does not change while an upgrade is verified, paused or rejected.
 	// +optional
 	Reconciled string `json:"reconciled"`
 
@@ -147,17 +160,17 @@ type MgmtPort struct {
 
 // Firmware is the firmware that some of the pods run.
 type Firmware struct {
-	// Info is what the gateways say.
+	// Info is the firmware that the gateways report.
 	// +required
 	Info FirmwareInfo `json:"info"`
 
-	// Pods that run it, by name.
+	// Pods are the names of the pods that run this firmware.
 	// +required
 	// +listType=atomic
 	Pods []string `json:"pods"`
 }
 
-// FirmwareInfo is what a gateway says about its firmware.
+// FirmwareInfo is the firmware that a gateway reports.
 type FirmwareInfo struct {
 	// Version of the firmware.
 	// +required
@@ -182,7 +195,7 @@ type Generated struct {
 	// +required
 	Name string `json:"name"`
 
-	// Context says why it exists.
+	// Context says why the object exists.
 	// +required
 	Context GeneratedContext `json:"context"`
 }
@@ -228,12 +241,12 @@ type DeployedRelease struct {
 	// +optional
 	Chart string `json:"chart,omitempty"`
 
-	// InventoryDigest stands for what the objects were made from, and for the state in which they were left.
+	// InventoryDigest is a hash of the release's inputs and of the state of its objects.
 	// +optional
 	InventoryDigest string `json:"inventoryDigest,omitempty"`
 
 	// Manifest of the release.
-	// This operator leaves it empty, the stock helm-operators fill it.
+	// This operator leaves it empty. Other helm-operators fill it.
 	// +optional
 	Manifest string `json:"manifest,omitempty"`
 }

@@ -50,29 +50,29 @@ type ExposedAPIList struct {
 // ExposedAPISpec says what is exposed.
 // Fields that are not declared here are kept.
 type ExposedAPISpec struct {
-	// Name of the API as the Component gives it.
+	// Name of the API in its Component.
 	// +required
 	Name string `json:"name"`
 
 	// APIType is the kind of API.
-	// The metrics of prometheus and openmetrics are collected.
+	// For the types prometheus and openmetrics, the operator sets up the collection of metrics.
 	// +required
 	// +kubebuilder:validation:Enum=openapi;prometheus;openmetrics;mcp;a2a;sse
 	APIType string `json:"apiType"`
 
 	// Specification of the API: an object with url and version.
-	// The operator does not read it; the shapes of all versions are accepted.
+	// The operator does not read this field, and accepts the formats of all API versions.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Specification *runtime.RawExtension `json:"specification,omitempty"`
 
 	// Implementation is the name of the Service, in the same namespace, that serves the API.
-	// The text <external> says that the API is not served in this cluster.
+	// The value <external> means that the API is not served in this cluster.
 	// +required
 	Implementation string `json:"implementation"`
 
-	// Path that the API begins with.
+	// Path is the prefix of the API's URLs.
 	// +required
 	Path string `json:"path"`
 
@@ -85,31 +85,31 @@ type ExposedAPISpec struct {
 	Port int32 `json:"port"`
 
 	// Hostname that the API is published under.
-	// As in TM Forum's operator it is used in the URL only, unless the operator is told to route by it.
+	// By default it appears only in the URL, as with TM Forum's operator. A setting of the operator routes by it.
 	// +optional
 	Hostname string `json:"hostname,omitempty"`
 
-	// BasicAuth names the Secret and keys of the credentials that a metrics API asks for, as prometheus-operator spells them.
+	// BasicAuth names the Secret and the keys with the credentials of a metrics API, as in a ServiceMonitor.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	BasicAuth *BasicAuth `json:"basicAuth,omitempty"`
 
-	// APIKeyVerification makes the gateway ask for an API key.
+	// APIKeyVerification makes the gateway require an API key.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	APIKeyVerification *APIKeyVerification `json:"apiKeyVerification,omitempty"`
 
-	// RateLimit bounds the requests in a short time.
+	// RateLimit limits the number of requests in a short period.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	RateLimit *RateLimit `json:"rateLimit,omitempty"`
 
-	// Quota bounds the requests in a long time.
+	// Quota limits the number of requests in a long period.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Quota *Quota `json:"quota,omitempty"`
 
-	// OASValidation compares requests and responses with the specification.
+	// OASValidation validates requests and responses against the specification.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	OASValidation *OASValidation `json:"OASValidation,omitempty"`
@@ -168,9 +168,9 @@ type SecretKey struct {
 	Optional *bool `json:"optional,omitempty"`
 }
 
-// APIKeyVerification makes the gateway ask for an API key.
+// APIKeyVerification makes the gateway require an API key.
 type APIKeyVerification struct {
-	// Enabled turns it on.
+	// Enabled switches the policy on.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
 
@@ -179,13 +179,13 @@ type APIKeyVerification struct {
 	Location string `json:"location,omitempty"`
 }
 
-// RateLimit bounds the requests in a short time.
+// RateLimit limits the number of requests in a short period.
 type RateLimit struct {
-	// Enabled turns it on.
+	// Enabled switches the policy on.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
 
-	// Identifier tells callers apart, for example IP.
+	// Identifier distinguishes callers, for example IP.
 	// +optional
 	Identifier string `json:"identifier,omitempty"`
 
@@ -199,9 +199,9 @@ type RateLimit struct {
 	Interval string `json:"interval,omitempty"`
 }
 
-// Quota bounds the requests in a long time.
+// Quota limits the number of requests in a long period.
 type Quota struct {
-	// Identifier tells callers apart.
+	// Identifier distinguishes callers.
 	// +optional
 	Identifier string `json:"identifier,omitempty"`
 
@@ -210,13 +210,13 @@ type Quota struct {
 	Limit string `json:"limit,omitempty"`
 }
 
-// OASValidation compares requests and responses with the specification.
+// OASValidation validates requests and responses against the specification.
 type OASValidation struct {
-	// RequestEnabled compares requests.
+	// RequestEnabled validates requests.
 	// +optional
 	RequestEnabled bool `json:"requestEnabled,omitempty"`
 
-	// ResponseEnabled compares responses.
+	// ResponseEnabled validates responses.
 	// +optional
 	ResponseEnabled bool `json:"responseEnabled,omitempty"`
 
@@ -235,7 +235,7 @@ type OASValidation struct {
 
 // CORS lets pages of other origins use the API.
 type CORS struct {
-	// Enabled turns it on.
+	// Enabled switches the policy on.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
 
@@ -243,19 +243,19 @@ type CORS struct {
 	// +optional
 	AllowCredentials bool `json:"allowCredentials,omitempty"`
 
-	// AllowOrigins are the origins, separated by commas; every one when empty.
+	// AllowOrigins are the allowed origins, separated by commas. An empty value allows all origins.
 	// +optional
 	AllowOrigins string `json:"allowOrigins,omitempty"`
 
-	// HandlePreflightRequests answers browsers that ask first.
+	// HandlePreflightRequests configures the responses to CORS preflight requests.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	HandlePreflightRequests *PreflightRequests `json:"handlePreflightRequests,omitempty"`
 }
 
-// PreflightRequests are the answers to browsers that ask first.
+// PreflightRequests configures the responses to CORS preflight requests.
 type PreflightRequests struct {
-	// Enabled turns the answers on; they are unless it is false.
+	// Enabled switches the responses on. Default: true.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
@@ -267,41 +267,43 @@ type PreflightRequests struct {
 	// +optional
 	AllowMethods string `json:"allowMethods,omitempty"`
 
-	// MaxAge is how long browsers may rely on the answer, in seconds.
+	// MaxAge is how long browsers may cache the response, in seconds.
 	// +optional
 	MaxAge *int32 `json:"maxAge,omitempty"`
 }
 
 // ExposedAPIStatus is the observed state of an ExposedAPI.
 type ExposedAPIStatus struct {
-	// APIStatus is what is exposed where.
+	// APIStatus describes the exposed API and its URL.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	APIStatus *APIStatus `json:"apiStatus,omitempty"`
 
-	// Implementation says whether the API's Service can answer.
+	// Implementation says whether the API's Service has a ready endpoint.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Implementation *ImplementationStatus `json:"implementation,omitempty"`
 
 	// ObservedGeneration is the generation that the helm-operator last acted on.
-	// It is absent where the definition has no status subresource.
+	// It is -1 until the operator has seen the resource, and absent if the CRD has no status subresource.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// Conditions are Routed, Monitored, Ready and PoliciesEnforced, and those of the Helm release: Initialized, Deployed, ReleaseFailed and Irreconcilable.
+	// Conditions describe the API (Routed, Monitored, Ready, PoliciesEnforced) and the Helm release (Initialized,
+	// Deployed, ReleaseFailed, Irreconcilable).
+	// Reconciling is present while the API waits for something, and Stalled while it needs your action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// DeployedRelease is the Helm release that is in place.
+	// DeployedRelease is the Helm release that is deployed.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	DeployedRelease *DeployedRelease `json:"deployedRelease,omitempty"`
 }
 
-// APIStatus is what is exposed where.
+// APIStatus describes the exposed API and its URL.
 type APIStatus struct {
 	// Name of the ExposedAPI.
 	// +optional
@@ -336,14 +338,14 @@ type APIStatus struct {
 	IP string `json:"ip,omitempty"`
 }
 
-// ImplementationStatus says whether the API's Service can answer.
+// ImplementationStatus says whether the API's Service has a ready endpoint.
 type ImplementationStatus struct {
 	// Ready is true while the Service has a ready endpoint.
 	// +optional
 	Ready bool `json:"ready"`
 }
 
-// DeployedRelease is the Helm release that is in place.
+// DeployedRelease is the Helm release that is deployed.
 type DeployedRelease struct {
 	// Name of the release.
 	// +optional
@@ -357,7 +359,7 @@ type DeployedRelease struct {
 	// +optional
 	Chart string `json:"chart,omitempty"`
 
-	// InventoryDigest stands for the state in which the release's objects were verified.
+	// InventoryDigest is a hash of the release's inputs and of the state of its objects.
 	// +optional
 	InventoryDigest string `json:"inventoryDigest,omitempty"`
 }

@@ -51,29 +51,29 @@ type ExposedAPIList struct {
 // ExposedAPISpec says what is exposed.
 // Fields that are not declared here are kept.
 type ExposedAPISpec struct {
-	// Name of the API as the Component gives it.
+	// Name of the API in its Component.
 	// +required
 	Name string `json:"name"`
 
 	// APIType is the kind of API.
-	// The metrics of prometheus and openmetrics are collected.
+	// For the types prometheus and openmetrics, the operator sets up the collection of metrics.
 	// +required
 	// +kubebuilder:validation:Enum=openapi;prometheus;openmetrics;mcp;a2a;sse
 	APIType string `json:"apiType"`
 
 	// Specification of the API: a list of URLs.
-	// The operator does not read it; the shapes of all versions are accepted.
+	// The operator does not read this field, and accepts the formats of all API versions.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Specification *runtime.RawExtension `json:"specification,omitempty"`
 
 	// Implementation is the name of the Service, in the same namespace, that serves the API.
-	// The text <external> says that the API is not served in this cluster.
+	// The value <external> means that the API is not served in this cluster.
 	// +required
 	Implementation string `json:"implementation"`
 
-	// Path that the API begins with.
+	// Path is the prefix of the API's URLs.
 	// +required
 	Path string `json:"path"`
 

@@ -63,8 +63,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMonitor watches the pods of the DataPowerService of the same name and keeps their gateway peering free of peers that are gone.
-          The operator makes one with default settings for each DataPowerService that has none.
+          DataPowerMonitor watches the pods of the DataPowerService of the same name and removes stale peers from their gateway
+          peerings.
+          The operator creates a monitor with default settings for each DataPowerService that has none.
         properties:
           apiVersion:
             description: |-
@@ -90,8 +91,8 @@ spec:
               lifecycleDebounceMs:
                 default: 10000
                 description: |-
-                  LifecycleDebounceMs is how long the pods must be quiet before work starts, in milliseconds.
-                  Every pod event starts the wait anew.
+                  LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
+                  Every pod event restarts the wait.
                 format: int32
                 minimum: 1000
                 type: integer
@@ -116,7 +117,7 @@ spec:
               monitorGatewayPeering:
                 default: false
                 description: |-
-                  MonitorGatewayPeering lets the operator reset the peering of gateways that hold connections to peers that are gone.
+                  MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
                   Otherwise pod events are only logged.
                 type: boolean
               peeringRecoveryCheckIntervalMs:
@@ -142,18 +143,19 @@ spec:
                   tls:
                     description: |-
                       TLS says which certificates of the gateways are trusted.
-                      Without it the operator accepts the certificate that a gateway shows first, and no other until the gateway's container restarts.
-                      With an empty one a certificate must be valid by the authorities of the operator's image.
+                      By default, the operator trusts a gateway's certificate on first use, and pins it until the container restarts.
+                      With an empty object, a CA in the operator's image must have signed the certificate.
                     properties:
                       insecureSkipVerify:
                         description: |-
                           InsecureSkipVerify trusts every certificate.
-                          Whoever can redirect the operator's connections learns the gateways' administrator password.
+                          An attacker who can redirect the operator's connections can then read the administrator password.
                         type: boolean
                       secretName:
                         description: |-
-                          SecretName is the name of a Secret of the same namespace: its key ca.crt holds the authorities that sign the gateways' certificates,
-                          its key tls.crt certificates of gateways that are trusted as they are, self-signed ones too.
+                          SecretName names a Secret in the same namespace.
+                          The key ca.crt holds the CAs that sign the gateways' certificates.
+                          The key tls.crt holds gateway certificates that are trusted directly, including self-signed ones.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -181,7 +183,9 @@ spec:
               Only the operator writes it.
             properties:
               conditions:
-                description: Conditions say what kubectl wait can wait for.
+                description: |-
+                  Conditions describe the monitor and the health of the peerings.
+                  Reconciling is present while the operator works on a problem, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -251,8 +255,7 @@ spec:
                       description: Address is the pod's IP address.
                       type: string
                     message:
-                      description: Message says more about the reason, and what to
-                        do.
+                      description: Message explains the reason, and says what to do.
                       type: string
                     name:
                       description: Name of the pod.
@@ -265,8 +268,8 @@ spec:
                           gateway reports it.
                         properties:
                           disconnectedPeers:
-                            description: DisconnectedPeers are addresses of running
-                              gateways that it has no connection to.
+                            description: DisconnectedPeers are the addresses of running
+                              gateways that this gateway is not connected to.
                             items:
                               type: string
                             type: array
@@ -275,7 +278,7 @@ spec:
                             description: Domain is the application domain.
                             type: string
                           message:
-                            description: Message says more about the reason, and what
+                            description: Message explains the reason, and says what
                               to do.
                             type: string
                           name:
@@ -291,8 +294,8 @@ spec:
                               Absent when it is healthy.
                             type: string
                           stalePeers:
-                            description: StalePeers are addresses of deleted gateways
-                              that it still lists.
+                            description: StalePeers are the addresses of deleted gateways
+                              that this gateway still lists.
                             items:
                               type: string
                             type: array
@@ -319,14 +322,15 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               lastEvent:
-                description: LastEvent is when the last pod event was seen (RFC 3339),
-                  empty when there is nothing to do.
+                description: LastEvent is the time of the last pod event (RFC 3339).
+                  It is empty if there is nothing to do.
                 type: string
               lastWork:
-                description: LastWork is the last work that followed pod events.
+                description: LastWork is the result of the last inspection and repair
+                  after pod events.
                 properties:
                   completed:
-                    description: Completed is when it ended.
+                    description: Completed is when the inspection and the repair ended.
                     format: date-time
                     type: string
                   resetsDone:
@@ -335,22 +339,23 @@ spec:
                     type: integer
                   result:
                     description: |-
-                      Result is Clean (no stale peers), Healed (stale peers were found and are gone), Waiting (something is missing that comes by itself),
+                      Result is Clean (no stale peers), Healed (stale peers were removed), Waiting (the operator will try again),
                       Failed, or NotMonitored (monitorGatewayPeering is off).
                     type: string
                   stalePeersFound:
-                    description: StalePeersFound counts the stale peers that were
-                      found, an address once for each pod and peering that lists it.
+                    description: StalePeersFound is the number of stale peers. An
+                      address counts once for each pod and peering that lists it.
                     format: int32
                     type: integer
                   started:
-                    description: Started is when it began.
+                    description: Started is when the inspection began.
                     format: date-time
                     type: string
                 type: object
               observedGeneration:
-                description: ObservedGeneration is the generation of the spec that
-                  the status belongs to.
+                description: |-
+                  ObservedGeneration is the generation of the spec that the status describes.
+                  It is -1 until the operator has seen the resource.
                 format: int64
                 type: integer
               phase:
@@ -411,8 +416,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMustGatherManager makes a DataPowerMustGather when something happens to a DataPowerService.
-          It makes one for each event, at most one in 10 minutes, and keeps at most 10.
+          DataPowerMustGatherManager creates a DataPowerMustGather when a DataPowerService has a problem.
+          It creates one for each event, but at most one in 10 minutes, and keeps at most 10.
         properties:
           apiVersion:
             description: |-
@@ -432,13 +437,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec says for which events archives are made.
+            description: Spec says which events trigger an archive.
             properties:
               onEvents:
                 description: |-
-                  OnEvents are the events.
-                  PodEvent:Restart is a restart of a container, PodEvent:OOMKilled one for lack of memory, PodEvent:CrashLoopBackOff one that
-                  repeats.
+                  OnEvents are the events that trigger an archive.
+                  PodEvent:Restart is any restart of a container.
+                  PodEvent:OOMKilled is a restart for lack of memory, and PodEvent:CrashLoopBackOff is a repeated restart.
                   RolloutEvent:Stopped is a rollout that waits for a gateway that failed.
                   PeeringEvent:Unhealthy is a peering that is not healthy for 5 minutes, while peering is monitored.
                 items:
@@ -456,7 +461,7 @@ spec:
               remoteStoragePolicy:
                 description: |-
                   RemoteStoragePolicy also copies the archive to an object store.
-                  Nothing there is ever deleted.
+                  The operator never deletes the copy.
                 properties:
                   deleteOnUpload:
                     description: |-
@@ -486,8 +491,8 @@ spec:
                       endpoint:
                         description: |-
                           Endpoint is the host name of a compatible store, with a port if it is not 443.
-                          It needs TLS.
-                          Loopback and link-local addresses, metadata services, and the operator's pod that uploads are refused.
+                          The endpoint must support TLS.
+                          The operator refuses loopback and link-local addresses, metadata services, and its own pod.
                           Default: Amazon S3.
                         maxLength: 261
                         pattern: ^(https://)?[A-Za-z0-9.-]+(:[0-9]{1,5})?/?$
@@ -524,13 +529,14 @@ spec:
                     minimum: 0
                     type: integer
                   hours:
-                    description: Hours in addition.
+                    description: Hours to keep the archive, in addition to the days.
                     format: int32
                     maximum: 720
                     minimum: 0
                     type: integer
                   minutes:
-                    description: Minutes in addition.
+                    description: Minutes to keep the archive, in addition to the days
+                      and hours.
                     format: int32
                     maximum: 43200
                     minimum: 0
@@ -538,6 +544,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: keep archives for 5 minutes to 30 days in total
+                  reason: FieldValueForbidden
                   rule: '!(has(self.days) || has(self.hours) || has(self.minutes))
                     || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours)
                     ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0)
@@ -562,8 +569,8 @@ spec:
               Only the operator writes it.
             properties:
               conditions:
-                description: Conditions has Stalled while the manager cannot work
-                  until the user acts.
+                description: Conditions include Stalled while the manager needs your
+                  action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -627,10 +634,10 @@ spec:
                   the newest last.
                 items:
                   description: CreatedMustGather is a DataPowerMustGather that was
-                    made for an event.
+                    created for an event.
                   properties:
                     context:
-                      description: Context is the event.
+                      description: Context describes the event.
                       type: string
                     hash:
                       description: Hash identifies the event, so that it leads to
@@ -709,10 +716,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMustGather makes an archive for support: objects, events and logs of a DataPowerService, and from each of its gateways the
+          DataPowerMustGather creates a must-gather archive.
+          The archive has the objects, events and logs of a DataPowerService, and each gateway's
           error report, status and log files.
           Credentials are left out.
-          The operator makes one archive for each change of the spec.
+          The operator creates one archive for each change of the spec.
         properties:
           apiVersion:
             description: |-
@@ -736,14 +744,14 @@ spec:
             properties:
               context:
                 description: |-
-                  Context says why the archive is made.
-                  A DataPowerMustGatherManager writes the event.
+                  Context says why the archive is created.
+                  A DataPowerMustGatherManager describes the triggering event here.
                 maxLength: 1024
                 type: string
               remoteStoragePolicy:
                 description: |-
                   RemoteStoragePolicy also copies the archive to an object store.
-                  Nothing there is ever deleted.
+                  The operator never deletes the copy.
                 properties:
                   deleteOnUpload:
                     description: |-
@@ -773,8 +781,8 @@ spec:
                       endpoint:
                         description: |-
                           Endpoint is the host name of a compatible store, with a port if it is not 443.
-                          It needs TLS.
-                          Loopback and link-local addresses, metadata services, and the operator's pod that uploads are refused.
+                          The endpoint must support TLS.
+                          The operator refuses loopback and link-local addresses, metadata services, and its own pod.
                           Default: Amazon S3.
                         maxLength: 261
                         pattern: ^(https://)?[A-Za-z0-9.-]+(:[0-9]{1,5})?/?$
@@ -811,13 +819,14 @@ spec:
                     minimum: 0
                     type: integer
                   hours:
-                    description: Hours in addition.
+                    description: Hours to keep the archive, in addition to the days.
                     format: int32
                     maximum: 720
                     minimum: 0
                     type: integer
                   minutes:
-                    description: Minutes in addition.
+                    description: Minutes to keep the archive, in addition to the days
+                      and hours.
                     format: int32
                     maximum: 43200
                     minimum: 0
@@ -825,6 +834,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: keep archives for 5 minutes to 30 days in total
+                  reason: FieldValueForbidden
                   rule: '!(has(self.days) || has(self.hours) || has(self.minutes))
                     || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours)
                     ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0)
@@ -853,7 +863,7 @@ spec:
                   description: AvailableArchive is an archive that can be fetched.
                   properties:
                     context:
-                      description: Context says why the archive was made.
+                      description: Context says why the archive was created.
                       type: string
                     expiresAt:
                       description: ExpiresAt is when the operator deletes the file.
@@ -861,12 +871,12 @@ spec:
                       type: string
                     fileName:
                       description: FileName is the name of the file in the folder
-                        that path says.
+                        status.path.
                       type: string
                     pod:
                       description: |-
                         Pod is the operator's pod that has the file.
-                        It is empty when all of them have it.
+                        It is empty if all pods of the operator have the file.
                       type: string
                     sha256:
                       description: SHA256 is the checksum of the file.
@@ -887,8 +897,8 @@ spec:
                 type: integer
               conditions:
                 description: |-
-                  Conditions has Collected: True once the archive of the present spec is complete.
-                  Its message also says where the archive can be lost.
+                  Conditions include Collected, which is True once the archive for the current spec is complete.
+                  Reconciling is present while the operator works on the archive, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -951,12 +961,12 @@ spec:
                 description: CopyCmd is the command that fetches the newest archive.
                 type: string
               expired:
-                description: Expired are archives that are gone.
+                description: Expired are the archives that were deleted or lost.
                 items:
                   description: ExpiredArchive is an archive that is gone.
                   properties:
                     context:
-                      description: Context says why the archive was made.
+                      description: Context says why the archive was created.
                       type: string
                     expiredAt:
                       description: ExpiredAt is when the file was deleted, or found
@@ -967,8 +977,8 @@ spec:
                       description: FileName was the name of the file.
                       type: string
                     reason:
-                      description: Reason is Expired, Uploaded, or Lost with the operator's
-                        pod.
+                      description: Reason is Expired, Uploaded or Lost. An archive
+                        is lost when the operator's pod is deleted.
                       type: string
                   required:
                   - fileName
@@ -976,7 +986,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               expiredCount:
-                description: ExpiredCount is the number of archives that are gone.
+                description: ExpiredCount is the number of archives that were deleted
+                  or lost.
                 format: int32
                 type: integer
               observedGeneration:
@@ -995,7 +1006,7 @@ spec:
                     description: Complete is true once the archive is in the bucket.
                     type: boolean
                   error:
-                    description: Error says why the last try failed.
+                    description: Error says why the last attempt failed.
                     type: string
                   uri:
                     description: URI of the copy.
@@ -1066,9 +1077,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerRollout is one change of the gateways of a DataPowerService: the operator replaces their pods one by one, and moves the
-          primaries of gateway peerings away from a gateway before it ends.
-          The operator makes one for each revision while peering is monitored or spec.rolloutGate is set, and keeps as many as spec.updateStrategy.rolloutHistoryLimit says.
+          DataPowerRollout is the rollout of one revision of a DataPowerService.
+          The operator replaces the pods one by one, and does a switchover before it deletes a primary.
+          The operator creates a rollout for each revision while peering is monitored or spec.rolloutGate is set.
+          spec.updateStrategy.rolloutHistoryLimit of the service limits their number.
         properties:
           apiVersion:
             description: |-
@@ -1107,12 +1119,14 @@ spec:
               Only the operator writes it.
             properties:
               completionTimestamp:
-                description: CompletionTimestamp is when it was complete (RFC 3339).
+                description: CompletionTimestamp is when the rollout was complete
+                  (RFC 3339).
                 type: string
               conditions:
                 description: |-
-                  Conditions has Progressing: True while gateways are replaced, False when the rollout is complete, paused or stopped.
+                  Conditions include Progressing, which is False when the rollout is complete, paused or stopped.
                   Its reason and message say what the rollout waits for.
+                  Reconciling is present while the rollout goes on, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1202,8 +1216,8 @@ spec:
                 format: int64
                 type: integer
               readyPartition:
-                description: 'ReadyPartition is the lowest ordinal that was released:
-                  gateways from it on may restart.'
+                description: ReadyPartition is the lowest ordinal of the gateways
+                  that may restart.
                 format: int32
                 minimum: 0
                 type: integer
@@ -1293,12 +1307,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the wanted state.
+            description: Spec is the desired state.
             properties:
               affinity:
                 description: |-
                   Affinity of the pods.
-                  The schema of this version does not describe its fields, to keep the definition small enough for kubectl apply; those of a pod are meant.
+                  The fields are those of a pod's affinity. This API version does not describe them, to keep the CRD small.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               annotations:
@@ -1310,13 +1324,13 @@ spec:
                 x-kubernetes-validations:
                 - message: 'annotations must not set keys of the form datapower.ibm.com/*.reconciled:
                     the operator keeps content hashes there; use a key of your own
-                    to roll the pods'
+                    to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               datapowerMonitor:
                 description: |-
                   DatapowerMonitor held the settings of the monitor, which was a Deployment of its own.
-                  Since 1.1 they are those of a DataPowerMonitor, which gets them from here.
+                  Since 1.1, the operator copies these settings into the DataPowerMonitor.
                 properties:
                   env:
                     description: |-
@@ -1488,7 +1502,7 @@ spec:
                     type: string
                   lifecycleDebounceMs:
                     description: |-
-                      LifecycleDebounceMs is how long the pods must be quiet before work starts, in milliseconds.
+                      LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
                       Default: 10000.
                     format: int32
                     type: integer
@@ -1505,7 +1519,7 @@ spec:
                     type: boolean
                   peeringRecoveryCheckIntervalMs:
                     description: |-
-                      PeeringRecoveryCheckIntervalMs is the wait between two looks at a peering that recovers, in milliseconds.
+                      PeeringRecoveryCheckIntervalMs is the wait between two inspections of a peering that recovers, in milliseconds.
                       Default: 1000.
                     format: int32
                     type: integer
@@ -1579,7 +1593,7 @@ spec:
                 type: object
               debug:
                 description: |-
-                  Debug makes the preparation before DataPower's start print what it does.
+                  Debug makes the operator's start script log each step.
                   Default: false.
                 type: boolean
               domains:
@@ -1605,7 +1619,7 @@ spec:
                             description: |-
                               Secret names the Secret.
                               Every key becomes a file.
-                              A change of the Secret rolls the pods.
+                              A change of the Secret starts a rollout.
                             minLength: 1
                             type: string
                           subPath:
@@ -1679,7 +1693,7 @@ spec:
               env:
                 description: |-
                   Env adds environment variables to the DataPower container.
-                  Of several entries with one name the last one counts.
+                  If several entries have the same name, the last one is used.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -1846,8 +1860,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               image:
-                description: Image is used in place of the image that version and
-                  license.use select.
+                description: Image replaces the image that version and license.use
+                  select.
                 minLength: 1
                 type: string
               imagePullSecrets:
@@ -2063,7 +2077,7 @@ spec:
                   ODTracing set up tracing for Cloud Pak for Integration.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agent:
                     description: |-
@@ -2422,7 +2436,7 @@ spec:
                 properties:
                   limits:
                     description: |-
-                      Limits are the most that the container may use.
+                      Limits are the maximum resources that the container may use.
                       The CPU limit equals the request.
                     properties:
                       memory:
@@ -2430,7 +2444,8 @@ spec:
                         type: string
                     type: object
                   requests:
-                    description: Requests are what the container is sure to get.
+                    description: Requests are the resources that are reserved for
+                      the container.
                     properties:
                       cpu:
                         description: CPU request and limit, in whole cores.
@@ -2445,7 +2460,7 @@ spec:
               serviceAccountName:
                 description: |-
                   ServiceAccountName of the pods.
-                  Default: a ServiceAccount that the operator makes.
+                  Default: a ServiceAccount that the operator creates.
                 type: string
               storage:
                 description: |-
@@ -2457,13 +2472,13 @@ spec:
                     class:
                       description: |-
                         Class of persistent storage: the name of a StorageClass.
-                        Default: that of the cluster.
+                        Default: the cluster's default StorageClass.
                       maxLength: 253
                       type: string
                     deleteClaim:
                       description: |-
-                        DeleteClaim deletes the claims of this persistent storage with the service.
-                        It may change at any time; hibernating and stopping the service delete no claim.
+                        DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+                        You can change it at any time. Hibernating or stopping the service never deletes a PVC.
                         Default: false.
                       type: boolean
                     path:
@@ -2474,8 +2489,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'path must be absolute: begin it with /'
                         rule: self == '' || self.startsWith('/')
-                      - message: 'path must not contain '':'', Kubernetes refuses
-                          such a mount: choose another directory'
+                      - message: 'path must not contain '':'', because Kubernetes
+                          refuses such a mount: choose another directory'
                         rule: '!self.contains('':'')'
                     selector:
                       description: Selector restricts persistent storage to volumes
@@ -2530,13 +2545,13 @@ spec:
                       - type: string
                       description: |-
                         Size of the volume.
-                        Required for persistent storage; a limit for ephemeral storage.
+                        Persistent storage requires a size. For ephemeral storage, the size is a limit.
                         Raising it expands the PVCs, if their StorageClass allows that.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     type:
                       description: Type is ephemeral for a directory that lives as
-                        long as its pod, or persistent for a claim per pod.
+                        long as its pod, or persistent for one PVC for each pod.
                       enum:
                       - ephemeral
                       - persistent
@@ -2589,7 +2604,7 @@ spec:
                   properties:
                     accessLevel:
                       description: AccessLevel is privileged for all permissions,
-                        or group-defined for those of group.
+                        or group-defined for the permissions of the user's group.
                       enum:
                       - group-defined
                       - privileged
@@ -2604,8 +2619,8 @@ spec:
                     name:
                       description: |-
                         Name of the user.
-                        It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-                        That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+                        It must not contain control characters, double quotes or backslashes.
+                        DataPower's convention for names is letters, digits, '_', '-' and '.'.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -2616,9 +2631,11 @@ spec:
                         rule: '!self.matches(r''[\p{Cc}"\\]'')'
                     passwordSecret:
                       description: |-
-                        PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-                        A change of the Secret rolls the pods.
-                        The operator's own calls to the gateways need the clear-text form.
+                        PasswordSecret names the Secret with the password.
+                        The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+                        The hash is preferred. The optional keys salt and method say how clear text is hashed.
+                        A change of the Secret starts a rollout.
+                        The operator needs a clear-text password to log in to the gateways.
                       minLength: 1
                       type: string
                   required:
@@ -2745,8 +2762,8 @@ spec:
                 - Failed
                 type: string
               versions:
-                description: Versions are the DataPower version in use and those that
-                  could be.
+                description: Versions are the DataPower version in use and the available
+                  versions.
                 properties:
                   available:
                     description: Available are the versions and channels that spec.version
@@ -2792,12 +2809,14 @@ spec:
           message: 'metadata.name must have at most 52 characters, because names of
             pods and labels are built from it: choose a shorter name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.size() <= 52
         - fieldPath: .metadata
           message: 'metadata.name must start with a letter and contain only lower-case
             letters, digits and ''-'', because a Service is named after it: choose
             another name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
     served: true
     storage: false
@@ -2846,12 +2865,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the wanted state.
+            description: Spec is the desired state.
             properties:
               affinity:
                 description: |-
                   Affinity of the pods.
-                  The schema of this version does not describe its fields, to keep the definition small enough for kubectl apply; those of a pod are meant.
+                  The fields are those of a pod's affinity. This API version does not describe them, to keep the CRD small.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               annotations:
@@ -2863,12 +2882,12 @@ spec:
                 x-kubernetes-validations:
                 - message: 'annotations must not set keys of the form datapower.ibm.com/*.reconciled:
                     the operator keeps content hashes there; use a key of your own
-                    to roll the pods'
+                    to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               debug:
                 description: |-
-                  Debug makes the preparation before DataPower's start print what it does.
+                  Debug makes the operator's start script log each step.
                   Default: false.
                 type: boolean
               domains:
@@ -2894,7 +2913,7 @@ spec:
                             description: |-
                               Secret names the Secret.
                               Every key becomes a file.
-                              A change of the Secret rolls the pods.
+                              A change of the Secret starts a rollout.
                             minLength: 1
                             type: string
                           subPath:
@@ -2968,7 +2987,7 @@ spec:
               env:
                 description: |-
                   Env adds environment variables to the DataPower container.
-                  Of several entries with one name the last one counts.
+                  If several entries have the same name, the last one is used.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -3135,8 +3154,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               image:
-                description: Image is used in place of the image that version and
-                  license.use select.
+                description: Image replaces the image that version and license.use
+                  select.
                 minLength: 1
                 type: string
               imagePullSecrets:
@@ -3592,7 +3611,7 @@ spec:
                   ODTracing set up tracing for Cloud Pak for Integration.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agent:
                     description: |-
@@ -3951,7 +3970,7 @@ spec:
                 properties:
                   limits:
                     description: |-
-                      Limits are the most that the container may use.
+                      Limits are the maximum resources that the container may use.
                       The CPU limit equals the request.
                     properties:
                       memory:
@@ -3959,7 +3978,8 @@ spec:
                         type: string
                     type: object
                   requests:
-                    description: Requests are what the container is sure to get.
+                    description: Requests are the resources that are reserved for
+                      the container.
                     properties:
                       cpu:
                         anyOf:
@@ -3976,7 +3996,7 @@ spec:
               serviceAccountName:
                 description: |-
                   ServiceAccountName of the pods.
-                  Default: a ServiceAccount that the operator makes.
+                  Default: a ServiceAccount that the operator creates.
                 type: string
               storage:
                 description: |-
@@ -3988,13 +4008,13 @@ spec:
                     class:
                       description: |-
                         Class of persistent storage: the name of a StorageClass.
-                        Default: that of the cluster.
+                        Default: the cluster's default StorageClass.
                       maxLength: 253
                       type: string
                     deleteClaim:
                       description: |-
-                        DeleteClaim deletes the claims of this persistent storage with the service.
-                        It may change at any time; hibernating and stopping the service delete no claim.
+                        DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+                        You can change it at any time. Hibernating or stopping the service never deletes a PVC.
                         Default: false.
                       type: boolean
                     path:
@@ -4005,8 +4025,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'path must be absolute: begin it with /'
                         rule: self == '' || self.startsWith('/')
-                      - message: 'path must not contain '':'', Kubernetes refuses
-                          such a mount: choose another directory'
+                      - message: 'path must not contain '':'', because Kubernetes
+                          refuses such a mount: choose another directory'
                         rule: '!self.contains('':'')'
                     selector:
                       description: Selector restricts persistent storage to volumes
@@ -4061,13 +4081,13 @@ spec:
                       - type: string
                       description: |-
                         Size of the volume.
-                        Required for persistent storage; a limit for ephemeral storage.
+                        Persistent storage requires a size. For ephemeral storage, the size is a limit.
                         Raising it expands the PVCs, if their StorageClass allows that.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     type:
                       description: Type is ephemeral for a directory that lives as
-                        long as its pod, or persistent for a claim per pod.
+                        long as its pod, or persistent for one PVC for each pod.
                       enum:
                       - ephemeral
                       - persistent
@@ -4161,7 +4181,7 @@ spec:
                   properties:
                     accessLevel:
                       description: AccessLevel is privileged for all permissions,
-                        or group-defined for those of group.
+                        or group-defined for the permissions of the user's group.
                       enum:
                       - group-defined
                       - privileged
@@ -4176,8 +4196,8 @@ spec:
                     name:
                       description: |-
                         Name of the user.
-                        It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-                        That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+                        It must not contain control characters, double quotes or backslashes.
+                        DataPower's convention for names is letters, digits, '_', '-' and '.'.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -4188,9 +4208,11 @@ spec:
                         rule: '!self.matches(r''[\p{Cc}"\\]'')'
                     passwordSecret:
                       description: |-
-                        PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-                        A change of the Secret rolls the pods.
-                        The operator's own calls to the gateways need the clear-text form.
+                        PasswordSecret names the Secret with the password.
+                        The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+                        The hash is preferred. The optional keys salt and method say how clear text is hashed.
+                        A change of the Secret starts a rollout.
+                        The operator needs a clear-text password to log in to the gateways.
                       minLength: 1
                       type: string
                   required:
@@ -4338,8 +4360,8 @@ spec:
                 - Failed
                 type: string
               versions:
-                description: Versions are the DataPower version in use and those that
-                  could be.
+                description: Versions are the DataPower version in use and the available
+                  versions.
                 properties:
                   available:
                     description: Available are the versions and channels that spec.version
@@ -4385,12 +4407,14 @@ spec:
           message: 'metadata.name must have at most 52 characters, because names of
             pods and labels are built from it: choose a shorter name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.size() <= 52
         - fieldPath: .metadata
           message: 'metadata.name must start with a letter and contain only lower-case
             letters, digits and ''-'', because a Service is named after it: choose
             another name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
     served: true
     storage: false
@@ -4405,9 +4429,8 @@ spec:
       jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
-    - description: How many pods are ready, and the first reason why the service is
-        not as its spec asks
-      jsonPath: .status.conditions[?(@.type=="Ready")].message
+    - description: The cause of the first problem, or the number of ready pods
+      jsonPath: .status.summary
       name: Summary
       type: string
     - description: DataPower version in use
@@ -4417,6 +4440,10 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: The state of the rollout
+      jsonPath: .status.rolloutState
+      name: Rollout
+      type: string
     name: v1beta3
     schema:
       openAPIV3Schema:
@@ -4441,13 +4468,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the wanted state.
+            description: Spec is the desired state.
             properties:
               affinity:
                 description: |-
                   Affinity of the pods.
-                  Default: nodes with an architecture that DataPower runs on, and rather not two pods of one service on one node.
-                  A value replaces the default whole.
+                  Default: the pods need a node with an architecture that DataPower supports, and prefer different nodes.
+                  A value replaces the whole default.
                 properties:
                   nodeAffinity:
                     description: Describes node affinity scheduling rules for the
@@ -5363,19 +5390,19 @@ spec:
                   type: string
                 description: |-
                   Annotations of the pods.
-                  They win over the operator's own, for example prometheus.io/scrape "true".
+                  They override the operator's annotations, for example prometheus.io/scrape.
                 maxProperties: 1000
                 type: object
                 x-kubernetes-validations:
                 - message: 'annotations must not set keys of the form datapower.ibm.com/*.reconciled:
                     the operator keeps content hashes there; use a key of your own
-                    to roll the pods'
+                    to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               createServiceBinding:
                 description: |-
-                  CreateServiceBinding said when the IBM operator made a DataPowerServiceBinding, from which other operators learn of a service.
-                  Accepted and ignored: this operator makes none.
+                  CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+                  This operator accepts the field and ignores it.
                   Since 1.6.
                 enum:
                 - automatic
@@ -5385,7 +5412,7 @@ spec:
               cryptoMode:
                 description: |-
                   CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS 140-3 level 1.
-                  The condition Warning names gateways that are not in the latter mode.
+                  With fips-140-3-l1, the condition Warning names the gateways that run in another mode.
                   Default: DataPower's own.
                   Since 1.13.
                 enum:
@@ -5394,21 +5421,21 @@ spec:
                 type: string
               debug:
                 description: |-
-                  Debug makes the preparation before DataPower's start print what it does.
+                  Debug makes the operator's start script log each step.
                   Default: false.
                 type: boolean
               domains:
                 description: |-
                   Domains of the gateways and their configuration.
-                  Merged by name: a domain exists once.
-                  Default: none beside the domain "default", which every gateway has.
+                  Each name must be unique.
+                  Default: only the domain "default", which every gateway has.
                 items:
                   description: Domain is a DataPower domain and its configuration.
                   properties:
                     certs:
                       description: |-
                         Certs are certificates and keys for the domain.
-                        Replaced whole: several entries may name one Secret.
+                        Several entries may name the same Secret. Server-side apply replaces the whole list.
                       items:
                         description: Cert is a Secret whose keys become certificate
                           and key files.
@@ -5425,7 +5452,7 @@ spec:
                             description: |-
                               Secret names the Secret.
                               Every key becomes a file.
-                              A change of the Secret rolls the pods.
+                              A change of the Secret starts a rollout.
                             minLength: 1
                             type: string
                           subPath:
@@ -5460,7 +5487,7 @@ spec:
                         config:
                           description: |-
                             Config names ConfigMaps with .cfg files, which are read in this order.
-                            A change of their content rolls the pods.
+                            A change of their content starts a rollout.
                           items:
                             minLength: 1
                             type: string
@@ -5468,9 +5495,10 @@ spec:
                           x-kubernetes-list-type: atomic
                         local:
                           description: |-
-                            Local names ConfigMaps whose keys are tar, tar.gz or ZIP archives, which are unpacked into local:///, or plain files.
-                            Where files clash the last one wins.
-                            A change of their content rolls the pods.
+                            Local names ConfigMaps with files for local:///.
+                            Keys that are tar, tar.gz or ZIP archives are unpacked.
+                            If several files have the same path, the last one is used.
+                            A change of their content starts a rollout.
                           items:
                             minLength: 1
                             type: string
@@ -5499,7 +5527,7 @@ spec:
                     passwordMap:
                       description: |-
                         PasswordMap holds password aliases, through which the configuration refers to passwords.
-                        Merged by alias: an alias has one password.
+                        Each alias must be unique.
                         Since 1.6.7.
                       items:
                         description: 'PasswordMapEntry is a password alias: the user''s
@@ -5533,6 +5561,7 @@ spec:
                         x-kubernetes-validations:
                         - message: 'set exactly one of secret and ''generate: true''
                             for the password alias'
+                          reason: FieldValueForbidden
                           rule: (has(self.secret) && self.secret.size() > 0) != (has(self.generate)
                             && self.generate)
                       maxItems: 100
@@ -5564,6 +5593,7 @@ spec:
                           x-kubernetes-validations:
                           - message: 'set exactly one of secret and ''generate: true''
                               for the passphrase'
+                            reason: FieldValueForbidden
                             rule: (has(self.secret) && self.secret.size() > 0) !=
                               (has(self.generate) && self.generate)
                       type: object
@@ -5585,7 +5615,8 @@ spec:
               env:
                 description: |-
                   Env adds environment variables to the DataPower container.
-                  Of several entries with one name the last one counts; published resources do that, so the list is replaced whole and not merged by name.
+                  If several entries have the same name, the last one is used.
+                  Server-side apply replaces the whole list.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -5746,8 +5777,8 @@ spec:
                 x-kubernetes-list-type: atomic
               expose:
                 description: |-
-                  Expose makes a Service for ports of the gateways, and an Ingress for those with a host name.
-                  Default: none, and only the gateways themselves reach each other, through a headless Service.
+                  Expose creates a Service for ports of the gateways, and an Ingress for each port that has a host name.
+                  Default: only a headless Service, through which the gateways reach each other.
                 properties:
                   annotations:
                     additionalProperties:
@@ -5758,28 +5789,28 @@ spec:
                   ports:
                     description: |-
                       Ports of the Service.
-                      The configuration of the gateways must open them.
-                      Merged by name.
+                      The configuration of the gateways must listen on their target ports.
+                      Each name must be unique.
                     items:
                       description: ExposedPort is a port of the Service.
                       properties:
                         ingress:
                           description: |-
                             Ingress publishes the port under a host name.
-                            OpenShift makes a Route of it.
+                            OpenShift creates a Route for the Ingress.
                             Default: none.
                           properties:
                             annotations:
                               additionalProperties:
                                 type: string
                               description: |-
-                                Annotations of the Ingress, for example for what the ingress controller does with TLS.
+                                Annotations of the Ingress, for example the TLS settings of the ingress controller.
                                 OpenShift copies them to the Route.
                               type: object
                             className:
                               description: |-
                                 ClassName names the IngressClass.
-                                Default: that of the cluster.
+                                Default: the cluster's default IngressClass.
                               type: string
                             host:
                               description: Host is the name that clients use, for
@@ -5789,8 +5820,8 @@ spec:
                               type: string
                             tlsSecret:
                               description: |-
-                                TLSSecret names a Secret of type kubernetes.io/tls with the certificate that the ingress controller shows.
-                                Default: none, and the annotations decide about TLS.
+                                TLSSecret names a Secret of type kubernetes.io/tls with the certificate that the ingress controller presents.
+                                Default: none. The annotations then determine how TLS is handled.
                               type: string
                           required:
                           - host
@@ -5827,6 +5858,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'ports must not contain a port twice: choose another
                         port, and name the gateway''s in targetPort'
+                      reason: FieldValueForbidden
                       rule: self.all(a, self.exists_one(b, b.port == a.port))
                   type:
                     description: |-
@@ -5843,8 +5875,8 @@ spec:
               extraExe:
                 description: |-
                   ExtraExe names ConfigMaps whose keys become executable files in /usr/local/extra.
-                  Later ones win.
-                  A change of their content rolls the pods.
+                  If several ConfigMaps have the same key, the last one is used.
+                  A change of their content starts a rollout.
                 items:
                   type: string
                 type: array
@@ -5868,7 +5900,7 @@ spec:
                     - fatal
                     type: string
                   probe:
-                    description: Probe is the listener that answers probes.
+                    description: Probe is the listener that responds to probes.
                     properties:
                       port:
                         description: |-
@@ -5880,22 +5912,22 @@ spec:
                         type: integer
                     type: object
                   watchdog:
-                    description: Watchdog restarts a container that does not answer
-                      its own health check.
+                    description: Watchdog restarts a container whose health check
+                      does not respond.
                     properties:
                       enabled:
                         description: Enabled switches the watchdog on.
                         type: boolean
                       hardTimeoutSeconds:
                         description: |-
-                          HardTimeoutSeconds restarts the container after so many seconds without an answer.
+                          HardTimeoutSeconds is how long the health check may fail to respond before the container restarts.
                           Default: 80.
                         format: int64
                         minimum: 20
                         type: integer
                       softTimeoutSeconds:
                         description: |-
-                          SoftTimeoutSeconds logs warnings after so many seconds without an answer.
+                          SoftTimeoutSeconds is how long the health check may fail to respond before warnings are logged.
                           Default: 60.
                         format: int64
                         minimum: 20
@@ -5907,13 +5939,14 @@ spec:
                     - fieldPath: .softTimeoutSeconds
                       message: 'softTimeoutSeconds must be less than hardTimeoutSeconds:
                         warnings come before the restart'
+                      reason: FieldValueForbidden
                       rule: '!has(self.softTimeoutSeconds) || !has(self.hardTimeoutSeconds)
                         || self.softTimeoutSeconds < self.hardTimeoutSeconds'
                 type: object
               hostAliases:
                 description: |-
                   HostAliases become entries of the pods' hosts files, which DataPower reads.
-                  Merged by ip, as in a pod: one address, one entry with all its names.
+                  Each IP address must be unique.
                   Since 1.6.5.
                 items:
                   description: |-
@@ -5939,7 +5972,7 @@ spec:
                 x-kubernetes-list-type: map
               image:
                 description: |-
-                  Image is used in place of the image that version and license.use select.
+                  Image replaces the image that version and license.use select.
                   The version must still be set to the DataPower version in the image.
                   Default: none.
                 minLength: 1
@@ -5963,8 +5996,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               initCmds:
-                description: InitCmds are shell commands that run, in this order,
-                  after the operator's own preparation and before DataPower starts.
+                description: |-
+                  InitCmds are shell commands that run, in this order, after the operator's start script and before DataPower
+                  starts.
                 items:
                   type: string
                 type: array
@@ -5974,7 +6008,7 @@ spec:
                   JaegerTracing set up a Jaeger agent.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agentImage:
                     description: |-
@@ -6155,7 +6189,7 @@ spec:
                   type: string
                 description: |-
                   Labels of the pods.
-                  They win over the operator's own, except datapower.ibm.com/service, which selects the pods.
+                  They override the operator's labels, except datapower.ibm.com/service, which selects the pods.
                 type: object
                 x-kubernetes-validations:
                 - message: 'labels must not set datapower.ibm.com/service: the StatefulSet
@@ -6166,8 +6200,8 @@ spec:
                 description: License accepts the licence and names it.
                 properties:
                   accept:
-                    description: 'Accept must be true: it accepts the licence that
-                      the field license names.'
+                    description: Accept must be true. It accepts the licence that
+                      the field license names.
                     type: boolean
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence named
@@ -6176,7 +6210,7 @@ spec:
                   license:
                     description: |-
                       License is the identifier of the licence, for example L-EYGU-PVGRBC.
-                      It belongs to version and use.
+                      The licence must match the version and the use.
                     pattern: ^L-[A-Z0-9]{4}-[A-Z0-9]{6}$
                     type: string
                   use:
@@ -6196,7 +6230,7 @@ spec:
               lifecycle:
                 description: |-
                   Lifecycle hooks of the DataPower container.
-                  Default: a preStop that waits for 20 seconds, in which clients and peerings go over to other gateways.
+                  Default: a preStop hook that waits for 20 seconds, so that clients and peerings can move to other gateways.
                   Since 1.3.
                 properties:
                   postStart:
@@ -6435,7 +6469,7 @@ spec:
                 description: |-
                   LivenessProbe of the DataPower container.
                   Default: HTTP GET of / on port 7879 every 5 seconds, after 5 seconds.
-                  Fields that are absent keep their defaults; the handler does when no handler is named.
+                  Fields that you omit keep their defaults, and so does the handler.
                 properties:
                   exec:
                     description: Exec specifies a command to execute in the container.
@@ -6610,7 +6644,7 @@ spec:
                   ODTracing set up tracing for Cloud Pak for Integration.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agent:
                     description: |-
@@ -6874,7 +6908,7 @@ spec:
                       targetCPUUtilizationPercentage:
                         description: |-
                           TargetCPUUtilizationPercentage is the CPU use to aim for, in percent of the request.
-                          0 leaves CPU out of account.
+                          With 0, the autoscaler ignores CPU.
                           Default: 80 when neither target is given, else 0.
                         format: int32
                         minimum: 0
@@ -6882,7 +6916,7 @@ spec:
                       targetMemoryUtilizationPercentage:
                         description: |-
                           TargetMemoryUtilizationPercentage is the memory use to aim for, in percent of the request.
-                          0 leaves memory out of account.
+                          With 0, the autoscaler ignores memory.
                           Default: 0.
                         format: int32
                         minimum: 0
@@ -6894,6 +6928,7 @@ spec:
                     - fieldPath: .maxReplicas
                       message: 'maxReplicas must be greater than minReplicas: raise
                         maxReplicas or lower minReplicas'
+                      reason: FieldValueForbidden
                       rule: self.maxReplicas > self.minReplicas
                   method:
                     description: |-
@@ -6952,7 +6987,7 @@ spec:
                   passwordHashAlgorithm:
                     description: |-
                       PasswordHashAlgorithm hashes the passwords of users.
-                      The method that a user's Secret names goes before.
+                      The key method in a user's Secret takes precedence.
                       Default: md5, or sha256 with cryptoMode fips-140-3-l1.
                     enum:
                     - md5
@@ -7126,7 +7161,8 @@ spec:
                 type: object
               readinessTimeoutSeconds:
                 description: |-
-                  ReadinessTimeoutSeconds is how long a running gateway may be not ready, at its start or later, until it is replaced.
+                  ReadinessTimeoutSeconds is how long a running gateway may be not ready before the operator replaces its pod.
+                  The limit also applies while the gateway starts.
                   Default: no limit.
                   Since 1.6.5.
                 format: int64
@@ -7136,7 +7172,7 @@ spec:
                 default: 1
                 description: |-
                   Replicas is the number of gateway pods.
-                  With podAutoScaling.method HPA the autoscaler decides.
+                  It has no effect if podAutoScaling.method is HPA.
                 format: int32
                 minimum: 0
                 type: integer
@@ -7144,7 +7180,8 @@ spec:
                 description: Resources of the DataPower container.
                 properties:
                   limits:
-                    description: Limits are the most that the container may use.
+                    description: Limits are the maximum resources that the container
+                      may use.
                     properties:
                       cpu:
                         anyOf:
@@ -7176,7 +7213,8 @@ spec:
                             >= 0'
                     type: object
                   requests:
-                    description: Requests are what the container is sure to get.
+                    description: Requests are the resources that are reserved for
+                      the container.
                     properties:
                       cpu:
                         anyOf:
@@ -7184,7 +7222,7 @@ spec:
                         - type: string
                         description: |-
                           CPU, at least 100m.
-                          Default: 4 with license.use production, else 1, or the CPU limit when that is less.
+                          Default: 4 if license.use is production, and 1 otherwise. The default never exceeds the CPU limit.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
@@ -7211,6 +7249,7 @@ spec:
                 - fieldPath: .requests.cpu
                   message: 'requests.cpu must not exceed limits.cpu: lower the request
                     or raise the limit'
+                  reason: FieldValueForbidden
                   rule: '!has(self.requests) || !has(self.requests.cpu) || !has(self.limits)
                     || !has(self.limits.cpu) || !isQuantity(string(self.requests.cpu))
                     || !isQuantity(string(self.limits.cpu)) || quantity(string(self.requests.cpu)).compareTo(quantity(string(self.limits.cpu)))
@@ -7218,6 +7257,7 @@ spec:
                 - fieldPath: .requests.memory
                   message: 'requests.memory must not exceed limits.memory: lower the
                     request or raise the limit'
+                  reason: FieldValueForbidden
                   rule: '!has(self.requests) || !has(self.requests.memory) || !has(self.limits)
                     || !has(self.limits.memory) || !isQuantity(string(self.requests.memory))
                     || !isQuantity(string(self.limits.memory)) || quantity(string(self.requests.memory)).compareTo(quantity(string(self.limits.memory)))
@@ -7229,8 +7269,8 @@ spec:
                   Default: no gate.
                 properties:
                   ignore:
-                    description: Ignore selects objects whose state never stops a
-                      rollout.
+                    description: Ignore selects the objects that the rollout gate
+                      does not check.
                     items:
                       description: |-
                         IgnoredObject selects objects of a gateway.
@@ -7267,14 +7307,14 @@ spec:
                 description: |-
                   RunAsRoot runs DataPower as root.
                   Default: false.
-                  On OpenShift that needs the security context constraints datapower-root.
+                  On OpenShift, this needs the SCC datapower-root.
                   Since 1.4.
                 type: boolean
               serviceAccountName:
                 description: |-
                   ServiceAccountName of the pods.
                   The named ServiceAccount must exist and hold the pull Secrets it needs.
-                  Default: a ServiceAccount that the operator makes.
+                  Default: a ServiceAccount that the operator creates.
                 type: string
               snmp:
                 description: |-
@@ -7305,7 +7345,7 @@ spec:
                       port:
                         description: |-
                           Port of the exporter.
-                          Gateway images of 2018 use the default port themselves. Name another one for them.
+                          Gateway images of 2018 need another port, because they use the default port themselves.
                           Default: 63512.
                         format: int32
                         maximum: 65535
@@ -7330,7 +7370,7 @@ spec:
               storage:
                 description: |-
                   Storage of the pods.
-                  Merged by path: one directory has one volume.
+                  Each path must be unique.
                   Persistent entries cannot be added or removed later, and only their size and deleteClaim can change.
                 items:
                   description: Storage is a volume of every pod.
@@ -7338,13 +7378,13 @@ spec:
                     class:
                       description: |-
                         Class of persistent storage: the name of a StorageClass.
-                        Default: that of the cluster.
+                        Default: the cluster's default StorageClass.
                       maxLength: 253
                       type: string
                     deleteClaim:
                       description: |-
-                        DeleteClaim deletes the claims of this persistent storage with the service.
-                        It may change at any time; hibernating and stopping the service delete no claim.
+                        DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+                        You can change it at any time. Hibernating or stopping the service never deletes a PVC.
                         Default: false.
                       type: boolean
                     path:
@@ -7355,8 +7395,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'path must be absolute: begin it with /'
                         rule: self == '' || self.startsWith('/')
-                      - message: 'path must not contain '':'', Kubernetes refuses
-                          such a mount: choose another directory'
+                      - message: 'path must not contain '':'', because Kubernetes
+                          refuses such a mount: choose another directory'
                         rule: '!self.contains('':'')'
                     selector:
                       description: Selector restricts persistent storage to volumes
@@ -7411,13 +7451,13 @@ spec:
                       - type: string
                       description: |-
                         Size of the volume.
-                        Required for persistent storage; a limit for ephemeral storage.
+                        Persistent storage requires a size. For ephemeral storage, the size is a limit.
                         Raising it expands the PVCs, if their StorageClass allows that.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     type:
                       description: Type is ephemeral for a directory that lives as
-                        long as its pod, or persistent for a claim per pod.
+                        long as its pod, or persistent for one PVC for each pod.
                       enum:
                       - ephemeral
                       - persistent
@@ -7528,7 +7568,7 @@ spec:
                     type: string
                   partition:
                     description: |-
-                      Partition is the ordinal from which on pods are updated.
+                      Partition is the lowest ordinal of the pods that are updated.
                       Required when mode is manual.
                     format: int32
                     minimum: 0
@@ -7553,13 +7593,13 @@ spec:
                 description: |-
                   Users of the gateways.
                   Default, also for an empty list: the privileged user admin, whose password is in the Secret admin-credentials.
-                  Merged by name: two users of one name would overwrite each other.
+                  Each name must be unique.
                 items:
                   description: User is a user of the gateways.
                   properties:
                     accessLevel:
                       description: AccessLevel is privileged for all permissions,
-                        or group-defined for those of group.
+                        or group-defined for the permissions of the user's group.
                       enum:
                       - group-defined
                       - privileged
@@ -7574,8 +7614,8 @@ spec:
                     name:
                       description: |-
                         Name of the user.
-                        It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-                        That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+                        It must not contain control characters, double quotes or backslashes.
+                        DataPower's convention for names is letters, digits, '_', '-' and '.'.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -7586,9 +7626,11 @@ spec:
                         rule: '!self.matches(r''[\p{Cc}"\\]'')'
                     passwordSecret:
                       description: |-
-                        PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-                        A change of the Secret rolls the pods.
-                        The operator's own calls to the gateways need the clear-text form.
+                        PasswordSecret names the Secret with the password.
+                        The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+                        The hash is preferred. The optional keys salt and method say how clear text is hashed.
+                        A change of the Secret starts a rollout.
+                        The operator needs a clear-text password to log in to the gateways.
                       minLength: 1
                       type: string
                   required:
@@ -7610,8 +7652,9 @@ spec:
                 x-kubernetes-list-type: map
               version:
                 description: |-
-                  Version of DataPower: an exact version such as 10.6.0.1, or a channel such as 10.6-lts, which means its newest version that the operator knows.
-                  An update of the operator can therefore move a channel.
+                  Version is an exact DataPower version such as 10.6.0.1, or a channel such as 10.6-lts.
+                  A channel means the newest version of that channel that the operator knows.
+                  An update of the operator can therefore update the gateways.
                 minLength: 1
                 type: string
             required:
@@ -7636,8 +7679,8 @@ spec:
                 || (has(self.storage) && self.storage.exists(s, s.type == ''persistent''
                 && s.path == o.path)))'
             - fieldPath: .podManagementPolicy
-              message: 'podManagementPolicy must not change, a StatefulSet keeps it
-                for life: keep the previous value'
+              message: 'podManagementPolicy must not change, because it is immutable
+                in a StatefulSet: keep the previous value'
               reason: FieldValueForbidden
               rule: '(has(self.podManagementPolicy) ? self.podManagementPolicy : ''Parallel'')
                 == (has(oldSelf.podManagementPolicy) ? oldSelf.podManagementPolicy
@@ -7650,9 +7693,10 @@ spec:
               Only the operator writes it.
             properties:
               conditions:
-                description: 'Conditions are Ready, Pending, Error and Warning, and
-                  those of the Helm release: Initialized, Deployed, ReleaseFailed
-                  and Irreconcilable.'
+                description: |-
+                  Conditions describe the gateways (Ready, Pending, Error, Warning) and the Helm release (Initialized, Deployed,
+                  ReleaseFailed, Irreconcilable).
+                  Reconciling is present while the operator works on the spec, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -7716,19 +7760,19 @@ spec:
                   of the catalogue.
                 type: boolean
               deployedRelease:
-                description: DeployedRelease is the Helm release that is in place.
+                description: DeployedRelease is the Helm release that is deployed.
                 properties:
                   chart:
                     description: 'Chart that was released: <name>-<version>.'
                     type: string
                   inventoryDigest:
-                    description: InventoryDigest stands for what the objects were
-                      made from, and for the state in which they were left.
+                    description: InventoryDigest is a hash of the release's inputs
+                      and of the state of its objects.
                     type: string
                   manifest:
                     description: |-
                       Manifest of the release.
-                      This operator leaves it empty, the stock helm-operators fill it.
+                      This operator leaves it empty. Other helm-operators fill it.
                     type: string
                   name:
                     description: Name of the release.
@@ -7741,13 +7785,13 @@ spec:
                 type: object
               firmware:
                 description: |-
-                  Firmware is what the gateways say about their firmware.
+                  Firmware is the firmware that the gateways report.
                   Since 1.8.
                 items:
                   description: Firmware is the firmware that some of the pods run.
                   properties:
                     info:
-                      description: Info is what the gateways say.
+                      description: Info is the firmware that the gateways report.
                       properties:
                         build:
                           description: Build of the firmware.
@@ -7765,7 +7809,7 @@ spec:
                       - version
                       type: object
                     pods:
-                      description: Pods that run it, by name.
+                      description: Pods are the names of the pods that run this firmware.
                       items:
                         type: string
                       type: array
@@ -7784,7 +7828,7 @@ spec:
                   description: Generated is an object that the operator generated.
                   properties:
                     context:
-                      description: Context says why it exists.
+                      description: Context says why the object exists.
                       properties:
                         alias:
                           description: Alias is the password alias that uses the object.
@@ -7839,8 +7883,9 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: ObservedGeneration is the generation of the spec that
-                  the status belongs to.
+                description: |-
+                  ObservedGeneration is the generation of the spec that the status describes.
+                  It is -1 until the operator has seen the resource.
                 format: int64
                 type: integer
               phase:
@@ -7867,7 +7912,7 @@ spec:
                 type: integer
               rolloutHistory:
                 description: |-
-                  RolloutHistory names the DataPowerRollouts, which exist for changes while peering is monitored.
+                  RolloutHistory names the DataPowerRollouts, which exist while peering is monitored or spec.rolloutGate is set.
                   Since 1.6.
                 properties:
                   current:
@@ -7880,9 +7925,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              rolloutState:
+                description: |-
+                  RolloutState is Stable, Verifying, Progressing, Paused, Rejected, Blocked, Stalled or Hibernating.
+                  In the states Rejected, Blocked and Stalled, the rollout needs your action.
+                type: string
+              summary:
+                description: |-
+                  Summary is the cause of the first problem, or the number of ready pods if there is no problem.
+                  It is shortened for kubectl get. The conditions have the complete text.
+                type: string
               versions:
-                description: Versions are the DataPower version in use and those that
-                  could be.
+                description: Versions are the DataPower version in use and the available
+                  versions.
                 properties:
                   available:
                     description: Available are the versions and channels that spec.version
@@ -7972,7 +8027,8 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   reconciled:
-                    description: Reconciled is the exact version in use.
+                    description: Reconciled is the exact version in use. It does not
+                      change while an upgrade is verified, paused or rejected.
                     type: string
                 type: object
             type: object
@@ -7984,12 +8040,14 @@ spec:
           message: 'metadata.name must have at most 52 characters, because names of
             pods and labels are built from it: choose a shorter name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.size() <= 52
         - fieldPath: .metadata
           message: 'metadata.name must start with a letter and contain only lower-case
             letters, digits and ''-'', because a Service is named after it: choose
             another name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
     served: true
     storage: true

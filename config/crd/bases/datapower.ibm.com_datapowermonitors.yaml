@@ -64,8 +64,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMonitor watches the pods of the DataPowerService of the same name and keeps their gateway peering free of peers that are gone.
-          The operator makes one with default settings for each DataPowerService that has none.
+          DataPowerMonitor watches the pods of the DataPowerService of the same name and removes stale peers from their gateway
+          peerings.
+          The operator creates a monitor with default settings for each DataPowerService that has none.
         properties:
           apiVersion:
             description: |-
@@ -91,8 +92,8 @@ spec:
               lifecycleDebounceMs:
                 default: 10000
                 description: |-
-                  LifecycleDebounceMs is how long the pods must be quiet before work starts, in milliseconds.
-                  Every pod event starts the wait anew.
+                  LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
+                  Every pod event restarts the wait.
                 format: int32
                 minimum: 1000
                 type: integer
@@ -117,7 +118,7 @@ spec:
               monitorGatewayPeering:
                 default: false
                 description: |-
-                  MonitorGatewayPeering lets the operator reset the peering of gateways that hold connections to peers that are gone.
+                  MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
                   Otherwise pod events are only logged.
                 type: boolean
               peeringRecoveryCheckIntervalMs:
@@ -143,18 +144,19 @@ spec:
                   tls:
                     description: |-
                       TLS says which certificates of the gateways are trusted.
-                      Without it the operator accepts the certificate that a gateway shows first, and no other until the gateway's container restarts.
-                      With an empty one a certificate must be valid by the authorities of the operator's image.
+                      By default, the operator trusts a gateway's certificate on first use, and pins it until the container restarts.
+                      With an empty object, a CA in the operator's image must have signed the certificate.
                     properties:
                       insecureSkipVerify:
                         description: |-
                           InsecureSkipVerify trusts every certificate.
-                          Whoever can redirect the operator's connections learns the gateways' administrator password.
+                          An attacker who can redirect the operator's connections can then read the administrator password.
                         type: boolean
                       secretName:
                         description: |-
-                          SecretName is the name of a Secret of the same namespace: its key ca.crt holds the authorities that sign the gateways' certificates,
-                          its key tls.crt certificates of gateways that are trusted as they are, self-signed ones too.
+                          SecretName names a Secret in the same namespace.
+                          The key ca.crt holds the CAs that sign the gateways' certificates.
+                          The key tls.crt holds gateway certificates that are trusted directly, including self-signed ones.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -182,7 +184,9 @@ spec:
               Only the operator writes it.
             properties:
               conditions:
-                description: Conditions say what kubectl wait can wait for.
+                description: |-
+                  Conditions describe the monitor and the health of the peerings.
+                  Reconciling is present while the operator works on a problem, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -252,8 +256,7 @@ spec:
                       description: Address is the pod's IP address.
                       type: string
                     message:
-                      description: Message says more about the reason, and what to
-                        do.
+                      description: Message explains the reason, and says what to do.
                       type: string
                     name:
                       description: Name of the pod.
@@ -266,8 +269,8 @@ spec:
                           gateway reports it.
                         properties:
                           disconnectedPeers:
-                            description: DisconnectedPeers are addresses of running
-                              gateways that it has no connection to.
+                            description: DisconnectedPeers are the addresses of running
+                              gateways that this gateway is not connected to.
                             items:
                               type: string
                             type: array
@@ -276,7 +279,7 @@ spec:
                             description: Domain is the application domain.
                             type: string
                           message:
-                            description: Message says more about the reason, and what
+                            description: Message explains the reason, and says what
                               to do.
                             type: string
                           name:
@@ -292,8 +295,8 @@ spec:
                               Absent when it is healthy.
                             type: string
                           stalePeers:
-                            description: StalePeers are addresses of deleted gateways
-                              that it still lists.
+                            description: StalePeers are the addresses of deleted gateways
+                              that this gateway still lists.
                             items:
                               type: string
                             type: array
@@ -320,14 +323,15 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               lastEvent:
-                description: LastEvent is when the last pod event was seen (RFC 3339),
-                  empty when there is nothing to do.
+                description: LastEvent is the time of the last pod event (RFC 3339).
+                  It is empty if there is nothing to do.
                 type: string
               lastWork:
-                description: LastWork is the last work that followed pod events.
+                description: LastWork is the result of the last inspection and repair
+                  after pod events.
                 properties:
                   completed:
-                    description: Completed is when it ended.
+                    description: Completed is when the inspection and the repair ended.
                     format: date-time
                     type: string
                   resetsDone:
@@ -336,22 +340,23 @@ spec:
                     type: integer
                   result:
                     description: |-
-                      Result is Clean (no stale peers), Healed (stale peers were found and are gone), Waiting (something is missing that comes by itself),
+                      Result is Clean (no stale peers), Healed (stale peers were removed), Waiting (the operator will try again),
                       Failed, or NotMonitored (monitorGatewayPeering is off).
                     type: string
                   stalePeersFound:
-                    description: StalePeersFound counts the stale peers that were
-                      found, an address once for each pod and peering that lists it.
+                    description: StalePeersFound is the number of stale peers. An
+                      address counts once for each pod and peering that lists it.
                     format: int32
                     type: integer
                   started:
-                    description: Started is when it began.
+                    description: Started is when the inspection began.
                     format: date-time
                     type: string
                 type: object
               observedGeneration:
-                description: ObservedGeneration is the generation of the spec that
-                  the status belongs to.
+                description: |-
+                  ObservedGeneration is the generation of the spec that the status describes.
+                  It is -1 until the operator has seen the resource.
                 format: int64
                 type: integer
               phase:

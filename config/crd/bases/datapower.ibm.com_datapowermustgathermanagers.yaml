@@ -35,8 +35,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMustGatherManager makes a DataPowerMustGather when something happens to a DataPowerService.
-          It makes one for each event, at most one in 10 minutes, and keeps at most 10.
+          DataPowerMustGatherManager creates a DataPowerMustGather when a DataPowerService has a problem.
+          It creates one for each event, but at most one in 10 minutes, and keeps at most 10.
         properties:
           apiVersion:
             description: |-
@@ -56,13 +56,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec says for which events archives are made.
+            description: Spec says which events trigger an archive.
             properties:
               onEvents:
                 description: |-
-                  OnEvents are the events.
-                  PodEvent:Restart is a restart of a container, PodEvent:OOMKilled one for lack of memory, PodEvent:CrashLoopBackOff one that
-                  repeats.
+                  OnEvents are the events that trigger an archive.
+                  PodEvent:Restart is any restart of a container.
+                  PodEvent:OOMKilled is a restart for lack of memory, and PodEvent:CrashLoopBackOff is a repeated restart.
                   RolloutEvent:Stopped is a rollout that waits for a gateway that failed.
                   PeeringEvent:Unhealthy is a peering that is not healthy for 5 minutes, while peering is monitored.
                 items:
@@ -80,7 +80,7 @@ spec:
               remoteStoragePolicy:
                 description: |-
                   RemoteStoragePolicy also copies the archive to an object store.
-                  Nothing there is ever deleted.
+                  The operator never deletes the copy.
                 properties:
                   deleteOnUpload:
                     description: |-
@@ -110,8 +110,8 @@ spec:
                       endpoint:
                         description: |-
                           Endpoint is the host name of a compatible store, with a port if it is not 443.
-                          It needs TLS.
-                          Loopback and link-local addresses, metadata services, and the operator's pod that uploads are refused.
+                          The endpoint must support TLS.
+                          The operator refuses loopback and link-local addresses, metadata services, and its own pod.
                           Default: Amazon S3.
                         maxLength: 261
                         pattern: ^(https://)?[A-Za-z0-9.-]+(:[0-9]{1,5})?/?$
@@ -148,13 +148,14 @@ spec:
                     minimum: 0
                     type: integer
                   hours:
-                    description: Hours in addition.
+                    description: Hours to keep the archive, in addition to the days.
                     format: int32
                     maximum: 720
                     minimum: 0
                     type: integer
                   minutes:
-                    description: Minutes in addition.
+                    description: Minutes to keep the archive, in addition to the days
+                      and hours.
                     format: int32
                     maximum: 43200
                     minimum: 0
@@ -162,6 +163,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: keep archives for 5 minutes to 30 days in total
+                  reason: FieldValueForbidden
                   rule: '!(has(self.days) || has(self.hours) || has(self.minutes))
                     || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours)
                     ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0)
@@ -186,8 +188,8 @@ spec:
               Only the operator writes it.
             properties:
               conditions:
-                description: Conditions has Stalled while the manager cannot work
-                  until the user acts.
+                description: Conditions include Stalled while the manager needs your
+                  action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -251,10 +253,10 @@ spec:
                   the newest last.
                 items:
                   description: CreatedMustGather is a DataPowerMustGather that was
-                    made for an event.
+                    created for an event.
                   properties:
                     context:
-                      description: Context is the event.
+                      description: Context describes the event.
                       type: string
                     hash:
                       description: Hash identifies the event, so that it leads to

@@ -49,10 +49,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMustGather makes an archive for support: objects, events and logs of a DataPowerService, and from each of its gateways the
+          DataPowerMustGather creates a must-gather archive.
+          The archive has the objects, events and logs of a DataPowerService, and each gateway's
           error report, status and log files.
           Credentials are left out.
-          The operator makes one archive for each change of the spec.
+          The operator creates one archive for each change of the spec.
         properties:
           apiVersion:
             description: |-
@@ -76,14 +77,14 @@ spec:
             properties:
               context:
                 description: |-
-                  Context says why the archive is made.
-                  A DataPowerMustGatherManager writes the event.
+                  Context says why the archive is created.
+                  A DataPowerMustGatherManager describes the triggering event here.
                 maxLength: 1024
                 type: string
               remoteStoragePolicy:
                 description: |-
                   RemoteStoragePolicy also copies the archive to an object store.
-                  Nothing there is ever deleted.
+                  The operator never deletes the copy.
                 properties:
                   deleteOnUpload:
                     description: |-
@@ -113,8 +114,8 @@ spec:
                       endpoint:
                         description: |-
                           Endpoint is the host name of a compatible store, with a port if it is not 443.
-                          It needs TLS.
-                          Loopback and link-local addresses, metadata services, and the operator's pod that uploads are refused.
+                          The endpoint must support TLS.
+                          The operator refuses loopback and link-local addresses, metadata services, and its own pod.
                           Default: Amazon S3.
                         maxLength: 261
                         pattern: ^(https://)?[A-Za-z0-9.-]+(:[0-9]{1,5})?/?$
@@ -151,13 +152,14 @@ spec:
                     minimum: 0
                     type: integer
                   hours:
-                    description: Hours in addition.
+                    description: Hours to keep the archive, in addition to the days.
                     format: int32
                     maximum: 720
                     minimum: 0
                     type: integer
                   minutes:
-                    description: Minutes in addition.
+                    description: Minutes to keep the archive, in addition to the days
+                      and hours.
                     format: int32
                     maximum: 43200
                     minimum: 0
@@ -165,6 +167,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: keep archives for 5 minutes to 30 days in total
+                  reason: FieldValueForbidden
                   rule: '!(has(self.days) || has(self.hours) || has(self.minutes))
                     || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours)
                     ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0)
@@ -193,7 +196,7 @@ spec:
                   description: AvailableArchive is an archive that can be fetched.
                   properties:
                     context:
-                      description: Context says why the archive was made.
+                      description: Context says why the archive was created.
                       type: string
                     expiresAt:
                       description: ExpiresAt is when the operator deletes the file.
@@ -201,12 +204,12 @@ spec:
                       type: string
                     fileName:
                       description: FileName is the name of the file in the folder
-                        that path says.
+                        status.path.
                       type: string
                     pod:
                       description: |-
                         Pod is the operator's pod that has the file.
-                        It is empty when all of them have it.
+                        It is empty if all pods of the operator have the file.
                       type: string
                     sha256:
                       description: SHA256 is the checksum of the file.
@@ -227,8 +230,8 @@ spec:
                 type: integer
               conditions:
                 description: |-
-                  Conditions has Collected: True once the archive of the present spec is complete.
-                  Its message also says where the archive can be lost.
+                  Conditions include Collected, which is True once the archive for the current spec is complete.
+                  Reconciling is present while the operator works on the archive, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -291,12 +294,12 @@ spec:
                 description: CopyCmd is the command that fetches the newest archive.
                 type: string
               expired:
-                description: Expired are archives that are gone.
+                description: Expired are the archives that were deleted or lost.
                 items:
                   description: ExpiredArchive is an archive that is gone.
                   properties:
                     context:
-                      description: Context says why the archive was made.
+                      description: Context says why the archive was created.
                       type: string
                     expiredAt:
                       description: ExpiredAt is when the file was deleted, or found
@@ -307,8 +310,8 @@ spec:
                       description: FileName was the name of the file.
                       type: string
                     reason:
-                      description: Reason is Expired, Uploaded, or Lost with the operator's
-                        pod.
+                      description: Reason is Expired, Uploaded or Lost. An archive
+                        is lost when the operator's pod is deleted.
                       type: string
                   required:
                   - fileName
@@ -316,7 +319,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               expiredCount:
-                description: ExpiredCount is the number of archives that are gone.
+                description: ExpiredCount is the number of archives that were deleted
+                  or lost.
                 format: int32
                 type: integer
               observedGeneration:
@@ -335,7 +339,7 @@ spec:
                     description: Complete is true once the archive is in the bucket.
                     type: boolean
                   error:
-                    description: Error says why the last try failed.
+                    description: Error says why the last attempt failed.
                     type: string
                   uri:
                     description: URI of the copy.

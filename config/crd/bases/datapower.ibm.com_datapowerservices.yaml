@@ -69,12 +69,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the wanted state.
+            description: Spec is the desired state.
             properties:
               affinity:
                 description: |-
                   Affinity of the pods.
-                  The schema of this version does not describe its fields, to keep the definition small enough for kubectl apply; those of a pod are meant.
+                  The fields are those of a pod's affinity. This API version does not describe them, to keep the CRD small.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               annotations:
@@ -86,13 +86,13 @@ spec:
                 x-kubernetes-validations:
                 - message: 'annotations must not set keys of the form datapower.ibm.com/*.reconciled:
                     the operator keeps content hashes there; use a key of your own
-                    to roll the pods'
+                    to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               datapowerMonitor:
                 description: |-
                   DatapowerMonitor held the settings of the monitor, which was a Deployment of its own.
-                  Since 1.1 they are those of a DataPowerMonitor, which gets them from here.
+                  Since 1.1, the operator copies these settings into the DataPowerMonitor.
                 properties:
                   env:
                     description: |-
@@ -264,7 +264,7 @@ spec:
                     type: string
                   lifecycleDebounceMs:
                     description: |-
-                      LifecycleDebounceMs is how long the pods must be quiet before work starts, in milliseconds.
+                      LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
                       Default: 10000.
                     format: int32
                     type: integer
@@ -281,7 +281,7 @@ spec:
                     type: boolean
                   peeringRecoveryCheckIntervalMs:
                     description: |-
-                      PeeringRecoveryCheckIntervalMs is the wait between two looks at a peering that recovers, in milliseconds.
+                      PeeringRecoveryCheckIntervalMs is the wait between two inspections of a peering that recovers, in milliseconds.
                       Default: 1000.
                     format: int32
                     type: integer
@@ -355,7 +355,7 @@ spec:
                 type: object
               debug:
                 description: |-
-                  Debug makes the preparation before DataPower's start print what it does.
+                  Debug makes the operator's start script log each step.
                   Default: false.
                 type: boolean
               domains:
@@ -381,7 +381,7 @@ spec:
                             description: |-
                               Secret names the Secret.
                               Every key becomes a file.
-                              A change of the Secret rolls the pods.
+                              A change of the Secret starts a rollout.
                             minLength: 1
                             type: string
                           subPath:
@@ -455,7 +455,7 @@ spec:
               env:
                 description: |-
                   Env adds environment variables to the DataPower container.
-                  Of several entries with one name the last one counts.
+                  If several entries have the same name, the last one is used.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -622,8 +622,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               image:
-                description: Image is used in place of the image that version and
-                  license.use select.
+                description: Image replaces the image that version and license.use
+                  select.
                 minLength: 1
                 type: string
               imagePullSecrets:
@@ -839,7 +839,7 @@ spec:
                   ODTracing set up tracing for Cloud Pak for Integration.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agent:
                     description: |-
@@ -1198,7 +1198,7 @@ spec:
                 properties:
                   limits:
                     description: |-
-                      Limits are the most that the container may use.
+                      Limits are the maximum resources that the container may use.
                       The CPU limit equals the request.
                     properties:
                       memory:
@@ -1206,7 +1206,8 @@ spec:
                         type: string
                     type: object
                   requests:
-                    description: Requests are what the container is sure to get.
+                    description: Requests are the resources that are reserved for
+                      the container.
                     properties:
                       cpu:
                         description: CPU request and limit, in whole cores.
@@ -1221,7 +1222,7 @@ spec:
               serviceAccountName:
                 description: |-
                   ServiceAccountName of the pods.
-                  Default: a ServiceAccount that the operator makes.
+                  Default: a ServiceAccount that the operator creates.
                 type: string
               storage:
                 description: |-
@@ -1233,13 +1234,13 @@ spec:
                     class:
                       description: |-
                         Class of persistent storage: the name of a StorageClass.
-                        Default: that of the cluster.
+                        Default: the cluster's default StorageClass.
                       maxLength: 253
                       type: string
                     deleteClaim:
                       description: |-
-                        DeleteClaim deletes the claims of this persistent storage with the service.
-                        It may change at any time; hibernating and stopping the service delete no claim.
+                        DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+                        You can change it at any time. Hibernating or stopping the service never deletes a PVC.
                         Default: false.
                       type: boolean
                     path:
@@ -1250,8 +1251,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'path must be absolute: begin it with /'
                         rule: self == '' || self.startsWith('/')
-                      - message: 'path must not contain '':'', Kubernetes refuses
-                          such a mount: choose another directory'
+                      - message: 'path must not contain '':'', because Kubernetes
+                          refuses such a mount: choose another directory'
                         rule: '!self.contains('':'')'
                     selector:
                       description: Selector restricts persistent storage to volumes
@@ -1306,13 +1307,13 @@ spec:
                       - type: string
                       description: |-
                         Size of the volume.
-                        Required for persistent storage; a limit for ephemeral storage.
+                        Persistent storage requires a size. For ephemeral storage, the size is a limit.
                         Raising it expands the PVCs, if their StorageClass allows that.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     type:
                       description: Type is ephemeral for a directory that lives as
-                        long as its pod, or persistent for a claim per pod.
+                        long as its pod, or persistent for one PVC for each pod.
                       enum:
                       - ephemeral
                       - persistent
@@ -1365,7 +1366,7 @@ spec:
                   properties:
                     accessLevel:
                       description: AccessLevel is privileged for all permissions,
-                        or group-defined for those of group.
+                        or group-defined for the permissions of the user's group.
                       enum:
                       - group-defined
                       - privileged
@@ -1380,8 +1381,8 @@ spec:
                     name:
                       description: |-
                         Name of the user.
-                        It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-                        That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+                        It must not contain control characters, double quotes or backslashes.
+                        DataPower's convention for names is letters, digits, '_', '-' and '.'.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -1392,9 +1393,11 @@ spec:
                         rule: '!self.matches(r''[\p{Cc}"\\]'')'
                     passwordSecret:
                       description: |-
-                        PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-                        A change of the Secret rolls the pods.
-                        The operator's own calls to the gateways need the clear-text form.
+                        PasswordSecret names the Secret with the password.
+                        The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+                        The hash is preferred. The optional keys salt and method say how clear text is hashed.
+                        A change of the Secret starts a rollout.
+                        The operator needs a clear-text password to log in to the gateways.
                       minLength: 1
                       type: string
                   required:
@@ -1521,8 +1524,8 @@ spec:
                 - Failed
                 type: string
               versions:
-                description: Versions are the DataPower version in use and those that
-                  could be.
+                description: Versions are the DataPower version in use and the available
+                  versions.
                 properties:
                   available:
                     description: Available are the versions and channels that spec.version
@@ -1568,12 +1571,14 @@ spec:
           message: 'metadata.name must have at most 52 characters, because names of
             pods and labels are built from it: choose a shorter name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.size() <= 52
         - fieldPath: .metadata
           message: 'metadata.name must start with a letter and contain only lower-case
             letters, digits and ''-'', because a Service is named after it: choose
             another name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
     served: true
     storage: false
@@ -1622,12 +1627,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the wanted state.
+            description: Spec is the desired state.
             properties:
               affinity:
                 description: |-
                   Affinity of the pods.
-                  The schema of this version does not describe its fields, to keep the definition small enough for kubectl apply; those of a pod are meant.
+                  The fields are those of a pod's affinity. This API version does not describe them, to keep the CRD small.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               annotations:
@@ -1639,12 +1644,12 @@ spec:
                 x-kubernetes-validations:
                 - message: 'annotations must not set keys of the form datapower.ibm.com/*.reconciled:
                     the operator keeps content hashes there; use a key of your own
-                    to roll the pods'
+                    to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               debug:
                 description: |-
-                  Debug makes the preparation before DataPower's start print what it does.
+                  Debug makes the operator's start script log each step.
                   Default: false.
                 type: boolean
               domains:
@@ -1670,7 +1675,7 @@ spec:
                             description: |-
                               Secret names the Secret.
                               Every key becomes a file.
-                              A change of the Secret rolls the pods.
+                              A change of the Secret starts a rollout.
                             minLength: 1
                             type: string
                           subPath:
@@ -1744,7 +1749,7 @@ spec:
               env:
                 description: |-
                   Env adds environment variables to the DataPower container.
-                  Of several entries with one name the last one counts.
+                  If several entries have the same name, the last one is used.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -1911,8 +1916,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               image:
-                description: Image is used in place of the image that version and
-                  license.use select.
+                description: Image replaces the image that version and license.use
+                  select.
                 minLength: 1
                 type: string
               imagePullSecrets:
@@ -2368,7 +2373,7 @@ spec:
                   ODTracing set up tracing for Cloud Pak for Integration.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agent:
                     description: |-
@@ -2727,7 +2732,7 @@ spec:
                 properties:
                   limits:
                     description: |-
-                      Limits are the most that the container may use.
+                      Limits are the maximum resources that the container may use.
                       The CPU limit equals the request.
                     properties:
                       memory:
@@ -2735,7 +2740,8 @@ spec:
                         type: string
                     type: object
                   requests:
-                    description: Requests are what the container is sure to get.
+                    description: Requests are the resources that are reserved for
+                      the container.
                     properties:
                       cpu:
                         anyOf:
@@ -2752,7 +2758,7 @@ spec:
               serviceAccountName:
                 description: |-
                   ServiceAccountName of the pods.
-                  Default: a ServiceAccount that the operator makes.
+                  Default: a ServiceAccount that the operator creates.
                 type: string
               storage:
                 description: |-
@@ -2764,13 +2770,13 @@ spec:
                     class:
                       description: |-
                         Class of persistent storage: the name of a StorageClass.
-                        Default: that of the cluster.
+                        Default: the cluster's default StorageClass.
                       maxLength: 253
                       type: string
                     deleteClaim:
                       description: |-
-                        DeleteClaim deletes the claims of this persistent storage with the service.
-                        It may change at any time; hibernating and stopping the service delete no claim.
+                        DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+                        You can change it at any time. Hibernating or stopping the service never deletes a PVC.
                         Default: false.
                       type: boolean
                     path:
@@ -2781,8 +2787,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'path must be absolute: begin it with /'
                         rule: self == '' || self.startsWith('/')
-                      - message: 'path must not contain '':'', Kubernetes refuses
-                          such a mount: choose another directory'
+                      - message: 'path must not contain '':'', because Kubernetes
+                          refuses such a mount: choose another directory'
                         rule: '!self.contains('':'')'
                     selector:
                       description: Selector restricts persistent storage to volumes
@@ -2837,13 +2843,13 @@ spec:
                       - type: string
                       description: |-
                         Size of the volume.
-                        Required for persistent storage; a limit for ephemeral storage.
+                        Persistent storage requires a size. For ephemeral storage, the size is a limit.
                         Raising it expands the PVCs, if their StorageClass allows that.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     type:
                       description: Type is ephemeral for a directory that lives as
-                        long as its pod, or persistent for a claim per pod.
+                        long as its pod, or persistent for one PVC for each pod.
                       enum:
                       - ephemeral
                       - persistent
@@ -2937,7 +2943,7 @@ spec:
                   properties:
                     accessLevel:
                       description: AccessLevel is privileged for all permissions,
-                        or group-defined for those of group.
+                        or group-defined for the permissions of the user's group.
                       enum:
                       - group-defined
                       - privileged
@@ -2952,8 +2958,8 @@ spec:
                     name:
                       description: |-
                         Name of the user.
-                        It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-                        That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+                        It must not contain control characters, double quotes or backslashes.
+                        DataPower's convention for names is letters, digits, '_', '-' and '.'.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -2964,9 +2970,11 @@ spec:
                         rule: '!self.matches(r''[\p{Cc}"\\]'')'
                     passwordSecret:
                       description: |-
-                        PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-                        A change of the Secret rolls the pods.
-                        The operator's own calls to the gateways need the clear-text form.
+                        PasswordSecret names the Secret with the password.
+                        The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+                        The hash is preferred. The optional keys salt and method say how clear text is hashed.
+                        A change of the Secret starts a rollout.
+                        The operator needs a clear-text password to log in to the gateways.
                       minLength: 1
                       type: string
                   required:
@@ -3114,8 +3122,8 @@ spec:
                 - Failed
                 type: string
               versions:
-                description: Versions are the DataPower version in use and those that
-                  could be.
+                description: Versions are the DataPower version in use and the available
+                  versions.
                 properties:
                   available:
                     description: Available are the versions and channels that spec.version
@@ -3161,12 +3169,14 @@ spec:
           message: 'metadata.name must have at most 52 characters, because names of
             pods and labels are built from it: choose a shorter name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.size() <= 52
         - fieldPath: .metadata
           message: 'metadata.name must start with a letter and contain only lower-case
             letters, digits and ''-'', because a Service is named after it: choose
             another name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
     served: true
     storage: false
@@ -3181,9 +3191,8 @@ spec:
       jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
-    - description: How many pods are ready, and the first reason why the service is
-        not as its spec asks
-      jsonPath: .status.conditions[?(@.type=="Ready")].message
+    - description: The cause of the first problem, or the number of ready pods
+      jsonPath: .status.summary
       name: Summary
       type: string
     - description: DataPower version in use
@@ -3193,6 +3202,10 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - description: The state of the rollout
+      jsonPath: .status.rolloutState
+      name: Rollout
+      type: string
     name: v1beta3
     schema:
       openAPIV3Schema:
@@ -3217,13 +3230,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is the wanted state.
+            description: Spec is the desired state.
             properties:
               affinity:
                 description: |-
                   Affinity of the pods.
-                  Default: nodes with an architecture that DataPower runs on, and rather not two pods of one service on one node.
-                  A value replaces the default whole.
+                  Default: the pods need a node with an architecture that DataPower supports, and prefer different nodes.
+                  A value replaces the whole default.
                 properties:
                   nodeAffinity:
                     description: Describes node affinity scheduling rules for the
@@ -4139,19 +4152,19 @@ spec:
                   type: string
                 description: |-
                   Annotations of the pods.
-                  They win over the operator's own, for example prometheus.io/scrape "true".
+                  They override the operator's annotations, for example prometheus.io/scrape.
                 maxProperties: 1000
                 type: object
                 x-kubernetes-validations:
                 - message: 'annotations must not set keys of the form datapower.ibm.com/*.reconciled:
                     the operator keeps content hashes there; use a key of your own
-                    to roll the pods'
+                    to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               createServiceBinding:
                 description: |-
-                  CreateServiceBinding said when the IBM operator made a DataPowerServiceBinding, from which other operators learn of a service.
-                  Accepted and ignored: this operator makes none.
+                  CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+                  This operator accepts the field and ignores it.
                   Since 1.6.
                 enum:
                 - automatic
@@ -4161,7 +4174,7 @@ spec:
               cryptoMode:
                 description: |-
                   CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS 140-3 level 1.
-                  The condition Warning names gateways that are not in the latter mode.
+                  With fips-140-3-l1, the condition Warning names the gateways that run in another mode.
                   Default: DataPower's own.
                   Since 1.13.
                 enum:
@@ -4170,21 +4183,21 @@ spec:
                 type: string
               debug:
                 description: |-
-                  Debug makes the preparation before DataPower's start print what it does.
+                  Debug makes the operator's start script log each step.
                   Default: false.
                 type: boolean
               domains:
                 description: |-
                   Domains of the gateways and their configuration.
-                  Merged by name: a domain exists once.
-                  Default: none beside the domain "default", which every gateway has.
+                  Each name must be unique.
+                  Default: only the domain "default", which every gateway has.
                 items:
                   description: Domain is a DataPower domain and its configuration.
                   properties:
                     certs:
                       description: |-
                         Certs are certificates and keys for the domain.
-                        Replaced whole: several entries may name one Secret.
+                        Several entries may name the same Secret. Server-side apply replaces the whole list.
                       items:
                         description: Cert is a Secret whose keys become certificate
                           and key files.
@@ -4201,7 +4214,7 @@ spec:
                             description: |-
                               Secret names the Secret.
                               Every key becomes a file.
-                              A change of the Secret rolls the pods.
+                              A change of the Secret starts a rollout.
                             minLength: 1
                             type: string
                           subPath:
@@ -4236,7 +4249,7 @@ spec:
                         config:
                           description: |-
                             Config names ConfigMaps with .cfg files, which are read in this order.
-                            A change of their content rolls the pods.
+                            A change of their content starts a rollout.
                           items:
                             minLength: 1
                             type: string
@@ -4244,9 +4257,10 @@ spec:
                           x-kubernetes-list-type: atomic
                         local:
                           description: |-
-                            Local names ConfigMaps whose keys are tar, tar.gz or ZIP archives, which are unpacked into local:///, or plain files.
-                            Where files clash the last one wins.
-                            A change of their content rolls the pods.
+                            Local names ConfigMaps with files for local:///.
+                            Keys that are tar, tar.gz or ZIP archives are unpacked.
+                            If several files have the same path, the last one is used.
+                            A change of their content starts a rollout.
                           items:
                             minLength: 1
                             type: string
@@ -4275,7 +4289,7 @@ spec:
                     passwordMap:
                       description: |-
                         PasswordMap holds password aliases, through which the configuration refers to passwords.
-                        Merged by alias: an alias has one password.
+                        Each alias must be unique.
                         Since 1.6.7.
                       items:
                         description: 'PasswordMapEntry is a password alias: the user''s
@@ -4309,6 +4323,7 @@ spec:
                         x-kubernetes-validations:
                         - message: 'set exactly one of secret and ''generate: true''
                             for the password alias'
+                          reason: FieldValueForbidden
                           rule: (has(self.secret) && self.secret.size() > 0) != (has(self.generate)
                             && self.generate)
                       maxItems: 100
@@ -4340,6 +4355,7 @@ spec:
                           x-kubernetes-validations:
                           - message: 'set exactly one of secret and ''generate: true''
                               for the passphrase'
+                            reason: FieldValueForbidden
                             rule: (has(self.secret) && self.secret.size() > 0) !=
                               (has(self.generate) && self.generate)
                       type: object
@@ -4361,7 +4377,8 @@ spec:
               env:
                 description: |-
                   Env adds environment variables to the DataPower container.
-                  Of several entries with one name the last one counts; published resources do that, so the list is replaced whole and not merged by name.
+                  If several entries have the same name, the last one is used.
+                  Server-side apply replaces the whole list.
                 items:
                   description: EnvVar represents an environment variable present in
                     a Container.
@@ -4522,8 +4539,8 @@ spec:
                 x-kubernetes-list-type: atomic
               expose:
                 description: |-
-                  Expose makes a Service for ports of the gateways, and an Ingress for those with a host name.
-                  Default: none, and only the gateways themselves reach each other, through a headless Service.
+                  Expose creates a Service for ports of the gateways, and an Ingress for each port that has a host name.
+                  Default: only a headless Service, through which the gateways reach each other.
                 properties:
                   annotations:
                     additionalProperties:
@@ -4534,28 +4551,28 @@ spec:
                   ports:
                     description: |-
                       Ports of the Service.
-                      The configuration of the gateways must open them.
-                      Merged by name.
+                      The configuration of the gateways must listen on their target ports.
+                      Each name must be unique.
                     items:
                       description: ExposedPort is a port of the Service.
                       properties:
                         ingress:
                           description: |-
                             Ingress publishes the port under a host name.
-                            OpenShift makes a Route of it.
+                            OpenShift creates a Route for the Ingress.
                             Default: none.
                           properties:
                             annotations:
                               additionalProperties:
                                 type: string
                               description: |-
-                                Annotations of the Ingress, for example for what the ingress controller does with TLS.
+                                Annotations of the Ingress, for example the TLS settings of the ingress controller.
                                 OpenShift copies them to the Route.
                               type: object
                             className:
                               description: |-
                                 ClassName names the IngressClass.
-                                Default: that of the cluster.
+                                Default: the cluster's default IngressClass.
                               type: string
                             host:
                               description: Host is the name that clients use, for
@@ -4565,8 +4582,8 @@ spec:
                               type: string
                             tlsSecret:
                               description: |-
-                                TLSSecret names a Secret of type kubernetes.io/tls with the certificate that the ingress controller shows.
-                                Default: none, and the annotations decide about TLS.
+                                TLSSecret names a Secret of type kubernetes.io/tls with the certificate that the ingress controller presents.
+                                Default: none. The annotations then determine how TLS is handled.
                               type: string
                           required:
                           - host
@@ -4603,6 +4620,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'ports must not contain a port twice: choose another
                         port, and name the gateway''s in targetPort'
+                      reason: FieldValueForbidden
                       rule: self.all(a, self.exists_one(b, b.port == a.port))
                   type:
                     description: |-
@@ -4619,8 +4637,8 @@ spec:
               extraExe:
                 description: |-
                   ExtraExe names ConfigMaps whose keys become executable files in /usr/local/extra.
-                  Later ones win.
-                  A change of their content rolls the pods.
+                  If several ConfigMaps have the same key, the last one is used.
+                  A change of their content starts a rollout.
                 items:
                   type: string
                 type: array
@@ -4644,7 +4662,7 @@ spec:
                     - fatal
                     type: string
                   probe:
-                    description: Probe is the listener that answers probes.
+                    description: Probe is the listener that responds to probes.
                     properties:
                       port:
                         description: |-
@@ -4656,22 +4674,22 @@ spec:
                         type: integer
                     type: object
                   watchdog:
-                    description: Watchdog restarts a container that does not answer
-                      its own health check.
+                    description: Watchdog restarts a container whose health check
+                      does not respond.
                     properties:
                       enabled:
                         description: Enabled switches the watchdog on.
                         type: boolean
                       hardTimeoutSeconds:
                         description: |-
-                          HardTimeoutSeconds restarts the container after so many seconds without an answer.
+                          HardTimeoutSeconds is how long the health check may fail to respond before the container restarts.
                           Default: 80.
                         format: int64
                         minimum: 20
                         type: integer
                       softTimeoutSeconds:
                         description: |-
-                          SoftTimeoutSeconds logs warnings after so many seconds without an answer.
+                          SoftTimeoutSeconds is how long the health check may fail to respond before warnings are logged.
                           Default: 60.
                         format: int64
                         minimum: 20
@@ -4683,13 +4701,14 @@ spec:
                     - fieldPath: .softTimeoutSeconds
                       message: 'softTimeoutSeconds must be less than hardTimeoutSeconds:
                         warnings come before the restart'
+                      reason: FieldValueForbidden
                       rule: '!has(self.softTimeoutSeconds) || !has(self.hardTimeoutSeconds)
                         || self.softTimeoutSeconds < self.hardTimeoutSeconds'
                 type: object
               hostAliases:
                 description: |-
                   HostAliases become entries of the pods' hosts files, which DataPower reads.
-                  Merged by ip, as in a pod: one address, one entry with all its names.
+                  Each IP address must be unique.
                   Since 1.6.5.
                 items:
                   description: |-
@@ -4715,7 +4734,7 @@ spec:
                 x-kubernetes-list-type: map
               image:
                 description: |-
-                  Image is used in place of the image that version and license.use select.
+                  Image replaces the image that version and license.use select.
                   The version must still be set to the DataPower version in the image.
                   Default: none.
                 minLength: 1
@@ -4739,8 +4758,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               initCmds:
-                description: InitCmds are shell commands that run, in this order,
-                  after the operator's own preparation and before DataPower starts.
+                description: |-
+                  InitCmds are shell commands that run, in this order, after the operator's start script and before DataPower
+                  starts.
                 items:
                   type: string
                 type: array
@@ -4750,7 +4770,7 @@ spec:
                   JaegerTracing set up a Jaeger agent.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agentImage:
                     description: |-
@@ -4931,7 +4951,7 @@ spec:
                   type: string
                 description: |-
                   Labels of the pods.
-                  They win over the operator's own, except datapower.ibm.com/service, which selects the pods.
+                  They override the operator's labels, except datapower.ibm.com/service, which selects the pods.
                 type: object
                 x-kubernetes-validations:
                 - message: 'labels must not set datapower.ibm.com/service: the StatefulSet
@@ -4942,8 +4962,8 @@ spec:
                 description: License accepts the licence and names it.
                 properties:
                   accept:
-                    description: 'Accept must be true: it accepts the licence that
-                      the field license names.'
+                    description: Accept must be true. It accepts the licence that
+                      the field license names.
                     type: boolean
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence named
@@ -4952,7 +4972,7 @@ spec:
                   license:
                     description: |-
                       License is the identifier of the licence, for example L-EYGU-PVGRBC.
-                      It belongs to version and use.
+                      The licence must match the version and the use.
                     pattern: ^L-[A-Z0-9]{4}-[A-Z0-9]{6}$
                     type: string
                   use:
@@ -4972,7 +4992,7 @@ spec:
               lifecycle:
                 description: |-
                   Lifecycle hooks of the DataPower container.
-                  Default: a preStop that waits for 20 seconds, in which clients and peerings go over to other gateways.
+                  Default: a preStop hook that waits for 20 seconds, so that clients and peerings can move to other gateways.
                   Since 1.3.
                 properties:
                   postStart:
@@ -5211,7 +5231,7 @@ spec:
                 description: |-
                   LivenessProbe of the DataPower container.
                   Default: HTTP GET of / on port 7879 every 5 seconds, after 5 seconds.
-                  Fields that are absent keep their defaults; the handler does when no handler is named.
+                  Fields that you omit keep their defaults, and so does the handler.
                 properties:
                   exec:
                     description: Exec specifies a command to execute in the container.
@@ -5386,7 +5406,7 @@ spec:
                   ODTracing set up tracing for Cloud Pak for Integration.
 
                   Deprecated: accepted and ignored.
-                  The feature is gone from DataPower.
+                  DataPower no longer has this feature.
                 properties:
                   agent:
                     description: |-
@@ -5650,7 +5670,7 @@ spec:
                       targetCPUUtilizationPercentage:
                         description: |-
                           TargetCPUUtilizationPercentage is the CPU use to aim for, in percent of the request.
-                          0 leaves CPU out of account.
+                          With 0, the autoscaler ignores CPU.
                           Default: 80 when neither target is given, else 0.
                         format: int32
                         minimum: 0
@@ -5658,7 +5678,7 @@ spec:
                       targetMemoryUtilizationPercentage:
                         description: |-
                           TargetMemoryUtilizationPercentage is the memory use to aim for, in percent of the request.
-                          0 leaves memory out of account.
+                          With 0, the autoscaler ignores memory.
                           Default: 0.
                         format: int32
                         minimum: 0
@@ -5670,6 +5690,7 @@ spec:
                     - fieldPath: .maxReplicas
                       message: 'maxReplicas must be greater than minReplicas: raise
                         maxReplicas or lower minReplicas'
+                      reason: FieldValueForbidden
                       rule: self.maxReplicas > self.minReplicas
                   method:
                     description: |-
@@ -5728,7 +5749,7 @@ spec:
                   passwordHashAlgorithm:
                     description: |-
                       PasswordHashAlgorithm hashes the passwords of users.
-                      The method that a user's Secret names goes before.
+                      The key method in a user's Secret takes precedence.
                       Default: md5, or sha256 with cryptoMode fips-140-3-l1.
                     enum:
                     - md5
@@ -5902,7 +5923,8 @@ spec:
                 type: object
               readinessTimeoutSeconds:
                 description: |-
-                  ReadinessTimeoutSeconds is how long a running gateway may be not ready, at its start or later, until it is replaced.
+                  ReadinessTimeoutSeconds is how long a running gateway may be not ready before the operator replaces its pod.
+                  The limit also applies while the gateway starts.
                   Default: no limit.
                   Since 1.6.5.
                 format: int64
@@ -5912,7 +5934,7 @@ spec:
                 default: 1
                 description: |-
                   Replicas is the number of gateway pods.
-                  With podAutoScaling.method HPA the autoscaler decides.
+                  It has no effect if podAutoScaling.method is HPA.
                 format: int32
                 minimum: 0
                 type: integer
@@ -5920,7 +5942,8 @@ spec:
                 description: Resources of the DataPower container.
                 properties:
                   limits:
-                    description: Limits are the most that the container may use.
+                    description: Limits are the maximum resources that the container
+                      may use.
                     properties:
                       cpu:
                         anyOf:
@@ -5952,7 +5975,8 @@ spec:
                             >= 0'
                     type: object
                   requests:
-                    description: Requests are what the container is sure to get.
+                    description: Requests are the resources that are reserved for
+                      the container.
                     properties:
                       cpu:
                         anyOf:
@@ -5960,7 +5984,7 @@ spec:
                         - type: string
                         description: |-
                           CPU, at least 100m.
-                          Default: 4 with license.use production, else 1, or the CPU limit when that is less.
+                          Default: 4 if license.use is production, and 1 otherwise. The default never exceeds the CPU limit.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
@@ -5987,6 +6011,7 @@ spec:
                 - fieldPath: .requests.cpu
                   message: 'requests.cpu must not exceed limits.cpu: lower the request
                     or raise the limit'
+                  reason: FieldValueForbidden
                   rule: '!has(self.requests) || !has(self.requests.cpu) || !has(self.limits)
                     || !has(self.limits.cpu) || !isQuantity(string(self.requests.cpu))
                     || !isQuantity(string(self.limits.cpu)) || quantity(string(self.requests.cpu)).compareTo(quantity(string(self.limits.cpu)))
@@ -5994,6 +6019,7 @@ spec:
                 - fieldPath: .requests.memory
                   message: 'requests.memory must not exceed limits.memory: lower the
                     request or raise the limit'
+                  reason: FieldValueForbidden
                   rule: '!has(self.requests) || !has(self.requests.memory) || !has(self.limits)
                     || !has(self.limits.memory) || !isQuantity(string(self.requests.memory))
                     || !isQuantity(string(self.limits.memory)) || quantity(string(self.requests.memory)).compareTo(quantity(string(self.limits.memory)))
@@ -6005,8 +6031,8 @@ spec:
                   Default: no gate.
                 properties:
                   ignore:
-                    description: Ignore selects objects whose state never stops a
-                      rollout.
+                    description: Ignore selects the objects that the rollout gate
+                      does not check.
                     items:
                       description: |-
                         IgnoredObject selects objects of a gateway.
@@ -6043,14 +6069,14 @@ spec:
                 description: |-
                   RunAsRoot runs DataPower as root.
                   Default: false.
-                  On OpenShift that needs the security context constraints datapower-root.
+                  On OpenShift, this needs the SCC datapower-root.
                   Since 1.4.
                 type: boolean
               serviceAccountName:
                 description: |-
                   ServiceAccountName of the pods.
                   The named ServiceAccount must exist and hold the pull Secrets it needs.
-                  Default: a ServiceAccount that the operator makes.
+                  Default: a ServiceAccount that the operator creates.
                 type: string
               snmp:
                 description: |-
@@ -6081,7 +6107,7 @@ spec:
                       port:
                         description: |-
                           Port of the exporter.
-                          Gateway images of 2018 use the default port themselves. Name another one for them.
+                          Gateway images of 2018 need another port, because they use the default port themselves.
                           Default: 63512.
                         format: int32
                         maximum: 65535
@@ -6106,7 +6132,7 @@ spec:
               storage:
                 description: |-
                   Storage of the pods.
-                  Merged by path: one directory has one volume.
+                  Each path must be unique.
                   Persistent entries cannot be added or removed later, and only their size and deleteClaim can change.
                 items:
                   description: Storage is a volume of every pod.
@@ -6114,13 +6140,13 @@ spec:
                     class:
                       description: |-
                         Class of persistent storage: the name of a StorageClass.
-                        Default: that of the cluster.
+                        Default: the cluster's default StorageClass.
                       maxLength: 253
                       type: string
                     deleteClaim:
                       description: |-
-                        DeleteClaim deletes the claims of this persistent storage with the service.
-                        It may change at any time; hibernating and stopping the service delete no claim.
+                        DeleteClaim deletes the PVCs of this storage when the DataPowerService is deleted.
+                        You can change it at any time. Hibernating or stopping the service never deletes a PVC.
                         Default: false.
                       type: boolean
                     path:
@@ -6131,8 +6157,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'path must be absolute: begin it with /'
                         rule: self == '' || self.startsWith('/')
-                      - message: 'path must not contain '':'', Kubernetes refuses
-                          such a mount: choose another directory'
+                      - message: 'path must not contain '':'', because Kubernetes
+                          refuses such a mount: choose another directory'
                         rule: '!self.contains('':'')'
                     selector:
                       description: Selector restricts persistent storage to volumes
@@ -6187,13 +6213,13 @@ spec:
                       - type: string
                       description: |-
                         Size of the volume.
-                        Required for persistent storage; a limit for ephemeral storage.
+                        Persistent storage requires a size. For ephemeral storage, the size is a limit.
                         Raising it expands the PVCs, if their StorageClass allows that.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     type:
                       description: Type is ephemeral for a directory that lives as
-                        long as its pod, or persistent for a claim per pod.
+                        long as its pod, or persistent for one PVC for each pod.
                       enum:
                       - ephemeral
                       - persistent
@@ -6304,7 +6330,7 @@ spec:
                     type: string
                   partition:
                     description: |-
-                      Partition is the ordinal from which on pods are updated.
+                      Partition is the lowest ordinal of the pods that are updated.
                       Required when mode is manual.
                     format: int32
                     minimum: 0
@@ -6329,13 +6355,13 @@ spec:
                 description: |-
                   Users of the gateways.
                   Default, also for an empty list: the privileged user admin, whose password is in the Secret admin-credentials.
-                  Merged by name: two users of one name would overwrite each other.
+                  Each name must be unique.
                 items:
                   description: User is a user of the gateways.
                   properties:
                     accessLevel:
                       description: AccessLevel is privileged for all permissions,
-                        or group-defined for those of group.
+                        or group-defined for the permissions of the user's group.
                       enum:
                       - group-defined
                       - privileged
@@ -6350,8 +6376,8 @@ spec:
                     name:
                       description: |-
                         Name of the user.
-                        It must not contain control characters, double quotes or backslashes, which DataPower's command language cannot hold in a name.
-                        That rule is this operator's own; DataPower's convention for names of objects (letters, digits, '_', '-', '.') is narrower.
+                        It must not contain control characters, double quotes or backslashes.
+                        DataPower's convention for names is letters, digits, '_', '-' and '.'.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -6362,9 +6388,11 @@ spec:
                         rule: '!self.matches(r''[\p{Cc}"\\]'')'
                     passwordSecret:
                       description: |-
-                        PasswordSecret names the Secret with the password: key password-hashed (crypt(3) text, preferred) or key password (clear text, with the optional keys salt and method).
-                        A change of the Secret rolls the pods.
-                        The operator's own calls to the gateways need the clear-text form.
+                        PasswordSecret names the Secret with the password.
+                        The Secret needs the key password-hashed with a crypt(3) hash, or the key password with clear text.
+                        The hash is preferred. The optional keys salt and method say how clear text is hashed.
+                        A change of the Secret starts a rollout.
+                        The operator needs a clear-text password to log in to the gateways.
                       minLength: 1
                       type: string
                   required:
@@ -6386,8 +6414,9 @@ spec:
                 x-kubernetes-list-type: map
               version:
                 description: |-
-                  Version of DataPower: an exact version such as 10.6.0.1, or a channel such as 10.6-lts, which means its newest version that the operator knows.
-                  An update of the operator can therefore move a channel.
+                  Version is an exact DataPower version such as 10.6.0.1, or a channel such as 10.6-lts.
+                  A channel means the newest version of that channel that the operator knows.
+                  An update of the operator can therefore update the gateways.
                 minLength: 1
                 type: string
             required:
@@ -6412,8 +6441,8 @@ spec:
                 || (has(self.storage) && self.storage.exists(s, s.type == ''persistent''
                 && s.path == o.path)))'
             - fieldPath: .podManagementPolicy
-              message: 'podManagementPolicy must not change, a StatefulSet keeps it
-                for life: keep the previous value'
+              message: 'podManagementPolicy must not change, because it is immutable
+                in a StatefulSet: keep the previous value'
               reason: FieldValueForbidden
               rule: '(has(self.podManagementPolicy) ? self.podManagementPolicy : ''Parallel'')
                 == (has(oldSelf.podManagementPolicy) ? oldSelf.podManagementPolicy
@@ -6426,9 +6455,10 @@ spec:
               Only the operator writes it.
             properties:
               conditions:
-                description: 'Conditions are Ready, Pending, Error and Warning, and
-                  those of the Helm release: Initialized, Deployed, ReleaseFailed
-                  and Irreconcilable.'
+                description: |-
+                  Conditions describe the gateways (Ready, Pending, Error, Warning) and the Helm release (Initialized, Deployed,
+                  ReleaseFailed, Irreconcilable).
+                  Reconciling is present while the operator works on the spec, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -6492,19 +6522,19 @@ spec:
                   of the catalogue.
                 type: boolean
               deployedRelease:
-                description: DeployedRelease is the Helm release that is in place.
+                description: DeployedRelease is the Helm release that is deployed.
                 properties:
                   chart:
                     description: 'Chart that was released: <name>-<version>.'
                     type: string
                   inventoryDigest:
-                    description: InventoryDigest stands for what the objects were
-                      made from, and for the state in which they were left.
+                    description: InventoryDigest is a hash of the release's inputs
+                      and of the state of its objects.
                     type: string
                   manifest:
                     description: |-
                       Manifest of the release.
-                      This operator leaves it empty, the stock helm-operators fill it.
+                      This operator leaves it empty. Other helm-operators fill it.
                     type: string
                   name:
                     description: Name of the release.
@@ -6517,13 +6547,13 @@ spec:
                 type: object
               firmware:
                 description: |-
-                  Firmware is what the gateways say about their firmware.
+                  Firmware is the firmware that the gateways report.
                   Since 1.8.
                 items:
                   description: Firmware is the firmware that some of the pods run.
                   properties:
                     info:
-                      description: Info is what the gateways say.
+                      description: Info is the firmware that the gateways report.
                       properties:
                         build:
                           description: Build of the firmware.
@@ -6541,7 +6571,7 @@ spec:
                       - version
                       type: object
                     pods:
-                      description: Pods that run it, by name.
+                      description: Pods are the names of the pods that run this firmware.
                       items:
                         type: string
                       type: array
@@ -6560,7 +6590,7 @@ spec:
                   description: Generated is an object that the operator generated.
                   properties:
                     context:
-                      description: Context says why it exists.
+                      description: Context says why the object exists.
                       properties:
                         alias:
                           description: Alias is the password alias that uses the object.
@@ -6615,8 +6645,9 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: ObservedGeneration is the generation of the spec that
-                  the status belongs to.
+                description: |-
+                  ObservedGeneration is the generation of the spec that the status describes.
+                  It is -1 until the operator has seen the resource.
                 format: int64
                 type: integer
               phase:
@@ -6643,7 +6674,7 @@ spec:
                 type: integer
               rolloutHistory:
                 description: |-
-                  RolloutHistory names the DataPowerRollouts, which exist for changes while peering is monitored.
+                  RolloutHistory names the DataPowerRollouts, which exist while peering is monitored or spec.rolloutGate is set.
                   Since 1.6.
                 properties:
                   current:
@@ -6656,9 +6687,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              rolloutState:
+                description: |-
+                  RolloutState is Stable, Verifying, Progressing, Paused, Rejected, Blocked, Stalled or Hibernating.
+                  In the states Rejected, Blocked and Stalled, the rollout needs your action.
+                type: string
+              summary:
+                description: |-
+                  Summary is the cause of the first problem, or the number of ready pods if there is no problem.
+                  It is shortened for kubectl get. The conditions have the complete text.
+                type: string
               versions:
-                description: Versions are the DataPower version in use and those that
-                  could be.
+                description: Versions are the DataPower version in use and the available
+                  versions.
                 properties:
                   available:
                     description: Available are the versions and channels that spec.version
@@ -6748,7 +6789,8 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   reconciled:
-                    description: Reconciled is the exact version in use.
+                    description: Reconciled is the exact version in use. It does not
+                      change while an upgrade is verified, paused or rejected.
                     type: string
                 type: object
             type: object
@@ -6760,12 +6802,14 @@ spec:
           message: 'metadata.name must have at most 52 characters, because names of
             pods and labels are built from it: choose a shorter name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.size() <= 52
         - fieldPath: .metadata
           message: 'metadata.name must start with a letter and contain only lower-case
             letters, digits and ''-'', because a Service is named after it: choose
             another name'
           optionalOldSelf: true
+          reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
     served: true
     storage: true

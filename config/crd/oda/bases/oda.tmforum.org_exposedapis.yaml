@@ -63,15 +63,15 @@ spec:
                     description: AllowCredentials lets browsers send credentials.
                     type: boolean
                   allowOrigins:
-                    description: AllowOrigins are the origins, separated by commas;
-                      every one when empty.
+                    description: AllowOrigins are the allowed origins, separated by
+                      commas. An empty value allows all origins.
                     type: string
                   enabled:
-                    description: Enabled turns it on.
+                    description: Enabled switches the policy on.
                     type: boolean
                   handlePreflightRequests:
-                    description: HandlePreflightRequests answers browsers that ask
-                      first.
+                    description: HandlePreflightRequests configures the responses
+                      to CORS preflight requests.
                     properties:
                       allowHeaders:
                         description: AllowHeaders are the request headers that may
@@ -82,11 +82,11 @@ spec:
                           separated by commas.
                         type: string
                       enabled:
-                        description: Enabled turns the answers on; they are unless
-                          it is false.
+                        description: 'Enabled switches the responses on. Default:
+                          true.'
                         type: boolean
                       maxAge:
-                        description: MaxAge is how long browsers may rely on the answer,
+                        description: MaxAge is how long browsers may cache the response,
                           in seconds.
                         format: int32
                         type: integer
@@ -95,8 +95,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               OASValidation:
-                description: OASValidation compares requests and responses with the
-                  specification.
+                description: OASValidation validates requests and responses against
+                  the specification.
                 properties:
                   allowUnspecifiedCookies:
                     description: AllowUnspecifiedCookies lets cookies pass that the
@@ -111,18 +111,18 @@ spec:
                       pass that the specification does not name.
                     type: boolean
                   requestEnabled:
-                    description: RequestEnabled compares requests.
+                    description: RequestEnabled validates requests.
                     type: boolean
                   responseEnabled:
-                    description: ResponseEnabled compares responses.
+                    description: ResponseEnabled validates responses.
                     type: boolean
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               apiKeyVerification:
-                description: APIKeyVerification makes the gateway ask for an API key.
+                description: APIKeyVerification makes the gateway require an API key.
                 properties:
                   enabled:
-                    description: Enabled turns it on.
+                    description: Enabled switches the policy on.
                     type: boolean
                   location:
                     description: Location of the key in a request, for example the
@@ -133,7 +133,7 @@ spec:
               apiType:
                 description: |-
                   APIType is the kind of API.
-                  The metrics of prometheus and openmetrics are collected.
+                  For the types prometheus and openmetrics, the operator sets up the collection of metrics.
                 enum:
                 - openapi
                 - prometheus
@@ -143,8 +143,8 @@ spec:
                 - sse
                 type: string
               basicAuth:
-                description: BasicAuth names the Secret and keys of the credentials
-                  that a metrics API asks for, as prometheus-operator spells them.
+                description: BasicAuth names the Secret and the keys with the credentials
+                  of a metrics API, as in a ServiceMonitor.
                 properties:
                   password:
                     description: Password names a key of a Secret.
@@ -186,28 +186,28 @@ spec:
               hostname:
                 description: |-
                   Hostname that the API is published under.
-                  As in TM Forum's operator it is used in the URL only, unless the operator is told to route by it.
+                  By default it appears only in the URL, as with TM Forum's operator. A setting of the operator routes by it.
                 type: string
               implementation:
                 description: |-
                   Implementation is the name of the Service, in the same namespace, that serves the API.
-                  The text <external> says that the API is not served in this cluster.
+                  The value <external> means that the API is not served in this cluster.
                 type: string
               name:
-                description: Name of the API as the Component gives it.
+                description: Name of the API in its Component.
                 type: string
               path:
-                description: Path that the API begins with.
+                description: Path is the prefix of the API's URLs.
                 type: string
               port:
                 description: Port of the Service.
                 format: int32
                 type: integer
               quota:
-                description: Quota bounds the requests in a long time.
+                description: Quota limits the number of requests in a long period.
                 properties:
                   identifier:
-                    description: Identifier tells callers apart.
+                    description: Identifier distinguishes callers.
                     type: string
                   limit:
                     description: Limit is a number of requests.
@@ -215,13 +215,13 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               rateLimit:
-                description: RateLimit bounds the requests in a short time.
+                description: RateLimit limits the number of requests in a short period.
                 properties:
                   enabled:
-                    description: Enabled turns it on.
+                    description: Enabled switches the policy on.
                     type: boolean
                   identifier:
-                    description: Identifier tells callers apart, for example IP.
+                    description: Identifier distinguishes callers, for example IP.
                     type: string
                   interval:
                     description: Interval is ps (a second) or pm (a minute).
@@ -254,7 +254,7 @@ spec:
               specification:
                 description: |-
                   Specification of the API: an object with url and version.
-                  The operator does not read it; the shapes of all versions are accepted.
+                  The operator does not read this field, and accepts the formats of all API versions.
                 x-kubernetes-preserve-unknown-fields: true
               template:
                 description: |-
@@ -277,7 +277,7 @@ spec:
               Only operators write it.
             properties:
               apiStatus:
-                description: APIStatus is what is exposed where.
+                description: APIStatus describes the exposed API and its URL.
                 properties:
                   developerUI:
                     description: DeveloperUI is the URL of the page for developers.
@@ -308,9 +308,10 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               conditions:
-                description: 'Conditions are Routed, Monitored, Ready and PoliciesEnforced,
-                  and those of the Helm release: Initialized, Deployed, ReleaseFailed
-                  and Irreconcilable.'
+                description: |-
+                  Conditions describe the API (Routed, Monitored, Ready, PoliciesEnforced) and the Helm release (Initialized,
+                  Deployed, ReleaseFailed, Irreconcilable).
+                  Reconciling is present while the API waits for something, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -370,14 +371,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               deployedRelease:
-                description: DeployedRelease is the Helm release that is in place.
+                description: DeployedRelease is the Helm release that is deployed.
                 properties:
                   chart:
                     description: 'Chart that was released: <name>-<version>.'
                     type: string
                   inventoryDigest:
-                    description: InventoryDigest stands for the state in which the
-                      release's objects were verified.
+                    description: InventoryDigest is a hash of the release's inputs
+                      and of the state of its objects.
                     type: string
                   name:
                     description: Name of the release.
@@ -389,7 +390,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               implementation:
-                description: Implementation says whether the API's Service can answer.
+                description: Implementation says whether the API's Service has a ready
+                  endpoint.
                 properties:
                   ready:
                     description: Ready is true while the Service has a ready endpoint.
@@ -399,7 +401,7 @@ spec:
               observedGeneration:
                 description: |-
                   ObservedGeneration is the generation that the helm-operator last acted on.
-                  It is absent where the definition has no status subresource.
+                  It is -1 until the operator has seen the resource, and absent if the CRD has no status subresource.
                 format: int64
                 type: integer
             type: object
@@ -451,7 +453,7 @@ spec:
               apiType:
                 description: |-
                   APIType is the kind of API.
-                  The metrics of prometheus and openmetrics are collected.
+                  For the types prometheus and openmetrics, the operator sets up the collection of metrics.
                 enum:
                 - openapi
                 - prometheus
@@ -466,13 +468,13 @@ spec:
               implementation:
                 description: |-
                   Implementation is the name of the Service, in the same namespace, that serves the API.
-                  The text <external> says that the API is not served in this cluster.
+                  The value <external> means that the API is not served in this cluster.
                 type: string
               name:
-                description: Name of the API as the Component gives it.
+                description: Name of the API in its Component.
                 type: string
               path:
-                description: Path that the API begins with.
+                description: Path is the prefix of the API's URLs.
                 type: string
               port:
                 description: Port of the Service.
@@ -481,7 +483,7 @@ spec:
               specification:
                 description: |-
                   Specification of the API: a list of URLs.
-                  The operator does not read it; the shapes of all versions are accepted.
+                  The operator does not read this field, and accepts the formats of all API versions.
                 x-kubernetes-preserve-unknown-fields: true
             required:
             - apiType
@@ -499,7 +501,7 @@ spec:
               Only operators write it.
             properties:
               apiStatus:
-                description: APIStatus is what is exposed where.
+                description: APIStatus describes the exposed API and its URL.
                 properties:
                   developerUI:
                     description: DeveloperUI is the URL of the page for developers.
@@ -530,9 +532,10 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               conditions:
-                description: 'Conditions are Routed, Monitored, Ready and PoliciesEnforced,
-                  and those of the Helm release: Initialized, Deployed, ReleaseFailed
-                  and Irreconcilable.'
+                description: |-
+                  Conditions describe the API (Routed, Monitored, Ready, PoliciesEnforced) and the Helm release (Initialized,
+                  Deployed, ReleaseFailed, Irreconcilable).
+                  Reconciling is present while the API waits for something, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -592,14 +595,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               deployedRelease:
-                description: DeployedRelease is the Helm release that is in place.
+                description: DeployedRelease is the Helm release that is deployed.
                 properties:
                   chart:
                     description: 'Chart that was released: <name>-<version>.'
                     type: string
                   inventoryDigest:
-                    description: InventoryDigest stands for the state in which the
-                      release's objects were verified.
+                    description: InventoryDigest is a hash of the release's inputs
+                      and of the state of its objects.
                     type: string
                   name:
                     description: Name of the release.
@@ -611,7 +614,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               implementation:
-                description: Implementation says whether the API's Service can answer.
+                description: Implementation says whether the API's Service has a ready
+                  endpoint.
                 properties:
                   ready:
                     description: Ready is true while the Service has a ready endpoint.
@@ -621,7 +625,7 @@ spec:
               observedGeneration:
                 description: |-
                   ObservedGeneration is the generation that the helm-operator last acted on.
-                  It is absent where the definition has no status subresource.
+                  It is -1 until the operator has seen the resource, and absent if the CRD has no status subresource.
                 format: int64
                 type: integer
             type: object
@@ -673,7 +677,7 @@ spec:
               apiType:
                 description: |-
                   APIType is the kind of API.
-                  The metrics of prometheus and openmetrics are collected.
+                  For the types prometheus and openmetrics, the operator sets up the collection of metrics.
                 enum:
                 - openapi
                 - prometheus
@@ -688,13 +692,13 @@ spec:
               implementation:
                 description: |-
                   Implementation is the name of the Service, in the same namespace, that serves the API.
-                  The text <external> says that the API is not served in this cluster.
+                  The value <external> means that the API is not served in this cluster.
                 type: string
               name:
-                description: Name of the API as the Component gives it.
+                description: Name of the API in its Component.
                 type: string
               path:
-                description: Path that the API begins with.
+                description: Path is the prefix of the API's URLs.
                 type: string
               port:
                 description: Port of the Service.
@@ -703,7 +707,7 @@ spec:
               specification:
                 description: |-
                   Specification of the API: a list of objects with url and version.
-                  The operator does not read it; the shapes of all versions are accepted.
+                  The operator does not read this field, and accepts the formats of all API versions.
                 x-kubernetes-preserve-unknown-fields: true
             required:
             - apiType
@@ -721,7 +725,7 @@ spec:
               Only operators write it.
             properties:
               apiStatus:
-                description: APIStatus is what is exposed where.
+                description: APIStatus describes the exposed API and its URL.
                 properties:
                   developerUI:
                     description: DeveloperUI is the URL of the page for developers.
@@ -752,9 +756,10 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               conditions:
-                description: 'Conditions are Routed, Monitored, Ready and PoliciesEnforced,
-                  and those of the Helm release: Initialized, Deployed, ReleaseFailed
-                  and Irreconcilable.'
+                description: |-
+                  Conditions describe the API (Routed, Monitored, Ready, PoliciesEnforced) and the Helm release (Initialized,
+                  Deployed, ReleaseFailed, Irreconcilable).
+                  Reconciling is present while the API waits for something, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -814,14 +819,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               deployedRelease:
-                description: DeployedRelease is the Helm release that is in place.
+                description: DeployedRelease is the Helm release that is deployed.
                 properties:
                   chart:
                     description: 'Chart that was released: <name>-<version>.'
                     type: string
                   inventoryDigest:
-                    description: InventoryDigest stands for the state in which the
-                      release's objects were verified.
+                    description: InventoryDigest is a hash of the release's inputs
+                      and of the state of its objects.
                     type: string
                   name:
                     description: Name of the release.
@@ -833,7 +838,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               implementation:
-                description: Implementation says whether the API's Service can answer.
+                description: Implementation says whether the API's Service has a ready
+                  endpoint.
                 properties:
                   ready:
                     description: Ready is true while the Service has a ready endpoint.
@@ -843,7 +849,7 @@ spec:
               observedGeneration:
                 description: |-
                   ObservedGeneration is the generation that the helm-operator last acted on.
-                  It is absent where the definition has no status subresource.
+                  It is -1 until the operator has seen the resource, and absent if the CRD has no status subresource.
                 format: int64
                 type: integer
             type: object

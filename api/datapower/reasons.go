@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package datapower
+
+// ConditionInitialized is True once the helm-operator has seen the resource.
+const ConditionInitialized = "Initialized"
+
+// Reasons of the conditions Initialized, Deployed, ReleaseFailed and Irreconcilable, and of the events about them.
+const (
+	// ReasonAccepted accompanies ConditionInitialized.
+	ReasonAccepted = "Accepted"
+	// ReasonUpToDate says that the objects match the spec.
+	ReasonUpToDate = "UpToDate"
+	// ReasonInstallError says that the API server refused an object of a new resource.
+	ReasonInstallError = "InstallError"
+	// ReasonRepairError says that the API server refused to restore an object that was changed or deleted.
+	ReasonRepairError = "RepairError"
+	// ReasonInvalidResource says that the spec fails validation.
+	ReasonInvalidResource = "InvalidResource"
+	// ReasonValuesError says that the spec cannot be merged with the chart values.
+	ReasonValuesError = "ValuesError"
+	// ReasonRenderError says that the chart cannot be rendered.
+	ReasonRenderError = "RenderError"
+	// ReasonClusterError says that several requests to the API server have failed in a row.
+	ReasonClusterError = "ClusterError"
+	// ReasonKindNotListed says that the operator cannot list a kind that it needs.
+	ReasonKindNotListed = "KindNotListed"
+	// ReasonWaitingForDeletion says that an object of a deleted resource with the same name still exists.
+	ReasonWaitingForDeletion = "WaitingForDeletion"
+	// ReasonClaimsOfDeletedService says that a PVC of a deleted service with the same name still exists.
+	ReasonClaimsOfDeletedService = "ClaimsOfDeletedService"
+)
+
+// Reasons of the conditions Ready, Pending, Error, Reconciling and Stalled of a DataPowerService. The reason can also
+// be the kubelet's reason for a waiting container, or the reason of a DataPowerRollout's condition Progressing.
+const (
+	// ReasonStatefulSetNotReady says that pods are not ready, or that there is no StatefulSet.
+	ReasonStatefulSetNotReady = "StatefulSetNotReady"
+	// ReasonStatefulSetChanging says that a rollout or a scale-down is in progress.
+	ReasonStatefulSetChanging = "StatefulSetChanging"
+	// ReasonSpecNotDeployed says that the operator has not applied the newest spec yet.
+	ReasonSpecNotDeployed = "SpecNotDeployed"
+	// ReasonFailedCreate says that Kubernetes cannot create a pod, for example because of a quota.
+	ReasonFailedCreate = "FailedCreate"
+	// ReasonUnschedulable says that the scheduler finds no node for a pod.
+	ReasonUnschedulable = "Unschedulable"
+	// ReasonCrashLoopBackOff says that a container repeatedly exits soon after its start.
+	ReasonCrashLoopBackOff = "CrashLoopBackOff"
+	// ReasonImagePullBackOff says that an image cannot be pulled.
+	ReasonImagePullBackOff = "ImagePullBackOff"
+	// ReasonPodNotStarting says that a pod's containers do not start, for example because a volume is not mounted.
+	ReasonPodNotStarting = "PodNotStarting"
+	// ReasonPodNotTerminating says that a pod has outlasted its grace period, so Kubernetes cannot replace it.
+	ReasonPodNotTerminating = "PodNotTerminating"
+	// ReasonNodeLost says that a pod's node does not report.
+	ReasonNodeLost = "NodeLost"
+)
+
+// Reasons that only events of the helm-operator have.
+const (
+	// ReasonReady says that the service became ready.
+	ReasonReady = "Ready"
+	// ReasonNotReady says that the service is no longer ready. The event is a Warning only if a pod failed.
+	ReasonNotReady = "NotReady"
+	// ReasonErrorCleared says that the last error is resolved.
+	ReasonErrorCleared = "ErrorCleared"
+	// ReasonReleaseFailed says that the API server refused an object.
+	ReasonReleaseFailed = "ReleaseFailed"
+	// ReasonUninstallSuccessful says that the objects of a hibernating resource were deleted.
+	ReasonUninstallSuccessful = "UninstallSuccessful"
+	// ReasonDriftCorrected says that the operator restored an object that was changed or deleted.
+	ReasonDriftCorrected = "DriftCorrected"
+	// ReasonSecretGenerated says that the operator created a Secret with random content.
+	ReasonSecretGenerated = "SecretGenerated"
+	// ReasonInvalidAnnotation says that the operator ignores an annotation of the resource.
+	ReasonInvalidAnnotation = "InvalidAnnotation"
+	// ReasonRolloutStepRefused says that the API server refused the next step of a rollout.
+	ReasonRolloutStepRefused = "RolloutStepRefused"
+	// ReasonReleaseNotRecorded says that helm list does not show the resource.
+	ReasonReleaseNotRecorded = "ReleaseNotRecorded"
+)
