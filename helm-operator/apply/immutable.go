@@ -23,6 +23,7 @@ func (w Writer) immutableError(desired *unstructured.Unstructured, err error) er
 	if mapping, mappingErr := w.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version); mappingErr == nil {
 		resource = mapping.Resource.GroupResource().String()
 	}
-	return fmt.Errorf("apply %s: %w; to have it created anew, run 'kubectl delete %s %s --namespace=%s --cascade=orphan', which keeps its "+
-		"pods and volumes", ref, err, resource, ref.Name, w.Owner.Namespace)
+	return fmt.Errorf("apply %s: %w; to recreate the object and keep its pods and volumes, "+
+		"run 'kubectl delete %s %s --namespace=%s --cascade=orphan'",
+		ref, err, resource, ref.Name, w.Owner.Namespace)
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 
@@ -145,6 +146,7 @@ func (s *Source) Report(ctx context.Context, cr *unstructured.Unstructured, obje
 	if computed.Ready != nil {
 		report.Fields["implementation"] = map[string]any{"ready": *computed.Ready}
 	}
+	report.Conditions = slices.Concat(report.Conditions, status.Progress(in, computed.Conditions))
 	for i := range report.Conditions {
 		report.Conditions[i].ObservedGeneration = cr.GetGeneration()
 	}
@@ -182,14 +184,14 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	if err == nil {
 		in.Service = service
 	}
-	slices := &discoveryv1.EndpointSliceList{}
-	err = s.cluster.cached.List(ctx, slices, client.InNamespace(api.Namespace), client.UnsafeDisableDeepCopy,
+	endpoints := &discoveryv1.EndpointSliceList{}
+	err = s.cluster.cached.List(ctx, endpoints, client.InNamespace(api.Namespace), client.UnsafeDisableDeepCopy,
 		client.MatchingLabels{discoveryv1.LabelServiceName: api.Implementation})
 	if err != nil {
 		return in, fmt.Errorf("list the endpoints of Service %s: %w", api.Implementation, err)
 	}
-	for i := range slices.Items {
-		in.ReadyEndpoint = in.ReadyEndpoint || anyReady(&slices.Items[i])
+	for i := range endpoints.Items {
+		in.ReadyEndpoint = in.ReadyEndpoint || anyReady(&endpoints.Items[i])
 	}
 	if in.Route != "" {
 		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), objects)

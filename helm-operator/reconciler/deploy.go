@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
@@ -26,14 +27,26 @@ const (
 	hibernate = "Hibernate"
 )
 
+// successReasons and errorReasons have the reason for the result of each verb.
+var (
+	successReasons = map[string]string{
+		install: datapower.ReasonInstallSuccessful, upgrade: datapower.ReasonUpgradeSuccessful,
+	}
+	errorReasons = map[string]string{
+		install: datapower.ReasonInstallError, upgrade: datapower.ReasonUpgradeError,
+		repair: datapower.ReasonRepairError,
+	}
+)
+
 // errDeleted is returned when the custom resource was deleted during the reconcile.
 var errDeleted = errors.New("the resource was deleted")
 
 // converge deploys the chart unless the objects are up to date.
 func (q *request) converge(ctx context.Context) error {
 	if kind := q.read.waitUntilListed(ctx); kind != "" {
-		return q.blocked(&values.BlockedError{Reason: "KindNotListed", Waits: true, Message: fmt.Sprintf(
-			"the API server does not list %s; see that the operator may list and watch it, and that its conversion webhook, if it has one, answers", kind)})
+		return q.blocked(&values.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
+			"the API server does not list %s: check the operator's list and watch permissions, "+
+				"and the CRD's conversion webhook", kind)})
 	}
 	if preparer, ok := q.source.(values.Preparer); ok {
 		if err := preparer.BeforeApply(ctx, q.cr); err != nil {
@@ -68,7 +81,8 @@ func (q *request) converge(ctx context.Context) error {
 	result, err := q.chart.Render(desired)
 	q.metrics.ObserveRender(q.clock.Since(start))
 	if err != nil {
-		return errors.Join(q.blocked(&values.BlockedError{Reason: "RenderError", Message: err.Error()}), q.repairDeployed(ctx))
+		block := &values.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
+		return errors.Join(q.blocked(block), q.repairDeployed(ctx))
 	}
 	if err := q.deploy(ctx, inputs, now, result, missing); err != nil || q.known.inputs != inputs {
 		return err
@@ -175,7 +189,9 @@ func (q *request) verb(inputs string) string {
 func (q *request) refused(ctx context.Context, verb, inputs string, state current, cause error) error {
 	switch {
 	case errors.Is(cause, apply.ErrFormerOwner):
-		return q.blocked(&values.BlockedError{Reason: "WaitingForDeletion", Message: cause.Error(), Waits: true})
+		return q.blocked(&values.BlockedError{
+			Reason: datapower.ReasonWaitingForDeletion, Message: cause.Error(), Waits: true,
+		})
 	case !apply.Refused(cause) && !errors.Is(cause, render.ErrUnsupported):
 		return cause
 	}
@@ -195,12 +211,12 @@ func (q *request) recordChanges(verb, inputs string, changes []apply.Change) {
 	}
 	q.log.Info("deployed", "action", verb, "changes", apply.Describe(changes, 20))
 	if verb != repair {
-		q.event(corev1.EventTypeNormal, verb+"Successful", verb+" to "+inputs, apply.Describe(changes, 15))
+		q.event(corev1.EventTypeNormal, successReasons[verb], verb+" to "+inputs, apply.Describe(changes, 15))
 		return
 	}
 	for _, change := range changes {
 		text := apply.Describe([]apply.Change{change}, 1)
-		q.event(corev1.EventTypeNormal, "DriftCorrected", text, text)
+		q.event(corev1.EventTypeNormal, datapower.ReasonDriftCorrected, text, text)
 		q.metrics.CountCorrection(change.Ref.Kind)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
@@ -33,7 +34,7 @@ func (q *request) desired(ctx context.Context) (desired render.Request, missing 
 	}
 	desired = render.Request{Name: q.cr.GetName(), Namespace: q.cr.GetNamespace()}
 	if desired.Values, err = q.overrides.Merge(spec, fromCluster); err != nil {
-		return desired, "", &values.BlockedError{Reason: "ValuesError", Message: err.Error()}
+		return desired, "", &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
 	if desired.Capabilities, err = q.discovery.Get(); err != nil {
 		return desired, "", err
@@ -62,6 +63,6 @@ func (q *request) missingKinds(served chartutil.VersionSet) (string, error) {
 	if len(missing) == 0 {
 		return "", nil
 	}
-	return fmt.Sprintf("the API server does not serve %s; the rest is deployed, and this is added as soon as it does",
+	return fmt.Sprintf("the API server does not serve %s: install the CRD; all other objects are deployed",
 		strings.Join(missing, ", ")), nil
 }

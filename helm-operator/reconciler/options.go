@@ -109,7 +109,7 @@ func (o *options) readPause(annotations map[string]string, now time.Time) {
 }
 
 func (o *options) reject(annotation, value, form string) {
-	o.invalid = append(o.invalid, fmt.Sprintf("annotation %s: %q is not %s; it is ignored", annotation, value, form))
+	o.invalid = append(o.invalid, fmt.Sprintf("annotation %s is ignored: %q is not %s", annotation, value, form))
 }
 
 func isTrue(s string) bool {

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
@@ -149,9 +150,9 @@ func (q *request) run(ctx context.Context) error {
 		q.known.references.Release()
 		q.storeWarnings = q.store.Finish(q.cr)
 	}()
-	q.set(status.Initialized, metav1.ConditionTrue, "Accepted", "")
+	q.set(status.Initialized, metav1.ConditionTrue, datapower.ReasonAccepted, "")
 	for _, problem := range q.options.invalid {
-		q.warn("InvalidAnnotation", problem)
+		q.warn(datapower.ReasonInvalidAnnotation, problem)
 	}
 	if err := q.annotate(ctx); err != nil {
 		return err
@@ -191,7 +192,7 @@ func (q *request) annotate(ctx context.Context) error {
 	}
 	q.cr.SetAnnotations(annotations)
 	if err := q.client.Patch(ctx, q.cr, patch); err != nil {
-		return fmt.Errorf("note the end of the pause: %w", err)
+		return fmt.Errorf("write the expiration of the pause: %w", err)
 	}
 	return nil
 }
@@ -211,7 +212,7 @@ func (q *request) result(err error) (reconcile.Result, error) {
 		return reconcile.Result{}, err // the operator stops
 	case err != nil:
 		if q.known.errors++; q.known.errors >= reportedErrors {
-			q.set(status.Irreconcilable, metav1.ConditionTrue, "ClusterError", err.Error())
+			q.set(status.Irreconcilable, metav1.ConditionTrue, datapower.ReasonClusterError, err.Error())
 		}
 		return reconcile.Result{}, err
 	}

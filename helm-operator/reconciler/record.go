@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/gzippool"
@@ -191,7 +192,7 @@ func (q *request) record(ctx context.Context, ref apply.Ref, result render.Resul
 	written, err := q.writeRecord(ctx, apply.Writer{Client: q.client, Owner: apply.OwnerOf(q.cr)}, rel, cached)
 	switch {
 	case errors.Is(err, errReleaseNameTaken) || apply.Refused(err):
-		q.warn("ReleaseNotRecorded", fmt.Sprintf("'helm list' does not show the resource: %v", err))
+		q.warn(datapower.ReasonReleaseNotRecorded, fmt.Sprintf("'helm list' does not show the resource: %v", err))
 		return nil
 	case err != nil:
 		return err

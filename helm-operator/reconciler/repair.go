@@ -34,14 +34,14 @@ func (q *request) repairDeployed(ctx context.Context) error {
 	}
 	previous := render.Request{Name: q.cr.GetName(), Namespace: q.cr.GetNamespace()}
 	if err := utiljson.Unmarshal(q.known.values, (*map[string]any)(&previous.Values)); err != nil {
-		return fmt.Errorf("decode the former values: %w", err)
+		return fmt.Errorf("decode the deployed values: %w", err)
 	}
 	if previous.Capabilities, err = q.discovery.Get(); err != nil {
 		return err
 	}
 	result, err := q.chart.Render(previous)
 	if err != nil {
-		return fmt.Errorf("render the former values: %w", err)
+		return fmt.Errorf("render the deployed values: %w", err)
 	}
 	changes, err := q.write(ctx, now, result, drifted)
 	q.recordChanges(repair, "", changes)

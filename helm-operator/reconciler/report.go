@@ -31,6 +31,10 @@ func (q *request) report(ctx context.Context) (requeueAfter time.Duration, err e
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), statusTimeout)
 	defer cancel()
 	report, kindErr := q.reportOfKind(ctx)
+	_, hasReporter := q.source.(values.Reporter)
+	if c := progressOf(q.status.Conditions, report.Conditions); c != nil || !hasReporter || report.Conditions != nil {
+		q.setProgress(c) // If the kind could not report, its previous condition stays.
+	}
 	for _, e := range report.Events {
 		if e.Type == corev1.EventTypeWarning {
 			q.warn(e.Reason, e.Note)
@@ -137,13 +141,13 @@ func (q *request) deployed(missing string) {
 		message = fmt.Sprintf("release %s revision %d, chart %s", d.Name, d.Revision, d.Chart)
 	}
 	if missing == "" {
-		q.set(status.Deployed, metav1.ConditionTrue, "UpToDate", message)
+		q.set(status.Deployed, metav1.ConditionTrue, datapower.ReasonUpToDate, message)
 	} else {
 		q.set(status.Deployed, metav1.ConditionFalse, datapower.ReasonKindNotServed, missing)
 		q.warn(datapower.ReasonKindNotServed, missing)
 	}
-	q.set(status.ReleaseFailed, metav1.ConditionFalse, "UpToDate", "")
-	q.set(status.Irreconcilable, metav1.ConditionFalse, "UpToDate", "")
+	q.set(status.ReleaseFailed, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
+	q.set(status.Irreconcilable, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
 	q.status.ObservedGeneration = q.cr.GetGeneration()
 	q.known.warned = q.warnings // a warning that went away is recorded again when it returns
 }
@@ -171,12 +175,12 @@ func (q *request) blocked(err error) error {
 
 // failed reports that the API server refuses the objects.
 func (q *request) failed(verb string, cause error) {
-	reason, message := verb+"Error", cause.Error()
+	reason, message := errorReasons[verb], cause.Error()
 	q.set(status.ReleaseFailed, metav1.ConditionTrue, reason, message)
 	q.set(status.Irreconcilable, metav1.ConditionFalse, reason, "")
-	q.set(status.Deployed, metav1.ConditionFalse, reason, "the release does not hold what the resource asks for; see ReleaseFailed")
+	q.set(status.Deployed, metav1.ConditionFalse, reason, "the spec is not deployed: see the condition ReleaseFailed")
 	q.status.ObservedGeneration = q.cr.GetGeneration()
-	q.warn("ReleaseFailed", message)
+	q.warn(datapower.ReasonReleaseFailed, message)
 	q.log.Info("release failed", "action", verb, "attempt", q.known.failure.attempts, "error", message)
 }
 

@@ -40,8 +40,9 @@ func (s *kindSource) WaitForSync(ctx context.Context) error {
 	limited, cancel := context.WithTimeout(ctx, syncTimeout)
 	defer cancel()
 	if !toolscache.WaitForCacheSync(limited.Done(), s.handlers.listed) && ctx.Err() == nil {
-		s.log.Info("the API server does not list the objects of a kind; going on without them. See that the operator may list and watch it, "+
-			"and that its conversion webhook, if it has one, answers", "kind", s.kind.GroupKind().String(), "version", s.kind.Version)
+		s.log.Info("the API server does not list the objects of a kind; going on without them. "+
+			"Check the operator's list and watch permissions, and the CRD's conversion webhook",
+			"kind", s.kind.GroupKind().String(), "version", s.kind.Version)
 	}
 	return nil
 }

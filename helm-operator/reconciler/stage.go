@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -64,7 +65,8 @@ func (q *request) advance(ctx context.Context) error {
 	}
 	if apply.Refused(err) {
 		q.requeue = cmp.Or(q.requeue, slowestRetry)
-		q.warn("RolloutStepRefused", "the API server refused the next step of the rollout: "+err.Error())
+		q.warn(datapower.ReasonRolloutStepRefused,
+			"the API server refused the next step of the rollout: "+err.Error())
 	}
 	return nil
 }

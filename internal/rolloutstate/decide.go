@@ -2,6 +2,7 @@ package rolloutstate
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
@@ -30,12 +31,12 @@ func stateOf(r Record, o Observation) (State, Verdict) {
 	rejection, mistake := r.Rejection.Under(r.Policy), addedMistake(r)
 	switch {
 	case rejection.Rejected():
-		return Rejected, rejection
+		return Rejected, rejection.because(mistake)
 	case unverified && anyRuns(o.Pods, r.Desired.Name):
 		return Verifying, Verdict{} // A pause does not interrupt the check of an existing canary.
 	case unverified && o.Replicas == 1 && mistake != "":
 		return Blocked, Reject(r.Policy.Gate, datapower.ReasonLintFailed,
-			"the change would take objects of the only gateway down: "+mistake)
+			mistake+"; the change would take objects of the only gateway down")
 	case upToDate:
 		return Stable, Verdict{}
 	case isPaused(r, o):
@@ -55,10 +56,18 @@ func addedMistake(r Record) string {
 	}
 	for _, mistake := range r.Desired.Mistakes {
 		if !slices.ContainsFunc(r.Stable.Mistakes, func(other Mistake) bool { return other.ID == mistake.ID }) {
-			return mistake.Message
+			return causeFirst(mistake.Message)
 		}
 	}
 	return ""
+}
+
+// causeFirst turns a lint finding of the form "place: cause" into "cause (place)".
+func causeFirst(finding string) string {
+	if place, cause, found := strings.Cut(finding, ": "); found {
+		return cause + " (" + place + ")"
+	}
+	return finding
 }
 
 func stageOf(r Record, o Observation, state State) Stage {

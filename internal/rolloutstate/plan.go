@@ -59,6 +59,12 @@ type Plan struct {
 	Hash string `json:"hash,omitempty"`
 }
 
+// HoldsChange reports whether a change waits for the rollout gate or for the user, so that the gateways keep the
+// stable revision.
+func (p Plan) HoldsChange() bool {
+	return !p.FirstInstallation && slices.Contains([]State{Verifying, Paused, Rejected, Blocked}, p.State)
+}
+
 // Admits reports whether the pods of a revision may get traffic. next is the revision that Kubernetes creates pods
 // from.
 func (p Plan) Admits(revision, next string) bool {

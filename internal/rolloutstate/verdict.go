@@ -32,6 +32,15 @@ func (v Verdict) Advice(service string) string {
 	return v.Message + ": correct the change, or run kubectl datapower rollout undo (or accept) " + service
 }
 
+// because puts a lint error in front of the message, if the error can explain the rejection. The error names the file
+// and the line, while the gateway reports only the consequences. mistake may be empty.
+func (v Verdict) because(mistake string) Verdict {
+	if mistake != "" && (v.Reason == datapower.ReasonObjectsDown || v.Reason == datapower.ReasonPortClosed) {
+		v.Message = mistake + "; " + v.Message
+	}
+	return v
+}
+
 // Reject returns a verdict against a revision.
 func Reject(gate *v1beta3.RolloutGate, reason, message string) Verdict {
 	return Verdict{Reason: reason, Message: message, Settings: settingsOf(gate)}

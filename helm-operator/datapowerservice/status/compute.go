@@ -42,13 +42,21 @@ func Compute(in Input) Status {
 	if lacksPods(in.StatefulSet) && (status.RequeueAfter == 0 || status.RequeueAfter > missingPodsDelay) {
 		status.RequeueAfter = missingPodsDelay
 	}
-	rollout.message = summary(in, rollout, found)
+	headline := headlineOf(in, rollout, found)
+	status.Summary, status.RolloutState = columnSummary(in, rollout, headline), rolloutStateOf(in, rollout, faults)
+	if headline.complete != "" {
+		rollout.message += ": " + text.OneLine(headline.complete, maxTextBytes)
+	}
 	status.Conditions = []metav1.Condition{readyCondition(in.Service, rollout)}
 	if !rollout.complete || len(waits) > 0 {
-		status.Conditions = append(status.Conditions, pendingCondition(in.Service.Generation, rollout, waits))
+		status.Conditions = append(status.Conditions, pendingCondition(in, rollout, waits))
 	}
 	status.Conditions = append(status.Conditions,
 		errorCondition(in.Service.Generation, faults), warningCondition(in.Service.Generation, warningsOf(in, rollout)))
+	pending := find(status.Conditions, datapower.ConditionPending)
+	if progress := progressOf(in, rollout, faults, pending); progress != nil {
+		status.Conditions = append(status.Conditions, *progress)
+	}
 	return status
 }
 
@@ -63,29 +71,6 @@ func phaseOf(rollout rollout, waits, faults problems) datapower.Phase {
 	}
 }
 
-// maxCause is the length at which the column SUMMARY truncates a problem, in bytes.
-const maxCause = 200
-
-// summary returns the text of the column SUMMARY: the number of ready pods, and the first reason why the service does
-// not match its spec.
-func summary(in Input, rollout rollout, found problems) string {
-	switch {
-	case len(found) > 0:
-		return rollout.message + ": " + text.OneLine(found[0].text, maxCause)
-	case leftAtZero(in):
-		return rollout.message + ": the autoscaler does not start a service that has 0 replicas"
-	case rollout.halted != "":
-		return rollout.message + ": " + text.OneLine(rollout.halted, 2*maxCause)
-	}
-	if objects := objectWarnings(in); len(objects) > 0 {
-		return rollout.message + ": " + text.OneLine(objects[0], maxCause)
-	}
-	if held := heldBack(in); held != "" {
-		return rollout.message + ": " + held
-	}
-	return rollout.message
-}
-
 func readyCondition(service *v1beta3.DataPowerService, rollout rollout) metav1.Condition {
 	ready := metav1.Condition{
 		Type: datapower.ConditionReady, Status: metav1.ConditionFalse, ObservedGeneration: deployedGeneration(service),
@@ -97,14 +82,16 @@ func readyCondition(service *v1beta3.DataPowerService, rollout rollout) metav1.C
 	return ready
 }
 
-func pendingCondition(generation int64, rollout rollout, waits problems) metav1.Condition {
+func pendingCondition(in Input, rollout rollout, waits problems) metav1.Condition {
 	pending := metav1.Condition{
-		Type: datapower.ConditionPending, Status: metav1.ConditionTrue, ObservedGeneration: generation,
+		Type: datapower.ConditionPending, Status: metav1.ConditionTrue, ObservedGeneration: in.Service.Generation,
 		Reason: ReasonStatefulSetNotReady, Message: rollout.message,
 	}
 	switch {
 	case len(waits) > 0:
 		pending.Reason, pending.Message = waits[0].reason, join(waits.texts())
+	case hibernated(in):
+		pending.Reason = datapower.ReasonHibernated
 	case rollout.changing:
 		pending.Reason = ReasonStatefulSetChanging
 	}

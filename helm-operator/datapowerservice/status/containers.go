@@ -70,28 +70,29 @@ func restartingProblems(pod corev1.Pod) []problem {
 	return problems
 }
 
-// remedies are those of the kubelet's reasons.
+// describePod is the remedy for a problem that has no better one.
+const describePod = "see kubectl describe pod"
+
+// remedies has the remedy for each of the kubelet's reasons.
 var remedies = map[string]string{
 	ReasonCrashLoopBackOff: "see kubectl logs --previous",
 	ReasonImagePullBackOff: "check the image's name and spec.imagePullSecrets",
 	"InvalidImageName":     "correct the image's name",
-	"OOMKilled":            "raise the container's memory limit",
+	"OOMKilled":            "raise the memory limit",
 }
 
 func (c container) problem(reason, message string) problem {
-	text := fmt.Sprintf("%s %q: %s", c.noun, c.Name, reason)
-	if message != "" {
-		text += ": " + message
+	found := problem{
+		reason: reason, cause: strings.TrimSuffix(reason+": "+message, ": "),
+		place: fmt.Sprintf("%s %q", c.noun, c.Name), remedy: cmp.Or(remedies[reason], describePod),
 	}
-	cause := reason
-	if ended := c.lastExit(); reason == ReasonCrashLoopBackOff && ended != nil && remedies[ended.Reason] != "" {
-		cause = ended.Reason
+	if ended := c.lastExit(); reason == ReasonCrashLoopBackOff && ended != nil {
+		found.remedy = cmp.Or(remedies[ended.Reason], found.remedy)
 	}
-	text += ": " + cmp.Or(remedies[cause], "see kubectl describe pod")
 	if !conditionReason.MatchString(reason) {
-		reason = ReasonContainerWaiting
+		found.reason = ReasonContainerWaiting
 	}
-	return problem{reason: reason, text: text}
+	return found
 }
 
 // crashing does not repeat the kubelet's message, because the growing back-off time in it would change the condition
@@ -124,5 +125,7 @@ func (c container) unpullable(message string) problem {
 	if _, cause, found := strings.Cut(message, waitingErrImagePull+": "); found {
 		message = cause
 	}
-	return c.problem(ReasonImagePullBackOff, fmt.Sprintf("cannot pull image %q: %s", c.Image, message))
+	found := c.problem(ReasonImagePullBackOff, "")
+	found.cause = fmt.Sprintf("cannot pull image %q: %s", c.Image, message)
+	return found
 }

@@ -26,7 +26,16 @@
 // Warning is always present: True (reason ReconcileWarning) with everything that works but needs attention, or False
 // (reason NoWarning).
 //
-// Error, Warning and Pending describe the state that was observed at metadata.generation.
+// Stalled and Reconciling follow the conventions of kstatus. Stalled is present while the user must act: there is an
+// error that the running rollout does not resolve, or the rollout is stopped. Otherwise Reconciling is present until
+// the gateways match the spec.
+//
+// All conditions except Ready describe the state that was observed at metadata.generation.
 //
 // The phase sums up: Failed while Error is True, else Pending while Pending is True, else Running.
+//
+// # Columns
+//
+// The fields summary and rolloutState exist for kubectl get. The summary is short and begins with the cause. The
+// conditions have the complete text in the order cause, place, remedy.
 package status

@@ -1,6 +1,9 @@
 package status
 
 import (
+	"regexp"
+	"strconv"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,12 +15,11 @@ import (
 // Reasons of events. An event about an error has the reason of the condition Error.
 const (
 	// EventReady: the service became ready.
-	EventReady = "Ready"
-	// EventNotReady: the service is no longer ready. The type is Normal while the StatefulSet is being changed, else
-	// Warning.
-	EventNotReady = "NotReady"
+	EventReady = datapower.ReasonReady
+	// EventNotReady: the service is no longer ready. The type is Warning if a pod failed, and Normal otherwise.
+	EventNotReady = datapower.ReasonNotReady
 	// EventErrorCleared: the last error is resolved.
-	EventErrorCleared = "ErrorCleared"
+	EventErrorCleared = datapower.ReasonErrorCleared
 )
 
 // Transitions returns events for the changes that users need to know: the service became ready or not ready, an error
@@ -29,9 +31,9 @@ func Transitions(before, after []metav1.Condition) []values.Event {
 	case ready && !wasReady:
 		events = append(events, newEvent(corev1.EventTypeNormal, EventReady, find(after, datapower.ConditionReady).Message))
 	case wasReady && !ready:
-		eventType := corev1.EventTypeWarning
-		if find(after, datapower.ConditionPending).Reason == ReasonStatefulSetChanging {
-			eventType = corev1.EventTypeNormal
+		eventType := corev1.EventTypeNormal
+		if lostPod(before, after) {
+			eventType = corev1.EventTypeWarning
 		}
 		events = append(events, newEvent(eventType, EventNotReady, find(after, datapower.ConditionReady).Message))
 	}
@@ -45,6 +47,26 @@ func Transitions(before, after []metav1.Condition) []values.Event {
 		events = append(events, newEvent(corev1.EventTypeNormal, EventErrorCleared, "Resolved: "+old.Message))
 	}
 	return events
+}
+
+// lostPod reports whether fewer pods are ready than before, although the user has asked for no change. The new pods of
+// a scale-up are not ready either, but they are merely starting.
+func lostPod(before, after []metav1.Condition) bool {
+	reason := find(after, datapower.ConditionPending).Reason
+	if reason == ReasonStatefulSetChanging || reason == datapower.ReasonHibernated {
+		return false
+	}
+	return readyPods(after) < readyPods(before)
+}
+
+// readyCount matches the number of ready pods in the message of Ready.
+var readyCount = regexp.MustCompile(`(\d+)/\d`)
+
+func readyPods(conditions []metav1.Condition) (count int) {
+	if match := readyCount.FindStringSubmatch(find(conditions, datapower.ConditionReady).Message); match != nil {
+		count, _ = strconv.Atoi(match[1]) // A number that is too large gives the largest int.
+	}
+	return count
 }
 
 // find returns the condition of a type, or the zero condition.

@@ -121,7 +121,7 @@ func computed(s Status, conditionType string) string {
 	return fmt.Sprintf("%s %s: %s", c.Status, c.Reason, c.Message)
 }
 
-// summaryOf is the text of the column SUMMARY.
+// summaryOf is the message of the condition Ready.
 func summaryOf(t *testing.T, s Status) string {
 	t.Helper()
 	require.NotEmpty(t, computed(s, "Ready"))

@@ -22,6 +22,8 @@ type Input struct {
 	StatefulSet *appsv1.StatefulSet
 	// Outdated is true when the StatefulSet was written after it was read.
 	Outdated bool
+	// Orphaned is true when the StatefulSet has outlived a deleted service, and this service has not adopted it yet.
+	Orphaned bool
 	// Pods are the pods that the StatefulSet owns, in any order.
 	Pods []corev1.Pod
 	// Rollouts are the DataPowerRollouts of the service, in any order.

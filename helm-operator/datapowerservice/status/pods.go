@@ -2,7 +2,6 @@ package status
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,8 +10,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // byOrdinal sorts the pods by ordinal. Pods without a number at the end of their name come last.
@@ -53,7 +55,7 @@ func podProblems(in Input, others int) problems {
 			found.add(pod.Name, stuckProblems(&pod, in)...)
 		}
 	}
-	return found.problems()
+	return found.problems(outdatedPods(in))
 }
 
 // wasCrashing reports whether the service's last Error was a crash loop. A container in a crash loop waits only between
@@ -91,17 +93,35 @@ func (f *podFindings) has(reason string) bool {
 	return slices.ContainsFunc(f.order, func(p problem) bool { return p.reason == reason })
 }
 
-func (f *podFindings) problems() problems {
+// problems returns the findings with the names of their pods. outdated has the names of the outdated pods.
+func (f *podFindings) problems(outdated sets.Set[string]) problems {
 	var found problems
 	for _, p := range f.order {
-		noun := "Pod"
-		if len(f.pods[p]) > 1 {
-			noun = "Pods"
+		pods, noun := f.pods[p], "pod "
+		if len(pods) > 1 {
+			noun = "pods "
 		}
-		text := fmt.Sprintf("%s %s: %s", noun, quoted(f.pods[p]), p.text)
-		found = append(found, problem{reason: p.reason, text: text, waitUntil: f.until[p]})
+		p.waitUntil, p.outdated = f.until[p], outdated.HasAll(pods...)
+		p.place = strings.TrimPrefix(p.place+" of ", " of ") + noun + text.Cut(quoted(pods), maxPlaceBytes)
+		found = append(found, p)
 	}
 	return found
+}
+
+// outdatedPods returns the names of the pods that a rollout has yet to delete. All pods may be outdated until
+// Kubernetes has processed a change.
+func outdatedPods(in Input) sets.Set[string] {
+	names := sets.New[string]()
+	for i := range in.Pods {
+		pod := rolloutstate.PodOf(&in.Pods[i])
+		if in.StatefulSet == nil || pod.Terminating {
+			continue
+		}
+		if unprocessed(in) || pod.Revision != in.StatefulSet.Status.UpdateRevision {
+			names.Insert(pod.Name)
+		}
+	}
+	return names
 }
 
 // schedulingProblems reports the scheduler's message.
@@ -110,12 +130,12 @@ func schedulingProblems(pod corev1.Pod) []problem {
 		unschedulable := condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse &&
 			(condition.Reason == corev1.PodReasonUnschedulable || condition.Reason == corev1.PodReasonSchedulerError)
 		if unschedulable {
-			message := condition.Message
+			message, remedy := condition.Message, ""
 			if strings.Contains(message, "PersistentVolumeClaim") {
-				message = strings.TrimSuffix(message, ". not found") + ": see kubectl describe pvc"
+				message, remedy = strings.TrimSuffix(message, ". not found"), "see kubectl describe pvc"
 			}
 			return []problem{{
-				reason: ReasonUnschedulable, text: "cannot be scheduled: " + message,
+				reason: ReasonUnschedulable, cause: "a pod cannot be scheduled: " + message, remedy: remedy,
 				waitUntil: condition.LastTransitionTime.Add(gracePeriod),
 			}}
 		}

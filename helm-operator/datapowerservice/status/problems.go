@@ -1,12 +1,15 @@
 package status
 
 import (
+	"cmp"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // gracePeriod is how long something may be missing that usually appears by itself: a Secret that is applied after the
@@ -17,10 +20,30 @@ const gracePeriod = 2 * time.Minute
 type problem struct {
 	// reason is a condition reason in CamelCase.
 	reason string
-	// text is the message for users. It contains no content of Secrets.
-	text string
+	// cause says what is wrong, place where, and remedy what the user can do. The last two may be empty. None of them
+	// contains the content of a Secret.
+	cause, place, remedy string
+	// outdated is true if only pods of a previous revision have the problem.
+	outdated bool
 	// waitUntil is the time after which the problem counts as an error.
 	waitUntil time.Time
+}
+
+// text returns the complete message.
+func (p problem) text() string {
+	message := text.OneLine(p.cause, maxCauseBytes)
+	if p.place != "" {
+		message += " (" + p.place + ")"
+	}
+	return strings.TrimSuffix(message+": "+p.remedy, ": ")
+}
+
+// brief returns the cause, followed by the remedy if both fit into the column SUMMARY.
+func (p problem) brief() string {
+	if both := p.cause + ": " + p.remedy; p.remedy != "" && len(both) <= maxSummary {
+		return both
+	}
+	return p.cause
 }
 
 type problems []problem
@@ -28,7 +51,7 @@ type problems []problem
 func (p problems) texts() []string {
 	all := make([]string, 0, len(p))
 	for _, one := range p {
-		all = append(all, one.text)
+		all = append(all, one.text())
 	}
 	return all
 }
@@ -60,7 +83,7 @@ func (p problems) end(now time.Time) time.Duration {
 func problemsOf(in Input) problems {
 	found := releaseProblems(in)
 	if in.Refusal != "" {
-		found = append(found, problem{reason: ReasonFailedCreate, text: in.Refusal})
+		found = append(found, problem{reason: ReasonFailedCreate, cause: in.Refusal})
 	}
 	return append(found, podProblems(in, len(found))...)
 }
@@ -73,9 +96,9 @@ func releaseProblems(in Input) problems {
 		if condition == nil || condition.Status != metav1.ConditionTrue {
 			continue
 		}
-		p := problem{reason: conditionType, text: condition.Message}
-		if p.text == "" {
-			p.text = condition.Reason
+		p := problem{reason: conditionType, cause: cmp.Or(condition.Message, condition.Reason)}
+		if condition.Reason == datapower.ReasonReferenceNotFound {
+			p.remedy = "create it"
 		}
 		if condition.Reason == datapower.ReasonReferenceNotFound || condition.Reason == datapower.ReasonReferenceUnusable {
 			p.reason, p.waitUntil = condition.Reason, condition.LastTransitionTime.Add(gracePeriod)
@@ -84,7 +107,8 @@ func releaseProblems(in Input) problems {
 	}
 	deployed := find(in.Service.Status.Conditions, datapower.ConditionDeployed)
 	if len(found) == 0 && deployed.Status == metav1.ConditionFalse && !endsByUser(deployed.Reason) {
-		found = append(found, problem{reason: deployed.Reason, text: deployed.Message, waitUntil: in.Now.Add(gracePeriod)})
+		until := in.Now.Add(gracePeriod)
+		found = append(found, problem{reason: deployed.Reason, cause: deployed.Message, waitUntil: until})
 	}
 	return found
 }

@@ -16,7 +16,7 @@ const restarting = `{ready: false, state: {running: {}}, restartCount: 4, lastSt
 
 func TestErrorNamesEveryProblemAndItsCause(t *testing.T) {
 	const crashed = `, restartCount: 4, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}`
-	const pull, memory = ": check the image's name and spec.imagePullSecrets", ": raise the container's memory limit"
+	const pull, memory = ": check the image's name and spec.imagePullSecrets", ": raise the memory limit"
 	const logs, describe = ": see kubectl logs --previous", ": see kubectl describe pod"
 	crashes := strings.TrimSuffix(waits("CrashLoopBackOff", "back-off 40s restarting"), "}") + crashed
 	for want, changes := range map[string][]func(*Input){
@@ -24,28 +24,28 @@ func TestErrorNamesEveryProblemAndItsCause(t *testing.T) {
 		"ReleaseFailed: UpgradeError":                            {reports("ReleaseFailed", "True", "UpgradeError", "")},
 		"ReleaseFailed: two errors: * a * b":                     {reports("ReleaseFailed", "True", "UpgradeError", "two errors:\n\t* a\n\t* b\n")},
 		"Irreconcilable: spec.version: unknown channel":          {reports("Irreconcilable", "True", "RenderError", "spec.version: unknown channel")},
-		"ReferenceNotFound: Secret not found":                    {reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found")},
+		"ReferenceNotFound: Secret not found: create it":         {reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found")},
 		"FailedCreate: exceeded quota":                           {func(in *Input) { in.Refusal = "exceeded quota" }},
-		`Unschedulable: Pods "gw-0", "gw-2": cannot be scheduled: 3 Insufficient cpu.`: {
+		`Unschedulable: a pod cannot be scheduled: 3 Insufficient cpu. (pods "gw-0", "gw-2")`: {
 			unscheduled(2, "Unschedulable", "3 Insufficient cpu."), unscheduled(0, "Unschedulable", "3 Insufficient cpu.")},
-		`Unschedulable: Pod "gw-0": cannot be scheduled: boom`: {unscheduled(0, "SchedulerError", "boom")},
+		`Unschedulable: a pod cannot be scheduled: boom (pod "gw-0")`: {unscheduled(0, "SchedulerError", "boom")},
 		// The second text is that of the wait for the next attempt.
-		`ImagePullBackOff: Pods "gw-0", "gw-1": container "datapower": ImagePullBackOff: cannot pull image "example.com/datapower:1": not found` + pull: {
+		`ImagePullBackOff: cannot pull image "example.com/datapower:1": not found (container "datapower" of pods "gw-0", "gw-1")` + pull: {
 			containerIs(0, waits("ErrImagePull", "not found")),
 			containerIs(1, waits("ImagePullBackOff", `Back-off pulling image "example.com/datapower:1": ErrImagePull: not found`))},
 		// The kubelet's message contains a growing back-off, which would change the condition with each attempt.
-		`CrashLoopBackOff: Pod "gw-0": container "datapower": CrashLoopBackOff: last exit code 137 (OOMKilled)` + memory: {containerIs(0, crashes)},
-		`CrashLoopBackOff: Pod "gw-0": container "datapower": CrashLoopBackOff` + logs:                                   {containerIs(0, waits("CrashLoopBackOff", "back-off"))},
-		`CrashLoopBackOff: Pod "gw-0": container "datapower": CrashLoopBackOff: last exit code 137 (OOMKilled)` + memory + "; " +
-			`Pod "gw-1": container "datapower": CrashLoopBackOff: last exit code 1 (Error)` + logs: {containerIs(0, crashes), containerIs(1, restarting)},
-		`CrashLoopBackOff: Pod "gw-0": container "datapower": CrashLoopBackOff: last exit code 1 (Error)` + logs: {
+		`CrashLoopBackOff: CrashLoopBackOff: last exit code 137 (OOMKilled) (container "datapower" of pod "gw-0")` + memory: {containerIs(0, crashes)},
+		`CrashLoopBackOff: CrashLoopBackOff (container "datapower" of pod "gw-0")` + logs:                                   {containerIs(0, waits("CrashLoopBackOff", "back-off"))},
+		`CrashLoopBackOff: CrashLoopBackOff: last exit code 137 (OOMKilled) (container "datapower" of pod "gw-0")` + memory + "; " +
+			`CrashLoopBackOff: last exit code 1 (Error) (container "datapower" of pod "gw-1")` + logs: {containerIs(0, crashes), containerIs(1, restarting)},
+		`CrashLoopBackOff: CrashLoopBackOff: last exit code 1 (Error) (container "datapower" of pod "gw-0")` + logs: {
 			containerIs(0, restarting), reports("Error", "True", "CrashLoopBackOff", "of the last attempt")},
-		`CreateContainerConfigError: Pod "gw-0": container "datapower": CreateContainerConfigError: couldn't find key x` + describe: {
+		`CreateContainerConfigError: CreateContainerConfigError: couldn't find key x (container "datapower" of pod "gw-0")` + describe: {
 			containerIs(0, waits("CreateContainerConfigError", "couldn't find key x"))},
-		`ContainerWaiting: Pod "gw-0": container "datapower": what is this?: odd` + describe: {containerIs(0, waits("what is this?", "odd"))}, // no valid reason
-		`CreateContainerError: Pod "gw-0": init container "prepare": CreateContainerError` + describe: {
+		`ContainerWaiting: what is this?: odd (container "datapower" of pod "gw-0")` + describe: {containerIs(0, waits("what is this?", "odd"))}, // no valid reason
+		`CreateContainerError: CreateContainerError (init container "prepare" of pod "gw-0")` + describe: {
 			pod(0, "status: {initContainerStatuses: [{name: prepare, state: {waiting: {reason: CreateContainerError}}}]}")},
-		`Unschedulable: Pod "gw-1": cannot be scheduled: full; Pod "gw-0": container "datapower": InvalidImageName: correct the image's name`: {
+		`Unschedulable: a pod cannot be scheduled: full (pod "gw-1"); InvalidImageName (container "datapower" of pod "gw-0"): correct the image's name`: {
 			containerIs(0, waits("InvalidImageName", "")), unscheduled(1, "Unschedulable", "full")},
 	} {
 		t.Run(want, func(t *testing.T) {
@@ -77,9 +77,9 @@ func TestWhatIsOnItsWayOrOverIsNoError(t *testing.T) {
 // A missing object counts as an error after two minutes.
 func TestWhatMayComeByItselfIsPendingFirst(t *testing.T) {
 	for want, change := range map[string]func(*Input){
-		"ReferenceNotFound: Secret not found":                           reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found"),
-		"ReferenceUnusable: Secret needs a key":                         reports("Irreconcilable", "True", "ReferenceUnusable", "Secret needs a key"),
-		`Unschedulable: Pod "gw-1": cannot be scheduled: unbound claim`: unscheduled(1, "Unschedulable", "unbound claim"),
+		"ReferenceNotFound: Secret not found: create it":                       reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found"),
+		"ReferenceUnusable: Secret needs a key":                                reports("Irreconcilable", "True", "ReferenceUnusable", "Secret needs a key"),
+		`Unschedulable: a pod cannot be scheduled: unbound claim (pod "gw-1")`: unscheduled(1, "Unschedulable", "unbound claim"),
 	} {
 		t.Run(want, func(t *testing.T) {
 			in := healthy(t, change)
@@ -91,7 +91,7 @@ func TestWhatMayComeByItselfIsPendingFirst(t *testing.T) {
 			got := Compute(in)
 			assert.Equal(t, "True "+want, computed(got, "Pending"))
 			assert.Equal(t, "False NoError: ", computed(got, "Error"))
-			assert.Equal(t, "StatefulSet replicas ready: 3/3: "+message, summaryOf(t, got), "the column SUMMARY says why at once")
+			assert.Equal(t, "StatefulSet replicas ready: 3/3: "+message, summaryOf(t, got), "Ready says why at once")
 			assert.EqualValues(t, "Pending", got.Phase)
 			assert.Equal(t, 30*time.Second, got.RequeueAfter)
 
@@ -120,7 +120,7 @@ func TestMessagesAreBounded(t *testing.T) {
 	assert.Less(t, len(message), 32768, "the API's limit")
 	assert.True(t, strings.HasSuffix(message, "; and 21 more"), "41 problems, 20 reported: ...%s", message[len(message)-40:])
 	first, _, _ := strings.Cut(message, "; ")
-	assert.LessOrEqual(t, len(first), 1024)
+	assert.LessOrEqual(t, len(first), maxTextBytes)
 }
 
 func TestTheNewestRefusalCountsUnlessAPodWasMadeSince(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 func TestReady(t *testing.T) {
 	const (
 		ready, notReady, changing = "", "StatefulSetNotReady", "StatefulSetChanging" // reason of Pending
-		unprocessed               = ", the latest change of the StatefulSet is not processed yet"
+		unprocessed               = ", the latest change is not processed yet"
 		onDelete                  = "spec: {updateStrategy: {type: OnDelete}}\n"
 	)
 	for name, test := range map[string]struct{ set, pending, want string }{

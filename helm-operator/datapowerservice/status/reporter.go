@@ -144,7 +144,8 @@ func (r *Reporter) observe(ctx context.Context, service *v1beta3.DataPowerServic
 	if client.IgnoreNotFound(err) != nil {
 		return in, fmt.Errorf("read the StatefulSet: %w", err)
 	}
-	if err != nil || !ownedBy(set, service.UID) {
+	in.Orphaned = err == nil && isOrphan(set)
+	if err != nil || (!ownedBy(set, service.UID) && !in.Orphaned) {
 		return in, nil // it does not exist, or another controller owns it
 	}
 	in.StatefulSet = set
@@ -176,6 +177,11 @@ func (r *Reporter) rollouts(ctx context.Context, service *v1beta3.DataPowerServi
 		return nil, fmt.Errorf("list the rollouts: %w", err)
 	}
 	return rolloutstate.History(service, list.Items), nil
+}
+
+// isOrphan reports whether the operator has created an object that has no controller any more.
+func isOrphan(object metav1.Object) bool {
+	return metav1.GetControllerOf(object) == nil && object.GetLabels()[apply.OwnerUIDLabel] != ""
 }
 
 func ownedBy(object metav1.Object, owner types.UID) bool {

@@ -3,10 +3,11 @@ package status
 import (
 	"fmt"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // rollout is the progress of a StatefulSet.
@@ -15,16 +16,23 @@ type rollout struct {
 	complete bool
 	// changing means that an intended change is in progress, so that pods which are not ready are no problem.
 	changing bool
-	// message is the beginning of the text in the column SUMMARY.
+	// updating means that pods with a previous revision exist, and are to be replaced.
+	updating bool
+	// partitioned means that the user's partition keeps pods at a previous revision.
+	partitioned bool
+	// message is the beginning of the message of Ready.
 	message string
-	// halted is the reason why outdated pods are not replaced, "" when they are.
-	halted string
+	// halted says why outdated pods are not replaced.
+	halted halt
 }
 
 // rolloutOf reports a StatefulSet as "kubectl rollout status" does. It also waits until a scale-down has deleted all
 // pods.
 func rolloutOf(in Input) rollout {
 	set := in.StatefulSet
+	if set == nil && hibernated(in) {
+		return rollout{message: "StatefulSet replicas ready: 0/0"}
+	}
 	if set == nil {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
 	}
@@ -35,14 +43,19 @@ func rolloutOf(in Input) rollout {
 		target = desired
 	}
 	switch {
-	case in.Outdated || set.Status.ObservedGeneration < set.Generation:
-		return rollout{changing: true, message: message + ", the latest change of the StatefulSet is not processed yet"}
+	case unprocessed(in):
+		return rollout{changing: true, message: message + ", the latest change is not processed yet"}
 	case set.Status.UpdatedReplicas < target && hasOutdated(set):
 		return rollout{
-			changing: true, message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target), halted: haltedBy(in),
+			changing: true, updating: true, halted: haltedBy(in),
+			message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target),
 		}
+	case in.Orphaned:
+		return rollout{message: message + ", the StatefulSet is not adopted yet"}
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
+	case desired == 0 && rolloutstate.PlanOf(set).HoldsChange():
+		return rollout{changing: true, halted: haltedBy(in), message: message + ", a change waits for the next start"}
 	case set.Status.ReadyReplicas != desired:
 		plan := rolloutstate.PlanOf(set)
 		if set.Status.CurrentRevision != set.Status.UpdateRevision || plan.Verdict.Rejected() {
@@ -52,10 +65,21 @@ func rolloutOf(in Input) rollout {
 	case set.Status.UpdatedReplicas < target:
 		return rollout{message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target)}
 	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set):
-		return rollout{complete: true, message: fmt.Sprintf("%s, updated: %d/%d, partition: %d", message, set.Status.UpdatedReplicas, desired, desired-target)}
+		message += fmt.Sprintf(", updated: %d/%d, partition: %d", set.Status.UpdatedReplicas, desired, desired-target)
+		return rollout{complete: true, partitioned: true, message: message}
 	default:
 		return rollout{complete: true, message: message}
 	}
+}
+
+// unprocessed reports whether the status of the StatefulSet, which must exist, describes a previous spec.
+func unprocessed(in Input) bool {
+	return in.Outdated || in.StatefulSet.Status.ObservedGeneration < in.StatefulSet.Generation
+}
+
+// hibernated reports whether the operator has deleted the objects of the service because the user asked for it.
+func hibernated(in Input) bool {
+	return find(in.Service.Status.Conditions, datapower.ConditionDeployed).Reason == datapower.ReasonHibernated
 }
 
 func desiredReplicas(set *appsv1.StatefulSet) int32 {
@@ -70,7 +94,7 @@ func updateTarget(set *appsv1.StatefulSet, desired int32) int32 {
 	return max(0, desired-ptr.Deref(set.Spec.UpdateStrategy.RollingUpdate.Partition, 0))
 }
 
-// hasOutdated reports whether pods have a former revision. With OnDelete the StatefulSet controller never makes the
+// hasOutdated reports whether pods have a previous revision. With OnDelete the StatefulSet controller never makes the
 // newest revision the current one.
 func hasOutdated(set *appsv1.StatefulSet) bool {
 	if replacedByOperator(set) {

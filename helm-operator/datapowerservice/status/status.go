@@ -15,28 +15,29 @@ import (
 const (
 	// ReasonStatefulSetNotReady is the reason of Ready=False, and of Pending
 	// while pods are not ready or there is no StatefulSet.
-	ReasonStatefulSetNotReady = "StatefulSetNotReady"
+	ReasonStatefulSetNotReady = datapower.ReasonStatefulSetNotReady
 	// ReasonStatefulSetChanging is the reason of Pending during a rolling update
 	// or a scale-down.
-	ReasonStatefulSetChanging = "StatefulSetChanging"
+	ReasonStatefulSetChanging = datapower.ReasonStatefulSetChanging
 	// ReasonNoWarning is the reason of Warning=False.
-	ReasonNoWarning = "NoWarning"
+	ReasonNoWarning = datapower.ReasonNoWarning
 	// ReasonFailedCreate is the reason of Error, and of Kubernetes' own events, when pods cannot be created: a missing
 	// ServiceAccount, a quota, Pod Security.
-	ReasonFailedCreate = "FailedCreate"
+	ReasonFailedCreate = datapower.ReasonFailedCreate
 	// ReasonUnschedulable: the scheduler finds no node for a pod.
-	ReasonUnschedulable = "Unschedulable"
+	ReasonUnschedulable = datapower.ReasonUnschedulable
 	// ReasonCrashLoopBackOff: a container repeatedly exits soon after its start.
-	ReasonCrashLoopBackOff = "CrashLoopBackOff"
+	ReasonCrashLoopBackOff = datapower.ReasonCrashLoopBackOff
 	// ReasonImagePullBackOff: an image cannot be pulled.
-	ReasonImagePullBackOff = "ImagePullBackOff"
+	ReasonImagePullBackOff = datapower.ReasonImagePullBackOff
 	// ReasonContainerWaiting replaces a waiting reason that is not a valid condition reason.
-	ReasonContainerWaiting = "ContainerWaiting"
+	ReasonContainerWaiting = datapower.ReasonContainerWaiting
 )
 
 // conditionTypes are the conditions of this package.
 var conditionTypes = []string{
 	datapower.ConditionReady, datapower.ConditionPending, datapower.ConditionError, datapower.ConditionWarning,
+	datapower.ConditionStalled, datapower.ConditionReconciling,
 }
 
 // Status is this package's part of DataPowerService.status. Empty values are written too, so that they replace old
@@ -44,7 +45,11 @@ var conditionTypes = []string{
 type Status struct {
 	// Phase is Pending, Running or Failed.
 	Phase datapower.Phase `json:"phase"`
-	// Conditions are Ready, Pending, Error and Warning, as far as present, without transition times.
+	// Summary is the text of the column SUMMARY.
+	Summary string `json:"summary"`
+	// RolloutState is the text of the column ROLLOUT.
+	RolloutState string `json:"rolloutState"`
+	// Conditions are those of the package comment, as far as present, without transition times.
 	Conditions []metav1.Condition `json:"-"`
 	// Replicas is the number of pods that exist, for the scale subresource.
 	Replicas int32 `json:"replicas"`

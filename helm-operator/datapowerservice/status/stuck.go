@@ -20,13 +20,20 @@ import (
 // Reasons of Pending and Error for pods that make no progress, although none of their containers reports an error.
 const (
 	// ReasonPodNotTerminating: a pod exists beyond its grace period, so Kubernetes creates no successor.
-	ReasonPodNotTerminating = "PodNotTerminating"
+	ReasonPodNotTerminating = datapower.ReasonPodNotTerminating
 	// ReasonPodNotStarting: a pod's gateway does not run, for example because a volume is not mounted.
-	ReasonPodNotStarting = "PodNotStarting"
+	ReasonPodNotStarting = datapower.ReasonPodNotStarting
 	// ReasonPodNotReady: a pod's gateway runs, but a probe or a readiness gate keeps traffic from it.
-	ReasonPodNotReady = "PodNotReady"
+	ReasonPodNotReady = datapower.ReasonPodNotReady
 	// ReasonNodeLost: a pod's node does not report.
-	ReasonNodeLost = "NodeLost"
+	ReasonNodeLost = datapower.ReasonNodeLost
+)
+
+// Reasons that Kubernetes writes into the conditions and events of pods.
+const (
+	kubeletGatesNotReady = "ReadinessGatesNotReady"
+	kubeletPulling       = "Pulling"
+	schedulerFailed      = "FailedScheduling"
 )
 
 const (
@@ -92,21 +99,24 @@ func stuckProblems(pod *corev1.Pod, in Input) []problem {
 	case !stuck(pod, in.Now):
 		return nil
 	case pod.DeletionTimestamp != nil:
-		return []problem{{reason: ReasonPodNotTerminating, text: "does not terminate: " + whyTerminating(pod)}}
+		why, remedy := whyTerminating(pod)
+		return []problem{{reason: ReasonPodNotTerminating, cause: "a pod does not terminate: " + why, remedy: remedy}}
 	}
 	startTimeout := cmp.Or(in.StartTimeout, gatewaypod.DefaultStartTimeout)
 	found := problem{reason: ReasonPodNotReady, waitUntil: stuckAt(pod).Add(startTimeout - startDelay)}
 	switch ready := gatewaypod.Condition(pod, corev1.PodReady); {
-	case ready.Reason == "ReadinessGatesNotReady":
-		found.text = "waits for a readiness gate: " + ready.Message + ": check that its controller runs; for " +
-			datapower.PodConditionRolloutGate + " that is the operator's container sidecar"
+	case ready.Reason == kubeletGatesNotReady:
+		found.cause = "a pod waits for a readiness gate: " + ready.Message
+		found.remedy = "check that the gate's controller runs; the operator's container sidecar sets " +
+			datapower.PodConditionRolloutGate
 	case gatewaypod.Lost(pod):
-		found.reason = ReasonNodeLost
-		found.text = "is not ready, because its node does not report: see kubectl get nodes; Kubernetes evicts the pod if that lasts"
+		found.reason, found.cause = ReasonNodeLost, "a pod is not ready, because its node does not report"
+		found.remedy = "see kubectl get nodes; Kubernetes evicts the pod if the node stays down"
 	case pod.Status.Phase != corev1.PodRunning:
-		found.reason, found.text = ReasonPodNotStarting, "does not start: "+whyPending(pod, in.PodEvents[pod.UID])
+		why, remedy := whyPending(pod, in.PodEvents[pod.UID])
+		found.reason, found.cause, found.remedy = ReasonPodNotStarting, "a pod does not start: "+why, remedy
 	default:
-		found.text = "is not ready: " + whyUnready(pod) + ": see kubectl logs and kubectl describe pod"
+		found.cause, found.remedy = whyUnready(pod), "see kubectl logs and kubectl describe pod"
 	}
 	return []problem{found}
 }
@@ -114,7 +124,8 @@ func stuckProblems(pod *corev1.Pod, in Input) []problem {
 // gateObjection returns why the rollout gate keeps traffic from a gateway that has started, "" while it has found nothing.
 func gateObjection(pod *corev1.Pod) string {
 	gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate)
-	if pod.DeletionTimestamp != nil || gate.Status != corev1.ConditionFalse || !containersReady(pod) || gate.Reason == "GatewayStarting" {
+	isChecked := containersReady(pod) && gate.Reason != datapower.ReasonGatewayStarting
+	if pod.DeletionTimestamp != nil || gate.Status != corev1.ConditionFalse || !isChecked {
 		return ""
 	}
 	return gate.Message
@@ -124,32 +135,33 @@ func containersReady(pod *corev1.Pod) bool {
 	return gatewaypod.Condition(pod, corev1.ContainersReady).Status == corev1.ConditionTrue
 }
 
-func whyTerminating(pod *corev1.Pod) string {
+func whyTerminating(pod *corev1.Pod) (cause, remedy string) {
 	if len(pod.Finalizers) > 0 {
-		return fmt.Sprintf("it has the finalizers %s: repair the controllers that own them, or remove them", quoted(pod.Finalizers))
+		return "it has the finalizers " + quoted(pod.Finalizers),
+			"repair the controllers that own the finalizers, or remove the finalizers"
 	}
-	return "its node has not confirmed that the containers stopped: bring the node back; if it is shut down for good, " +
+	return "its node has not confirmed that the containers stopped", "bring the node back; if the node is gone, " +
 		"delete the Node or taint it node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 }
 
-func whyPending(pod *corev1.Pod, event string) string {
+func whyPending(pod *corev1.Pod, event string) (cause, remedy string) {
 	scheduled := gatewaypod.Condition(pod, corev1.PodScheduled)
 	running := slices.IndexFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
 		return c.State.Running != nil && !c.Ready
 	})
 	switch {
 	case pod.Status.Reason != "":
-		return pod.Status.Reason + ": " + pod.Status.Message + ": see kubectl describe pod"
+		return pod.Status.Reason + ": " + pod.Status.Message, describePod
 	case scheduled.Reason == corev1.PodReasonSchedulingGated:
-		return "it has scheduling gates: check the controller that added them"
+		return "it has scheduling gates", "check the controller that added the gates"
 	case running >= 0:
-		return fmt.Sprintf("init container %q still runs: see its log", pod.Status.InitContainerStatuses[running].Name)
+		return fmt.Sprintf("init container %q still runs", pod.Status.InitContainerStatuses[running].Name), "see its log"
 	case event != "":
-		return event + ": see kubectl describe pod"
+		return event, describePod
 	case scheduled.Status != corev1.ConditionTrue:
-		return "it has no node yet: check the scheduler, and see kubectl describe pvc if it has volumes"
+		return "it has no node yet", "check the scheduler, and see kubectl describe pvc if the pod has volumes"
 	}
-	return "its node has not created the containers: see kubectl describe pod"
+	return "its node has not created the containers", describePod
 }
 
 func whyUnready(pod *corev1.Pod) string {
@@ -165,7 +177,7 @@ func whyUnready(pod *corev1.Pod) string {
 			causes = append(causes, fmt.Sprintf("container %q fails its readiness probe", c.Name))
 		}
 	}
-	return cmp.Or(strings.Join(causes, ", "), "its node gives no reason")
+	return cmp.Or(strings.Join(causes, ", "), "a pod is not ready, and its node gives no reason")
 }
 
 // podEvents returns what the kubelet last reported about the first pods that do not start. It sends no request otherwise.
@@ -182,7 +194,8 @@ func (r *Reporter) podEvents(ctx context.Context, in Input) (map[types.UID]strin
 		}
 		scheduled := gatewaypod.Condition(&pod, corev1.PodScheduled).Status == corev1.ConditionTrue
 		causes := slices.DeleteFunc(list.Items, func(event corev1.Event) bool {
-			return event.Type != corev1.EventTypeWarning && event.Reason != "Pulling" || scheduled && event.Reason == "FailedScheduling"
+			isCause := event.Type == corev1.EventTypeWarning || event.Reason == kubeletPulling
+			return !isCause || (scheduled && event.Reason == schedulerFailed)
 		})
 		found[pod.UID] = text.OneLine(newestRefusal(causes, nil), maxTextBytes/2)
 	}

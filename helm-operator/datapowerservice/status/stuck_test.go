@@ -32,7 +32,7 @@ func TestAStuckPodIsNamedWithinTwoMinutes(t *testing.T) {
 		"waits for a readiness gate: x does not exist":   unready + `, reason: ReadinessGatesNotReady, message: x does not exist}]}`,
 		"is not ready, because its node does not report": unready + `}]}`,
 
-		`is not ready: container "datapower" fails its readiness`: `status: {phase: Running, containerStatuses: [{ready: false}]}`,
+		`container "datapower" fails its readiness`: `status: {phase: Running, containerStatuses: [{ready: false}]}`,
 	} {
 		in := healthy(t, pod(1, fields))
 		in.Now, in.Pods[1].CreationTimestamp = epoch, metav1.NewTime(epoch)
@@ -44,7 +44,7 @@ func TestAStuckPodIsNamedWithinTwoMinutes(t *testing.T) {
 		in.Now = in.Now.Add(got.RequeueAfter)
 		in.PodEvents, err = (&Reporter{Live: events}).podEvents(t.Context(), in)
 		require.NoError(t, err)
-		assert.Contains(t, summaryOf(t, Compute(in)), `Pod "gw-1": `+want)
+		assert.Regexp(t, want+`.* \(pod "gw-1"\): `, summaryOf(t, Compute(in)))
 		in.Now = epoch.Add(gatewaypod.DefaultStartTimeout)
 		assert.Contains(t, computed(Compute(in), "Error"), want)
 		if in.Pods[1].DeletionTimestamp == nil {
@@ -65,7 +65,7 @@ func TestAGateThatStopsDecidingIsNamed(t *testing.T) {
 	got := Compute(in)
 	assert.NotContains(t, summaryOf(t, got), "gw-1", "the gate needs two readings after a slow start")
 	in.Now = in.Now.Add(got.RequeueAfter)
-	assert.Contains(t, summaryOf(t, Compute(in)), `Pod "gw-1": waits for a readiness gate`)
+	assert.Contains(t, summaryOf(t, Compute(in)), "a pod waits for a readiness gate")
 }
 
 func TestACrashLoopShowsTheTerminationMessage(t *testing.T) {

@@ -7,11 +7,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// Bounds that keep a status readable in "kubectl describe" and far below the
+// Bounds that keep a status readable in "kubectl describe" and below the
 // API's limit of 32768 bytes per message.
 const (
 	maxTexts     = 20
-	maxTextBytes = 1024
+	maxTextBytes = 1536
+	// maxCauseBytes and maxPlaceBytes leave room in a text for the remedy.
+	maxCauseBytes, maxPlaceBytes = 1024, 200
 )
 
 // join makes one message of several texts.

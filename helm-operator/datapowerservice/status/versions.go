@@ -9,6 +9,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // versionsOf reads the version in use from the StatefulSet's label, which the chart sets, and the available versions
@@ -33,13 +34,15 @@ func versionsInUse(in Input) []string {
 	return slices.Compact(versions)
 }
 
-// reconciledVersion returns the version in use. Without a StatefulSet it is the last one: its licence counts when the gateways
-// come back.
+// reconciledVersion returns the version in use. The previous version stays while a change is held back, because the
+// StatefulSet's label names the candidate's version. It also stays while there is no StatefulSet, because its licence
+// counts when the gateways come back.
 func reconciledVersion(in Input) string {
-	if in.StatefulSet != nil {
-		return in.StatefulSet.Labels[datapower.VersionLabel]
+	previous := ptr.Deref(in.Service.Status.Versions, v1beta3.Versions{}).Reconciled
+	if in.StatefulSet == nil || (previous != "" && rolloutstate.PlanOf(in.StatefulSet).HoldsChange()) {
+		return previous
 	}
-	return ptr.Deref(in.Service.Status.Versions, v1beta3.Versions{}).Reconciled
+	return in.StatefulSet.Labels[datapower.VersionLabel]
 }
 
 func available(in Input, names []string) []v1beta3.AvailableVersion {

@@ -28,20 +28,30 @@ func warningsOf(in Input, rollout rollout) []string {
 		objectWarnings(in), advisories(in), cryptoWarnings(in), versionWarnings(in), licenseWarnings(in), in.Warnings)
 }
 
-// objectWarnings repeats what the sidecar has found out about the objects of updated gateways.
+// objectFinding is what the sidecar has found out about the objects of one updated gateway.
+type objectFinding struct{ subject, cause string }
+
 func objectWarnings(in Input) []string {
 	var warnings []string
+	for _, found := range objectFindings(in) {
+		warnings = append(warnings, found.subject+": "+found.cause)
+	}
+	return warnings
+}
+
+func objectFindings(in Input) []objectFinding {
+	var found []objectFinding
 	for _, pod := range byOrdinal(in.Pods) {
 		objects := gatewaypod.Condition(&pod, datapower.PodConditionObjectsUp)
 		switch objection := gateObjection(&pod); {
 		case pod.DeletionTimestamp != nil:
 		case objection != "":
-			warnings = append(warnings, fmt.Sprintf("Pod %q gets no traffic: %s", pod.Name, objection))
+			found = append(found, objectFinding{fmt.Sprintf("Pod %q gets no traffic", pod.Name), objection})
 		case objects.Status == corev1.ConditionFalse, objects.Status == corev1.ConditionUnknown:
-			warnings = append(warnings, fmt.Sprintf("Pod %q: %s", pod.Name, objects.Message))
+			found = append(found, objectFinding{fmt.Sprintf("Pod %q", pod.Name), objects.Message})
 		}
 	}
-	return warnings
+	return found
 }
 
 // advisories names the known critical vulnerabilities of the version in use.
@@ -72,6 +82,12 @@ func missingKinds(in Input) []string {
 	return []string{deployed.Message}
 }
 
+// Texts about a service that the user has switched off.
+const (
+	stoppedText    = "the service is stopped by annotation " + datapower.StopAnnotation
+	hibernatesText = "the service hibernates by annotation " + datapower.HibernateAnnotation
+)
+
 // controlWarnings lists annotations that stop the service from matching its spec. The messages about a pause are those
 // of IBM's operator.
 func controlWarnings(in Input) []string {
@@ -84,14 +100,14 @@ func controlWarnings(in Input) []string {
 		warnings = append(warnings, "Reconciliation is paused indefinitely")
 	}
 	if annotations[datapower.StopAnnotation] == "true" {
-		warnings = append(warnings, "the service is stopped by annotation "+datapower.StopAnnotation)
+		warnings = append(warnings, stoppedText)
 	}
 	if leftAtZero(in) {
 		warnings = append(warnings, fmt.Sprintf(
 			"the StatefulSet has 0 replicas, and its autoscaler leaves it at that; 'kubectl scale statefulset %s --replicas=1' starts it", in.Service.Name))
 	}
 	if annotations[datapower.HibernateAnnotation] == "true" {
-		warnings = append(warnings, "the service hibernates by annotation "+datapower.HibernateAnnotation)
+		warnings = append(warnings, hibernatesText)
 	}
 	return warnings
 }
@@ -99,10 +115,10 @@ func controlWarnings(in Input) []string {
 // rolloutWarnings reports why outdated pods are not replaced.
 func rolloutWarnings(in Input, rollout rollout) []string {
 	switch pause := in.Service.Annotations[datapower.PauseRolloutAnnotation]; {
-	case rollout.halted != "":
-		return []string{rollout.halted}
-	case in.StatefulSet != nil && rolloutstate.PlanOf(in.StatefulSet).Verdict.Rejected(): // The service has no pods.
-		return []string{stoppedBy(in)}
+	case rollout.halted != halt{}:
+		return []string{rollout.halted.text()}
+	case rejectedBy(in).stopped():
+		return []string{rejectedBy(in).text()}
 	case in.StatefulSet == nil || pause == "" || pause == "false":
 		return nil
 	case pause != "true":

@@ -106,16 +106,17 @@ func routed(in Input) metav1.Condition {
 		return no(ReasonInternal, "APIs of the segment %s are kept inside the cluster by %s; the URL works there only.",
 			in.API.Segment, oda.EnvInternalSegments)
 	case in.Conflict != nil:
-		return no(ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other one.", in.Conflict)
+		return no(ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.", in.Conflict)
 	case in.lacksKind(in.Route):
 		return no(ReasonIstioMissing, "The cluster does not serve VirtualService (networking.istio.io). "+
-			"Install Istio, or its custom resource definitions; routing goes on by itself then.")
+			"Install Istio or its CRDs. The operator then creates the route.")
 	case in.failure() != "" && in.Route != "":
 		return no(ReasonNotDeployed, "Requests are routed as before the last change, which cannot be deployed: %s", in.failure())
 	case in.failure() != "":
 		return no(ReasonNotDeployed, "Not routed: %s", in.failure())
 	case in.Route == "":
-		return no(ReasonRouteMissing, "There is no VirtualService %s/%s. See that the resource is not paused.", in.API.Namespace, in.API.Name)
+		return no(ReasonRouteMissing, "There is no VirtualService %s/%s. Check whether the resource is paused.",
+			in.API.Namespace, in.API.Name)
 	case in.Entrypoint.Gateway == nil && !in.Entrypoint.Hidden:
 		return no(ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
 			"(the form namespace/name names one of another namespace).", route.Gateway, oda.EnvGateway)
@@ -139,7 +140,8 @@ func routed(in Input) metav1.Condition {
 	}
 	crowded := ""
 	if in.TooMany {
-		crowded = " So may it with requests for some of the APIs below this path: there are more than fit into one VirtualService."
+		crowded = " Requests for some APIs below this path may go there too, because one VirtualService " +
+			"cannot hold all their rules."
 	}
 	return condition(oda.ConditionRouted, metav1.ConditionTrue, ReasonRouted, "Gateway %s sends requests for %s to Service %s, port %d.%s",
 		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, crowded)
@@ -175,7 +177,7 @@ func noAddress(in Input, gateway string) *finding {
 			"and none is labelled %s=%s. Create one, or set %s.", gateway, selectorText(in.Entrypoint.Gateway), ingressLabel, ingressValue, oda.EnvPublicHostname)}
 	}
 	return &finding{ReasonAddressPending, fmt.Sprintf("The address is not known: Service %s/%s in front of Gateway %s has no load balancer "+
-		"address yet (type %s). The URL follows when it has; where it never will, set %s.",
+		"address yet (type %s). Wait for the address, or set %s.",
 		service.Namespace, service.Name, gateway, service.Spec.Type, oda.EnvPublicHostname)}
 }
 
@@ -232,11 +234,12 @@ func monitored(in Input) metav1.Condition {
 		return say(metav1.ConditionTrue, ReasonPodsAnnotated, "The pods of Service %s carry the annotations of %s.", service, in.Settings.Metrics)
 	case in.lacksKind(in.Monitor):
 		return say(metav1.ConditionFalse, ReasonPrometheusMissing, "The cluster does not serve ServiceMonitor (monitoring.coreos.com). Install "+
-			"prometheus-operator, or its custom resource definitions, or set %s to another value.", oda.EnvMetrics)
+			"prometheus-operator, or its CRDs, or set %s to another value.", oda.EnvMetrics)
 	case in.Monitor == "" && in.failure() != "":
 		return say(metav1.ConditionFalse, ReasonNotDeployed, "Not monitored: %s", in.failure())
 	case in.Monitor == "":
-		return say(metav1.ConditionFalse, ReasonMonitorMissing, "There is no ServiceMonitor %s/%s. See that the resource is not paused.",
+		return say(metav1.ConditionFalse, ReasonMonitorMissing,
+			"There is no ServiceMonitor %s/%s. Check whether the resource is paused.",
 			in.API.Namespace, in.API.Name)
 	case in.Service == nil:
 		return say(metav1.ConditionFalse, ReasonServiceMissing, "The Service %s does not exist, so nothing is scraped. Create it.", service)
@@ -260,6 +263,7 @@ func ready(in Input) metav1.Condition {
 	case in.Service == nil:
 		return say(metav1.ConditionFalse, ReasonServiceMissing, "The Service %s that spec.implementation names does not exist. Create it, or correct the name.", service)
 	}
-	return say(metav1.ConditionFalse, ReasonNotReady, "Service %s has no ready endpoint. Look at the pods that it selects (%s).",
+	return say(metav1.ConditionFalse, ReasonNotReady,
+		"Service %s has no ready endpoint. Check the pods that it selects (%s).",
 		service, metav1.FormatLabelSelector(&metav1.LabelSelector{MatchLabels: in.Service.Spec.Selector}))
 }

@@ -7,23 +7,27 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // Condition types, as both existing helm-operators name them.
 const (
 	// Initialized: the operator has observed the resource.
-	Initialized = "Initialized"
+	Initialized = datapower.ConditionInitialized
 	// Deployed: the release matches the resource.
-	Deployed = "Deployed"
+	Deployed = datapower.ConditionDeployed
 	// ReleaseFailed: the API server refuses an object.
-	ReleaseFailed = "ReleaseFailed"
+	ReleaseFailed = datapower.ConditionReleaseFailed
 	// Irreconcilable: the resource cannot be rendered, or requests to the API server failed.
-	Irreconcilable = "Irreconcilable"
+	Irreconcilable = datapower.ConditionIrreconcilable
 )
 
 // types are the conditions that every custom resource has.
 var types = []string{Initialized, Deployed, ReleaseFailed, Irreconcilable}
+
+// ProgressTypes are the conditions that kstatus reads. A resource has at most one of them.
+var ProgressTypes = []string{datapower.ConditionStalled, datapower.ConditionReconciling}
 
 // DeployedRelease is the revision that is deployed.
 type DeployedRelease struct {

@@ -32,7 +32,10 @@ type Writer struct {
 // NewWriter returns a Writer for a kind with these conditions in addition to the common ones. c must read from the API
 // server.
 func NewWriter(c client.Client, conditionTypes ...string) *Writer {
-	return &Writer{client: c, types: slices.Concat(types, conditionTypes)}
+	progress := slices.DeleteFunc(slices.Clone(ProgressTypes), func(t string) bool {
+		return slices.Contains(conditionTypes, t)
+	})
+	return &Writer{client: c, types: slices.Concat(types, conditionTypes, progress)}
 }
 
 // Read returns the status of a custom resource without the conditions of other writers and without the fields of the
