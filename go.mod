@@ -52,6 +52,7 @@ require (
 )
 
 require (
+	github.com/fluxcd/cli-utils v1.2.3
 	github.com/redis/go-redis/v9 v9.7.3
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3
 	golang.org/x/text v0.41.0

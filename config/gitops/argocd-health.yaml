@@ -12,8 +12,10 @@ data:
         current[condition.type] = condition
       end
     end
-    if current.Error ~= nil and current.Error.status == "True" then
-      return {status = "Degraded", message = current.Error.message}
+    -- An earlier version of the operator sets Error, but neither Stalled nor Reconciling.
+    local failure = current.Stalled or (current.Reconciling == nil and current.Error)
+    if failure and failure.status == "True" then
+      return {status = "Degraded", message = failure.message}
     end
     local annotations = obj.metadata.annotations or {}
     local pause = annotations["datapower.ibm.com/pause"]
@@ -21,7 +23,13 @@ data:
         annotations["datapower.ibm.com/hibernate"] == "true" then
       return {status = "Suspended", message = "An annotation pauses, stops or hibernates the service"}
     end
-    if current.Ready ~= nil then
+    local strategy = (obj.spec or {}).updateStrategy or {}
+    if annotations["datapower.ibm.com/pause-rollout"] == "true" and strategy.mode ~= "manual" then
+      return {status = "Suspended", message = "The annotation datapower.ibm.com/pause-rollout pauses rollouts"}
+    end
+    if current.Reconciling ~= nil then
+      health.message = current.Reconciling.message
+    elseif current.Ready ~= nil then
       health.message = current.Ready.message
       if current.Ready.status == "True" and obj.status.phase == "Running" then
         health.status = "Healthy"
@@ -62,7 +70,7 @@ data:
       health.status = "Healthy"
     end
     return health
-  # What comes by itself, such as an address or a ready endpoint, is progress.
+  # An API that waits for an address or a ready endpoint is Progressing.
   resource.customizations.health.oda.tmforum.org_ExposedAPI: |
     local health = {status = "Progressing", message = "The operator has not reported yet"}
     if obj.status == nil or obj.status.conditions == nil then
@@ -74,7 +82,7 @@ data:
         found[condition.type] = condition
       end
     end
-    for _, failure in ipairs({"Irreconcilable", "ReleaseFailed"}) do
+    for _, failure in ipairs({"Irreconcilable", "ReleaseFailed", "Stalled"}) do
       if found[failure] ~= nil and found[failure].status == "True" then
         return {status = "Degraded", message = found[failure].message}
       end
@@ -82,13 +90,6 @@ data:
     local routed, ready = found.Routed, found.Ready
     if routed == nil or ready == nil then
       return health
-    end
-    local permanent = {
-      PathConflict = true, ServicePortNotFound = true, GatewayPortNotExposed = true, HostNotServed = true, HostTaken = true,
-      NamespaceNotAdmitted = true,
-    }
-    if routed.reason ~= nil and permanent[routed.reason] then
-      return {status = "Degraded", message = routed.message}
     end
     local routes = routed.status == "True" or routed.reason == "External" or routed.reason == "Internal"
     if not routes then

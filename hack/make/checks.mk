@@ -103,7 +103,7 @@ vulncheck: ## Known vulnerabilities that the programs can reach; asks Go's vulne
 .PHONY: update-golden
 update-golden: cluster-build ## Rewrite the golden files; read the diff before committing it
 	KUBEBUILDER_ASSETS=$(CLUSTER_BIN) $(GO) test ./test/chart/... -update
-	$(GO) test ./test/exposedapichart -update
+	$(GO) test ./test/exposedapichart ./test/gitops -update
 
 ##@ Long runs and benchmarks
 

@@ -100,13 +100,11 @@ func TestTheHealthOfOtherKinds(t *testing.T) {
 
 		{"oda.tmforum.org_ExposedAPI", `{metadata: {generation: 2}, status: {conditions: [{type: Routed, status: "True", observedGeneration: 1},
 {type: Ready, status: "True", observedGeneration: 1}]}}`, "Progressing: The operator has not reported yet"},
-		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "False", reason: HostTaken}, {type: Ready}]}}`, "Degraded: "},
 		{"oda.tmforum.org_ExposedAPI", `{}`, "Progressing: The operator has not reported yet"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "True", message: a}, {type: Ready, status: "True"}]}}`, "Healthy: a"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "False", reason: External, message: a}, {type: Ready, status: Unknown}]}}`, "Healthy: a"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "True"}, {type: Ready, status: "False", message: no endpoint}]}}`, "Progressing: no endpoint"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "False", reason: AddressPending, message: a}, {type: Ready, status: "True"}]}}`, "Progressing: a"},
-		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "False", reason: PathConflict, message: a}, {type: Ready, status: "True"}]}}`, "Degraded: a"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Irreconcilable, status: "True", message: a}]}}`, "Degraded: a"},
 	} {
 		assert.Equal(t, test.want, healthOf(t, test.kind, test.object), test.object)
