@@ -30,7 +30,11 @@ type change func(*status.Input)
 const (
 	missingSecret = `Secret "shop-admin" not found (spec.users[0].passwordSecret)`
 	objectsDown   = "objects are down: CryptoCertificate shop/partner (Cannot read cert:///partner.pem)"
-	crashes       = `{ready: false, state: {waiting: {reason: CrashLoopBackOff}},
+	tooLarge      = `new pods would be refused: pods "shop-0" is forbidden: maximum memory usage per Container is 8Gi`
+	overQuota     = `create Pod shop-2 in StatefulSet shop failed error: pods "shop-2" is forbidden: exceeded quota: team`
+	unschedulable = `status: {conditions: [{type: PodScheduled, status: "False", reason: Unschedulable,
+		message: "0/6 nodes are available: 6 Insufficient memory."}]}`
+	crashes = `{ready: false, state: {waiting: {reason: CrashLoopBackOff}},
 		lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}`
 )
 
@@ -64,7 +68,11 @@ var situations = []situation{
 	{"a Secret stays missing", "Failed", "Degraded", []change{
 		refused("Irreconcilable", "ReferenceNotFound", missingSecret, time.Hour)}},
 	{"the API server refuses a change", "Failed", "Degraded", []change{
-		refused("ReleaseFailed", "UpgradeError", "the namespace would refuse the pods: exceeded quota", time.Second)}},
+		refused("ReleaseFailed", "UpgradeError", tooLarge, time.Second)}},
+	{"Kubernetes cannot create a pod", "Failed", "Degraded", []change{
+		set("status: {replicas: 2, readyReplicas: 2}"), func(in *status.Input) { in.Refusal = overQuota }}},
+	{"no node has room", "Failed", "Degraded", []change{
+		set("status: {readyReplicas: 2}"), func(in *status.Input) { merge(&in.Pods[2], unschedulable) }}},
 	{"an image does not exist", "Failed", "Degraded", []change{updated(1), container(2, "shop-new",
 		"{ready: false, state: {waiting: {reason: ErrImagePull, message: not found}}}")}},
 	{"a gateway crashes", "Failed", "Degraded", []change{container(2, "shop-old", crashes)}},

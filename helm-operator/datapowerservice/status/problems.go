@@ -2,6 +2,7 @@ package status
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
 	"time"
 
@@ -38,12 +39,17 @@ func (p problem) text() string {
 	return strings.TrimSuffix(message+": "+p.remedy, ": ")
 }
 
+// preamble matches the words that the API server and the scheduler put in front of the cause.
+var preamble = regexp.MustCompile(
+	`^.*?(" is forbidden|" is invalid|denied the request|denied request): |\d+/\d+ nodes are available: `)
+
 // brief returns the cause, followed by the remedy if both fit into the column SUMMARY.
 func (p problem) brief() string {
-	if both := p.cause + ": " + p.remedy; p.remedy != "" && len(both) <= maxSummary {
+	cause := preamble.ReplaceAllString(p.cause, "")
+	if both := cause + ": " + p.remedy; p.remedy != "" && len(both) <= maxSummary {
 		return both
 	}
-	return p.cause
+	return cause
 }
 
 type problems []problem
