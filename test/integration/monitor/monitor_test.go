@@ -30,7 +30,8 @@ func TestADeletedPodLeavesNoTrace(t *testing.T) {
 	for _, text := range []string{"Result:", "Healed", "Gateways:", "Stale Peers Found:", "PeeringHealthy", "PeeringReset"} {
 		assert.Contains(t, described, text)
 	}
-	assert.Regexp(t, `NAME +PHASE +LAST EVENT +WORK PENDING +WORK IN-PROGRESS +AGE\ngw +Running + false +false`, s.Kubectl("get", "dpm"))
+	assert.Regexp(t, `NAME +PHASE +LAST EVENT +WORK PENDING +WORK IN-PROGRESS +AGE +PEERING HEALTHY +REASON\n`+
+		`gw +Running + false +false`, s.Kubectl("get", "dpm"))
 	var log strings.Builder
 	for line := range strings.Lines(shared.Program("sidecar").Log(0)) {
 		if strings.Contains(line, `"Observed Pod event"`) && strings.Contains(line, `"Pod.Namespace":"deleted-pod"`) {
