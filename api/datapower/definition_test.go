@@ -20,8 +20,8 @@ import (
 // object in one of them.
 const maxClientSideApply = 256 * 1024
 
-// definitions are those of IBM's operator up to 1.13: names, then the versions with their subresources and columns. All
-// columns that IBM's operator does not have are only shown by kubectl get -o wide.
+// definitions are those of IBM's operator up to 1.13: names, then the versions with their subresources and columns. The
+// columns that IBM's operator does not have come last.
 var definitions = map[string]string{
 	servicesFile: `datapowerservices datapowerservice [dp] DataPowerService DataPowerServiceList [all apic integration cp4i]
 v1beta1 served status
@@ -39,9 +39,10 @@ v1beta2 served status
 v1beta3 served stored status scale .spec.replicas .status.replicas .status.labelSelector
   Phase string .status.phase
   Ready string .status.conditions[?(@.type=="Ready")].status
-  Summary string .status.conditions[?(@.type=="Ready")].message
+  Summary string .status.summary
   Version string .status.versions.reconciled
   Age date .metadata.creationTimestamp
+  Rollout string .status.rolloutState
 `,
 	monitorsFile: `datapowermonitors datapowermonitor [dpm] DataPowerMonitor DataPowerMonitorList [all apic integration cp4i]
 v1beta2 served stored status
@@ -50,8 +51,8 @@ v1beta2 served stored status
   Work Pending boolean .status.workPending
   Work In-Progress boolean .status.workInProgress
   Age date .metadata.creationTimestamp
-  Peering Healthy string .status.conditions[?(@.type=="PeeringHealthy")].status wide
-  Reason string .status.conditions[?(@.type=="PeeringHealthy")].reason wide
+  Peering Healthy string .status.conditions[?(@.type=="PeeringHealthy")].status
+  Reason string .status.conditions[?(@.type=="PeeringHealthy")].reason
   Last Work string .status.lastWork.result wide
 `,
 	rolloutsFile: `datapowerrollouts datapowerrollout [dpr] DataPowerRollout DataPowerRolloutList [all apic integration cp4i]

@@ -35,8 +35,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          DataPowerMustGatherManager makes a DataPowerMustGather when something happens to a DataPowerService.
-          It makes one for each event, at most one in 10 minutes, and keeps at most 10.
+          DataPowerMustGatherManager creates a DataPowerMustGather when a DataPowerService has a problem.
+          It creates one for each event, but at most one in 10 minutes, and keeps at most 10.
         properties:
           apiVersion:
             description: |-
@@ -56,13 +56,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec says for which events archives are made.
+            description: Spec says which events trigger an archive.
             properties:
               onEvents:
                 description: |-
-                  OnEvents are the events.
-                  PodEvent:Restart is a restart of a container, PodEvent:OOMKilled one for lack of memory, PodEvent:CrashLoopBackOff one that
-                  repeats.
+                  OnEvents are the events that trigger an archive.
+                  PodEvent:Restart is any restart of a container.
+                  PodEvent:OOMKilled is a restart for lack of memory, and PodEvent:CrashLoopBackOff is a repeated restart.
                   RolloutEvent:Stopped is a rollout that waits for a gateway that failed.
                   PeeringEvent:Unhealthy is a peering that is not healthy for 5 minutes, while peering is monitored.
                 items:
@@ -80,7 +80,7 @@ spec:
               remoteStoragePolicy:
                 description: |-
                   RemoteStoragePolicy also copies the archive to an object store.
-                  Nothing there is ever deleted.
+                  The operator never deletes the copy.
                 properties:
                   deleteOnUpload:
                     description: |-
@@ -110,8 +110,8 @@ spec:
                       endpoint:
                         description: |-
                           Endpoint is the host name of a compatible store, with a port if it is not 443.
-                          It needs TLS.
-                          Loopback and link-local addresses, metadata services, and the operator's pod that uploads are refused.
+                          The endpoint must support TLS.
+                          The operator refuses loopback and link-local addresses, metadata services, and its own pod.
                           Default: Amazon S3.
                         maxLength: 261
                         pattern: ^(https://)?[A-Za-z0-9.-]+(:[0-9]{1,5})?/?$
@@ -148,13 +148,14 @@ spec:
                     minimum: 0
                     type: integer
                   hours:
-                    description: Hours in addition.
+                    description: Hours to keep the archive, in addition to the days.
                     format: int32
                     maximum: 720
                     minimum: 0
                     type: integer
                   minutes:
-                    description: Minutes in addition.
+                    description: Minutes to keep the archive, in addition to the days
+                      and hours.
                     format: int32
                     maximum: 43200
                     minimum: 0
@@ -162,6 +163,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: keep archives for 5 minutes to 30 days in total
+                  reason: FieldValueForbidden
                   rule: '!(has(self.days) || has(self.hours) || has(self.minutes))
                     || ((has(self.days) ? self.days : 0) * 1440 + (has(self.hours)
                     ? self.hours : 0) * 60 + (has(self.minutes) ? self.minutes : 0)
@@ -179,19 +181,82 @@ spec:
             - serviceName
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: |-
               Status is the observed state.
               Only the operator writes it.
             properties:
+              conditions:
+                description: Conditions include Stalled while the manager needs your
+                  action.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
               created:
                 description: Created are the DataPowerMustGathers for past events,
                   the newest last.
                 items:
                   description: CreatedMustGather is a DataPowerMustGather that was
-                    made for an event.
+                    created for an event.
                   properties:
                     context:
-                      description: Context is the event.
+                      description: Context describes the event.
                       type: string
                     hash:
                       description: Hash identifies the event, so that it leads to
@@ -205,6 +270,12 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the generation of the spec that the status describes.
+                  It is -1 until the operator has seen the resource.
+                format: int64
+                type: integer
             type: object
         required:
         - spec
