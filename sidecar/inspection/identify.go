@@ -40,7 +40,7 @@ func (i *Inspector) Identify(
 					problem = ProblemOf(true, err)
 				}
 			}
-			if mayAnswer(problem.Reason) {
+			if MayRespond(problem.Reason) {
 				mutex.Lock()
 				defer mutex.Unlock()
 				unanswered = append(unanswered, pod)

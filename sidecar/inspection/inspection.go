@@ -146,7 +146,7 @@ func (i *Inspection) add(at int, read *reading, logins Logins) {
 	if read.err != nil {
 		i.Problems[gw.UID] = ProblemOf(gw.Ready && !gw.Terminating, read.err)
 		gw.Booting = gw.Alive && !gatewaypod.Container(i.Pods[at]).Ready && errors.Is(read.err, gateway.ErrRefused)
-		gw.Unanswered = read.peerings == nil && mayAnswer(i.Problems[gw.UID].Reason)
+		gw.Unanswered = read.peerings == nil && MayRespond(i.Problems[gw.UID].Reason)
 	}
 }
 

@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"strings"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -106,8 +108,8 @@ func TestErrorsAreExplained(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			problem := ProblemOf(test.ready, test.err)
 			assert.Equal(t, test.reason, problem.Reason)
-			assert.Equal(t, test.reason == ReasonPodNotReady, problem.Passing)
-			assert.Contains(t, problem.Message, test.err.Error())
+			assert.Equal(t, !test.ready, problem.Passing)
+			assert.Equal(t, test.reason != ReasonPodNotReady, strings.Contains(problem.Message, test.err.Error()))
 		})
 	}
 }

@@ -43,8 +43,8 @@ const (
 // ErrNotRecorded is returned when the operator could not annotate the pod. That says nothing about the gateway.
 var ErrNotRecorded = errors.New("the gateway's certificate is not recorded")
 
-// mayAnswer reports whether another attempt may succeed. Wrong credentials are not tried again: that could lock the user.
-func mayAnswer(reason peering.Reason) bool {
+// MayRespond reports whether another attempt may succeed. Wrong credentials are not tried again: that could lock the user.
+func MayRespond(reason peering.Reason) bool {
 	return slices.Contains([]peering.Reason{
 		ReasonUnreachable, ReasonGatewayError, ReasonInterfaceOff, ReasonPinFailed, peering.ReasonBadAnswer, ReasonPodNotReady,
 	}, reason)
@@ -92,7 +92,10 @@ func ProblemOf(ready bool, err error) peering.Problem {
 		problem.Passing = true
 	}
 	if !ready && slices.Contains([]peering.Reason{ReasonInterfaceOff, ReasonUnreachable, ReasonGatewayError}, problem.Reason) {
-		return peering.Problem{Reason: ReasonPodNotReady, Message: "the pod is not ready: " + err.Error(), Passing: true}
+		return peering.Problem{Reason: ReasonPodNotReady, Message: "the pod is not ready", Passing: true}
+	}
+	if !ready && problem.Reason != ReasonCertificateChanged {
+		problem.Passing = true // A starting gateway may not have loaded its users, domains or certificates yet.
 	}
 	problem.Message = err.Error() + ": " + remedy
 	return problem

@@ -37,23 +37,31 @@ const (
 	ownReplica  = `{"Name":"sessions","Address":"127.0.0.1","LinkStatus":"down","Primary":"no"}`
 	deadPrimary = `{"Name":"sessions","Address":"127.0.0.9","LinkStatus":"down","Primary":"yes"}`
 	deadReplica = `{"Name":"sessions","Address":"127.0.0.9","LinkStatus":"down","Primary":"no"}`
+	// noResponse makes the gateway close each connection.
+	noResponse = "none"
 )
 
-// single is a monitored service with one outdated gateway, whose rows never change.
+// single is a monitored service with one outdated gateway, which lists the rows that the test sets.
 type single struct {
 	*testing.T
 	r       *Reconciler
 	monitor *v1beta2.DataPowerMonitor
 	actions atomic.Int32
+	rows    atomic.Value
 }
 
 func newSingle(t *testing.T, service *v1beta3.DataPowerService, funcs interceptor.Funcs, rows string) *single {
 	s := &single{T: t}
-	responses := map[string]string{
-		"/mgmt/config/default/GatewayPeering":       `{"GatewayPeering":{"name":"sessions"}}`,
-		"/mgmt/status/default/GatewayPeeringStatus": `{"GatewayPeeringStatus":[` + rows + `]}`,
-	}
+	s.rows.Store(rows)
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		rows := s.rows.Load().(string)
+		if rows == noResponse {
+			panic(http.ErrAbortHandler)
+		}
+		responses := map[string]string{
+			"/mgmt/config/default/GatewayPeering":       `{"GatewayPeering":{"name":"sessions"}}`,
+			"/mgmt/status/default/GatewayPeeringStatus": `{"GatewayPeeringStatus":[` + rows + `]}`,
+		}
 		if r.Method == http.MethodPost {
 			s.actions.Add(1)
 		}

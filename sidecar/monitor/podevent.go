@@ -171,7 +171,7 @@ func problemsOf(pod *corev1.Pod) []podProblem {
 		if waiting := status.State.Waiting; waiting != nil {
 			problems = append(problems, podProblem{
 				Text: msgWaiting, Container: status.Name, Reason: waiting.Reason, Message: waiting.Message,
-				Usual: slices.Contains(inspection.StartReasons, waiting.Reason),
+				Usual: waiting.Reason == "" || slices.Contains(inspection.StartReasons, waiting.Reason),
 			})
 		}
 	}

@@ -126,6 +126,9 @@ func (r *Reconciler) reconcilePeered(ctx context.Context, s *subject, update *v1
 	s.repairing = draining || plan.Busy
 	rolling, rolloutErr := r.rollOut(ctx, s, update, found, plan)
 	s.patience.Forget()
+	if s.repairing || rolling || s.debouncing > 0 { // The full result has to wait.
+		rolloutErr = errors.Join(rolloutErr, r.reportMissingPrimary(ctx, s, found, plan))
+	}
 	switch {
 	case draining, plan.Busy && plan.Leaderless:
 		return urgentPause, rolloutErr

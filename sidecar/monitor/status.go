@@ -227,6 +227,9 @@ func (r *Reconciler) reportChanges(s *subject, before v1beta2.DataPowerMonitorSt
 			known[gw.Name+" "+p.Domain+"/"+p.Name+" "+p.Reason] = p.Reason != ""
 		}
 	}
+	if !meta.IsStatusConditionFalse(before.Conditions, datapower.ConditionPeeringHealthy) {
+		clear(known) // All these problems were transient, so no event has reported them.
+	}
 	for _, trouble := range s.result.troubles {
 		if trouble.Passing || known[fmt.Sprintf("%s %s %s", trouble.pod.Name, trouble.key, trouble.Reason)] {
 			continue

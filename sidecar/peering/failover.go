@@ -24,7 +24,7 @@ const electionQuorum = 2
 // failOver promotes a survivor when the primary is certainly gone and no election follows.
 func (p *planner) failOver(g *group) {
 	if g.primary == nil || g.primary.Booting { // the rows of a restarted container are still up
-		p.Leaderless = true
+		p.Leaderless, p.WithoutPrimary = true, append(p.WithoutPrimary, g.key)
 		p.wait("connect", g.key, "primary")
 	} else {
 		p.Primaries = append(p.Primaries, g.primary.UID)

@@ -81,6 +81,8 @@ type Plan struct {
 	// Primaries are the gateways that are the live primary of a peering. Leaderless means that a peering has none.
 	Primaries  []types.UID
 	Leaderless bool
+	// WithoutPrimary are the peerings that have no primary.
+	WithoutPrimary []Key
 	// Waits are the timeouts that the plan depends on, for [Patience.Start].
 	Waits []Wait
 	// Busy means that another inspection is due soon.

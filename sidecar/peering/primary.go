@@ -77,24 +77,3 @@ func MovesTo(gateways []*Gateway, uid types.UID) []Move {
 	}
 	return moves
 }
-
-// MayEnd returns why a gateway must not end now, or "".
-func MayEnd(gateways []*Gateway, uid types.UID) string {
-	for _, g := range groupsOf(gateways) {
-		for _, gw := range g.members {
-			if gw.UID != uid {
-				continue
-			}
-			if gw.Ready && !g.hasQuorum() {
-				return "peering " + g.key.String() + " has no quorum"
-			}
-			if g.mayHoldLastCopy(gw) {
-				return "peering " + g.key.String() + ": pod " + gw.Name + " may hold the last copy of the data"
-			}
-			if _, message := g.atRisk(gw); message != "" {
-				return "peering " + g.key.String() + ": " + message
-			}
-		}
-	}
-	return ""
-}

@@ -284,14 +284,8 @@ func replace(state State, next *corev1.Pod) Step {
 			state.Set.Name, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)
 		return step
 	}
-	if step.Message = peering.MayEnd(state.Gateways, next.UID); step.Message != "" {
-		step.Reason = ReasonPeeringNotHealthy
-		// New gateways cannot join those before them when the change is one of the peering itself.
-		if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
-			step.Message += fmt.Sprintf(": connect the gateways; or, if the change is why they cannot connect, run kubectl delete pod %s, "+
-				"and the peering may lose what only the former gateways have", next.Name)
-		}
-		return step
+	if needed := peering.MayEnd(state.Gateways, next.UID); needed != "" {
+		return awaitPeering(state, next, needed)
 	}
 	if step.Moves = pending(peering.MovesFrom(state.Gateways, next.UID), state.Overdue); len(step.Moves) > 0 {
 		step.Reason, step.Message = ReasonMovingPrimary, "pod "+next.Name+" hands its primaries over"
@@ -300,6 +294,24 @@ func replace(state State, next *corev1.Pod) Step {
 	step.Delete, step.Reason, step.Message = next, ReasonReplacingGateway, "pod "+next.Name+" is replaced"
 	if state.Unknown != "" {
 		step.Message += ", and its primaries were not moved: " + state.Unknown
+	}
+	return step
+}
+
+// awaitPeering returns the step while a peering needs the gateway that is next. needed is the peering's reason. The
+// rollout stops if the peering does not recover in time.
+func awaitPeering(state State, next *corev1.Pod, needed string) Step {
+	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
+	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
+	remedy := "run kubectl describe dpm " + state.Set.Name + " to see how to repair the peering"
+	if cause := peering.BlockingDisconnection(state.Gateways, next.UID); cause != nil {
+		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
+		if cause.Deletable {
+			remedy = "run kubectl delete pod " + cause.Member.Name + "; if the new pod does not connect either, " + remedy
+		}
+	}
+	if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
+		step.Message += ": " + remedy
 	}
 	return step
 }

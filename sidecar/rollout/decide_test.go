@@ -155,5 +155,5 @@ func TestAPeeringThatDoesNotHealStopsTheRollout(t *testing.T) {
 	step = rollout.Decide(state)
 	assert.Nil(t, step.Delete, "it never ends a quorum")
 	assert.True(t, step.Stopped)
-	assert.Contains(t, step.Message, "kubectl delete pod gw-1")
+	assert.Contains(t, step.Message, "kubectl delete pod gw-2")
 }

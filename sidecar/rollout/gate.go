@@ -45,13 +45,15 @@ type GateMemory struct {
 	revision string
 	// next is the earliest time of the next reading.
 	next time.Time
-	// clean is the run of the container whose last reading found nothing, and unusable one without REST management.
+	// clean identifies the container that passed the last check. unusable identifies a container whose REST management
+	// is unavailable.
 	clean, unusable string
 	// changed means that the revision is new, and verified that its objects need no further reading.
 	changed, verified bool
 	// down are the objects that the revision took down, after so many readings.
 	down     []objectstatus.Finding
 	readings int
+	grace    startGrace
 }
 
 // Gate opens the readiness gates of the pods that the plan admits, and verifies the canary. It also marks a gateway
@@ -122,6 +124,10 @@ func (r *Roller) verify(
 		if memory.next = r.Clock.Now().Add(readingPause); t.reading.problem.Passing {
 			return readingPause, nil
 		}
+		if t.reading.countsAgainstRevision() && memory.grace.covers(pod, t.reading, r.Clock.Now()) {
+			memory.clean = ""
+			return readingPause, nil
+		}
 	}
 	t.now, t.clean = r.Clock.Now(), memory.clean
 	result := t.decide()
@@ -138,7 +144,10 @@ func (r *Roller) verify(
 			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionFalse, Reason: result.reason, Message: result.message,
 		})
 	}
-	verdict := rolloutstate.Reject(gate, result.reason, result.message)
+	if result.reason == ReasonObjectsDown {
+		result.message = objectstatus.Describe(r.withReferences(ctx, g, pod, t.reading.down))
+	}
+	verdict := rolloutstate.Reject(gate, result.reason, result.message+"; the rollout gate found this in pod "+pod.Name)
 	if result.reason == ReasonPortClosed {
 		verdict.Port = t.reading.closedPorts[0]
 	}

@@ -44,6 +44,11 @@ type reading struct {
 	uncompared bool
 }
 
+// countsAgainstRevision reports whether the rollout gate rejects the revision if the reading stays the same.
+func (r reading) countsAgainstRevision() bool {
+	return r.lost || len(r.closedPorts) > 0 || (len(r.down) > 0 && !r.uncompared)
+}
+
 // read returns the objects that are down on an updated gateway because of the change. only limits it to earlier
 // findings. For a pod that waits for the rollout gate, read also returns the ports that the change closed.
 func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []objectstatus.Finding) reading {
@@ -96,13 +101,7 @@ func (r *Roller) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []o
 // declared returns a function that reports whether a pod's revision has an object. Only its first call sends requests.
 func (r *Roller) declared(ctx context.Context, g Gateways, pod *corev1.Pod) func(objectstatus.Key) bool {
 	load := sync.OnceValues(func() (map[objectstatus.Key]bool, error) {
-		// The cache keeps no pod specs, and the StatefulSet may have the stable template.
-		pods, err := inspection.Pods(ctx, r.Inspector.Live, g.Set)
-		at := slices.IndexFunc(pods, func(live *corev1.Pod) bool { return live.UID == pod.UID })
-		if err != nil || at < 0 {
-			return nil, cmp.Or(err, errPodGone)
-		}
-		inputs, err := revision.Inputs(ctx, r.Inspector.Live, pod.Namespace, &pods[at].Spec)
+		inputs, err := r.inputs(ctx, g, pod)
 		if err != nil {
 			return nil, err
 		}
@@ -113,6 +112,31 @@ func (r *Roller) declared(ctx context.Context, g Gateways, pod *corev1.Pod) func
 		// After a failed request the object counts as lost, until the next reading.
 		return objects[key] || err != nil && !errors.Is(err, revision.ErrNotKept)
 	}
+}
+
+// withReferences adds the misspelt or missing names to findings that only say that a dependency was not found.
+func (r *Roller) withReferences(
+	ctx context.Context, g Gateways, pod *corev1.Pod, down []objectstatus.Finding,
+) []objectstatus.Finding {
+	if !slices.ContainsFunc(down, objectstatus.Finding.LacksDependency) {
+		return down
+	}
+	inputs, err := r.inputs(ctx, g, pod)
+	if err != nil {
+		return down // The gateway's own texts are enough for a verdict.
+	}
+	return objectstatus.WithReferences(down, g.Service.Spec.Domains, inputs.ConfigMaps)
+}
+
+// inputs reads the inputs of a pod's revision.
+func (r *Roller) inputs(ctx context.Context, g Gateways, pod *corev1.Pod) (*revision.Snapshot, error) {
+	// The cache keeps no pod specs, and the StatefulSet may have the stable template.
+	pods, err := inspection.Pods(ctx, r.Inspector.Live, g.Set)
+	at := slices.IndexFunc(pods, func(live *corev1.Pod) bool { return live.UID == pod.UID })
+	if err != nil || at < 0 {
+		return nil, cmp.Or(err, errPodGone)
+	}
+	return revision.Inputs(ctx, r.Inspector.Live, pod.Namespace, &pods[at].Spec)
 }
 
 func readingOf(ctx context.Context, g Gateways, down []objectstatus.Finding, err error) reading {
@@ -167,7 +191,7 @@ func (r *Roller) warn(ctx context.Context, g Gateways, memory *GateMemory) (time
 	case len(found.down) > 0:
 		if len(memory.down) > 0 || marked { // after the first reading they may still be coming up
 			condition.Status, condition.Reason = corev1.ConditionFalse, ReasonObjectsDown
-			condition.Message = "objects are down: " + objectstatus.Describe(found.down)
+			condition.Message = objectstatus.Describe(found.down)
 		}
 		memory.changed, memory.down = true, slices.Clone(found.down[:min(len(found.down), maxRemembered)])
 	case found.problem.Reason == "":
@@ -175,7 +199,11 @@ func (r *Roller) warn(ctx context.Context, g Gateways, memory *GateMemory) (time
 			condition.Status, condition.Reason = corev1.ConditionTrue, datapower.ReasonObjectsUp
 		}
 	case len(memory.down) > 0:
-	case rolloutstate.PlanOf(g.Set).Policy.Gate != nil:
+	case rolloutstate.PlanOf(g.Set).Policy.Gate == nil:
+	case memory.grace.covers(pod, found, r.Clock.Now()):
+		memory.next = r.Clock.Now().Add(readingPause)
+		return readingPause, nil
+	default:
 		condition.Status, condition.Reason = corev1.ConditionUnknown, string(found.problem.Reason)
 		condition.Message = "spec.rolloutGate cannot check objects: " + found.problem.Message
 	}

@@ -326,7 +326,8 @@ func (r *Roller) move(
 		if errors.Is(err, gateway.ErrActionFailed) { // it lacks data
 			patience.Postpone(move.Wait())
 		}
-		if !patience.First("report " + move.Wait()) {
+		isFirstFailedConnection := errors.Is(err, gateway.ErrUnreachable) && patience.First("retry "+move.Wait())
+		if isFirstFailedConnection || !patience.First("report "+move.Wait()) {
 			continue
 		}
 		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonPrimaryNotMoved, "MovePrimary", "%s",

@@ -56,10 +56,10 @@ func (t trial) decide() outcome {
 	result, limit := outcome{wait: readingPause}, t.timeout
 	switch why := startFailure(t.pod); {
 	case why != "":
-		result = outcome{wait: limit, reason: ReasonGatewayFailed, message: "cannot start: " + text.OneLine(why, text.MaxNote)}
+		result = outcome{wait: limit, reason: ReasonGatewayFailed, message: "the gateway cannot start: " + text.OneLine(why, text.MaxNote)}
 	case !containersReady(t.pod):
 		limit = max(limit, cmp.Or(t.readiness, t.start, gatewaypod.DefaultStartTimeout))
-		result = outcome{wait: limit, reason: ReasonGatewayStarting, message: "its containers are not ready"}
+		result = outcome{wait: limit, reason: ReasonGatewayStarting, message: "the containers are not ready"}
 	case t.reading.lost:
 		limit = max(limit, managementTimeout)
 		result.reason, result.message = ReasonManagementLost, "REST management does not work any more: "+
@@ -69,10 +69,10 @@ func (t trial) decide() outcome {
 	case len(t.reading.closedPorts) > 0 && (len(t.reading.down) == 0 || before.Reason == ReasonPortClosed):
 		result.reason, result.message = ReasonPortClosed, describeClosedPorts(t.reading.closedPorts)
 	case len(t.reading.down) > 0 && !t.reading.uncompared:
-		result.reason, result.message = ReasonObjectsDown, "objects are down: "+objectstatus.Describe(t.reading.down)
+		result.reason, result.message = ReasonObjectsDown, objectstatus.Describe(t.reading.down)
 	default:
 		result.clean = gatewaypod.Run(t.pod)
-		result.passed, result.reason, result.message = t.clean == result.clean, ReasonGatewayStarting, "its objects are checked"
+		result.passed, result.reason, result.message = t.clean == result.clean, ReasonGatewayStarting, "the rollout gate is checking the objects"
 		if slices.Contains([]string{ReasonObjectsDown, ReasonManagementLost, ReasonPortClosed}, before.Reason) {
 			result.reason, result.message = before.Reason, before.Message // an object that flaps does not restart the timeout
 		}
@@ -81,11 +81,8 @@ func (t trial) decide() outcome {
 	if before.Reason == result.reason {
 		limit -= t.now.Sub(before.LastTransitionTime.Time)
 	}
-	if result.wait = max(0, min(result.wait, limit)); result.wait == 0 {
-		result.message = "pod " + t.pod.Name + ": " + result.message
-		if result.reason == ReasonGatewayStarting {
-			result.reason = ReasonGatewayFailed
-		}
+	if result.wait = max(0, min(result.wait, limit)); result.wait == 0 && result.reason == ReasonGatewayStarting {
+		result.reason = ReasonGatewayFailed
 	}
 	return result
 }

@@ -45,7 +45,7 @@ type Check struct {
 	Only []Finding
 }
 
-// Run returns the objects that the change took down, ordered by domain.
+// Run returns the objects that the change took down, with root causes first.
 func (c Check) Run(ctx context.Context) ([]Finding, error) {
 	existing, err := c.Updated.Domains(ctx)
 	if err != nil {
@@ -66,7 +66,7 @@ func (c Check) Run(ctx context.Context) ([]Finding, error) {
 	group.SetLimit(parallel)
 	for at, domain := range domains {
 		group.Go(func() (err error) {
-			all := []Finding{{Key{domain, "Domain", domain}, "missing"}}
+			all := []Finding{{Key{domain, "Domain", domain}, errorMissing}}
 			if slices.Contains(existing, domain) {
 				all, err = c.domain(ctx, domain, slices.Contains(before, domain))
 			}
@@ -78,7 +78,7 @@ func (c Check) Run(ctx context.Context) ([]Finding, error) {
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
-	return slices.Concat(found...), nil
+	return causesFirst(slices.Concat(found...)), nil
 }
 
 // domain checks one domain, which the old gateway has or not.

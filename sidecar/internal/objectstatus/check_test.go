@@ -46,14 +46,14 @@ const (
 	disabled     = "disabled,down,0x0034000d,Object is disabled;"
 
 	web, handler = "MultiProtocolGateway,web,", "HTTPSourceProtocolHandler,web,"
-	webFailed    = "MultiProtocolGateway shop/web (Failed to install on port)"
+	webFailed    = "Failed to install on port (MultiProtocolGateway shop/web is down)"
 )
 
 func TestOnlyWhatTheChangeTookDownIsFound(t *testing.T) {
 	for name, c := range map[string]struct{ old, updated, file, want string }{
 		"nothing changes":             {old: web + up, updated: web + up},
 		"an object goes down":         {old: web + up, updated: web + failed, want: webFailed},
-		"without an error":            {old: web + up, updated: web + silent, want: "MultiProtocolGateway shop/web (down)"},
+		"without an error":            {old: web + up, updated: web + silent, want: "MultiProtocolGateway shop/web is down"},
 		"it is down on all gateways":  {old: web + failed, updated: web + failed},
 		"a new object is down":        {updated: web + failed, want: webFailed},
 		"it is enabled and fails":     {old: web + disabled, updated: web + failed, want: webFailed},
@@ -62,16 +62,16 @@ func TestOnlyWhatTheChangeTookDownIsFound(t *testing.T) {
 		"it is removed on purpose":    {old: web + up + handler + up, updated: handler + silent, file: "source-http web\n# mpgw web"},
 		"a later command removes it":  {old: web + up, file: "mpgw web; exit; no mpgw web"},
 		"API Connect published it":    {old: "APIDefinition,orders," + up},
-		"a service loses its handler": {old: handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web (down)"},
+		"a service loses its handler": {old: handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web is down"},
 		"also while something else is removed": {
-			old: "APIDefinition,orders," + up + handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web (down)",
+			old: "APIDefinition,orders," + up + handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web is down",
 		},
 		"its command is refused": {
-			old: web + up, file: "mpgw \"web\"\r\n", want: "MultiProtocolGateway shop/web (missing, although the configuration declares it)",
+			old: web + up, file: "mpgw \"web\"\r\n", want: "MultiProtocolGateway shop/web is missing, although the configuration declares it",
 		},
 		"causes come first": {
 			old: web + up + handler + up, updated: web + failed + handler + silent,
-			want: webFailed + "; HTTPSourceProtocolHandler shop/web (down)",
+			want: webFailed + "; HTTPSourceProtocolHandler shop/web is down",
 		},
 	} {
 		declared := Declared([]v1beta3.Domain{{Name: "default"}, {Name: "shop", DPApp: &v1beta3.DPApp{Config: []string{"files"}}}},
@@ -92,7 +92,7 @@ func TestADomainMustExistOnlyWhileTheSpecHasIt(t *testing.T) {
 	check := Check{Old: domains{"default": "", "shop": web + up}, Updated: domains{"default": ""}}
 	assert.Empty(t, run(t, check))
 	check.Domains = []string{"shop"}
-	assert.Equal(t, "Domain shop/shop (missing)", run(t, check))
+	assert.Equal(t, "Domain shop/shop is missing", run(t, check))
 }
 
 func TestOnlyTheStarIsSpecialInAnIgnoreRule(t *testing.T) {

@@ -5,14 +5,12 @@ package objectstatus
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // Key identifies an object of a gateway.
@@ -58,7 +56,7 @@ func compare(updated, old objects, declared func(Key) bool) []Finding {
 		switch is, exists := updated[key]; {
 		case !was.up || is.enabled:
 		case !exists && declared(key):
-			found = append(found, Finding{key, "missing, although the configuration declares it"})
+			found = append(found, Finding{key, errorNotCreated})
 		case strings.HasSuffix(key.Class, "Gateway"), strings.HasSuffix(key.Class, "Service"):
 			serviceRemoved = true
 		}
@@ -71,13 +69,13 @@ func compare(updated, old objects, declared func(Key) bool) []Finding {
 			found = append(found, Finding{key, cmp.Or(is.text, is.code)})
 		case serviceRemoved && strings.HasSuffix(key.Class, "Handler"): // it stops listening with its service
 		case was.up:
-			silent = append(silent, Finding{key, cmp.Or(is.text, "down")})
+			silent = append(silent, Finding{key, cmp.Or(is.text, errorNone)})
 		}
 	}
 	byName := func(a, b Finding) int { return cmp.Or(cmp.Compare(a.Class, b.Class), cmp.Compare(a.Name, b.Name)) }
 	slices.SortFunc(found, byName)
 	slices.SortFunc(silent, byName)
-	return append(found, silent...) // causes before effects
+	return causesFirst(append(found, silent...))
 }
 
 // ignored reports whether an entry of spec.rolloutGate.ignore selects an object.
@@ -93,19 +91,4 @@ var literal = strings.NewReplacer("\\", "\\\\", "[", "\\[", "?", "\\?")
 func matches(pattern, name string) bool {
 	matched, _ := path.Match(literal.Replace(cmp.Or(pattern, "*")), name) // an escaped pattern is valid
 	return matched
-}
-
-// Limits of a description: the number of objects, and the bytes of each.
-const (
-	maxNamed     = 10
-	maxNameBytes = 250
-)
-
-// Describe names the first findings with their errors.
-func Describe(findings []Finding) string {
-	texts := make([]string, len(findings))
-	for at, f := range findings {
-		texts[at] = fmt.Sprintf("%s %s/%s (%s)", f.Class, f.Domain, f.Name, f.Error)
-	}
-	return text.Join(texts, maxNamed, maxNameBytes)
 }

@@ -13,9 +13,11 @@ import (
 func TestAMistakeGetsNoTrafficWithOneReplicaOrderedPodsOrPeering(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ spec, commands, cause string }{
-		"one-replica": {"replicas: 1", config.WebService("web2", 8080), "shop/web2 (Failed to install on port)"},
+		"one-replica": {
+			"replicas: 1", config.WebService("web2", 8080), "Failed to install on port (MultiProtocolGateway shop/web2",
+		},
 		"ordered": {
-			"podManagementPolicy: OrderedReady", "mpgw web\n stylepolicy gone\nexit\n", "shop/web (A dependent object",
+			"podManagementPolicy: OrderedReady", "mpgw web\n stylepolicy gone\nexit\n", `processing policy "gone"`,
 		},
 		"peered": {"peering: [{name: sessions, domain: shop}]", missingFile, "shop/partner"},
 	} {
@@ -60,7 +62,7 @@ func TestAcceptedObjectsAreAWarningAndStopNoLaterChange(t *testing.T) {
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")
 	s.accept(bad)
 	s.runs(bad)
-	s.Says("dp/gw", "Ready", "True", "objects are down: CryptoCertificate shop/partner")
+	s.Says("dp/gw", "Ready", "True", "CryptoCertificate shop/partner is down")
 	// The certificate is down on all gateways, as after the outage of a back end.
 	// The change removes the service on purpose, and keeps its handler.
 	s.runs(s.edit("shop", "a.cfg", "source-http web\n port 8080\nexit\n"))
@@ -73,7 +75,7 @@ func TestTheChangeThatEnablesRESTManagementIsNotBlamedForObjectsThatWereDown(t *
 	s.runs(s.change("dp/gw", `{"spec":{"rolloutGate":{"timeoutSeconds":2},`+
 		`"domains":[{"name":"default","dpApp":{"config":["management"]}},`+
 		`{"name":"shop","dpApp":{"config":["shop"]}}]}}`))
-	s.Says("dp/gw", "Warning", "True", "objects are down: CryptoCertificate shop/partner")
+	s.Says("dp/gw", "Warning", "True", "CryptoCertificate shop/partner is down")
 }
 
 func TestARolloutThatCannotInspectStopsUnlessItMendsTheAccess(t *testing.T) {
@@ -92,7 +94,7 @@ func TestARolloutThatCannotInspectStopsUnlessItMendsTheAccess(t *testing.T) {
 func TestWithoutTheGateObjectsAreAWarningUntilTheyRecover(t *testing.T) {
 	s := start(t, "ungated", "replicas: 1")
 	s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8080)))
-	s.Says("dp/gw", "Warning", "True", `Pod "gw-0": objects are down: MultiProtocolGateway shop/web2`)
+	s.Says("dp/gw", "Warning", "True", `Pod "gw-0": `, "MultiProtocolGateway shop/web2 is down")
 	fleet.Instance(s.Namespace, "gw-0").SetStatus("shop", "ObjectStatus",
 		map[string]any{"Class": "MultiProtocolGateway", "Name": "web2", "AdminState": "enabled", "OpState": "up"})
 	s.Becomes("dp/gw", `.status.conditions[?(@.type=="Ready")].message`, "StatefulSet replicas ready: 1/1")

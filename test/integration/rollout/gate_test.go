@@ -10,7 +10,7 @@ import (
 
 func TestAMistakeGetsNoTrafficAndItsCorrectionRollsOut(t *testing.T) {
 	s := start(t, "missing-file", gated)
-	s.rejectsAndRecovers(missingFile, "CryptoCertificate shop/partner (Cannot read the file cert:///missing.pem)")
+	s.rejectsAndRecovers(missingFile, "Cannot read the file cert:///missing.pem (CryptoCertificate shop/partner is down)")
 }
 
 // rejectsAndRecovers adds a file with a mistake to the domain shop, waits for the rejection, and corrects the file.
@@ -56,7 +56,7 @@ func TestObjectsThatAreDownFromTheStartAreAWarning(t *testing.T) {
 	s := shared.In(t, "down-from-start")
 	s.Kubectl("create", "configmap", "shop", "--from-literal=b.cfg="+missingFile)
 	create(s, gated, "replicas: 2").Ready("gw")
-	s.Says("dp/gw", "Warning", "True", "objects are down: CryptoCertificate shop/partner")
+	s.Says("dp/gw", "Warning", "True", "CryptoCertificate shop/partner is down")
 }
 
 func TestAPauseKeepsConfigurationFromDeletedPodsToo(t *testing.T) {

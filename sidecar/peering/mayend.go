@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package peering
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// MayEnd returns why a gateway must not terminate now, or "".
+func MayEnd(gateways []*Gateway, uid types.UID) string {
+	_, why := needing(groupsOf(gateways), uid)
+	return why
+}
+
+// needing returns the first peering that needs a gateway, and the reason. It returns nil if no peering does.
+func needing(groups []*group, uid types.UID) (*group, string) {
+	for _, g := range groups {
+		at := slices.IndexFunc(g.members, func(gw *Gateway) bool { return gw.UID == uid })
+		if at < 0 {
+			continue
+		}
+		gw := g.members[at]
+		if gw.Ready && !g.hasQuorum() {
+			return g, "peering " + g.key.String() + " has no quorum"
+		}
+		if g.mayHoldLastCopy(gw) {
+			return g, "pod " + gw.Name + " may hold the last copy of the data of peering " + g.key.String()
+		}
+		if _, message := g.atRisk(gw); message != "" {
+			return g, "peering " + g.key.String() + ": " + message
+		}
+	}
+	return nil, ""
+}
+
+// Disconnection is a member that is not connected to the live primary of its peering.
+type Disconnection struct {
+	Key             Key
+	Member, Primary *Gateway
+	// Deletable means that the member's pod can be deleted without the loss of data or of a quorum.
+	Deletable bool
+}
+
+// String describes the disconnection.
+func (d Disconnection) String() string {
+	return fmt.Sprintf("pod %s is not connected to the primary of peering %s in pod %s",
+		d.Member.Name, d.Key, d.Primary.Name)
+}
+
+// BlockingDisconnection returns a disconnected member of the peering for which [MayEnd] keeps a gateway. It prefers a
+// member that is deletable, and returns nil if no member is disconnected from a live primary.
+func BlockingDisconnection(gateways []*Gateway, uid types.UID) (found *Disconnection) {
+	groups := groupsOf(gateways)
+	g, _ := needing(groups, uid)
+	if g == nil || g.primary == nil {
+		return nil
+	}
+	for _, gw := range g.members {
+		if g.active[gw.UID] {
+			continue
+		}
+		isNeeded := slices.ContainsFunc(groups, func(other *group) bool { return other.harmedByDeleting(gw) })
+		if found == nil || (!isNeeded && !found.Deletable) {
+			found = &Disconnection{Key: g.key, Member: gw, Primary: g.primary, Deletable: !isNeeded}
+		}
+	}
+	return found
+}
+
+// harmedByDeleting reports whether the peering may lose data or its quorum when a gateway's pod is deleted.
+func (g *group) harmedByDeleting(gw *Gateway) bool {
+	if !slices.Contains(g.members, gw) {
+		return false
+	}
+	reason, _ := g.atRisk(gw)
+	hasOwnGroup := gw != g.primary && slices.Contains(g.primaries(), gw)
+	return gw.Peerings == nil || reason != "" || hasOwnGroup || g.mayHoldLastCopy(gw)
+}
