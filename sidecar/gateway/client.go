@@ -39,7 +39,7 @@ func New(options Options) (*Client, error) {
 	}
 	parsed, err := url.Parse(base)
 	if err != nil {
-		return nil, fmt.Errorf("%w: the address must read host:port or https://host:port", ErrOptions)
+		return nil, fmt.Errorf("%w: the address must have the form host:port or https://host:port", ErrOptions)
 	}
 	single, err := newHTTPClient(options, parsed.Hostname())
 	if err != nil {
@@ -102,7 +102,7 @@ func (c *Client) request(
 	}
 	request, err := retryablehttp.NewRequestWithContext(ctx, method, c.base+path, content)
 	if err != nil || hasEmptyPart(path) {
-		return 0, nil, fmt.Errorf("%w: %s is no valid resource", ErrOptions, path)
+		return 0, nil, fmt.Errorf("%w: %s is not a valid resource path", ErrOptions, path)
 	}
 	request.SetBasicAuth(c.options.Username, c.options.Password)
 	request.Header.Set("Accept", "application/json")

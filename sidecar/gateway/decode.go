@@ -69,7 +69,7 @@ func eachField(object []byte, visit func(key string, value json.RawMessage) erro
 		return err
 	}
 	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
-		return fmt.Errorf("%w: something follows the JSON object", ErrMalformed)
+		return fmt.Errorf("%w: unexpected data after the JSON object", ErrMalformed)
 	}
 	return nil
 }
@@ -81,7 +81,7 @@ func rows(fields map[string]json.RawMessage, class string) ([]json.RawMessage, e
 	if !found {
 		var none string
 		if json.Unmarshal(fields[keyResult], &none) != nil {
-			return nil, fmt.Errorf("%w: neither %s nor a result", ErrMalformed, class)
+			return nil, fmt.Errorf("%w: the response contains neither %s nor a result", ErrMalformed, class)
 		}
 		return nil, nil
 	}
@@ -127,7 +127,7 @@ func expect(decoder *json.Decoder, delimiter json.Delim) error {
 		return malformed(err)
 	}
 	if token != delimiter {
-		return fmt.Errorf("%w: no %s where one belongs", ErrMalformed, delimiter)
+		return fmt.Errorf("%w: expected %s", ErrMalformed, delimiter)
 	}
 	return nil
 }
@@ -226,7 +226,7 @@ func (t *text) UnmarshalJSON(data []byte) error {
 	case nil:
 		*t = ""
 	default:
-		return fmt.Errorf("%w: a text is neither string nor number nor reference", ErrMalformed)
+		return fmt.Errorf("%w: expected a string, a number or a reference", ErrMalformed)
 	}
 	return nil
 }
@@ -242,7 +242,7 @@ func (b *toggle) UnmarshalJSON(data []byte) error {
 	case `"off"`, `"no"`, `"false"`, `""`, `false`, `null`:
 		*b = false
 	default:
-		return fmt.Errorf("%w: a switch is neither on nor off", ErrMalformed)
+		return fmt.Errorf("%w: expected on or off", ErrMalformed)
 	}
 	return nil
 }

@@ -18,28 +18,28 @@ var (
 	ErrUnreachable = errors.New("the gateway cannot be reached")
 	// ErrRefused is returned when nothing listens at the gateway's address, for example when its REST management interface
 	// is disabled. A proxy returns the same for a gateway that it cannot reach.
-	ErrRefused = errors.New("nothing listens at its address")
+	ErrRefused = errors.New("nothing listens on the port")
 	// ErrCertificate is returned when the client does not trust the gateway's certificate.
 	ErrCertificate = errors.New("the gateway's certificate is not trusted")
 	// ErrCertificateChanged is returned when the certificate does not match [TLSOptions].Fingerprint.
-	ErrCertificateChanged = errors.New("it is another one than before")
+	ErrCertificateChanged = errors.New("the certificate has changed")
 	// ErrUnauthorized is returned when the gateway rejects the user name or password (status 401 or 403).
 	ErrUnauthorized = errors.New("the gateway refuses the credentials")
 	// ErrNotFound is returned when the resource does not exist or the user may not see it. The gateway returns 404 for
 	// both, and 401 when the whole domain does not exist.
-	ErrNotFound = errors.New("the gateway knows no such resource, or hides it from this user")
+	ErrNotFound = errors.New("the resource does not exist on the gateway, or this user may not read it")
 	// ErrUnsupported is returned when the gateway does not offer an action, or a resource does not have a method (status
 	// 405 or 501).
-	ErrUnsupported = errors.New("the gateway does not offer this")
+	ErrUnsupported = errors.New("the gateway does not support this request")
 	// ErrAnswerTooLarge is returned when a response exceeds [Options].MaxAnswerBytes or has more rows than a gateway can
 	// have.
-	ErrAnswerTooLarge = errors.New("the gateway's answer is too large")
+	ErrAnswerTooLarge = errors.New("the gateway's response is too large")
 	// ErrMalformed is returned when a response does not have the documented form.
-	ErrMalformed = errors.New("the gateway's answer is malformed")
+	ErrMalformed = errors.New("the gateway's response is malformed")
 	// ErrActionFailed is returned when an accepted action failed. The error also wraps an [APIError].
 	ErrActionFailed = errors.New("the gateway's action failed")
 	// ErrActionPending is returned when an action did not finish within [Options].ActionTimeout. Its result is unknown.
-	ErrActionPending = errors.New("the gateway's action has not ended in time")
+	ErrActionPending = errors.New("the gateway's action did not finish in time")
 )
 
 const (
@@ -63,7 +63,7 @@ type APIError struct {
 
 // Error returns the status and the gateway's texts.
 func (e *APIError) Error() string {
-	text := fmt.Sprintf("the gateway answered %d", e.Status)
+	text := fmt.Sprintf("the gateway responded with status %d", e.Status)
 	if name := http.StatusText(e.Status); name != "" {
 		text += " " + name
 	}
@@ -71,7 +71,7 @@ func (e *APIError) Error() string {
 		text += ": " + strings.Join(e.Messages, " ")
 	}
 	if e.CredentialsAccepted {
-		text += " (the credentials are good: the domain does not exist, or is hidden from this user)"
+		text += " (the credentials are valid: the domain does not exist, or is hidden from this user)"
 	}
 	return text
 }

@@ -18,7 +18,7 @@ func (c *Client) File(ctx context.Context, domain, name string) (content []byte,
 	}
 	var encoded string
 	if json.Unmarshal(fields["file"], &encoded) != nil {
-		return nil, fmt.Errorf("%w: %s of domain %s is no file", ErrMalformed, name, domain)
+		return nil, fmt.Errorf("%w: %s of domain %s is not a file", ErrMalformed, name, domain)
 	}
 	if content, err = base64.StdEncoding.DecodeString(encoded); err != nil {
 		return nil, fmt.Errorf("%w: %s of domain %s is not in base64", ErrMalformed, name, domain)

@@ -116,7 +116,7 @@ func baseURL(address string) (string, error) {
 	}
 	parsed, err := url.Parse(address)
 	if err != nil || parsed.Scheme != "https" || parsed.User != nil || parsed.Hostname() == "" {
-		return "", fmt.Errorf("%w: the address must read host:port or https://host:port", ErrOptions)
+		return "", fmt.Errorf("%w: the address must have the form host:port or https://host:port", ErrOptions)
 	}
 	if strings.Trim(parsed.Path, "/") != "" || parsed.RawQuery != "" || parsed.Fragment != "" {
 		return "", fmt.Errorf("%w: the address must not have a path", ErrOptions)

@@ -180,7 +180,7 @@ func decodeStatus(fields map[string]json.RawMessage) ([]PeeringStatus, error) {
 func (c *Client) SetAdminState(ctx context.Context, domain, peering string, state AdminState) (err error) {
 	defer c.observe("set-admin-state", &err)()
 	if state != Enabled && state != Disabled {
-		return fmt.Errorf("%w: %q is no administrative state", ErrOptions, state)
+		return fmt.Errorf("%w: %q is not an administrative state", ErrOptions, state)
 	}
 	body, err := json.Marshal(map[string]AdminState{fieldAdminState: state})
 	if err != nil {

@@ -32,7 +32,7 @@ type TLSOptions struct {
 // config returns the TLS configuration of a client for a host.
 func (o TLSOptions) config(host string) (*tls.Config, error) {
 	if o.InsecureSkipVerify && (o.CAs != nil || len(o.Pinned) > 0) {
-		return nil, fmt.Errorf("%w: no verification excludes authorities and pinned certificates", ErrOptions)
+		return nil, fmt.Errorf("%w: insecureSkipVerify cannot be combined with CAs or pinned certificates", ErrOptions)
 	}
 	config := &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: o.CAs, ServerName: o.ServerName}
 	switch {
@@ -52,7 +52,7 @@ func (o TLSOptions) config(host string) (*tls.Config, error) {
 // compare checks the certificate's fingerprint.
 func (o TLSOptions) compare(shown *x509.Certificate) error {
 	if fingerprint := Fingerprint(shown); fingerprint != o.Fingerprint {
-		return fmt.Errorf("%w: %w, with the SHA-256 %s", ErrCertificate, ErrCertificateChanged, fingerprint)
+		return fmt.Errorf("%w: %w (new SHA-256 %s)", ErrCertificate, ErrCertificateChanged, fingerprint)
 	}
 	return nil
 }
@@ -61,20 +61,20 @@ func (o TLSOptions) compare(shown *x509.Certificate) error {
 // gateway has the key.
 func (o TLSOptions) verify(shown []*x509.Certificate, name string) error {
 	if len(shown) == 0 {
-		return fmt.Errorf("%w: it shows none", ErrCertificate)
+		return fmt.Errorf("%w: the gateway sent no certificate", ErrCertificate)
 	}
 	if slices.ContainsFunc(o.Pinned, shown[0].Equal) {
 		return nil
 	}
 	if o.CAs == nil {
-		return fmt.Errorf("%w: it is not a pinned one", ErrCertificate)
+		return fmt.Errorf("%w: it matches no pinned certificate", ErrCertificate)
 	}
 	options := x509.VerifyOptions{Roots: o.CAs, DNSName: name, Intermediates: x509.NewCertPool()}
 	for _, certificate := range shown[1:] {
 		options.Intermediates.AddCert(certificate)
 	}
 	if _, err := shown[0].Verify(options); err != nil {
-		return fmt.Errorf("%w: it is not a pinned one, and %w", ErrCertificate, err)
+		return fmt.Errorf("%w: it matches no pinned certificate, and %w", ErrCertificate, err)
 	}
 	return nil
 }

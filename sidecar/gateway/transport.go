@@ -64,9 +64,9 @@ func checkTunnel(_ context.Context, _ *url.URL, _ *http.Request, answer *http.Re
 	case http.StatusOK:
 		return nil
 	case http.StatusBadGateway, http.StatusServiceUnavailable: // a proxy's response when the gateway refuses the connection
-		return fmt.Errorf("%w: it answered %d: %w", errProxy, answer.StatusCode, ErrRefused)
+		return fmt.Errorf("%w: it responded with status %d: %w", errProxy, answer.StatusCode, ErrRefused)
 	}
-	return fmt.Errorf("%w: it answered %d", errProxy, answer.StatusCode)
+	return fmt.Errorf("%w: it responded with status %d", errProxy, answer.StatusCode)
 }
 
 // bufferingTransport reads the whole response, up to a limit, so that an incomplete response counts as a failed
@@ -89,11 +89,11 @@ func (t *bufferingTransport) RoundTrip(request *http.Request) (*http.Response, e
 	closeErr := response.Body.Close()
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("reading the answer: %w", err)
+		return nil, fmt.Errorf("reading the response: %w", err)
 	case int64(len(body)) > t.limit:
 		return nil, fmt.Errorf("%w: more than %d bytes", ErrAnswerTooLarge, t.limit)
 	case closeErr != nil:
-		return nil, fmt.Errorf("closing the answer: %w", closeErr)
+		return nil, fmt.Errorf("closing the response: %w", closeErr)
 	}
 	response.Body = io.NopCloser(bytes.NewReader(body))
 	return response, nil

@@ -139,7 +139,7 @@ func (r *Reconciler) podsOf(ctx context.Context, monitor client.Object) []reconc
 	pods := &corev1.PodList{}
 	err := r.cached.List(ctx, pods, client.InNamespace(monitor.GetNamespace()), client.MatchingLabels{datapower.ServiceLabel: monitor.GetName()})
 	if err != nil {
-		r.log.Error(err, "cannot list the pods of a monitor", "Monitor.Name", monitor.GetName())
+		r.log.Error(err, "Failed to list the pods of a monitor", "Monitor.Name", monitor.GetName())
 	}
 	requests := make([]reconcile.Request, 0, len(pods.Items))
 	for i := range pods.Items {
@@ -243,7 +243,7 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 	defer cancel()
 	certificates, err := asked.certificates(limited, status.domains)
 	if err != nil {
-		r.log.V(1).Info("Cannot read the certificates of a gateway", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", err.Error())
+		r.log.V(1).Info("Failed to read the certificates of a gateway", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", err.Error())
 		m.certificates = now.Add(maxPause)
 		return nil
 	}
@@ -305,6 +305,6 @@ func (r *Reconciler) reschedule(s *subject, m *memory, failure error) {
 	}
 	r.collector.update(client.ObjectKeyFromObject(s.pod), func(served *state) { served.service, served.up = s.service.Name, false })
 	if m.failures == 1 {
-		r.log.Info("Cannot read the metrics of a gateway", "Pod.Name", s.pod.Name, "Pod.Namespace", s.pod.Namespace, "Message", failure.Error())
+		r.log.Info("Failed to read the metrics of a gateway", "Pod.Name", s.pod.Name, "Pod.Namespace", s.pod.Namespace, "Message", failure.Error())
 	}
 }

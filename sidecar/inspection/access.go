@@ -107,13 +107,13 @@ func (i *Inspector) Connect(ctx context.Context, pod *corev1.Pod, to Access) (*g
 		options.Address = address
 		certificate, err := gateway.Certificate(ctx, options)
 		if err != nil {
-			return nil, fmt.Errorf("first contact: %w", err)
+			return nil, err
 		}
 		facts.Certificate = gateway.Fingerprint(certificate)
 		if err := i.Record(ctx, pod, facts); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrNotRecorded, err)
 		}
-		options.Log.Info("Trusted the certificate of a gateway at first contact", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace,
+		options.Log.Info("Pinned the certificate of a gateway on first use", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace,
 			"Pod.UID", pod.UID, "Container", facts.Container, "SHA256", facts.Certificate)
 	}
 	return to.Client(pod, address)
@@ -170,7 +170,7 @@ func (i *Inspector) trust(ctx context.Context, namespace string, settings v1beta
 }
 
 // errPEM means that a file has no certificate.
-var errPEM = errors.New("no certificate in PEM")
+var errPEM = errors.New("the file contains no PEM certificate")
 
 // certificates reads all certificates of a PEM file. An empty file has none.
 func certificates(file []byte) ([]*x509.Certificate, error) {

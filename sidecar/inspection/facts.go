@@ -43,7 +43,7 @@ func FactsOf(pod *corev1.Pod) Facts {
 func (i *Inspector) Record(ctx context.Context, pod *corev1.Pod, facts Facts) error {
 	text, err := json.Marshal(facts)
 	if err != nil {
-		return fmt.Errorf("encode what is known about the gateway: %w", err)
+		return fmt.Errorf("encode the state of the gateway: %w", err)
 	}
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
 		"uid": pod.UID, "resourceVersion": pod.ResourceVersion, "annotations": map[string]string{datapower.GatewayAnnotation: string(text)},

@@ -133,7 +133,7 @@ func TestTooManyPeeringsAreNamedAsTheCause(t *testing.T) {
 	found := newSite(t, 1, "right", map[string]string{
 		"/mgmt/config/default/GatewayPeering": `{"GatewayPeering":[` + strings.Join(objects, ",") + `]}`,
 	}).inspect()
-	assert.Contains(t, found.Problems["gw-0"].Message, "more than 100 peerings: the operator monitors no more")
+	assert.Contains(t, found.Problems["gw-0"].Message, "more than 100 peerings: this exceeds the operator's limit")
 }
 
 func TestAPodIsLoggedInToWithThePasswordOfItsRevision(t *testing.T) {

@@ -29,7 +29,8 @@ import (
 // maxStatus is the size in bytes of the largest response to a client of [Inspector.Login]. ObjectStatus can have thousands of rows.
 const maxStatus = 8 << 20
 
-var errRefusedBefore = fmt.Errorf("%w, and they are not sent again, because that could lock the account", gateway.ErrUnauthorized)
+var errRefusedBefore = fmt.Errorf(
+	"%w, and the operator does not retry the login, because that could lock the account", gateway.ErrUnauthorized)
 
 // Login returns a client for the gateway of a pod, which has accepted its credentials. Failures of its calls are not counted in
 // the metrics. It only reads logins, so it may run for several pods at once.
@@ -158,7 +159,8 @@ func (i *Inspector) login(ctx context.Context, service *v1beta3.DataPowerService
 		}
 	}
 	return login{}, peering.Problem{Reason: reason, Passing: passing, Message: "no user of the service can log in: " + strings.Join(failures, "; ") +
-		": give a user with accessLevel privileged a passwordSecret with the key password in clear text; a password-hashed beside it must be of the same password"}
+		": give a user with accessLevel privileged a passwordSecret with the key password in clear text; " +
+		"if the Secret also has the key password-hashed, both keys must hold the same password"}
 }
 
 func btoi(b bool) int {

@@ -50,28 +50,32 @@ func MayRespond(reason peering.Reason) bool {
 	}, reason)
 }
 
+const checkRoute = "check that the port and the proxy settings lead to the gateway's REST management interface"
+
 // explanations have the reason and the remedy of each error, the special ones first.
 var explanations = []struct {
 	err    error
 	reason peering.Reason
 	remedy string
 }{
-	{ErrNotRecorded, ReasonPinFailed, "the operator tries again; if it stays so, check its permission to patch pods"},
+	{ErrNotRecorded, ReasonPinFailed, "the operator tries again; if the error persists, check its permission to patch pods"},
 	{ErrFirstContact, ReasonPinFailed, "no password was sent; enable rest-mgmt in the configuration of the domain default, " +
-		"and wait some seconds until the operator has reached the gateway"},
+		"and wait a few seconds until the operator has reached the gateway"},
 	{gateway.ErrUnauthorized, ReasonCredentialsRefused, "the password Secret of a privileged user in spec.users of the DataPowerService must have " +
 		"the password that the gateways were started with; after a correction on the gateway itself, run kubectl datapower reset-peering"},
-	{gateway.ErrCertificateChanged, ReasonCertificateChanged, "if the certificate of the running gateway was not replaced, find out who answers in " +
-		"its place; else restart the pod, or name the CA in spec.restManagement.tls of the DataPowerMonitor"},
+	{gateway.ErrCertificateChanged, ReasonCertificateChanged, "if you replaced the certificate, restart the pod, " +
+		"or name the CA in spec.restManagement.tls of the DataPowerMonitor; " +
+		"otherwise find out which server responds at the pod's address"},
 	{gateway.ErrCertificate, ReasonCertificateNotTrusted, "name a Secret with the gateways' CAs (ca.crt) or certificates (tls.crt) in " +
 		"spec.restManagement.tls.secretName of the DataPowerMonitor, or remove tls there for self-signed gateways"},
 	{gateway.ErrRefused, ReasonInterfaceOff, "enable rest-mgmt in the configuration of the domain default, on the port in spec.restManagement.port of " +
 		"the DataPowerMonitor (default 5554) and on an address that the operator can reach"},
 	{gateway.ErrNotFound, ReasonNotAuthorized, "give the operator a user with accessLevel privileged in spec.users of the DataPowerService"},
 	{gateway.ErrUnsupported, ReasonNotAuthorized, "give the operator a user with accessLevel privileged in spec.users of the DataPowerService"},
-	{gateway.ErrMalformed, peering.ReasonBadAnswer, "check that port and proxy lead to the gateway's REST management interface"},
-	{errTooManyPeerings, peering.ReasonBadAnswer, "the operator monitors no more: split the service, or set spec.monitorGatewayPeering to false"},
-	{gateway.ErrAnswerTooLarge, peering.ReasonBadAnswer, "check that port and proxy lead to the gateway's REST management interface"},
+	{gateway.ErrMalformed, peering.ReasonBadAnswer, checkRoute},
+	{errTooManyPeerings, peering.ReasonBadAnswer, "this exceeds the operator's limit: " +
+		"split the service, or set spec.monitorGatewayPeering to false"},
+	{gateway.ErrAnswerTooLarge, peering.ReasonBadAnswer, checkRoute},
 }
 
 // ProblemOf explains an error of a call to a gateway, whose pod is ready or not.
@@ -80,7 +84,7 @@ func ProblemOf(ready bool, err error) peering.Problem {
 	problem := peering.Problem{Reason: ReasonUnreachable}
 	remedy := "check that the gateway is alive, and that network policies and proxy settings let the operator reach its REST management port"
 	if errors.As(err, &answered) {
-		problem.Reason, remedy = ReasonGatewayError, "see the gateway's log; restart the pod if it stays so"
+		problem.Reason, remedy = ReasonGatewayError, "read the gateway's log, and restart the pod if the error persists"
 	}
 	for _, known := range explanations {
 		if errors.Is(err, known.err) {
@@ -106,7 +110,7 @@ func notRunning(gw *peering.Gateway) peering.Problem {
 	problem := peering.Problem{Reason: ReasonPodNotReady, Passing: true}
 	switch {
 	case gw.Terminating && !gw.Alive:
-		problem.Message = "the pod terminates"
+		problem.Message = "the pod is terminating"
 	case !gw.Address.IsValid():
 		problem.Message = "the pod has no address yet"
 	case !gw.Running:

@@ -56,10 +56,11 @@ func (r *Reconciler) promote(
 		"Pod.Namespace", s.monitor.Namespace, "Peering", key.String(), "error", errorText(err))
 	if err == nil {
 		r.event(s.monitor, podOf(found, gw.UID), corev1.EventTypeNormal, datapower.ReasonPrimaryPromoted, "FailOver",
-			fmt.Sprintf("pod %s: promoted in peering %s, whose primary is gone and whose members elected none", gw.Name, key))
+			fmt.Sprintf("promoted pod %s in peering %s, because the primary is gone and no election followed",
+				gw.Name, key))
 	} else if attempt < len(promotion.Candidates) {
 		r.event(s.monitor, podOf(found, gw.UID), corev1.EventTypeWarning, datapower.ReasonPromotionFailed, "FailOver",
-			fmt.Sprintf("pod %s: not promoted in peering %s: %v", gw.Name, key, err))
+			fmt.Sprintf("failed to promote pod %s in peering %s: %v", gw.Name, key, err))
 	}
 	if refused(err) {
 		return refusedPause

@@ -73,9 +73,12 @@ func addMissing(found *inspection.Inspection, plan peering.Plan, declared []v1be
 			if _, runs := plan.Findings[peering.Target{UID: gw.UID, Key: key}]; runs || gw.Terminating || found.Problems[gw.UID].Reason != "" {
 				continue
 			}
-			found.Problems[gw.UID] = peering.Problem{Reason: datapower.ReasonPeeringMissing, Passing: true, Message: "it does not run the peering " +
-				key.String() + " of spec.peering: if the pod is up to date, read the gateway's log, and check that the domain's " +
-				"configuration does not disable or delete the peering"}
+			found.Problems[gw.UID] = peering.Problem{
+				Reason: datapower.ReasonPeeringMissing, Passing: true,
+				Message: "the gateway does not run the peering " + key.String() + " of spec.peering: " +
+					"if the pod is up to date, read the gateway's log, and check that the domain's " +
+					"configuration does not disable or delete the peering",
+			}
 		}
 	}
 }

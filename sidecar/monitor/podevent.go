@@ -65,7 +65,7 @@ func (p podProblem) String() string {
 	if p.Container == "" {
 		return p.Reason + ": " + p.Message
 	}
-	return "container " + p.Container + " waits: " + strings.TrimSuffix(p.Reason+": "+p.Message, ": ")
+	return "container " + p.Container + " is waiting: " + strings.TrimSuffix(p.Reason+": "+p.Message, ": ")
 }
 
 // eventReason returns the reason of the event.

@@ -72,7 +72,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		s.conflicts++
 		return ctrl.Result{RequeueAfter: time.Duration(s.conflicts) * conflictPause}, nil // the cache is behind
 	case (s.repairing || s.debouncing > 0) && next > 0: // a backoff would delay a failover or a repair
-		ctrl.LoggerFrom(ctx).Error(err, "An action failed, and the peerings cannot wait for a backoff")
+		ctrl.LoggerFrom(ctx).Error(err, "Reconcile failed, retrying without backoff because a repair may be due")
 		return ctrl.Result{RequeueAfter: next}, nil
 	}
 	return ctrl.Result{}, err

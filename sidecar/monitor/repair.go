@@ -63,7 +63,8 @@ func (r *Reconciler) finish(
 ) error {
 	for _, reset := range disabled {
 		if err := found.Client(pod.UID).SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Enabled); err != nil {
-			r.Log.Info("A peering could not be enabled again", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Peering", reset.Key().String(), "error", err.Error())
+			r.Log.Info("Failed to re-enable peering", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace,
+				"Peering", reset.Key().String(), "error", err.Error())
 		}
 	}
 	if len(ended) == 0 {
@@ -78,7 +79,7 @@ func (r *Reconciler) finish(
 		r.Metrics.reset(reset.Strategy, resetHealed)
 	}
 	r.event(s.monitor, pod, corev1.EventTypeNormal, datapower.ReasonPeeringReset, "ResetPeering",
-		fmt.Sprintf("pod %s: %s reset, and the stale peers are gone", pod.Name, names(ended)))
+		fmt.Sprintf("pod %s: removed the stale peers by a reset of %s", pod.Name, names(ended)))
 	return nil
 }
 
@@ -106,7 +107,8 @@ func (r *Reconciler) rejoin(ctx context.Context, s *subject, found *inspection.I
 		s.work.resets++
 	}
 	err := toggle(ctx, reset, connections...)
-	r.Log.Info("Let gateways rejoin their peering", "Monitor.Name", s.monitor.Name, "Pod.Namespace", s.monitor.Namespace, "Pods", pods,
+	r.Log.Info("Restarted the peering of disconnected gateways",
+		"Monitor.Name", s.monitor.Name, "Pod.Namespace", s.monitor.Namespace, "Pods", pods,
 		"Peering", key.String(), "error", errorText(err))
 	return nil
 }

@@ -106,11 +106,12 @@ func (s *subject) rolloutState(found *inspection.Inspection, plan peering.Plan, 
 	}
 	switch {
 	case debouncing > 0:
-		state.Reason, state.Wait = rollout.ReasonWaitingForPods, "a pod has changed less than lifecycleDebounceMs ago"
+		state.Reason, state.Wait = rollout.ReasonWaitingForPods, "waiting for lifecycleDebounceMs after a pod event"
 	case plan.Busy:
-		state.Reason, state.Wait = rollout.ReasonWaitingForPods, "the peerings recover"
+		state.Reason, state.Wait = rollout.ReasonWaitingForPods, "waiting for the peerings to recover"
 	case silent != "":
-		state.Reason, state.Wait = rollout.ReasonWaitingForPods, "the gateway in pod "+silent+" does not answer, and its node may be lost"
+		state.Reason = rollout.ReasonWaitingForPods
+		state.Wait = "the gateway in pod " + silent + " does not respond, and its node may be lost"
 	}
 	return state
 }

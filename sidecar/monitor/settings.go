@@ -39,18 +39,18 @@ func (r *Reconciler) adoptLegacySettings(ctx context.Context, s *subject) (chang
 	}
 	spec, found, err := r.LegacySettings(s.service)
 	if err != nil {
-		r.Log.Error(err, "the monitor's settings of v1beta1 are ignored", "Monitor.Name", s.monitor.Name)
+		r.Log.Error(err, "Ignoring invalid v1beta1 monitor settings", "Monitor.Name", s.monitor.Name)
 	}
 	if err != nil || !found {
 		return false, nil
 	}
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 	if err != nil {
-		return false, fmt.Errorf("encode the settings of v1beta1: %w", err)
+		return false, fmt.Errorf("encode the v1beta1 monitor settings: %w", err)
 	}
 	text, err := json.Marshal(fields)
 	if err != nil {
-		return false, fmt.Errorf("encode the settings of v1beta1: %w", err)
+		return false, fmt.Errorf("encode the v1beta1 monitor settings: %w", err)
 	}
 	sum := sha256.Sum256(text)
 	digest := hex.EncodeToString(sum[:len(sum)/2])
@@ -59,13 +59,13 @@ func (r *Reconciler) adoptLegacySettings(ctx context.Context, s *subject) (chang
 	}
 	kept, err := r.applyUnowned(ctx, s.monitor, fields, digest)
 	if err != nil {
-		return false, fmt.Errorf("adopt the settings of v1beta1: %w", err)
+		return false, fmt.Errorf("adopt the v1beta1 monitor settings: %w", err)
 	}
 	r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonV1beta1SettingsApplied, "ConvertSettings",
 		"applied datapowerMonitor of the v1beta1 DataPowerService: "+strings.Join(slices.Sorted(maps.Keys(fields)), ", "))
 	if len(kept) > 0 {
 		r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonV1beta1SettingsKept, "ConvertSettings",
-			"not changed, because another user has set them: "+strings.Join(kept, ", "))
+			"kept these fields, because another field manager has set them: "+strings.Join(kept, ", "))
 	}
 	return true, nil
 }

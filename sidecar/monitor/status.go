@@ -94,9 +94,10 @@ func (s *subject) warning() metav1.Condition {
 	rest := ptr.Deref(s.monitor.Spec.RestManagement, v1beta2.RestManagement{})
 	if s.monitoringEnabled() && rest.TLS != nil && ptr.Deref(rest.TLS.InsecureSkipVerify, false) {
 		return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionTrue, Reason: datapower.ReasonInsecureSkipVerify,
-			Message: "spec.restManagement.tls.insecureSkipVerify: the operator does not verify the gateways' certificates. An attacker who redirects " +
-				"its connections learns the administrator's password. Remove tls, and the operator accepts only the certificate that a gateway shows " +
-				"first, or name a Secret with ca.crt or tls.crt in secretName"}
+			Message: "spec.restManagement.tls.insecureSkipVerify: the operator does not verify the gateways' " +
+				"certificates. An attacker who redirects the connections learns the administrator's password. " +
+				"Remove tls to trust each certificate on first use, " +
+				"or name a Secret with ca.crt or tls.crt in secretName"}
 	}
 	return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionFalse, Reason: datapower.ReasonNoWarning}
 }
@@ -198,7 +199,7 @@ func healthOf(r *result) metav1.Condition {
 		messages = append(messages, trouble.String())
 	}
 	if len(r.clusters) > 0 {
-		messages = append(messages, "not managed, because they are in cluster mode: peerings "+strings.Join(r.clusters, ", "))
+		messages = append(messages, "not managed because of cluster mode: peerings "+strings.Join(r.clusters, ", "))
 		if !r.managed {
 			condition.Status, condition.Reason = metav1.ConditionUnknown, datapower.ReasonNotManaged
 		}

@@ -27,17 +27,18 @@ import (
 func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather) error {
 	if !r.Store.Ready() {
 		return r.condition(ctx, m, metav1.ConditionFalse, ReasonNoVolume,
-			"the operator has no folder "+r.Store.Folder+" for archives: install its present manifests")
+			"the operator has no folder "+r.Store.Folder+" for archives: install the current manifests of the operator")
 	}
 	if late(m, r.Clock.Now()) {
 		return r.condition(ctx, m, metav1.ConditionFalse, ReasonTooLate,
-			"no archive was made within an hour after the event: change spec.context to make one now")
+			"no archive was collected within an hour of the event: change spec.context to collect one now")
 	}
 	service := &v1beta3.DataPowerService{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.ServiceName}, service)
 	if apierrors.IsNotFound(err) {
 		return r.condition(ctx, m, metav1.ConditionFalse, ReasonServiceNotFound,
-			fmt.Sprintf("there is no DataPowerService %q in the namespace: the collection begins when there is one", m.Spec.ServiceName))
+			fmt.Sprintf("there is no DataPowerService %q in this namespace: create it, or correct spec.serviceName",
+				m.Spec.ServiceName))
 	}
 	if err != nil {
 		return fmt.Errorf("read the service: %w", err)
@@ -49,9 +50,11 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 	}
 	reason, may := start(m)
 	if !may {
-		return r.condition(ctx, m, metav1.ConditionFalse, reason, "the operator ended twice while it collected: change spec.context to try again")
+		return r.condition(ctx, m, metav1.ConditionFalse, reason,
+			"the operator stopped twice during the collection: change spec.context to try again")
 	}
-	if err := r.condition(ctx, m, metav1.ConditionUnknown, reason, "the operator collects since "+r.Clock.Now().UTC().Format("15:04:05")+" UTC"); err != nil {
+	started := "the collection started at " + r.Clock.Now().UTC().Format("15:04:05") + " UTC"
+	if err := r.condition(ctx, m, metav1.ConditionUnknown, reason, started); err != nil {
 		return err
 	}
 	archive, incomplete, err := r.archive(ctx, m, service)
@@ -61,7 +64,8 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 		defer cancel()
 		return errors.Join(err, r.condition(last, m, metav1.ConditionFalse, ReasonFailed, err.Error()))
 	}
-	log.FromContext(ctx).Info("Collected an archive for support", "File", archive.FileName, "Size", archive.Size, "Context", m.Spec.Context)
+	log.FromContext(ctx).Info("Collected a must-gather archive",
+		"File", archive.FileName, "Size", archive.Size, "Context", m.Spec.Context)
 	severity, where := outcome(r.Store.Shared, incomplete)
 	err = r.write(ctx, m, func(status *v1beta1.DataPowerMustGatherStatus) {
 		status.Available = append(status.Available, archive)
@@ -82,12 +86,13 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 
 // outcome returns the type of the event about an archive, and what users should know about it.
 func outcome(shared, incomplete bool) (severity, note string) {
-	severity, note = corev1.EventTypeNormal, "the archive is on the operator's claim"
+	severity, note = corev1.EventTypeNormal, "the archive is on the operator's PVC"
 	if !shared {
-		severity, note = corev1.EventTypeWarning, "the archive is lost when the operator's pod ends: download it soon"
+		severity = corev1.EventTypeWarning
+		note = "the archive will be lost when the operator's pod terminates: download it soon"
 	}
 	if incomplete {
-		note += "; its errors.txt says what is missing in it"
+		note += "; errors.txt in the archive lists what could not be collected"
 	}
 	return severity, note
 }

@@ -106,6 +106,6 @@ func TestTheConditionSaysThatAnArchiveIsIncomplete(t *testing.T) {
 		_, complete := outcome(shared, false)
 		_, incomplete := outcome(shared, true)
 		assert.NotContains(t, complete, "errors.txt")
-		assert.Equal(t, complete+"; its errors.txt says what is missing in it", incomplete)
+		assert.Equal(t, complete+"; errors.txt in the archive lists what could not be collected", incomplete)
 	}
 }

@@ -52,7 +52,7 @@ const (
 )
 
 // errChanged means that the status would be about a spec that is no more.
-var errChanged = errors.New("the spec has changed meanwhile")
+var errChanged = errors.New("the spec changed during the reconcile")
 
 // Reconciler is the controller. All exported fields are required.
 type Reconciler struct {

@@ -121,7 +121,7 @@ func TestEachEventLeadsToOneArchive(t *testing.T) {
 	assert.Empty(t, events(restarted("Error", 1, 2*time.Hour)), "it happened before the manager was there")
 	first := events(restarted("OOMKilled", 1, time.Minute))
 	if assert.Len(t, first, 1, "a restart for lack of memory is one event") {
-		assert.Equal(t, "PodEvent:OOMKilled: container datapower of pod gw-0 had too little memory", first[0].text)
+		assert.Equal(t, "PodEvent:OOMKilled: container datapower of pod gw-0 ran out of memory", first[0].text)
 	}
 	remember(&manager.Status, "gw-1", first, first, nil)
 	assert.Empty(t, events(restarted("OOMKilled", 1, time.Minute)))

@@ -160,7 +160,8 @@ func (w *Watcher) create(ctx context.Context, m *v1beta1.DataPowerMustGatherMana
 	if err := w.Client.Create(ctx, made); err != nil && !apierrors.IsAlreadyExists(err) {
 		return 0, fmt.Errorf("create DataPowerMustGather %s: %w", made.Name, err)
 	}
-	log.FromContext(ctx).Info("Something happened to the service, so an archive is made", "DataPowerMustGather", made.Name, "Context", made.Spec.Context)
+	log.FromContext(ctx).Info("Created a DataPowerMustGather for an event of the service",
+		"DataPowerMustGather", made.Name, "Context", made.Spec.Context)
 	before := m.DeepCopy()
 	remember(&m.Status, made.Name, events, observed, own)
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})

@@ -54,7 +54,7 @@ func (r *Replica) Start(ctx context.Context) error {
 func (r *Replica) sweep(ctx context.Context) {
 	err := r.Store.Sweep(func() (map[types.UID]bool, error) { return r.existing(ctx) })
 	if err != nil && ctx.Err() == nil {
-		r.Log.Error(err, "Not all archives without use were deleted")
+		r.Log.Error(err, "Failed to delete unused archives")
 	}
 }
 

@@ -37,7 +37,7 @@ type Bucket struct {
 }
 
 // errNoStore is the only answer about what is no S3 store. Tenants must not learn through the operator which addresses and ports answer.
-var errNoStore = errors.New("no S3 store answers at the endpoint over TLS, or its certificate is not trusted")
+var errNoStore = errors.New("no S3 store responds at the endpoint over TLS, or its certificate is not trusted")
 
 // errForbidden means that an endpoint is an address that tenants must not reach through the operator.
 var errForbidden = errors.New("the endpoint is an address of the operator or of a metadata service")
@@ -83,7 +83,7 @@ type Uploader struct {
 // Upload copies a file to a bucket and returns its address. Errors are short and contain no answer of the endpoint.
 func (u Uploader) Upload(ctx context.Context, to Bucket, name string, content io.Reader, size int64) (string, error) {
 	if s3utils.CheckValidBucketName(to.BucketName) != nil {
-		return "", errors.New("bucketName is not a valid name of a bucket: write it without s3:// and without a path")
+		return "", errors.New("bucketName is not a valid bucket name: write it without s3:// and without a path")
 	}
 	if u.Roots == nil {
 		u.Roots = publicAndSystemRoots()
@@ -106,7 +106,7 @@ func (u Uploader) Upload(ctx context.Context, to Bucket, name string, content io
 		BucketLookup: lookup, Transport: transport, MaxRetries: 2,
 	})
 	if err != nil {
-		return "", errors.New("the endpoint is no host name")
+		return "", errors.New("the endpoint is not a valid host name")
 	}
 	key := path.Join(strings.Trim(to.Key, "/"), name)
 	_, err = store.PutObject(ctx, to.BucketName, key, content, size, minio.PutObjectOptions{
@@ -137,7 +137,7 @@ const wrongRegion = "the bucket is in another region or at another endpoint: cor
 
 // explanations are for the error codes of S3 that users can act on.
 var explanations = map[string]string{
-	"NoSuchBucket":                       "there is no such bucket",
+	"NoSuchBucket":                       "the bucket does not exist",
 	"InvalidBucketName":                  "the store does not accept bucketName as the name of a bucket",
 	"AuthorizationHeaderMalformed":       wrongRegion,
 	"IllegalLocationConstraintException": wrongRegion,
@@ -161,5 +161,5 @@ func explain(err error) error {
 	case answer.StatusCode == http.StatusForbidden, answer.StatusCode == http.StatusUnauthorized:
 		return errors.New("the endpoint refuses the credentials, or they may not write to the bucket")
 	}
-	return fmt.Errorf("the endpoint answered with status %d", answer.StatusCode)
+	return fmt.Errorf("the endpoint responded with status %d", answer.StatusCode)
 }

@@ -49,7 +49,7 @@ func TestWhatAnUploadReports(t *testing.T) {
 	}{
 		"success":                      {http.StatusOK, "", true, anywhere, ""},
 		"wrong credentials":            {http.StatusForbidden, "<Error><Code>AccessDenied</Code><Message>hush</Message></Error>", true, anywhere, "refuses the credentials"},
-		"no bucket":                    {http.StatusNotFound, "<Error><Code>NoSuchBucket</Code><Message>hush</Message></Error>", true, anywhere, "no such bucket"},
+		"no bucket":                    {http.StatusNotFound, "<Error><Code>NoSuchBucket</Code><Message>hush</Message></Error>", true, anywhere, "the bucket does not exist"},
 		"another region":               {http.StatusMovedPermanently, "<Error><Code>PermanentRedirect</Code></Error>", true, anywhere, "another region"},
 		"an old token":                 {http.StatusBadRequest, "<Error><Code>ExpiredToken</Code></Error>", true, anywhere, "has expired"},
 		"another refusal of the store": {http.StatusInsufficientStorage, "<Error><Code>Full</Code><Message>hush</Message></Error>", true, anywhere, "status 507"},
@@ -90,7 +90,7 @@ func TestWhatAnUploadReports(t *testing.T) {
 				assert.Equal(t, "hush-token", header.Get("X-Amz-Security-Token"))
 				to.BucketName = "s3://support"
 				_, err = uploader.Upload(t.Context(), to, "a.tar.gz", strings.NewReader("hello"), 5)
-				assert.ErrorContains(t, err, "bucketName is not a valid name")
+				assert.ErrorContains(t, err, "bucketName is not a valid bucket name")
 				return
 			}
 			require.ErrorContains(t, err, test.want)

@@ -60,5 +60,5 @@ func TestARealStoreTakesAnArchive(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "hello", string(content))
 	assert.ErrorContains(t, upload("support", "wrong"), "refuses the credentials")
-	assert.ErrorContains(t, upload("other", "key"), "no such bucket")
+	assert.ErrorContains(t, upload("other", "key"), "the bucket does not exist")
 }

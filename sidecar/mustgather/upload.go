@@ -27,7 +27,7 @@ var errCredentials = errors.New("the Secret of spec.remoteStoragePolicy.s3.acces
 func (r *Reconciler) upload(ctx context.Context, m *v1beta1.DataPowerMustGather, archive v1beta1.AvailableArchive) error {
 	uri, err := r.send(ctx, m, archive)
 	if err != nil {
-		log.FromContext(ctx).Info("An archive was not uploaded", "File", archive.FileName, "Reason", err.Error())
+		log.FromContext(ctx).Info("Failed to upload an archive", "File", archive.FileName, "Reason", err.Error())
 		return r.write(ctx, m, func(status *v1beta1.DataPowerMustGatherStatus) {
 			status.UploadStatus = &v1beta1.UploadStatus{Error: err.Error()}
 		})
@@ -57,7 +57,8 @@ func (r *Reconciler) send(ctx context.Context, m *v1beta1.DataPowerMustGather, a
 	}
 	content, err := r.Store.open(m.UID, archive.FileName)
 	if err != nil {
-		return "", fmt.Errorf("the archive is in the operator's pod %s, which is not the leader any more: change spec.context for another one", archive.Pod)
+		return "", fmt.Errorf("the archive is in the operator's pod %s, which is no longer the leader: "+
+			"change spec.context to collect a new archive", archive.Pod)
 	}
 	defer content.Close()
 	ctx, cancel := context.WithTimeout(ctx, uploadTime)

@@ -150,8 +150,8 @@ func (g *group) mayHoldLastCopy(gw *Gateway) bool {
 func (g *group) remedy() string {
 	for _, gw := range g.uninspected() {
 		if g.claimed[gw.UID] {
-			return "the one in pod " + gw.Name + " may only be cut off, so no other is promoted: restore its node; " +
-				"if the node is shut down, run kubectl delete pod --force " + gw.Name
+			return "the primary in pod " + gw.Name + " may still be running, so no replica is promoted: " +
+				"restore its node; if the node is shut down, run kubectl delete pod --force " + gw.Name
 		}
 	}
 	const restart = "; to give up the data instead, scale the service to 0 and up again"
@@ -160,8 +160,9 @@ func (g *group) remedy() string {
 		return "run gateway-peering-switch-primary on the gateway that has run longest" + restart
 	case g.uninspectedMayLead(survivors[0]):
 		silent := podNames(g.uninspected())
-		return "the gateways [" + silent + "] do not respond and may have a primary or the data, so no other is promoted: " +
-			"restore their nodes or the access to them; if the nodes are shut down, run kubectl delete pod --force " + silent
+		return "the gateways [" + silent + "] do not respond and may have a primary or the data, " +
+			"so no replica is promoted: restore their nodes or the access to them; " +
+			"if the nodes are shut down, run kubectl delete pod --force " + silent
 	default:
 		return "pod " + survivors[0].Name + " may hold the last copy of the data and could not be promoted: " +
 			"run gateway-peering-switch-primary there, with a priority above 0" + restart

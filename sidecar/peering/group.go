@@ -206,9 +206,10 @@ func (g *group) atRisk(gw *Gateway) (reason Reason, message string) {
 	case !g.active[gw.UID]:
 		return "", ""
 	case active < quorumOf(members):
-		return ReasonQuorumLost, fmt.Sprintf("only %d of %d members are active, which is no quorum", active, members)
+		return ReasonQuorumLost, fmt.Sprintf("only %d of %d members are active, which is not a quorum", active, members)
 	case members > 2 && active-1 < quorumOf(members):
-		return ReasonQuorumAtRisk, fmt.Sprintf("%d of %d members are active, and without this one there would be no quorum", active, members)
+		return ReasonQuorumAtRisk, fmt.Sprintf(
+			"only %d of %d members are active, and the quorum needs all of them", active, members)
 	}
 	return "", ""
 }
@@ -217,13 +218,13 @@ func (g *group) atRisk(gw *Gateway) (reason Reason, message string) {
 func (g *group) uninterpretable(gw *Gateway) string {
 	member := gw.Peerings[g.key]
 	if len(member.Unreadable) > 0 {
-		return fmt.Sprintf("it lists a member by %.64q, which is no IP address", member.Unreadable[0])
+		return fmt.Sprintf("the gateway lists a member as %.64q, which is not an IP address", member.Unreadable[0])
 	}
 	switch {
 	case len(member.Rows) == 0: // it has just been enabled
 	case len(member.Rows) == 1 && !member.Rows[0].Up && member.Rows[0].Primary: // it knows only a dead primary
 	case !slices.ContainsFunc(member.Rows, func(row Row) bool { return g.owners[row.Address] != nil }):
-		return fmt.Sprintf("it lists neither the address %s of its pod nor that of another", gw.Address)
+		return fmt.Sprintf("the gateway lists neither its own address %s nor the address of another pod", gw.Address)
 	}
 	return ""
 }

@@ -170,6 +170,8 @@ func (p *planner) wait(parts ...any) bool {
 // waitFor names a wait: one verb, and of what.
 func waitFor(parts ...any) Wait { return Wait(strings.TrimSpace(fmt.Sprintln(parts...))) }
 
+const rejoinAdvice = "to make a disconnected gateway join again, delete its pod"
+
 // inspect compares the rows of one member with the pods.
 func (p *planner) inspect(g *group, gw *Gateway) Finding {
 	member := gw.Peerings[g.key]
@@ -179,7 +181,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 		// A new member may list nothing but a primary that has just died.
 		passing := len(member.Unreadable) == 0 && p.wait("list", gw.UID, g.key)
 		finding.Problem = Problem{Reason: ReasonBadAnswer, Passing: passing, Message: why +
-			": give the peering a local address that is the pod's, for example by a host alias that the gateway sets when it starts"}
+			": set the peering's local address to the pod's IP address, for example with a host alias"}
 		return finding
 	}
 	starting := !gw.Ready
@@ -204,7 +206,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 	case g.disconnected[gw.UID]:
 		connecting := p.wait("connect", gw.UID, g.key)
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: starting || connecting, Message: p.missing(g, gw, finding) +
-			": check the network policies between the gateways and the gateway's log; a pod that is deleted joins anew"}
+			": check the network policies between the gateways and the gateway's log; " + rejoinAdvice}
 	case len(finding.Disconnected) > 0:
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: true, Message: "no connection to " + Join(finding.Disconnected)}
 	}
@@ -216,7 +218,7 @@ func (p *planner) missing(g *group, gw *Gateway, finding Finding) string {
 		return "no connection to the primary in pod " + g.primary.Name
 	}
 	if len(finding.Disconnected) == 0 {
-		return "it does not list all members"
+		return "the gateway does not list all members"
 	}
 	return "no connection to " + Join(finding.Disconnected)
 }
@@ -227,11 +229,11 @@ func (p *planner) lost(g *group) Problem {
 	if g.primary == nil {
 		followed := slices.ContainsFunc(g.members, func(gw *Gateway) bool { return len(gw.Peerings[g.key].Rows) > 0 })
 		return Problem{Reason: ReasonQuorumLost, Passing: p.wait("connect", g.key, "primary") || starting && !followed,
-			Message: "it has no primary: " + g.remedy()}
+			Message: "the peering has no primary: " + g.remedy()}
 	}
 	return Problem{Reason: ReasonQuorumLost, Passing: p.wait("connect", g.key) || starting, Message: fmt.Sprintf(
 		"only %d of %d members are connected to the primary in pod %s: check the network policies between the gateways; "+
-			"a pod that is deleted joins anew", len(g.active), len(g.members), g.primary.Name)}
+			rejoinAdvice, len(g.active), len(g.members), g.primary.Name)}
 }
 
 // split describes a peering with several primaries. Each has accepted writes, so only the user can give one up.
@@ -242,7 +244,7 @@ func (p *planner) split(g *group, primaries []*Gateway) Problem {
 		sides = append(sides, podNames(slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return !connected[gw.UID] })))
 	}
 	return Problem{Reason: ReasonSplitBrain, Passing: p.wait("connect", g.key, "split"), Message: fmt.Sprintf(
-		"the groups [%s] each have a primary and their own data, and the primary of the first has run longest: "+
+		"the groups [%s] each have a primary and their own data, and the first group's primary has run longest: "+
 			"check that the gateways name and reach each other as peers; then choose the data to keep, and delete the pods of the "+
 			"other groups together, which takes them out of service", strings.Join(sides, "] and ["))}
 }

@@ -28,7 +28,8 @@ func (p *planner) review(gw *Gateway, reset Reset) {
 		p.Enable[gw.UID] = append(p.Enable[gw.UID], reset)
 		p.disabled = gw.Name
 		finding.Problem = Problem{Reason: ReasonPeeringDisabled, Passing: p.wait("enable", gw.UID, reset.Key()),
-			Message: "it is disabled after a reset, and the operator enables it: if it takes too long, enable it by hand or restart the pod"}
+			Message: "a reset disabled the peering, and the operator is enabling it again: " +
+				"if this takes too long, enable the peering by hand or restart the pod"}
 		if finding.Passing {
 			p.unconfirmed[gw.UID] = true
 		}
@@ -87,7 +88,7 @@ func (p *planner) schedule() {
 			if !g.active[gw.UID] || finding.Reason == ReasonSplitBrain {
 				continue // without its primary, a member that is reset never learns the replicas again
 			}
-			listed := "it lists the stale peers " + Join(finding.Stale)
+			listed := "the gateway lists the stale peers " + Join(finding.Stale)
 			if problem := p.obstacle(g, gw); problem.Reason != "" {
 				problem.Message = listed + ": " + problem.Message
 				finding.Problem = problem
@@ -149,10 +150,10 @@ func (p *planner) obstacle(g *group, gw *Gateway) Problem {
 	next, found := p.nextReset(g, gw)
 	switch {
 	case p.unconfirmed[gw.UID]:
-		return soon("its reset has no effect yet")
+		return soon("the reset has had no effect yet")
 	case !found:
-		return Problem{Reason: ReasonResetFailed, Message: "no safe reset had an effect: remove them in the gateway's web interface, " +
-			"or delete the pod"}
+		return Problem{Reason: ReasonResetFailed, Message: "no safe reset had an effect: " +
+			"remove the stale peers in the gateway's web interface, or delete the pod"}
 	case p.disabled != "" && next.Strategy == StrategyAdminState:
 		return soon("a peering of the gateway in pod " + p.disabled + " must be enabled again first")
 	}
@@ -188,7 +189,7 @@ func (p *planner) unknownAddresses(g *group) string {
 	for _, gw := range p.gateways {
 		switch {
 		case gw.Terminating && gw == g.primary:
-			return "the primary's pod " + gw.Name + " terminates"
+			return "the primary's pod " + gw.Name + " is terminating"
 		case gw.Terminating:
 		case !gw.Address.IsValid():
 			return "pod " + gw.Name + " has no address yet"
@@ -213,7 +214,7 @@ func (p *planner) primaryWaits(g *group, gw *Gateway) string {
 			return "the primary is reset after the gateway in pod " + other.Name
 		}
 		if other.Unanswered && other.Ready && !p.overdue(waitFor("answer", other.UID)) {
-			return "the primary is reset last, and the gateway in pod " + other.Name + " has not answered yet"
+			return "the primary is reset last, and the gateway in pod " + other.Name + " has not responded yet"
 		}
 	}
 	return ""

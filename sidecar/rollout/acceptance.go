@@ -24,7 +24,8 @@ func (r *Roller) expireAcceptance(ctx context.Context, service *v1beta3.DataPowe
 		return fmt.Errorf("remove annotation %s: %w", datapower.AcceptRevisionAnnotation, err)
 	}
 	if err != nil { // a policy that guards the service must not stop its rollouts
-		r.Log.Error(err, "The acceptance of a previous revision was not removed", "Service.Name", service.Name, "Service.Namespace", service.Namespace)
+		r.Log.Error(err, "Failed to remove the acceptance of a previous revision",
+			"Service.Name", service.Name, "Service.Namespace", service.Namespace)
 	}
 	return nil
 }

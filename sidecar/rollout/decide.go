@@ -200,12 +200,12 @@ func Decide(state State) Step {
 func advance(state State) Step {
 	if broken := Broken(state.Set, state.Pods); broken != nil {
 		return Step{Delete: broken, Ordinal: ordinal(broken), Reason: ReasonReplacingGateway,
-			Message: fmt.Sprintf("pod %s does not run and has a former revision: %s", broken.Name, failure(broken))}
+			Message: fmt.Sprintf("pod %s is not running and has a previous revision: %s", broken.Name, failure(broken))}
 	}
 	for at, pod := range state.Pods {
 		switch gw := state.Gateways[at]; {
 		case gw.Terminating:
-			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " ends"}
+			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " is terminating"}
 		case !gw.Ready && !inspection.Outdated(state.Set, pod):
 			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
 		}
@@ -214,11 +214,12 @@ func advance(state State) Step {
 	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
 	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.Gateways, next.UID) == "" {
 		return Step{Delete: next, Ordinal: ordinal(next), Reason: ReasonReplacingGateway,
-			Message: "pod " + next.Name + " is not ready and has a former revision"}
+			Message: "pod " + next.Name + " is not ready and has a previous revision"}
 	}
 	switch missing := missingPods(state); {
 	case missing > 0:
-		return Step{Ordinal: int32(len(state.Pods)), Reason: ReasonReplacingGateway, Message: fmt.Sprintf("Kubernetes creates %d pods", missing)}
+		return Step{Ordinal: int32(len(state.Pods)), Reason: ReasonReplacingGateway,
+			Message: fmt.Sprintf("waiting for Kubernetes to create missing pods: %d", missing)}
 	case next == nil:
 		return finish(state)
 	case state.Paused:
@@ -258,11 +259,12 @@ func missingPods(state State) int32 {
 func starting(pod *corev1.Pod, overdue bool) Step {
 	why := failure(pod)
 	if why == "" && overdue {
-		why = "its gateway runs, but has not become ready in time"
+		why = "the gateway is running, but did not become ready in time"
 	}
 	if why != "" {
 		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
-			"pod %s cannot start, and the other gateways are kept: %s: correct the DataPowerService, or run kubectl datapower rollout undo", pod.Name, why)}
+			"%s; pod %s cannot start, and the other gateways are kept: "+
+				"correct the DataPowerService, or run kubectl datapower rollout undo", text.OneLine(why, maxUnknown), pod.Name)}
 	}
 	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "pod " + pod.Name + " is not ready yet"}
 	if gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); gate.Status == corev1.ConditionFalse {
@@ -279,7 +281,7 @@ func replace(state State, next *corev1.Pod) Step {
 	}
 	if state.Unknown != "" && len(state.Pods) > 1 && !state.MayMendAccess && !state.Accepted {
 		step.Stopped, step.Reason = true, ReasonGatewaysNotInspected
-		step.Message = fmt.Sprintf("the peerings cannot be inspected: %s; to go on at the risk of their data, run "+
+		step.Message = fmt.Sprintf("the peerings cannot be inspected: %s; to continue and risk losing their data, run "+
 			"kubectl annotate --overwrite dp %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
 			state.Set.Name, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)
 		return step
@@ -288,12 +290,12 @@ func replace(state State, next *corev1.Pod) Step {
 		return awaitPeering(state, next, needed)
 	}
 	if step.Moves = pending(peering.MovesFrom(state.Gateways, next.UID), state.Overdue); len(step.Moves) > 0 {
-		step.Reason, step.Message = ReasonMovingPrimary, "pod "+next.Name+" hands its primaries over"
+		step.Reason, step.Message = ReasonMovingPrimary, "switching the primaries over from pod "+next.Name
 		return step
 	}
-	step.Delete, step.Reason, step.Message = next, ReasonReplacingGateway, "pod "+next.Name+" is replaced"
+	step.Delete, step.Reason, step.Message = next, ReasonReplacingGateway, "replacing pod "+next.Name
 	if state.Unknown != "" {
-		step.Message += ", and its primaries were not moved: " + state.Unknown
+		step.Message += " without a switchover: " + state.Unknown
 	}
 	return step
 }
@@ -323,7 +325,8 @@ func finish(state State) Step {
 	}
 	if len(state.Pods) > 0 {
 		if moves := pending(peering.MovesTo(state.Gateways, state.Pods[0].UID), state.Overdue); len(moves) > 0 {
-			return Step{Moves: moves, Reason: ReasonMovingPrimary, Message: "pod " + state.Pods[0].Name + " becomes the primary"}
+			return Step{Moves: moves, Reason: ReasonMovingPrimary,
+				Message: "switching the primaries over to pod " + state.Pods[0].Name}
 		}
 	}
 	return Step{Reason: ReasonComplete, Message: "all gateways have revision " + state.Set.Status.UpdateRevision}

@@ -142,7 +142,8 @@ func (r *Roller) RestartUnready(
 	if changed, err := r.Inspector.Changed(ctx, set, inspection.Of(set, pods)); err != nil || changed {
 		return changed, 0, err
 	}
-	why := fmt.Sprintf("it was not ready for %s (spec.readinessTimeoutSeconds); see the events and the log of its successor", timeout)
+	why := fmt.Sprintf("the gateway was not ready for %s (spec.readinessTimeoutSeconds): "+
+		"check the events and the log of the new pod", timeout)
 	return true, 0, r.delete(ctx, service, pod, corev1.EventTypeWarning, why)
 }
 

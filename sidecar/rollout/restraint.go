@@ -22,7 +22,8 @@ func observeOnly(state State) Step {
 		message := "paused by the user before pod " + step.Delete.Name
 		return Step{Ordinal: step.Ordinal, Reason: ReasonPaused, Message: message}
 	case step.Delete != nil, isEarlyEnd, len(step.Moves) > 0 && state.Plan.State != rolloutstate.Stable:
-		return Step{Ordinal: step.Ordinal, Reason: ReasonWaitingForPods, Message: "the StatefulSet is still on hold"}
+		message := "waiting for the helm-operator container to allow the next step of the rollout"
+		return Step{Ordinal: step.Ordinal, Reason: ReasonWaitingForPods, Message: message}
 	}
 	return step
 }
@@ -43,7 +44,7 @@ func awaitBaseline(state State, step Step) Step {
 	}
 	return Step{
 		Ordinal: step.Ordinal, Reason: ReasonWaitingForPods,
-		Message: "pod " + pod.Name + " starts with the stable revision before the change is verified",
+		Message: "waiting for pod " + pod.Name + " to start with the stable revision before verifying the change",
 	}
 }
 
@@ -61,7 +62,7 @@ func discard(state State, step Step) Step {
 		if mayEnd := state.Reason != ReasonWaitingForPods && needed == ""; mayEnd || failure(pod) != "" {
 			if step.Delete, step.Moves = pod, nil; !state.Verdict.Rejected() {
 				step.Stopped, step.Reason = false, ReasonReplacingGateway
-				step.Message = "pod " + pod.Name + " has an unverified revision, and returns with the stable one"
+				step.Message = "returning pod " + pod.Name + " from an unverified revision to the stable revision"
 			}
 			break
 		}

@@ -87,7 +87,8 @@ func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService,
 	}
 	isReleased := rolloutstate.PlanOf(set).Stage == rolloutstate.UseDesired
 	if pod := Blocking(set, pods); pod != nil && isReleased && !Held(service) {
-		return r.delete(ctx, service, pod, corev1.EventTypeNormal, strings.TrimSuffix("it is not ready and has a former revision: "+failure(pod), ": "))
+		why := strings.TrimSuffix("the pod is not ready and has a previous revision: "+failure(pod), ": ")
+		return r.delete(ctx, service, pod, corev1.EventTypeNormal, why)
 	}
 	return nil
 }
@@ -139,7 +140,7 @@ func (r *Roller) create(
 		old := &history[at]
 		number = max(number, rolloutstate.Number(old)+1)
 		if surplus := limit > 0 && at >= limit-1; !surplus && old.Name != set.Status.UpdateRevision {
-			if err := r.supersede(ctx, old, "a newer revision came before all gateways had this one"); err != nil {
+			if err := r.supersede(ctx, old, "a newer revision replaced this unfinished rollout"); err != nil {
 				return nil, err
 			}
 			continue
@@ -299,7 +300,8 @@ func (r *Roller) HandOver(
 		ctx, cancel := context.WithTimeout(ctx, quiesceTime)
 		defer cancel()
 		if err := connection.Quiesce(ctx); err != nil {
-			r.Log.Info("A gateway that ends was not quiesced", "Pod.Name", gw.Name, "Pod.Namespace", service.Namespace, "error", err.Error())
+			r.Log.Info("Failed to quiesce terminating gateway",
+				"Pod.Name", gw.Name, "Pod.Namespace", service.Namespace, "error", err.Error())
 		}
 	}
 	return true
@@ -322,7 +324,7 @@ func (r *Roller) move(
 			patience.First(asked)
 			continue
 		}
-		log.Info("The primary of a peering was not moved", "error", err.Error())
+		log.Info("Failed to move the primary of a peering", "error", err.Error())
 		if errors.Is(err, gateway.ErrActionFailed) { // it lacks data
 			patience.Postpone(move.Wait())
 		}
@@ -331,7 +333,8 @@ func (r *Roller) move(
 			continue
 		}
 		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonPrimaryNotMoved, "MovePrimary", "%s",
-			text.OneLine(fmt.Sprintf("pod %s does not become the primary of peering %s: %v", move.To.Name, move.Key, err), text.MaxNote))
+			text.OneLine(fmt.Sprintf("failed to make pod %s the primary of peering %s: %v",
+				move.To.Name, move.Key, err), text.MaxNote))
 	}
 }
 
@@ -344,7 +347,8 @@ func (r *Roller) delete(ctx context.Context, service *v1beta3.DataPowerService, 
 	if err != nil {
 		return fmt.Errorf("delete pod %s: %w", pod.Name, err)
 	}
-	r.Recorder.Eventf(service, pod, eventType, datapower.ReasonGatewayReplaced, "Rollout", "%s", text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
+	r.Recorder.Eventf(service, pod, eventType, datapower.ReasonGatewayReplaced, "Rollout", "%s",
+		text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
 	return nil
 }
 
@@ -370,7 +374,8 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 	}
 	before := meta.FindStatusCondition(current.Status.Conditions, ConditionProgressing)
 	if step.Stopped && (before == nil || before.Status == metav1.ConditionTrue || before.Reason != step.Reason) {
-		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s", text.OneLine(step.Message, text.MaxNote))
+		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s",
+			text.OneLine(step.Message, text.MaxNote))
 	}
 	return nil
 }

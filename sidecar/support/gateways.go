@@ -51,7 +51,7 @@ func (c *Collector) gateway(ctx context.Context, archive *Archive, pod *corev1.P
 		err = (&interview{Collector: c, archive: archive, Client: connection, folder: "gateways/" + pod.Name + "/"}).run(ctx, domains)
 	}
 	if err != nil {
-		archive.problem(fmt.Errorf("ask the gateway of pod %s: %w", pod.Name, err))
+		archive.problem(fmt.Errorf("collect from the gateway of pod %s: %w", pod.Name, err))
 	}
 }
 

@@ -113,5 +113,5 @@ func TestOfAGatewayComeItsReportStatusAndLogsWithoutSecrets(t *testing.T) {
 func TestAGatewayThatDoesNotAnswerIsNotedInTheArchive(t *testing.T) {
 	files := asked(t, nil)
 	assert.Len(t, files, 1)
-	assert.Contains(t, files["datapower-must-gather/errors.txt"], "ask the gateway of pod gw-0")
+	assert.Contains(t, files["datapower-must-gather/errors.txt"], "collect from the gateway of pod gw-0")
 }

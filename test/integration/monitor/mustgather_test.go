@@ -59,7 +59,7 @@ func TestAnArchiveForSupportHasNoSecrets(t *testing.T) {
 	s.Ready("gw")
 	fleettest.WaitHealed(t, fleet, s.Namespace, "gw", 3, s.Patience) // a simulated pod is ready before its gateway answers
 	s.Patch("dpmg/case", `{"spec":{"context":"case 2"}}`)
-	s.Says("dpmg/case", "Collected", "True", "is lost when the operator's pod")
+	s.Says("dpmg/case", "Collected", "True", "be lost when the operator's pod")
 	s.Eventually("an archive of the gateways", func() bool { return s.Field("dpmg/case", ".status.available[-1:].context") == "case 2" })
 
 	files := unpacked(s, "case")
@@ -91,7 +91,7 @@ func TestARestartLeadsToOneArchive(t *testing.T) {
 	_, err := s.TryApply(env.Manifest("datapower.ibm.com/v1beta1", "DataPowerMustGatherManager", "other", "{serviceName: gw, onEvents: [PodEvent:Flood]}"))
 	assert.ErrorContains(t, err, `supported values: "PodEvent:Restart"`)
 	s.Restart("gw-0")
-	s.Becomes("dpmgm/watch", ".status.created[*].context", "PodEvent:Restart: container datapower of pod gw-0 ended with exit code 137")
+	s.Becomes("dpmgm/watch", ".status.created[*].context", "PodEvent:Restart: container datapower of pod gw-0 exited with code 137")
 	made := "dpmg/" + s.Field("dpmgm/watch", ".status.created[0].name")
 	s.Says(made, "Collected", "True")
 	s.Delete("dpmgm/watch")

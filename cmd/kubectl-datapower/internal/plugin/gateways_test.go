@@ -215,7 +215,7 @@ func TestNoPasswordIsSentToAnUntrustedGateway(t *testing.T) {
 			gatewaysOf(t, u, server)
 			record(t, u, recorded)
 			require.ErrorIs(t, u.run("top", "gw"), ErrNoResponse)
-			assert.Contains(t, u.out.String(), "find out who answers in its place")
+			assert.Contains(t, u.out.String(), "find out which server responds")
 		})
 	}
 }
