@@ -159,7 +159,8 @@ func (c *Client) follow(ctx context.Context, name string, links json.RawMessage)
 		case stateCompleted, stateProcessed:
 			return c.completed(name, fields[keyResult]), nil
 		case stateProcessedWithErrors, stateError:
-			return ActionResult{}, fmt.Errorf("%w: its final status is %q: %s", ErrActionFailed, state, c.message(fields[keyResult]))
+			return ActionResult{}, fmt.Errorf("%w: its final status is %q: %s", ErrActionFailed, state,
+				c.message(fields[keyResult]))
 		}
 		select {
 		case <-ctx.Done():

@@ -243,7 +243,8 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 	defer cancel()
 	certificates, err := asked.certificates(limited, status.domains)
 	if err != nil {
-		r.log.V(1).Info("Failed to read the certificates of a gateway", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", err.Error())
+		r.log.V(1).Info("Failed to read the certificates of a gateway",
+			"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", err.Error())
 		m.certificates = now.Add(maxPause)
 		return nil
 	}
@@ -305,6 +306,7 @@ func (r *Reconciler) reschedule(s *subject, m *memory, failure error) {
 	}
 	r.collector.update(client.ObjectKeyFromObject(s.pod), func(served *state) { served.service, served.up = s.service.Name, false })
 	if m.failures == 1 {
-		r.log.Info("Failed to read the metrics of a gateway", "Pod.Name", s.pod.Name, "Pod.Namespace", s.pod.Namespace, "Message", failure.Error())
+		r.log.Info("Failed to read the metrics of a gateway",
+			"Pod.Name", s.pod.Name, "Pod.Namespace", s.pod.Namespace, "Message", failure.Error())
 	}
 }

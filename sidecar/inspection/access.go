@@ -113,7 +113,8 @@ func (i *Inspector) Connect(ctx context.Context, pod *corev1.Pod, to Access) (*g
 		if err := i.Record(ctx, pod, facts); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrNotRecorded, err)
 		}
-		options.Log.Info("Pinned the certificate of a gateway on first use", "Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace,
+		options.Log.Info("Pinned the certificate of a gateway on first use",
+			"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace,
 			"Pod.UID", pod.UID, "Container", facts.Container, "SHA256", facts.Certificate)
 	}
 	return to.Client(pod, address)

@@ -70,7 +70,10 @@ func TestLogin(t *testing.T) {
 func TestTLSSettingsThatCannotBeUsedAreNamed(t *testing.T) {
 	inspector := Inspector{Live: fake.NewClientBuilder().WithObjects(
 		secret("none", nil), secret("text", map[string]string{"ca.crt": "hello"})).Build()}
-	for name, message := range map[string]string{"missing": "missing", "none": "has neither ca.crt nor tls.crt", "text": "ca.crt: the file contains no PEM certificate"} {
+	for name, message := range map[string]string{
+		"missing": "missing", "none": "has neither ca.crt nor tls.crt",
+		"text": "ca.crt: the file contains no PEM certificate",
+	} {
 		_, err := inspector.trust(t.Context(), "shop", v1beta2.GatewayTLS{SecretName: name})
 		assert.ErrorContains(t, err, message)
 	}

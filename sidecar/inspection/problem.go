@@ -43,7 +43,8 @@ const (
 // ErrNotRecorded is returned when the operator could not annotate the pod. That says nothing about the gateway.
 var ErrNotRecorded = errors.New("the gateway's certificate is not recorded")
 
-// MayRespond reports whether another attempt may succeed. Wrong credentials are not tried again: that could lock the user.
+// MayRespond reports whether another attempt may succeed.
+// Wrong credentials are not tried again: that could lock the user.
 func MayRespond(reason peering.Reason) bool {
 	return slices.Contains([]peering.Reason{
 		ReasonUnreachable, ReasonGatewayError, ReasonInterfaceOff, ReasonPinFailed, peering.ReasonBadAnswer, ReasonPodNotReady,
@@ -58,7 +59,7 @@ var explanations = []struct {
 	reason peering.Reason
 	remedy string
 }{
-	{ErrNotRecorded, ReasonPinFailed, "the operator tries again; if the error persists, check its permission to patch pods"},
+	{ErrNotRecorded, ReasonPinFailed, "if the error persists, check the operator's permission to patch pods"},
 	{ErrFirstContact, ReasonPinFailed, "no password was sent; enable rest-mgmt in the configuration of the domain default, " +
 		"and wait a few seconds until the operator has reached the gateway"},
 	{gateway.ErrUnauthorized, ReasonCredentialsRefused, "the password Secret of a privileged user in spec.users of the DataPowerService must have " +

@@ -309,7 +309,8 @@ func (l *lab) health() string {
 	if monitor.Status.WorkPending || monitor.Status.WorkInProgress {
 		state = "busy"
 	}
-	health := ptr.Deref(meta.FindStatusCondition(monitor.Status.Conditions, datapower.ConditionPeeringHealthy), metav1.Condition{})
+	condition := meta.FindStatusCondition(monitor.Status.Conditions, datapower.ConditionPeeringHealthy)
+	health := ptr.Deref(condition, metav1.Condition{})
 	return fmt.Sprintf("%s PeeringHealthy=%s %s: %s", state, health.Status, health.Reason, health.Message)
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
@@ -104,6 +105,7 @@ func (r *Reconciler) runActions(ctx context.Context, s *subject) (time.Duration,
 	if err == nil {
 		identify, err = r.identify(ctx, s)
 	}
+	next = soonest(next, progress.UntilStalled(s.monitor, s.status.Conditions, r.Clock.Now()))
 	return soonest(gate, restart, s.debouncing, next, identify), errors.Join(gateErr, restartErr, adoptErr, planErr, err)
 }
 

@@ -31,6 +31,8 @@ const (
 	resultNotMonitored = datapower.ReasonNotMonitored
 )
 
+const messageNotInspected = "the gateways have not been inspected yet"
+
 // maxMessage limits the message of a problem in the status.
 const maxMessage = 512
 
@@ -65,12 +67,13 @@ func gatewaysOf(found *inspection.Inspection, plan peering.Plan) []v1beta2.Monit
 
 // describe sets the conditions and the phase from the rest of the status.
 func (s *subject) describe(now time.Time) {
-	s.status.ObservedGeneration = s.monitor.Generation
-	for _, condition := range []metav1.Condition{s.ready(), s.warning(), s.health()} {
+	health := s.health()
+	for _, condition := range []metav1.Condition{s.ready(), s.warning(), health} {
 		condition.ObservedGeneration, condition.LastTransitionTime = s.monitor.Generation, seconds(now)
 		meta.SetStatusCondition(&s.status.Conditions, condition)
 	}
-	health := meta.FindStatusCondition(s.status.Conditions, datapower.ConditionPeeringHealthy)
+	s.progress(health, now).Apply(&s.status.Conditions, s.monitor.Generation, now)
+	s.status.ObservedGeneration = s.monitor.Generation
 	switch {
 	case s.service == nil:
 		s.status.Phase = datapower.PhasePending
@@ -83,23 +86,30 @@ func (s *subject) describe(now time.Time) {
 
 func (s *subject) ready() metav1.Condition {
 	if s.service == nil {
-		return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionFalse, Reason: datapower.ReasonServiceNotFound, Message: fmt.Sprintf(
-			"there is no DataPowerService %q in this namespace: create it, or delete this monitor", s.monitor.Name)}
+		return metav1.Condition{
+			Type: datapower.ConditionReady, Status: metav1.ConditionFalse, Reason: datapower.ReasonServiceNotFound,
+			Message: fmt.Sprintf("there is no DataPowerService %q in this namespace: create it, or delete this monitor",
+				s.monitor.Name),
+		}
 	}
-	return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionTrue, Reason: datapower.ReasonWatching,
+	return metav1.Condition{Type: datapower.ConditionReady, Status: metav1.ConditionTrue,
+		Reason:  datapower.ReasonWatching,
 		Message: fmt.Sprintf("watching the pods of DataPowerService %q", s.monitor.Name)}
 }
 
 func (s *subject) warning() metav1.Condition {
 	rest := ptr.Deref(s.monitor.Spec.RestManagement, v1beta2.RestManagement{})
 	if s.monitoringEnabled() && rest.TLS != nil && ptr.Deref(rest.TLS.InsecureSkipVerify, false) {
-		return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionTrue, Reason: datapower.ReasonInsecureSkipVerify,
+		return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionTrue,
+			Reason: datapower.ReasonInsecureSkipVerify,
 			Message: "spec.restManagement.tls.insecureSkipVerify: the operator does not verify the gateways' " +
 				"certificates. An attacker who redirects the connections learns the administrator's password. " +
 				"Remove tls to trust each certificate on first use, " +
 				"or name a Secret with ca.crt or tls.crt in secretName"}
 	}
-	return metav1.Condition{Type: datapower.ConditionWarning, Status: metav1.ConditionFalse, Reason: datapower.ReasonNoWarning}
+	return metav1.Condition{
+		Type: datapower.ConditionWarning, Status: metav1.ConditionFalse, Reason: datapower.ReasonNoWarning,
+	}
 }
 
 // health returns the condition PeeringHealthy. Between two inspections it keeps the last one.
@@ -118,7 +128,7 @@ func (s *subject) health() metav1.Condition {
 	case last != nil && last.Reason != datapower.ReasonServiceNotFound && last.Reason != datapower.ReasonNotMonitored:
 		return *last
 	default:
-		condition.Reason, condition.Message = datapower.ReasonNotInspectedYet, "the gateways have not been inspected yet"
+		condition.Reason, condition.Message = datapower.ReasonNotInspectedYet, messageNotInspected
 	}
 	return condition
 }
@@ -191,7 +201,9 @@ func (r *result) word(resets int32) string {
 
 // healthOf makes the condition PeeringHealthy of an inspection.
 func healthOf(r *result) metav1.Condition {
-	condition := metav1.Condition{Type: datapower.ConditionPeeringHealthy, Status: metav1.ConditionTrue, Reason: datapower.ReasonNoStalePeers}
+	condition := metav1.Condition{
+		Type: datapower.ConditionPeeringHealthy, Status: metav1.ConditionTrue, Reason: datapower.ReasonNoStalePeers,
+	}
 	affected := map[string]bool{}
 	var messages []string
 	for _, trouble := range r.troubles {
@@ -241,7 +253,8 @@ func (r *Reconciler) reportChanges(s *subject, before v1beta2.DataPowerMonitorSt
 	}
 	was := meta.FindStatusCondition(before.Conditions, datapower.ConditionPeeringHealthy)
 	if was != nil && was.Status == metav1.ConditionFalse && len(s.result.troubles) == 0 {
-		r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonNoStalePeers, "InspectGateways", "the peerings are healthy again")
+		r.event(s.monitor, nil, corev1.EventTypeNormal, datapower.ReasonNoStalePeers, "InspectGateways",
+			"the peerings are healthy again")
 	}
 }
 

@@ -36,9 +36,7 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 	service := &v1beta3.DataPowerService{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.ServiceName}, service)
 	if apierrors.IsNotFound(err) {
-		return r.condition(ctx, m, metav1.ConditionFalse, ReasonServiceNotFound,
-			fmt.Sprintf("there is no DataPowerService %q in this namespace: create it, or correct spec.serviceName",
-				m.Spec.ServiceName))
+		return r.condition(ctx, m, metav1.ConditionFalse, ReasonServiceNotFound, serviceNotFound(m.Spec.ServiceName))
 	}
 	if err != nil {
 		return fmt.Errorf("read the service: %w", err)

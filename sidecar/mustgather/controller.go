@@ -222,6 +222,7 @@ func (r *Reconciler) write(ctx context.Context, m *v1beta1.DataPowerMustGather, 
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		before := m.DeepCopy()
 		change(&m.Status)
+		setProgress(m, r.Clock.Now())
 		if equality.Semantic.DeepEqual(before.Status, m.Status) {
 			return nil
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
 )
 
@@ -185,6 +186,9 @@ func next(m *v1beta1.DataPowerMustGather, pod string, now time.Time) time.Durati
 	}
 	if c := meta.FindStatusCondition(m.Status.Conditions, ConditionCollected); c != nil && c.Reason == ReasonNoSpace {
 		sooner(spacePause)
+	}
+	if wait := progress.UntilStalled(m, m.Status.Conditions, now); wait > 0 {
+		sooner(wait)
 	}
 	return pause
 }

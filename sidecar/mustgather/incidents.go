@@ -50,7 +50,8 @@ func podIncidents(pods []corev1.Pod, since time.Time) []incident {
 		for _, c := range pod.Status.ContainerStatuses {
 			id, where := fmt.Sprintf("%s/%s/", pod.UID, c.Name), fmt.Sprintf("container %s of pod %s", c.Name, pod.Name)
 			if waiting := c.State.Waiting; waiting != nil && waiting.Reason == "CrashLoopBackOff" {
-				found = append(found, newIncident(v1beta1.PodCrashLoopBackOff, id+waiting.Reason, where+" is in a crash loop"))
+				found = append(found, newIncident(v1beta1.PodCrashLoopBackOff, id+waiting.Reason,
+					where+" is in a crash loop"))
 			}
 			last := c.LastTerminationState.Terminated
 			if c.RestartCount == 0 || last == nil || last.FinishedAt.Time.Before(since) {
@@ -60,7 +61,8 @@ func podIncidents(pods []corev1.Pod, since time.Time) []incident {
 			if last.Reason == "OOMKilled" {
 				found = append(found, newIncident(v1beta1.PodOOMKilled, id, where+" ran out of memory"))
 			}
-			found = append(found, newIncident(v1beta1.PodRestart, id, fmt.Sprintf("%s exited with code %d", where, last.ExitCode)))
+			found = append(found, newIncident(v1beta1.PodRestart, id,
+				fmt.Sprintf("%s exited with code %d", where, last.ExitCode)))
 		}
 	}
 	return found
@@ -71,7 +73,8 @@ func rolloutIncidents(rollouts []v1beta1.DataPowerRollout) []incident {
 	for i := range rollouts {
 		progressing := meta.FindStatusCondition(rollouts[i].Status.Conditions, rollout.ConditionProgressing)
 		if progressing != nil && progressing.Reason == rollout.ReasonGatewayFailed {
-			found = append(found, newIncident(v1beta1.RolloutStopped, string(rollouts[i].UID), rollouts[i].Name+" is blocked by a failed gateway"))
+			found = append(found, newIncident(v1beta1.RolloutStopped, string(rollouts[i].UID),
+				rollouts[i].Name+" is blocked by a failed gateway"))
 		}
 	}
 	return found

@@ -19,10 +19,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"cmp"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 )
 
 // ManagerControllerName is the name in metrics and logs of the controller of DataPowerMustGatherManager.
@@ -40,6 +47,7 @@ type Watcher struct {
 // SetupWithManager adds the controller to a manager. It runs on the leader only.
 func (w *Watcher) SetupWithManager(mgr ctrl.Manager) error {
 	ofService := handler.EnqueueRequestsFromMapFunc(w.watching)
+	existence := predicate.Funcs{UpdateFunc: func(event.UpdateEvent) bool { return false }}
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(ManagerControllerName).
 		For(&v1beta1.DataPowerMustGatherManager{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
@@ -47,6 +55,7 @@ func (w *Watcher) SetupWithManager(mgr ctrl.Manager) error {
 		Watches(&corev1.Pod{}, ofService).
 		Watches(&v1beta1.DataPowerRollout{}, ofService).
 		Watches(&v1beta2.DataPowerMonitor{}, ofService).
+		Watches(&v1beta3.DataPowerService{}, ofService, builder.WithPredicates(existence)).
 		Complete(w)
 	if err != nil {
 		return fmt.Errorf("add controller %s: %w", ManagerControllerName, err)
@@ -57,7 +66,8 @@ func (w *Watcher) SetupWithManager(mgr ctrl.Manager) error {
 // watching returns the managers for the service of an object.
 func (w *Watcher) watching(ctx context.Context, object client.Object) []reconcile.Request {
 	service := object.GetLabels()[datapower.ServiceLabel]
-	if _, is := object.(*v1beta2.DataPowerMonitor); is {
+	switch object.(type) {
+	case *v1beta2.DataPowerMonitor, *v1beta3.DataPowerService:
 		service = object.GetName()
 	}
 	list := &v1beta1.DataPowerMustGatherManagerList{}
@@ -79,7 +89,14 @@ func (w *Watcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result,
 	if err := w.Client.Get(ctx, req.NamespacedName, m); err != nil || m.DeletionTimestamp != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+	switch err := w.report(ctx, m); {
+	case apierrors.IsConflict(err):
+		return ctrl.Result{RequeueAfter: time.Second}, nil // The cache is behind.
+	case err != nil:
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
 	observed, wait, err := w.observe(ctx, m)
+	wait = cmp.Or(progress.UntilStalled(m, m.Status.Conditions, w.Clock.Now()), wait)
 	if err != nil || len(pending(m, observed)) == 0 {
 		return ctrl.Result{RequeueAfter: wait}, err
 	}
@@ -98,6 +115,36 @@ func (w *Watcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result,
 		wait = max(wait, pause)
 	}
 	return ctrl.Result{RequeueAfter: wait}, nil
+}
+
+// report writes status.observedGeneration and the conditions, if they have changed. A manager is up to date while its
+// service exists.
+func (w *Watcher) report(ctx context.Context, m *v1beta1.DataPowerMustGatherManager) error {
+	var state progress.State
+	key, now := client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.ServiceName}, w.Clock.Now()
+	switch err := w.Client.Get(ctx, key, &v1beta3.DataPowerService{}); {
+	case apierrors.IsNotFound(err):
+		state = progress.WithoutService(m, serviceNotFound(key.Name), now)
+	case err != nil:
+		return fmt.Errorf("read the service: %w", err)
+	}
+	before := m.DeepCopy()
+	m.Status.ObservedGeneration = m.Generation
+	state.Apply(&m.Status.Conditions, m.Generation, now)
+	return w.write(ctx, before, m)
+}
+
+// write stores the status of a manager if the status has changed.
+func (w *Watcher) write(ctx context.Context, before, m *v1beta1.DataPowerMustGatherManager) error {
+	if equality.Semantic.DeepEqual(before.Status, m.Status) {
+		return nil
+	}
+	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+	err := w.Client.Status().Patch(ctx, m, patch, client.FieldOwner(datapower.SidecarStatusFieldManager))
+	if err != nil {
+		return fmt.Errorf("write the status: %w", err)
+	}
+	return nil
 }
 
 // observe returns what happened to the service, and when to look again.
@@ -143,8 +190,8 @@ func (w *Watcher) create(ctx context.Context, m *v1beta1.DataPowerMustGatherMana
 		}
 	}
 	texts := make([]string, 0, len(events))
-	for _, event := range events {
-		texts = append(texts, event.text)
+	for _, incident := range events {
+		texts = append(texts, incident.text)
 	}
 	made := &v1beta1.DataPowerMustGather{
 		ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: m.Name[:min(len(m.Name), maxBase)] + "-" + events[0].hash},
@@ -164,9 +211,5 @@ func (w *Watcher) create(ctx context.Context, m *v1beta1.DataPowerMustGatherMana
 		"DataPowerMustGather", made.Name, "Context", made.Spec.Context)
 	before := m.DeepCopy()
 	remember(&m.Status, made.Name, events, observed, own)
-	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-	if err := w.Client.Status().Patch(ctx, m, patch, client.FieldOwner(datapower.SidecarStatusFieldManager)); err != nil {
-		return 0, fmt.Errorf("write the status: %w", err)
-	}
-	return 0, nil
+	return 0, w.write(ctx, before, m)
 }

@@ -47,9 +47,15 @@ func TestWhatAnUploadReports(t *testing.T) {
 		guard   func(string, string, syscall.RawConn) error
 		want    string
 	}{
-		"success":                      {http.StatusOK, "", true, anywhere, ""},
-		"wrong credentials":            {http.StatusForbidden, "<Error><Code>AccessDenied</Code><Message>hush</Message></Error>", true, anywhere, "refuses the credentials"},
-		"no bucket":                    {http.StatusNotFound, "<Error><Code>NoSuchBucket</Code><Message>hush</Message></Error>", true, anywhere, "the bucket does not exist"},
+		"success": {http.StatusOK, "", true, anywhere, ""},
+		"wrong credentials": {
+			http.StatusForbidden, "<Error><Code>AccessDenied</Code><Message>hush</Message></Error>", true, anywhere,
+			"refuses the credentials",
+		},
+		"no bucket": {
+			http.StatusNotFound, "<Error><Code>NoSuchBucket</Code><Message>hush</Message></Error>", true, anywhere,
+			"the bucket does not exist",
+		},
 		"another region":               {http.StatusMovedPermanently, "<Error><Code>PermanentRedirect</Code></Error>", true, anywhere, "another region"},
 		"an old token":                 {http.StatusBadRequest, "<Error><Code>ExpiredToken</Code></Error>", true, anywhere, "has expired"},
 		"another refusal of the store": {http.StatusInsufficientStorage, "<Error><Code>Full</Code><Message>hush</Message></Error>", true, anywhere, "status 507"},

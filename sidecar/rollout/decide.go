@@ -29,6 +29,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -205,7 +206,9 @@ func advance(state State) Step {
 	for at, pod := range state.Pods {
 		switch gw := state.Gateways[at]; {
 		case gw.Terminating:
-			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " is terminating"}
+			return Step{
+				Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " is terminating",
+			}
 		case !gw.Ready && !inspection.Outdated(state.Set, pod):
 			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
 		}
@@ -264,7 +267,8 @@ func starting(pod *corev1.Pod, overdue bool) Step {
 	if why != "" {
 		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
 			"%s; pod %s cannot start, and the other gateways are kept: "+
-				"correct the DataPowerService, or run kubectl datapower rollout undo", text.OneLine(why, maxUnknown), pod.Name)}
+				"correct the DataPowerService, or run kubectl datapower rollout undo",
+			text.OneLine(why, maxUnknown), pod.Name)}
 	}
 	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "pod " + pod.Name + " is not ready yet"}
 	if gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); gate.Status == corev1.ConditionFalse {
@@ -309,7 +313,8 @@ func awaitPeering(state State, next *corev1.Pod, needed string) Step {
 	if cause := peering.BlockingDisconnection(state.Gateways, next.UID); cause != nil {
 		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
 		if cause.Deletable {
-			remedy = "run kubectl delete pod " + cause.Member.Name + "; if the new pod does not connect either, " + remedy
+			remedy = "run kubectl delete pod " + cause.Member.Name +
+				"; if the new pod does not connect either, " + remedy
 		}
 	}
 	if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
@@ -356,22 +361,7 @@ func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now tim
 	} else if status.CompletionTimestamp == "" {
 		status.CompletionTimestamp = now.UTC().Format(time.RFC3339)
 	}
-	status.Gateways, status.ReadyPartition = nil, ptr.Deref(state.Set.Spec.Replicas, 1)
-	for at, pod := range state.Pods {
-		progress := v1beta1.RolloutGateway{Name: pod.Name, State: stateUpdated}
-		switch {
-		case pod == step.Delete, state.Gateways[at].Terminating, step.Reason == ReasonMovingPrimary && step.Ordinal == ordinal(pod) && inspection.Outdated(state.Set, pod):
-			progress.State = stateLeaving
-		case inspection.Outdated(state.Set, pod):
-			progress.State = stateWaiting
-		case !state.Gateways[at].Ready:
-			progress.State = stateStarting
-		}
-		if progress.State != stateWaiting {
-			status.ReadyPartition = min(status.ReadyPartition, ordinal(pod))
-		}
-		status.Gateways = append(status.Gateways, progress)
-	}
+	status.Gateways, status.ReadyPartition = gatewaysOf(state, step)
 	condition := metav1.Condition{
 		Type: ConditionProgressing, Status: metav1.ConditionFalse, Reason: step.Reason, Message: text.Cut(step.Message, maxMessage),
 		ObservedGeneration: current.Generation, LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
@@ -380,7 +370,39 @@ func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now tim
 		condition.Status = metav1.ConditionTrue
 	}
 	meta.SetStatusCondition(&status.Conditions, condition)
+	var summary progress.State
+	switch {
+	case step.Stopped:
+		summary = progress.Stalled(condition.Reason, condition.Message)
+	case !status.WorkComplete:
+		summary = progress.Reconciling(condition.Reason, condition.Message)
+	}
+	summary.Apply(&status.Conditions, current.Generation, now)
+	status.ObservedGeneration = current.Generation
 	return status
+}
+
+// gatewaysOf returns the state of each gateway, and the lowest ordinal whose replacement has begun.
+func gatewaysOf(state State, step Step) (gateways []v1beta1.RolloutGateway, partition int32) {
+	partition = ptr.Deref(state.Set.Spec.Replicas, 1)
+	for at, pod := range state.Pods {
+		gw := v1beta1.RolloutGateway{Name: pod.Name, State: stateUpdated}
+		isOutdated := inspection.Outdated(state.Set, pod)
+		switchesOver := step.Reason == ReasonMovingPrimary && step.Ordinal == ordinal(pod) && isOutdated
+		switch {
+		case pod == step.Delete, state.Gateways[at].Terminating, switchesOver:
+			gw.State = stateLeaving
+		case isOutdated:
+			gw.State = stateWaiting
+		case !state.Gateways[at].Ready:
+			gw.State = stateStarting
+		}
+		if gw.State != stateWaiting {
+			partition = min(partition, ordinal(pod))
+		}
+		gateways = append(gateways, gw)
+	}
+	return gateways, partition
 }
 
 // maxMessage limits the text of a condition, and maxUnknown the cause in it that a remedy follows.

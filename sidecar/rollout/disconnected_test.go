@@ -18,7 +18,8 @@ func TestAStoppedRolloutAdvisesDeletingOnlyADisconnectedPodWithoutData(t *testin
 	member := func(rows ...peering.Row) map[peering.Key]peering.Member {
 		return map[peering.Key]peering.Member{{Domain: "shop", Name: "sessions"}: {Rows: rows}}
 	}
-	working := member(peering.Row{Address: address(0), Up: true, Primary: true}, peering.Row{Address: address(1), Up: true})
+	working := member(peering.Row{Address: address(0), Up: true, Primary: true},
+		peering.Row{Address: address(1), Up: true})
 	const cause = "pod gw-2 is not connected to the primary of peering shop/sessions in pod gw-0"
 	for name, test := range map[string]struct {
 		// old is what gw-0 and gw-1 report, and updated is what gw-2 reports.
@@ -26,12 +27,15 @@ func TestAStoppedRolloutAdvisesDeletingOnlyADisconnectedPodWithoutData(t *testin
 		cause, deleted string
 	}{
 		"its peering has not started": {working, member(), cause, "gw-2"},
-		"it cannot reach the primary": {working, member(peering.Row{Address: address(0), Primary: true}), cause, "gw-2"},
+		"it cannot reach the primary": {
+			working, member(peering.Row{Address: address(0), Primary: true}), cause, "gw-2",
+		},
 		"it has a group of its own": {
 			working, member(peering.Row{Address: address(2), Up: true, Primary: true}), cause, "",
 		},
 		"it may have the data of a lost primary": {
-			working, member(peering.Row{Address: address(2), Offset: 9000}, peering.Row{Address: address(8), Primary: true}),
+			working, member(peering.Row{Address: address(2), Offset: 9000},
+				peering.Row{Address: address(8), Primary: true}),
 			cause, "",
 		},
 		"it was not inspected": {working, nil, cause, ""},

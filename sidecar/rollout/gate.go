@@ -96,7 +96,9 @@ func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, m
 			continue
 		}
 		memory.changed = true
-		condition := corev1.PodCondition{Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionTrue, Reason: datapower.ReasonAdmitted}
+		condition := corev1.PodCondition{
+			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionTrue, Reason: datapower.ReasonAdmitted,
+		}
 		if err := r.setCondition(ctx, pod, condition); err != nil {
 			return err
 		}

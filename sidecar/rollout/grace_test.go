@@ -32,7 +32,8 @@ func TestOnlyALastingConnectionFailureReachesThePod(t *testing.T) {
 	current.Annotations = map[string]string{manageableAnnotation: "true"}
 	plan, err := json.Marshal(rolloutstate.Plan{Hash: "hash", Policy: rolloutstate.Policy{Gate: gate}})
 	require.NoError(t, err)
-	for condition, check := range map[corev1.PodConditionType]func(*Roller, Gateways, *GateMemory) (time.Duration, error){
+	type checkFunc func(*Roller, Gateways, *GateMemory) (time.Duration, error)
+	for condition, check := range map[corev1.PodConditionType]checkFunc{
 		datapower.PodConditionRolloutGate: func(r *Roller, g Gateways, memory *GateMemory) (time.Duration, error) {
 			return r.verify(t.Context(), g, gate, current, memory)
 		},

@@ -81,7 +81,7 @@ func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService,
 		return err
 	}
 	for i := range history {
-		if err := r.supersede(ctx, &history[i], "Kubernetes updates the gateways now"); err != nil {
+		if err := r.end(ctx, &history[i], "Kubernetes updates the gateways now"); err != nil {
 			return err
 		}
 	}
@@ -112,6 +112,9 @@ func (r *Roller) Current(
 		created, err := r.create(ctx, service, set, history, slices.ContainsFunc(pods, responded))
 		return created, err == nil, err
 	}
+	if err := r.correctEnded(ctx, history); err != nil {
+		return nil, false, err
+	}
 	current = &history[0]
 	unfinished := func(pod *corev1.Pod) bool {
 		isUnverified := gatewaypod.GateClosed(pod) && podRevision(pod) != rolloutstate.PlanOf(set).Stable
@@ -140,7 +143,7 @@ func (r *Roller) create(
 		old := &history[at]
 		number = max(number, rolloutstate.Number(old)+1)
 		if surplus := limit > 0 && at >= limit-1; !surplus && old.Name != set.Status.UpdateRevision {
-			if err := r.supersede(ctx, old, "a newer revision replaced this unfinished rollout"); err != nil {
+			if err := r.end(ctx, old, messageSuperseded); err != nil {
 				return nil, err
 			}
 			continue
@@ -190,23 +193,6 @@ func (r *Roller) removeOrphan(ctx context.Context, wanted *v1beta1.DataPowerRoll
 		err = r.Client.Delete(ctx, existing, client.Preconditions{UID: &existing.UID})
 	}
 	return client.IgnoreNotFound(err)
-}
-
-// supersede ends a rollout that did not reach all gateways, so that users see only one in progress.
-func (r *Roller) supersede(ctx context.Context, old *v1beta1.DataPowerRollout, why string) error {
-	ended := old.DeepCopy()
-	ended.Status.WorkInProgress = false
-	changed := meta.SetStatusCondition(&ended.Status.Conditions, metav1.Condition{
-		Type: ConditionProgressing, Status: metav1.ConditionFalse, Reason: ReasonSuperseded, Message: why,
-		ObservedGeneration: old.Generation, LastTransitionTime: metav1.NewTime(r.Clock.Now().Truncate(time.Second)),
-	})
-	if old.Status.WorkComplete || !changed {
-		return nil
-	}
-	if err := r.Client.Status().Patch(ctx, ended, client.MergeFrom(old)); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("end rollout %s: %w", old.Name, err)
-	}
-	return nil
 }
 
 // Step does the next step and reports it. soon means that more steps follow without a change of a pod.

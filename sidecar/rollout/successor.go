@@ -58,8 +58,11 @@ func successorRefused(rollout *v1beta1.DataPowerRollout) bool {
 	return progressing != nil && progressing.Reason == ReasonSuccessorRefused
 }
 
-// Actionable reports whether the update of a rollout gives [Roller.Gate] something to do.
+// Actionable reports whether the update of a rollout gives the [Roller] something to do.
 func Actionable(before, after *v1beta1.DataPowerRollout) bool {
+	if hasEnded(after) && before.Generation != after.Generation {
+		return true
+	}
 	return before.Annotations[datapower.VerdictAnnotation] != after.Annotations[datapower.VerdictAnnotation] ||
 		before.UID != after.UID || successorRefused(before) != successorRefused(after)
 }

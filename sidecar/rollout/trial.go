@@ -56,7 +56,10 @@ func (t trial) decide() outcome {
 	result, limit := outcome{wait: readingPause}, t.timeout
 	switch why := startFailure(t.pod); {
 	case why != "":
-		result = outcome{wait: limit, reason: ReasonGatewayFailed, message: "the gateway cannot start: " + text.OneLine(why, text.MaxNote)}
+		result = outcome{
+			wait: limit, reason: ReasonGatewayFailed,
+			message: "the gateway cannot start: " + text.OneLine(why, text.MaxNote),
+		}
 	case !containersReady(t.pod):
 		limit = max(limit, cmp.Or(t.readiness, t.start, gatewaypod.DefaultStartTimeout))
 		result = outcome{wait: limit, reason: ReasonGatewayStarting, message: "the containers are not ready"}
@@ -72,7 +75,8 @@ func (t trial) decide() outcome {
 		result.reason, result.message = ReasonObjectsDown, objectstatus.Describe(t.reading.down)
 	default:
 		result.clean = gatewaypod.Run(t.pod)
-		result.passed, result.reason, result.message = t.clean == result.clean, ReasonGatewayStarting, "the rollout gate is checking the objects"
+		result.passed = t.clean == result.clean
+		result.reason, result.message = ReasonGatewayStarting, "the rollout gate is checking the objects"
 		if slices.Contains([]string{ReasonObjectsDown, ReasonManagementLost, ReasonPortClosed}, before.Reason) {
 			result.reason, result.message = before.Reason, before.Message // an object that flaps does not restart the timeout
 		}

@@ -38,7 +38,7 @@ func TestAMissingDependencyIsNamedWithItsLine(t *testing.T) {
 	const file = "mpgw before\n stylepolicy gone\nexit\nmpgw web\n stylepolicy \"shopp\"\nexit\n"
 	found = WithReferences(found, []v1beta3.Domain{{Name: "shop", DPApp: &v1beta3.DPApp{Config: []string{"files"}}}},
 		map[string]map[string][]byte{"files": {"a.cfg": []byte(file)}})
-	assert.Equal(t, `no earlier command of domain shop defines the processing policy "shopp", which ConfigMap files uses `+
-		"in key a.cfg, line 5 (MultiProtocolGateway shop/web is down); "+
+	assert.Equal(t, `no earlier command of domain shop defines the processing policy "shopp", `+
+		"which ConfigMap files uses in key a.cfg, line 5 (MultiProtocolGateway shop/web is down); "+
 		"A dependent object could not be found (APIGateway shop/other is down)", Describe(found))
 }

@@ -51,23 +51,33 @@ const (
 
 func TestOnlyWhatTheChangeTookDownIsFound(t *testing.T) {
 	for name, c := range map[string]struct{ old, updated, file, want string }{
-		"nothing changes":             {old: web + up, updated: web + up},
-		"an object goes down":         {old: web + up, updated: web + failed, want: webFailed},
-		"without an error":            {old: web + up, updated: web + silent, want: "MultiProtocolGateway shop/web is down"},
-		"it is down on all gateways":  {old: web + failed, updated: web + failed},
-		"a new object is down":        {updated: web + failed, want: webFailed},
-		"it is enabled and fails":     {old: web + disabled, updated: web + failed, want: webFailed},
-		"defaults of a new domain":    {updated: "CRLFetch,crl," + silent + "B2BPersistence,default," + unconfigured},
-		"it is disabled on purpose":   {old: web + up + handler + up, updated: web + disabled + handler + silent, file: "mpgw web"},
-		"it is removed on purpose":    {old: web + up + handler + up, updated: handler + silent, file: "source-http web\n# mpgw web"},
-		"a later command removes it":  {old: web + up, file: "mpgw web; exit; no mpgw web"},
-		"API Connect published it":    {old: "APIDefinition,orders," + up},
-		"a service loses its handler": {old: handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web is down"},
+		"nothing changes":     {old: web + up, updated: web + up},
+		"an object goes down": {old: web + up, updated: web + failed, want: webFailed},
+		"without an error": {
+			old: web + up, updated: web + silent, want: "MultiProtocolGateway shop/web is down",
+		},
+		"it is down on all gateways": {old: web + failed, updated: web + failed},
+		"a new object is down":       {updated: web + failed, want: webFailed},
+		"it is enabled and fails":    {old: web + disabled, updated: web + failed, want: webFailed},
+		"defaults of a new domain":   {updated: "CRLFetch,crl," + silent + "B2BPersistence,default," + unconfigured},
+		"it is disabled on purpose": {
+			old: web + up + handler + up, updated: web + disabled + handler + silent, file: "mpgw web",
+		},
+		"it is removed on purpose": {
+			old: web + up + handler + up, updated: handler + silent, file: "source-http web\n# mpgw web",
+		},
+		"a later command removes it": {old: web + up, file: "mpgw web; exit; no mpgw web"},
+		"API Connect published it":   {old: "APIDefinition,orders," + up},
+		"a service loses its handler": {
+			old: handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web is down",
+		},
 		"also while something else is removed": {
-			old: "APIDefinition,orders," + up + handler + up, updated: handler + silent, want: "HTTPSourceProtocolHandler shop/web is down",
+			old: "APIDefinition,orders," + up + handler + up, updated: handler + silent,
+			want: "HTTPSourceProtocolHandler shop/web is down",
 		},
 		"its command is refused": {
-			old: web + up, file: "mpgw \"web\"\r\n", want: "MultiProtocolGateway shop/web is missing, although the configuration declares it",
+			old: web + up, file: "mpgw \"web\"\r\n",
+			want: "MultiProtocolGateway shop/web is missing, although the configuration declares it",
 		},
 		"causes come first": {
 			old: web + up + handler + up, updated: web + failed + handler + silent,

@@ -27,7 +27,9 @@ func WithReferences(findings []Finding, domains []v1beta3.Domain, configMaps gat
 		}
 		for _, mistake := range undefinedReferences(domain, configMaps) {
 			names := blockNames(configMaps[mistake.Name][mistake.Key], mistake.Line)
-			at := slices.IndexFunc(findings, func(f Finding) bool { return needsName(f) && slices.Contains(names, f.Name) })
+			at := slices.IndexFunc(findings, func(f Finding) bool {
+				return needsName(f) && slices.Contains(names, f.Name)
+			})
 			if at >= 0 {
 				cause, _, _ := strings.Cut(mistake.Message, ": ") // The remedy follows the colon.
 				findings[at].Error = fmt.Sprintf("%s, which ConfigMap %s uses in key %s, line %d",
@@ -42,7 +44,8 @@ func WithReferences(findings []Finding, domains []v1beta3.Domain, configMaps gat
 func undefinedReferences(domain v1beta3.Domain, configMaps gatewayconfig.Objects) gatewayconfig.Findings {
 	filesOnly := v1beta3.Domain{Name: domain.Name, DPApp: &v1beta3.DPApp{Config: domain.DPApp.Config}}
 	result := gatewayconfig.Assemble(gatewayconfig.Input{
-		Spec: &v1beta3.DataPowerServiceSpec{Domains: []v1beta3.Domain{filesOnly}}, ConfigMaps: configMaps, Offline: true,
+		Spec: &v1beta3.DataPowerServiceSpec{Domains: []v1beta3.Domain{filesOnly}}, ConfigMaps: configMaps,
+		Offline: true,
 	})
 	return slices.DeleteFunc(result.Findings, func(f gatewayconfig.Finding) bool {
 		return f.Rule != gatewayconfig.RuleUndefinedObject

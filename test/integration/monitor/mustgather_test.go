@@ -91,7 +91,8 @@ func TestARestartLeadsToOneArchive(t *testing.T) {
 	_, err := s.TryApply(env.Manifest("datapower.ibm.com/v1beta1", "DataPowerMustGatherManager", "other", "{serviceName: gw, onEvents: [PodEvent:Flood]}"))
 	assert.ErrorContains(t, err, `supported values: "PodEvent:Restart"`)
 	s.Restart("gw-0")
-	s.Becomes("dpmgm/watch", ".status.created[*].context", "PodEvent:Restart: container datapower of pod gw-0 exited with code 137")
+	s.Becomes("dpmgm/watch", ".status.created[*].context",
+		"PodEvent:Restart: container datapower of pod gw-0 exited with code 137")
 	made := "dpmg/" + s.Field("dpmgm/watch", ".status.created[0].name")
 	s.Says(made, "Collected", "True")
 	s.Delete("dpmgm/watch")

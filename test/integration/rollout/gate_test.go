@@ -10,7 +10,8 @@ import (
 
 func TestAMistakeGetsNoTrafficAndItsCorrectionRollsOut(t *testing.T) {
 	s := start(t, "missing-file", gated)
-	s.rejectsAndRecovers(missingFile, "Cannot read the file cert:///missing.pem (CryptoCertificate shop/partner is down)")
+	s.rejectsAndRecovers(missingFile,
+		"Cannot read the file cert:///missing.pem (CryptoCertificate shop/partner is down)")
 }
 
 // rejectsAndRecovers adds a file with a mistake to the domain shop, waits for the rejection, and corrects the file.
