@@ -65,7 +65,7 @@ func (p podProblem) String() string {
 	if p.Container == "" {
 		return p.Reason + ": " + p.Message
 	}
-	return "container " + p.Container + " waits: " + strings.TrimSuffix(p.Reason+": "+p.Message, ": ")
+	return "container " + p.Container + " is waiting: " + strings.TrimSuffix(p.Reason+": "+p.Message, ": ")
 }
 
 // eventReason returns the reason of the event.
@@ -171,7 +171,7 @@ func problemsOf(pod *corev1.Pod) []podProblem {
 		if waiting := status.State.Waiting; waiting != nil {
 			problems = append(problems, podProblem{
 				Text: msgWaiting, Container: status.Name, Reason: waiting.Reason, Message: waiting.Message,
-				Usual: slices.Contains(inspection.StartReasons, waiting.Reason),
+				Usual: waiting.Reason == "" || slices.Contains(inspection.StartReasons, waiting.Reason),
 			})
 		}
 	}
