@@ -72,6 +72,10 @@ const (
 	ReasonDriftCorrected = "DriftCorrected"
 	// ReasonSecretGenerated says that the operator created a Secret with random content.
 	ReasonSecretGenerated = "SecretGenerated"
+	// ReasonSecretRestored says that a lost generated Secret was created again with its former content.
+	ReasonSecretRestored = "SecretRestored"
+	// ReasonRevisionObjectReplaced says that an object of a revision was replaced by other content.
+	ReasonRevisionObjectReplaced = "RevisionObjectReplaced"
 	// ReasonInvalidAnnotation says that the operator ignores an annotation of the resource.
 	ReasonInvalidAnnotation = "InvalidAnnotation"
 	// ReasonRolloutStepRefused says that the API server refused the next step of a rollout.

@@ -1,7 +1,6 @@
 package datapowerservice
 
 import (
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -11,6 +10,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -84,7 +86,7 @@ func (v Values) build(ctx context.Context, in inputs) (assembled, []revision.Obj
 		return assembled{}, nil, err
 	}
 	if input.Settings, err = v.assembler.settings(); err != nil {
-		return assembled{}, nil, &values.BlockedError{Reason: "ValuesError", Message: err.Error()}
+		return assembled{}, nil, &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
 	for {
 		input.Share = class.Share()

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,9 +19,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
-
-// reasonReplaced is the reason of the event about an object that has taken the place of an object of a revision.
-const reasonReplaced = "RevisionObjectReplaced"
 
 func metadataOf(kind string) *metav1.PartialObjectMetadata {
 	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: kind}}
@@ -72,7 +71,7 @@ func (w revisionWriter) discard(ctx context.Context, ref revision.Ref, live *met
 		outcome = "restores the original"
 	}
 	w.state.events = append(w.state.events, values.Event{
-		Type: corev1.EventTypeWarning, Reason: reasonReplaced,
+		Type: corev1.EventTypeWarning, Reason: datapower.ReasonRevisionObjectReplaced,
 		Note: fmt.Sprintf("%s was replaced by other content. The operator has deleted it, and %s. Find out who "+
 			"replaced it, and delete the pods that started in the meantime", ref, outcome),
 	})

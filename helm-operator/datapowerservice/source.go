@@ -210,9 +210,9 @@ func (v Values) decode(cr *unstructured.Unstructured) (*v1beta3.DataPowerService
 	svc, err := v.config.Decode(cr)
 	switch {
 	case errors.Is(err, config.ErrUnreadable):
-		return nil, &values.BlockedError{Reason: "InvalidResource", Message: err.Error()}
+		return nil, &values.BlockedError{Reason: datapower.ReasonInvalidResource, Message: err.Error()}
 	case err != nil:
-		return nil, &values.BlockedError{Reason: "ValuesError", Message: err.Error()}
+		return nil, &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
 	return svc, nil
 }

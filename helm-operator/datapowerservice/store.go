@@ -1,7 +1,6 @@
 package datapowerservice
 
 import (
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -10,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/certs"
@@ -94,9 +95,9 @@ func (q *request) createGenerated(ctx context.Context, g values.GeneratedSecret,
 	case err != nil:
 		return client.IgnoreAlreadyExists(err) // The cache lags, or the user has provided the Secret.
 	case former == nil:
-		q.event(corev1.EventTypeNormal, "SecretGenerated", "Generate "+g.Name, "created Secret "+g.Name)
+		q.event(corev1.EventTypeNormal, datapower.ReasonSecretGenerated, "Generate "+g.Name, "created Secret "+g.Name)
 	default:
-		q.event(corev1.EventTypeWarning, "SecretRestored", "Restore "+g.Name,
+		q.event(corev1.EventTypeWarning, datapower.ReasonSecretRestored, "Restore "+g.Name,
 			"Secret "+g.Name+" was missing, and the operator has restored its former content")
 	}
 	return nil

@@ -40,7 +40,7 @@ func (q *request) hibernate(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		q.event(corev1.EventTypeNormal, "UninstallSuccessful", hibernate, apply.Describe(changes, 15))
+		q.event(corev1.EventTypeNormal, datapower.ReasonUninstallSuccessful, hibernate, apply.Describe(changes, 15))
 	}
 	q.known.inputs, q.known.values, q.known.release, q.known.objects = "", nil, nil, map[apply.Ref]knownObject{}
 	q.known.failure, q.status.DeployedRelease = failure{}, nil

@@ -8,19 +8,12 @@ import (
 	"io/fs"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
-
-// notYetConverted are the files that still have reasons as literals.
-var notYetConverted = []string{
-	"../datapowerservice/claims/reconciler.go", "../datapowerservice/inputs.go", "../datapowerservice/source.go",
-	"../reconciler/generated.go", "../reconciler/hibernate.go",
-}
 
 var (
 	// reasonName matches the names of constants, variables and fields that hold a reason or a condition type.
@@ -34,7 +27,7 @@ var (
 func TestReasonsAndConditionTypesAreDeclaredInTheAPI(t *testing.T) {
 	require.NoError(t, filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
 		isProduct := strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go")
-		if err == nil && isProduct && !slices.Contains(notYetConverted, path) {
+		if err == nil && isProduct {
 			assert.Empty(t, literalReasons(t, path, nil), "declare these names in api/")
 		}
 		return err

@@ -26,7 +26,7 @@ import (
 )
 
 // ReasonClaimsInherited is the condition reason while claims of a deleted service of the same name are being deleted.
-const ReasonClaimsInherited = "ClaimsOfDeletedService"
+const ReasonClaimsInherited = datapower.ReasonClaimsOfDeletedService
 
 var claimGVK = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 

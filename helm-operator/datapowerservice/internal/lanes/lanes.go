@@ -8,9 +8,10 @@
 package lanes
 
 import (
-	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"sync"
 	"time"
+
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 
 	"k8s.io/utils/clock"
 
