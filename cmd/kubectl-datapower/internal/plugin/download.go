@@ -77,14 +77,16 @@ func download(ctx context.Context, o Options, c Clients, name, operator, file st
 			}
 		}
 	}
-	address, stop, err := c.Forward(ctx, operator, pod, support.DownloadPort)
+	ctx, closeTunnel := context.WithCancel(ctx)
+	defer closeTunnel()
+	tunnel, err := c.Forward(ctx, operator, pod, support.DownloadPort)
 	if err != nil {
 		return fmt.Errorf("reach the operator's pod, which has the archive: %w", err)
 	}
-	defer stop()
 	file = cmp.Or(file, filepath.Base(archive.FileName))
-	if err := fetch(ctx, "http://"+address+"/"+string(m.UID)+"/"+archive.FileName, archive.SHA256, file); err != nil {
-		return err
+	from := "http://" + tunnel.Address + "/" + string(m.UID) + "/" + archive.FileName
+	if err := fetch(ctx, from, archive.SHA256, file); err != nil {
+		return errors.Join(err, tunnel.Failure())
 	}
 	fmt.Fprintf(o.Out, "%s. Look through it before you hand it on.\n", file)
 	return nil

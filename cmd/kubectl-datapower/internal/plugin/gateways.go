@@ -3,12 +3,11 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -33,9 +32,6 @@ const (
 	// trustTime is how long the operator may take to record the certificate of a new gateway.
 	trustTime = time.Minute
 )
-
-// errNoWay means that the API server did not forward a port.
-var errNoWay = errors.New("there is no connection to the pod")
 
 // gateways are those of one service, with what is necessary to connect to them.
 type gateways struct {
@@ -87,13 +83,9 @@ func findGateways(ctx context.Context, c Clients, name string) (*gateways, error
 	return found, nil
 }
 
-// connect returns a client for the gateway of a pod. The context ends the connection. The password is only sent to a gateway
-// with the trusted certificate.
-func (g *gateways) connect(ctx context.Context, pod *corev1.Pod) (*gateway.Client, error) {
-	address, _, err := g.forward(ctx, pod.Namespace, pod.Name, g.access.Port)
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", errNoWay, err)
-	}
+// connect returns a client for the gateway of a pod at a local address. The client sends the password only to a
+// gateway with the trusted certificate.
+func (g *gateways) connect(ctx context.Context, pod *corev1.Pod, address string) (*gateway.Client, error) {
 	// A user who may read only the password's own Secret logs in with that.
 	access, err := g.inspector.ForPod(ctx, pod, g.access)
 	if err != nil && !apierrors.IsForbidden(err) {
@@ -144,12 +136,17 @@ func askAll[T any](ctx context.Context, g *gateways, ask func(context.Context, *
 		asking.Go(func() error {
 			ctx, cancel := context.WithTimeout(ctx, gatewayTime)
 			defer cancel()
-			connection, err := g.connect(ctx, pod)
+			tunnel, err := g.forward(ctx, pod.Namespace, pod.Name, g.access.Port)
+			if err != nil {
+				replies[i].problem = unreachable(err, "check that the pod is running and that you may forward ports")
+				return nil
+			}
+			connection, err := g.connect(ctx, pod, tunnel.Address)
 			if err == nil {
 				replies[i].answer, err = ask(ctx, connection)
 			}
 			if err != nil {
-				replies[i].problem = whyUnanswered(err)
+				replies[i].problem = whyUnanswered(err, tunnel.Failure())
 			}
 			return nil
 		})
@@ -158,16 +155,22 @@ func askAll[T any](ctx context.Context, g *gateways, ask func(context.Context, *
 	return replies
 }
 
-func whyUnanswered(err error) *Unanswered {
-	if errors.Is(err, errNoWay) {
-		return &Unanswered{Reason: string(inspection.ReasonUnreachable), Message: oneLine(err.Error())}
-	}
-	// The API server accepts a connection first, and breaks it when nothing listens in the pod.
-	if errors.Is(err, gateway.ErrUnreachable) && (errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET)) {
-		err = fmt.Errorf("%w: %w", gateway.ErrRefused, err)
+// whyUnanswered explains a failed call. The client sees only the local end of the tunnel, so only the tunnel's failure
+// can show that the port in the pod is closed.
+func whyUnanswered(err, tunnelFailure error) *Unanswered {
+	if errors.Is(err, gateway.ErrUnreachable) {
+		if !errors.Is(tunnelFailure, errPortClosed) {
+			return unreachable(fmt.Errorf("port forwarding failed: %w", cmp.Or(tunnelFailure, err)),
+				"run the command again, and check the pod and its node if the error persists")
+		}
+		err = fmt.Errorf("%w: %w", errPortClosed, gateway.ErrRefused)
 	}
 	problem := inspection.ProblemOf(true, err)
 	return &Unanswered{Reason: string(problem.Reason), Message: oneLine(problem.Message)}
+}
+
+func unreachable(err error, remedy string) *Unanswered {
+	return &Unanswered{Reason: string(inspection.ReasonUnreachable), Message: oneLine(err.Error() + ": " + remedy)}
 }
 
 // rows returns the rows of a status provider. There are none when the firmware lacks it, or hides it from the user.

@@ -11,7 +11,6 @@ import (
 	"crypto/x509/pkix"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -35,14 +34,17 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
 )
 
-func (u *terminal) forward(_ context.Context, namespace, pod string, port int) (string, func(), error) {
+func (u *terminal) forward(ctx context.Context, namespace, pod string, port int) (*Tunnel, error) {
+	if u.tunnels != nil {
+		return u.tunnels(ctx, namespace, pod, port)
+	}
 	if namespace == datapower.DefaultOperatorNamespace && pod == "operator-1" && port == support.DownloadPort {
-		return u.operator, func() {}, nil
+		return &Tunnel{Address: u.operator}, nil
 	}
 	if address, ok := u.gateways[pod]; ok && port == 5554 {
-		return address, func() {}, nil
+		return &Tunnel{Address: address}, nil
 	}
-	return "", nil, fmt.Errorf("forward port %d of pod %s: unable to forward port because pod is not running", port, pod)
+	return nil, fmt.Errorf("forward port %d of pod %s: unable to forward port because pod is not running", port, pod)
 }
 
 // answers are what a gateway answers, by request. A gateway has nothing else.
@@ -224,16 +226,9 @@ func TestAClosedPortIsNotWaitedFor(t *testing.T) {
 	u, server := newTerminal(t), serve(t, nil)
 	gatewaysOf(t, u, server)
 	record(t, u, "")
-	server.Close()
+	u.tunnels = forwardTo(t, 100, says(nothingOpen))
 	for _, command := range []string{"top", "certs"} {
 		require.ErrorIs(t, u.run(command, "gw", "-o", "json"), ErrNoResponse)
 		assert.Contains(t, u.out.String(), "RestManagementOff")
 	}
-}
-
-func TestAGatewayWithoutTheInterfaceSaysWhatToEnable(t *testing.T) {
-	problem := whyUnanswered(errors.Join(gateway.ErrUnreachable, io.EOF))
-	assert.Equal(t, "RestManagementOff", problem.Reason)
-	assert.Contains(t, problem.Message, "enable rest-mgmt in the configuration of the domain default")
-	assert.Equal(t, "GatewayUnreachable", whyUnanswered(errors.Join(gateway.ErrUnreachable, context.DeadlineExceeded)).Reason)
 }

@@ -58,6 +58,8 @@ type terminal struct {
 	gateways map[string]string
 	// operator is the address where the pod operator-1 serves archives.
 	operator string
+	// tunnels replaces the direct connections to gateways, if it is set.
+	tunnels Forward
 }
 
 func newTerminal(t *testing.T, objects ...client.Object) *terminal {
