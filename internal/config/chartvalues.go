@@ -59,6 +59,11 @@ func (v ChartValues) mergeInto(c *chart.Chart) (map[string]any, error) {
 		return nil, err
 	}
 	removeNulls(merged, given)
+	if keyOf(c) == ServiceValuesKey {
+		if err := addMinimumCPULimits(merged); err != nil {
+			return nil, err
+		}
+	}
 	text, err := yaml.Marshal(merged)
 	if err != nil {
 		return nil, err
