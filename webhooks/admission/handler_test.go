@@ -158,7 +158,7 @@ func TestWarnings(t *testing.T) {
 	assert.Contains(t, response.Warnings, `"spec.resources.limit" is unknown and has no effect: check its spelling`)
 
 	monitor := `{apiVersion: datapower.ibm.com/v1beta2, kind: DataPowerMonitor, metadata: {name: there, namespace: ns}, spec: {}}`
-	late := "metadata.name is that of a DataPowerService that exists: make the monitor first, else the operator makes it"
+	late := "metadata.name names an existing DataPowerService: the operator creates its monitor, unless yours is first"
 	assert.Contains(t, r.post(t, validateMonitor, review(t, admissionv1.Create, monitor, "", nil)).Warnings, late)
 	owned := strings.Replace(monitor, "namespace: ns", "namespace: ns, ownerReferences: [{kind: DataPowerService, name: there, uid: u}]", 1)
 	assert.Empty(t, r.post(t, validateMonitor, review(t, admissionv1.Create, owned, "", nil)).Warnings, "the operator's own")
@@ -209,7 +209,8 @@ func TestWhatIsNotOfTheKindIsRefused(t *testing.T) {
 	}
 	wrongType := strings.Replace(good, "replicas: 1", "replicas: hunter2", 1)
 	response := r.post(t, validateService, review(t, admissionv1.Create, wrongType, "", nil))
-	assert.Equal(t, "the object does not have the form of its kind: spec.replicas has another type", response.Result.Message)
+	assert.Equal(t,
+		"the object does not match the schema of its kind: spec.replicas has the wrong type", response.Result.Message)
 }
 
 func TestArbitraryJSONBreaksNothing(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 )
 
 // errUnreadable is returned for an object that does not decode into its Go type. It names the field, never the value.
-var errUnreadable = errors.New("the object does not have the form of its kind")
+var errUnreadable = errors.New("the object does not match the schema of its kind")
 
 // findings are the errors and warnings for an object.
 type findings struct {
@@ -87,13 +87,13 @@ func decodeAndValidate[T any](raw, old []byte, validate func(object, old *T) (fi
 // decode reads an object. unknown are the errors of strict decoding.
 func decode(raw []byte, into any) (unknown []error, err error) {
 	if !bytes.HasPrefix(bytes.TrimLeft(raw, " \t\r\n"), []byte("{")) {
-		return nil, fmt.Errorf("%w: it is no JSON object", errUnreadable)
+		return nil, fmt.Errorf("%w: it is not a JSON object", errUnreadable)
 	}
 	unknown, err = kjson.UnmarshalStrict(raw, into)
 	var wrongType *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &wrongType) && wrongType.Field != "":
-		return nil, fmt.Errorf("%w: %s has another type", errUnreadable, wrongType.Field)
+		return nil, fmt.Errorf("%w: %s has the wrong type", errUnreadable, wrongType.Field)
 	case err != nil:
 		// Other errors may contain parts of the object.
 		return nil, errUnreadable

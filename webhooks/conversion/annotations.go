@@ -28,9 +28,9 @@ func readAnnotations(object map[string]any) (annotations, error) {
 		case map[string]any:
 			return maps.Clone(existing), nil
 		}
-		return nil, fmt.Errorf("%w: metadata.annotations is no map", ErrMalformed)
+		return nil, fmt.Errorf("%w: metadata.annotations is not a map", ErrMalformed)
 	}
-	return nil, fmt.Errorf("%w: metadata is no object", ErrMalformed)
+	return nil, fmt.Errorf("%w: metadata is not an object", ErrMalformed)
 }
 
 // write sets the annotations in a copy of the object's metadata. The API server requires metadata in converted objects.

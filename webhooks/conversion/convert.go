@@ -88,12 +88,12 @@ func (c Converter) list(list map[string]any, to string) (map[string]any, error) 
 	}
 	items, isList := list["items"].([]any)
 	if !isList && list["items"] != nil {
-		return nil, fmt.Errorf("%w: items is no list", ErrMalformed)
+		return nil, fmt.Errorf("%w: items is not a list", ErrMalformed)
 	}
 	for i, element := range items {
 		item, isObject := element.(map[string]any)
 		if !isObject {
-			return nil, fmt.Errorf("%w: items[%d] is no object", ErrMalformed, i)
+			return nil, fmt.Errorf("%w: items[%d] is not an object", ErrMalformed, i)
 		}
 		if item["apiVersion"] == nil && item["kind"] == nil {
 			item["apiVersion"], item["kind"] = list["apiVersion"], serviceKind

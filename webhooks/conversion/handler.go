@@ -31,7 +31,7 @@ const reviewKind = "ConversionReview"
 func ReviewVersions() []string { return []string{"v1", "v1beta1"} }
 
 // errPanic is the error that callers receive after a panic.
-var errPanic = errors.New("internal error while converting; the log of the conversion webhook has more")
+var errPanic = errors.New("internal error while converting; see the log of the conversion webhook")
 
 // Handler handles the ConversionReviews of an API server. Create it with [NewHandler].
 type Handler struct {
@@ -51,7 +51,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	started := time.Now()
 	review, status, err := readReview(w, r)
 	if err != nil {
-		h.log.V(1).Info("rejected a request that is no ConversionReview", "reason", err.Error())
+		h.log.V(1).Info("rejected a request that is not a ConversionReview", "reason", err.Error())
 		http.Error(w, err.Error(), status)
 		return
 	}
@@ -89,7 +89,7 @@ func readReview(w http.ResponseWriter, r *http.Request) (*apiextensionsv1.Conver
 	}
 	review := &apiextensionsv1.ConversionReview{}
 	if err := json.Unmarshal(body, review); err != nil {
-		return nil, http.StatusBadRequest, errors.New("no JSON of a ConversionReview")
+		return nil, http.StatusBadRequest, errors.New("the body is not a ConversionReview in JSON")
 	}
 	gv := review.GroupVersionKind()
 	if gv.Group != apiextensionsv1.GroupName || gv.Kind != reviewKind || !slices.Contains(ReviewVersions(), gv.Version) {

@@ -90,7 +90,7 @@ func TestAnObjectThatDoesNotConvertFailsTheReviewAndIsNamed(t *testing.T) {
 		"no object":       {reviewOf("v1", "v1beta3", `17`), `objects[0]: malformed object`},
 		"wanted version":  {reviewOf("v1", "v7", named("v1beta1", "a")), `desiredAPIVersion: unknown version "datapower.ibm.com/v7"`},
 		"annotations": {reviewOf("v1", "v1beta3", `{"apiVersion":"datapower.ibm.com/v1beta1","kind":"DataPowerService","metadata":{"namespace":"ns","name":"n","annotations":[]}}`),
-			`DataPowerService ns/n: malformed object: metadata.annotations is no map`},
+			`DataPowerService ns/n: malformed object: metadata.annotations is not a map`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			answer := answerOf(t, ask(t, tc.body, nil))

@@ -70,7 +70,7 @@ func (c *Conversion) reportForbidden(err error, object client.Object) bool {
 	about := &corev1.ObjectReference{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment", Namespace: c.Namespace, Name: ConversionName}
 	// Events that differ only in their note are merged; the related object makes them distinct.
 	c.Recorder.Eventf(about, object, corev1.EventTypeWarning, "Forbidden", "Delete",
-		"The operator in namespace %s has no right to replace %s, which belongs to another one. Delete it: %s",
+		"The operator in namespace %s may not replace %s, which belongs to another operator. Delete it: %s",
 		c.Namespace, describe(object), deleteCommand(object))
 	return true
 }

@@ -32,7 +32,7 @@ const (
 )
 
 // errNoClusterRole is returned while the operator is being installed or uninstalled.
-var errNoClusterRole = errors.New("there is no ClusterRole of it")
+var errNoClusterRole = errors.New("it has no ClusterRole")
 
 // Owner finds the operator's ClusterRole. Kubernetes deletes its dependents when the operator is uninstalled.
 type Owner struct {

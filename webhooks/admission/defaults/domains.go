@@ -102,5 +102,6 @@ func keyOf(element any) string {
 }
 
 func conflict(path, other *field.Path) *field.Error {
-	return field.Invalid(other, field.OmitValueType{}, fmt.Sprintf("the domain is named twice, and %s has another value: keep one of them", path))
+	return field.Invalid(other, field.OmitValueType{},
+		fmt.Sprintf("the domain is listed twice, and %s has another value: remove one of the values", path))
 }

@@ -28,7 +28,8 @@ func (f *findings) affinity(affinity *corev1.Affinity, path *field.Path) {
 
 func (f *findings) nodeAffinity(nodes *corev1.NodeAffinity, path *field.Path) {
 	if required := nodes.RequiredDuringSchedulingIgnoredDuringExecution; required != nil && len(required.NodeSelectorTerms) == 0 {
-		f.required(path.Child("requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms"), "give at least one term")
+		f.required(path.Child("requiredDuringSchedulingIgnoredDuringExecution",
+			"nodeSelectorTerms"), "add at least one term")
 	}
 	for i, term := range nodes.PreferredDuringSchedulingIgnoredDuringExecution {
 		f.weight(path.Child("preferredDuringSchedulingIgnoredDuringExecution").Index(i).Child("weight"), term.Weight)
@@ -48,12 +49,12 @@ func (f *findings) podTerms(required []corev1.PodAffinityTerm, preferred []corev
 
 func (f *findings) topologyKey(path *field.Path, term corev1.PodAffinityTerm) {
 	if term.TopologyKey == "" {
-		f.required(path.Child("topologyKey"), "name a label of nodes, for example kubernetes.io/hostname")
+		f.required(path.Child("topologyKey"), "set a node label, for example kubernetes.io/hostname")
 	}
 }
 
 func (f *findings) weight(path *field.Path, weight int32) {
 	if weight < 1 || weight > maxWeight {
-		f.invalid(path, "must be a weight: choose one from 1 to 100")
+		f.invalid(path, "must be from 1 to 100")
 	}
 }

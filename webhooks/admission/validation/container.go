@@ -51,7 +51,7 @@ func (f *findings) envSource(variable corev1.EnvVar, path *field.Path) {
 		f.invalid(path, "must have exactly one source: name one of configMapKeyRef, secretKeyRef, fieldRef and resourceFieldRef")
 	}
 	if variable.Value != "" {
-		f.invalid(path, "value and valueFrom exclude each other: remove one")
+		f.invalid(path, "value and valueFrom are mutually exclusive: remove one")
 	}
 	if ref := source.ConfigMapKeyRef; ref != nil {
 		f.requiredObject(path.Child("configMapKeyRef", "name"), ref.Name, "ConfigMap")
@@ -79,7 +79,8 @@ func (f *findings) probes(spec *v1beta3.DataPowerServiceSpec) {
 		f.invalid(liveness.Child("successThreshold"), "must be 1: Kubernetes allows no other number for a liveness probe")
 	}
 	if probe := spec.ReadinessProbe; probe != nil && probe.TerminationGracePeriodSeconds != nil {
-		f.invalid(readiness.Child("terminationGracePeriodSeconds"), "must not be set: a readiness probe ends no container")
+		f.invalid(readiness.Child("terminationGracePeriodSeconds"),
+			"must not be set: a readiness probe never terminates a container")
 	}
 }
 
@@ -96,7 +97,7 @@ func (f *findings) probe(probe *corev1.Probe, path *field.Path) {
 	atLeast(f, path.Child("successThreshold"), &probe.SuccessThreshold, 0)
 	atLeast(f, path.Child("failureThreshold"), &probe.FailureThreshold, 0)
 	if probe.Exec != nil && len(probe.Exec.Command) == 0 {
-		f.required(path.Child("exec", "command"), "say which command to run")
+		f.required(path.Child("exec", "command"), "set the command that the probe runs")
 	}
 	if probe.HTTPGet != nil {
 		f.handlerPort(path.Child("httpGet", "port"), probe.HTTPGet.Port)

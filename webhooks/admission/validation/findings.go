@@ -51,7 +51,7 @@ func atLeast[T int32 | int64](f *findings, path *field.Path, value *T, least T) 
 // port requires a port number, unless the value is nil.
 func (f *findings) port(path *field.Path, value *int32) {
 	if value != nil && len(validation.IsValidPortNum(int(*value))) > 0 {
-		f.invalid(path, "must be a port number: choose one from 1 to 65535")
+		f.invalid(path, "must be a port number from 1 to 65535")
 	}
 }
 

@@ -9,11 +9,12 @@ import (
 // gateway validates settings of DataPower itself.
 func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 	if spec.RBM != nil && spec.RBM.PasswordHashAlgorithm == "md5" && spec.CryptoMode == v1beta3.CryptoModeFIPS {
-		f.warn(specPath.Child("rbm", "passwordHashAlgorithm"), "may keep users out: cryptoMode "+v1beta3.CryptoModeFIPS+" knows no md5")
+		f.warn(specPath.Child("rbm",
+			"passwordHashAlgorithm"), "may lock users out: cryptoMode "+v1beta3.CryptoModeFIPS+" does not support md5")
 	}
 	f.snmp(spec.SNMP, specPath.Child("snmp"))
 	if spec.CreateServiceBinding != "" {
-		f.warn(specPath.Child("createServiceBinding"), "is ignored: this operator makes no DataPowerServiceBinding")
+		f.warn(specPath.Child("createServiceBinding"), "is ignored: this operator creates no DataPowerServiceBinding")
 	}
 }
 
@@ -38,7 +39,7 @@ func (f *findings) snmp(snmp *v1beta3.SNMP, path *field.Path) {
 
 // tracing warns about deprecated fields without effect.
 func (f *findings) tracing(spec *v1beta3.DataPowerServiceSpec) {
-	const ignored = "is deprecated and ignored: the feature is gone from DataPower"
+	const ignored = "is deprecated and ignored: DataPower no longer has this feature"
 	if spec.ODTracing != nil {
 		f.warn(specPath.Child("odTracing"), ignored)
 	}

@@ -33,9 +33,9 @@ func (f *findings) license(spec *v1beta3.DataPowerServiceSpec, catalogue Catalog
 	case spec.License.License != "":
 		f.knownLicense(spec, catalogue)
 	case missing == warned:
-		f.warn(path, "is not set, because the service was made with an older API version: name the licence")
+		f.warn(path, "is not set, because the service was created with an older API version: set the licence ID")
 	case missing == refused:
-		f.required(path, "name the licence that license.accept accepts, for example L-EYGU-PVGRBC")
+		f.required(path, "set the ID of the licence that you accept, for example L-EYGU-PVGRBC")
 	}
 }
 
@@ -44,7 +44,8 @@ func (f *findings) knownLicense(spec *v1beta3.DataPowerServiceSpec, catalogue Ca
 	id, path := spec.License.License, specPath.Child("license", "license")
 	uses, known := catalogue.LicenseUses(id)
 	if len(uses) > 0 && !slices.Contains(uses, string(spec.License.Use)) {
-		f.warn(path, fmt.Sprintf("is not for use %s: it covers %s", spec.License.Use, strings.Join(uses, ", ")))
+		f.warn(path,
+			fmt.Sprintf("does not cover the use %s: it covers only %s", spec.License.Use, strings.Join(uses, ", ")))
 	}
 	switch ids := catalogue.LicensesOf(spec.Version); {
 	case len(ids) > 0 && !slices.Contains(ids, id):
@@ -70,16 +71,16 @@ func (f *findings) version(spec *v1beta3.DataPowerServiceSpec, catalogue Catalog
 	case spec.Version == "":
 		f.required(path, "name an exact version such as 10.6.0.1 or one of the channels "+strings.Join(channels, ", "))
 	case isExact && !known:
-		f.warn(path, "is not in the catalogue: it is used as it is")
+		f.warn(path, "is not in the catalogue: check that the version exists")
 	case !known && specialBuild.MatchString(spec.Version) && spec.Image != "":
-		f.warn(path, "is a special build: spec.image says what runs")
+		f.warn(path, "is a special build: the gateways run the image in spec.image")
 	case !known && specialBuild.MatchString(spec.Version):
 		f.invalid(path, "is a special build, for which there is no public image: name its image in spec.image, or write "+
 			specialBuild.FindStringSubmatch(spec.Version)[1])
 	case !known:
 		f.invalid(path, "must be an exact version such as 10.6.0.1 or one of the channels "+strings.Join(channels, ", "))
 	case catalogue.CurrentName(spec.Version) != spec.Version:
-		f.warn(path, "is a former name of "+catalogue.CurrentName(spec.Version))
+		f.warn(path, "is an outdated name: use "+catalogue.CurrentName(spec.Version))
 	}
 }
 

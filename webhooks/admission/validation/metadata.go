@@ -54,8 +54,9 @@ func (f *findings) annotations(svc, old *v1beta3.DataPowerService) {
 // is not called for subresources, nor when server-side apply converts there and back.
 func (f *findings) complete(svc *v1beta3.DataPowerService) {
 	if conversion.Incomplete(svc) {
-		f.forbidden(incompletePath, "the object was written through an older version that could not show all of it: complete its spec, "+
-			"then remove this annotation")
+		f.forbidden(incompletePath,
+			"the object lost fields when it was written with an older API version: complete its spec, "+
+				"then remove this annotation")
 	}
 }
 

@@ -49,7 +49,7 @@ func (f *findings) restManagement(settings *v1beta2.RestManagement) {
 	if insecure {
 		f.warn(path.Child("insecureSkipVerify"),
 			"lets an attacker who can redirect the operator's connections read the administrator's password: "+
-				"remove tls to hold each gateway to the certificate that it shows first, or name a Secret with ca.crt or tls.crt in secretName")
+				"remove tls for trust on first use, or set secretName to a Secret with ca.crt or tls.crt")
 	}
 }
 
@@ -57,9 +57,9 @@ func (f *findings) restManagement(settings *v1beta2.RestManagement) {
 func (f *findings) monitorName(name string, serviceExists bool) {
 	path := field.NewPath("metadata", "name")
 	if len(name) > datapower.MaxServiceNameLength || name != "" && !serviceName.MatchString(name) {
-		f.warn(path, "can be the name of no DataPowerService: the monitor will have none to watch")
+		f.warn(path, "is not a valid name for a DataPowerService: give the monitor the name of its service")
 	}
 	if serviceExists {
-		f.warn(path, "is that of a DataPowerService that exists: make the monitor first, else the operator makes it")
+		f.warn(path, "names an existing DataPowerService: the operator creates its monitor, unless yours is first")
 	}
 }

@@ -29,7 +29,7 @@ func OlderService(svc, old *unstructured.Unstructured, catalogue Catalogue) (fie
 
 func (f *findings) olderService(svc, old *unstructured.Unstructured, catalogue Catalogue) {
 	if conversion.Incomplete(svc) || old != nil && conversion.Incomplete(old) {
-		f.forbidden(incompletePath, "this version cannot show the whole object, and writing it would lose the rest: write it as "+
+		f.forbidden(incompletePath, "writing the object in this API version would lose fields: write it as "+
 			"datapower.ibm.com/v1beta3, or make its annotations smaller there")
 		return
 	}

@@ -18,8 +18,10 @@ import (
 
 func TestMonitors(t *testing.T) {
 	t.Parallel()
-	late := []string{`metadata.name is that of a DataPowerService that exists: make the monitor first, else the operator makes it`}
-	lonely := []string{`metadata.name can be the name of no DataPowerService: the monitor will have none to watch`}
+	late := []string{`metadata.name names an existing DataPowerService: ` +
+		`the operator creates its monitor, unless yours is first`}
+	lonely := []string{`metadata.name is not a valid name for a DataPowerService: ` +
+		`give the monitor the name of its service`}
 	tests := map[string]struct {
 		name, spec       string
 		serviceExists    bool
@@ -42,7 +44,9 @@ func TestMonitors(t *testing.T) {
 		"gateways that are not verified": {
 			"gw", `{monitorGatewayPeering: true, restManagement: {tls: {insecureSkipVerify: true, serverName: a}}}`, false, nil, []string{
 				`spec.restManagement.tls.serverName has no effect: insecureSkipVerify is true`,
-				`spec.restManagement.tls.insecureSkipVerify lets an attacker who can redirect the operator's connections read the administrator's password: remove tls to hold each gateway to the certificate that it shows first, or name a Secret with ca.crt or tls.crt in secretName`,
+				`spec.restManagement.tls.insecureSkipVerify lets an attacker who can redirect the operator's ` +
+					`connections read the administrator's password: ` +
+					`remove tls for trust on first use, or set secretName to a Secret with ca.crt or tls.crt`,
 			},
 		},
 		"metrics use the interface, too": {"gw", `{metrics: {enabled: true}, restManagement: {port: 5554}}`, false, nil, nil},
@@ -110,8 +114,9 @@ func TestServicesOfOldVersions(t *testing.T) {
 		versions         []string
 		errors, warnings []string
 	}{
-		"a plain one":            {``, oldVersions, nil, nil},
-		"a rule of all":          {`replicas: -1`, oldVersions, []string{`spec.replicas: Invalid value: spec.replicas in body should be greater than or equal to 0`}, nil},
+		"a plain one": {``, oldVersions, nil, nil},
+		"a rule of all": {`replicas: -1`, oldVersions, []string{`spec.replicas: Invalid value: ` +
+			`should be greater than or equal to 0`}, nil},
 		"an unknown channel":     {`version: 9-lts`, oldVersions, []string{`spec.version: Invalid value: must be an exact version such as 10.6.0.1 or one of the channels 10.0-cd, 10.0-lts, 10.5-cd, 10.5-lts, 10.6-cd, 10.6-lts, 11.0-sc2`}, nil},
 		"too little memory":      {`resources: {limits: {memory: 1Gi}}`, oldVersions, []string{`spec.resources.limits.memory: Invalid value: limits.memory must be at least 2Gi: raise it (a G is less than a Gi)`}, nil},
 		"memory that is none":    {`resources: {limits: {memory: lots}}`, oldVersions, []string{memory}, nil},
@@ -181,8 +186,9 @@ func TestAnOldServiceWhoseSettingsDoNotFitIsRefused(t *testing.T) {
 // A write in that version would lose the data that the conversion omitted.
 func TestAnOldVersionThatShowsOnlyAPartIsReadOnly(t *testing.T) {
 	t.Parallel()
-	const refusal = `metadata.annotations[datapower.ibm.com/conversion-incomplete]: Forbidden: this version cannot show the whole ` +
-		`object, and writing it would lose the rest: write it as datapower.ibm.com/v1beta3, or make its annotations smaller there`
+	const refusal = `metadata.annotations[datapower.ibm.com/conversion-incomplete]: Forbidden: writing the object in ` +
+		`this API version would lose fields: ` +
+		`write it as datapower.ibm.com/v1beta3, or make its annotations smaller there`
 	for _, version := range oldVersions {
 		whole, part := older(t, version, ``), older(t, version, ``)
 		part.SetAnnotations(map[string]string{"datapower.ibm.com/conversion-incomplete": "v1beta3"})
@@ -197,8 +203,8 @@ func TestAnOldVersionThatShowsOnlyAPartIsReadOnly(t *testing.T) {
 // to subresources and for server-side apply by a manager that used the old version before.
 func TestAServiceThatLostAPartOfItsSpecIsBlocked(t *testing.T) {
 	t.Parallel()
-	const refusal = `metadata.annotations[datapower.ibm.com/conversion-incomplete]: Forbidden: the object was written through an ` +
-		`older version that could not show all of it: complete its spec, then remove this annotation`
+	const refusal = `metadata.annotations[datapower.ibm.com/conversion-incomplete]: Forbidden: the object lost ` +
+		`fields when it was written with an older API version: complete its spec, then remove this annotation`
 	lost := service(t, ``)
 	lost.Annotations = map[string]string{"datapower.ibm.com/conversion-incomplete": "v1beta3"}
 	errors, _ := validation.Stored(lost, smallCatalogue{})

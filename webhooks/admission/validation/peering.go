@@ -14,7 +14,7 @@ func (f *findings) peering(spec *v1beta3.DataPowerServiceSpec) {
 	users := map[int32]string{5550: "XML management", 5554: "REST management", 7879: "the health check", 9090: "the web interface"}
 	claim := func(path *field.Path, port int32) {
 		if user, taken := users[port]; taken {
-			f.invalid(path, fmt.Sprintf("%s uses port %d already: name another port", user, port))
+			f.invalid(path, fmt.Sprintf("%s already uses port %d: choose another port", user, port))
 			return
 		}
 		users[port] = path.String()

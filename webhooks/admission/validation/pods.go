@@ -42,10 +42,11 @@ func (f *findings) gracePeriod(spec *v1beta3.DataPowerServiceSpec) {
 func (f *findings) labelPairs(labels map[string]string, path *field.Path) {
 	for _, key := range slices.Sorted(maps.Keys(labels)) {
 		if len(validation.IsQualifiedName(key)) > 0 {
-			f.invalid(path.Key(key), "must have the key of a label: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'")
+			f.invalid(path.Key(key), "must have a valid label key: "+
+				"an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'")
 		}
 		if len(validation.IsValidLabelValue(labels[key])) > 0 {
-			f.invalid(path.Key(key), "must be the value of a label: at most 63 letters, digits, '-', '_' and '.'")
+			f.invalid(path.Key(key), "must be a valid label value: at most 63 letters, digits, '-', '_' and '.'")
 		}
 	}
 }
@@ -54,7 +55,8 @@ func (f *findings) labelPairs(labels map[string]string, path *field.Path) {
 func (f *findings) annotationPairs(annotations map[string]string, path *field.Path) {
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
 		if len(validation.IsQualifiedName(strings.ToLower(key))) > 0 {
-			f.invalid(path.Key(key), "must have the key of an annotation: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'")
+			f.invalid(path.Key(key), "must have a valid annotation key: "+
+				"an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'")
 		}
 	}
 	if apivalidation.ValidateAnnotationsSize(annotations) != nil {

@@ -60,8 +60,9 @@ var rules = map[string]rule{
 		`peering: [{name: a, domain: default}, {name: b, domain: default}]`,
 		`peering: [{name: a, domain: default, port: 16380}, {name: b, domain: default, port: 5554, monitorPort: 16380}]`,
 		[]string{
-			`spec.peering[1].port: Invalid value: REST management uses port 5554 already: name another port`,
-			`spec.peering[1].monitorPort: Invalid value: spec.peering[0].port uses port 16380 already: name another port`,
+			`spec.peering[1].port: Invalid value: REST management already uses port 5554: choose another port`,
+			`spec.peering[1].monitorPort: Invalid value: spec.peering[0].port already uses port 16380: ` +
+				`choose another port`,
 		},
 	},
 	"an image is trimmed": {
@@ -80,7 +81,7 @@ var rules = map[string]rule{
 	},
 	"a variable has one value": {
 		`env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, `env: [{name: A, value: hunter2, valueFrom: {secretKeyRef: {name: s, key: k}}}]`,
-		[]string{`spec.env[0].valueFrom: Invalid value: value and valueFrom exclude each other: remove one`},
+		[]string{`spec.env[0].valueFrom: Invalid value: value and valueFrom are mutually exclusive: remove one`},
 	},
 	"a variable has one source": {
 		`env: [{name: A, valueFrom: {fieldRef: {fieldPath: p}}}]`, `env: [{name: A, valueFrom: {}}]`,
@@ -114,13 +115,13 @@ readinessProbe: {grpc: {port: 65535}}`,
 		`livenessProbe: {httpGet: {port: 65536}}
 readinessProbe: {tcpSocket: {port: "no port"}}`,
 		[]string{
-			`spec.livenessProbe.httpGet.port: Invalid value: must be a port number: choose one from 1 to 65535`,
+			`spec.livenessProbe.httpGet.port: Invalid value: must be a port number from 1 to 65535`,
 			`spec.readinessProbe.tcpSocket.port: Invalid value: must be the name of a port: at most 15 lower-case letters, digits and '-'`,
 		},
 	},
 	"a probe runs a command": {
 		`livenessProbe: {exec: {command: [a]}}`, `livenessProbe: {exec: {}}`,
-		[]string{`spec.livenessProbe.exec.command: Required value: say which command to run`},
+		[]string{`spec.livenessProbe.exec.command: Required value: set the command that the probe runs`},
 	},
 	"a liveness probe succeeds at once": {
 		`livenessProbe: {successThreshold: 1}`, `livenessProbe: {successThreshold: 2}`,
@@ -128,7 +129,8 @@ readinessProbe: {tcpSocket: {port: "no port"}}`,
 	},
 	"a readiness probe ends nothing": {
 		`livenessProbe: {terminationGracePeriodSeconds: 1}`, `readinessProbe: {terminationGracePeriodSeconds: 1}`,
-		[]string{`spec.readinessProbe.terminationGracePeriodSeconds: Invalid value: must not be set: a readiness probe ends no container`},
+		[]string{`spec.readinessProbe.terminationGracePeriodSeconds: Invalid value: must not be set: ` +
+			`a readiness probe never terminates a container`},
 	},
 	"pull secrets are Secrets": {
 		`imagePullSecrets: [a, a]`, `imagePullSecrets: [A]`,
@@ -164,27 +166,34 @@ readinessProbe: {tcpSocket: {port: "no port"}}`,
 		`affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: []}, preferredDuringSchedulingIgnoredDuringExecution: [{weight: 0, preference: {}}]},
  podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: ""}]}, podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 101, podAffinityTerm: {topologyKey: ""}}]}}`,
 		[]string{
-			`spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms: Required value: give at least one term`,
-			`spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight: Invalid value: must be a weight: choose one from 1 to 100`,
-			`spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey: Required value: name a label of nodes, for example kubernetes.io/hostname`,
-			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight: Invalid value: must be a weight: choose one from 1 to 100`,
-			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey: Required value: name a label of nodes, for example kubernetes.io/hostname`,
+			`spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms: ` +
+				`Required value: add at least one term`,
+			`spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight: Invalid value: ` +
+				`must be from 1 to 100`,
+			`spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey: ` +
+				`Required value: set a node label, for example kubernetes.io/hostname`,
+			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight: Invalid value: ` +
+				`must be from 1 to 100`,
+			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey: Required value: set a node label, for example kubernetes.io/hostname`,
 		},
 	},
 	"labels have their form": {
 		`labels: {a/b: ""}`, `labels: {a b: x, c: "no value"}`,
 		[]string{
-			`spec.labels[a b]: Invalid value: must have the key of a label: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
-			`spec.labels[c]: Invalid value: must be the value of a label: at most 63 letters, digits, '-', '_' and '.'`,
+			`spec.labels[a b]: Invalid value: must have a valid label key: ` +
+				`an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
+			`spec.labels[c]: Invalid value: must be a valid label value: at most 63 letters, digits, '-', '_' and '.'`,
 		},
 	},
 	"node labels have their form": {
 		`nodeSelector: {a: b}`, `nodeSelector: {"": b}`,
-		[]string{`spec.nodeSelector[]: Invalid value: must have the key of a label: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`},
+		[]string{`spec.nodeSelector[]: Invalid value: must have a valid label key: ` +
+			`an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`},
 	},
 	"annotations have their form": {
 		`annotations: {A/b: "any value"}`, `annotations: {a b: x}`,
-		[]string{`spec.annotations[a b]: Invalid value: must have the key of an annotation: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`},
+		[]string{`spec.annotations[a b]: Invalid value: must have a valid annotation key: ` +
+			`an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`},
 	},
 	"an alias has an address and host names": {
 		`hostAliases: [{ip: 10.0.0.1, hostnames: [a]}]`, `hostAliases: [{ip: localhost, hostnames: [A_b]}]`,
@@ -204,14 +213,17 @@ readinessProbe: {tcpSocket: {port: "no port"}}`,
 		`expose: {ports: [{name: a, port: 443, ingress: {host: a, tlsSecret: a.b, annotations: {A/b: c}}}]}`,
 		`expose: {annotations: {a b: c}, ports: [{name: a, port: 443, ingress: {host: a, tlsSecret: A, annotations: {a b: c}}}]}`,
 		[]string{
-			`spec.expose.annotations[a b]: Invalid value: must have the key of an annotation: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
+			`spec.expose.annotations[a b]: Invalid value: must have a valid annotation key: ` +
+				`an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
 			`spec.expose.ports[0].ingress.tlsSecret: Invalid value: must be the name of a Secret: lower-case letters, digits, '-' and '.', at most 253 characters`,
-			`spec.expose.ports[0].ingress.annotations[a b]: Invalid value: must have the key of an annotation: an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
+			`spec.expose.ports[0].ingress.annotations[a b]: Invalid value: must have a valid annotation key: ` +
+				`an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
 		},
 	},
 	"something counts": {
 		`podAutoScaling: {method: HPA, hpa: {maxReplicas: 2}}`, `podAutoScaling: {method: HPA, hpa: {maxReplicas: 2, targetCPUUtilizationPercentage: 0}}`,
-		[]string{`spec.podAutoScaling.hpa: Invalid value: must have a target above 0 for CPU or memory: with 0 neither counts`},
+		[]string{`spec.podAutoScaling.hpa: Invalid value: must have a target above 0 for CPU or memory: ` +
+			`0 disables a target`},
 	},
 	"an upper bound is above the lower one": {
 		`podAutoScaling: {method: VPA, vpa: {maxAllowedCPU: 4, maxAllowedMemory: 8Gi}}

@@ -39,7 +39,7 @@ func (f *findings) hpa(scaling *v1beta3.PodAutoScaling, path *field.Path) {
 	case scaling.Method != horizontal:
 		f.warn(path, "has no effect: method is not HPA")
 	case (cpu != nil || memory != nil) && orEmpty(cpu) == 0 && orEmpty(memory) == 0:
-		f.invalid(path, "must have a target above 0 for CPU or memory: with 0 neither counts")
+		f.invalid(path, "must have a target above 0 for CPU or memory: 0 disables a target")
 	}
 }
 

@@ -3,6 +3,7 @@ package validation
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
@@ -77,7 +78,9 @@ func (f *findings) schema(svc, old *v1beta3.DataPowerService) {
 		found, _ = s.rules.Validate(context.Background(), nil, s.structural, object, replaced, celconfig.RuntimeCELCostBudget)
 	}
 	for _, problem := range found {
+		// The value may be a secret, or only the word "object". The detail need not repeat the field's path.
 		problem.BadValue = omitted
+		problem.Detail = strings.TrimPrefix(problem.Detail, problem.Field+" in body ")
 		f.errors = append(f.errors, problem)
 	}
 }

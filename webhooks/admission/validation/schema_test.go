@@ -12,7 +12,7 @@ import (
 func TestWhatTheSchemaRefusesIsRefusedWhenItIsStored(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct{ spec, want string }{
-		"a bound":           {`replicas: -1`, `spec.replicas: Invalid value: spec.replicas in body should be greater than or equal to 0`},
+		"a bound":           {`replicas: -1`, `spec.replicas: Invalid value: should be greater than or equal to 0`},
 		"a list of values":  {`cryptoMode: fips`, `spec.cryptoMode: Unsupported value: supported values: "permissive", "fips-140-3-l1"`},
 		"a key of a list":   {`domains: [{name: a}, {name: a}]`, `spec.domains[1]: Duplicate value`},
 		"a rule of a field": {`domains: [{name: ..}]`, `spec.domains[0].name: Invalid value: name must not be '.' or '..', because a directory is named after the domain: choose another name`},

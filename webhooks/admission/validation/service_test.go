@@ -98,8 +98,10 @@ func TestAnnotationsThatSteerTheOperator(t *testing.T) {
 
 func TestALicenceWithoutID(t *testing.T) {
 	t.Parallel()
-	const warning = `spec.license.license is not set, because the service was made with an older API version: name the licence`
-	const refusal = `spec.license.license: Required value: name the licence that license.accept accepts, for example L-EYGU-PVGRBC`
+	const warning = `spec.license.license is not set, because the service was created with an older API version: ` +
+		`set the licence ID`
+	const refusal = `spec.license.license: Required value: ` +
+		`set the ID of the licence that you accept, for example L-EYGU-PVGRBC`
 	unnamed := service(t, `license: {accept: true, use: production}`)
 	errors, _ := validation.Service(unnamed, nil, smallCatalogue{})
 	assert.Equal(t, []string{refusal}, texts(errors), "a creation names it")
@@ -155,19 +157,20 @@ version: 10.5-lts`,
 	"a licence for another use": {
 		`license: {accept: true, use: production, license: L-CCCC-CCCCCC}
 version: 10.5-lts`,
-		[]string{`spec.license.license is not for use production: it covers nonproduction, developers`},
+		[]string{`spec.license.license does not cover the use production: it covers only nonproduction, developers`},
 	},
 	"a stale licence": {
 		`license: {accept: true, use: developers, license: L-CCCC-CCCCCC}
 version: 10.6-lts`,
 		[]string{`spec.license.license does not belong to spec.version: accept one of L-BBBB-BBBBBB`}, // the other one is for production
 	},
-	"an unknown version": {`version: 10.9.9.9sr2`, []string{`spec.version is not in the catalogue: it is used as it is`}},
+	"an unknown version": {`version: 10.9.9.9sr2`, []string{`spec.version is not in the catalogue: ` +
+		`check that the version exists`}},
 	"a former name of a channel": {
 		`{version: 10.6-eus, license: {accept: true, use: production, license: L-AAAA-AAAAAA}}`,
-		[]string{`spec.version is a former name of 10.6-lts`},
+		[]string{`spec.version is an outdated name: use 10.6-lts`},
 	},
-	"a former name of a version":    {`version: 10.4-old`, []string{`spec.version is a former name of 10.4.0.1`}},
+	"a former name of a version":    {`version: 10.4-old`, []string{`spec.version is an outdated name: use 10.4.0.1`}},
 	"a group of a privileged user":  {`users: [{name: a, passwordSecret: s, accessLevel: privileged, group: g}]`, []string{`spec.users[0].group has no effect: the user is privileged`}},
 	"the old field of a passphrase": {`domains: [{name: a, passphraseSecret: s}]`, []string{`spec.domains[0].passphraseSecret is deprecated: use settings.passphrase.secret, which does the same`}},
 	"a variable that is overwritten": {
@@ -195,7 +198,7 @@ version: 10.6-lts`,
 	},
 	"md5 in FIPS mode": {
 		`{cryptoMode: fips-140-3-l1, rbm: {passwordHashAlgorithm: md5}}`,
-		[]string{`spec.rbm.passwordHashAlgorithm may keep users out: cryptoMode fips-140-3-l1 knows no md5`},
+		[]string{`spec.rbm.passwordHashAlgorithm may lock users out: cryptoMode fips-140-3-l1 does not support md5`},
 	},
 	"an empty snmp": {`snmp: {}`, []string{`spec.snmp has no effect: it is empty`}},
 	"an exporter that is off": {
@@ -203,12 +206,13 @@ version: 10.6-lts`,
 		[]string{`spec.snmp.exporter.port has no effect: the exporter is not enabled`, `spec.snmp.generator has no effect: the exporter is not enabled`},
 	},
 	"a pull secret named twice": {`imagePullSecrets: [a, b, a]`, []string{`spec.imagePullSecrets[2] has no effect: an earlier entry has the same name`}},
-	"a binding":                 {`createServiceBinding: automatic`, []string{`spec.createServiceBinding is ignored: this operator makes no DataPowerServiceBinding`}},
+	"a binding": {`createServiceBinding: automatic`, []string{`spec.createServiceBinding is ignored: ` +
+		`this operator creates no DataPowerServiceBinding`}},
 	"tracing": {
 		`{jaegerTracing: {}, odTracing: {enabled: true, imageAgent: a, imageCollector: b, imagePullPolicy: c, odTracingDataHostname: d, odTracingRegistrationHostname: e}}`,
 		[]string{
-			`spec.odTracing is deprecated and ignored: the feature is gone from DataPower`,
-			`spec.jaegerTracing is deprecated and ignored: the feature is gone from DataPower`,
+			`spec.odTracing is deprecated and ignored: DataPower no longer has this feature`,
+			`spec.jaegerTracing is deprecated and ignored: DataPower no longer has this feature`,
 		},
 	},
 }
@@ -237,7 +241,7 @@ func TestEveryVersionOfTheChartsCatalogueIsAccepted(t *testing.T) {
 	}
 	_, warnings := validation.Service(service(t, `version: 10.0-eus
 license: {accept: true, use: production, license: L-RJON-CCCPAN}`), nil, c)
-	assert.Equal(t, []string{"spec.version is a former name of 10.0-lts"}, warnings)
+	assert.Equal(t, []string{"spec.version is an outdated name: use 10.0-lts"}, warnings)
 }
 
 func TestASpecialBuildNeedsItsImage(t *testing.T) {
@@ -247,7 +251,7 @@ func TestASpecialBuildNeedsItsImage(t *testing.T) {
 	assert.Contains(t, strings.Join(texts(errors), "\n"), "name its image in spec.image, or write 10.6.0.6")
 	errors, warnings := validation.Service(service(t, "version: 10.6.0.6em5\nimage: registry.example.com/gateway:1"), nil, c)
 	assert.Empty(t, texts(errors))
-	assert.Contains(t, warnings, "spec.version is a special build: spec.image says what runs")
+	assert.Contains(t, warnings, "spec.version is a special build: the gateways run the image in spec.image")
 }
 
 func TestAShortGracePeriodAndAVulnerableVersionGetWarnings(t *testing.T) {
