@@ -40,16 +40,18 @@ func newAccept(o Options) *cobra.Command {
 			return fmt.Errorf("%w: the rollout is %s: %s", ErrNotAcceptable, p.state, oneLine(p.reason))
 		}
 		fmt.Fprintf(o.Out, "%s: %s\n", stop.Reason, oneLine(stop.Message))
-		question := fmt.Sprintf("This gives revision %d to all gateways of %s/%s nevertheless.", numberOf(*current), c.Namespace, name)
+		question := fmt.Sprintf("This overrides the check and rolls out revision %d to all gateways of %s/%s.",
+			numberOf(*current), c.Namespace, name)
 		if !yes && !confirmed(o, question) {
 			return ErrNotConfirmed
 		}
 		if err := annotate(ctx, c, r.service, datapower.AcceptRevisionAnnotation, current.Name); err != nil {
 			return err
 		}
-		fmt.Fprintf(o.Out, "Revision %d is accepted; later ones are checked again. %s\n", numberOf(*current), nextStep(r.service))
+		fmt.Fprintf(o.Out,
+			"Revision %d is accepted; later revisions are checked again. %s\n", numberOf(*current), nextStep(r.service))
 		return nil
 	})
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation")
 	return cmd
 }

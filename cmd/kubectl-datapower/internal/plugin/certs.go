@@ -46,7 +46,8 @@ type CertificateScreen struct {
 func newCerts(o Options) *cobra.Command {
 	var output format
 	var within string
-	cmd := newCommand(o, "certs NAME", "Show when the certificates of all domains end", func(ctx context.Context, c Clients, name string) error {
+	const short = "Show when the certificates of all domains expire"
+	cmd := newCommand(o, "certs NAME", short, func(ctx context.Context, c Clients, name string) error {
 		soon, err := model.ParseDuration(cmp.Or(within, "0"))
 		if err := errors.Join(output.check(), err); err != nil {
 			return fmt.Errorf("%w: %w", ErrUsage, err)
@@ -68,11 +69,12 @@ func newCerts(o Options) *cobra.Command {
 			writeCertificates(o.Out, screen, now, within)
 		}
 		if within != "" && len(screen.Certificates)+len(screen.Unanswered) > 0 {
-			return errors.Join(err, fmt.Errorf("%w: some end within %s, or could not be read", ErrExpiring, within))
+			return errors.Join(err, fmt.Errorf("%w: some expire within %s, or could not be read", ErrExpiring, within))
 		}
 		return errors.Join(err, anyResponse(replies))
 	})
-	cmd.Flags().StringVar(&within, "within", "", "show only certificates that end so soon, for example 30d, and exit with 1 if there are any")
+	cmd.Flags().StringVar(&within,
+		"within", "", "show only certificates that expire within this time, such as 30d; exit with 1 if there are any")
 	output.bind(cmd)
 	return cmd
 }
@@ -145,7 +147,7 @@ func writeCertificates(w io.Writer, screen CertificateScreen, now time.Time, wit
 	case len(screen.Certificates) == 0 && len(screen.Unanswered) == 0 && within != "":
 		fmt.Fprintf(w, "No certificate ends within %s.\n", within)
 	case len(screen.Certificates) == 0 && len(screen.Unanswered) == 0:
-		fmt.Fprintln(w, "No certificates.\nOnly certificate objects count, not files in cert: that no such object names.")
+		fmt.Fprintln(w, "No certificates.\nThe list has only certificate objects, not other files in cert:.")
 	case len(screen.Certificates) > 0:
 		table(w, "ENDS\tIN\tDOMAIN\tCERTIFICATE\tSUBJECT\tGATEWAYS", func(row func(...any)) {
 			for _, c := range screen.Certificates {

@@ -125,7 +125,7 @@ func diffOf(ctx context.Context, c Clients, namespace string, desired *unstructu
 	err = c.Objects.Apply(ctx, client.ApplyConfigurationFromUnstructured(after),
 		client.DryRunAll, client.ForceOwnership, client.FieldOwner(datapower.HelmFieldManager))
 	if err != nil {
-		return "", fmt.Errorf("try to apply it: %w", err)
+		return "", fmt.Errorf("apply it as a dry run: %w", err)
 	}
 	return unified(desired.GetKind()+"/"+desired.GetName(), live, after)
 }

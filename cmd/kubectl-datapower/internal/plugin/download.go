@@ -31,11 +31,11 @@ func newDownload(o Options) *cobra.Command {
 	var file, operator string
 	cmd := &cobra.Command{
 		Use: "download NAME", Short: "Download the newest archive of a DataPowerMustGather from the operator",
-		Long: `Download the newest archive of a DataPowerMustGather from the operator's pod. This needs the right to forward ports of the
-pods in the operator's namespace.`,
+		Long: `Download the newest archive of a DataPowerMustGather from the operator's pod.
+You need permission to forward ports of the pods in the operator's namespace.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
-				return fmt.Errorf("%w: give the name of one DataPowerMustGather", ErrUsage)
+				return fmt.Errorf("%w: specify the name of one DataPowerMustGather", ErrUsage)
 			}
 			return nil
 		},
@@ -48,7 +48,7 @@ pods in the operator's namespace.`,
 			return download(contextOf(cmd), o, c, args[0], operator, file)
 		},
 	}
-	cmd.Flags().StringVar(&file, "file", "", "where to write it; default is its own name in this folder")
+	cmd.Flags().StringVar(&file, "file", "", "file to write (default: the archive's name)")
 	cmd.Flags().StringVar(&operator, "operator-namespace", datapower.DefaultOperatorNamespace, "namespace of the operator")
 	return cmd
 }
@@ -56,7 +56,8 @@ pods in the operator's namespace.`,
 func download(ctx context.Context, o Options, c Clients, name, operator, file string) error {
 	m := &v1beta1.DataPowerMustGather{}
 	if err := c.Objects.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, m); apierrors.IsNotFound(err) {
-		return fmt.Errorf("no DataPowerMustGather %q in namespace %q: see kubectl get datapowermustgathers -A, and give -n: %w", name, c.Namespace, err)
+		return fmt.Errorf("no DataPowerMustGather %q in namespace %q: "+
+			"see kubectl get datapowermustgathers -A, and set -n: %w", name, c.Namespace, err)
 	} else if err != nil {
 		return fmt.Errorf("read DataPowerMustGather %s/%s: %w", c.Namespace, name, err)
 	}
@@ -88,7 +89,7 @@ func download(ctx context.Context, o Options, c Clients, name, operator, file st
 	if err := fetch(ctx, from, archive.SHA256, file); err != nil {
 		return errors.Join(err, tunnel.Failure())
 	}
-	fmt.Fprintf(o.Out, "%s. Look through it before you hand it on.\n", file)
+	fmt.Fprintf(o.Out, "%s. Review the archive before you share it.\n", file)
 	return nil
 }
 
@@ -104,7 +105,7 @@ func fetch(ctx context.Context, from, checksum, file string) error {
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return fmt.Errorf("%w: the operator's pod does not have it any more", ErrNoArchive)
+		return fmt.Errorf("%w: the operator's pod no longer has the archive", ErrNoArchive)
 	}
 	out, err := os.OpenFile(file, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -113,7 +114,7 @@ func fetch(ctx context.Context, from, checksum, file string) error {
 	sum := sha256.New()
 	_, err = io.Copy(io.MultiWriter(out, sum), answer.Body)
 	if err = errors.Join(err, out.Close()); err == nil && checksum != "" && hex.EncodeToString(sum.Sum(nil)) != checksum {
-		err = errors.New("its checksum is not that of the status")
+		err = errors.New("the checksum does not match the status: try again")
 	}
 	if err != nil {
 		return errors.Join(fmt.Errorf("download the archive: %w", err), os.Remove(file))

@@ -32,10 +32,12 @@ type exportOptions struct {
 
 func newExport(o Options) *cobra.Command {
 	var options exportOptions
-	cmd := newCommand(o, "export NAME --domain DOMAIN", "Print a domain that was made in the web interface as ConfigMaps, without credentials",
+	const short = "Print a domain of the running gateways as ConfigMaps, without credentials"
+	cmd := newCommand(o, "export NAME --domain DOMAIN", short,
 		func(ctx context.Context, c Clients, name string) error {
 			if options.domain == "" || options.domain == gateway.DefaultDomain {
-				return fmt.Errorf("%w: --domain needs an application domain; most of the domain default comes from the DataPowerService", ErrUsage)
+				return fmt.Errorf("%w: set --domain to an application domain; the default domain cannot be exported",
+					ErrUsage)
 			}
 			found, err := findGateways(ctx, c, name)
 			if err != nil {
@@ -59,7 +61,8 @@ func newExport(o Options) *cobra.Command {
 			return writeRemaining(o.ErrOut, entry, secrets, result.Notes)
 		})
 	cmd.Flags().StringVar(&options.domain, "domain", "", "the application domain")
-	cmd.Flags().StringVar(&options.gateway, "gateway", "", "the pod of the gateway where the domain was changed; necessary when gateways differ")
+	cmd.Flags().StringVar(&options.gateway,
+		"gateway", "", "pod to export from; required if the domain differs between the gateways")
 	cmd.Flags().BoolVar(&options.save, "save", false, "first save the changes of the domain, like Save changes in the web interface")
 	return cmd
 }

@@ -24,9 +24,9 @@ type fileFlags struct {
 func (f *fileFlags) bind(cmd *cobra.Command) {
 	cmd.Flags().StringArrayVarP(&f.files, "filename", "f", nil, "file, folder or URL with manifests, - for standard input")
 	cmd.Flags().StringArrayVarP(&f.kustomizations, "kustomize", "k", nil, "folder with a kustomization")
-	cmd.Flags().BoolVarP(&f.recursive, "recursive", "R", false, "also read the folders within folders")
+	cmd.Flags().BoolVarP(&f.recursive, "recursive", "R", false, "also read subfolders")
 	cmd.Flags().StringVar(&f.chart, "chart", "", "folder or archive to use instead of the built-in chart of DataPowerService")
-	cmd.Flags().StringVar(&f.values, "values", "", "file with your installation's values for that chart")
+	cmd.Flags().StringVar(&f.values, "values", "", "file with the chart values of your installation")
 }
 
 func (f *fileFlags) paths() []string { return slices.Concat(f.files, f.kustomizations) }

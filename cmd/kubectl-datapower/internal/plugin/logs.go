@@ -22,7 +22,8 @@ var ErrNoPods = errors.New("the service has no pods")
 func newLogs(o Options) *cobra.Command {
 	var follow, previous bool
 	var tail int64
-	cmd := newCommand(o, "logs NAME", "Print the logs of all gateways, each line with its pod", func(ctx context.Context, c Clients, name string) error {
+	const short = "Print the logs of all gateways, with the pod name before each line"
+	cmd := newCommand(o, "logs NAME", short, func(ctx context.Context, c Clients, name string) error {
 		pods, err := podsOf(ctx, c, name)
 		if err != nil {
 			return err
@@ -36,9 +37,9 @@ func newLogs(o Options) *cobra.Command {
 		}
 		return printLogs(ctx, c, pods, options, o.Out)
 	})
-	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "go on as lines come, until interrupted")
-	cmd.Flags().BoolVarP(&previous, "previous", "p", false, "logs of the containers before their last restart")
-	cmd.Flags().Int64Var(&tail, "tail", -1, "how many of the last lines of each gateway; -1 for all")
+	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "stream new lines until interrupted")
+	cmd.Flags().BoolVarP(&previous, "previous", "p", false, "print the logs from before the last restart")
+	cmd.Flags().Int64Var(&tail, "tail", -1, "number of recent lines to print for each gateway; -1 for all")
 	return cmd
 }
 

@@ -19,7 +19,8 @@ import (
 func newMustGather(o Options) *cobra.Command {
 	var file, operator string
 	var readSecrets bool
-	cmd := newCommand(o, "must-gather NAME", "Write an archive for support: objects, events and logs, without secrets",
+	const short = "Collect objects, events and logs in a must-gather archive, without secrets"
+	cmd := newCommand(o, "must-gather NAME", short,
 		func(ctx context.Context, c Clients, name string) error {
 			var out bytes.Buffer
 			count, err := collect(ctx, o, c, name, operator, readSecrets, &out)
@@ -36,14 +37,18 @@ func newMustGather(o Options) *cobra.Command {
 			if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
 				return fmt.Errorf("write the archive: %w", err)
 			}
-			fmt.Fprintf(o.Out, "%d files in %s. Look through it before you hand it on.\n", count, file)
+			fmt.Fprintf(o.Out, "%d files in %s. Review the archive before you share it.\n", count, file)
 			return nil
 		})
-	cmd.Long = `Write an archive for support: the service, its monitor, rollouts, pods and other objects, events, and logs of the
-gateways and of the operator. Secrets, contents of ConfigMaps, values of environment variables, commands and all other
-texts in which users can write a secret are left out. From logs and messages, the values of the service's Secrets are removed
-if you may read them, and so is what looks like a secret. Look through the archive before you hand it on.`
-	cmd.Flags().StringVar(&file, "file", "", "the archive; default is datapower-<namespace>-<name>.tar.gz; - for standard output")
+	cmd.Long = `Collect a must-gather archive for support. The archive contains the service, its monitor,
+rollouts, pods and other objects, their events, and the logs of the gateways and the operator.
+
+The archive leaves out Secrets, the content of ConfigMaps, the values of environment variables,
+commands, and all other fields that can hold a secret. In logs and messages, the plugin removes
+text that looks like a secret, and the values of the service's Secrets if you may read them.
+Review the archive before you share it.`
+	cmd.Flags().StringVar(&file,
+		"file", "", "file to write, or - for standard output (default datapower-NAMESPACE-NAME.tar.gz)")
 	cmd.Flags().StringVar(&operator, "operator-namespace", datapower.DefaultOperatorNamespace, "namespace of the operator")
 	cmd.Flags().BoolVar(&readSecrets, "read-secrets", true, "read the service's Secrets, to remove their values from logs")
 	cmd.AddCommand(newDownload(o))
@@ -66,7 +71,8 @@ func collect(ctx context.Context, o Options, c Clients, name, operator string, r
 	collector := &support.Collector{Objects: c.Objects, Logs: c.Logs, OperatorNamespace: operator, Redactor: &support.Redactor{}}
 	if readSecrets {
 		if err := collector.Redactor.LearnService(ctx, c.Objects, f.service); err != nil {
-			fmt.Fprintf(o.ErrOut, "Warning: logs may keep values of Secrets. A DataPowerMustGather removes them.\n%v\n", err)
+			fmt.Fprintf(o.ErrOut, "Warning: "+
+				"the logs may still contain Secret values. Use a DataPowerMustGather to remove them.\n%v\n", err)
 		}
 	}
 	collector.Collect(ctx, f.service, archive)

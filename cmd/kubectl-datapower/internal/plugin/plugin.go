@@ -86,11 +86,11 @@ func ConnectWith(flags *genericclioptions.ConfigFlags) (Clients, error) {
 	}
 	objects, err := client.New(config, client.Options{Scheme: s})
 	if err != nil {
-		return Clients{}, fmt.Errorf("make a client: %w", err)
+		return Clients{}, fmt.Errorf("create a Kubernetes client: %w", err)
 	}
 	core, err := kubernetes.NewForConfig(config)
 	if err != nil {
-		return Clients{}, fmt.Errorf("make a client: %w", err)
+		return Clients{}, fmt.Errorf("create a Kubernetes client: %w", err)
 	}
 	return Clients{
 		Objects: objects, Logs: core, Discovery: core.Discovery(), Forward: newForward(config, core), Namespace: namespace,
@@ -101,7 +101,7 @@ func ConnectWith(flags *genericclioptions.ConfigFlags) (Clients, error) {
 func New(o Options) *cobra.Command {
 	root := &cobra.Command{
 		Use:           "kubectl-datapower",
-		Short:         "Look after DataPower gateways",
+		Short:         "Inspect and operate DataPower gateways",
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"},
 		Version:       versionOf(o),
 		Args:          noCommand,
@@ -170,7 +170,7 @@ var kindPrefix = regexp.MustCompile(`(?i)^(dpm?|datapower(service|monitor|mustga
 // oneName checks the arguments of commands for one service.
 func oneName(_ *cobra.Command, args []string) error {
 	if len(args) != 1 || args[0] == "" || strings.Contains(kindPrefix.ReplaceAllString(args[0], ""), "/") {
-		return fmt.Errorf("%w: give the name of one DataPowerService", ErrUsage)
+		return fmt.Errorf("%w: specify the name of one DataPowerService", ErrUsage)
 	}
 	return nil
 }
@@ -208,12 +208,12 @@ func contextOf(cmd *cobra.Command) context.Context {
 type format string
 
 func (f *format) bind(cmd *cobra.Command) {
-	cmd.Flags().StringVarP((*string)(f), "output", "o", "", "json, or nothing for a table")
+	cmd.Flags().StringVarP((*string)(f), "output", "o", "", "output format: json (default: text)")
 }
 
 func (f *format) check() error {
 	if *f != "" && *f != "json" {
-		return fmt.Errorf("%w: --output %q: only json is known", ErrUsage, string(*f))
+		return fmt.Errorf("%w: --output %q: the only supported format is json", ErrUsage, string(*f))
 	}
 	return nil
 }

@@ -220,12 +220,12 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 		args []string
 		want string
 	}{
-		"no name":               {[]string{"status"}, "give the name of one DataPowerService"},
-		"two names":             {[]string{"peering", "a", "b"}, "give the name of one DataPowerService"},
+		"no name":               {[]string{"status"}, "specify the name of one DataPowerService"},
+		"two names":             {[]string{"peering", "a", "b"}, "specify the name of one DataPowerService"},
 		"no such service":       {[]string{"status", "lost"}, `no DataPowerService "lost" in namespace "prod"`},
-		"another output":        {[]string{"status", "gw", "-o", "xml"}, "only json is known"},
+		"another output":        {[]string{"status", "gw", "-o", "xml"}, "the only supported format is json"},
 		"no pods":               {[]string{"logs", "lost"}, "the service has no pods: prod/lost"},
-		"no file":               {[]string{"render"}, "give the file with -f"},
+		"no file":               {[]string{"render"}, "specify a file with -f"},
 		"diff without cluster":  {[]string{"render", "-f", "x", "--local", "--diff"}, "--diff compares with the cluster"},
 		"no chart":              {[]string{"render", "-f", "testdata/service.yaml", "--local", "--chart", "nowhere"}, "--chart"},
 		"a file without one":    {[]string{"render", "-f", "testdata/none.yaml", "--local"}, "no DataPowerService to render"},

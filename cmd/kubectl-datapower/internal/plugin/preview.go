@@ -63,7 +63,7 @@ func (p previewer) preview(ctx context.Context, written *unstructured.Unstructur
 			return c, fmt.Errorf("DataPowerService %s cannot be rendered: %w", client.ObjectKeyFromObject(c.service), err)
 		}
 		if cluster.Capabilities, err = discovery.NewCapabilities(p.Discovery).Get(); err != nil {
-			return c, fmt.Errorf("ask what the cluster offers: %w", err)
+			return c, fmt.Errorf("discover the APIs of the cluster: %w", err)
 		}
 	}
 	c.objects, err = p.chart.Render(c.service, cluster)

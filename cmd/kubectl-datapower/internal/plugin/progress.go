@@ -134,7 +134,7 @@ func progressOf(r revisions) progress {
 	outdated := r.set.Status.UpdatedReplicas < r.set.Status.Replicas && !r.manual()
 	switch problem := r.holds(datapower.ConditionError); {
 	case outdated && rolloutstate.PauseRequested(r.service):
-		p.state, p.reason = stateStopped, "Paused: go on with kubectl datapower rollout resume"
+		p.state, p.reason = stateStopped, "Paused: to continue, run kubectl datapower rollout resume"
 	case ready.Status == metav1.ConditionTrue && !outdated:
 		p.state = stateComplete
 	case problem != nil && !r.awaitsNode():

@@ -43,25 +43,25 @@ func newRender(o Options) *cobra.Command {
 		Long: `Print what the operator would apply for a DataPowerService.
 
 The API server validates the service and fills in defaults (a dry run). The Secrets and ConfigMaps that it names are read from
-the files, else from the cluster. With --local no cluster is asked: the service is rendered as "helm template" would.`,
+the files, else from the cluster. With --local, the service is rendered without a cluster, like "helm template".`,
 		Args: cobra.NoArgs,
 	}
 	flags.bind(cmd)
 	flags.output.bind(cmd)
-	cmd.Flags().BoolVar(&flags.local, "local", false, "ask no cluster")
+	cmd.Flags().BoolVar(&flags.local, "local", false, "render without a cluster")
 	cmd.Flags().BoolVar(&flags.diff, "diff", false, "print how the live objects would change")
 	cmd.Flags().StringVar(&flags.operator, "operator-namespace", datapower.DefaultOperatorNamespace,
-		"where the operator's chart values are")
+		"namespace to read the operator's chart values from")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		switch {
 		case flags.output.check() != nil:
 			return flags.output.check()
 		case len(flags.paths()) == 0:
-			return fmt.Errorf("%w: give the file with -f", ErrUsage)
+			return fmt.Errorf("%w: specify a file with -f", ErrUsage)
 		case flags.local && flags.diff:
-			return fmt.Errorf("%w: --diff compares with the cluster, --local asks none", ErrUsage)
+			return fmt.Errorf("%w: --diff compares with the cluster, so it cannot be used with --local", ErrUsage)
 		case flags.diff && flags.output != "":
-			return fmt.Errorf("%w: --diff has no other output", ErrUsage)
+			return fmt.Errorf("%w: --diff cannot be used with --output", ErrUsage)
 		}
 		flags.namespace, _ = cmd.Flags().GetString("namespace") // the caller of New may not have added it
 		return runRender(contextOf(cmd), o, flags)

@@ -37,7 +37,8 @@ func newResetPeering(o Options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			question := fmt.Sprintf("This resets the peerings of %s/%s that list deleted gateways. Clients may notice.", c.Namespace, name)
+			question := fmt.Sprintf("This resets the peerings of %s/%s that list deleted gateways. A reset can "+
+				"affect clients.", c.Namespace, name)
 			if !yes && !confirmed(o, question) {
 				return ErrNotConfirmed
 			}
@@ -52,7 +53,7 @@ func newResetPeering(o Options) *cobra.Command {
 
 The monitor then acts as always: healthy peerings stay as they are, and a peering that would lose its quorum is not
 reset. You cannot force the reset of a healthy peering.`
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation")
 	return cmd
 }
 
@@ -61,7 +62,8 @@ func monitorOf(ctx context.Context, c Clients, name string) (*v1beta2.DataPowerM
 	monitor := &v1beta2.DataPowerMonitor{}
 	err := c.Objects.Get(ctx, types.NamespacedName{Namespace: c.Namespace, Name: name}, monitor)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("no DataPowerMonitor %q in namespace %q: the operator makes one for each DataPowerService: %w", name, c.Namespace, err)
+		return nil, fmt.Errorf("no DataPowerMonitor %q in namespace %q: "+
+			"the operator creates one for each DataPowerService: %w", name, c.Namespace, err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read DataPowerMonitor %s/%s: %w", c.Namespace, name, err)

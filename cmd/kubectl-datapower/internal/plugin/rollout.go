@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/spf13/cobra"
 	appsv1 "k8s.io/api/apps/v1"
@@ -34,17 +33,15 @@ const byKubernetes = "replaced by Kubernetes itself, because peering is not moni
 // progressing is the condition of a DataPowerRollout that says what it waits for.
 const progressing = datapower.ConditionProgressing
 
-// whenRecorded says why a service has no DataPowerRollouts.
-const whenRecorded = "The operator numbers revisions only with spec.rolloutGate or monitored peering"
-
 func newRollout(o Options) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "rollout", Short: "Show, pause, resume, accept or undo the replacement of gateways after a change",
+		Use: "rollout", Short: "Show, pause, resume, accept or undo the rollout of a change",
 		// A group that cannot run would accept unknown commands.
 		Args: noCommand, RunE: showHelp,
 	}
+	const pause, resume = "Pause the rollout after the current gateway", "Resume a paused rollout"
 	cmd.AddCommand(newRolloutStatus(o), newRolloutHistory(o), newUndo(o), newAccept(o),
-		newCommand(o, "pause NAME", "Replace no further gateway until you resume", func(ctx context.Context, c Clients, name string) error {
+		newCommand(o, "pause NAME", pause, func(ctx context.Context, c Clients, name string) error {
 			r, err := readRevisions(ctx, c, name)
 			if err != nil {
 				return err
@@ -57,11 +54,11 @@ func newRollout(o Options) *cobra.Command {
 				return err
 			}
 			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. "+
-				"One that is deleted returns with the stable revision.\n"+
-				"Go on with kubectl datapower rollout resume %s -n %s\n", c.Namespace, name, name, c.Namespace)
+				"A deleted pod returns with the stable revision.\n"+
+				"To continue, run kubectl datapower rollout resume %s -n %s\n", c.Namespace, name, name, c.Namespace)
 			return nil
 		}),
-		newCommand(o, "resume NAME", "Replace the remaining gateways", func(ctx context.Context, c Clients, name string) error {
+		newCommand(o, "resume NAME", resume, func(ctx context.Context, c Clients, name string) error {
 			service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: name}}
 			if err := annotate(ctx, c, service, datapower.PauseRolloutAnnotation, nil); err != nil {
 				return err
@@ -70,25 +67,6 @@ func newRollout(o Options) *cobra.Command {
 			return nil
 		}))
 	return cmd
-}
-
-func newRolloutHistory(o Options) *cobra.Command {
-	return newCommand(o, "history NAME", "List the revisions that rollout undo can go back to", func(ctx context.Context, c Clients, name string) error {
-		r, err := readRevisions(ctx, c, name)
-		if err != nil {
-			return err
-		}
-		if len(r.rollouts) == 0 {
-			fmt.Fprintf(o.Out, "No revisions. %s. rollout undo still takes back the last change.\n", whenRecorded)
-			return nil
-		}
-		table(o.Out, "REVISION\tNAME\tCOMPLETE\tAGE", func(row func(...any)) {
-			for _, rollout := range slices.Backward(r.rollouts) {
-				row(numberOf(rollout), rollout.Name, rollout.Status.WorkComplete, age(rollout.CreationTimestamp, o.Clock.Now()))
-			}
-		})
-		return nil
-	})
 }
 
 // revisions are a service, its StatefulSet and its rollouts.

@@ -20,7 +20,7 @@ import (
 )
 
 func newStatus(o Options) *cobra.Command {
-	return newScreen(o, "status NAME", "Show a service, its release, pods, peering, monitor and last events",
+	return newScreen(o, "status NAME", "Show a service's problem and next step, rollout, pods, peering and events",
 		func(s Screen) any { return s },
 		func(w io.Writer, s Screen, now time.Time) {
 			writeService(w, s)
@@ -31,7 +31,7 @@ func newStatus(o Options) *cobra.Command {
 }
 
 func newPeering(o Options) *cobra.Command {
-	return newScreen(o, "peering NAME", "Show what the monitor knows of the gateways' peering",
+	return newScreen(o, "peering NAME", "Show the state of gateway peering at the monitor's last inspection",
 		func(s Screen) any { return s.Peering },
 		func(w io.Writer, s Screen, now time.Time) {
 			writePeering(w, s.Peering, now)

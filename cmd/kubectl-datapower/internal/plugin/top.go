@@ -44,7 +44,7 @@ type ServiceLoad struct {
 func newTop(o Options) *cobra.Command {
 	var output format
 	var services bool
-	cmd := newCommand(o, "top NAME", "Show what the gateways do: CPU, memory, connections and HTTP transactions",
+	cmd := newCommand(o, "top NAME", "Show the CPU, memory, connections and HTTP transactions of each gateway",
 		func(ctx context.Context, c Clients, name string) error {
 			if err := output.check(); err != nil {
 				return err
@@ -174,7 +174,8 @@ func writeLoads(w io.Writer, loads []GatewayLoad, services bool) {
 		})
 	}
 	if quiet {
-		fmt.Fprintln(w, "\nA value is unknown (-) while its statistics are off. Enable the object statistics in the domain default, and in each domain.")
+		fmt.Fprintln(w, "\nA value is unknown (-) while its statistics are off. Add the command statistics to the "+
+			"configuration of each domain.")
 	}
 	for _, l := range loads {
 		writeProblem(w, l.Gateway, l.Problem)

@@ -124,7 +124,8 @@ func gather(ctx context.Context, c Clients, name string) (found, error) {
 func explain(err error, namespace, name string) error {
 	switch {
 	case apierrors.IsNotFound(err):
-		return fmt.Errorf("no DataPowerService %q in namespace %q: see kubectl get datapowerservices -A, and give -n: %w", name, namespace, err)
+		return fmt.Errorf("no DataPowerService %q in namespace %q: see kubectl get datapowerservices -A, and set -n: "+
+			"%w", name, namespace, err)
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("the cluster does not serve DataPowerService v1beta3: is the operator installed? %w", err)
 	}
