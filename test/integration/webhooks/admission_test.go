@@ -75,7 +75,7 @@ func TestWhatIsWrongIsRefusedAllAtOnceAndWhatHasNoEffectIsWarnedOf(t *testing.T)
 	assert.Contains(t, text, "metadata.annotations[datapower.ibm.com/stop]")
 	s.Eventually("a monitor that comes late is warned of", func() bool { // the service comes from a cache
 		_, err := s.TryApply(env.Monitor("gw"), "--warnings-as-errors", "--dry-run=server")
-		return err != nil && strings.Contains(err.Error(), "make the monitor first")
+		return err != nil && strings.Contains(err.Error(), "names an existing DataPowerService")
 	})
 }
 
