@@ -77,6 +77,10 @@ func writeService(w io.Writer, s Screen) {
 	}
 	fmt.Fprintf(w, "Service   %s/%s: %s, %d of %d gateways ready, version %s\n",
 		s.Service.Namespace, s.Service.Name, cmp.Or(s.Service.Phase, "no phase yet"), s.Service.Ready, s.Service.Desired, version)
+	for _, p := range s.Problems {
+		fmt.Fprintf(w, "Problem   %s: %s\nNext step %s\n", p.Reason, p.Message, p.NextStep)
+	}
+	fmt.Fprintln(w, "Rollout   "+cmp.Or(string(s.Rollout), "none"))
 	if s.Release != nil {
 		fmt.Fprintf(w, "Release   %s, revision %d, chart %s\n", s.Release.Name, s.Release.Revision, s.Release.Chart)
 	} else {

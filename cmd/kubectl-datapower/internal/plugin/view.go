@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // shownEvents is the number of events on a screen.
@@ -36,11 +37,14 @@ type found struct {
 
 // Screen is the output of the command status, also as JSON.
 type Screen struct {
-	Service ServiceView   `json:"service"`
-	Release *ReleaseView  `json:"release,omitempty"`
-	Pods    []PodView     `json:"pods"`
-	Peering PeeringScreen `json:"peering"`
-	Events  []EventView   `json:"events"`
+	Service  ServiceView   `json:"service"`
+	Problems []ProblemView `json:"problems"`
+	// Rollout is empty while the state is unknown.
+	Rollout rolloutstate.State `json:"rollout,omitempty"`
+	Release *ReleaseView       `json:"release,omitempty"`
+	Pods    []PodView          `json:"pods"`
+	Peering PeeringScreen      `json:"peering"`
+	Events  []EventView        `json:"events"`
 }
 
 // ServiceView is the summary of a DataPowerService.
@@ -202,6 +206,7 @@ func screenOf(f found) Screen {
 			Object: e.InvolvedObject.Kind + "/" + e.InvolvedObject.Name, Message: e.Message,
 		})
 	}
+	out.Problems = diagnose(out)
 	return out
 }
 

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	servicestatus "github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// ProblemView is something that needs the user's attention.
+type ProblemView struct {
+	Reason   string `json:"reason"`
+	Message  string `json:"message"`
+	NextStep string `json:"nextStep"`
+}
+
+// Next steps that several reasons share. NAME stands for the service's name and its namespace flag.
+const (
+	correctOrUndo  = "Correct the change, or take it back with: kubectl datapower rollout undo NAME"
+	correctInput   = "Correct the field or the file that the message names. The operator then applies the change."
+	describePods   = "Read the events of the pods: kubectl describe PODS"
+	followMessage  = "Follow the message. For more details, run: kubectl describe dp NAME"
+	correctPeering = "Follow the message. For the state of each gateway, run: kubectl datapower peering NAME"
+)
+
+// nextSteps has the next step for each reason of a service's conditions. The message of a condition says what to
+// correct, so the next step adds the command.
+var nextSteps = map[string]string{
+	datapower.ReasonReferenceNotFound: "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME",
+	datapower.ReasonReferenceUnusable: correctInput,
+	datapower.ConditionIrreconcilable: correctInput,
+
+	servicestatus.ReasonUnschedulable: "Add a node that fits, or change the pods' resources or placement with: " +
+		"kubectl edit dp NAME",
+	servicestatus.ReasonFailedCreate: "Correct the quota, policy or object that the message names, or the spec with: " +
+		"kubectl edit dp NAME",
+	servicestatus.ReasonImagePullBackOff: "Create the pull Secret, or correct the image with: kubectl edit dp NAME",
+	servicestatus.ReasonCrashLoopBackOff: "Read why the gateway exits: kubectl datapower logs --previous NAME",
+	servicestatus.ReasonPodNotReady:      "Read the logs of the gateways: kubectl datapower logs NAME",
+	servicestatus.ReasonPodNotStarting:   describePods,
+	servicestatus.ReasonContainerWaiting: describePods,
+
+	datapower.ReasonObjectsDown:      correctOrUndo,
+	datapower.ReasonPortClosed:       correctOrUndo,
+	datapower.ReasonManagementLost:   correctOrUndo,
+	datapower.ReasonGatewayFailed:    correctOrUndo,
+	datapower.ReasonLintFailed:       correctOrUndo,
+	datapower.ReasonSuccessorRefused: correctOrUndo,
+	datapower.ReasonGatewaysNotInspected: "Restore access to REST management, or continue without the check: " +
+		"kubectl datapower rollout accept NAME",
+	datapower.ReasonRolloutPausedByUser: "Resume the rollout: kubectl datapower rollout resume NAME",
+}
+
+// normalReasons are the reasons of Pending and PeeringHealthy that describe normal operation.
+var normalReasons = []string{
+	servicestatus.ReasonStatefulSetNotReady, servicestatus.ReasonStatefulSetChanging,
+	datapower.ReasonNotMonitored, datapower.ReasonNotInspectedYet, datapower.ReasonNotManaged, datapower.ReasonNoPods,
+	datapower.ReasonPodNotReady, datapower.ReasonWaitingForPods,
+}
+
+// diagnose lists the problems of a service, the most urgent one first. The list is empty if all is well.
+func diagnose(s Screen) []ProblemView {
+	problems := []ProblemView{}
+	commands := strings.NewReplacer("NAME", s.Service.Name+" -n "+s.Service.Namespace,
+		"PODS", "pods -l "+datapower.ServiceLabel+"="+s.Service.Name+" -n "+s.Service.Namespace)
+	add := func(reason, message, otherwise string) {
+		step := commands.Replace(cmp.Or(nextSteps[reason], otherwise))
+		problems = append(problems, ProblemView{Reason: reason, Message: oneLine(message), NextStep: step})
+	}
+	if c := firstFault(s.Service.Conditions); c != nil {
+		add(c.Reason, c.Message, followMessage)
+	}
+	if s.Rollout == rolloutstate.Paused {
+		add(datapower.ReasonRolloutPausedByUser, "the rollout is paused, so some gateways do not run the latest change", "")
+	}
+	peering := meta.FindStatusCondition(s.Peering.Conditions, datapower.ConditionPeeringHealthy)
+	if peering != nil && peering.Status != metav1.ConditionTrue && !slices.Contains(normalReasons, peering.Reason) {
+		add(peering.Reason, peering.Message, correctPeering)
+	}
+	// A warning often repeats a problem, and the table of conditions shows it anyway.
+	warning := meta.FindStatusCondition(s.Service.Conditions, datapower.ConditionWarning)
+	if len(problems) == 0 && warning != nil && warning.Status == metav1.ConditionTrue {
+		add(warning.Type, warning.Message, followMessage)
+	}
+	return problems
+}
+
+// firstFault returns the condition that explains why a service does not match its spec. It returns nil for a service
+// that is up to date, or that is only starting or updating its pods.
+func firstFault(conditions []metav1.Condition) *metav1.Condition {
+	for _, kind := range []string{datapower.ConditionStalled, datapower.ConditionError, datapower.ConditionPending} {
+		c := meta.FindStatusCondition(conditions, kind)
+		if c == nil || c.Status != metav1.ConditionTrue {
+			continue
+		}
+		if kind != datapower.ConditionPending || !slices.Contains(normalReasons, c.Reason) {
+			return c
+		}
+	}
+	return nil
+}
