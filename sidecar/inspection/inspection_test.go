@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"strings"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -68,7 +70,10 @@ func TestLogin(t *testing.T) {
 func TestTLSSettingsThatCannotBeUsedAreNamed(t *testing.T) {
 	inspector := Inspector{Live: fake.NewClientBuilder().WithObjects(
 		secret("none", nil), secret("text", map[string]string{"ca.crt": "hello"})).Build()}
-	for name, message := range map[string]string{"missing": "missing", "none": "has neither ca.crt nor tls.crt", "text": "ca.crt: no certificate in PEM"} {
+	for name, message := range map[string]string{
+		"missing": "missing", "none": "has neither ca.crt nor tls.crt",
+		"text": "ca.crt: the file contains no PEM certificate",
+	} {
 		_, err := inspector.trust(t.Context(), "shop", v1beta2.GatewayTLS{SecretName: name})
 		assert.ErrorContains(t, err, message)
 	}
@@ -106,8 +111,8 @@ func TestErrorsAreExplained(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			problem := ProblemOf(test.ready, test.err)
 			assert.Equal(t, test.reason, problem.Reason)
-			assert.Equal(t, test.reason == ReasonPodNotReady, problem.Passing)
-			assert.Contains(t, problem.Message, test.err.Error())
+			assert.Equal(t, !test.ready, problem.Passing)
+			assert.Equal(t, test.reason != ReasonPodNotReady, strings.Contains(problem.Message, test.err.Error()))
 		})
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
@@ -72,7 +73,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		s.conflicts++
 		return ctrl.Result{RequeueAfter: time.Duration(s.conflicts) * conflictPause}, nil // the cache is behind
 	case (s.repairing || s.debouncing > 0) && next > 0: // a backoff would delay a failover or a repair
-		ctrl.LoggerFrom(ctx).Error(err, "An action failed, and the peerings cannot wait for a backoff")
+		ctrl.LoggerFrom(ctx).Error(err, "Reconcile failed, retrying without backoff because a repair may be due")
 		return ctrl.Result{RequeueAfter: next}, nil
 	}
 	return ctrl.Result{}, err
@@ -104,6 +105,7 @@ func (r *Reconciler) runActions(ctx context.Context, s *subject) (time.Duration,
 	if err == nil {
 		identify, err = r.identify(ctx, s)
 	}
+	next = soonest(next, progress.UntilStalled(s.monitor, s.status.Conditions, r.Clock.Now()))
 	return soonest(gate, restart, s.debouncing, next, identify), errors.Join(gateErr, restartErr, adoptErr, planErr, err)
 }
 
@@ -126,6 +128,9 @@ func (r *Reconciler) reconcilePeered(ctx context.Context, s *subject, update *v1
 	s.repairing = draining || plan.Busy
 	rolling, rolloutErr := r.rollOut(ctx, s, update, found, plan)
 	s.patience.Forget()
+	if s.repairing || rolling || s.debouncing > 0 { // The full result has to wait.
+		rolloutErr = errors.Join(rolloutErr, r.reportMissingPrimary(ctx, s, found, plan))
+	}
 	switch {
 	case draining, plan.Busy && plan.Leaderless:
 		return urgentPause, rolloutErr

@@ -52,7 +52,7 @@ const (
 )
 
 // errChanged means that the status would be about a spec that is no more.
-var errChanged = errors.New("the spec has changed meanwhile")
+var errChanged = errors.New("the spec changed during the reconcile")
 
 // Reconciler is the controller. All exported fields are required.
 type Reconciler struct {
@@ -222,6 +222,7 @@ func (r *Reconciler) write(ctx context.Context, m *v1beta1.DataPowerMustGather, 
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		before := m.DeepCopy()
 		change(&m.Status)
+		setProgress(m, r.Clock.Now())
 		if equality.Semantic.DeepEqual(before.Status, m.Status) {
 			return nil
 		}

@@ -29,6 +29,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -200,12 +201,14 @@ func Decide(state State) Step {
 func advance(state State) Step {
 	if broken := Broken(state.Set, state.Pods); broken != nil {
 		return Step{Delete: broken, Ordinal: ordinal(broken), Reason: ReasonReplacingGateway,
-			Message: fmt.Sprintf("pod %s does not run and has a former revision: %s", broken.Name, failure(broken))}
+			Message: fmt.Sprintf("pod %s is not running and has a previous revision: %s", broken.Name, failure(broken))}
 	}
 	for at, pod := range state.Pods {
 		switch gw := state.Gateways[at]; {
 		case gw.Terminating:
-			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " ends"}
+			return Step{
+				Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " is terminating",
+			}
 		case !gw.Ready && !inspection.Outdated(state.Set, pod):
 			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
 		}
@@ -214,11 +217,12 @@ func advance(state State) Step {
 	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
 	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.Gateways, next.UID) == "" {
 		return Step{Delete: next, Ordinal: ordinal(next), Reason: ReasonReplacingGateway,
-			Message: "pod " + next.Name + " is not ready and has a former revision"}
+			Message: "pod " + next.Name + " is not ready and has a previous revision"}
 	}
 	switch missing := missingPods(state); {
 	case missing > 0:
-		return Step{Ordinal: int32(len(state.Pods)), Reason: ReasonReplacingGateway, Message: fmt.Sprintf("Kubernetes creates %d pods", missing)}
+		return Step{Ordinal: int32(len(state.Pods)), Reason: ReasonReplacingGateway,
+			Message: fmt.Sprintf("waiting for Kubernetes to create missing pods: %d", missing)}
 	case next == nil:
 		return finish(state)
 	case state.Paused:
@@ -258,11 +262,13 @@ func missingPods(state State) int32 {
 func starting(pod *corev1.Pod, overdue bool) Step {
 	why := failure(pod)
 	if why == "" && overdue {
-		why = "its gateway runs, but has not become ready in time"
+		why = "the gateway is running, but did not become ready in time"
 	}
 	if why != "" {
 		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
-			"pod %s cannot start, and the other gateways are kept: %s: correct the DataPowerService, or run kubectl datapower rollout undo", pod.Name, why)}
+			"%s; pod %s cannot start, and the other gateways are kept: "+
+				"correct the DataPowerService, or run kubectl datapower rollout undo",
+			text.OneLine(why, maxUnknown), pod.Name)}
 	}
 	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "pod " + pod.Name + " is not ready yet"}
 	if gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); gate.Status == corev1.ConditionFalse {
@@ -279,27 +285,40 @@ func replace(state State, next *corev1.Pod) Step {
 	}
 	if state.Unknown != "" && len(state.Pods) > 1 && !state.MayMendAccess && !state.Accepted {
 		step.Stopped, step.Reason = true, ReasonGatewaysNotInspected
-		step.Message = fmt.Sprintf("the peerings cannot be inspected: %s; to go on at the risk of their data, run "+
+		step.Message = fmt.Sprintf("the peerings cannot be inspected: %s; to continue and risk losing their data, run "+
 			"kubectl annotate --overwrite dp %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
 			state.Set.Name, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)
 		return step
 	}
-	if step.Message = peering.MayEnd(state.Gateways, next.UID); step.Message != "" {
-		step.Reason = ReasonPeeringNotHealthy
-		// New gateways cannot join those before them when the change is one of the peering itself.
-		if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
-			step.Message += fmt.Sprintf(": connect the gateways; or, if the change is why they cannot connect, run kubectl delete pod %s, "+
-				"and the peering may lose what only the former gateways have", next.Name)
-		}
-		return step
+	if needed := peering.MayEnd(state.Gateways, next.UID); needed != "" {
+		return awaitPeering(state, next, needed)
 	}
 	if step.Moves = pending(peering.MovesFrom(state.Gateways, next.UID), state.Overdue); len(step.Moves) > 0 {
-		step.Reason, step.Message = ReasonMovingPrimary, "pod "+next.Name+" hands its primaries over"
+		step.Reason, step.Message = ReasonMovingPrimary, "switching the primaries over from pod "+next.Name
 		return step
 	}
-	step.Delete, step.Reason, step.Message = next, ReasonReplacingGateway, "pod "+next.Name+" is replaced"
+	step.Delete, step.Reason, step.Message = next, ReasonReplacingGateway, "replacing pod "+next.Name
 	if state.Unknown != "" {
-		step.Message += ", and its primaries were not moved: " + state.Unknown
+		step.Message += " without a switchover: " + state.Unknown
+	}
+	return step
+}
+
+// awaitPeering returns the step while a peering needs the gateway that is next. needed is the peering's reason. The
+// rollout stops if the peering does not recover in time.
+func awaitPeering(state State, next *corev1.Pod, needed string) Step {
+	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
+	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
+	remedy := "run kubectl describe dpm " + state.Set.Name + " to see how to repair the peering"
+	if cause := peering.BlockingDisconnection(state.Gateways, next.UID); cause != nil {
+		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
+		if cause.Deletable {
+			remedy = "run kubectl delete pod " + cause.Member.Name +
+				"; if the new pod does not connect either, " + remedy
+		}
+	}
+	if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
+		step.Message += ": " + remedy
 	}
 	return step
 }
@@ -311,7 +330,8 @@ func finish(state State) Step {
 	}
 	if len(state.Pods) > 0 {
 		if moves := pending(peering.MovesTo(state.Gateways, state.Pods[0].UID), state.Overdue); len(moves) > 0 {
-			return Step{Moves: moves, Reason: ReasonMovingPrimary, Message: "pod " + state.Pods[0].Name + " becomes the primary"}
+			return Step{Moves: moves, Reason: ReasonMovingPrimary,
+				Message: "switching the primaries over to pod " + state.Pods[0].Name}
 		}
 	}
 	return Step{Reason: ReasonComplete, Message: "all gateways have revision " + state.Set.Status.UpdateRevision}
@@ -341,22 +361,7 @@ func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now tim
 	} else if status.CompletionTimestamp == "" {
 		status.CompletionTimestamp = now.UTC().Format(time.RFC3339)
 	}
-	status.Gateways, status.ReadyPartition = nil, ptr.Deref(state.Set.Spec.Replicas, 1)
-	for at, pod := range state.Pods {
-		progress := v1beta1.RolloutGateway{Name: pod.Name, State: stateUpdated}
-		switch {
-		case pod == step.Delete, state.Gateways[at].Terminating, step.Reason == ReasonMovingPrimary && step.Ordinal == ordinal(pod) && inspection.Outdated(state.Set, pod):
-			progress.State = stateLeaving
-		case inspection.Outdated(state.Set, pod):
-			progress.State = stateWaiting
-		case !state.Gateways[at].Ready:
-			progress.State = stateStarting
-		}
-		if progress.State != stateWaiting {
-			status.ReadyPartition = min(status.ReadyPartition, ordinal(pod))
-		}
-		status.Gateways = append(status.Gateways, progress)
-	}
+	status.Gateways, status.ReadyPartition = gatewaysOf(state, step)
 	condition := metav1.Condition{
 		Type: ConditionProgressing, Status: metav1.ConditionFalse, Reason: step.Reason, Message: text.Cut(step.Message, maxMessage),
 		ObservedGeneration: current.Generation, LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
@@ -365,7 +370,39 @@ func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now tim
 		condition.Status = metav1.ConditionTrue
 	}
 	meta.SetStatusCondition(&status.Conditions, condition)
+	var summary progress.State
+	switch {
+	case step.Stopped:
+		summary = progress.Stalled(condition.Reason, condition.Message)
+	case !status.WorkComplete:
+		summary = progress.Reconciling(condition.Reason, condition.Message)
+	}
+	summary.Apply(&status.Conditions, current.Generation, now)
+	status.ObservedGeneration = current.Generation
 	return status
+}
+
+// gatewaysOf returns the state of each gateway, and the lowest ordinal whose replacement has begun.
+func gatewaysOf(state State, step Step) (gateways []v1beta1.RolloutGateway, partition int32) {
+	partition = ptr.Deref(state.Set.Spec.Replicas, 1)
+	for at, pod := range state.Pods {
+		gw := v1beta1.RolloutGateway{Name: pod.Name, State: stateUpdated}
+		isOutdated := inspection.Outdated(state.Set, pod)
+		switchesOver := step.Reason == ReasonMovingPrimary && step.Ordinal == ordinal(pod) && isOutdated
+		switch {
+		case pod == step.Delete, state.Gateways[at].Terminating, switchesOver:
+			gw.State = stateLeaving
+		case isOutdated:
+			gw.State = stateWaiting
+		case !state.Gateways[at].Ready:
+			gw.State = stateStarting
+		}
+		if gw.State != stateWaiting {
+			partition = min(partition, ordinal(pod))
+		}
+		gateways = append(gateways, gw)
+	}
+	return gateways, partition
 }
 
 // maxMessage limits the text of a condition, and maxUnknown the cause in it that a remedy follows.

@@ -81,13 +81,14 @@ func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService,
 		return err
 	}
 	for i := range history {
-		if err := r.supersede(ctx, &history[i], "Kubernetes updates the gateways now"); err != nil {
+		if err := r.end(ctx, &history[i], "Kubernetes updates the gateways now"); err != nil {
 			return err
 		}
 	}
 	isReleased := rolloutstate.PlanOf(set).Stage == rolloutstate.UseDesired
 	if pod := Blocking(set, pods); pod != nil && isReleased && !Held(service) {
-		return r.delete(ctx, service, pod, corev1.EventTypeNormal, strings.TrimSuffix("it is not ready and has a former revision: "+failure(pod), ": "))
+		why := strings.TrimSuffix("the pod is not ready and has a previous revision: "+failure(pod), ": ")
+		return r.delete(ctx, service, pod, corev1.EventTypeNormal, why)
 	}
 	return nil
 }
@@ -110,6 +111,9 @@ func (r *Roller) Current(
 		}
 		created, err := r.create(ctx, service, set, history, slices.ContainsFunc(pods, responded))
 		return created, err == nil, err
+	}
+	if err := r.correctEnded(ctx, history); err != nil {
+		return nil, false, err
 	}
 	current = &history[0]
 	unfinished := func(pod *corev1.Pod) bool {
@@ -139,7 +143,7 @@ func (r *Roller) create(
 		old := &history[at]
 		number = max(number, rolloutstate.Number(old)+1)
 		if surplus := limit > 0 && at >= limit-1; !surplus && old.Name != set.Status.UpdateRevision {
-			if err := r.supersede(ctx, old, "a newer revision came before all gateways had this one"); err != nil {
+			if err := r.end(ctx, old, messageSuperseded); err != nil {
 				return nil, err
 			}
 			continue
@@ -189,23 +193,6 @@ func (r *Roller) removeOrphan(ctx context.Context, wanted *v1beta1.DataPowerRoll
 		err = r.Client.Delete(ctx, existing, client.Preconditions{UID: &existing.UID})
 	}
 	return client.IgnoreNotFound(err)
-}
-
-// supersede ends a rollout that did not reach all gateways, so that users see only one in progress.
-func (r *Roller) supersede(ctx context.Context, old *v1beta1.DataPowerRollout, why string) error {
-	ended := old.DeepCopy()
-	ended.Status.WorkInProgress = false
-	changed := meta.SetStatusCondition(&ended.Status.Conditions, metav1.Condition{
-		Type: ConditionProgressing, Status: metav1.ConditionFalse, Reason: ReasonSuperseded, Message: why,
-		ObservedGeneration: old.Generation, LastTransitionTime: metav1.NewTime(r.Clock.Now().Truncate(time.Second)),
-	})
-	if old.Status.WorkComplete || !changed {
-		return nil
-	}
-	if err := r.Client.Status().Patch(ctx, ended, client.MergeFrom(old)); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("end rollout %s: %w", old.Name, err)
-	}
-	return nil
 }
 
 // Step does the next step and reports it. soon means that more steps follow without a change of a pod.
@@ -299,7 +286,8 @@ func (r *Roller) HandOver(
 		ctx, cancel := context.WithTimeout(ctx, quiesceTime)
 		defer cancel()
 		if err := connection.Quiesce(ctx); err != nil {
-			r.Log.Info("A gateway that ends was not quiesced", "Pod.Name", gw.Name, "Pod.Namespace", service.Namespace, "error", err.Error())
+			r.Log.Info("Failed to quiesce terminating gateway",
+				"Pod.Name", gw.Name, "Pod.Namespace", service.Namespace, "error", err.Error())
 		}
 	}
 	return true
@@ -322,15 +310,17 @@ func (r *Roller) move(
 			patience.First(asked)
 			continue
 		}
-		log.Info("The primary of a peering was not moved", "error", err.Error())
+		log.Info("Failed to move the primary of a peering", "error", err.Error())
 		if errors.Is(err, gateway.ErrActionFailed) { // it lacks data
 			patience.Postpone(move.Wait())
 		}
-		if !patience.First("report " + move.Wait()) {
+		isFirstFailedConnection := errors.Is(err, gateway.ErrUnreachable) && patience.First("retry "+move.Wait())
+		if isFirstFailedConnection || !patience.First("report "+move.Wait()) {
 			continue
 		}
 		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonPrimaryNotMoved, "MovePrimary", "%s",
-			text.OneLine(fmt.Sprintf("pod %s does not become the primary of peering %s: %v", move.To.Name, move.Key, err), text.MaxNote))
+			text.OneLine(fmt.Sprintf("failed to make pod %s the primary of peering %s: %v",
+				move.To.Name, move.Key, err), text.MaxNote))
 	}
 }
 
@@ -343,7 +333,8 @@ func (r *Roller) delete(ctx context.Context, service *v1beta3.DataPowerService, 
 	if err != nil {
 		return fmt.Errorf("delete pod %s: %w", pod.Name, err)
 	}
-	r.Recorder.Eventf(service, pod, eventType, datapower.ReasonGatewayReplaced, "Rollout", "%s", text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
+	r.Recorder.Eventf(service, pod, eventType, datapower.ReasonGatewayReplaced, "Rollout", "%s",
+		text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
 	return nil
 }
 
@@ -369,7 +360,8 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 	}
 	before := meta.FindStatusCondition(current.Status.Conditions, ConditionProgressing)
 	if step.Stopped && (before == nil || before.Status == metav1.ConditionTrue || before.Reason != step.Reason) {
-		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s", text.OneLine(step.Message, text.MaxNote))
+		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s",
+			text.OneLine(step.Message, text.MaxNote))
 	}
 	return nil
 }
