@@ -8,6 +8,10 @@ import (
 	"fmt"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
@@ -34,7 +38,7 @@ var faults = map[string]func(*env.Env){
 		e.Says("dp/shop", "Error", "True Unschedulable")
 	},
 	"missing-service-account": func(e *env.Env) {
-		create(e, "serviceAccountName: gateways")
+		create(e, "serviceAccountName: gateways", "replicas: 1")
 		e.Says("dp/shop", "Error", "True", "gateways")
 	},
 	"limit-range": func(e *env.Env) {
@@ -102,6 +106,11 @@ func start(e *env.Env, spec ...string) {
 	e.There("dpm/shop")
 	e.Patch("dpm/shop", `{"spec":{"lifecycleDebounceMs":1000}}`)
 	e.Ready("shop")
+	e.Eventually("the first revision is promoted", func() bool {
+		set := &appsv1.StatefulSet{}
+		err := e.Kube.Get(e.Context(), client.ObjectKey{Namespace: e.Namespace, Name: "shop"}, set)
+		return err == nil && !rolloutstate.PlanOf(set).FirstInstallation
+	})
 }
 
 // edit writes a file of the domain shop.

@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -38,6 +39,12 @@ var variableParts = []struct {
 	// Which events are among the last ones, and whether the monitor is busy, depends on timing.
 	{regexp.MustCompile(`(?s)\n(LAST +TYPE|No events).*`), "\n<events>\n"},
 	{regexp.MustCompile(`(?m)^(Now|Last work) .*\n`), ""},
+	// The reasons of these conditions depend on how often the operator has reconciled.
+	{regexp.MustCompile(`(?m)^(Initialized|Deployed|(ReleaseFailed|Irreconcilable) +False) .*\n`), ""},
+	// These texts differ between versions of Kubernetes.
+	{regexp.MustCompile(`(affinity/selector\.) .*?( \(pods|\n)`), "$1 <preemption>$2"},
+	{regexp.MustCompile(`Create Pod`), "create Pod"},
+	// The rest are numbers, hashes, addresses and ages.
 	{regexp.MustCompile(`(?m)^(Release .* revision )\d+`), "$1<number>"},
 	{regexp.MustCompile(`\bshop-[b-df-hj-np-tv-z2-9]{6,10}\b`), "shop-<hash>"},
 	{regexp.MustCompile(`(?m)^(shop-\d+ .* )[\d.]{7,} +\S+( +\S+)$`), "$1<address>  <node>$2"},
@@ -45,6 +52,16 @@ var variableParts = []struct {
 	{regexp.MustCompile(`(?m)  (\d+[smh])+(  |$)`), "  <age>$2"},
 	// The width of a column depends on the parts above.
 	{regexp.MustCompile(` {2,}`), "  "},
+	{regexp.MustCompile(`(?m) +$`), ""},
+}
+
+// conditionRows matches the table of conditions. Their order depends on when each condition first appeared.
+var conditionRows = regexp.MustCompile(`(?m)^CONDITION .*\n(.+\n)+`)
+
+func sortRows(table string) string {
+	lines := slices.Collect(strings.Lines(table))
+	slices.Sort(lines[1:])
+	return strings.Join(lines, "")
 }
 
 // read returns the output of kubectl get dp, and the normalised output of both commands.
@@ -59,7 +76,7 @@ func read(e *env.Env) (table, both string) {
 	for _, part := range variableParts {
 		both = part.pattern.ReplaceAllString(both, part.with)
 	}
-	return table, both
+	return table, conditionRows.ReplaceAllStringFunc(both, sortRows)
 }
 
 // matchesGolden waits until the output equals its golden file. Several controllers write the status, so the output may

@@ -18,7 +18,8 @@ func TestWhatTheSchemaRefusesIsRefusedWhenItIsStored(t *testing.T) {
 		"a rule of a field": {`domains: [{name: ..}]`, `spec.domains[0].name: Invalid value: name must not be '.' or '..', because a directory is named after the domain: choose another name`},
 		"a rule of several": {
 			`podAutoScaling: {method: HPA, hpa: {minReplicas: 3, maxReplicas: 3}}`,
-			`spec.podAutoScaling.hpa.maxReplicas: Invalid value: maxReplicas must be greater than minReplicas: raise maxReplicas or lower minReplicas`,
+			`spec.podAutoScaling.hpa.maxReplicas: Forbidden: maxReplicas must be greater than minReplicas: ` +
+				`raise maxReplicas or lower minReplicas`,
 		},
 		"a quantity": {`resources: {limits: {memory: 2G}}`, `spec.resources.limits.memory: Invalid value: limits.memory must be at least 2Gi: raise it (a G is less than a Gi)`},
 	} {

@@ -11,8 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	servicestatus "github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 )
 
 // ProblemView is something that needs the user's attention.
@@ -26,27 +25,28 @@ type ProblemView struct {
 const (
 	correctOrUndo  = "Correct the change, or take it back with: kubectl datapower rollout undo NAME"
 	correctInput   = "Correct the field or the file that the message names. The operator then applies the change."
+	correctRefusal = "Correct the object or the limit that the message names, or the spec with: kubectl edit dp NAME"
 	describePods   = "Read the events of the pods: kubectl describe PODS"
 	followMessage  = "Follow the message. For more details, run: kubectl describe dp NAME"
 	correctPeering = "Follow the message. For the state of each gateway, run: kubectl datapower peering NAME"
 )
 
-// nextSteps has the next step for each reason of a service's conditions. The message of a condition says what to
-// correct, so the next step adds the command.
+// nextSteps has the next step for each reason. The message of a condition says what to correct, and the next step
+// adds the command.
 var nextSteps = map[string]string{
 	datapower.ReasonReferenceNotFound: "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME",
 	datapower.ReasonReferenceUnusable: correctInput,
 	datapower.ConditionIrreconcilable: correctInput,
+	datapower.ConditionReleaseFailed:  correctRefusal,
 
-	servicestatus.ReasonUnschedulable: "Add a node that fits, or change the pods' resources or placement with: " +
+	datapower.ReasonUnschedulable: "Add a node that fits, or change the pods' resources or placement with: " +
 		"kubectl edit dp NAME",
-	servicestatus.ReasonFailedCreate: "Correct the quota, policy or object that the message names, or the spec with: " +
-		"kubectl edit dp NAME",
-	servicestatus.ReasonImagePullBackOff: "Create the pull Secret, or correct the image with: kubectl edit dp NAME",
-	servicestatus.ReasonCrashLoopBackOff: "Read why the gateway exits: kubectl datapower logs --previous NAME",
-	servicestatus.ReasonPodNotReady:      "Read the logs of the gateways: kubectl datapower logs NAME",
-	servicestatus.ReasonPodNotStarting:   describePods,
-	servicestatus.ReasonContainerWaiting: describePods,
+	datapower.ReasonFailedCreate:     correctRefusal,
+	datapower.ReasonImagePullBackOff: "Create the pull Secret, or correct the image with: kubectl edit dp NAME",
+	datapower.ReasonCrashLoopBackOff: "Read why the gateway exits: kubectl datapower logs --previous NAME",
+	datapower.ReasonPodNotReady:      "Read the logs of the gateways: kubectl datapower logs NAME",
+	datapower.ReasonPodNotStarting:   describePods,
+	datapower.ReasonContainerWaiting: describePods,
 
 	datapower.ReasonObjectsDown:      correctOrUndo,
 	datapower.ReasonPortClosed:       correctOrUndo,
@@ -57,11 +57,14 @@ var nextSteps = map[string]string{
 	datapower.ReasonGatewaysNotInspected: "Restore access to REST management, or continue without the check: " +
 		"kubectl datapower rollout accept NAME",
 	datapower.ReasonRolloutPausedByUser: "Resume the rollout: kubectl datapower rollout resume NAME",
+
+	datapower.ReasonRestManagementOff: "Enable rest-mgmt in the default domain, or correct the monitor's port with: " +
+		"kubectl edit dpm NAME",
 }
 
 // normalReasons are the reasons of Pending and PeeringHealthy that describe normal operation.
 var normalReasons = []string{
-	servicestatus.ReasonStatefulSetNotReady, servicestatus.ReasonStatefulSetChanging,
+	datapower.ReasonStatefulSetNotReady, datapower.ReasonStatefulSetChanging,
 	datapower.ReasonNotMonitored, datapower.ReasonNotInspectedYet, datapower.ReasonNotManaged, datapower.ReasonNoPods,
 	datapower.ReasonPodNotReady, datapower.ReasonWaitingForPods,
 }
@@ -78,12 +81,13 @@ func diagnose(s Screen) []ProblemView {
 	if c := firstFault(s.Service.Conditions); c != nil {
 		add(c.Reason, c.Message, followMessage)
 	}
-	if s.Rollout == rolloutstate.Paused {
-		add(datapower.ReasonRolloutPausedByUser, "the rollout is paused, so some gateways do not run the latest change", "")
+	reconciling := meta.FindStatusCondition(s.Service.Conditions, datapower.ConditionReconciling)
+	if reconciling != nil && reconciling.Reason == datapower.ReasonRolloutPausedByUser {
+		add(reconciling.Reason, reconciling.Message, followMessage)
 	}
 	peering := meta.FindStatusCondition(s.Peering.Conditions, datapower.ConditionPeeringHealthy)
 	if peering != nil && peering.Status != metav1.ConditionTrue && !slices.Contains(normalReasons, peering.Reason) {
-		add(peering.Reason, peering.Message, correctPeering)
+		add(peering.Reason, peeringCause(peering, s.Peering.Gateways), correctPeering)
 	}
 	// A warning often repeats a problem, and the table of conditions shows it anyway.
 	warning := meta.FindStatusCondition(s.Service.Conditions, datapower.ConditionWarning)
@@ -91,6 +95,17 @@ func diagnose(s Screen) []ProblemView {
 		add(warning.Type, warning.Message, followMessage)
 	}
 	return problems
+}
+
+// peeringCause returns the message of the first gateway that has the condition's reason, because the condition often
+// repeats that message for each gateway. Without such a gateway, it returns the condition's message.
+func peeringCause(c *metav1.Condition, gateways []v1beta2.MonitoredGateway) string {
+	for _, gateway := range gateways {
+		if gateway.Reason == c.Reason && gateway.Message != "" {
+			return gateway.Name + ": " + gateway.Message
+		}
+	}
+	return c.Message
 }
 
 // firstFault returns the condition that explains why a service does not match its spec. It returns nil for a service

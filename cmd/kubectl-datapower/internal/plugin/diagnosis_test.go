@@ -7,8 +7,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
@@ -19,7 +17,6 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 	type conditions = []metav1.Condition
 	for name, c := range map[string]struct {
 		conditions conditions
-		rollout    rolloutstate.State
 		peering    string // The reason of PeeringHealthy=Unknown.
 		want       []string
 		nextStep   string
@@ -46,13 +43,13 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			conditions: conditions{holds("Error", "New")}, want: []string{"New"}, nextStep: "kubectl describe dp gw",
 		},
 		"a pause, and peering without access": {
-			conditions: conditions{warning}, rollout: rolloutstate.Paused, peering: "CredentialsRefused",
+			conditions: conditions{warning, holds("Reconciling", "Paused")}, peering: "CredentialsRefused",
 			want: []string{"Paused", "CredentialsRefused"}, nextStep: "kubectl datapower rollout resume gw -n prod",
 		},
 		"only a warning": {conditions: conditions{warning}, want: []string{"Warning"}, nextStep: "kubectl describe dp"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := Screen{Service: ServiceView{Namespace: "prod", Name: "gw", Conditions: c.conditions}, Rollout: c.rollout}
+			s := Screen{Service: ServiceView{Namespace: "prod", Name: "gw", Conditions: c.conditions}}
 			if c.peering != "" {
 				s.Peering.Conditions = conditions{{Type: "PeeringHealthy", Status: "Unknown", Reason: c.peering}}
 			}

@@ -106,6 +106,7 @@ func service() *v1beta3.DataPowerService {
 		},
 		Status: v1beta3.DataPowerServiceStatus{
 			Phase:           datapower.PhaseRunning,
+			RolloutState:    "Stable",
 			Versions:        &v1beta3.Versions{Reconciled: "10.6.0.1"},
 			DeployedRelease: &v1beta3.DeployedRelease{Name: "gw", Revision: 3, Chart: "datapowerservice-0.1.0", Manifest: "hush-manifest"},
 			Conditions: []metav1.Condition{{

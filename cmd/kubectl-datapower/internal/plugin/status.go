@@ -80,7 +80,7 @@ func writeService(w io.Writer, s Screen) {
 	for _, p := range s.Problems {
 		fmt.Fprintf(w, "Problem   %s: %s\nNext step %s\n", p.Reason, p.Message, p.NextStep)
 	}
-	fmt.Fprintln(w, "Rollout   "+cmp.Or(string(s.Rollout), "none"))
+	fmt.Fprintln(w, "Rollout   "+cmp.Or(s.Rollout, "none"))
 	if s.Release != nil {
 		fmt.Fprintf(w, "Release   %s, revision %d, chart %s\n", s.Release.Name, s.Release.Revision, s.Release.Chart)
 	} else {

@@ -21,7 +21,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // shownEvents is the number of events on a screen.
@@ -39,12 +38,12 @@ type found struct {
 type Screen struct {
 	Service  ServiceView   `json:"service"`
 	Problems []ProblemView `json:"problems"`
-	// Rollout is empty while the state is unknown.
-	Rollout rolloutstate.State `json:"rollout,omitempty"`
-	Release *ReleaseView       `json:"release,omitempty"`
-	Pods    []PodView          `json:"pods"`
-	Peering PeeringScreen      `json:"peering"`
-	Events  []EventView        `json:"events"`
+	// Rollout is the state of the rollout. It is empty until the service has a StatefulSet.
+	Rollout string        `json:"rollout,omitempty"`
+	Release *ReleaseView  `json:"release,omitempty"`
+	Pods    []PodView     `json:"pods"`
+	Peering PeeringScreen `json:"peering"`
+	Events  []EventView   `json:"events"`
 }
 
 // ServiceView is the summary of a DataPowerService.
@@ -185,7 +184,8 @@ func screenOf(f found) Screen {
 			Namespace: svc.Namespace, Name: svc.Name, Phase: string(svc.Status.Phase), Version: svc.Spec.Version,
 			Desired: ptr.Deref(svc.Spec.Replicas, 1), Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
 		},
-		Pods: []PodView{}, Events: []EventView{}, Peering: peeringOf(f.monitor),
+		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
+		Peering: peeringOf(f.monitor),
 	}
 	if svc.Status.Versions != nil {
 		out.Service.Reconciled = svc.Status.Versions.Reconciled
