@@ -174,7 +174,8 @@ readinessProbe: {tcpSocket: {port: "no port"}}`,
 				`Required value: set a node label, for example kubernetes.io/hostname`,
 			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight: Invalid value: ` +
 				`must be from 1 to 100`,
-			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey: Required value: set a node label, for example kubernetes.io/hostname`,
+			`spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.` +
+				`topologyKey: Required value: set a node label, for example kubernetes.io/hostname`,
 		},
 	},
 	"labels have their form": {
