@@ -58,6 +58,8 @@ type terminal struct {
 	gateways map[string]string
 	// operator is the address where the pod operator-1 serves archives.
 	operator string
+	// tunnels replaces the direct connections to gateways, if it is set.
+	tunnels Forward
 }
 
 func newTerminal(t *testing.T, objects ...client.Object) *terminal {
@@ -104,6 +106,7 @@ func service() *v1beta3.DataPowerService {
 		},
 		Status: v1beta3.DataPowerServiceStatus{
 			Phase:           datapower.PhaseRunning,
+			RolloutState:    "Stable",
 			Versions:        &v1beta3.Versions{Reconciled: "10.6.0.1"},
 			DeployedRelease: &v1beta3.DeployedRelease{Name: "gw", Revision: 3, Chart: "datapowerservice-0.1.0", Manifest: "hush-manifest"},
 			Conditions: []metav1.Condition{{
@@ -218,12 +221,12 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 		args []string
 		want string
 	}{
-		"no name":               {[]string{"status"}, "give the name of one DataPowerService"},
-		"two names":             {[]string{"peering", "a", "b"}, "give the name of one DataPowerService"},
+		"no name":               {[]string{"status"}, "specify the name of one DataPowerService"},
+		"two names":             {[]string{"peering", "a", "b"}, "specify the name of one DataPowerService"},
 		"no such service":       {[]string{"status", "lost"}, `no DataPowerService "lost" in namespace "prod"`},
-		"another output":        {[]string{"status", "gw", "-o", "xml"}, "only json is known"},
+		"another output":        {[]string{"status", "gw", "-o", "xml"}, "the only supported format is json"},
 		"no pods":               {[]string{"logs", "lost"}, "the service has no pods: prod/lost"},
-		"no file":               {[]string{"render"}, "give the file with -f"},
+		"no file":               {[]string{"render"}, "specify a file with -f"},
 		"diff without cluster":  {[]string{"render", "-f", "x", "--local", "--diff"}, "--diff compares with the cluster"},
 		"no chart":              {[]string{"render", "-f", "testdata/service.yaml", "--local", "--chart", "nowhere"}, "--chart"},
 		"a file without one":    {[]string{"render", "-f", "testdata/none.yaml", "--local"}, "no DataPowerService to render"},

@@ -20,7 +20,7 @@ import (
 )
 
 func newStatus(o Options) *cobra.Command {
-	return newScreen(o, "status NAME", "Show a service, its release, pods, peering, monitor and last events",
+	return newScreen(o, "status NAME", "Show a service's problem and next step, rollout, pods, peering and events",
 		func(s Screen) any { return s },
 		func(w io.Writer, s Screen, now time.Time) {
 			writeService(w, s)
@@ -31,7 +31,7 @@ func newStatus(o Options) *cobra.Command {
 }
 
 func newPeering(o Options) *cobra.Command {
-	return newScreen(o, "peering NAME", "Show what the monitor knows of the gateways' peering",
+	return newScreen(o, "peering NAME", "Show the state of gateway peering at the monitor's last inspection",
 		func(s Screen) any { return s.Peering },
 		func(w io.Writer, s Screen, now time.Time) {
 			writePeering(w, s.Peering, now)
@@ -77,6 +77,10 @@ func writeService(w io.Writer, s Screen) {
 	}
 	fmt.Fprintf(w, "Service   %s/%s: %s, %d of %d gateways ready, version %s\n",
 		s.Service.Namespace, s.Service.Name, cmp.Or(s.Service.Phase, "no phase yet"), s.Service.Ready, s.Service.Desired, version)
+	for _, p := range s.Problems {
+		fmt.Fprintf(w, "Problem   %s: %s\nNext step %s\n", p.Reason, p.Message, p.NextStep)
+	}
+	fmt.Fprintln(w, "Rollout   "+cmp.Or(s.Rollout, "none"))
 	if s.Release != nil {
 		fmt.Fprintf(w, "Release   %s, revision %d, chart %s\n", s.Release.Name, s.Release.Revision, s.Release.Chart)
 	} else {

@@ -36,7 +36,10 @@ type found struct {
 
 // Screen is the output of the command status, also as JSON.
 type Screen struct {
-	Service ServiceView   `json:"service"`
+	Service  ServiceView   `json:"service"`
+	Problems []ProblemView `json:"problems"`
+	// Rollout is the state of the rollout. It is empty until the service has a StatefulSet.
+	Rollout string        `json:"rollout,omitempty"`
 	Release *ReleaseView  `json:"release,omitempty"`
 	Pods    []PodView     `json:"pods"`
 	Peering PeeringScreen `json:"peering"`
@@ -124,7 +127,8 @@ func gather(ctx context.Context, c Clients, name string) (found, error) {
 func explain(err error, namespace, name string) error {
 	switch {
 	case apierrors.IsNotFound(err):
-		return fmt.Errorf("no DataPowerService %q in namespace %q: see kubectl get datapowerservices -A, and give -n: %w", name, namespace, err)
+		return fmt.Errorf("no DataPowerService %q in namespace %q: see kubectl get datapowerservices -A, and set -n: "+
+			"%w", name, namespace, err)
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("the cluster does not serve DataPowerService v1beta3: is the operator installed? %w", err)
 	}
@@ -180,7 +184,8 @@ func screenOf(f found) Screen {
 			Namespace: svc.Namespace, Name: svc.Name, Phase: string(svc.Status.Phase), Version: svc.Spec.Version,
 			Desired: ptr.Deref(svc.Spec.Replicas, 1), Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
 		},
-		Pods: []PodView{}, Events: []EventView{}, Peering: peeringOf(f.monitor),
+		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
+		Peering: peeringOf(f.monitor),
 	}
 	if svc.Status.Versions != nil {
 		out.Service.Reconciled = svc.Status.Versions.Reconciled
@@ -201,6 +206,7 @@ func screenOf(f found) Screen {
 			Object: e.InvolvedObject.Kind + "/" + e.InvolvedObject.Name, Message: e.Message,
 		})
 	}
+	out.Problems = diagnose(out)
 	return out
 }
 
