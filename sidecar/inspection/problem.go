@@ -102,7 +102,11 @@ func ProblemOf(ready bool, err error) peering.Problem {
 	if !ready && problem.Reason != ReasonCertificateChanged {
 		problem.Passing = true // A starting gateway may not have loaded its users, domains or certificates yet.
 	}
-	problem.Message = err.Error() + ": " + remedy
+	cause := err.Error()
+	if problem.Reason == ReasonInterfaceOff { // The chain of errors adds nothing to this.
+		cause = "nothing listens on the port of REST management"
+	}
+	problem.Message = cause + ": " + remedy
 	return problem
 }
 

@@ -4,7 +4,7 @@ kind: ServiceAccount
 metadata:
   {{- include "datapowerservice.metadata" (dict "root" . "name" (include "datapowerservice.ownServiceAccountName" .)) | nindent 2 }}
 automountServiceAccountToken: false
-{{- if not .Values.imagePullSecrets }}
+{{- if and (not .Values.imagePullSecrets) .Values.defaults.imagePullSecret }}
 imagePullSecrets:
   - name: {{ .Values.defaults.imagePullSecret | quote }}
 {{- end }}

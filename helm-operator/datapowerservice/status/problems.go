@@ -41,7 +41,8 @@ func (p problem) text() string {
 
 // preamble matches the words that the API server and the scheduler put in front of the cause.
 var preamble = regexp.MustCompile(
-	`^.*?(" is forbidden|" is invalid|denied the request|denied request): |\d+/\d+ nodes are available: `)
+	`^.*?(" is forbidden|" is invalid|denied the request|denied request): |\d+/\d+ nodes are available: |` +
+		`error looking up service account \S+ `)
 
 // brief returns the cause, followed by the remedy if both fit into the column SUMMARY.
 func (p problem) brief() string {

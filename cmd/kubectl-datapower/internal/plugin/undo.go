@@ -63,7 +63,7 @@ Settings that restart no gateway stay, for example replicas and expose, unless t
 that differ are named, not restored. The command shows the difference, names the objects that will be deleted, and
 asks first.`
 	cmd.Flags().Int64Var(&number, "to-revision", 0, "a revision of rollout history; 0 for the last complete one")
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
 	return cmd
 }
 

@@ -63,7 +63,7 @@ func newPredictor(ctx context.Context, c Clients, service *v1beta3.DataPowerServ
 		return p, fmt.Errorf("read the chart's values: %w", err)
 	}
 	if p.cluster.Capabilities, err = discovery.NewCapabilities(c.Discovery).Get(); err != nil {
-		return p, fmt.Errorf("ask what the cluster offers: %w", err)
+		return p, fmt.Errorf("read the API versions of the cluster: %w", err)
 	}
 	return p, nil
 }
