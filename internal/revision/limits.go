@@ -24,7 +24,8 @@ func (s InputSize) Check() error {
 	const subject = "the Secrets and ConfigMaps of the service exceed"
 	switch {
 	case s.Bytes > MaxInputSize:
-		return fmt.Errorf("%s %d MiB: put large files into spec.image", subject, MaxInputSize>>20)
+		return fmt.Errorf("%s %d MiB: put large files into spec.image, or distribute the domains over several services",
+			subject, MaxInputSize>>20)
 	case s.Keys > MaxInputKeys:
 		return fmt.Errorf("%s %d keys: remove keys, or pack local files into archives", subject, MaxInputKeys)
 	case s.Objects > MaxInputObjects:

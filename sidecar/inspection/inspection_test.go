@@ -112,7 +112,8 @@ func TestErrorsAreExplained(t *testing.T) {
 			problem := ProblemOf(test.ready, test.err)
 			assert.Equal(t, test.reason, problem.Reason)
 			assert.Equal(t, !test.ready, problem.Passing)
-			assert.Equal(t, test.reason != ReasonPodNotReady, strings.Contains(problem.Message, test.err.Error()))
+			quotesError := test.reason != ReasonPodNotReady && test.reason != ReasonInterfaceOff
+			assert.Equal(t, quotesError, strings.Contains(problem.Message, test.err.Error()))
 		})
 	}
 }

@@ -98,7 +98,8 @@ func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 // inputs checks the ConfigMaps and Secrets of a service. Secrets are rarely in a repository, so an absent one is no finding.
 func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerService, all []manifest.Object) {
 	content := map[string]gatewayconfig.Objects{v1beta3.KindConfigMap: {}, v1beta3.KindSecret: {}}
-	sources, total, budget := map[revision.Ref]manifest.Object{}, 0, gatewayconfig.NewBudget()
+	sources, budget := map[revision.Ref]manifest.Object{}, gatewayconfig.NewBudget()
+	total := revision.InputSize{Objects: len(v1beta3.References(service)) + len(v1beta3.GeneratedSecrets(service))}
 	for _, ref := range v1beta3.References(service) {
 		source, found := manifest.Find(all, ref.Kind, service.Namespace, ref.Name)
 		if !found {
@@ -117,12 +118,10 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 			continue
 		}
 		content[ref.Kind][ref.Name], sources[revision.Ref{Kind: ref.Kind, Name: ref.Name}] = data, source
-		total += l.object(source, data, budget)
+		total.Add(revision.InputSize{Keys: len(data), Bytes: l.object(source, data, budget)})
 	}
-	if total > revision.MaxInputSize {
-		l.Error(object.Field("spec.domains"), gatewayconfig.RuleLimit,
-			fmt.Sprintf("the ConfigMaps and Secrets exceed the limit of %d MiB "+
-				"for one service: spread the domains over several services, or put files into a custom image", revision.MaxInputSize>>20))
+	if err := total.Check(); err != nil {
+		l.Error(object.Field("spec.domains"), gatewayconfig.RuleLimit, err.Error())
 	}
 	for i := range service.Spec.Peering {
 		p := &service.Spec.Peering[i]
