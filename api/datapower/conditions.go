@@ -53,6 +53,8 @@ const (
 	ReasonReferenceNotFound = "ReferenceNotFound"
 	// ReasonReferenceUnusable says that a Secret or ConfigMap lacks a required key or has unusable content.
 	ReasonReferenceUnusable = "ReferenceUnusable"
+	// ReasonGeneratedSecretLost says that gateways depend on a generated Secret that is missing and has no copy.
+	ReasonGeneratedSecretLost = "GeneratedSecretLost"
 )
 
 // Reasons of the conditions for the gateways.

@@ -657,6 +657,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence of
                         the chosen version and use to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   use:
                     description: Use selects the edition of DataPower.
@@ -1951,6 +1952,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence of
                         the chosen version and use to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   use:
                     description: Use selects the edition of DataPower.
@@ -4967,6 +4969,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence named
                         in license.license to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   license:
                     description: |-

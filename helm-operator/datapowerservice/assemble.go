@@ -59,6 +59,9 @@ func assemble(
 	out := assembled{warnings: firstFindings(result.Findings.Warnings().Strings())}
 	out.mistakes = mistakesOf(result.Findings)
 	copies, problems := copiesOf(in)
+	if len(problems) == 0 && len(result.Findings.Errors()) == 0 {
+		problems = lackingKeys(in)
+	}
 	if out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...)); len(out.problems) > 0 {
 		return out, nil, nil
 	}
@@ -134,6 +137,18 @@ func (c *collector) addGenerated(secrets []revision.GeneratedSecret) error {
 		c.names.Generated = c.add(object).Name
 	}
 	return err
+}
+
+// lackingKeys repeats the check of [missingKeys], which skips objects with very many keys.
+func lackingKeys(in gatewayconfig.Input) (problems []string) {
+	objects := map[string]gatewayconfig.Objects{revision.Secret: in.Secrets, revision.ConfigMap: in.ConfigMaps}
+	for _, ref := range v1beta3.References(&v1beta3.DataPowerService{Spec: *in.Spec}) {
+		data, exists := objects[ref.Kind][ref.Name]
+		if _, has := data[ref.Key]; exists && !has && ref.Key != "" && !ref.Optional {
+			problems = append(problems, missingKey(ref))
+		}
+	}
+	return problems
 }
 
 // withFields describes findings, each with the field of the spec that names its object.

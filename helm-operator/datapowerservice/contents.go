@@ -54,9 +54,10 @@ func (v Values) readContents(
 	ctx context.Context, svc *v1beta3.DataPowerService, refs []v1beta3.Reference, cluster values.Cluster,
 ) (map[values.Reference]values.Content, error) {
 	state := v.store.stateOf(svc)
-	if err := v.store.enter(svc, state.ticket.Refused); err != nil {
+	if err := v.store.enter(svc, state.unread.classFor(svc.Generation)); err != nil {
 		return nil, err
 	}
+	state.unread = neededLane[int64]{}
 	contents, known := map[values.Reference]values.Content{}, state.contents
 	state.contents = map[values.Reference]*values.Content{}
 	var total, read revision.InputSize
@@ -85,11 +86,13 @@ func (v Values) readContents(
 			break // Each missing object costs a request in every reconcile.
 		}
 		if err := v.store.enter(svc, lanes.ClassOf(read)); err != nil {
+			state.unread = neededLane[int64]{svc.Generation, lanes.ClassOf(read)}
 			return nil, err
 		}
 	}
 	if len(missing) > 0 {
-		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: strings.Join(missing, "; ")}
+		message := strings.Join(missing, "; ")
+		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message}
 	}
 	return contents, nil
 }
@@ -98,7 +101,9 @@ func (v Values) readContents(
 func references(svc *v1beta3.DataPowerService, preview bool) []v1beta3.Reference {
 	refs := v1beta3.References(svc)
 	for _, g := range v1beta3.GeneratedSecrets(svc) {
-		refs = append(refs, v1beta3.Reference{Kind: "Secret", Name: g.Name, Path: g.Path, Key: g.Key, Optional: preview})
+		refs = append(refs, v1beta3.Reference{
+			Kind: "Secret", Name: g.Name, Path: g.Path, Key: g.Key, Optional: preview,
+		})
 	}
 	return refs
 }
@@ -108,14 +113,18 @@ func missingKeys(refs []v1beta3.Reference, contents map[values.Reference]values.
 	var out []string
 	for _, ref := range refs {
 		content := contents[reference(ref.Kind, ref.Name)]
-		if ref.Key == "" || ref.Optional || content.KeysOmitted { // The assembly finds a missing key, too.
+		if ref.Key == "" || ref.Optional || content.KeysOmitted { // The assembly then finds a missing key.
 			continue
 		}
 		if _, has := content.SingleLine[ref.Key]; !has {
-			out = append(out, fmt.Sprintf("%s %q has no key %q (%s)", ref.Kind, ref.Name, ref.Key, ref.Path))
+			out = append(out, missingKey(ref))
 		}
 	}
 	return out
+}
+
+func missingKey(ref v1beta3.Reference) string {
+	return fmt.Sprintf("%s %q has no key %q (%s)", ref.Kind, ref.Name, ref.Key, ref.Path)
 }
 
 // unusable lists the passwords and configuration files that a pod cannot read without a revision.
@@ -125,7 +134,8 @@ func unusable(svc *v1beta3.DataPowerService, contents map[values.Reference]value
 		secret := contents[reference("Secret", user.PasswordSecret)]
 		if !secret.KeysOmitted && !secret.SingleLine["password-hashed"] && !secret.SingleLine["password"] {
 			out = append(out, fmt.Sprintf(
-				"Secret %q needs the key password or password-hashed with one line of text (spec.users[%d].passwordSecret)",
+				"Secret %q needs the key password or password-hashed with one line of text "+
+					"(spec.users[%d].passwordSecret)",
 				user.PasswordSecret, i))
 		}
 	}
@@ -135,7 +145,8 @@ func unusable(svc *v1beta3.DataPowerService, contents map[values.Reference]value
 		}
 		for j, name := range domain.DPApp.Config {
 			for _, key := range contents[reference("ConfigMap", name)].Binary {
-				out = append(out, fmt.Sprintf("ConfigMap %q: %s is no text in UTF-8; convert the file, for example with iconv -f UTF-16 -t UTF-8 "+
+				out = append(out, fmt.Sprintf("ConfigMap %q: %s is no text in UTF-8; convert the file, "+
+					"for example with iconv -f UTF-16 -t UTF-8 "+
 					"(spec.domains[%d].dpApp.config[%d])", name, key, i, j))
 			}
 		}

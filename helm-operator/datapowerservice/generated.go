@@ -66,6 +66,10 @@ func (s *store) Restore(
 		return nil, err
 	}
 	restored, err := w.copiesOf(ctx, missing, byPreference(holders, live))
+	if key := hashKeyOf(cr.GetName()).Name; s.awaitsKey(cr) && restored[key] != nil {
+		// Only the rollout record says which copies are the newest, and reading the record needs the hash key.
+		return map[string]map[string][]byte{key: restored[key]}, values.ErrBusy
+	}
 	if err != nil || len(restored) == len(missing) {
 		return restored, err
 	}
@@ -83,12 +87,14 @@ func lostError(cr metav1.Object, lost []string) error {
 	if len(lost) == 0 {
 		return nil
 	}
-	lost = lost[:min(len(lost), maxFindings)]
-	return &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: fmt.Sprintf(
-		"generated Secret %s not found. Gateways or their volumes still depend on its content, and the operator has no "+
-			"copy. Restore the Secret from a backup. To get new content instead, which replaces the gateways, run: "+
-			"kubectl annotate --overwrite -n %s dp/%s %s=%s",
-		strings.Join(lost, ", "), cr.GetNamespace(), cr.GetName(), regenerateAnnotation, strings.Join(lost, ","))}
+	named := lost[:min(len(lost), maxFindings)] // The next message names the others.
+	message := fmt.Sprintf("generated Secret %s not found. Gateways or their volumes still depend on its content, and "+
+		"the operator has no copy. Restore the Secret from a backup. To get new content instead, which replaces the "+
+		"gateways, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
+		strings.Join(named, ", "), cr.GetNamespace(), cr.GetName(), regenerateAnnotation, strings.Join(named, ","))
+	return &values.LostError{
+		BlockedError: &values.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message}, Names: lost,
+	}
 }
 
 // unintended returns the Secrets that are really missing, and that the user has not deleted on purpose. It asks the API

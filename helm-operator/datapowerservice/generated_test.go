@@ -2,8 +2,10 @@ package datapowerservice_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -144,4 +146,39 @@ func TestNothingIsPrunedWhileTheHashKeyIsMissing(t *testing.T) {
 	n.restart()
 	require.NoError(t, n.source.Store().Prune(t.Context(), n.cr, func() error { return nil }, true))
 	assert.Equal(t, before, n.stored())
+}
+
+// The error names only the first Secrets. Those that the user then gives up must not be held back by the others.
+func TestTheAdviceForManyLostSecretsMakesProgress(t *testing.T) {
+	n := newNamespace(t)
+	var names, domains []string
+	for i := range 11 {
+		names = append(names, fmt.Sprintf("gw-d%d-passphrase", i))
+		domains = append(domains, fmt.Sprintf("{name: d%d, settings: {passphrase: {generate: true}}}", i))
+		n.write("Secret "+names[i], map[string][]byte{"passphrase": []byte("passphrase")})
+	}
+	n.use("domains: [" + strings.Join(domains, ",") + "]\n")
+	require.NoError(t, n.rollOut())
+	n.remove(n.holder())
+	_, err := n.lose(names...)
+	const annotation = "datapower.ibm.com/regenerate-secrets"
+	_, advised, _ := strings.Cut(err.Error(), annotation+"=")
+	n.cr.SetAnnotations(map[string]string{annotation: advised})
+	n.put(n.cr.DeepCopy())
+	_, err = n.lose(names...)
+	var lost *values.LostError
+	require.ErrorAs(t, err, &lost)
+	assert.Equal(t, names[10:], lost.Names)
+}
+
+func TestTheHashKeyReturnsFirstIfTheRecordNeedsIt(t *testing.T) {
+	n, generated := withGenerated(t, "")
+	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutstate.RecordName("gw")}})
+	missing := []string{"gw-a-b-password", "gw-hash-key"}
+	_, err := n.lose(missing...)
+	require.NoError(t, err)
+	require.NoError(t, n.source.Stager().Load(t.Context(), values.Staging{Resource: n.cr, Cluster: n.reader}))
+	restored, err := n.source.Store().(values.Restorer).Restore(t.Context(), n.cr, missing)
+	require.ErrorIs(t, err, values.ErrBusy)
+	assert.Equal(t, secrets{"gw-hash-key": generated["gw-hash-key"]}, restored)
 }

@@ -76,8 +76,9 @@ func (in inputs) size() (size revision.InputSize) {
 
 // build reads the inputs and assembles them. Small inputs can need much work, for example an archive of zeros. So an
 // assembly that exceeds the share of its class starts again in the next lane.
-func (v Values) build(ctx context.Context, in inputs) (assembled, []revision.Object, error) {
-	class := max(lanes.ClassOf(in.size()), v.store.stateOf(in.service).ticket.Class())
+func (v Values) build(ctx context.Context, in inputs, digest [sha256.Size]byte) (assembled, []revision.Object, error) {
+	state := v.store.stateOf(in.service)
+	class := max(lanes.ClassOf(in.size()), state.work.classFor(digest), state.ticket.Class())
 	if err := v.store.enter(in.service, class); err != nil {
 		return assembled{}, nil, err
 	}
@@ -95,6 +96,7 @@ func (v Values) build(ctx context.Context, in inputs) (assembled, []revision.Obj
 			return result, objects, err
 		}
 		class++ // The share of the last class is the whole, which cannot be exceeded.
+		state.work = neededLane[[sha256.Size]byte]{digest, class}
 		if err := v.store.enter(in.service, class); err != nil {
 			return assembled{}, nil, err
 		}
@@ -142,7 +144,7 @@ func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, 
 	var objects []revision.Object
 	if state.inputs != digest {
 		var result assembled
-		if result, objects, err = v.build(ctx, in); err != nil {
+		if result, objects, err = v.build(ctx, in, digest); err != nil {
 			return nil, err
 		}
 		state.inputs, state.assembled = digest, result
@@ -153,7 +155,7 @@ func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, 
 	state.desired = desiredRevision{packer: in.packer(), refs: state.assembled.refs}
 	state.desired.objects = func(ctx context.Context) (_ []revision.Object, err error) {
 		if objects == nil {
-			_, objects, err = v.build(ctx, in)
+			_, objects, err = v.build(ctx, in, digest)
 		}
 		return objects, err
 	}
@@ -167,5 +169,7 @@ func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, 
 	return runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
 		Revision   revisionNames                `json:"revision"`
 		References map[string]map[string]string `json:"references"`
-	}{names, map[string]map[string]string{"secrets": hashes[revision.Secret], "configMaps": hashes[revision.ConfigMap]}})
+	}{names, map[string]map[string]string{
+		"secrets": hashes[revision.Secret], "configMaps": hashes[revision.ConfigMap],
+	}})
 }

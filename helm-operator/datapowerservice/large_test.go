@@ -65,6 +65,16 @@ func TestALargeServiceDelaysOnlyOtherLargeServices(t *testing.T) {
 	assert.NoError(t, second.begin(ctx))
 }
 
+func TestAServiceThatIsSmallAgainWaitsNoLonger(t *testing.T) {
+	n, ctx := newNamespace(t), t.Context()
+	require.NoError(t, n.neighbour("first", 30<<20).begin(ctx))
+	undone := n.neighbour("undone", 30<<20)
+	require.ErrorIs(t, undone.begin(ctx), values.ErrBusy)
+	undone.finish()
+	n.neighbour("undone", 10)
+	assert.NoError(t, undone.begin(ctx))
+}
+
 func TestACancelledAssemblyIsNotRemembered(t *testing.T) {
 	service := newNamespace(t).neighbour("cancelled", 1<<20)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -111,6 +121,9 @@ func TestManyKeysAreNotKeptInMemory(t *testing.T) {
 	assert.Empty(t, content.SingleLine)
 	n.specify([]string{"admin"}, []string{"shop"}, variable("absent"))
 	require.ErrorContains(t, n.reconcile(), `Secret "shared" has no key "absent"`)
+	n.put(&corev1.ConfigMap{ObjectMeta: named("mibs"), BinaryData: data})
+	n.specify([]string{"admin"}, []string{"shop"}, "snmp: {exporter: {enabled: true}, generator: {config: mibs}}")
+	require.ErrorContains(t, n.reconcile(), `ConfigMap "mibs" has no key "generator.yaml"`)
 
 	c := complete()
 	c.contents[ref("ConfigMap", "web-local")].Keys = revision.MaxInputKeys + 1

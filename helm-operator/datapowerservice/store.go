@@ -62,6 +62,10 @@ type serviceState struct {
 	desired desiredRevision
 	// ticket has the lane that this reconcile occupies.
 	ticket lanes.Ticket
+	// unread is the lane that the last reading was refused, for one generation of the service. work is the lane that
+	// the assembly of some inputs needs. The next attempt asks for these lanes first, and so repeats no work in vain.
+	unread neededLane[int64]
+	work   neededLane[[sha256.Size]byte]
 	// contents are the results of the last reading. A result that the cluster returns again has cost no request.
 	contents map[values.Reference]*values.Content
 	// verified has the UIDs of the objects whose content is known to be ours. They are immutable.
@@ -72,6 +76,19 @@ type serviceState struct {
 	lost []revision.Ref
 	// events have not been recorded yet.
 	events []values.Event
+}
+
+// neededLane is a class that applies while the inputs are identified by the same key.
+type neededLane[K comparable] struct {
+	key   K
+	class lanes.Class
+}
+
+func (n neededLane[K]) classFor(key K) lanes.Class {
+	if key != n.key {
+		return lanes.Small
+	}
+	return n.class
 }
 
 type desiredRevision struct {
@@ -152,7 +169,8 @@ func lossWarnings(lost []revision.Ref) []string {
 	}
 	slices.Sort(names)
 	return []string{fmt.Sprintf("a revision in use has lost %s, which was deleted or replaced, so its gateways may "+
-		"not start again: restore the inputs that they started from, or let the update replace them",
+		"not start again, or rollout undo may not work: restore the inputs that the gateways started from, or let "+
+		"the update replace the gateways",
 		strings.Join(firstFindings(names), ", "))}
 }
 

@@ -64,7 +64,7 @@ func (q *request) createMissing(ctx context.Context, missing []values.GeneratedS
 		copies, objection = restorer.Restore(ctx, q.cr, names)
 	}
 	for _, g := range missing {
-		if copies[g.Name] == nil && objection != nil {
+		if copies[g.Name] == nil && objectsTo(objection, g.Name) {
 			continue
 		}
 		if err := q.createGenerated(ctx, g, copies[g.Name]); err != nil {
@@ -72,6 +72,14 @@ func (q *request) createMissing(ctx context.Context, missing []values.GeneratedS
 		}
 	}
 	return objection
+}
+
+// objectsTo reports whether an error of [values.Restorer] forbids new content for a Secret.
+func objectsTo(objection error, name string) bool {
+	if lost, ok := errors.AsType[*values.LostError](objection); ok {
+		return slices.Contains(lost.Names, name)
+	}
+	return objection != nil
 }
 
 // createGenerated creates a Secret with its former data, or with new data if former is nil.

@@ -44,13 +44,15 @@ func (q *request) convergeAndAdvance(ctx context.Context) error {
 	if q.read.missing() != "" {
 		return err
 	}
-	return errors.Join(err, q.advance(ctx))
+	return errors.Join(err, q.advance(ctx, errors.Is(err, values.ErrBusy)))
 }
 
 // advance applies the next stage of the workload, if there is one. After a refusal, the chart is deployed again,
 // so that the conditions report the refusal. While the inputs are invalid, only an event reports it.
-func (q *request) advance(ctx context.Context) error {
-	workload, err := q.stager.Advance(ctx, q.staging(ctx))
+func (q *request) advance(ctx context.Context, busy bool) error {
+	staging := q.staging(ctx)
+	staging.Busy = busy
+	workload, err := q.stager.Advance(ctx, staging)
 	if workload != nil {
 		err = errors.Join(err, q.applyStage(ctx, workload))
 	}

@@ -98,7 +98,9 @@ func FuzzReadArchive(f *testing.F) {
 		const limit = 1 << 16
 		var files []File
 		var err error
-		requireBoundedMemory(t, len(data), func() { files, _, err = ReadArchive(data, &Budget{Bytes: limit, Files: 100}) })
+		requireBoundedMemory(t, len(data), func() {
+			files, _, err = ReadArchive(data, &Budget{Bytes: limit, Files: 100})
+		})
 		if err != nil {
 			require.Empty(t, files)
 			return

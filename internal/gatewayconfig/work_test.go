@@ -71,7 +71,8 @@ func TestLongPathsAndEmptyObjectsCount(t *testing.T) {
 		content[fmt.Sprint("secret/s/", i)] = "a"
 	}
 	folder := strings.Repeat(strings.Repeat("f", 240)+"/", 8)
-	r := Assemble(input(t, "domains: [{name: a, certs: [{certType: usrcerts, secret: s, subPath: "+folder+"}]}]", content))
+	spec := "domains: [{name: a, certs: [{certType: usrcerts, secret: s, subPath: " + folder + "}]}]"
+	r := Assemble(input(t, spec, content))
 	require.ErrorContains(t, r.Findings.Err(), "exceeds the limit of 16 MiB of paths")
 
 	in := input(t, "", nil)

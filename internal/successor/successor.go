@@ -42,7 +42,8 @@ func Check(ctx context.Context, live client.Reader, writer client.Writer, set *a
 }
 
 func refusal(cause string) error {
-	return fmt.Errorf("%w: %s: the running pods are kept; correct the spec, or have the namespace's rule changed", ErrRefused, cause)
+	return fmt.Errorf("%w: %s: the running pods are kept; correct the spec, or change the namespace's policy",
+		ErrRefused, cause)
 }
 
 // NeedsAccount reports whether a refusal may end when the pod's ServiceAccount, or its RoleBinding for an SCC, exists.

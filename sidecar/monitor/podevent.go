@@ -56,7 +56,7 @@ type podProblem struct {
 	Container string
 	// Reason and Message are those of the pod's condition or of the container's state.
 	Reason, Message string
-	// Usual is set for what every container goes through when it starts. It is logged and is no warning.
+	// Usual is set for what pods and containers normally go through at the start. It is logged and is no warning.
 	Usual bool
 }
 
@@ -83,7 +83,9 @@ func newProblems(was, is *corev1.Pod) []podProblem {
 	}
 	before := problemsOf(was)
 	return slices.DeleteFunc(problemsOf(is), func(p podProblem) bool {
-		return slices.ContainsFunc(before, func(b podProblem) bool { return b.Container == p.Container && b.Reason == p.Reason })
+		return slices.ContainsFunc(before, func(b podProblem) bool {
+			return b.Container == p.Container && b.Reason == p.Reason && b.Usual == p.Usual
+		})
 	})
 }
 
@@ -164,7 +166,11 @@ func problemsOf(pod *corev1.Pod) []podProblem {
 	for _, condition := range pod.Status.Conditions {
 		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse &&
 			condition.Reason != corev1.PodReasonSchedulingGated {
-			problems = append(problems, podProblem{Text: msgScheduling, Reason: condition.Reason, Message: condition.Message})
+			problems = append(problems, podProblem{
+				Text: msgScheduling, Reason: condition.Reason, Message: condition.Message,
+				// The service's status reports a volume that stays unbound.
+				Usual: strings.Contains(condition.Message, "unbound immediate PersistentVolumeClaims"),
+			})
 		}
 	}
 	for _, status := range allContainers(pod) {

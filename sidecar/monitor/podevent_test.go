@@ -142,3 +142,16 @@ func TestProblemsOfPods(t *testing.T) {
 	pod.Status.Conditions[0] = corev1.PodCondition{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "SchedulingGated"}
 	assert.Empty(t, problemsOf(pod), "a scheduling gate is intended")
 }
+
+func TestAVolumeThatIsBeingProvisionedIsNoWarning(t *testing.T) {
+	unscheduled := func(message string) *corev1.Pod {
+		pod := runningPod()
+		pod.Status.Conditions[0] = corev1.PodCondition{
+			Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: "Unschedulable", Message: message,
+		}
+		return pod
+	}
+	unbound := unscheduled("0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims")
+	assert.True(t, newProblems(nil, unbound)[0].Usual)
+	assert.False(t, newProblems(unbound, unscheduled("3 Insufficient cpu"))[0].Usual, "a later problem still warns")
+}

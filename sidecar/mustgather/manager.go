@@ -129,8 +129,11 @@ func (w *Watcher) report(ctx context.Context, m *v1beta1.DataPowerMustGatherMana
 		return fmt.Errorf("read the service: %w", err)
 	}
 	before := m.DeepCopy()
-	m.Status.ObservedGeneration = m.Generation
 	state.Apply(&m.Status.Conditions, m.Generation, now)
+	// Our CRD defaults the field to -1. It is 0 under a CRD that drops it, where every write of it would be in vain.
+	if m.Status.ObservedGeneration != 0 || len(m.Status.Conditions) > 0 {
+		m.Status.ObservedGeneration = m.Generation
+	}
 	return w.write(ctx, before, m)
 }
 

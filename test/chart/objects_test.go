@@ -104,7 +104,8 @@ func TestValuesThatDecideTogether(t *testing.T) {
 		"an administrator's user wins over that of volumes": {"operator: {legacyVolumes: true}\nsecurityContext: {runAsUser: 7}", pod + "securityContext|runAsUser", int64(7)},
 		"a grace period of 0 is not absent":                 {"terminationGracePeriodSeconds: 0", pod + "terminationGracePeriodSeconds", int64(0)},
 		"a user's ServiceAccount gets no pull Secret":       {"serviceAccountName: theirs", pod + "imagePullSecrets", nil},
-		"no default pull Secret":                            {"defaults: {imagePullSecret: null}", "ServiceAccount|imagePullSecrets", nil},
+		"no default pull Secret": {
+			"defaults: {imagePullSecret: null}", "ServiceAccount|imagePullSecrets", nil},
 		"a user's pull Secret replaces that of the account": {"imagePullSecrets: [mine]", "ServiceAccount|imagePullSecrets", nil},
 		"a label of the user never breaks the selector":     {"labels: {datapower.ibm.com/service: stolen}", "StatefulSet|spec|template|metadata|labels|datapower.ibm.com/service", "gw"},
 		"an affinity of the user replaces the default":      {"affinity: {}", pod + "affinity", map[string]any{}},

@@ -31,7 +31,8 @@ const (
 	missingSecret = `Secret "shop-admin" not found (spec.users[0].passwordSecret)`
 	objectsDown   = "objects are down: CryptoCertificate shop/partner (Cannot read cert:///partner.pem)"
 	tooLarge      = `new pods would be refused: pods "shop-0" is forbidden: maximum memory usage per Container is 8Gi`
-	overQuota     = `create Pod shop-2 in StatefulSet shop failed error: pods "shop-2" is forbidden: exceeded quota: team`
+	overQuota     = `create Pod shop-2 in StatefulSet shop failed error: ` +
+		`pods "shop-2" is forbidden: exceeded quota: team`
 	unschedulable = `status: {conditions: [{type: PodScheduled, status: "False", reason: Unschedulable,
 		message: "0/6 nodes are available: 6 Insufficient memory."}]}`
 	crashes = `{ready: false, state: {waiting: {reason: CrashLoopBackOff}},
@@ -78,6 +79,19 @@ var situations = []situation{
 	{"a gateway crashes", "Failed", "Degraded", []change{container(2, "shop-old", crashes)}},
 	{"a correction replaces a gateway that crashes", "InProgress", "Progressing", []change{
 		updated(0), container(2, "shop-old", crashes)}},
+	{"a gateway crashes below the partition", "Failed", "Degraded", []change{
+		updated(1), set("spec: {updateStrategy: {rollingUpdate: {partition: 1}}}"),
+		service("spec: {updateStrategy: {mode: manual, partition: 1}}"), container(0, "shop-old", crashes)}},
+	{"a gateway crashes while reconciliation is paused", "Failed", "Degraded", []change{
+		updated(1), annotated(datapower.PauseAnnotation), container(0, "shop-old", crashes)}},
+	{"a rollout waits for a new node", "InProgress", "Progressing", []change{
+		updated(1), plan("state: Verifying"), stoppedBy("GatewayFailed", "pod shop-2 cannot start"),
+		func(in *status.Input) {
+			merge(&in.Pods[2], unschedulable)
+			in.Pods[2].Status.Conditions[0].LastTransitionTime = metav1.NewTime(now)
+		}}},
+	{"a generated Secret is lost", "Failed", "Degraded", []change{
+		refused("Irreconcilable", "GeneratedSecretLost", "generated Secret shop-hash-key not found", time.Second)}},
 	{"stopped", "Current", "Suspended", []change{stopped}},
 	{"stopped with an unverified change", "InProgress", "Suspended", []change{stopped, plan("state: Verifying")}},
 	{"stopped with a rejected change", "Failed", "Degraded", []change{stopped, rejected}},

@@ -15,7 +15,7 @@ import (
 type License struct {
 	// Accept must be true.
 	// +required
-	// +kubebuilder:validation:XValidation:rule="self",message="license.accept must be true: accept the licence of the chosen version and use to run DataPower"
+	// +kubebuilder:validation:XValidation:rule="self",reason=FieldValueForbidden,message="license.accept must be true: accept the licence of the chosen version and use to run DataPower"
 	Accept bool `json:"accept"`
 
 	// Use selects the edition of DataPower.

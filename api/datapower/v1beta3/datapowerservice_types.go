@@ -335,7 +335,7 @@ type DataPowerServiceSpec struct {
 type License struct {
 	// Accept must be true. It accepts the licence that the field license names.
 	// +required
-	// +kubebuilder:validation:XValidation:rule="self",message="license.accept must be true: accept the licence named in license.license to run DataPower"
+	// +kubebuilder:validation:XValidation:rule="self",reason=FieldValueForbidden,message="license.accept must be true: accept the licence named in license.license to run DataPower"
 	Accept bool `json:"accept"`
 
 	// License is the identifier of the licence, for example L-EYGU-PVGRBC.

@@ -1896,6 +1896,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence of
                         the chosen version and use to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   use:
                     description: Use selects the edition of DataPower.
@@ -3190,6 +3191,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence of
                         the chosen version and use to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   use:
                     description: Use selects the edition of DataPower.
@@ -6206,6 +6208,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence named
                         in license.license to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   license:
                     description: |-

@@ -658,6 +658,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence of
                         the chosen version and use to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   use:
                     description: Use selects the edition of DataPower.
@@ -1952,6 +1953,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence of
                         the chosen version and use to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   use:
                     description: Use selects the edition of DataPower.
@@ -4968,6 +4970,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'license.accept must be true: accept the licence named
                         in license.license to run DataPower'
+                      reason: FieldValueForbidden
                       rule: self
                   license:
                     description: |-

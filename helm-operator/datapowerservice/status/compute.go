@@ -90,8 +90,6 @@ func pendingCondition(in Input, rollout rollout, waits problems) metav1.Conditio
 	switch {
 	case len(waits) > 0:
 		pending.Reason, pending.Message = waits[0].reason, join(waits.texts())
-	case hibernated(in):
-		pending.Reason = datapower.ReasonHibernated
 	case rollout.changing:
 		pending.Reason = ReasonStatefulSetChanging
 	}

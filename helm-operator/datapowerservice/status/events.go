@@ -3,6 +3,7 @@ package status
 import (
 	"regexp"
 	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -52,8 +53,8 @@ func Transitions(before, after []metav1.Condition) []values.Event {
 // lostPod reports whether fewer pods are ready than before, although the user has asked for no change. The new pods of
 // a scale-up are not ready either, but they are merely starting.
 func lostPod(before, after []metav1.Condition) bool {
-	reason := find(after, datapower.ConditionPending).Reason
-	if reason == ReasonStatefulSetChanging || reason == datapower.ReasonHibernated {
+	hibernates := strings.HasSuffix(find(after, datapower.ConditionReady).Message, hibernatesText)
+	if hibernates || find(after, datapower.ConditionPending).Reason == ReasonStatefulSetChanging {
 		return false
 	}
 	return readyPods(after) < readyPods(before)

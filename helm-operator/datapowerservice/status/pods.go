@@ -112,9 +112,14 @@ func (f *podFindings) problems(outdated sets.Set[string]) problems {
 // Kubernetes has processed a change.
 func outdatedPods(in Input) sets.Set[string] {
 	names := sets.New[string]()
+	if in.StatefulSet == nil || datapower.PauseOf(in.Service.Annotations).Active() {
+		return names // No pod is replaced.
+	}
+	partition := int(rolloutstate.PolicyOf(in.Service, false).Partition)
 	for i := range in.Pods {
 		pod := rolloutstate.PodOf(&in.Pods[i])
-		if in.StatefulSet == nil || pod.Terminating {
+		ordinal, _ := strconv.Atoi(pod.Name[strings.LastIndexByte(pod.Name, '-')+1:])
+		if pod.Terminating || ordinal < partition {
 			continue
 		}
 		if unprocessed(in) || pod.Revision != in.StatefulSet.Status.UpdateRevision {
@@ -132,7 +137,8 @@ func schedulingProblems(pod corev1.Pod) []problem {
 		if unschedulable {
 			message, remedy := condition.Message, ""
 			if strings.Contains(message, "PersistentVolumeClaim") {
-				message, remedy = strings.TrimSuffix(message, ". not found"), "see kubectl describe pvc"
+				message, remedy = strings.TrimSuffix(message, ". not found"),
+					"check the StorageClass of spec.storage, and see kubectl describe pvc"
 			}
 			return []problem{{
 				reason: ReasonUnschedulable, cause: "a pod cannot be scheduled: " + message, remedy: remedy,

@@ -104,8 +104,11 @@ func releaseProblems(in Input) problems {
 			continue
 		}
 		p := problem{reason: conditionType, cause: cmp.Or(condition.Message, condition.Reason)}
-		if condition.Reason == datapower.ReasonReferenceNotFound {
+		switch condition.Reason {
+		case datapower.ReasonReferenceNotFound:
 			p.remedy = "create it"
+		case datapower.ReasonGeneratedSecretLost:
+			p.reason = condition.Reason
 		}
 		if condition.Reason == datapower.ReasonReferenceNotFound || condition.Reason == datapower.ReasonReferenceUnusable {
 			p.reason, p.waitUntil = condition.Reason, condition.LastTransitionTime.Add(gracePeriod)

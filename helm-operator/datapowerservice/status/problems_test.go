@@ -18,34 +18,41 @@ func TestErrorNamesEveryProblemAndItsCause(t *testing.T) {
 	const crashed = `, restartCount: 4, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}`
 	const pull, memory = ": check the image's name and spec.imagePullSecrets", ": raise the memory limit"
 	const logs, describe = ": see kubectl logs --previous", ": see kubectl describe pod"
+	const inFirst = ` (container "datapower" of pod "gw-0")`
+	const killed = `CrashLoopBackOff: CrashLoopBackOff: last exit code 137 (OOMKilled)` + inFirst + memory
 	crashes := strings.TrimSuffix(waits("CrashLoopBackOff", "back-off 40s restarting"), "}") + crashed
 	for want, changes := range map[string][]func(*Input){
 		"ReleaseFailed: StatefulSet is invalid: spec: Forbidden": {reports("ReleaseFailed", "True", "UpgradeError", "StatefulSet is invalid: spec: Forbidden")},
 		"ReleaseFailed: UpgradeError":                            {reports("ReleaseFailed", "True", "UpgradeError", "")},
 		"ReleaseFailed: two errors: * a * b":                     {reports("ReleaseFailed", "True", "UpgradeError", "two errors:\n\t* a\n\t* b\n")},
 		"Irreconcilable: spec.version: unknown channel":          {reports("Irreconcilable", "True", "RenderError", "spec.version: unknown channel")},
-		"ReferenceNotFound: Secret not found: create it":         {reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found")},
 		"FailedCreate: exceeded quota":                           {func(in *Input) { in.Refusal = "exceeded quota" }},
 		`Unschedulable: a pod cannot be scheduled: 3 Insufficient cpu. (pods "gw-0", "gw-2")`: {
 			unscheduled(2, "Unschedulable", "3 Insufficient cpu."), unscheduled(0, "Unschedulable", "3 Insufficient cpu.")},
 		`Unschedulable: a pod cannot be scheduled: boom (pod "gw-0")`: {unscheduled(0, "SchedulerError", "boom")},
 		// The second text is that of the wait for the next attempt.
-		`ImagePullBackOff: cannot pull image "example.com/datapower:1": not found (container "datapower" of pods "gw-0", "gw-1")` + pull: {
+		`ImagePullBackOff: cannot pull image "example.com/datapower:1": not found ` +
+			`(container "datapower" of pods "gw-0", "gw-1")` + pull: {
 			containerIs(0, waits("ErrImagePull", "not found")),
 			containerIs(1, waits("ImagePullBackOff", `Back-off pulling image "example.com/datapower:1": ErrImagePull: not found`))},
 		// The kubelet's message contains a growing back-off, which would change the condition with each attempt.
-		`CrashLoopBackOff: CrashLoopBackOff: last exit code 137 (OOMKilled) (container "datapower" of pod "gw-0")` + memory: {containerIs(0, crashes)},
-		`CrashLoopBackOff: CrashLoopBackOff (container "datapower" of pod "gw-0")` + logs:                                   {containerIs(0, waits("CrashLoopBackOff", "back-off"))},
-		`CrashLoopBackOff: CrashLoopBackOff: last exit code 137 (OOMKilled) (container "datapower" of pod "gw-0")` + memory + "; " +
-			`CrashLoopBackOff: last exit code 1 (Error) (container "datapower" of pod "gw-1")` + logs: {containerIs(0, crashes), containerIs(1, restarting)},
+		killed: {containerIs(0, crashes)},
+		`CrashLoopBackOff: CrashLoopBackOff` + inFirst + logs: {
+			containerIs(0, waits("CrashLoopBackOff", "back-off"))},
+		killed + `; CrashLoopBackOff: last exit code 1 (Error) (container "datapower" of pod "gw-1")` + logs: {
+			containerIs(0, crashes), containerIs(1, restarting)},
+		"ReferenceNotFound: Secret not found: create it": {
+			reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found")},
 		`CrashLoopBackOff: CrashLoopBackOff: last exit code 1 (Error) (container "datapower" of pod "gw-0")` + logs: {
 			containerIs(0, restarting), reports("Error", "True", "CrashLoopBackOff", "of the last attempt")},
-		`CreateContainerConfigError: CreateContainerConfigError: couldn't find key x (container "datapower" of pod "gw-0")` + describe: {
+		`CreateContainerConfigError: CreateContainerConfigError: couldn't find key x` + inFirst + describe: {
 			containerIs(0, waits("CreateContainerConfigError", "couldn't find key x"))},
-		`ContainerWaiting: what is this?: odd (container "datapower" of pod "gw-0")` + describe: {containerIs(0, waits("what is this?", "odd"))}, // no valid reason
+		`ContainerWaiting: what is this?: odd` + inFirst + describe: {
+			containerIs(0, waits("what is this?", "odd"))}, // no valid reason
 		`CreateContainerError: CreateContainerError (init container "prepare" of pod "gw-0")` + describe: {
 			pod(0, "status: {initContainerStatuses: [{name: prepare, state: {waiting: {reason: CreateContainerError}}}]}")},
-		`Unschedulable: a pod cannot be scheduled: full (pod "gw-1"); InvalidImageName (container "datapower" of pod "gw-0"): correct the image's name`: {
+		`Unschedulable: a pod cannot be scheduled: full (pod "gw-1"); InvalidImageName` + inFirst +
+			`: correct the image's name`: {
 			containerIs(0, waits("InvalidImageName", "")), unscheduled(1, "Unschedulable", "full")},
 	} {
 		t.Run(want, func(t *testing.T) {
@@ -77,9 +84,12 @@ func TestWhatIsOnItsWayOrOverIsNoError(t *testing.T) {
 // A missing object counts as an error after two minutes.
 func TestWhatMayComeByItselfIsPendingFirst(t *testing.T) {
 	for want, change := range map[string]func(*Input){
-		"ReferenceNotFound: Secret not found: create it":                       reports("Irreconcilable", "True", "ReferenceNotFound", "Secret not found"),
-		"ReferenceUnusable: Secret needs a key":                                reports("Irreconcilable", "True", "ReferenceUnusable", "Secret needs a key"),
-		`Unschedulable: a pod cannot be scheduled: unbound claim (pod "gw-1")`: unscheduled(1, "Unschedulable", "unbound claim"),
+		"ReferenceNotFound: Secret not found: create it": reports(
+			"Irreconcilable", "True", "ReferenceNotFound", "Secret not found"),
+		"ReferenceUnusable: Secret needs a key": reports(
+			"Irreconcilable", "True", "ReferenceUnusable", "Secret needs a key"),
+		`Unschedulable: a pod cannot be scheduled: unbound claim (pod "gw-1")`: unscheduled(
+			1, "Unschedulable", "unbound claim"),
 	} {
 		t.Run(want, func(t *testing.T) {
 			in := healthy(t, change)

@@ -32,7 +32,7 @@ func progressOf(in Input, rollout rollout, faults problems, pending metav1.Condi
 		return condition(datapower.ConditionStalled, faults[0].reason, join(faults.texts()))
 	case hibernated(in):
 		return nil
-	case stop.stopped():
+	case stop.stopped() && !awaitsNode(in, stop, pending):
 		return condition(datapower.ConditionStalled, stop.reason, stop.message)
 	case stop.paused():
 		return condition(datapower.ConditionReconciling, stop.reason, stop.message)
@@ -43,6 +43,13 @@ func progressOf(in Input, rollout rollout, faults problems, pending metav1.Condi
 			"the operator has not applied the newest spec yet")
 	}
 	return nil
+}
+
+// awaitsNode reports whether a rollout has stopped only because the new pod has had no node for a short time. That is
+// normal with a cluster autoscaler.
+func awaitsNode(in Input, stop halt, pending metav1.Condition) bool {
+	hasVerdict := rejectedBy(in) != halt{}
+	return stop.reason == datapower.ReasonGatewayFailed && !hasVerdict && pending.Reason == ReasonUnschedulable
 }
 
 // lasting returns the faults that need the user. A running rollout replaces outdated pods, so their faults must not

@@ -30,9 +30,6 @@ type rollout struct {
 // pods.
 func rolloutOf(in Input) rollout {
 	set := in.StatefulSet
-	if set == nil && hibernated(in) {
-		return rollout{message: "StatefulSet replicas ready: 0/0"}
-	}
 	if set == nil {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
 	}

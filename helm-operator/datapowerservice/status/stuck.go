@@ -155,7 +155,8 @@ func whyPending(pod *corev1.Pod, event string) (cause, remedy string) {
 	case scheduled.Reason == corev1.PodReasonSchedulingGated:
 		return "it has scheduling gates", "check the controller that added the gates"
 	case running >= 0:
-		return fmt.Sprintf("init container %q still runs", pod.Status.InitContainerStatuses[running].Name), "see its log"
+		name := pod.Status.InitContainerStatuses[running].Name
+		return fmt.Sprintf("init container %q still runs", name), "see its log"
 	case event != "":
 		return event, describePod
 	case scheduled.Status != corev1.ConditionTrue:

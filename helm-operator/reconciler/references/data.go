@@ -32,7 +32,7 @@ func (r *Reader) Data(ctx context.Context, ref values.Reference, namespace strin
 		return nil, err
 	}
 	if !found || r.contents[ref].version != versionOf(u) {
-		delete(r.contents, ref)
+		r.forget(ref)
 		return nil, apierrors.NewConflict(schema.GroupResource{Resource: ref.Kind}, ref.Name, errChanged)
 	}
 	data, _, err := dataOf(u)

@@ -10,7 +10,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -32,6 +31,8 @@ type Reader struct {
 	cache    client.Reader
 	live     client.Reader
 	contents map[values.Reference]content
+	// rememberedKeys is the number of keys that contents describe.
+	rememberedKeys int
 	// data are those that Content read since the last Release, held is their size.
 	data map[values.Reference]map[string][]byte
 	held int
@@ -52,7 +53,11 @@ func NewReader(cache, live client.Reader) *Reader {
 // Keep forgets all objects except these.
 func (r *Reader) Keep(refs []values.Reference) {
 	kept := sets.New(refs...)
-	maps.DeleteFunc(r.contents, func(ref values.Reference, _ content) bool { return !kept.Has(ref) })
+	for ref := range r.contents {
+		if !kept.Has(ref) {
+			r.forget(ref)
+		}
+	}
 }
 
 // Content implements [values.Cluster]. It reads an object only if its resourceVersion is new.
@@ -80,9 +85,10 @@ func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace st
 	}
 	r.hold(ref, data, size)
 	fresh := &values.Content{Hash: hash, Size: size, Keys: len(data)}
-	delete(r.contents, ref)
-	if fresh.KeysOmitted = r.rememberedKeys()+fresh.Keys > maxRememberedKeys; !fresh.KeysOmitted {
+	r.forget(ref)
+	if fresh.KeysOmitted = r.rememberedKeys+fresh.Keys > maxRememberedKeys; !fresh.KeysOmitted {
 		fresh.SingleLine, fresh.Binary = singleLineValues(u), binaryKeys(u)
+		r.rememberedKeys += len(fresh.SingleLine)
 	}
 	r.contents[ref] = content{Content: fresh, version: versionOf(u)}
 	return fresh, nil
@@ -91,11 +97,11 @@ func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace st
 // maxRememberedKeys bounds the memory that a Reader keeps between reconciles.
 const maxRememberedKeys = 2000
 
-func (r *Reader) rememberedKeys() (count int) {
-	for _, known := range r.contents {
-		count += len(known.SingleLine)
+func (r *Reader) forget(ref values.Reference) {
+	if known, found := r.contents[ref]; found {
+		r.rememberedKeys -= len(known.SingleLine)
+		delete(r.contents, ref)
 	}
-	return count
 }
 
 // singleLineValues reports for each key of a Secret whether its value is one line of text. A line break at the end is

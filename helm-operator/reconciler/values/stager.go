@@ -42,6 +42,8 @@ type Staging struct {
 	Exists   ExistenceCheck
 	// Deployed is true if the chart is deployed. The reconciler then repairs drift by itself.
 	Deployed bool
+	// Busy is true if the deployment of this reconcile has ended with [ErrBusy], so that drift was not checked.
+	Busy bool
 	// Unedited reports whether an object still has the spec that the reconciler wrote or checked last.
 	Unedited func(kind schema.GroupKind, object metav1.Object) bool
 }

@@ -116,9 +116,18 @@ type Store interface {
 // Restorer is a [Store] that keeps copies of the generated Secrets.
 type Restorer interface {
 	// Restore returns the former data of missing generated Secrets, by name. The other Secrets get new content, unless
-	// Restore also returns an error. It returns a *BlockedError if new content would do harm.
+	// Restore also returns an error. A *LostError concerns only the Secrets that it names.
 	Restore(ctx context.Context, cr *unstructured.Unstructured, missing []string) (map[string]map[string][]byte, error)
 }
+
+// LostError names the missing generated Secrets for which new content would do harm.
+type LostError struct {
+	*BlockedError
+	Names []string
+}
+
+// Unwrap returns the *BlockedError.
+func (e *LostError) Unwrap() error { return e.BlockedError }
 
 // EventSource is a [Store] that has events to record.
 type EventSource interface {
@@ -229,9 +238,9 @@ type Content struct {
 	Binary []string
 }
 
-// ErrBusy ends a reconcile that must give way to other custom resources. The reconcile is repeated soon. Neither the
-// status nor an event reports the error.
-var ErrBusy = errors.New("the operator is busy with large inputs")
+// ErrBusy ends a reconcile that cannot finish its work now, usually because it must give way to other custom resources.
+// The reconcile is repeated soon. Neither the status nor an event reports the error.
+var ErrBusy = errors.New("the work continues in the next reconcile")
 
 // BlockedError says that a custom resource cannot be rendered in the current state of the cluster. The deployed objects
 // stay as they are. Users read the message: it contains names and field paths, never values.

@@ -104,7 +104,8 @@ func overlappingZIP(size int) []byte {
 	stream := strings.Repeat(emptyBlock, 100*size) + lastBlock
 	var packed bytes.Buffer
 	writer := zip.NewWriter(&packed)
-	member, _ := writer.CreateRaw(&zip.FileHeader{Name: "a", Method: zip.Deflate, CompressedSize64: uint64(len(stream))})
+	header := &zip.FileHeader{Name: "a", Method: zip.Deflate, CompressedSize64: uint64(len(stream))}
+	member, _ := writer.CreateRaw(header)
 	_, _ = member.Write([]byte(stream))
 	_ = writer.Close()
 

@@ -18,7 +18,8 @@ func TestOneFileInManyDomainsDoesNotFillTheMemory(t *testing.T) {
 	}
 	var domains []v1beta3.Domain
 	for i := range 500 {
-		domains = append(domains, v1beta3.Domain{Name: fmt.Sprint("d", i), DPApp: &v1beta3.DPApp{Config: []string{"c"}}})
+		app := &v1beta3.DPApp{Config: []string{"c"}}
+		domains = append(domains, v1beta3.Domain{Name: fmt.Sprint("d", i), DPApp: app})
 	}
 	declared := Declared(domains, map[string]map[string][]byte{"c": {"a.cfg": []byte(file.String())}})
 	assert.True(t, declared[Key{"d0", "CryptoKey", "k0"}])

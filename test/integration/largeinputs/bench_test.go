@@ -58,7 +58,9 @@ func measure(b *testing.B, names ...string) {
 	for len(large) > 0 {
 		require.Less(b, time.Since(begin), e.Patience)
 		busy = append(busy, change(small))
-		large = slices.DeleteFunc(large, func(s *v1beta3.DataPowerService) bool { return isDeployed(e.At(s.Namespace)) })
+		large = slices.DeleteFunc(large, func(s *v1beta3.DataPowerService) bool {
+			return isDeployed(e.At(s.Namespace))
+		})
 	}
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(time.Since(begin).Seconds(), "install-s")

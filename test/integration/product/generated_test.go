@@ -63,7 +63,7 @@ func TestAGeneratedSecretWithoutACopyGetsNewContentOnlyOnPurpose(t *testing.T) {
 	s.Delete("secret/"+names[0], "secret/"+names[1])
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
 	annotation := regenerate + "=" + strings.Join(names, ",")
-	s.Says("dp/gw", "Irreconcilable", "True ReferenceNotFound", annotation)
+	s.Says("dp/gw", "Irreconcilable", "True GeneratedSecretLost", annotation)
 	assert.NotContains(t, s.Kubectl("get", "secrets", "--output=name"), "gw-hash-key")
 	assert.Equal(t, pod, s.Field("pod/gw-0", ".metadata.uid"))
 

@@ -39,7 +39,8 @@ func TestAServiceIsWhatTheDocumentsPromise(t *testing.T) {
 	assert.Equal(t, reconciled, s.Field("dp/gw", ".status.versions.available.versions[0].name"), "the short list")
 
 	lines := strings.Split(s.Kubectl("get", "dp"), "\n")
-	assert.Equal(t, []string{"NAME", "PHASE", "READY", "SUMMARY", "VERSION", "AGE", "ROLLOUT"}, strings.Fields(lines[0]))
+	assert.Equal(t, []string{"NAME", "PHASE", "READY", "SUMMARY", "VERSION", "AGE", "ROLLOUT"},
+		strings.Fields(lines[0]))
 	assert.Regexp(t, "gw +Running .*StatefulSet replicas ready: 1/1", lines[1])
 	assert.Contains(t, s.Kubectl("get", "apic"), "gw", "the category of the existing operator")
 	assert.Contains(t, s.Kubectl("explain", "dp.spec.domains"), "passwordMap")
@@ -112,7 +113,8 @@ func TestAMissingSecretIsNamedAndItsArrivalHeals(t *testing.T) {
 	secret, service, _ := strings.Cut(env.Service("gw"), "---\n")
 	s.Apply(service)
 	s.Says("dp/gw", "Pending", "True ReferenceNotFound")
-	assert.Contains(t, s.Kubectl("get", "dp"), `Secret "gw-admin" not found (spec.users[0].passwordSecret)`, "one column says why")
+	assert.Contains(t, s.Kubectl("get", "dp"), `Secret "gw-admin" not found (spec.users[0].passwordSecret)`,
+		"one column says why")
 	assert.Equal(t, "Pending", s.Field("dp/gw", ".status.phase"), "it may just be late")
 	s.Apply(secret)
 	s.Ready("gw")

@@ -34,10 +34,11 @@ const (
 // nextSteps has the next step for each reason. The message of a condition says what to correct, and the next step
 // adds the command.
 var nextSteps = map[string]string{
-	datapower.ReasonReferenceNotFound: "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME",
-	datapower.ReasonReferenceUnusable: correctInput,
-	datapower.ConditionIrreconcilable: correctInput,
-	datapower.ConditionReleaseFailed:  correctRefusal,
+	datapower.ReasonReferenceNotFound:   "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME",
+	datapower.ReasonReferenceUnusable:   correctInput,
+	datapower.ReasonGeneratedSecretLost: "Restore the Secret from a backup, or run the command in the message.",
+	datapower.ConditionIrreconcilable:   correctInput,
+	datapower.ConditionReleaseFailed:    correctRefusal,
 
 	datapower.ReasonUnschedulable: "Add a node that fits, or change the pods' resources or placement with: " +
 		"kubectl edit dp NAME",
@@ -58,8 +59,25 @@ var nextSteps = map[string]string{
 		"kubectl datapower rollout accept NAME",
 	datapower.ReasonRolloutPausedByUser: "Resume the rollout: kubectl datapower rollout resume NAME",
 
+	datapower.ReasonSplitBrain: "Delete the pods of all groups but one. If you have changed the peering's ports, " +
+		"password or CA, delete all outdated pods together: kubectl datapower rollout status NAME lists them",
 	datapower.ReasonRestManagementOff: "Enable rest-mgmt in the default domain, or correct the monitor's port with: " +
 		"kubectl edit dpm NAME",
+}
+
+// stepsByMessage has the next steps for causes that share their reason with others.
+var stepsByMessage = []struct{ text, step string }{
+	{"unbound immediate PersistentVolumeClaims", "Read why the volumes are not bound: kubectl describe PVCS"},
+	{"Reconciliation is paused", "End the pause: kubectl annotate dp NAME " + datapower.PauseAnnotation + "-"},
+}
+
+func stepFor(reason, message, otherwise string) string {
+	for _, known := range stepsByMessage {
+		if strings.Contains(message, known.text) {
+			return known.step
+		}
+	}
+	return cmp.Or(nextSteps[reason], otherwise)
 }
 
 // normalReasons are the reasons of Pending and PeeringHealthy that describe normal operation.
@@ -72,10 +90,11 @@ var normalReasons = []string{
 // diagnose lists the problems of a service, the most urgent one first. The list is empty if all is well.
 func diagnose(s Screen) []ProblemView {
 	problems := []ProblemView{}
-	commands := strings.NewReplacer("NAME", s.Service.Name+" -n "+s.Service.Namespace,
-		"PODS", "pods -l "+datapower.ServiceLabel+"="+s.Service.Name+" -n "+s.Service.Namespace)
+	name := s.Service.Name + " -n " + s.Service.Namespace
+	selector := " -l " + datapower.ServiceLabel + "=" + name
+	commands := strings.NewReplacer("NAME", name, "PODS", "pods"+selector, "PVCS", "pvc"+selector)
 	add := func(reason, message, otherwise string) {
-		step := commands.Replace(cmp.Or(nextSteps[reason], otherwise))
+		step := commands.Replace(stepFor(reason, message, otherwise))
 		problems = append(problems, ProblemView{Reason: reason, Message: oneLine(message), NextStep: step})
 	}
 	if c := firstFault(s.Service.Conditions); c != nil {
@@ -89,9 +108,13 @@ func diagnose(s Screen) []ProblemView {
 	if peering != nil && peering.Status != metav1.ConditionTrue && !slices.Contains(normalReasons, peering.Reason) {
 		add(peering.Reason, peeringCause(peering, s.Peering.Gateways), correctPeering)
 	}
-	// A warning often repeats a problem, and the table of conditions shows it anyway.
+	// A warning often repeats a fault, and the table of conditions shows it anyway. A pause is no fault, so it must not
+	// hide a warning about something else.
 	warning := meta.FindStatusCondition(s.Service.Conditions, datapower.ConditionWarning)
-	if len(problems) == 0 && warning != nil && warning.Status == metav1.ConditionTrue {
+	hidesWarning := func(p ProblemView) bool {
+		return p.Reason != datapower.ReasonRolloutPausedByUser || p.Message == oneLine(warning.Message)
+	}
+	if warning != nil && warning.Status == metav1.ConditionTrue && !slices.ContainsFunc(problems, hidesWarning) {
 		add(warning.Type, warning.Message, followMessage)
 	}
 	return problems

@@ -46,6 +46,23 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			conditions: conditions{warning, holds("Reconciling", "Paused")}, peering: "CredentialsRefused",
 			want: []string{"Paused", "CredentialsRefused"}, nextStep: "kubectl datapower rollout resume gw -n prod",
 		},
+		"a pause, and a lost revision": {
+			conditions: conditions{
+				{Type: "Warning", Status: "True", Message: "a revision in use has lost"}, holds("Reconciling", "Paused"),
+			},
+			want: []string{"Paused", "Warning"},
+		},
+		"a volume without a StorageClass": {
+			conditions: conditions{{
+				Type: "Error", Status: "True", Reason: "Unschedulable",
+				Message: "pod has unbound immediate PersistentVolumeClaims",
+			}},
+			want: []string{"Unschedulable"}, nextStep: "describe pvc -l datapower.ibm.com/service=gw -n prod",
+		},
+		"paused reconciliation": {
+			conditions: conditions{{Type: "Warning", Status: "True", Message: "Reconciliation is paused indefinitely"}},
+			want:       []string{"Warning"}, nextStep: "kubectl annotate dp gw -n prod datapower.ibm.com/pause-",
+		},
 		"only a warning": {conditions: conditions{warning}, want: []string{"Warning"}, nextStep: "kubectl describe dp"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -137,7 +137,10 @@ func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
 // blame returns the undeployed fields that caused a failure. These are the fields that change an object which the
 // failure names. If there are none, and no edit for the gateways can explain the failure, all undeployed fields count.
 func (u specUndo) blame(failure *metav1.Condition, inputsEdited bool) []string {
-	notTheSpec := []string{datapower.ReasonReferenceNotFound, datapower.ReasonReferenceUnusable, "ClusterError"}
+	notTheSpec := []string{
+		datapower.ReasonReferenceNotFound, datapower.ReasonReferenceUnusable, datapower.ReasonGeneratedSecretLost,
+		datapower.ReasonClusterError,
+	}
 	if failure == nil || slices.Contains(notTheSpec, failure.Reason) {
 		return nil
 	}

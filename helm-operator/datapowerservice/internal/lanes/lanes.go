@@ -8,6 +8,7 @@
 package lanes
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -54,39 +55,38 @@ type Lanes struct {
 // New returns free lanes.
 func New(clock clock.PassiveClock) *Lanes { return &Lanes{clock: clock} }
 
-// lane serves namespaces alternately, so that a tenant who keeps editing large inputs cannot starve the other tenants.
+// lane serves namespaces in the order in which they ask, so that tenants with many large services cannot starve others.
 type lane struct {
-	busy bool
-	// namespace is that of the current or last user of the lane.
-	namespace string
-	// contested is when the lane last refused another namespace.
-	contested time.Time
+	busy    bool
+	waiting []waiter
 }
 
-// reservation is how long a free lane is reserved for a refused namespace. Refused reconciles return sooner.
+type waiter struct {
+	namespace string
+	// asked is the time of the namespace's last attempt.
+	asked time.Time
+}
+
+// reservation is how long a namespace keeps its place without another attempt. Refused reconciles return sooner.
 const reservation = 5 * time.Second
 
 func (l *lane) tryEnter(namespace string, now time.Time) bool {
-	isLastUser := namespace == l.namespace
-	switch {
-	case l.busy && !isLastUser:
-		l.contested = now
-		return false
-	case l.busy, isLastUser && now.Sub(l.contested) < reservation:
+	place := slices.IndexFunc(l.waiting, func(w waiter) bool { return w.namespace == namespace })
+	if place < 0 {
+		l.waiting = append(l.waiting, waiter{namespace, now})
+	} else {
+		l.waiting[place].asked = now
+	}
+	l.waiting = slices.DeleteFunc(l.waiting, func(w waiter) bool { return now.Sub(w.asked) >= reservation })
+	if l.busy || l.waiting[0].namespace != namespace {
 		return false
 	}
-	*l = lane{busy: true, namespace: namespace}
+	l.busy, l.waiting = true, l.waiting[1:]
 	return true
 }
 
-// Ticket records which lane the reconciles of one service need. The zero value is ready for use.
-type Ticket struct {
-	// held is the lane that the current reconcile occupies. Small means none.
-	held Class
-	// Refused is the lane that was busy in the last attempt. Small means none. The next reconcile asks for that lane
-	// first, and so repeats no work in vain.
-	Refused Class
-}
+// Ticket records which lane the current reconcile of a service occupies. The zero value occupies none.
+type Ticket struct{ held Class }
 
 // Class returns the class that the ticket currently allows.
 func (t *Ticket) Class() Class { return t.held }
@@ -100,10 +100,9 @@ func (l *Lanes) Enter(ticket *Ticket, namespace string, class Class) error {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	if !l.lanes[class].tryEnter(namespace, l.clock.Now()) {
-		ticket.Refused = class
 		return values.ErrBusy
 	}
-	*ticket = Ticket{held: class}
+	ticket.held = class
 	return nil
 }
 

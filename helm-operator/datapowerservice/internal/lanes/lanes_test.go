@@ -3,6 +3,7 @@
 package lanes
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 	"time"
@@ -27,7 +28,7 @@ func TestALaneHasOneUserAndSmallServicesNeedNone(t *testing.T) {
 		} else {
 			require.ErrorIs(t, err, values.ErrBusy)
 			require.NotEqual(t, Small, class)
-			require.Equal(t, Ticket{Refused: class}, tickets[i], "a refused reconcile keeps no lane")
+			require.Zero(t, tickets[i], "a refused reconcile keeps no lane")
 		}
 		var users [Large + 1]int
 		for _, ticket := range tickets {
@@ -40,18 +41,34 @@ func TestALaneHasOneUserAndSmallServicesNeedNone(t *testing.T) {
 	}
 }
 
+// The greedy namespaces always ask first, and each of them has many services.
 func TestANamespaceCannotKeepALaneForItself(t *testing.T) {
+	for greedy := 1; greedy <= 5; greedy++ {
+		clock := clocktesting.NewFakeClock(time.Now())
+		lanes, turns := New(clock), 0
+		for modest := (Ticket{}); modest.Class() == Small; turns++ {
+			require.LessOrEqual(t, turns, greedy+1, "each other namespace goes first at most once")
+			clock.Step(time.Second)
+			tickets := make([]Ticket, 10*greedy)
+			for i := range tickets {
+				_ = lanes.Enter(&tickets[i], fmt.Sprint("greedy-", i%greedy), Large)
+			}
+			_ = lanes.Enter(&modest, "modest", Large)
+			for i := range tickets {
+				lanes.Leave(&tickets[i])
+			}
+		}
+	}
+}
+
+func TestADeletedServiceLosesItsPlace(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Now())
 	lanes := New(clock)
-	var greedy, other Ticket
-	require.NoError(t, lanes.Enter(&greedy, "greedy", Large))
-	require.ErrorIs(t, lanes.Enter(&other, "other", Large), values.ErrBusy)
-	lanes.Leave(&greedy)
-	require.ErrorIs(t, lanes.Enter(&greedy, "greedy", Large), values.ErrBusy)
-	require.NoError(t, lanes.Enter(&other, "other", Large))
-
-	require.ErrorIs(t, lanes.Enter(&greedy, "greedy", Large), values.ErrBusy)
-	lanes.Leave(&other)
+	var staying, deleted Ticket
+	require.NoError(t, lanes.Enter(&staying, "staying", Large))
+	require.ErrorIs(t, lanes.Enter(&deleted, "deleted", Large), values.ErrBusy)
+	lanes.Leave(&staying)
+	require.ErrorIs(t, lanes.Enter(&staying, "staying", Large), values.ErrBusy)
 	clock.Step(reservation)
-	assert.NoError(t, lanes.Enter(&other, "other", Large), "the reservation ends if the refused service is deleted")
+	assert.NoError(t, lanes.Enter(&staying, "staying", Large))
 }

@@ -113,7 +113,8 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 	if err != nil || !isSettled(set, in) {
 		return nil, err // The next change of the StatefulSet starts another reconcile.
 	}
-	if in.Deployed && !in.Unedited(statefulSetKind, set) {
+	// A rollback must not wait for the assembly of large inputs, which precedes the repair of drift.
+	if in.Deployed && !in.Busy && !in.Unedited(statefulSetKind, set) {
 		return nil, nil // The next reconcile sees the drift, and repairs it.
 	}
 	if s.recordFor(in.Resource, set).StatefulSet == nil {
@@ -127,7 +128,8 @@ func (s *Stager) Advance(ctx context.Context, in values.Staging) (*unstructured.
 	saveErr := s.save(ctx, in, record)
 	plan := rolloutstate.Decide(record, observed)
 	isPromotion := plan.Stable != observed.Set.Plan.Stable && plan.Stage == rolloutstate.UseDesired
-	isUpToDate := !observed.Set.MaybeEdited && equality.Semantic.DeepEqual(plan, observed.Set.Plan)
+	needsRepair := observed.Set.MaybeEdited && !in.Busy
+	isUpToDate := !needsRepair && equality.Semantic.DeepEqual(plan, observed.Set.Plan)
 	isSaved := saveErr == nil && !s.storedFor(in.Resource).lacksKey
 	if isUpToDate || (!isSaved && isPromotion) {
 		return nil, saveErr
