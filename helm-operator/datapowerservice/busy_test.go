@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // neverWritten is what a new process of the operator knows about rendered objects.
@@ -54,7 +54,7 @@ func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 	require.NoError(t, err)
 	assert.Nil(t, next, "waiting writes nothing")
 
-	staged[0].SetAnnotations(map[string]string{rolloutstate.PlanAnnotation: `{"hash":"outdated","state":"Verifying"}`})
+	staged[0].SetAnnotations(map[string]string{datapower.RolloutPlanAnnotation: `{"hash":"outdated","state":"Verifying"}`})
 	store(staged[0])
 	next, err = stager.Advance(t.Context(), in)
 	require.NoError(t, err)

@@ -36,6 +36,17 @@ var fileShapes = []Shape{
 		}
 		return s
 	}},
+	// Only compressing shows that this shape exceeds the limit of the compressed revision.
+	{"slow-files-before-noise", 16, 11 << 10, func(kib int) *Service {
+		s := newService()
+		for i, chunk := range slices.Collect(slices.Chunk(noise(5*kib<<9, 2), 4<<20)) {
+			s.withLocal("a.tgz", archiveOf([]string{fmt.Sprint(i)}, chunk))
+		}
+		for i, chunk := range slices.Collect(slices.Chunk(noise(kib<<10, 256), objectBytes)) {
+			s.withLocal(fmt.Sprint("y", i, ".bin"), chunk).withLocal(fmt.Sprint("z", i, ".bin"), chunk)
+		}
+		return s
+	}},
 	{"long-paths-on-volumes", 100, 90_000, func(size int) *Service {
 		s := newService()
 		names := strings.Fields(numbered("a/b/c/"+strings.Repeat("n", 150)+"%d ", size))
