@@ -54,7 +54,8 @@ func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 	require.NoError(t, err)
 	assert.Nil(t, next, "waiting writes nothing")
 
-	staged[0].SetAnnotations(map[string]string{datapower.RolloutPlanAnnotation: `{"hash":"outdated","state":"Verifying"}`})
+	const outdated = `{"hash":"outdated","state":"Verifying"}`
+	staged[0].SetAnnotations(map[string]string{datapower.RolloutPlanAnnotation: outdated})
 	store(staged[0])
 	next, err = stager.Advance(t.Context(), in)
 	require.NoError(t, err)

@@ -34,11 +34,12 @@ const (
 // nextSteps has the next step for each reason. The message of a condition says what to correct, and the next step
 // adds the command.
 var nextSteps = map[string]string{
-	datapower.ReasonReferenceNotFound:   "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME",
-	datapower.ReasonReferenceUnusable:   correctInput,
+	datapower.ReasonReferenceNotFound: "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME",
+	datapower.ReasonReferenceUnusable: correctInput,
+	datapower.ConditionIrreconcilable: correctInput,
+	datapower.ConditionReleaseFailed:  correctRefusal,
+
 	datapower.ReasonGeneratedSecretLost: "Restore the Secret from a backup, or run the command in the message.",
-	datapower.ConditionIrreconcilable:   correctInput,
-	datapower.ConditionReleaseFailed:    correctRefusal,
 
 	datapower.ReasonUnschedulable: "Add a node that fits, or change the pods' resources or placement with: " +
 		"kubectl edit dp NAME",

@@ -48,7 +48,8 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 		},
 		"a pause, and a lost revision": {
 			conditions: conditions{
-				{Type: "Warning", Status: "True", Message: "a revision in use has lost"}, holds("Reconciling", "Paused"),
+				{Type: "Warning", Status: "True", Message: "a revision in use has lost"},
+				holds("Reconciling", "Paused"),
 			},
 			want: []string{"Paused", "Warning"},
 		},
