@@ -75,7 +75,7 @@ func TestGatewaysThatAreNotReadyForTooLongAreRestartedOneByOne(t *testing.T) {
 	}
 	var became []time.Time
 	for _, pod := range []string{"gw-0", "gw-1"} {
-		s.Event("gw", "GatewayReplaced", "deleted pod "+pod+": it was not ready for 1m0s")
+		s.Event("gw", "GatewayReplaced", "deleted pod "+pod+": the gateway was not ready for 1m0s")
 		s.Eventually("a successor of "+pod+" is ready", func() bool {
 			now := s.Get("pod/" + pod)
 			return now != nil && env.Field(now, ".metadata.uid") != before[pod] && strings.HasPrefix(env.Condition(now, "Ready"), "True")

@@ -43,15 +43,15 @@ func (p *prometheus) lack() step {
 	}
 }
 
-// obstruct is a webhook that lets no DataPowerService be changed.
+// obstruct is a webhook that refuses the hash keys of new services, so that each of their reconciles fails.
 func (p *prometheus) obstruct() story {
 	const most = 20
 	made, last := 0, time.Time{}
 	return story{
 		{
-			how: "an unavailable third-party webhook lets no service be changed",
+			how: "an unavailable third-party webhook lets no Secret of a service be generated",
 			make: func() {
-				p.webhook("services", blocked, "datapower.ibm.com", "datapowerservices", away, "UPDATE")
+				p.webhook("services", blocked, "", "secrets", away, "CREATE")
 			},
 			again: func() { // each is tried again ever less often
 				if made < most && time.Since(last) > time.Second {
