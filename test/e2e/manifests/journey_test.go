@@ -255,18 +255,18 @@ func (w *journey) byHelm() {
 
 // uninstall follows docs/install.md: the definitions while the operator runs, then the operator.
 func (w *journey) uninstall() {
-	w.Kubectl("delete", "-k", filepath.Join(w.now.root, "config/crd"))
-	_, err := w.At("").TryKubectl(w.manifests(w.now), "delete", "--filename=-")
-	require.NoError(w, err)
 	data := []string{ // a StatefulSet's claims outlive it: what users configured in the web interface is in them
 		"PersistentVolumeClaim/" + shop + "/storage-opt-ibm-datapower-drouter-config-editor-0",
 		"PersistentVolumeClaim/" + shop + "/storage-opt-ibm-datapower-drouter-local-editor-0",
 	}
-	if w.then == w.now {
-		for _, folder := range []string{"sharedcerts", "usrcerts"} {
-			data = append(data, "PersistentVolumeClaim/"+shop+"/storage-opt-ibm-datapower-root-secure-"+folder+"-editor-0")
+	for _, folder := range []string{"sharedcerts", "usrcerts"} { // Only the samples of newer versions have these.
+		if claim := "storage-opt-ibm-datapower-root-secure-" + folder + "-editor-0"; w.Get("pvc/"+claim) != nil {
+			data = append(data, "PersistentVolumeClaim/"+shop+"/"+claim)
 		}
 	}
+	w.Kubectl("delete", "-k", filepath.Join(w.now.root, "config/crd"))
+	_, err := w.At("").TryKubectl(w.manifests(w.now), "delete", "--filename=-")
+	require.NoError(w, err)
 	users := []string{"Secret", "ServiceAccount", "PersistentVolume", "ConfigMap"} // the samples brought them
 	w.Until("nothing but data is left", func() error {
 		left := slices.DeleteFunc(w.Everything(), func(object string) bool {
