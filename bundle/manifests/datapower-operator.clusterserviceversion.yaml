@@ -1512,7 +1512,7 @@ spec:
           for example prometheus.io/scrape.
         displayName: Annotations
         path: annotations
-      - description: CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+      - description: CreateServiceBinding decides when IBM's operator creates a DataPowerServiceBinding.
           This operator accepts the field and ignores it. Since 1.6.
         displayName: Create Service Binding
         path: createServiceBinding

@@ -4164,7 +4164,7 @@ spec:
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
               createServiceBinding:
                 description: |-
-                  CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+                  CreateServiceBinding decides when IBM's operator creates a DataPowerServiceBinding.
                   This operator accepts the field and ignores it.
                   Since 1.6.
                 enum:

@@ -49,7 +49,8 @@ func checkCount(refs []v1beta3.Reference) error {
 		len(refs), revision.MaxInputObjects, refs[revision.MaxInputObjects].Path))
 }
 
-// readContents reads the objects that have changed. It needs a lane once they are too many or too large.
+// readContents describes all referenced objects, and reads those that have changed. It enters a lane as soon as the
+// changed objects exceed the size of a small service.
 func (v Values) readContents(
 	ctx context.Context, svc *v1beta3.DataPowerService, refs []v1beta3.Reference, cluster values.Cluster,
 ) (map[values.Reference]values.Content, error) {
@@ -75,7 +76,7 @@ func (v Values) readContents(
 		} else if !ref.Optional {
 			missing = append(missing, fmt.Sprintf("%s %q not found (%s)", ref.Kind, ref.Name, ref.Path))
 		}
-		if content == nil || content != known[object] { // The cluster has sent a request.
+		if content == nil || content != known[object] { // This object was read from the API server.
 			read.Add(size)
 		}
 		total.Add(size)

@@ -62,11 +62,12 @@ type serviceState struct {
 	desired desiredRevision
 	// ticket has the lane that this reconcile occupies.
 	ticket lanes.Ticket
-	// unread is the lane that the last reading was refused, for one generation of the service. work is the lane that
-	// the assembly of some inputs needs. The next attempt asks for these lanes first, and so repeats no work in vain.
+	// unread is the lane that was busy when the inputs were last read. work is the lane that their assembly needs. The
+	// next attempt asks for these lanes first, so that it does not repeat work before it is refused again.
 	unread neededLane[int64]
 	work   neededLane[[sha256.Size]byte]
-	// contents are the results of the last reading. A result that the cluster returns again has cost no request.
+	// contents describes the inputs as they were last read.
+	// The reader returns the same pointer again while an object is unchanged.
 	contents map[values.Reference]*values.Content
 	// verified has the UIDs of the objects whose content is known to be ours. They are immutable.
 	verified map[revision.Ref]types.UID
@@ -78,7 +79,7 @@ type serviceState struct {
 	events []values.Event
 }
 
-// neededLane is a class that applies while the inputs are identified by the same key.
+// neededLane remembers a class for one version of the inputs. The key is a generation or a digest.
 type neededLane[K comparable] struct {
 	key   K
 	class lanes.Class
@@ -293,7 +294,7 @@ func immutable(o revision.Object, meta metav1.ObjectMeta) client.Object {
 	return &corev1.ConfigMap{ObjectMeta: meta, Immutable: new(true), BinaryData: o.Data}
 }
 
-// isUnwritable reports whether an object cannot be written until somebody else acts.
+// isUnwritable reports whether an object cannot be written until a user or another controller acts.
 func isUnwritable(err error) bool { return apply.Refused(err) || errors.Is(err, apply.ErrFormerOwner) }
 
 // claim gives a sealed object that was orphaned or restored its owner back.

@@ -2,7 +2,7 @@
 
 // Package gatewayconfig reads users' files and assembles a revision: everything that a gateway starts from.
 //
-// [Assemble] is a pure function. It returns the content of the ConfigMaps and Secrets that a pod mounts, or findings that
+// [Assemble] is a pure function. It returns the content of the Secrets that a pod mounts, or findings that
 // name object, key and line. The pod's init.sh unpacks all archives of the revision into one tree:
 //
 //	config/, local/                  copied to the gateway's folders of these names

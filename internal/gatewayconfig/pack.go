@@ -31,7 +31,7 @@ const (
 	pieceInfix       = ".tgz."
 )
 
-// Part is the content of one immutable ConfigMap or Secret.
+// Part is the content of one immutable Secret of a revision.
 type Part struct {
 	// Secret is true if the content derives from a Secret.
 	Secret bool

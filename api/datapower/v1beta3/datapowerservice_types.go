@@ -279,7 +279,7 @@ type DataPowerServiceSpec struct {
 	// +optional
 	Expose *Expose `json:"expose,omitempty"`
 
-	// CreateServiceBinding tells IBM's operator when to create a DataPowerServiceBinding.
+	// CreateServiceBinding decides when IBM's operator creates a DataPowerServiceBinding.
 	// This operator accepts the field and ignores it.
 	// Since 1.6.
 	// +optional

@@ -26,7 +26,7 @@ var errPortClosed = errors.New("the pod refused the connection")
 // previous session has ended.
 //
 // client-go's PortForwarder does not fit here. It closes its local port after the first failed connection, and it does
-// not return the node's error. A caller could not tell a broken tunnel from a closed port in the pod.
+// not return the node's error. A caller could not distinguish a broken tunnel from a closed port in the pod.
 type Tunnel struct {
 	// Address is the local address, as host:port.
 	Address string

@@ -12,11 +12,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-
 	"k8s.io/utils/clock"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
 // Class is the size of a service's inputs.
