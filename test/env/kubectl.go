@@ -43,6 +43,16 @@ func (e *Env) DeleteRecreated(object string, flags ...string) {
 	})
 }
 
+// NoDifference waits until kubectl diff finds no difference. A single run is not enough, because kubectl reads each
+// object twice and reports a status that changed between the two reads.
+func (e *Env) NoDifference(input string, args ...string) {
+	e.Helper()
+	e.Until("kubectl diff finds no difference", func() error {
+		_, err := e.TryKubectl(input, append([]string{"diff"}, args...)...)
+		return err
+	})
+}
+
 // Apply applies manifests as users do, and returns what kubectl prints.
 func (e *Env) Apply(manifests string, args ...string) string {
 	e.Helper()

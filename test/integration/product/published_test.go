@@ -74,11 +74,9 @@ func TestOurOwnSamplesBecomeReadyAsHelmTemplatePrintsThem(t *testing.T) {
 		s.Becomes("dp/"+name, ".status.phase", "Running")
 		printed := s.Helm(s.Helm("", "get", "values", name, "--output=yaml"), "template", name, env.File(t, "helm-charts", "datapowerservice"), "--values=-")
 		assert.Equal(t, withoutPolicy(t, s.Helm("", "get", "manifest", name)), withoutPolicy(t, printed), name)
-		_, err := s.TryKubectl(printed, "diff", "--server-side", "--force-conflicts", "--filename=-")
-		assert.NoError(t, err, "the live objects have every field of the rendered ones")
+		s.NoDifference(printed, "--server-side", "--force-conflicts", "--filename=-")
 	}
-	_, err := s.TryKubectl("", "diff", "-k", samples)
-	assert.NoError(t, err)
+	s.NoDifference("", "-k", samples)
 	assert.Empty(t, s.Field("dpm/gateway", ".metadata.ownerReferences"), "the sample's own monitor")
 	assert.NotEmpty(t, s.Field("dpm/orders", ".metadata.ownerReferences"))
 }

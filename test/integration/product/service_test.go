@@ -53,9 +53,7 @@ func TestAServiceIsWhatTheDocumentsPromise(t *testing.T) {
 	})
 
 	assert.Contains(t, s.Apply(env.Service("gw")), "datapowerservice.datapower.ibm.com/gw unchanged")
-	difference, err := s.TryKubectl(env.Service("gw"), "diff", "--filename=-")
-	assert.NoError(t, err)
-	assert.Empty(t, difference)
+	s.NoDifference(env.Service("gw"), "--filename=-")
 }
 
 func TestScaleGoesThroughTheService(t *testing.T) {
