@@ -49,7 +49,17 @@ func slim(object any) (any, error) {
 		o.Spec.VolumeClaimTemplates = nil
 	case *corev1.Pod:
 		o.ManagedFields, o.Annotations = nil, gatewaypod.Annotations(o)
-		o.Spec = corev1.PodSpec{ReadinessGates: o.Spec.ReadinessGates}
+		o.Spec = corev1.PodSpec{ReadinessGates: o.Spec.ReadinessGates, Containers: hooksOfTerminating(o)}
 	}
 	return object, nil
+}
+
+// hooksOfTerminating returns as much of a pod's containers as [preStopWait] needs.
+func hooksOfTerminating(pod *corev1.Pod) []corev1.Container {
+	for _, container := range pod.Spec.Containers {
+		if pod.DeletionTimestamp != nil && container.Name == datapower.ContainerName {
+			return []corev1.Container{{Name: container.Name, Lifecycle: container.Lifecycle}}
+		}
+	}
+	return nil
 }

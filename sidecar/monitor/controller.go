@@ -6,6 +6,8 @@
 // Nothing depends on having seen an event. After a start, after a change of the monitor, and at regular
 // intervals each monitored service is inspected. This reads only, unless a gateway lists stale peers.
 //
+// A second controller quiesces the gateway of each terminating pod, whether or not peering is monitored.
+//
 // What was begun on a gateway is recorded on its pod first, so another process can finish it.
 package monitor
 
@@ -64,7 +66,8 @@ type Reconciler struct {
 	// Config has the chart values. If it is nil, the stored spec is the effective spec.
 	Config *config.Service
 
-	memories memories
+	memories     memories
+	terminations terminations
 }
 
 // Policy has the settings that no custom resource has.
@@ -83,7 +86,7 @@ var DefaultPolicy = Policy{Interval: 10 * time.Minute, Retry: 30 * time.Second, 
 // reconcileTime limits a reconcile, so that gateways that never answer cannot keep the workers from other services.
 const reconcileTime = 2 * time.Minute
 
-// SetupWithManager adds the controller to a manager. It runs on the leader only.
+// SetupWithManager adds the controllers to a manager. They run on the leader only.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	settings := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{})
 	revisions := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
@@ -112,7 +115,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	if err != nil {
 		return fmt.Errorf("add controller %s: %w", ControllerName, err)
 	}
-	return nil
+	return r.setUpQuiescing(mgr)
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]

@@ -12,12 +12,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// drain uses the pre-stop wait of terminating pods: it switches their primaries over, then quiesces their gateways. It records
-// the event PrimaryNotMoved on the service, and reports whether a gateway needs more time.
+// drain switches the primaries of terminating pods over during their pre-stop wait. [Reconciler.quiesce] waits for
+// that. drain records the event PrimaryNotMoved on the service, and reports whether a gateway needs more time.
 func (r *Reconciler) drain(ctx context.Context, s *subject, found *inspection.Inspection) (unfinished bool) {
 	for _, gw := range s.draining(found) {
 		if r.Rollout.HandOver(ctx, s.service, gw, found, s.patience) {
 			s.drained = append(s.drained, gw.UID)
+			r.terminations.update(gw.UID, func(t *termination) { t.handedOver = true })
 		} else {
 			unfinished = true
 		}

@@ -253,15 +253,12 @@ func (r *Roller) plan(
 // holdTime is how long a rollout holds an upgrade of the operator. A gateway that never starts must not hold it for ever.
 const holdTime = time.Hour
 
-// quiesceTime limits the request to quiesce a gateway. The gateway goes on without the operator.
-const quiesceTime = 3 * time.Second
+// DrainTime is how long a terminating gateway keeps accepting connections. By then, all nodes have removed it from
+// their Services.
+const DrainTime = 5 * time.Second
 
-// drainTime is how long a gateway that ends keeps accepting connections. Until then all nodes have removed it from their
-// Services.
-const drainTime = 5 * time.Second
-
-// handOverTime is how long its primaries may take to move. Then the gateway must finish its requests.
-const handOverTime = 10 * time.Second
+// HandOverTime is how long the switchover of its primaries may take. Then the gateway must finish its requests.
+const HandOverTime = 10 * time.Second
 
 // MovePrimaries takes the primaries away from a gateway that is about to lose its connections. done means that nothing more can be
 // done.
@@ -273,24 +270,13 @@ func (r *Roller) MovePrimaries(
 	return len(moves) == 0
 }
 
-// HandOver takes the primaries away from a gateway whose pod ends, then lets it finish its requests. It uses the time of
-// the pod's preStop hook. done means that nothing more can be done.
+// HandOver takes the primaries away from a terminating gateway. It goes on for at least [DrainTime], because a
+// successor may become available meanwhile. done means that nothing more can be done, and the gateway may be quiesced.
 func (r *Roller) HandOver(
 	ctx context.Context, service *v1beta3.DataPowerService, gw *peering.Gateway, found *inspection.Inspection, patience *peering.Patience,
 ) (done bool) {
 	moved, waited := r.MovePrimaries(ctx, service, gw.UID, found, patience), patience.Waited(peering.Wait("drain "+gw.UID))
-	if waited < drainTime || !moved && waited < handOverTime {
-		return false
-	}
-	if connection := found.Client(gw.UID); connection != nil {
-		ctx, cancel := context.WithTimeout(ctx, quiesceTime)
-		defer cancel()
-		if err := connection.Quiesce(ctx); err != nil {
-			r.Log.Info("Failed to quiesce terminating gateway",
-				"Pod.Name", gw.Name, "Pod.Namespace", service.Namespace, "error", err.Error())
-		}
-	}
-	return true
+	return waited >= HandOverTime || (moved && waited >= DrainTime)
 }
 
 // move asks gateways to become the primary, until they agree. The next inspection shows whether they are. A gateway refuses

@@ -258,7 +258,8 @@ spec:
               finishedAt: {{ $now | Quote }}
         {{ end }}
 ---
-# A pod that is being deleted is gone at once: there is nothing to end gracefully.
+# A pod that is being deleted is gone at once: there is nothing to end gracefully. A pod with the annotation
+# example.test/keep-terminating stays, as during a preStop hook, until the test removes the annotation.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -272,5 +273,8 @@ spec:
     - jq:
         key: .metadata.deletionTimestamp
         operator: Exists
+    - jq:
+        key: '.metadata.annotations["example.test/keep-terminating"]'
+        operator: DoesNotExist
   steps:
   - delete: true

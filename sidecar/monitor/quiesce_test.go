@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package monitor
+
+import (
+	"net"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
+	clocktesting "k8s.io/utils/clock/testing"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+)
+
+func TestQuiescingLeavesAPartOfThePreStopWaitForOpenRequests(t *testing.T) {
+	const s = time.Second
+	for name, test := range map[string]struct {
+		preStop, observedAfter time.Duration
+		monitored, handedOver  bool
+		want                   time.Duration
+	}{
+		"by default":                        {preStop: 20 * s, want: 5 * s},
+		"with a short wait":                 {preStop: 4 * s, want: 2 * s},
+		"in a new process":                  {preStop: 20 * s, observedAfter: 12 * s, want: 5 * s},
+		"after a switchover":                {preStop: 20 * s, monitored: true, handedOver: true, want: 5 * s},
+		"during a switchover":               {preStop: 20 * s, monitored: true, want: 10 * s},
+		"during one with a short wait":      {preStop: 4 * s, monitored: true, want: 3 * s},
+		"during one in a new process":       {preStop: 20 * s, observedAfter: 3 * s, monitored: true, want: 13 * s},
+		"during one in a very late process": {preStop: 20 * s, observedAfter: 12 * s, monitored: true, want: 15 * s},
+	} {
+		ending := termination{deleted: noon, observed: noon.Add(test.observedAfter), handedOver: test.handedOver}
+		assert.Equal(t, test.want, ending.quiesceAt(test.preStop, test.monitored).Sub(noon), name)
+	}
+}
+
+func TestTheCacheKeepsThePreStopWaitOfATerminatingPod(t *testing.T) {
+	for want, hook := range map[time.Duration]*corev1.LifecycleHandler{
+		20 * time.Second: {Sleep: &corev1.SleepAction{Seconds: 20}},
+		time.Minute:      {Exec: &corev1.ExecAction{}},
+	} {
+		pod := &corev1.Pod{}
+		pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = &metav1.Time{Time: noon}, new(int64(60))
+		pod.Spec.Containers = []corev1.Container{
+			{Name: "mesh"}, {Name: datapower.ContainerName, Lifecycle: &corev1.Lifecycle{PreStop: hook}},
+		}
+		_, err := slim(pod)
+		require.NoError(t, err)
+		assert.Equal(t, want, preStopWait(pod))
+	}
+}
+
+// ending is a service without monitored peering. This process finds its only pod two seconds after the deletion.
+type ending struct {
+	*single
+	pod *corev1.Pod
+}
+
+func newEnding(t *testing.T, rows string, change func(*corev1.Pod)) ending {
+	e := ending{single: newSingle(t, &v1beta3.DataPowerService{}, interceptor.Funcs{}, rows), pod: &corev1.Pod{}}
+	e.monitor.Spec.MonitorGatewayPeering = nil
+	require.NoError(t, e.r.Client.Update(t.Context(), e.monitor))
+	require.NoError(t, e.r.Client.Get(t.Context(), client.ObjectKey{Namespace: "ns", Name: "gw-0"}, e.pod))
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+	e.pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: datapower.ContainerName, State: running}}
+	require.NoError(t, e.r.Client.Status().Update(t.Context(), e.pod))
+	e.pod.DeletionGracePeriodSeconds = new(int64(60))
+	change(e.pod)
+	require.NoError(t, e.r.Client.Update(t.Context(), e.pod))
+	e.pod.DeletionTimestamp = &metav1.Time{Time: noon.Add(58 * time.Second)}
+	q := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[ctrl.Request]())
+	defer q.ShutDown()
+	e.r.terminatingPods().Create(t.Context(), event.CreateEvent{Object: e.pod}, q)
+	return e
+}
+
+// quiesceAfter reconciles the pod some time after the process has found it, and reports whether a retry follows.
+func (e ending) quiesceAfter(elapsed time.Duration) (again bool) {
+	e.Helper()
+	e.r.Clock.(*clocktesting.FakePassiveClock).SetTime(noon.Add(elapsed))
+	result, err := e.r.quiesce(e.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(e.pod)})
+	require.NoError(e, err)
+	assert.Empty(e, e.r.Recorder.(*events.FakeRecorder).Events)
+	return result.RequeueAfter > 0
+}
+
+func TestAGatewayIsQuiescedOnceAfterTheNodesHaveRemovedIt(t *testing.T) {
+	e := newEnding(t, "", func(*corev1.Pod) {})
+	assert.True(t, e.quiesceAfter(2*time.Second))
+	assert.Zero(t, e.actions.Load())
+	assert.False(t, e.quiesceAfter(3*time.Second))
+	assert.False(t, e.quiesceAfter(4*time.Second))
+	assert.EqualValues(t, 1, e.actions.Load())
+
+	e.r.terminatingPods().Delete(t.Context(), event.DeleteEvent{Object: e.pod}, nil)
+	assert.Empty(t, e.r.terminations.all)
+}
+
+func TestQuiescingIsRetriedOnlyWhileItCanHelp(t *testing.T) {
+	t.Run("a gateway that responds late", func(t *testing.T) {
+		e := newEnding(t, noResponse, func(*corev1.Pod) {})
+		assert.True(t, e.quiesceAfter(3*time.Second))
+		e.rows.Store("")
+		assert.False(t, e.quiesceAfter(4*time.Second))
+		assert.EqualValues(t, 1, e.actions.Load())
+	})
+	t.Run("a gateway that never responds", func(t *testing.T) {
+		assert.False(t, newEnding(t, noResponse, func(*corev1.Pod) {}).quiesceAfter(time.Minute))
+	})
+	t.Run("a gateway without REST management", func(t *testing.T) {
+		e := newEnding(t, "", func(*corev1.Pod) {})
+		closed := httptest.NewServer(nil)
+		e.monitor.Spec.RestManagement.Port = new(int32(closed.Listener.Addr().(*net.TCPAddr).Port))
+		closed.Close()
+		require.NoError(t, e.r.Client.Update(t.Context(), e.monitor))
+		assert.False(t, e.quiesceAfter(3*time.Second))
+	})
+}
+
+func TestTheSuccessorOfATerminatingPodIsNotQuiescedWhenTheCacheIsBehind(t *testing.T) {
+	e := newEnding(t, "", func(*corev1.Pod) {})
+	password := &corev1.Secret{}
+	require.NoError(t, e.r.Client.Get(t.Context(), client.ObjectKey{Namespace: "ns", Name: "admin"}, password))
+	successor := e.pod.DeepCopy()
+	successor.UID, successor.DeletionTimestamp = "successor", nil
+	e.r.Inspector.Live = fake.NewClientBuilder().WithObjects(successor, password).Build()
+	assert.False(t, e.quiesceAfter(3*time.Second))
+	assert.Zero(t, e.actions.Load())
+}
+
+func TestOnlyAGatewayOfTheServiceIsQuiesced(t *testing.T) {
+	for name, test := range map[string]struct {
+		owner, login string
+		want         int32
+	}{
+		"its StatefulSet was deleted":     {"gw", "gw-login", 1},
+		"it has no revision":              {"gw", "", 0},
+		"another StatefulSet has the pod": {"other", "gw-login", 0},
+	} {
+		e := newEnding(t, "", func(pod *corev1.Pod) {
+			set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Name: test.owner, UID: "another"}}
+			pod.OwnerReferences[0] = *metav1.NewControllerRef(set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))
+			metav1.SetMetaDataAnnotation(&pod.ObjectMeta, revision.LoginAnnotation, test.login)
+		})
+		assert.False(t, e.quiesceAfter(3*time.Second), name)
+		assert.Equal(t, test.want, e.actions.Load(), name)
+	}
+}

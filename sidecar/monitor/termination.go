@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package monitor
+
+import (
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
+)
+
+// termination is what this process knows about a terminating pod. A new process quiesces the gateway once more.
+type termination struct {
+	// deleted is when the pod was deleted, and observed is when this process learned of it.
+	deleted, observed time.Time
+	// handedOver means that the gateway has no primary left that can be switched over.
+	handedOver bool
+	// finished means that the gateway is quiesced, or that the operator has given up.
+	finished bool
+}
+
+// quiesceAt returns when to quiesce the gateway. Normally that is as soon as the nodes have stopped sending it new
+// connections. A switchover comes first. Both waits are cut short to leave a part of the pre-stop wait for open
+// requests.
+func (t termination) quiesceAt(preStop time.Duration, monitored bool) time.Time {
+	if !monitored || t.handedOver {
+		return t.deleted.Add(min(rollout.DrainTime, preStop/2))
+	}
+	return t.deleted.Add(min(t.observed.Sub(t.deleted)+rollout.HandOverTime, preStop*3/4))
+}
+
+// gracePeriod returns the time from the deletion of a pod until Kubernetes kills its containers.
+func gracePeriod(pod *corev1.Pod) time.Duration {
+	return time.Duration(ptr.Deref(pod.DeletionGracePeriodSeconds, 0)) * time.Second
+}
+
+// preStopWait returns the time from the deletion of a pod until its gateway is told to exit. The duration of a hook
+// other than sleep is unknown, so the grace period stands in for it.
+func preStopWait(pod *corev1.Pod) time.Duration {
+	for _, container := range pod.Spec.Containers {
+		hook := ptr.Deref(container.Lifecycle, corev1.Lifecycle{}).PreStop
+		if container.Name == datapower.ContainerName && hook != nil && hook.Sleep != nil {
+			return min(time.Duration(hook.Sleep.Seconds)*time.Second, gracePeriod(pod))
+		}
+	}
+	return gracePeriod(pod)
+}
+
+// terminations has the terminating pods of all services. It is safe for concurrent use.
+type terminations struct {
+	mutex sync.Mutex
+	all   map[types.UID]termination
+}
+
+// begin adds a terminating pod, unless it is known.
+func (ts *terminations) begin(uid types.UID, deleted, now time.Time) {
+	ts.mutex.Lock()
+	defer ts.mutex.Unlock()
+	if ts.all == nil {
+		ts.all = map[types.UID]termination{}
+	}
+	if _, known := ts.all[uid]; !known {
+		ts.all[uid] = termination{deleted: deleted, observed: now}
+	}
+}
+
+func (ts *terminations) get(uid types.UID) (t termination, known bool) {
+	ts.mutex.Lock()
+	defer ts.mutex.Unlock()
+	t, known = ts.all[uid]
+	return t, known
+}
+
+// update changes the termination of a pod, unless the pod is gone.
+func (ts *terminations) update(uid types.UID, change func(*termination)) {
+	ts.mutex.Lock()
+	defer ts.mutex.Unlock()
+	if t, known := ts.all[uid]; known {
+		change(&t)
+		ts.all[uid] = t
+	}
+}
+
+func (ts *terminations) forget(uid types.UID) {
+	ts.mutex.Lock()
+	defer ts.mutex.Unlock()
+	delete(ts.all, uid)
+}
