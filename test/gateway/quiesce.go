@@ -2,6 +2,8 @@ package gateway
 
 import (
 	"errors"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
@@ -10,8 +12,15 @@ import (
 // minQuiesceTimeout is the shortest timeout that gateways take for all of them, in seconds.
 const minQuiesceTimeout = 60
 
+// idleTime is how long the handlers of a quiescing domain must be idle until they go down. No record names a time.
+const idleTime = 2 * time.Second
+
 // quiescence is from when on a domain accepts nothing new, and until when open transactions are waited for.
-type quiescence struct{ from, until time.Time }
+type quiescence struct {
+	from, until time.Time
+	// down means that the handlers are down, and their connections are closed.
+	down bool
+}
 
 // quiesceState is what the field Quiesce of a summary says (ScottW514/terraform-provider-datapower,
 // internal/provider/actions/process.go): nothing while the domain serves.
@@ -23,12 +32,7 @@ func (i *Instance) quiesceState(domain string) string {
 	if !quiet || now.Before(order.from) {
 		return ""
 	}
-	for handler, served := range i.served {
-		if served.open > 0 && handler.domain == domain && now.Before(order.until) {
-			return "quiescing"
-		}
-	}
-	return "quiesced"
+	return word(order.down, "quiesced", "quiescing")
 }
 
 // quiesce makes a domain quiesce as the parameters of an action say.
@@ -39,7 +43,44 @@ func (i *Instance) quiesce(domain string, args arguments) {
 		return
 	}
 	from := i.host.clock.Now().Add(time.Duration(args.number("delay")) * time.Second)
-	i.quiesced[domain] = quiescence{from, from.Add(time.Duration(args.number("timeout")) * time.Second)}
+	order := quiescence{from: from, until: from.Add(time.Duration(args.number("timeout")) * time.Second)}
+	i.quiesced[domain] = order
+	i.stopHandlersWhenIdle(domain, order)
+}
+
+// stopHandlersWhenIdle ends a quiescence in the background. The handlers go down, as IBM's documentation of the command
+// appliance-quiesce says, so their connections are closed. After the timeout, that also breaks open transactions.
+func (i *Instance) stopHandlersWhenIdle(domain string, order quiescence) {
+	time.AfterFunc(idleTime/10, func() {
+		for _, conn := range i.stopIdleHandlers(domain, order) {
+			_ = conn.Close()
+		}
+	})
+}
+
+// stopIdleHandlers returns the connections to close. If it is too early for that, it plans another attempt.
+func (i *Instance) stopIdleHandlers(domain string, order quiescence) []*target {
+	i.mutex.Lock()
+	defer i.mutex.Unlock()
+	if i.closed || i.quiesced[domain] != order {
+		return nil
+	}
+	now := i.host.clock.Now()
+	busy := now.Sub(order.from) < idleTime
+	for handler, served := range i.served {
+		if handler.domain == domain && (served.open > 0 || now.Sub(served.lastEnd) < idleTime) {
+			busy = true
+		}
+	}
+	if busy && now.Before(order.until) {
+		i.stopHandlersWhenIdle(domain, order)
+		return nil
+	}
+	order.down = true
+	i.quiesced[domain] = order
+	return slices.DeleteFunc(slices.Collect(maps.Keys(i.conns)), func(conn *target) bool {
+		return conn.http == nil || conn.http.domain != domain
+	})
 }
 
 func (i *Instance) unquiesce(domain string, _ arguments) {

@@ -75,6 +75,8 @@ const maxTransactions = 10_000
 // transactions are the requests to an HTTP handler.
 type transactions struct {
 	open int
+	// lastEnd is when the latest request ended.
+	lastEnd time.Time
 	// recorded are the latest, in a domain with statistics.
 	recorded []*transaction
 }
@@ -110,6 +112,7 @@ func (i *Instance) end(handler service, ended *transaction) {
 	i.mutex.Lock()
 	defer i.mutex.Unlock()
 	i.served[handler].open--
+	i.served[handler].lastEnd = i.host.clock.Now()
 	ended.took = i.host.clock.Since(ended.at)
 }
 

@@ -175,11 +175,15 @@ func (r *run) missing(peering string, entries []string) ([]string, error) {
 // errStatus is an answer other than 200.
 var errStatus = errors.New("the gateway answers")
 
+// send sends a request exactly once. Go's transport silently repeats a GET that breaks on a kept connection, unless it
+// cannot rewind the request's body. NopCloser hides that the body can be rewound.
 func send(client *http.Client, method, url, body string) (string, error) {
-	request, err := http.NewRequest(method, url, strings.NewReader(body)) //nolint:noctx // the client has a timeout
+	once := io.NopCloser(strings.NewReader(body))
+	request, err := http.NewRequest(method, url, once) //nolint:noctx // the client has a timeout
 	if err != nil {
 		return "", fmt.Errorf("making a request: %w", err)
 	}
+	request.ContentLength = int64(len(body))
 	response, err := client.Do(request)
 	if err != nil {
 		return "", err
