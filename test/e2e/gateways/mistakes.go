@@ -6,33 +6,15 @@ import (
 	"strings"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
-
-// steadyLoad sends 200 requests a second through the Service, each on a new connection. It prints the totals so far: requests,
-// failures and seconds.
-const steadyLoad = `trap '' PIPE
-get() {
-  { printf 'GET / HTTP/1.1\r\nHost: shop\r\nConnection: close\r\n\r\n' >&3 && read -r -t 10 _ status _ <&3; } \
-    3<>"/dev/tcp/$SHOP_SERVICE_HOST/8080" && [ "$status" = 200 ]
-}
-exec 2>/dev/null
-until get; do sleep 1; done
-SECONDS=0 sent=0 failed=0
-while :; do
-  for ((i = 0; i < 20; i++, sent++)); do get || ((failed++)); done
-  echo "$sent $failed $SECONDS"
-  ((sent < 200 * SECONDS)) || sleep 0.1
-done`
 
 // mistakes makes five bad changes under load, and corrects each.
 func mistakes(r *Run) {
 	const revision = ".status.updateRevision"
 	r.Apply(env.Manifest("v1", "LimitRange", "sizes", "limits: [{type: Container, max: {memory: 64Gi}, default: {memory: 128Mi}}]"))
-	r.createShop("replicas: 3", "rolloutGate: {timeoutSeconds: 2}", "expose: {ports: [{name: http, port: 8080}]}",
-		"lifecycle: {preStop: {sleep: {seconds: 5}}}")
+	r.createShop("replicas: 3", "rolloutGate: {timeoutSeconds: 2}", exposed, shortDrain)
 	r.Ready("shop")
 	r.startLoad()
 	good, kept := r.Field("statefulset/shop", revision), r.Field("pod/shop-1", ".metadata.uid")
@@ -77,21 +59,4 @@ func mistakes(r *Run) {
 		})
 	}
 	r.Check("no request has failed", r.noRequestFailed)
-}
-
-// startLoad starts [steadyLoad], and waits until its requests arrive.
-func (r *Run) startLoad() {
-	r.script("load", 1000, "bash", steadyLoad)
-	r.Eventually("requests arrive", func() bool { return r.Kubectl("logs", "load", "--tail=1") != "" })
-}
-
-func (r *Run) noRequestFailed() {
-	var sent, failed, seconds int
-	_, err := fmt.Sscan(r.Kubectl("logs", "load", "--tail=1"), &sent, &failed, &seconds)
-	require.NoError(r, err)
-	r.Note("%d of %d requests failed in %d s", failed, sent, seconds)
-	assert.Equal(r, "Running", r.Field("pod/load", ".status.phase"))
-	assert.Zero(r, failed)
-	// The note has the rate, which a busy machine lowers. Far below it, a gap could pass unseen.
-	assert.Greater(r, sent, 20*seconds, "too few requests to judge")
 }

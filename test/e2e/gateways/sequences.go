@@ -17,8 +17,8 @@ const (
 	exposed   = "expose: {ports: [{name: http, port: 8080}]}"
 	// noGate removes the gate that the guide's service has.
 	noGate = "rolloutGate: null"
-	// shortDrain gives the nodes enough time to remove a pod from the Service.
-	shortDrain  = "lifecycle: {preStop: {sleep: {seconds: 5}}}"
+	// shortDrain gives the nodes five seconds to remove a pod from the Service, and its quiesced gateway five more.
+	shortDrain  = "lifecycle: {preStop: {sleep: {seconds: 10}}}"
 	podRevision = ".metadata.labels.controller-revision-hash"
 	summary     = `.status.conditions[?(@.type=="Ready")].message`
 )

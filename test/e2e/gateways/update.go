@@ -1,37 +1,28 @@
 package gateways
 
 import (
-	"strings"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// requestLoop sends about ten requests a second through the Service, and prints the status of each. It needs only bash.
-const requestLoop = `get() {
-  exec 3<>/dev/tcp/shop/8080 && printf 'GET / HTTP/1.1\r\nHost: shop\r\nConnection: close\r\n\r\n' >&3 &&
-    read -r -t 10 _ status _ <&3 && echo "$status"
-}
-until (get) >/dev/null 2>&1; do sleep 1; done
-while sleep 0.1; do (get) 2>/dev/null || echo failed; done`
-
+// update ends gateways without peering and without the gate in each planned way, under load.
 func update(r *Run) {
 	const revision = ".status.updateRevision"
-	r.createShop("replicas: 2", "expose: {ports: [{name: http, port: 8080}]}")
+	r.createShop("replicas: 3", noGate, exposed)
 	r.Ready("shop")
-	r.script("load", 1000, "bash", requestLoop)
-	r.Eventually("requests arrive", func() bool { return r.Kubectl("logs", "load") != "" })
-	r.Check("no request fails while both gateways are replaced", func() {
-		before, begin := r.Field("statefulset/shop", revision), time.Now()
-		r.Patch("configmap/shop-config", `{"data": {"statistics.cfg": "statistics\n"}}`)
-		after := r.Changes("statefulset/shop", revision, before)
-		r.Becomes("pod/shop-0", "{.metadata.labels.controller-revision-hash} {"+podReady+"}", after+" True")
-		r.Ready("shop")
-		log := r.Kubectl("logs", "load")
-		sent, answered := len(strings.Fields(log)), strings.Count(log, "200")
-		r.Note("%d of %d requests failed in %s", sent-answered, sent, time.Since(begin).Round(time.Second))
-		assert.Equal(r, sent, answered)
+	r.startLoad()
+	r.checkUnderLoad("an update of three gateways", func() {
+		before := r.Field("statefulset/shop", revision)
+		r.Patch(shopFiles, `{"data": {"statistics.cfg": "statistics\n"}}`)
+		r.serves("shop-0", r.Changes("statefulset/shop", revision, before))
+	})
+	// The update has moved the kept connections to the pods that it replaced first.
+	r.checkUnderLoad("an eviction", func() { r.evict("shop-1") })
+	r.checkUnderLoad("a scale-down", func() {
+		r.Kubectl("scale", "dp/shop", "--replicas=2")
+		r.Gone("pod/shop-2")
 	})
 	r.checkCommands("shop-0")
 	r.Check("statistics count the requests", func() {
@@ -39,7 +30,7 @@ func update(r *Run) {
 		require.NoError(r, err)
 		require.NotEmpty(r, services)
 		assert.Positive(r, services[0].TenSeconds)
-		r.Note("HTTPTransactions2 at 5 to 10 requests a second: %+v", services[0])
+		r.Note("HTTPTransactions2 of one of two gateways under this load: %+v", services[0])
 	})
 	r.Check("QuiesceDP quiesces the application domain", func() {
 		begin := time.Now()
@@ -55,4 +46,29 @@ func update(r *Run) {
 		r.restart("shop-1")
 		r.Note("Ready again %s after SIGTERM", time.Since(begin).Round(time.Second))
 	})
+}
+
+// checkUnderLoad checks that no request fails from the start of a change until the service is ready again.
+func (r *Run) checkUnderLoad(change string, perform func()) {
+	r.Check(change+" fails no request on new or kept connections", func() {
+		before := r.loadTotals()
+		perform()
+		r.Ready("shop")
+		changed := r.loadTotals()
+		r.Eventually("the load has reported again", func() bool { return r.loadTotals().seconds > changed.seconds })
+		r.noRequestFailedSince(before)
+	})
+}
+
+// evict evicts a pod as soon as the disruption budget allows it, and waits until its successor is ready.
+func (r *Run) evict(pod string) {
+	r.Helper()
+	uid := r.Field("pod/"+pod, ".metadata.uid")
+	r.Until("the eviction is allowed", func() error {
+		_, err := r.TryKubectl(`{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "`+pod+`"}}`,
+			"create", "--raw=/api/v1/namespaces/"+r.Namespace+"/pods/"+pod+"/eviction", "--filename=-")
+		return err
+	})
+	r.Changes("pod/"+pod, ".metadata.uid", uid)
+	r.Becomes("pod/"+pod, podReady, "True")
 }

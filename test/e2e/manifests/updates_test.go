@@ -111,7 +111,8 @@ func (w *journey) ends(shown certificate, pod string, end func()) {
 
 func (w *journey) nothingLost(report load.Report) {
 	w.Helper()
-	assert.Zero(w, report.New.Failed+report.Kept.Failed, "requests: %v", report.Errors)
+	assert.Zero(w, report.New.Failed, "requests on new connections: %v", report.Errors)
+	assert.Zero(w, report.Kept.Failed, "requests on kept connections: %v", report.Errors)
 	assert.Empty(w, report.Lost, "writes")
 	// A gateway refuses writes until it has joined. Without a primary, all would refuse them for seconds.
 	assert.Less(w, 20*report.Writes.Failed, report.Writes.Sent, "writes: %v", report.Errors)

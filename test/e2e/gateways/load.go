@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gateways
+
+import (
+	_ "embed" // for the script
+	"fmt"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/load"
+)
+
+//go:embed load.sh
+var loadScript string
+
+// loadTotals is a line of the output of [loadScript].
+type loadTotals struct {
+	seconds     int
+	fresh, kept load.Count
+}
+
+func parseLoadTotals(line string) (loadTotals, error) {
+	var t loadTotals
+	if _, err := fmt.Sscan(line, &t.seconds, &t.fresh.Sent, &t.fresh.Failed, &t.kept.Sent, &t.kept.Failed); err != nil {
+		return t, fmt.Errorf("read the totals of the load from %q: %w", line, err)
+	}
+	return t, nil
+}
+
+// since returns what was added after an earlier line.
+func (t loadTotals) since(before loadTotals) loadTotals {
+	return loadTotals{
+		seconds: t.seconds - before.seconds,
+		fresh:   load.Count{Sent: t.fresh.Sent - before.fresh.Sent, Failed: t.fresh.Failed - before.fresh.Failed},
+		kept:    load.Count{Sent: t.kept.Sent - before.kept.Sent, Failed: t.kept.Failed - before.kept.Failed},
+	}
+}
+
+// startLoad starts [loadScript], and waits until its requests arrive.
+func (r *Run) startLoad() {
+	r.script("load", 1000, "bash", loadScript)
+	r.Eventually("requests arrive", func() bool { return r.Kubectl("logs", "load", "--tail=1") != "" })
+}
+
+func (r *Run) loadTotals() loadTotals {
+	r.Helper()
+	totals, err := parseLoadTotals(r.Kubectl("logs", "load", "--tail=1"))
+	require.NoError(r, err)
+	return totals
+}
+
+// noRequestFailed asserts that no request has failed since the load was started.
+func (r *Run) noRequestFailed() { r.noRequestFailedSince(loadTotals{}) }
+
+func (r *Run) noRequestFailedSince(before loadTotals) {
+	t := r.loadTotals().since(before)
+	r.Note("in %d s, %d of %d requests failed on new connections, and %d of %d on kept connections",
+		t.seconds, t.fresh.Failed, t.fresh.Sent, t.kept.Failed, t.kept.Sent)
+	assert.Equal(r, "Running", r.Field("pod/load", ".status.phase"))
+	assert.Zero(r, t.fresh.Failed, "failed requests on new connections")
+	assert.Zero(r, t.kept.Failed, "failed requests on kept connections")
+	// The note has the rates, which a busy machine lowers. Far below them, a gap could pass unseen.
+	assert.Greater(r, min(t.fresh.Sent, t.kept.Sent), 10*t.seconds, "too few requests to judge")
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gateways
+
+import (
+	"bufio"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// runLoadScript sends the load to a handler, and returns the first totals with 100 requests of each kind.
+func runLoadScript(t *testing.T, handler http.HandlerFunc) loadTotals {
+	t.Helper()
+	server := httptest.NewServer(handler)
+	defer server.Close()
+	host, port, err := net.SplitHostPort(server.Listener.Addr().String())
+	require.NoError(t, err)
+	script := exec.CommandContext(t.Context(), "bash", "-c", loadScript)
+	script.Env = append(os.Environ(), "SHOP_SERVICE_HOST="+host, "SHOP_SERVICE_PORT="+port)
+	script.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	output, err := script.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, script.Start())
+	defer func() {
+		assert.NoError(t, syscall.Kill(-script.Process.Pid, syscall.SIGKILL))
+		_ = script.Wait() // The error says that the script was killed.
+	}()
+	var totals loadTotals
+	for lines := bufio.NewScanner(output); min(totals.fresh.Sent, totals.kept.Sent) < 100; {
+		require.True(t, lines.Scan(), "the script has ended")
+		totals, err = parseLoadTotals(lines.Text())
+		require.NoError(t, err)
+	}
+	return totals
+}
+
+func TestTheLoadKeepsConnectionsUntilTheGatewayAsksToCloseThem(t *testing.T) {
+	t.Parallel()
+	var requests, reused atomic.Int32
+	var clients sync.Map
+	totals := runLoadScript(t, func(w http.ResponseWriter, r *http.Request) {
+		if _, known := clients.LoadOrStore(r.RemoteAddr, true); known && !r.Close {
+			reused.Add(1)
+		}
+		number := requests.Add(1)
+		if number%7 == 0 {
+			w.Header().Set("Connection", "close")
+		}
+		_, _ = io.WriteString(w, "{\"hello\":\n\"shop\"}")
+		if number%2 == 0 {
+			assert.NoError(t, http.NewResponseController(w).Flush()) // The response is sent in chunks.
+		}
+	})
+	assert.Zero(t, totals.fresh.Failed)
+	assert.Zero(t, totals.kept.Failed)
+	assert.Positive(t, reused.Load())
+}
+
+func TestTheLoadCountsARequestThatBreaksOnAKeptConnection(t *testing.T) {
+	t.Parallel()
+	var clients sync.Map
+	totals := runLoadScript(t, func(_ http.ResponseWriter, r *http.Request) {
+		if _, known := clients.LoadOrStore(r.RemoteAddr, true); known && !r.Close {
+			panic(http.ErrAbortHandler)
+		}
+	})
+	assert.Zero(t, totals.fresh.Failed)
+	assert.Positive(t, totals.kept.Failed)
+}
