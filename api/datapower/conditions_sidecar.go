@@ -42,6 +42,8 @@ const (
 	ReasonQuorumLost = "QuorumLost"
 	// ReasonSplitBrain says that several members are primaries, each with its own data.
 	ReasonSplitBrain = "SplitBrain"
+	// ReasonStateUnknown says that a gateway reports an unknown role or state, so the peering is left alone.
+	ReasonStateUnknown = "StateUnknown"
 	// ReasonQuorumAtRisk says that a reset would leave too few active members.
 	ReasonQuorumAtRisk = "QuorumAtRisk"
 	// ReasonWaitingForPods says that a reset waits for a pod that is starting or terminating. The condition

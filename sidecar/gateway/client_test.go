@@ -88,7 +88,6 @@ func TestMalformedPeeringStatus(t *testing.T) {
 		{"a row that is no object", `{"GatewayPeeringStatus":[1]}`},
 		{"a row without address", `{"GatewayPeeringStatus":{"Name":"gwd"}}`},
 		{"a row without name", `{"GatewayPeeringStatus":{"Address":"172.16.52.28"}}`},
-		{"primary is neither yes nor no", `{"GatewayPeeringStatus":{"Address":"a","Name":"b","Primary":"perhaps"}}`},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

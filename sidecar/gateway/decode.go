@@ -231,18 +231,19 @@ func (t *text) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// toggle is a boolean: "on" or "off", "yes" or "no", or a JSON boolean. Anything else is an error.
-type toggle bool
+// toggle is a boolean: "on" or "off", "yes" or "no", or a JSON boolean. Any other value is unknown. It is not an error,
+// because one such row must not hide the other rows.
+type toggle struct{ on, unknown bool }
 
 // UnmarshalJSON implements [json.Unmarshaler].
 func (b *toggle) UnmarshalJSON(data []byte) error {
 	switch strings.ToLower(string(data)) {
 	case `"on"`, `"yes"`, `"true"`, `true`:
-		*b = true
+		*b = toggle{on: true}
 	case `"off"`, `"no"`, `"false"`, `""`, `false`, `null`:
-		*b = false
+		*b = toggle{}
 	default:
-		return fmt.Errorf("%w: expected on or off", ErrMalformed)
+		*b = toggle{unknown: true}
 	}
 	return nil
 }

@@ -5,8 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
+
+	"k8s.io/utils/ptr"
 )
 
 // Classes and providers that this package reads.
@@ -40,10 +43,16 @@ type GatewayPeering struct {
 	LocalAddress string
 	// EnablePeerGroup is false for a peering without peers, which needs no monitoring. Absent means true.
 	EnablePeerGroup bool
+	// StateUnknown means that the administrative state or EnablePeerGroup has a value that this package does not know.
+	// The peering may then be enabled and have peers.
+	StateUnknown bool
 }
 
-// LinkUp is the link status of a connected member. That of a disconnected one is "down".
-const LinkUp = "ok"
+// Link statuses of a connected and of a disconnected member.
+const (
+	LinkUp   = "ok"
+	linkDown = "down"
+)
 
 // PeeringStatus is a row of the provider GatewayPeeringStatus: what a gateway reports about one member of one peering.
 // The members include the gateway itself. It has only the fields that are used.
@@ -56,6 +65,8 @@ type PeeringStatus struct {
 	LinkStatus string
 	// Primary is true for the primary of the peering.
 	Primary bool
+	// RoleUnknown means that the role is neither "yes" nor "no". Gateways report "unknown" if they cannot determine it.
+	RoleUnknown bool
 	// ReplicationOffset grows with the data that the member has. It is 0 when the gateway reports no number: that of an
 	// unhealthy member may have any form.
 	ReplicationOffset int64
@@ -63,6 +74,11 @@ type PeeringStatus struct {
 
 // Up reports whether the member is connected.
 func (s PeeringStatus) Up() bool { return strings.EqualFold(s.LinkStatus, LinkUp) }
+
+// LinkUnknown reports whether the link status says neither that the member is connected nor that it is disconnected.
+func (s PeeringStatus) LinkUnknown() bool {
+	return !s.Up() && !strings.EqualFold(s.LinkStatus, linkDown)
+}
 
 // Domains returns the names of the application domains that the user may see, in the gateway's order. [ErrNotFound] means that
 // there are none: every gateway has the domain default.
@@ -120,9 +136,11 @@ type peeringObject struct {
 }
 
 func (o peeringObject) peering(domain string) GatewayPeering {
+	state, group := AdminState(o.AdminState), ptr.Deref(o.EnablePeerGroup, toggle{on: true})
 	return GatewayPeering{
-		Domain: domain, Name: string(o.Name), AdminState: AdminState(o.AdminState), LocalAddress: string(o.LocalAddress),
-		EnablePeerGroup: o.EnablePeerGroup == nil || bool(*o.EnablePeerGroup),
+		Domain: domain, Name: string(o.Name), AdminState: state, LocalAddress: string(o.LocalAddress),
+		EnablePeerGroup: group.on || group.unknown,
+		StateUnknown:    group.unknown || !slices.Contains([]AdminState{"", Enabled, Disabled}, state),
 	}
 }
 
@@ -163,8 +181,8 @@ func decodeStatus(fields map[string]json.RawMessage) ([]PeeringStatus, error) {
 		}
 		offset, _ := strconv.ParseInt(strings.Trim(string(row.Offset), `"`), 10, 64)
 		status = append(status, PeeringStatus{
-			Address: string(row.Address), Name: string(row.Name), LinkStatus: string(row.LinkStatus), Primary: bool(row.Primary),
-			ReplicationOffset: offset,
+			Address: string(row.Address), Name: string(row.Name), LinkStatus: string(row.LinkStatus),
+			Primary: row.Primary.on, RoleUnknown: row.Primary.unknown, ReplicationOffset: offset,
 		})
 	}
 	return status, nil

@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 )
 
@@ -28,17 +27,13 @@ func (c *Client) Firmware(ctx context.Context) (firmware Firmware, err error) {
 	return Firmware{rows[0].Text("Version"), rows[0].Text("Build"), rows[0].Text("BuildDate")}, nil
 }
 
-// CryptoModeStatus returns all texts of the status about the crypto mode. No public record has the names of its fields.
+// CryptoModeStatus returns the crypto mode in effect, as a list with one entry for each row. The modes that are only
+// requested, TargetMode and PendingTargetMode, are left out.
 func (c *Client) CryptoModeStatus(ctx context.Context) (texts []string, err error) {
 	defer c.observe("crypto-mode", &err)()
 	rows, err := c.table(ctx, "status", DefaultDomain, providerCryptoMode)
 	for _, row := range rows {
-		for _, value := range row {
-			var plain string
-			if json.Unmarshal(value, &plain) == nil {
-				texts = append(texts, plain)
-			}
-		}
+		texts = append(texts, row.Text("ActualMode"))
 	}
 	return texts, err
 }

@@ -18,11 +18,12 @@ func TestFirmware(t *testing.T) {
 	assert.ErrorIs(t, err, ErrMalformed)
 }
 
-func TestTheNamesOfTheFieldsOfTheCryptoModeDoNotMatter(t *testing.T) {
-	client := connect(t, answer(http.StatusOK, `{"CryptoModeStatus":{"A":"permissive","B":"fips-140-3-l1","C":7,"D":{"E":[]}}}`))
+func TestTheCryptoModeIsTheOneInEffect(t *testing.T) {
+	client := connect(t, answer(http.StatusOK, `{"CryptoModeStatus":
+		{"TargetMode":"fips-140-2-l1","ActualMode":"permissive","PendingTargetMode":"fips-140-2-l1"}}`))
 	texts, err := client.CryptoModeStatus(t.Context())
 	require.NoError(t, err)
-	assert.ElementsMatch(t, []string{"permissive", "fips-140-3-l1"}, texts)
+	assert.Equal(t, []string{"permissive"}, texts)
 
 	_, err = connect(t, answer(http.StatusNotFound, `{"error":["Resource not found."]}`)).CryptoModeStatus(t.Context())
 	assert.ErrorIs(t, err, ErrNotFound, "older firmware")

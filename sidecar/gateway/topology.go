@@ -78,7 +78,7 @@ func (o topologyObject) topology(domain string, groups []groupObject) PeeringTop
 		}
 		return topology
 	}
-	topology.Cluster = o.PrimaryCount.number(1) > 1
+	topology.Cluster = cmp.Or(o.PrimaryCount, "1") != "1"
 	for _, host := range o.Peers {
 		topology.Peers = append(topology.Peers, PeerNode{string(host), topology.Priority})
 	}

@@ -51,7 +51,7 @@ func is(field, text string) func(gateway.Row) (float64, bool) {
 
 func always(gateway.Row) (float64, bool) { return 1, true }
 
-// Units of the gateway. That memory is in kB and storage in MB is not documented, but follows from recorded values.
+// Units of the gateway. The firmware's schema gives memory in kilobytes and storage in megabytes.
 const (
 	percent      = 0.01
 	kilobytes    = 1 << 10
@@ -111,7 +111,7 @@ var ofDomain = []provider{
 		{"logtarget_events_dropped", "Events that a log target has lost.", number("EventsDropped", 1)},
 		{"logtarget_events_pending", "Events that a log target has yet to process.", number("EventsPending", 1)},
 		{"logtarget_events_highest_pending", "The most events that a log target had yet to process.", number("EventsPendingHighest", 1)},
-		{"logtarget_requested_memory", "Memory that a log target requested, in the gateway's unit.", number("RequestedMemory", 1)},
+		{"logtarget_requested_memory", "Memory that a log target requested, in KB.", number("RequestedMemory", 1)},
 	}},
 	{name: "GatewayPeeringStatus", class: "GatewayPeering", choose: ownPeerings, labels: []label{{"peering_group", "Name"}}, metrics: []metric{
 		{"gateway_peering_primary_info", "1 for the primary of a peering, else 0.", is("Primary", "yes")},

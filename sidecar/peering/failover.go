@@ -30,7 +30,7 @@ func (p *planner) failOver(g *group) {
 		p.Primaries = append(p.Primaries, g.primary.UID)
 	}
 	candidates := g.candidates()
-	if len(candidates) == 0 || g.mayHaveHiddenPrimary(candidates[0]) {
+	if len(candidates) == 0 || g.unknown != "" || g.mayHaveHiddenPrimary(candidates[0]) {
 		return
 	}
 	// Newcomers may have founded a group of their own. That one does not have the survivor's data.

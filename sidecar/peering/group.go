@@ -28,6 +28,8 @@ type group struct {
 	active map[types.UID]bool
 	// disconnected are inspected members without a connection to every active member.
 	disconnected map[types.UID]bool
+	// unknown says which member reports an unknown value that decisions depend on. It is empty if no member does.
+	unknown string
 }
 
 // quorumOf returns how many of n members must be active.
@@ -76,6 +78,7 @@ func groupOf(gateways []*Gateway, key Key) *group {
 	slices.SortFunc(g.members, func(a, b *Gateway) int { return cmp.Compare(a.Name, b.Name) })
 	g.findPrimary(gateways)
 	g.findDisconnected()
+	g.findUnknown()
 	return g
 }
 

@@ -23,6 +23,9 @@ func needing(groups []*group, uid types.UID) (*group, string) {
 			continue
 		}
 		gw := g.members[at]
+		if g.unknown != "" {
+			return g, "peering " + g.key.String() + ": " + g.unknown
+		}
 		if gw.Ready && !g.hasQuorum() {
 			return g, "peering " + g.key.String() + " has no quorum"
 		}
@@ -55,19 +58,23 @@ func (d Disconnection) String() string {
 func BlockingDisconnection(gateways []*Gateway, uid types.UID) (found *Disconnection) {
 	groups := groupsOf(gateways)
 	g, _ := needing(groups, uid)
-	if g == nil || g.primary == nil {
+	if g == nil || g.primary == nil || g.unknown != "" {
 		return nil
 	}
 	for _, gw := range g.members {
 		if g.active[gw.UID] {
 			continue
 		}
-		isNeeded := slices.ContainsFunc(groups, func(other *group) bool { return other.harmedByDeleting(gw) })
-		if found == nil || (!isNeeded && !found.Deletable) {
-			found = &Disconnection{Key: g.key, Member: gw, Primary: g.primary, Deletable: !isNeeded}
+		if isDeletable := deletable(groups, gw); found == nil || (isDeletable && !found.Deletable) {
+			found = &Disconnection{Key: g.key, Member: gw, Primary: g.primary, Deletable: isDeletable}
 		}
 	}
 	return found
+}
+
+// deletable reports whether a gateway's pod can be deleted without harm to any peering.
+func deletable(groups []*group, gw *Gateway) bool {
+	return !slices.ContainsFunc(groups, func(g *group) bool { return g.harmedByDeleting(gw) })
 }
 
 // harmedByDeleting reports whether the peering may lose data or its quorum when a gateway's pod is deleted.
@@ -77,5 +84,5 @@ func (g *group) harmedByDeleting(gw *Gateway) bool {
 	}
 	reason, _ := g.atRisk(gw)
 	hasOwnGroup := gw != g.primary && slices.Contains(g.primaries(), gw)
-	return gw.Peerings == nil || reason != "" || hasOwnGroup || g.mayHoldLastCopy(gw)
+	return gw.Peerings == nil || g.unknown != "" || reason != "" || hasOwnGroup || g.mayHoldLastCopy(gw)
 }

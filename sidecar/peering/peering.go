@@ -22,6 +22,7 @@
 //   - When the primary's container is certainly gone and no election follows, a survivor with the data is promoted.
 //   - Disabling a peering erases the member's data. It is never done to a primary, or to what may be the last copy.
 //   - Peerings in cluster mode are left alone.
+//   - While a member reports an unknown role or link status, nothing is done to the peering, and no member may end.
 package peering
 
 import (
@@ -129,6 +130,8 @@ type Member struct {
 	Local netip.Addr
 	// Disabled means that the peering is disabled.
 	Disabled bool
+	// StateUnknown means that the gateway does not say clearly whether the peering is enabled and has peers.
+	StateUnknown bool
 	// Rows are the known members, ordered by address. A replica may lack its own after a start or a reset.
 	Rows []Row
 	// Unreadable are addresses of rows that are no IP addresses.
@@ -168,6 +171,8 @@ type Row struct {
 	Address     netip.Addr
 	Up, Primary bool
 	Offset      int64
+	// RoleUnknown and LinkUnknown mean that Primary or Up may be true, although the field is false.
+	RoleUnknown, LinkUnknown bool
 }
 
 // row returns the row of an address.
@@ -195,6 +200,7 @@ func MembersOf(domain string, objects []gateway.GatewayPeering, rows []gateway.P
 		if object.EnablePeerGroup && object.Name != "" {
 			members[Key{domain, object.Name}] = Member{
 				Local: localAddress(object.LocalAddress), Disabled: object.AdminState == gateway.Disabled,
+				StateUnknown: object.StateUnknown,
 			}
 		}
 	}
@@ -216,9 +222,15 @@ func (m Member) with(status gateway.PeeringStatus) Member {
 		m.Unreadable = append(m.Unreadable, status.Address)
 		return m
 	}
-	row := Row{Address: address, Up: status.Up(), Primary: status.Primary, Offset: status.ReplicationOffset}
+	row := Row{
+		Address: address, Up: status.Up(), Primary: status.Primary, Offset: status.ReplicationOffset,
+		RoleUnknown: status.RoleUnknown, LinkUnknown: status.LinkUnknown(),
+	}
 	if at := slices.IndexFunc(m.Rows, func(r Row) bool { return r.Address == address }); at >= 0 {
-		m.Rows[at].Up, m.Rows[at].Primary = m.Rows[at].Up || row.Up, m.Rows[at].Primary || row.Primary
+		first := &m.Rows[at]
+		first.Up, first.Primary = first.Up || row.Up, first.Primary || row.Primary
+		first.RoleUnknown = first.RoleUnknown || row.RoleUnknown
+		first.LinkUnknown = first.LinkUnknown || row.LinkUnknown
 		return m
 	}
 	m.Rows = append(m.Rows, row)

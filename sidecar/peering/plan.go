@@ -24,6 +24,8 @@ const (
 	ReasonQuorumLost Reason = datapower.ReasonQuorumLost
 	// ReasonSplitBrain: several members are primaries, each with its own data.
 	ReasonSplitBrain Reason = datapower.ReasonSplitBrain
+	// ReasonStateUnknown: a member reports an unknown role or state.
+	ReasonStateUnknown Reason = datapower.ReasonStateUnknown
 	// ReasonQuorumAtRisk: a reset would leave too few active members.
 	ReasonQuorumAtRisk Reason = datapower.ReasonQuorumAtRisk
 	// ReasonWaitingForPods: a reset waits for a pod that starts or ends.
@@ -170,8 +172,6 @@ func (p *planner) wait(parts ...any) bool {
 // waitFor names a wait: one verb, and of what.
 func waitFor(parts ...any) Wait { return Wait(strings.TrimSpace(fmt.Sprintln(parts...))) }
 
-const rejoinAdvice = "to make a disconnected gateway join again, delete its pod"
-
 // inspect compares the rows of one member with the pods.
 func (p *planner) inspect(g *group, gw *Gateway) Finding {
 	member := gw.Peerings[g.key]
@@ -190,7 +190,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 		case row.Up && owner == nil:
 			p.Outlived = true
 			p.wait("expire", g.key, row.Address)
-		case row.Up || owner == gw:
+		case row.Up || row.LinkUnknown || owner == gw:
 		case owner == nil:
 			finding.Stale = append(finding.Stale, row.Address)
 		default:
@@ -199,6 +199,8 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 		}
 	}
 	switch primaries := g.primaries(); {
+	case g.unknown != "":
+		finding.Problem = p.stateUnknown(g)
 	case len(primaries) > 1:
 		finding.Problem = p.split(g, primaries)
 	case !g.hasQuorum():
@@ -206,7 +208,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 	case g.disconnected[gw.UID]:
 		connecting := p.wait("connect", gw.UID, g.key)
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: starting || connecting, Message: p.missing(g, gw, finding) +
-			": check the network policies between the gateways and the gateway's log; " + rejoinAdvice}
+			": check the network policies between the gateways and the gateway's log" + p.rejoinAdvice(g, gw)}
 	case len(finding.Disconnected) > 0:
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: true, Message: "no connection to " + Join(finding.Disconnected)}
 	}
@@ -223,6 +225,18 @@ func (p *planner) missing(g *group, gw *Gateway, finding Finding) string {
 	return "no connection to " + Join(finding.Disconnected)
 }
 
+// rejoinAdvice names the pod to delete: the first of the members that is disconnected and that no peering needs. The
+// operator does not restart the peering of a member that the primary lists. The member may still be copying the data,
+// and behind a network fault it would found a second group.
+func (p *planner) rejoinAdvice(g *group, members ...*Gateway) string {
+	for _, gw := range members {
+		if !g.active[gw.UID] && deletable(p.groups, gw) {
+			return "; to make the disconnected gateway join again, run kubectl delete pod " + gw.Name
+		}
+	}
+	return ""
+}
+
 // lost describes a peering without a quorum.
 func (p *planner) lost(g *group) Problem {
 	starting := slices.ContainsFunc(p.gateways, func(gw *Gateway) bool { return !gw.Ready || !gw.serving() })
@@ -232,8 +246,9 @@ func (p *planner) lost(g *group) Problem {
 			Message: "the peering has no primary: " + g.remedy()}
 	}
 	return Problem{Reason: ReasonQuorumLost, Passing: p.wait("connect", g.key) || starting, Message: fmt.Sprintf(
-		"only %d of %d members are connected to the primary in pod %s: check the network policies between the gateways; "+
-			rejoinAdvice, len(g.active), len(g.members), g.primary.Name)}
+		"only %d of %d members are connected to the primary in pod %s: "+
+			"check the network policies between the gateways%s",
+		len(g.active), len(g.members), g.primary.Name, p.rejoinAdvice(g, g.members...))}
 }
 
 // split describes a peering with several primaries. Each has accepted writes, so only the user can give one up.

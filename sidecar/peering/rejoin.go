@@ -9,7 +9,7 @@ import (
 // rejoin finds members that the primary does not know, and so never reconfigures: above all those that started between the
 // death of a primary and the failover. They rejoin together, or each would learn the dead primary from the others again.
 func (p *planner) rejoin(g *group) {
-	if g.primary == nil || len(p.Rejoin) > 0 || p.disabled != "" || len(g.primaries()) != 1 {
+	if g.primary == nil || g.unknown != "" || len(p.Rejoin) > 0 || p.disabled != "" || len(g.primaries()) != 1 {
 		return
 	}
 	var strays []Target

@@ -61,7 +61,7 @@ func (r Reset) repeatable() bool { return r.Strategy == StrategyAction && !r.Ref
 // recovered reports whether a member lists all active members of a peering with a quorum.
 func (p *planner) recovered(gw *Gateway, key Key) bool {
 	return slices.ContainsFunc(p.groups, func(g *group) bool {
-		return g.key == key && g.hasQuorum() && g.active[gw.UID] && !g.disconnected[gw.UID]
+		return g.key == key && g.unknown == "" && g.hasQuorum() && g.active[gw.UID] && !g.disconnected[gw.UID]
 	})
 }
 
@@ -82,7 +82,7 @@ func (p *planner) schedule() {
 		for _, gw := range g.members {
 			target := Target{gw.UID, g.key}
 			finding := p.Findings[target]
-			if len(finding.Stale) == 0 || finding.Reason == ReasonPeeringDisabled {
+			if len(finding.Stale) == 0 || g.unknown != "" || finding.Reason == ReasonPeeringDisabled {
 				continue
 			}
 			if !g.active[gw.UID] || finding.Reason == ReasonSplitBrain {

@@ -97,7 +97,8 @@ func (c *call) peeringStatus(domain string) []fields {
 	for _, row := range all {
 		shown := fields{
 			{"Address", row.Address}, {"Name", row.Name}, {"PendingUpdates", row.Pending}, {"ReplicationOffset", row.Offset},
-			{"LinkStatus", word(row.Up, "ok", "down")}, {"Primary", word(row.Primary, "yes", "no")},
+			{"LinkStatus", word(row.Up, "ok", "down")},
+			{"Primary", word(row.RoleUnknown, "unknown", word(row.Primary, "yes", "no"))},
 		}
 		if c.options.Settings.PortsInStatus {
 			shown = append(shown, fields{{"ServicePort", row.Port}, {"MonitorPort", row.MonitorPort}, {"Priority", row.Priority}}...)

@@ -42,15 +42,18 @@ func (c *call) firmwareStatus(string) []fields {
 }
 
 // cryptoModeStatus says permissive, whatever the configuration asks for: crypto-mode-set sets the mode for the next boot of the
-// same file system (DISA's guide for the MQ Appliance), and a container has another one at each start. The field's name is made up.
-func cryptoModeStatus(*call, string) []fields { return []fields{{{"CryptoMode", "permissive"}}} }
+// same file system (DISA's guide for the MQ Appliance), and a container has another one at each start.
+func cryptoModeStatus(*call, string) []fields {
+	return []fields{{{"TargetMode", "permissive"}, {"ActualMode", "permissive"}, {"PendingTargetMode", "permissive"}}}
+}
 
 // logTargetStatus has a row for every log target.
 func (c *call) logTargetStatus(domain string) []fields {
 	var rows []fields
 	for target := range c.config.Domain(domain).All(config.ClassLogTarget) {
 		rows = append(rows, fields{
-			{"LogTarget", reference(domain, config.ClassLogTarget, target.Name)}, {"Status", word(target.Enabled(), "active", "inactive")},
+			{"LogTarget", reference(domain, config.ClassLogTarget, target.Name)},
+			{"Status", word(target.Enabled(), "active", "suspended")},
 			{"EventsProcessed", 164}, {"EventsDropped", 0}, {"EventsPending", 0}, {"ErrorInfo", "none"}, {"RequestedMemory", 5},
 		})
 	}

@@ -44,6 +44,8 @@ type Row struct {
 	Pending, Offset             int
 	Up, Primary                 bool
 	Port, MonitorPort, Priority int
+	// RoleUnknown means that the gateway reports the role "unknown" instead of Primary.
+	RoleUnknown bool
 }
 
 // Backend runs members: a [Model] or [Redis].
@@ -132,7 +134,10 @@ func (m *Member) Rows() []Row {
 		own.Primary = false
 		rows = append(rows, own)
 	}
-	for at := range rows {
+	for at, row := range rows {
+		isOtherReplica := !row.Primary && row.Address != m.options.Address
+		isHidden := m.options.Variant.UnknownAll || (m.options.Variant.UnknownPeers && isOtherReplica)
+		rows[at].RoleUnknown = isHidden && !row.Up
 		rows[at].Name, rows[at].Port, rows[at].MonitorPort = m.options.Name, m.options.Port, m.options.MonitorPort
 	}
 	slices.SortFunc(rows, func(a, b Row) int { return strings.Compare(a.Address, b.Address) })

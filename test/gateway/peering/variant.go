@@ -28,7 +28,11 @@ type Variant struct {
 	LinkEager bool
 	// JoinAlive makes a new member found a group rather than follow a dead primary.
 	JoinAlive bool
-	Switch    Switch
+	// UnknownPeers reports the role "unknown" for other replicas whose link is down.
+	UnknownPeers bool
+	// UnknownAll reports the role "unknown" in every row whose link is down, the own row and the primary's too.
+	UnknownAll bool
+	Switch     Switch
 }
 
 // ParseVariant reads a list such as "own=always,switch=pause".
@@ -42,6 +46,10 @@ func ParseVariant(text string) (v Variant, err error) {
 			v.LinkEager = true
 		case "join=alive":
 			v.JoinAlive = true
+		case "unknown=peers":
+			v.UnknownPeers = true
+		case "unknown=all":
+			v.UnknownAll = true
 		case "switch=sentinel":
 			v.Switch = SwitchSentinel
 		case "switch=direct":
@@ -49,7 +57,8 @@ func ParseVariant(text string) (v Variant, err error) {
 		case "switch=pause":
 			v.Switch = SwitchPause
 		default:
-			return v, fmt.Errorf("unknown peering option %q: use own=always, link=eager, join=alive, switch=sentinel|direct|pause", option)
+			return v, fmt.Errorf("unknown peering option %q: use own=always, link=eager, join=alive, "+
+				"unknown=peers|all, switch=sentinel|direct|pause", option)
 		}
 	}
 	return v, nil

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package peering
+
+import "fmt"
+
+// findUnknown finds the first member that reports an unknown value that decisions depend on.
+func (g *group) findUnknown() {
+	for _, gw := range g.members {
+		if what := g.unknownValue(gw); what != "" {
+			g.unknown = fmt.Sprintf("the gateway in pod %s reports an unknown %s", gw.Name, what)
+			return
+		}
+	}
+}
+
+// unknownValue names the value that a member reports as unknown, or returns "". A member has one primary. If the member
+// names that primary, the role of another disconnected peer does not matter, so such a stale peer is still removed.
+func (g *group) unknownValue(gw *Gateway) string {
+	member := gw.Peerings[g.key]
+	if member.StateUnknown {
+		return "value of admin-state or enable-peer-group"
+	}
+	_, namesPrimary := member.followed()
+	for _, row := range member.Rows {
+		isDisconnectedReplica := namesPrimary && !row.Up && g.owners[row.Address] != gw
+		switch {
+		case row.LinkUnknown:
+			return "link status for " + row.Address.String()
+		case row.RoleUnknown && !isDisconnectedReplica:
+			return "role for " + row.Address.String()
+		}
+	}
+	return ""
+}
+
+// stateUnknown describes a peering with an unknown value. The members get as much time as for an election.
+func (p *planner) stateUnknown(g *group) Problem {
+	advice := "before you delete a pod, check that the primary in another pod has the data"
+	if g.primary == nil {
+		advice = "if no gateway is the primary, run gateway-peering-switch-primary on the gateway that has run longest"
+	}
+	return Problem{Reason: ReasonStateUnknown, Passing: p.wait("connect", g.key, "unknown"), Message: g.unknown +
+		", so the operator does not repair the peering or replace its pods: " +
+		"run show gateway-peering-status on each gateway; " + advice}
+}
