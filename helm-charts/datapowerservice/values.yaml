@@ -308,11 +308,18 @@ catalogue:
         - {from: 10.6.0.0, before: 10.6.0.11, fixed: 10.6.0.11}
         - {from: 10.6.1.0, before: 10.6.7.0, fixed: 11.0.0.3}
         - {from: 11.0.0.0, before: 11.0.0.3, fixed: 11.0.0.3}
+  # -- (list) Releases that get no more security fixes. A service whose version is at least `from` and below `before`
+  # gets a warning that names the channel `successor`.
+  unmaintained:
+    - {from: 10.0.0.0, before: 10.5.0.0, successor: 10.6-lts}
+    - {from: 10.5.1.0, before: 10.6.0.0, successor: 10.6-lts}
   # -- (object) Known exact versions. `tag` is the image tag when it differs from the version; `licenses` lists the IDs
   # that belong to the version; `digests` pins the image by its name in `images`, for example
   # `{datapower-prod: "sha256:..."}`. Other versions with a valid format are accepted too.
   versions:
+    11.0.0.3sr1: {licenses: [L-MBWD-G64ATA, L-PDSS-XG3B9H]}
     11.0.0.3: {licenses: [L-MBWD-G64ATA, L-PDSS-XG3B9H]}
+    11.0.0.2: {licenses: [L-MBWD-G64ATA, L-PDSS-XG3B9H]}
     11.0.0.1sr1: {licenses: [L-MBWD-G64ATA, L-PDSS-XG3B9H]}
     11.0.0.1: {licenses: [L-MBWD-G64ATA, L-PDSS-XG3B9H]}
     11.0.0.0: {licenses: [L-MBWD-G64ATA, L-PDSS-XG3B9H]}
@@ -322,6 +329,7 @@ catalogue:
     10.6.3.0: {licenses: [L-MXMJ-R5NX5N, L-RYXT-263TE7]}
     10.6.2.0: {licenses: [L-PMCK-LJS8QM, L-FFCD-YR3W9A]}
     10.6.1.0: {licenses: [L-TAMQ-MLEFS6, L-TQPQ-FUUQU4]}
+    10.6.0.11sr1: {licenses: [L-EYGU-PVGRBC, L-PYHE-KX6R8F]}
     10.6.0.11: {licenses: [L-EYGU-PVGRBC, L-PYHE-KX6R8F]}
     10.6.0.10sr1: {licenses: [L-EYGU-PVGRBC, L-PYHE-KX6R8F]}
     10.6.0.10: {licenses: [L-EYGU-PVGRBC, L-PYHE-KX6R8F]}

@@ -26,7 +26,8 @@ type Catalogue struct {
 	licenses map[string]license
 	aliases  map[string]string
 
-	advisories map[string]advisory
+	advisories   map[string]advisory
+	unmaintained []unmaintained
 	// sorted has the names of the versions, oldest first.
 	sorted []string
 	// hideOlderVersions is true if the chart value catalogue.listOlderVersions is false.
@@ -73,7 +74,8 @@ func ParseCatalogue(values []byte) (*Catalogue, error) {
 			Licenses map[string]license `json:"licenses"`
 			Aliases  map[string]string  `json:"aliases"`
 
-			Advisories map[string]advisory `json:"advisories"`
+			Advisories   map[string]advisory `json:"advisories"`
+			Unmaintained []unmaintained      `json:"unmaintained"`
 
 			ListOlderVersions *bool `json:"listOlderVersions"`
 		} `json:"catalogue"`
@@ -90,8 +92,9 @@ func ParseCatalogue(values []byte) (*Catalogue, error) {
 		licenses: file.Catalogue.Licenses,
 		aliases:  file.Catalogue.Aliases,
 
-		advisories: file.Catalogue.Advisories,
-		sorted:     names(file.Catalogue.Versions),
+		advisories:   file.Catalogue.Advisories,
+		unmaintained: file.Catalogue.Unmaintained,
+		sorted:       names(file.Catalogue.Versions),
 
 		hideOlderVersions: !ptr.Deref(file.Catalogue.ListOlderVersions, true),
 	}, nil

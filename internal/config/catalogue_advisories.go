@@ -7,22 +7,42 @@ type advisory struct {
 	Summary  string `json:"summary"`
 	Link     string `json:"link"`
 	Affected []struct {
-		From   string `json:"from"`
-		Before string `json:"before"`
-		Fixed  string `json:"fixed"`
+		versionRange
+		Fixed string `json:"fixed"`
 	} `json:"affected"`
 }
 
-// Advisories returns a sentence for each known vulnerability of a version, with the version that fixes it. name is a
-// version as for [Catalogue.Resolve].
+// unmaintained is a range of versions that get no more security fixes, and the channel to move to.
+type unmaintained struct {
+	versionRange
+	Successor string `json:"successor"`
+}
+
+type versionRange struct {
+	From   string `json:"from"`
+	Before string `json:"before"`
+}
+
+func (r versionRange) contains(exact string) bool {
+	return compareVersions(r.From, exact) <= 0 && compareVersions(exact, r.Before) < 0
+}
+
+// Advisories returns a sentence for each known vulnerability of a version, with the version that fixes it, and a
+// sentence if the version gets no more fixes. name is a version as for [Catalogue.Resolve].
 func (c *Catalogue) Advisories(name string) []string {
 	exact, _ := c.Resolve(name)
 	var found []string
 	for _, id := range names(c.advisories) {
 		for _, affected := range c.advisories[id].Affected {
-			if compareVersions(affected.From, exact) <= 0 && compareVersions(exact, affected.Before) < 0 {
+			if affected.contains(exact) {
 				found = append(found, fmt.Sprintf("%s has %s (%s): update to %s", exact, id, c.advisories[id].Summary, affected.Fixed))
 			}
+		}
+	}
+	for _, release := range c.unmaintained {
+		if release.contains(exact) {
+			found = append(found, fmt.Sprintf(
+				"%s belongs to a release that gets no more security fixes: update to %s", exact, release.Successor))
 		}
 	}
 	return found

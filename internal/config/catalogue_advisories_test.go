@@ -27,3 +27,22 @@ func TestVulnerableVersionsNameTheirFix(t *testing.T) {
 		assert.Empty(t, catalogue.Advisories(version), version)
 	}
 }
+
+func TestEveryChannelIsMaintainedOrWarnsOfItsSuccessor(t *testing.T) {
+	values, err := os.ReadFile("../../helm-charts/datapowerservice/values.yaml")
+	require.NoError(t, err)
+	catalogue, err := config.ParseCatalogue(values)
+	require.NoError(t, err)
+	var silent []string
+	for _, channel := range catalogue.Channels() {
+		if len(catalogue.Advisories(channel)) == 0 {
+			silent = append(silent, channel)
+		}
+	}
+	assert.Equal(t, []string{"10.5-lts", "10.6-lts", "11.0-sc2"}, silent)
+	for _, version := range []string{"10.0-eus", "10.0-cd", "10.0.0.0", "10.5-cd", "10.5.1.0"} {
+		found := catalogue.Advisories(version)
+		require.Len(t, found, 1, version)
+		assert.Contains(t, found[0], "gets no more security fixes: update to 10.6-lts")
+	}
+}

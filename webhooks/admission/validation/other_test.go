@@ -87,7 +87,7 @@ func TestUnchangedMonitorsAreNotValidatedAgain(t *testing.T) {
 }
 
 const oldValid = `license: {accept: true, use: production}
-version: 10.0.0
+version: 10.6-lts
 users: [{name: admin, passwordSecret: admin-credentials, accessLevel: privileged}]
 `
 

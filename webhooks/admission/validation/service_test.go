@@ -241,7 +241,10 @@ func TestEveryVersionOfTheChartsCatalogueIsAccepted(t *testing.T) {
 	}
 	_, warnings := validation.Service(service(t, `version: 10.0-eus
 license: {accept: true, use: production, license: L-RJON-CCCPAN}`), nil, c)
-	assert.Equal(t, []string{"spec.version is an outdated name: use 10.0-lts"}, warnings)
+	assert.Equal(t, []string{
+		"spec.version is an outdated name: use 10.0-lts",
+		"spec.version 10.0.1.19 belongs to a release that gets no more security fixes: update to 10.6-lts",
+	}, warnings)
 }
 
 func TestASpecialBuildNeedsItsImage(t *testing.T) {
