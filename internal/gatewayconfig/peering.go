@@ -39,6 +39,14 @@ gateway-peering %[1]s
 exit
 `
 
+// withoutPeeringPassword matches the versions whose gateway-peering lacks the command password-alias. The command came
+// with 10.0.1.3 and 10.0.3.0 (the request templates of each firmware in github.com/McIndi/mast3).
+var withoutPeeringPassword = regexp.MustCompile(`^10\.0\.(0\.|1\.[0-2](\D|$)|2\.)`)
+
+// LacksPeeringPassword reports whether the firmware of an exact version cannot set the password of a peering. All its
+// peerings have the firmware's default password.
+func LacksPeeringPassword(version string) bool { return withoutPeeringPassword.MatchString(version) }
+
 // addPeerings adds the files of the domain's peerings and returns their commands.
 func (a *assembler) addPeerings(domain string) string {
 	var commands, filter strings.Builder

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -25,7 +26,8 @@ var exactVersion = regexp.MustCompile(`^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+(sr[0-9]+|
 // warningsOf lists settings that work differently from what the user may expect.
 func warningsOf(in Input, rollout rollout) []string {
 	return slices.Concat(foreignDefinitions(in), missingKinds(in), controlWarnings(in), rolloutWarnings(in, rollout), ignoredFields(in),
-		objectWarnings(in), advisories(in), cryptoWarnings(in), versionWarnings(in), licenseWarnings(in), in.Warnings)
+		objectWarnings(in), advisories(in), peeringWarnings(in), cryptoWarnings(in), versionWarnings(in),
+		licenseWarnings(in), in.Warnings)
 }
 
 // objectFinding is what the sidecar has found out about the objects of one updated gateway.
@@ -61,6 +63,16 @@ func advisories(in Input) []string {
 		warnings = append(warnings, "version "+advisory)
 	}
 	return warnings
+}
+
+// peeringWarnings reports peerings with the default password. The webhook refuses only new ones.
+func peeringWarnings(in Input) []string {
+	version := cmp.Or(reconciledVersion(in), in.Service.Spec.Version)
+	if len(in.Service.Spec.Peering) == 0 || !gatewayconfig.LacksPeeringPassword(version) {
+		return nil
+	}
+	return []string{"spec.peering has the default password, because version " + version +
+		" cannot set the password of a peering: update the version"}
 }
 
 // foreignDefinitions reports definitions that the installation of another operator has replaced.

@@ -38,6 +38,7 @@ func Service(svc, old *v1beta3.DataPowerService, catalogue Catalogue) (field.Err
 		return f.errors, f.warnings
 	}
 	f.resize(svc, old)
+	f.peeringPassword(svc, old, catalogue)
 	missing := refused
 	if old != nil && old.Spec.License == svc.Spec.License {
 		missing = warned
@@ -47,9 +48,10 @@ func Service(svc, old *v1beta3.DataPowerService, catalogue Catalogue) (field.Err
 	return f.errors, f.warnings
 }
 
-// Stored validates a stored DataPowerService for the controller, with the rules for new services. There are two
-// exceptions: a licence without ID is only a warning, because older API versions have none, and annotations are not
-// validated, because the operator ignores invalid ones.
+// Stored validates a stored DataPowerService for the controller, with the rules for new services. There are three
+// exceptions. A licence without ID is only a warning, because older API versions have none. So is a peering on firmware
+// that cannot set its password, because the peering may be running. Annotations are not validated, because the operator
+// ignores invalid ones.
 func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList, []string) {
 	if svc.DeletionTimestamp != nil {
 		return nil, nil
@@ -58,6 +60,7 @@ func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList
 	f.complete(svc)
 	f.name(svc.Name)
 	f.schema(svc, nil)
+	f.peeringPassword(svc, svc, catalogue)
 	f.license(&svc.Spec, catalogue, warned)
 	f.spec(&svc.Spec, catalogue)
 	return f.errors, f.warnings
