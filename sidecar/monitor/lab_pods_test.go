@@ -44,9 +44,13 @@ func (l *lab) statefulSet() *appsv1.StatefulSet {
 	return set
 }
 
+func (l *lab) setReplicas(replicas int) {
+	require.NoError(l, l.r.Client.Patch(l.Context(), l.statefulSet(), mergePatch(`{"spec":{"replicas":%d}}`, replicas)))
+}
+
 func (l *lab) setRevision(revision string) {
+	l.setReplicas(len(l.pods))
 	set := l.statefulSet()
-	require.NoError(l, l.r.Client.Patch(l.Context(), set, mergePatch(`{"spec":{"replicas":%d}}`, len(l.pods))))
 	set.Status.UpdateRevision, set.Status.ObservedGeneration = revision, set.Generation
 	require.NoError(l, l.r.Client.Status().Update(l.Context(), set))
 	l.queue.Add(ctrl.Request{NamespacedName: l.key})
@@ -130,16 +134,36 @@ func (l *lab) kill(ordinal int) {
 }
 
 // crash kills gateways, removes their pods, and returns when their successors run.
-func (l *lab) crash(ordinals ...int) {
-	l.replace(ordinals, func(ordinal int) {
-		ctx, pod := context.Background(), labPodOf(ordinal)
-		assert.NoError(l, client.IgnoreNotFound(l.r.Client.Patch(ctx, pod, mergePatch(`{"metadata":{"finalizers":null}}`))))
-		// Metadata only, so that the lab does not take it for a deletion by the operator.
-		gone := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"}}
-		gone.ObjectMeta = labPodOf(ordinal).ObjectMeta
-		assert.NoError(l, client.IgnoreNotFound(l.r.Client.Delete(ctx, gone)))
-		l.create(ordinal)
-	})
+func (l *lab) crash(ordinals ...int) { l.replace(ordinals, l.recreate) }
+
+func (l *lab) recreate(ordinal int) {
+	l.releasePod(ordinal)
+	l.deletePod(ordinal)
+	l.create(ordinal)
+}
+
+// deletePod makes a pod terminate. It sends only metadata, so that the lab does not take it for the operator's request.
+func (l *lab) deletePod(ordinal int) {
+	gone := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"}}
+	gone.ObjectMeta = labPodOf(ordinal).ObjectMeta
+	assert.NoError(l, client.IgnoreNotFound(l.r.Client.Delete(context.Background(), gone)))
+	l.notify()
+}
+
+// releasePod lets a deleted pod disappear.
+func (l *lab) releasePod(ordinal int) {
+	err := l.r.Client.Patch(context.Background(), labPodOf(ordinal), mergePatch(`{"metadata":{"finalizers":null}}`))
+	assert.NoError(l, client.IgnoreNotFound(err))
+	l.notify()
+}
+
+// resize changes the number of pods that the lab expects.
+func (l *lab) resize(replicas int) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	pods := make([]labPod, replicas)
+	copy(pods, l.pods)
+	l.pods = pods
 }
 
 // restart is crash for containers: the pods keep their addresses.
@@ -153,6 +177,10 @@ func (l *lab) replace(ordinals []int, renew func(ordinal int)) {
 	for _, ordinal := range ordinals {
 		renew(ordinal)
 	}
+	l.startAll(ordinals...)
+}
+
+func (l *lab) startAll(ordinals ...int) {
 	var booting sync.WaitGroup
 	for _, ordinal := range ordinals {
 		booting.Go(func() { l.start(ordinal) })

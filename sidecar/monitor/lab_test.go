@@ -213,8 +213,8 @@ func (l *lab) route(endpoint string) (func(net.Conn), error) {
 
 // member returns a disabled one while the gateway does not run.
 func (l *lab) member(ordinal int) *backend.Member {
-	if instance := l.snapshot()[ordinal].instance; instance != nil {
-		return instance.Member("default", "sessions")
+	if pods := l.snapshot(); ordinal < len(pods) && pods[ordinal].instance != nil {
+		return pods[ordinal].instance.Member("default", "sessions")
 	}
 	return &backend.Member{}
 }

@@ -60,7 +60,12 @@ func TestAgainstRealSentinels(t *testing.T) {
 		}
 	}
 	run("update of 5", 5, update, "switch=sentinel")
+	run("primary crashes during an update", 3, crashDuringUpdate, "link=eager,switch=pause")
+	run("new primary crashes during an update", 3, crashAfterSwitchover, "own=always,switch=pause")
 	run("update of 3", 3, update, "switch=sentinel", "own=always,switch=direct", "link=eager,switch=pause")
+	run("scale to 1 and back", 3, scaleDownAndUp, "link=eager,switch=pause")
+	run("frozen primary thaws", 3, frozenPrimaryThaws, "switch=sentinel")
+	run("roles stay unknown", 3, rolesStayUnknown, "unknown=all")
 	run("primary is cut off", 3, primaryIsCutOff, "switch=sentinel")
 	run("newcomers found a group", 3, newcomersFoundAGroup, "join=alive")
 	run("last copy cannot be promoted", 3, lastCopyCannotBePromoted, "own=always,link=eager")
@@ -70,7 +75,9 @@ func TestAgainstRealSentinels(t *testing.T) {
 	run("two containers restart", 3, func(l *lab) { l.restart(0, 1); l.recovers() }, "switch=sentinel")
 	run("two return before the failover", 3, func(l *lab) { l.boot = time.Second; l.crash(0, 1); l.recovers() },
 		"switch=sentinel", "own=always,link=eager,switch=direct")
-	run("stale peer", 3, stalePeer, "switch=sentinel", "own=always,link=eager")
+	run("all three crash", 3, allCrash, "switch=sentinel")
+	run("roles are unknown during a failover", 3, unknownRoles, "unknown=all,link=eager")
+	run("stale peer", 3, stalePeer, "switch=sentinel", "own=always,link=eager,unknown=peers")
 	require.NoError(t, cases.Wait())
 }
 
@@ -117,10 +124,9 @@ func stalePeer(l *lab) {
 	assert.NotContains(l, l.noted(), "PeeringHealthy=False")
 }
 
-func update(l *lab) {
-	l.boot = time.Second
-	stop := l.load()
-	l.setRevision("gw-2")
+// awaitUpdate waits until all gateways have the revision gw-2 and are healthy.
+func (l *lab) awaitUpdate() {
+	l.Helper()
 	l.await(time.Duration(len(l.pods))*100*time.Second, func() error {
 		current := &v1beta1.DataPowerRollout{}
 		err := l.r.Client.Get(l.Context(), client.ObjectKey{Namespace: "ns", Name: "gw-2"}, current)
@@ -130,6 +136,13 @@ func update(l *lab) {
 		return err
 	})
 	l.await(time.Minute, l.healthy)
+}
+
+func update(l *lab) {
+	l.boot = time.Second
+	stop := l.load()
+	l.setRevision("gw-2")
+	l.awaitUpdate()
 	if lost, _ := stop(); l.variant.Switch == backend.SwitchPause {
 		assert.Zero(l, lost)
 	}
@@ -154,6 +167,16 @@ func newcomersFoundAGroup(l *lab) {
 	l.awaitNote(2*time.Minute, "SplitBrain: the groups [gw-2] and [")
 	assert.Zero(l, l.sent("disabled"))
 	l.crash(0, 1) // as advised
+	l.recovers()
+}
+
+func rolesStayUnknown(l *lab) {
+	l.crash(0, 1)
+	l.awaitNote(2*time.Minute, "PeeringHealthy=False StateUnknown")
+	assert.Zero(l, l.sent("GatewayPeering")+l.sent("disabled"))
+	require.NoError(l, l.member(2).SwitchPrimary()) // as docs/guides/peering.md advises
+	l.boot = time.Second
+	l.crash(0, 1)
 	l.recovers()
 }
 
