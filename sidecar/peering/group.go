@@ -223,9 +223,10 @@ func (g *group) uninterpretable(gw *Gateway) string {
 	if len(member.Unreadable) > 0 {
 		return fmt.Sprintf("the gateway lists a member as %.64q, which is not an IP address", member.Unreadable[0])
 	}
+	mayBeDeadPrimary := func(row Row) bool { return !row.Up && (row.Primary || row.RoleUnknown) }
 	switch {
 	case len(member.Rows) == 0: // it has just been enabled
-	case len(member.Rows) == 1 && !member.Rows[0].Up && member.Rows[0].Primary: // it knows only a dead primary
+	case len(member.Rows) == 1 && mayBeDeadPrimary(member.Rows[0]): // it knows only a dead primary
 	case !slices.ContainsFunc(member.Rows, func(row Row) bool { return g.owners[row.Address] != nil }):
 		return fmt.Sprintf("the gateway lists neither its own address %s nor the address of another pod", gw.Address)
 	}

@@ -86,6 +86,18 @@ func TestAnUnknownValueAllowsNoChangeThatTheTrueValueForbids(t *testing.T) {
 	})
 }
 
+func TestNothingIsChangedWhileAnyMemberHasAnUnknownRole(t *testing.T) {
+	all := gateways{listing(1, "1* 2 3"), listing(2, "1* 2 3 (9)"), listing(3, "1* 2 3")}
+	assert.Subset(t, changes(all), []string{"action gw-1", "switch to gw-1", "delete gw-2"})
+	all[2] = listing(3, "1* 2 3", unknownRole(3))
+	assert.Empty(t, changes(all))
+}
+
+func TestANewcomerThatListsOnlyAnUnknownRoleIsNotTakenForMisconfigured(t *testing.T) {
+	plan := peering.Decide(gateways{listing(4, "(1*)", unknownRole(1))}, always)
+	assert.Equal(t, peering.ReasonStateUnknown, plan.Findings[peering.Target{UID: "gw-3", Key: gwd}].Reason)
+}
+
 func TestAnUnknownRoleIsAwaitedAndThenReported(t *testing.T) {
 	clock := clocktesting.NewFakePassiveClock(time.Unix(0, 0))
 	patience, all := peering.NewPatience(clock), gateways{listing(3, "(1*) (2) (3)", unknownRole(1))}
