@@ -201,7 +201,7 @@ func TestModel(t *testing.T) {
 func TestParseVariant(t *testing.T) {
 	variant, err := ParseVariant("own=always, link=eager,join=alive,switch=pause")
 	require.NoError(t, err)
-	require.Equal(t, Variant{true, true, true, SwitchPause}, variant)
+	require.Equal(t, Variant{OwnAlways: true, LinkEager: true, JoinAlive: true, Switch: SwitchPause}, variant)
 	_, err = ParseVariant("switch=fast")
 	require.ErrorContains(t, err, `"switch=fast"`)
 }
