@@ -64,7 +64,7 @@ type DataPowerMonitorSpec struct {
 	LifecycleDebounceMs *int32 `json:"lifecycleDebounceMs,omitempty"`
 
 	// MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
-	// Otherwise pod events are only logged.
+	// Otherwise the operator changes no peering.
 	// +optional
 	// +kubebuilder:default=false
 	MonitorGatewayPeering *bool `json:"monitorGatewayPeering,omitempty"`
@@ -77,7 +77,7 @@ type DataPowerMonitorSpec struct {
 	PeeringRecoveryCheckIntervalMs *int32 `json:"peeringRecoveryCheckIntervalMs,omitempty"`
 
 	// RestManagement says how the operator reaches the REST management interface of the gateways.
-	// Used with monitorGatewayPeering, with metrics, and to read the firmware once.
+	// The operator uses it to repair peering, to read metrics and the firmware, and to quiesce terminating gateways.
 	// +optional
 	RestManagement *RestManagement `json:"restManagement,omitempty"`
 
