@@ -47,7 +47,7 @@ func TestRevisionsStayTheSameAcrossReleases(t *testing.T) {
 	for _, part := range Assemble(in).Parts {
 		digests = append(digests, fmt.Sprintf("%.8x", part.Digest))
 	}
-	assert.Equal(t, []string{"73115c0a06e5d62e", "7863faba34d374ef"}, digests)
+	assert.Equal(t, []string{"efbbd39414e9ecda", "f1eef3814a2433b7"}, digests)
 }
 
 func TestConfigMapsDoNotDependOnSecrets(t *testing.T) {

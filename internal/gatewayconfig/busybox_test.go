@@ -11,8 +11,9 @@ import (
 
 func TestInitWorksWithBusyBox(t *testing.T) {
 	p := newPod(t, "busybox", Assemble(input(t, fullSpec+volumes, fullKeys(t))))
-	for program := range strings.FieldsSeq("cat cp find grep gzip mkdir mktemp mv rm rmdir sed tar") {
+	for program := range strings.FieldsSeq("cat cp grep mkdir mktemp mv rm rmdir sed sleep tar") {
 		p.link(program, "busybox")
 	}
+	p.remove("bin/gzip") // The tar of BusyBox decompresses by itself.
 	testSavedConfiguration(t, p)
 }

@@ -7,7 +7,8 @@
 //
 //	config/, local/                  copied to the gateway's folders of these names
 //	usrcerts/, sharedcerts/          likewise
-//	startup/DOMAIN/1-first.cfg       passphrase and peerings, which commands saved on a volume depend on
+//	startup/DOMAIN/1-first.cfg       the signal that the domain is loading, and what commands saved on a volume
+//	                                 depend on: passphrase and peerings
 //	startup/DOMAIN/2-spec.cfg        the rest of what the spec states; it follows the saved commands, to override them
 //	startup/DOMAIN/3-files.cfg       the files of dpApp.config
 //	startup/DOMAIN/4-last.cfg        users that need groups of these files, and the signal that the domain has loaded

@@ -3,36 +3,85 @@
 package gatewayconfig
 
 import (
+	"crypto/tls"
 	"fmt"
+	"io"
+	"log"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// fakeClock makes each sleep take ten seconds of a clock in a file, and no real time.
-func (p *pod) fakeClock() {
-	p.write("clock", "0\n")
-	p.write("bin/date", "#!/bin/sh\ncat clock")
-	p.write("bin/sleep", "#!/bin/sh\nread -r now <clock\necho $((now + 10)) >clock")
+// fakeClock makes each sleep of peers.sh take 15 seconds of its clock, and no real time. The file "clock" has the time
+// at which the script ended. The script also gets the given shell functions, which replace programs.
+func (p *pod) fakeClock(functions string) {
+	p.write("functions", `unset SECONDS BASH_ENV; SECONDS=0
+sleep() { SECONDS=$((SECONDS + 15)); }
+trap 'echo $SECONDS >clock' EXIT
+`+functions)
+	p.env = append(p.env, "BASH_ENV="+p.path("functions"))
 }
 
-func TestWaitForPeers(t *testing.T) {
-	open, _ := listen(t)
-	closed := closedPort(t)
+func portOf(t *testing.T, server *httptest.Server) string {
+	t.Cleanup(server.Close)
+	return strings.TrimPrefix(server.Listener.Addr().String(), "127.0.0.1:")
+}
+
+// monitorPort opens a port that demands mutual TLS of at least the given version.
+func monitorPort(t *testing.T, version uint16) string {
+	server := httptest.NewUnstartedServer(nil)
+	server.Config.ErrorLog = log.New(io.Discard, "", 0)
+	server.TLS = &tls.Config{MinVersion: version, ClientAuth: tls.RequireAnyClientCert}
+	server.StartTLS()
+	return portOf(t, server)
+}
+
+func httpPort(t *testing.T, status int) string {
+	respond := func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }
+	return portOf(t, httptest.NewServer(http.HandlerFunc(respond)))
+}
+
+// proxiedClosedPort accepts connections as a mesh proxy does in front of a closed port. The proxy closes a connection
+// after it has read the given number of bytes, from which it would detect the protocol.
+func proxiedClosedPort(t *testing.T, sniffed int64) string {
+	port, listener := listen(t)
+	serve := func(connection net.Conn) {
+		defer connection.Close()
+		_, _ = io.CopyN(io.Discard, connection, sniffed)
+	}
+	go func() {
+		for connection, err := listener.Accept(); err == nil; connection, err = listener.Accept() {
+			go serve(connection)
+		}
+	}()
+	return port
+}
+
+func TestOnlyAResponseShowsThatAPeerListens(t *testing.T) {
+	closed, member, healthy := closedPort(t), monitorPort(t, tls.VersionTLS12), httpPort(t, http.StatusOK)
+	closing, sniffing := proxiedClosedPort(t, 0), proxiedClosedPort(t, 5)
+	unavailable := httpPort(t, http.StatusServiceUnavailable)
 	for name, c := range map[string]struct {
 		health, monitors          string
 		ordinal, waited, priority int
 	}{
-		"pod 0 founds the group":      {closed, closed, 0, 0, 1},
-		"a member listens":            {closed, open, 2, 0, 3},
-		"pod 1 gives up first":        {closed, closed, 1, 120, 2},
-		"pod 2 gives up later":        {closed, closed, 2, 240, 3},
-		"a gateway lacks one peering": {open, open + " " + closed, 2, 20, 3},
-		"priority is bounded":         {closed, open, 300, 0, 255},
+		"pod 0 founds the group":            {closed, closed, 0, 0, 1},
+		"a member listens":                  {closed, member, 2, 0, 3},
+		"a member demands TLS 1.3":          {closed, monitorPort(t, tls.VersionTLS13), 2, 0, 3},
+		"priority is bounded":               {closed, member, 300, 0, 255},
+		"a gateway lacks one peering":       {healthy, member + " " + closed, 2, 120, 3},
+		"the peer never starts":             {closed, closed, 1, 240, 2},
+		"a proxy closes at once":            {closing, closing, 1, 240, 2},
+		"a proxy waits for the first bytes": {sniffing, sniffing, 1, 240, 2},
+		"a proxy responds by itself":        {unavailable, closing, 1, 240, 2},
 	} {
 		p := newPod(t, "bash", Assemble(input(t, "", nil)))
-		p.fakeClock()
+		p.fakeClock("")
 		p.env = append(p.env, fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=my-gw-", c.ordinal))
 		output, err := p.command("peers.sh", c.health, c.monitors).Output()
 		require.NoError(t, err, name)
@@ -41,22 +90,39 @@ func TestWaitForPeers(t *testing.T) {
 	}
 }
 
-func TestPeersAreResolvedAgainWhileWaiting(t *testing.T) {
-	open, _ := listen(t)
+func TestAConnectionThatStaysSilentIsNoMember(t *testing.T) {
 	p := newPod(t, "bash", Assemble(input(t, "", nil)))
-	p.fakeClock()
+	p.fakeClock("sleep() { SECONDS=$((SECONDS + 240)); }")
 	p.env = append(p.env, "DATAPOWER_OPERATOR_POD_NAME=gw-1")
-	p.write("bin/getent", "#!/bin/sh\ncase $(date) in 0|20) exit 2;; 30) echo 127.0.0.1;; esac; echo 127.0.0.2")
-	output, err := p.command("peers.sh", closedPort(t), open).Output()
+	silent, _ := listen(t) // A proxy waits in this way for a pod whose node is lost.
+	output, err := p.command("peers.sh", closedPort(t), silent).CombinedOutput()
+	require.NoError(t, err)
+	assert.Contains(t, string(output), "no other member listens")
+}
+
+func TestPeersAreResolvedAgainWhileWaiting(t *testing.T) {
+	p := newPod(t, "bash", Assemble(input(t, "", nil)))
+	p.fakeClock("getent() { case $SECONDS in 0|30) return 2;; 45) echo 127.0.0.1;; esac; echo 127.0.0.2; }")
+	p.env = append(p.env, "DATAPOWER_OPERATOR_POD_NAME=gw-1")
+	output, err := p.command("peers.sh", closedPort(t), monitorPort(t, tls.VersionTLS12)).Output()
 	require.NoError(t, err)
 	assert.Equal(t, "  priority 2\n  peer 127.0.0.1\n", string(output))
-	assert.Equal(t, "30\n", p.read("clock"))
+	assert.Equal(t, "45\n", p.read("clock"))
 }
 
 func TestAPodThatDNSDoesNotListFails(t *testing.T) {
 	p := newPod(t, "sh", Assemble(input(t, fullSpec, fullKeys(t))))
-	p.fakeClock()
+	p.fakeClock("")
 	p.env = append(p.env, "DATAPOWER_OPERATOR_POD_IP=127.0.0.3")
 	assert.Contains(t, p.mustFail(), "DNS does not list this pod in gw-headless")
 	assert.Equal(t, "120\n", p.read("clock"))
+}
+
+func TestNodeLooksUpPeersWithoutGetent(t *testing.T) {
+	p := newPod(t, "sh", Assemble(input(t, fullSpec, fullKeys(t))))
+	p.remove("bin/getent")
+	p.env = append(p.env, "DATAPOWER_OPERATOR_PEERS=localhost", "DATAPOWER_OPERATOR_POD_IP=127.0.0.1")
+	assert.Contains(t, p.mustFail(), "lacks the program getent")
+	p.addNode()
+	assert.Contains(t, p.mustStart(), "/root/node looks up the peers\n")
 }

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -37,7 +38,7 @@ func newPod(t *testing.T, shell string, r Result) *pod {
 	p := &pod{t: t, root: filepath.Join(t.TempDir(), "opt/ibm/datapower")}
 	p.write("start.sh", "#!/bin/sh\nread -r typed\necho \"started $# $(umask) ${LC_ALL-unset} $name $typed\"")
 	p.write("bin/getent", "#!/bin/sh\nprintf '127.0.0.%s STREAM gw\\n' 1 1 2 2")
-	for program := range strings.FieldsSeq("cat cp find grep gzip mkdir mktemp mv rm rmdir sed tar bash date sleep timeout") {
+	for program := range strings.FieldsSeq("cat cp grep gzip mkdir mktemp mv rm rmdir sed tar bash sleep timeout") {
 		p.link(program, program)
 	}
 	p.link("sh", shell)
@@ -45,6 +46,7 @@ func newPod(t *testing.T, shell string, r Result) *pod {
 	p.env = []string{
 		"PATH=" + p.path("bin"), "TMPDIR=" + p.path("tmp"), "DRROOT=" + p.path("drouter"), "SECUREROOT=" + p.path("root/secure"),
 		"EXTRAROOT=" + p.path(ExtraPath), "TERMINATION_LOG=" + p.path("termination-log"), "name=inherited",
+		"HEALTH_CHECKER=" + p.path("checker"),
 		"DATAPOWER_OPERATOR_PEERS=gw-headless", "DATAPOWER_OPERATOR_POD_NAME=gw-0", "DATAPOWER_OPERATOR_POD_IP=127.0.0.2",
 	}
 	p.mount(r)
@@ -92,17 +94,33 @@ func (p *pod) mount(r Result) {
 }
 
 func (p *pod) command(script string, args ...string) *exec.Cmd {
-	args = append([]string{"-c", `umask 022; exec sh "$@"`, "sh", p.path(RevisionPath + "/" + script)}, args...)
+	shell := "sh"
+	if script == "peers.sh" {
+		shell = "bash"
+	}
+	args = append([]string{"-c", `umask 022; exec "$0" "$@"`, shell, p.path(RevisionPath + "/" + script)}, args...)
 	command := exec.Command(p.path("bin/sh"), args...)
 	command.Env, command.Dir, command.Stdin = p.env, p.root, strings.NewReader("typed\n")
 	return command
 }
 
+// launch runs a script to its end, with the output in the file "log". stop ends what the script left in the background.
+func (p *pod) launch(script string, args ...string) (stop func(), err error) {
+	log, err := os.Create(p.path("log"))
+	require.NoError(p.t, err)
+	defer log.Close()
+	command := p.command(script, args...)
+	command.Stdout, command.Stderr, command.SysProcAttr = log, log, &syscall.SysProcAttr{Setpgid: true}
+	require.NoError(p.t, command.Start())
+	return func() { _ = syscall.Kill(-command.Process.Pid, syscall.SIGKILL) }, command.Wait()
+}
+
 func (p *pod) run(script string, args ...string) (string, error) {
-	output, err := p.command(script, args...).CombinedOutput()
-	left, _ := os.ReadDir(p.path("tmp"))
+	stop, err := p.launch(script, args...)
+	stop()
+	left, _ := filepath.Glob(p.path("tmp/tmp.*"))
 	assert.Empty(p.t, left, "temporary files contain secrets")
-	return string(output), err
+	return p.read("log"), err
 }
 
 func (p *pod) mustStart(args ...string) string {

@@ -3,12 +3,13 @@
 package gatewayconfig
 
 import (
+	"cmp"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -16,34 +17,100 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestStartupProbeWaitsForAllDomains(t *testing.T) {
-	eachShell(t, func(t *testing.T, shell string) {
-		p := newPod(t, shell, Assemble(input(t, "domains: [{name: shop}, {name: billing}]", nil)))
-		mkdir := func(name string) { require.NoError(t, os.MkdirAll(p.path("drouter/local/"+name), 0o755)) }
-		probe := func(port string) string {
-			output, err := p.run("started.sh", port)
-			assert.Equal(t, output == "", err == nil)
-			return output
-		}
-		mkdir("shop/" + loadedFolder) // of an earlier container
-		p.mustStart()
-		assert.Contains(t, probe(closedPort(t)), "is not open yet")
-		port, _ := listen(t)
-		assert.Empty(t, probe(port), "the firmware refuses mkdir")
+// gatewayStart describes the start of a gateway with the application domains shop and billing.
+type gatewayStart struct {
+	portIsOpen, hasChecker bool
+	// signals are the folders below local: that the gateway creates, by the second of their creation.
+	signals map[int]string
+	// endsAt is the second at which the wait for the domains ends.
+	endsAt int
+	log    string
+}
 
-		mkdir(loadingFolder)
-		assert.Equal(t, "domain default has not loaded yet\n", probe(port))
-		mkdir(loadedFolder)
-		mkdir("billing/" + loadedFolder)
-		assert.Equal(t, "domain shop has not loaded yet\n", probe(port))
-		mkdir("shop/" + loadedFolder)
-		assert.Empty(t, probe(port))
-		assert.NoDirExists(t, p.path("drouter/local/shop/"+loadedFolder))
+func TestTheStartEndsWhateverTheFirmwareSignals(t *testing.T) {
+	const (
+		home    = loadingFolder + " " + loadedFolder
+		shop    = " shop/" + loadingFolder + " shop/" + loadedFolder
+		billing = " billing/" + loadingFolder + " billing/" + loadedFolder
+	)
+	for name, start := range map[string]gatewayStart{
+		"all domains load": {
+			portIsOpen: true, hasChecker: true, signals: map[int]string{1: home, 2: billing, 4: shop}, endsAt: 4,
+		},
+		"a domain loads for a long time": {
+			portIsOpen: true, endsAt: 90,
+			signals: map[int]string{1: home + " billing/" + loadingFolder, 90: billing + shop},
+		},
+		"a domain never ends loading": {
+			portIsOpen: true, signals: map[int]string{1: home + billing + " shop/" + loadingFolder},
+			endsAt: 600, log: "have loaded: shop\n$",
+		},
+		"another program opens the port long before the gateway loads": {
+			portIsOpen: true, signals: map[int]string{50: loadingFolder, 70: home + billing + shop}, endsAt: 70,
+		},
+		"the firmware refuses mkdir": {portIsOpen: true, endsAt: 60, log: "have loaded: default billing shop\n$"},
+		"application domains refuse mkdir": {
+			portIsOpen: true, signals: map[int]string{1: home}, endsAt: 60, log: "have loaded: billing shop\n$",
+		},
+		"the health service stays down": {
+			hasChecker: true, signals: map[int]string{70: home + billing + shop},
+			endsAt: 130, log: `^.*warning: .* answers the probes\nchecker -port=\d+\n$`,
+		},
+		"the health service stays down, and the image has no checker": {
+			signals: map[int]string{1: home + billing + shop}, endsAt: 61, log: "error: .* has not opened port",
+		},
+	} {
+		t.Run(name, start.test)
+	}
+}
 
-		mkdir(loadingFolder)
-		require.NoError(t, os.Chtimes(p.path("drouter/local/"+loadingFolder), time.Time{}, time.Now().Add(-12*time.Minute)))
-		assert.Empty(t, probe(port), "a domain never loads")
-	})
+func (s gatewayStart) test(t *testing.T) {
+	p := newPod(t, "bash", Assemble(input(t, "domains: [{name: shop}, {name: billing}]", nil)))
+	p.mustStart()
+	port := closedPort(t)
+	if s.portIsOpen {
+		port, _ = listen(t)
+	}
+	if s.hasChecker {
+		p.write("checker", "#!/bin/sh\necho checker \"$@\"")
+	}
+	require.NoError(t, os.MkdirAll(p.path("drouter/local/shop/"+loadedFolder), 0o755), "an earlier container's signal")
+	// Each sleep advances the clock, and lets the gateway act. Before each action, the kubelet probes.
+	sleep := "#!/bin/sh\nread -r now <clock\necho $((now + 1)) >clock\ncase $((now + 1)) in\n"
+	for second, folders := range s.signals {
+		sleep += fmt.Sprintf("%d) sh %s %s >/dev/null && echo ready too early\ncd drouter/local; mkdir -p %s;;\n",
+			second, p.path(RevisionPath+"/started.sh"), port, folders)
+	}
+	p.write("clock", "0\n")
+	p.write("bin/sleep", sleep+"esac")
+
+	log, err := p.command("await-domains.sh", port).CombinedOutput()
+	require.NoError(t, err, "%s", log)
+	assert.Regexp(t, cmp.Or(s.log, "^$"), string(log))
+	assert.NotContains(t, string(log), "too early")
+	assert.Equal(t, fmt.Sprintln(s.endsAt), p.read("clock"))
+	assert.NoDirExists(t, p.path("drouter/local/shop/"+loadedFolder))
+	output, err := p.run("started.sh", port)
+	assert.Equal(t, s.portIsOpen, err == nil, output)
+}
+
+func TestStartupProbeNamesTheDomainsThatItWaitsFor(t *testing.T) {
+	port, _ := listen(t)
+	p := newPod(t, "sh", Assemble(input(t, "{domains: [{name: shop}], healthCheck: {probe: {port: "+port+"}}}", nil)))
+	stop, err := p.launch("init.sh")
+	defer stop()
+	require.NoError(t, err)
+	probePrints := func(text string) {
+		require.Eventually(t, func() bool {
+			output, err := p.command("started.sh", port).Output()
+			return string(output) == text && (err == nil) == (text == "")
+		}, time.Minute, 100*time.Millisecond, text)
+	}
+
+	require.NoError(t, os.MkdirAll(p.path("drouter/local/"+loadedFolder), 0o755))
+	probePrints("these domains have not loaded yet: shop\n")
+	require.NoError(t, os.MkdirAll(p.path("drouter/local/shop/"+loadedFolder), 0o755))
+	probePrints("")
 }
 
 func TestWatchdogLogsSilenceAndRecovery(t *testing.T) {
@@ -55,19 +122,20 @@ func TestWatchdogLogsSilenceAndRecovery(t *testing.T) {
 	}))
 	defer server.Close()
 	port := strings.TrimPrefix(server.URL, "http://127.0.0.1:")
-	p := newPod(t, "sh", Assemble(input(t, "healthCheck: {watchdog: {enabled: true}, probe: {port: "+port+"}}", nil)))
-	p.fakeClock()
+	in := input(t, "healthCheck: {watchdog: {enabled: true}, probe: {port: "+port+"}}", nil)
+	in.Settings.HealthCheckListener = false // Then only the watchdog uses the clock.
+	p := newPod(t, "sh", Assemble(in))
+	p.write("clock", "0\n")
+	p.write("bin/date", "#!/bin/sh\ncat clock")
+	p.write("bin/sleep", "#!/bin/sh\nread -r now <clock\necho $((now + 10)) >clock")
 	p.link("curl", "curl")
 	p.env = append(p.env, "http_proxy=http://127.0.0.1:"+closedPort(t))
-	log, err := os.Create(p.path("log"))
+	stop, err := p.launch("init.sh")
+	defer stop()
 	require.NoError(t, err)
-	defer log.Close()
-	command := p.command("init.sh")
-	command.Stderr, command.SysProcAttr = log, &syscall.SysProcAttr{Setpgid: true}
-	require.NoError(t, command.Run())
-	defer func() { _ = syscall.Kill(-command.Process.Pid, syscall.SIGKILL) }()
 	logged := func(text string) {
-		require.Eventually(t, func() bool { return p.read("log") == text }, time.Minute, 20*time.Millisecond, text)
+		require.Eventually(t, func() bool { return strings.Replace(p.read("log"), started, "", 1) == text },
+			time.Minute, 20*time.Millisecond, text)
 	}
 
 	silence := "datapower-operator: warning: the health check on port " + port + " has not answered for 60 seconds\n"

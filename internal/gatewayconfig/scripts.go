@@ -20,6 +20,10 @@ var (
 	peersScript string
 	//go:embed files/started.sh
 	startedScript string
+	//go:embed files/await-domains.sh
+	awaitDomainsScript string
+	//go:embed files/unpack.js
+	unpackScript string
 	//go:embed files/watchdog.sh
 	watchdogScript string
 	//go:embed files/health-check.cfg
@@ -32,6 +36,7 @@ func scripts() map[string][]byte {
 	return map[string][]byte{
 		"init.sh": []byte(initScript), "peers.sh": []byte(peersScript),
 		"started.sh": []byte(startedScript), "watchdog.sh": []byte(watchdogScript),
+		"await-domains.sh": []byte(awaitDomainsScript), "unpack.js": []byte(unpackScript),
 	}
 }
 
@@ -49,8 +54,9 @@ func (a *assembler) addScriptInput() {
 		ports = append(ports, fmt.Sprint(port))
 	}
 	slices.Sort(ports)
-	a.addPublic("settings", fmt.Sprintf("dp_debug=%t\ndp_health_port=%d\ndp_soft_timeout=%d\ndp_monitor_ports='%s'\n",
-		deref(a.Spec.Debug), a.healthPort(), softTimeout, strings.Join(ports, " ")))
+	a.addPublic("settings", fmt.Sprintf(
+		"dp_debug=%t\ndp_health_port=%d\ndp_health_listener=%t\ndp_soft_timeout=%d\ndp_monitor_ports='%s'\n",
+		deref(a.Spec.Debug), a.healthPort(), a.Settings.HealthCheckListener, softTimeout, strings.Join(ports, " ")))
 	for i, command := range a.Spec.InitCmds {
 		a.addPublic(fmt.Sprintf("initcmd/%d", i), command)
 	}

@@ -14,7 +14,7 @@ const (
 	defaultDomain = "default"
 	// enter returns to the global configuration mode from any other.
 	enter = "top; configure terminal;\n"
-	// The gateway creates these folders in local: as it reads its start-up files. started.sh waits for them.
+	// The gateway creates these folders in local: as it reads its start-up files. await-domains.sh waits for them.
 	loadingFolder = "datapower-operator-loading"
 	loadedFolder  = "datapower-operator-loaded"
 	// healthCheckName is the name of the objects in health-check.cfg.
@@ -51,9 +51,10 @@ func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
 		a.addPublic(configArea.path(domain.Name, "")+"/", "")
 	}
 	passphrase := a.passphraseCommands(domain, sources)
+	signals := a.Settings.HealthCheckListener && !a.unsignalled[domain.Name]
 	first := passphrase + a.addPeerings(domain.Name)
-	if domain.Name == defaultDomain && a.Settings.HealthCheckListener {
-		first += "\nmkdir local:///" + loadingFolder + "\n" // before a saved copy of the health check opens its port
+	if signals {
+		first = "mkdir local:///" + loadingFolder + "\n" + first
 	}
 	if first != "" {
 		a.addSecret(folder+"1-first.cfg", enter+first)
@@ -80,7 +81,7 @@ func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
 	if domain.Name == defaultDomain && a.has(configArea.path(defaultDomain, groupUsersFile)) {
 		last += execFile(groupUsersFile)
 	}
-	if a.Settings.HealthCheckListener && !a.unsignalled[domain.Name] {
+	if signals {
 		last += "mkdir local:///" + loadedFolder + "\n"
 	}
 	a.addPublic(folder+"4-last.cfg", last)

@@ -10,10 +10,11 @@ set -eu
 # The prefix keeps variables apart from those of spec.env, which the gateway inherits.
 dp_drouter=${DRROOT:-/opt/ibm/datapower/drouter}
 dp_secure=${SECUREROOT:-/opt/ibm/datapower/root/secure}
+dp_node=${dp_secure%/*}/node
 dp_revision=${0%/*}
 dp_begin='# BEGIN datapower-operator (replaced at every start)'
 dp_end='# END datapower-operator'
-dp_work='' dp_debug='' dp_health_port='' dp_soft_timeout='' dp_monitor_ports=''
+dp_work='' dp_debug='' dp_health_port='' dp_health_listener='' dp_soft_timeout='' dp_monitor_ports=''
 
 say() { printf 'datapower-operator: %s\n' "$*" >&2; }
 
@@ -47,7 +48,10 @@ step() { # WHAT COMMAND [ARGUMENT...]
 
 unpack() {
   for first in "$dp_revision"/*.tgz.000; do
-    cat "${first%000}"* | tar -xzmof - -C "$dp_work"
+    cat "${first%000}"* | tar -xzmof - -C "$dp_work" && continue
+    [ -x "$dp_node" ] || return 1
+    say "tar cannot unpack ${first##*/}, so $dp_node unpacks it"
+    "$dp_node" "$dp_revision/unpack.js" "$dp_work" "${first%000}"*
   done
 }
 
@@ -60,11 +64,19 @@ report_removed_users() {
   done
 }
 
+# Prints the paths of the lists of installed files in a folder and below it.
+find_lists() { # FOLDER
+  [ ! -f "$1/.datapower-operator.files" ] || printf '%s\n' "$1/.datapower-operator.files"
+  for below in "$1"/*/ "$1"/.[!.]*/ "$1"/..?*/; do
+    [ ! -d "$below" ] || find_lists "${below%/}"
+  done
+}
+
 # Copies a folder. On volumes it first removes the files that the previous revision listed and this one lacks.
 install_folder() { # PARENT NAME
   [ -d "$dp_work/$2" ] || return 0
   mkdir -p "$1/$2"
-  (cd "$dp_work" && find "$2" -name .datapower-operator.files) | while IFS= read -r list; do
+  (cd "$dp_work" && find_lists "$2") | while IFS= read -r list; do
     mkdir -p "$1/${list%/*}"
     cd "$1/${list%/*}"
     [ ! -f "$1/$list" ] || grep -vxF -e / -f "$dp_work/$list" "$1/$list" | while IFS= read -r file; do
@@ -103,7 +115,6 @@ install_files() {
   report_removed_users
   for name in config local; do install_folder "$dp_drouter" $name; done
   for name in usrcerts sharedcerts; do install_folder "$dp_secure" $name; done
-  sh "$dp_revision/started.sh" reset
   write_startup "$dp_drouter/config/auto-startup.cfg" "$dp_work/startup/default"
   for folder in "$dp_drouter"/config/* "$dp_drouter"/config/.[!.]* "$dp_drouter"/config/..?*; do
     name=${folder##*/}
@@ -114,7 +125,7 @@ install_files() {
   done
 }
 
-need cat cp find grep gzip mkdir mktemp mv rm rmdir sed tar
+need cat cp grep mkdir mktemp mv rm rmdir sed sleep
 for dp_program in "${dp_drouter%/*}/start.sh" "${dp_drouter%/opt/ibm/*}/start.sh" "${dp_secure%/*}/drouter"; do
   if [ $# -eq 0 ] && [ -x "$dp_program" ]; then set -- "$dp_program"; fi
 done
@@ -129,8 +140,9 @@ step "unpack the revision" unpack
 if [ "$dp_debug" = true ]; then PS4='+ datapower-operator: ' && set -x; fi
 
 if [ -n "$dp_monitor_ports" ]; then
-  need bash date getent sleep timeout
-  bash "$dp_revision/peers.sh" "$dp_health_port" "$dp_monitor_ports" >"$dp_work/peers" &
+  need bash timeout
+  [ -x "$dp_node" ] || need getent
+  bash "$dp_revision/peers.sh" "$dp_health_port" "$dp_monitor_ports" "$dp_node" >"$dp_work/peers" &
   wait $! || die "DNS does not list this pod in ${DATAPOWER_OPERATOR_PEERS-}: check that Service, and that NetworkPolicies allow DNS"
 fi
 step "install the files of the revision" install_files
@@ -141,6 +153,9 @@ while [ -e "$dp_work/initcmd/$dp_index" ]; do
     die "spec.initCmds[$dp_index] failed with status $?: see the container's log"
   dp_index=$((dp_index + 1))
 done
+if [ "$dp_health_listener" = true ]; then
+  sh "$dp_revision/await-domains.sh" "$dp_health_port" </dev/null
+fi
 if [ "$dp_soft_timeout" -gt 0 ]; then
   sh "$dp_revision/watchdog.sh" "$dp_health_port" "$dp_soft_timeout" </dev/null &
 fi
