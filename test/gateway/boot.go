@@ -24,13 +24,16 @@ type container struct {
 // loads the application domains, which takes a given time in all.
 func (c *container) Boot(loaded *config.Config, root string, log io.Writer) func(context.Context, time.Duration) {
 	c.root = root
-	finish := func(domain *config.Domain) {
-		c.loading.Delete(domain.Name)
-		for _, folder := range domain.Folders {
+	create := func(folders []string) {
+		for _, folder := range folders {
 			if err := os.MkdirAll(filepath.Join(root, folder), 0o770); err != nil {
 				_, _ = fmt.Fprintln(log, "[cli][error] :", err)
 			}
 		}
+	}
+	finish := func(domain *config.Domain) {
+		c.loading.Delete(domain.Name)
+		create(domain.Folders)
 		_, _ = fmt.Fprintf(log, "[0x8100003b][mgmt][notice] domain(%s): Domain configured successfully.\n", domain.Name)
 	}
 	_, _ = io.WriteString(log, loaded.Log())
@@ -41,6 +44,7 @@ func (c *container) Boot(loaded *config.Config, root string, log io.Writer) func
 	}
 	return func(ctx context.Context, takes time.Duration) {
 		for _, domain := range applications {
+			create(domain.Folders[:max(0, len(domain.Folders)-1)]) // Only the last one comes after the slow commands.
 			select {
 			case <-time.After(takes / time.Duration(len(applications))):
 				finish(domain)

@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"iter"
 	"maps"
@@ -25,12 +24,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
 	"github.com/datapower-operator/datapower-operator/test/gateway/proxy"
 )
-
-// launchPause is the pause before another try to start a gateway that boots, or whose ConfigMaps or Secrets are missing.
-const launchPause = 250 * time.Millisecond
-
-// foundingDelay is how long a pod waits for a member of its peerings, for each pod before it.
-const foundingDelay = 2 * time.Minute
 
 // FleetOptions describe a fleet. Client is required.
 type FleetOptions struct {
@@ -214,10 +207,7 @@ func (f *Fleet) follow(object *corev1.Pod) {
 	}
 	f.byService[service][p] = struct{}{}
 	f.mutex.Unlock()
-	select {
-	case f.arrived <- struct{}{}:
-	default:
-	}
+	f.wake()
 }
 
 // remove ends the gateway of a pod after some time, when it has one.
@@ -260,93 +250,4 @@ func (f *Fleet) end(p *pod) {
 	if instance != nil {
 		instance.Close()
 	}
-}
-
-// launchAll starts the gateways of pods that have none yet.
-func (f *Fleet) launchAll() {
-	for {
-		select {
-		case <-f.ended.Done():
-			return
-		case <-f.arrived:
-		case <-time.After(launchPause):
-		}
-		f.mutex.Lock()
-		var missing []*pod
-		for _, p := range f.pods {
-			if p.instance == nil && f.host.clock.Since(p.begun) >= f.options.BootTime {
-				missing = append(missing, p)
-			}
-		}
-		f.mutex.Unlock()
-		slices.SortFunc(missing, func(a, b *pod) int { return a.ordinal() - b.ordinal() })
-		for _, p := range missing {
-			f.launch(p)
-		}
-	}
-}
-
-// launch starts the gateway of a pod, if its files can be made.
-func (f *Fleet) launch(p *pod) {
-	files, err := f.filesOf(p.object)
-	if err != nil {
-		return // an object that the pod mounts is missing
-	}
-	peers, wait := f.peersOf(p)
-	files, peered := files.WithPeers(p.ordinal(), peers)
-	if peered && wait {
-		return
-	}
-	options := InstanceOptions{
-		Name: p.name.String(), Address: p.address, Files: files, Peering: p.peering, Settings: f.options.Settings,
-		BeforeReset: func(domain, name string) { f.noteReset(p, domain, name) },
-	}
-	switch {
-	case f.options.Authority != nil:
-		options.Certificate = f.issuer(p)
-	case f.options.SharedCertificate:
-		options.Certificate = func() (tls.Certificate, error) { return f.host.certificate, nil }
-	}
-	instance := f.host.NewInstance(options)
-	f.noteRefusals(instance)
-	f.mutex.Lock()
-	removed := p.removed
-	if !removed {
-		p.instance, p.object = instance, nil
-	}
-	f.mutex.Unlock()
-	if removed {
-		instance.Close()
-	}
-}
-
-func (f *Fleet) filesOf(object *corev1.Pod) (config.Files, error) {
-	if f.options.Files != nil {
-		return f.options.Files(object)
-	}
-	input, err := f.input(object)
-	if err != nil {
-		return nil, err
-	}
-	return config.Assemble(input)
-}
-
-// peersOf does for a pod what its init script does: it finds the other pods behind the headless Service, and whether the pod
-// must wait. Only the first pod founds a group.
-func (f *Fleet) peersOf(p *pod) (addresses []string, wait bool) {
-	f.mutex.Lock()
-	defer f.mutex.Unlock()
-	wait = f.host.clock.Since(p.begun) < time.Duration(p.ordinal())*foundingDelay
-	for other := range f.byService[p.service] {
-		if other != p {
-			addresses, wait = append(addresses, other.address), wait && other.instance == nil
-		}
-	}
-	slices.Sort(addresses)
-	return addresses, wait
-}
-
-func (p *pod) ordinal() int {
-	ordinal, _ := strconv.Atoi(p.name.Name[strings.LastIndex(p.name.Name, "-")+1:])
-	return ordinal
 }

@@ -30,6 +30,8 @@ type Settings struct {
 	Firmware string
 	// Variant chooses how peerings behave where no record says it.
 	Variant peering.Variant
+	// Start chooses how the configuration loads where no record says it.
+	Start config.Variant
 }
 
 func (s Settings) withDefaults() Settings {
@@ -85,7 +87,7 @@ type Instance struct {
 // NewInstance makes a gateway and starts its peerings.
 func (h *Host) NewInstance(options InstanceOptions) *Instance {
 	options.Settings = options.Settings.withDefaults()
-	loaded := config.Load(options.Files)
+	loaded := options.Settings.Start.Load(options.Files)
 	i := &Instance{
 		host: h, options: options, start: h.clock.Now(), certificate: sync.OnceValues(selfSigned),
 		conns: map[*target]struct{}{}, members: map[string]*peering.Member{}, queue: queue{pending: map[string]pendingAction{}},

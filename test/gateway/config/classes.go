@@ -76,7 +76,7 @@ var cryptoClasses = []*Class{
 	)},
 	{Name: ClassTLSServer, Command: "ssl-server", Crypto: true, Attributes: common(Enabled,
 		Attribute{Name: "Protocols", Command: "protocols", Kind: Flags, Choices: "SSLv3 TLSv1d0 TLSv1d1 TLSv1d2 TLSv1d3"},
-		idcred.required(always), valcred,
+		idcred.required(always), valcred, ciphers,
 	)},
 }
 
@@ -195,9 +195,11 @@ var (
 	keyAlias    = reference("Alias", "password-alias", ClassPasswordAlias)
 	idcred      = reference("Idcred", "idcred", ClassIdcred)
 	valcred     = reference("Valcred", "valcred", ClassValcred)
-	tlsType     = choice("SSLConfigType", "ssl-config-type", "server", "proxy sni")
-	tlsServer   = reference("SSLServer", "ssl-server", ClassTLSServer)
-	features    = Attribute{
+	// ciphers is required in the Terraform provider. [Variant] decides whether a profile is down without it.
+	ciphers   = Attribute{Name: "Ciphers", Command: "ciphers", Repeated: true}
+	tlsType   = choice("SSLConfigType", "ssl-config-type", "server", "proxy sni")
+	tlsServer = reference("SSLServer", "ssl-server", ClassTLSServer)
+	features  = Attribute{
 		Name: "AllowedFeatures", Command: "allowed-features", Kind: Flags,
 		Default: "HTTP-1.0+HTTP-1.1+POST+PUT+QueryString+FragmentIdentifiers",
 		Choices: "HTTP-1.0 HTTP-1.1 HTTP-2.0 POST GET PUT PATCH HEAD OPTIONS TRACE DELETE CONNECT CustomMethods " +

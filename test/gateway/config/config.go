@@ -25,8 +25,9 @@ type Config struct {
 	// Unchecked are the commands that the simulator does not know. Users' files may have them, the operator's may not.
 	Unchecked []Error
 
-	files  Files
-	faults map[objectKey]Fault
+	variant Variant
+	files   Files
+	faults  map[objectKey]Fault
 }
 
 // Domain is an application domain with its objects, ordered by class and name.

@@ -17,13 +17,16 @@ var builtIn = User{Name: "admin", PasswordHash: "$1$12345678$kbapHduhihjieYIUP66
 
 // Load runs a gateway's start-up files (paths below /opt/ibm/datapower): that of the default domain to its end, then those of the
 // application domains. The firmware has all commands but the unavailable ones.
-func Load(files Files, unavailable ...string) *Config {
+func Load(files Files, unavailable ...string) *Config { return Variant{}.Load(files, unavailable...) }
+
+// Load runs the start-up files as this variant of the firmware does.
+func (v Variant) Load(files Files, unavailable ...string) *Config {
 	home := newDomain(DefaultDomain)
 	home.put(&Object{Class: ClassOf(ClassDomain), Name: DefaultDomain, Values: map[string][]string{"UserSummary": {"Default System Domain"}}})
 	home.put(&Object{Class: ClassOf(ClassUser), Name: builtIn.Name, Values: map[string][]string{
 		"HashedPassword": {builtIn.PasswordHash}, "AccessLevel": {builtIn.AccessLevel},
 	}})
-	loaded := &Config{files: files}
+	loaded := &Config{variant: v, files: files}
 	load := func(domain *Domain, file string) {
 		loaded.Domains = append(loaded.Domains, domain)
 		s := &session{config: loaded, domain: domain, unavailable: unavailable, mode: modeGlobal}
@@ -125,7 +128,7 @@ func (s *session) run(c command) {
 		s.include(c)
 	case s.mode == modeLogin:
 		s.refuse(c, "is outside of the configuration mode: there is an exit too many, or no configure terminal")
-	case slices.Contains(s.unavailable, c.name):
+	case slices.Contains(s.unavailable, c.name), s.config.variant.refuses(s.domain.Name, c.name):
 		s.refuse(c, "is not available in this firmware")
 	case c.name == "crypto":
 		s.mode = modeCrypto

@@ -41,6 +41,7 @@ func (c *Config) started() *Config {
 	for _, domain := range c.Domains {
 		for _, object := range domain.Objects {
 			c.fail(domain, object, c.validate(domain, object))
+			c.fail(domain, object, c.variant.fault(object))
 			if c.Up(domain.Name, object) && !ports.bind(domain.listenersOf(object)) {
 				c.fail(domain, object, faultPort)
 			}

@@ -2,6 +2,7 @@
 # build.sh ARCHIVE [NAME:TAG...]: builds the simulator's image from this machine's programs, with the layout of IBM's image
 # (IBM/charts, entitled/ibm-datapower-icp4i). Without names it gets those that the chart's channels select.
 #   LAYOUT=2018   the start program and user of stable/ibm-datapower-dev instead, which operators without revisions need
+#   LAYOUT=no-tar has Node.js where IBM's image has it, and lacks find, getent, gzip and tar
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ "$(uname -s)" != Linux ]; then
@@ -18,8 +19,10 @@ if [ $# = 0 ]; then
 fi
 
 # IBM's scripts call those of the first line; UBI-minimal has the others.
-programs=(cat cp find gzip mkdir rm tar
-  bash chmod curl cut date env getent grep head id ls md5sum mktemp mv od rmdir sed sha256sum sleep sort tail timeout touch tr wc)
+programs=(cat cp mkdir rm
+  bash chmod curl cut date env grep head id ls md5sum mktemp mv od rmdir sed sha256sum sleep sort tail timeout touch
+  tr wc)
+[ "${LAYOUT:-}" = no-tar ] || programs+=(find getent gzip tar)
 start=opt/ibm/datapower/start.sh user=1000
 if [ "${LAYOUT:-}" = 2018 ]; then
   start=start.sh user=101
@@ -47,6 +50,15 @@ if command -v redis-server >/dev/null; then
 else
   echo "redis-server is not installed: gateways of this image cannot peer" >&2
 fi
+if [ "${LAYOUT:-}" = no-tar ]; then
+  hack/need.sh nodejs node
+  add node opt/ibm/datapower/root/node
+  # The Node.js of Debian and Ubuntu reads some of its built-in modules from these folders.
+  for module in /usr/share/nodejs/{acorn,acorn-walk,cjs-module-lexer,minimatch,undici}; do
+    [ ! -d "$module" ] || cp -RL --parents "$module" "$stage"
+  done
+fi
+install -D test/gateway/image/datapower-health-check "$stage/usr/local/bin/datapower-health-check"
 install -D test/gateway/image/start.sh "$stage/$start"
 mkdir -p "$stage/etc"
 printf 'root:x:0:0::/:/bin/sh\ndrouter:x:%s:0::/:/bin/sh\n' "$user" >"$stage/etc/passwd"

@@ -21,7 +21,8 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// Each pod runs the operator's own discovery script, then boots for a random time. All members use TLS and a password.
+// Each pod runs the operator's own discovery script, then boots. In every other service all pods take the same time to
+// boot, so members start at the same moment unless the script keeps them apart. All members use TLS and a password.
 func TestParallelColdStartsFormOneGroupEach(t *testing.T) {
 	folder := t.TempDir()
 	// The name of the headless Service is its subnet.
@@ -40,6 +41,9 @@ func TestParallelColdStartsFormOneGroupEach(t *testing.T) {
 				var pods errgroup.Group
 				for ordinal := range members {
 					boot := time.Duration(random.IntN(4000)) * time.Millisecond
+					if service%2 == 0 {
+						boot = 2 * time.Second
+					}
 					pods.Go(func() error {
 						options, err := g.discover(folder, ordinal)
 						options.Key, options.Certificate = keyAndCertificate, keyAndCertificate

@@ -39,7 +39,7 @@ type options struct {
 	fleet                        bool
 	kubeconfig                   string
 	root, address, name          string
-	variant                      peering.Variant
+	settings                     gateway.Settings
 	tlsCert, tlsKey              string
 	bootTime, loadTime, stopTime time.Duration
 }
@@ -56,6 +56,9 @@ func run() error {
 	defer stop()
 	if len(os.Args) > 1 && os.Args[1] == "load" {
 		return runLoad(ctx, os.Args[2:])
+	}
+	if len(os.Args) > 1 && os.Args[1] == "health-check" {
+		return runHealthCheck(ctx, os.Args[2:])
 	}
 	o, err := parse(os.Args[1:])
 	switch {
@@ -76,6 +79,7 @@ func parse(arguments []string) (options, error) {
 	flags.StringVar(&o.address, "address", os.Getenv("POD_IP"), "the gateway's own address; empty means the first of this machine that is no loopback address")
 	flags.StringVar(&o.name, "name", cmp.Or(os.Getenv("HOSTNAME"), "gateway"), "the gateway's name in the request log")
 	variant := flags.String("peering", os.Getenv("GATEWAY_PEERING"), "behaviour of peerings, such as own=always,switch=pause")
+	start := flags.String("start", os.Getenv("GATEWAY_START"), "behaviour at the start, such as mkdir=refused")
 	flags.DurationVar(&o.loadTime, "load-time", 0, "time that the gateway takes to load its application domains")
 	flags.StringVar(&o.tlsCert, "tls-cert", "", "file with the one gateway's certificate; empty means one that it signs itself")
 	flags.StringVar(&o.tlsKey, "tls-key", "", "file with the key of --tls-cert")
@@ -83,7 +87,10 @@ func parse(arguments []string) (options, error) {
 	flags.DurationVar(&o.stopTime, "stop-time", 0, "time that a gateway goes on serving after it was told to end")
 	err := flags.Parse(arguments)
 	if err == nil {
-		o.variant, err = peering.ParseVariant(*variant)
+		o.settings.Variant, err = peering.ParseVariant(*variant)
+	}
+	if err == nil {
+		o.settings.Start, err = config.ParseVariant(*start)
 	}
 	return o, err
 }
@@ -99,7 +106,7 @@ func runFleet(ctx context.Context, o options) (err error) {
 		return fmt.Errorf("making a client of the cluster: %w", err)
 	}
 	fleet, err := gateway.StartFleet(ctx, gateway.FleetOptions{
-		Client: client, BootTime: o.bootTime, StopTime: o.stopTime, Settings: gateway.Settings{Variant: o.variant},
+		Client: client, BootTime: o.bootTime, StopTime: o.stopTime, Settings: o.settings,
 	})
 	if err != nil {
 		return err
@@ -130,7 +137,7 @@ func runOne(ctx context.Context, o options) (err error) {
 	defer func() { err = errors.Join(err, host.Close()) }()
 	instance := host.NewInstance(gateway.InstanceOptions{
 		Name: o.name, Address: address, Files: files, Certificate: o.ownCertificate(),
-		Peering: redis(), Settings: gateway.Settings{Variant: o.variant},
+		Peering: redis(), Settings: o.settings,
 	})
 	loadDomains := instance.Boot(instance.Config(), o.root, os.Stdout)
 	listeners, err := gateway.Listen(instance, "")

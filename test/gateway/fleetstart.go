@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gateway
+
+import (
+	"crypto/tls"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+)
+
+// launchPause is the pause before another try to start a gateway that boots, waits for a peer, or lacks its files.
+const launchPause = 250 * time.Millisecond
+
+// foundingDelay is how long a pod waits for a member of its peerings, for each pod before it.
+const foundingDelay = 2 * time.Minute
+
+// launchAll starts the gateways of pods that have none yet.
+func (f *Fleet) launchAll() {
+	for {
+		select {
+		case <-f.ended.Done():
+			return
+		case <-f.arrived:
+		case <-time.After(launchPause):
+		}
+		f.mutex.Lock()
+		missing := map[types.NamespacedName][]*pod{}
+		for _, p := range f.pods {
+			if p.instance == nil && f.host.clock.Since(p.begun) >= f.options.BootTime {
+				missing[p.service] = append(missing[p.service], p)
+			}
+		}
+		f.mutex.Unlock()
+		for _, pods := range missing {
+			f.launchTogether(pods)
+		}
+	}
+}
+
+// wake makes launchAll try again without a pause.
+func (f *Fleet) wake() {
+	select {
+	case f.arrived <- struct{}{}:
+	default:
+	}
+}
+
+// launchTogether starts gateways of one service at the same moment. Their members find the members that were there
+// before, but not each other. So two pods that do not wait for each other found a group each.
+func (f *Fleet) launchTogether(pods []*pod) {
+	slices.SortFunc(pods, func(a, b *pod) int { return a.ordinal() - b.ordinal() })
+	launched := map[*pod]*Instance{}
+	for _, p := range pods {
+		if instance, discovers := f.launch(p); instance != nil {
+			launched[p] = instance
+			isolate(instance, discovers)
+		}
+	}
+	for _, instance := range launched {
+		isolate(instance, false)
+	}
+	for p, instance := range launched {
+		f.publish(p, instance)
+		f.wake() // Other pods may wait for this member.
+	}
+}
+
+func isolate(instance *Instance, isolated bool) {
+	for _, member := range instance.Members() {
+		member.Isolate(isolated)
+	}
+}
+
+// launch makes the gateway of a pod, unless the pod lacks its files or has to wait. It also reports whether the pod
+// discovers its peers.
+func (f *Fleet) launch(p *pod) (instance *Instance, discovers bool) {
+	files, err := f.filesOf(p.object)
+	if err != nil {
+		return nil, false // an object that the pod mounts is missing
+	}
+	files, discovers = files.WithPeers(p.ordinal(), f.peersOf(p))
+	if discovers && f.waits(p, monitorPorts(config.Load(files))) {
+		return nil, true
+	}
+	options := InstanceOptions{
+		Name: p.name.String(), Address: p.address, Files: files, Peering: p.peering, Settings: f.options.Settings,
+		BeforeReset: func(domain, name string) { f.noteReset(p, domain, name) },
+	}
+	switch {
+	case f.options.Authority != nil:
+		options.Certificate = f.issuer(p)
+	case f.options.SharedCertificate:
+		options.Certificate = func() (tls.Certificate, error) { return f.host.certificate, nil }
+	}
+	instance = f.host.NewInstance(options)
+	f.noteRefusals(instance)
+	return instance, discovers
+}
+
+// publish makes a pod's gateway reachable, or ends it if the pod is gone by now.
+func (f *Fleet) publish(p *pod, instance *Instance) {
+	f.mutex.Lock()
+	removed := p.removed
+	if !removed {
+		p.instance, p.object = instance, nil
+	}
+	f.mutex.Unlock()
+	if removed {
+		instance.Close()
+	}
+}
+
+func (f *Fleet) filesOf(object *corev1.Pod) (config.Files, error) {
+	if f.options.Files != nil {
+		return f.options.Files(object)
+	}
+	input, err := f.input(object)
+	if err != nil {
+		return nil, err
+	}
+	return config.Assemble(input)
+}
+
+// peersOf returns the addresses of the other pods behind the headless Service.
+func (f *Fleet) peersOf(p *pod) (addresses []string) {
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	for other := range f.byService[p.service] {
+		if other != p {
+			addresses = append(addresses, other.address)
+		}
+	}
+	slices.Sort(addresses)
+	return addresses
+}
+
+// waits has the outcome of the operator's peers.sh without its delays: while there is no member, only one of the
+// starting pods goes ahead. Here that is the pod with the lowest ordinal, and at a cold start it is pod 0.
+func (f *Fleet) waits(p *pod, ports []int) bool {
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	coldStart, lowerPodStarts := true, false
+	for other := range f.byService[p.service] {
+		if other.instance == nil {
+			lowerPodStarts = lowerPodStarts || other.ordinal() < p.ordinal()
+			continue
+		}
+		coldStart = false
+		open := monitorPorts(other.instance.Config())
+		if !slices.ContainsFunc(ports, func(port int) bool { return !slices.Contains(open, port) }) {
+			return false
+		}
+	}
+	return (coldStart || lowerPodStarts) && f.host.clock.Since(p.begun) < time.Duration(p.ordinal())*foundingDelay
+}
+
+func monitorPorts(loaded *config.Config) (ports []int) {
+	for _, domain := range loaded.Domains {
+		for object := range domain.All(config.ClassPeering) {
+			ports = append(ports, object.Number("MonitorPort"))
+		}
+	}
+	return ports
+}
+
+func (p *pod) ordinal() int {
+	ordinal, _ := strconv.Atoi(p.name.Name[strings.LastIndex(p.name.Name, "-")+1:])
+	return ordinal
+}
