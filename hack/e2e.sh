@@ -128,6 +128,7 @@ test_manifests() {
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
+  LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
   build_operator --repository=. --output="$out/operator.tar" --version=0.1.0
   export E2E_IMAGE=datapower-operator:0.1.0
   build_previous

@@ -10,10 +10,11 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
+const domainsGuide = "docs/guides/domains-and-certificates.md"
+
 // createShop follows the domains guide. Texts replace fields of the service's spec.
 func (r *Run) createShop(fields ...string) {
-	const document = "docs/guides/domains-and-certificates.md"
-	r.Create(guide.Basics(r.Env)+guide.Inputs(r.Env, document)+env.Shown(r, document, "shop.yaml"), fields...)
+	r.Create(guide.Basics(r.Env)+guide.Inputs(r.Env, domainsGuide)+env.Shown(r, domainsGuide, "shop.yaml"), fields...)
 }
 
 func (r *Run) shopAnswers() {

@@ -33,14 +33,16 @@ func image(r *Run) {
 		r.Note("start programs: %s", found)
 	})
 	for _, need := range []struct{ purpose, programs string }{
-		{"every start", "cat cp find grep gzip mkdir mktemp mv rm rmdir sed sleep tar"},
-		{"spec.peering", "bash date getent timeout"},
+		{"every start", "cat cp grep mkdir mktemp mv rm rmdir sed sleep"},
+		{"spec.peering", "bash timeout"},
 		{"the watchdog", "curl date"},
 	} {
 		r.Check("it has the programs for "+need.purpose+": "+need.programs, func() {
 			assert.Empty(r, r.Shell(pod, "for p in "+need.programs+"; do command -v $p >/dev/null || echo $p; done"))
 		})
 	}
+	r.Note("programs that have a fallback or are one: %s", r.Shell(pod, "for p in tar gzip getent "+
+		"/opt/ibm/datapower/root/node /usr/local/bin/datapower-health-check; do command -v $p || echo no $p; done"))
 }
 
 func readme(r *Run) {
@@ -51,11 +53,6 @@ func readme(r *Run) {
 	r.Note("Ready after %s", time.Since(begin).Round(time.Second))
 	r.Check("it is Ready without a restart", func() { assert.Equal(r, "0", r.Field("pod/"+pod, restarts)) })
 	r.checkCommands(pod)
-	r.Check("the operator's script answers probes", func() {
-		status, body := r.Fetch(pod, 7879, "/")
-		assert.Equal(r, http.StatusOK, status)
-		assert.JSONEq(r, `{"status": "ok"}`, body)
-	})
 	r.Note("peak memory in bytes: %s",
 		r.Shell(pod, "cd /sys/fs/cgroup; cat memory.peak || cat memory/memory.max_usage_in_bytes || echo unknown"))
 	r.Note("open ports: %s", r.Shell(pod,

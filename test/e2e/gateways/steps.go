@@ -14,13 +14,16 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-// steps do not depend on each other.
-var steps = []struct {
+type step struct {
 	name, assumption string
 	run              func(*Run)
-}{
+}
+
+// steps do not depend on each other.
+var steps = []step{
 	{"image", "the image has the layout and the programs that a pod needs", image},
 	{"readme", "the README's gateway starts", readme},
+	{"questions", "a gateway starts whatever the image answers to the open questions", questions},
 	{"mistakes", "a bad change is named and fails no request", mistakes},
 	{"peering", "spec.peering forms a group that heals", peering},
 	{"revisions", "a restarted container has the files that it had", revisions},
@@ -30,14 +33,14 @@ var steps = []struct {
 	{"persistence", "what is uploaded and saved survives the pod", persistence},
 }
 
-var fullOnly = []string{"image", "update", "persistence"}
+var fullOnly = []string{"image", "questions", "update", "persistence"}
 
 // Options say what is tested.
 type Options struct {
 	// Image is the gateway's image.
 	Image string
 	// License is the ID that the user accepted. With it, Image, Version and Use replace those of all services. Without it they run
-	// as written, which needs the simulator under the names of IBM's images.
+	// as written, which needs the simulator under the names of IBM's images. Then the simulator's variants run, too.
 	License, Version, Use string
 	// PullSecret is the path of a Docker config.json, for an image that needs a login.
 	PullSecret string
@@ -55,24 +58,32 @@ type Options struct {
 func Test(t *testing.T, cluster *env.Env, options Options) {
 	t.Helper()
 	prefix := "conformance-" + strings.ToLower(rand.Text()[:5]) + "-"
-	runs, slots := make([]*Run, len(steps)), make(chan struct{}, max(1, options.Parallel))
+	runs, slots := make([]*Run, len(steps)+len(variantSteps)), make(chan struct{}, max(1, options.Parallel))
+	run := func(i int, s step) {
+		t.Run(s.name, func(t *testing.T) {
+			r := &Run{Env: cluster.With(t).At(prefix + s.name), options: options, step: s.name, assumption: s.assumption}
+			runs[i] = r
+			r.Kubectl("create", "namespace", r.Namespace)
+			t.Cleanup(func() { r.Kubectl("delete", "namespace", r.Namespace) })
+			t.Cleanup(r.finish)
+			r.prepare()
+			s.run(r)
+		})
+	}
 	var running sync.WaitGroup
-	for i, step := range steps {
-		if options.Short && slices.Contains(fullOnly, step.name) {
+	if options.License == "" {
+		for i, s := range variantSteps { // They mostly wait, so they take no slot.
+			running.Go(func() { run(len(steps)+i, s) })
+		}
+	}
+	for i, s := range steps {
+		if options.Short && slices.Contains(fullOnly, s.name) {
 			continue
 		}
 		slots <- struct{}{}
 		running.Go(func() {
 			defer func() { <-slots }()
-			t.Run(step.name, func(t *testing.T) {
-				r := &Run{Env: cluster.With(t).At(prefix + step.name), options: options, step: step.name, assumption: step.assumption}
-				runs[i] = r
-				r.Kubectl("create", "namespace", r.Namespace)
-				t.Cleanup(func() { r.Kubectl("delete", "namespace", r.Namespace) })
-				t.Cleanup(r.finish)
-				r.prepare()
-				step.run(r)
-			})
+			run(i, s)
 		})
 	}
 	running.Wait()
