@@ -117,12 +117,3 @@ func TestAPodThatDNSDoesNotListFails(t *testing.T) {
 	assert.Contains(t, p.mustFail(), "DNS does not list this pod in gw-headless")
 	assert.Equal(t, "120\n", p.read("clock"))
 }
-
-func TestNodeLooksUpPeersWithoutGetent(t *testing.T) {
-	p := newPod(t, "sh", Assemble(input(t, fullSpec, fullKeys(t))))
-	p.remove("bin/getent")
-	p.env = append(p.env, "DATAPOWER_OPERATOR_PEERS=localhost", "DATAPOWER_OPERATOR_POD_IP=127.0.0.1")
-	assert.Contains(t, p.mustFail(), "lacks the program getent")
-	p.addNode()
-	assert.Contains(t, p.mustStart(), "/root/node looks up the peers\n")
-}

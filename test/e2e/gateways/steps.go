@@ -33,7 +33,7 @@ var steps = []step{
 	{"persistence", "what is uploaded and saved survives the pod", persistence},
 }
 
-var fullOnly = []string{"image", "questions", "update", "persistence"}
+var fullOnly = []string{"image", "questions", "persistence"}
 
 // Options say what is tested.
 type Options struct {

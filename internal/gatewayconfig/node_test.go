@@ -1,3 +1,5 @@
+//go:build slow
+
 // SPDX-License-Identifier: Apache-2.0
 
 package gatewayconfig
@@ -17,7 +19,7 @@ import (
 // addNode puts this machine's Node.js where IBM's image has its own.
 func (p *pod) addNode() {
 	node, err := exec.LookPath("node")
-	require.NoError(p.t, err, "install the package nodejs")
+	require.NoError(p.t, err, "install Node.js; as root on Debian, make test-slow installs it")
 	require.NoError(p.t, os.MkdirAll(p.path("root"), 0o755))
 	require.NoError(p.t, os.Symlink(node, p.path("root/node")))
 }
@@ -64,4 +66,13 @@ func TestNodeUnpacksTheSameFilesAsTar(t *testing.T) {
 		assert.Equal(t, withTar.files(), p.files(), program)
 		assert.Equal(t, withTar.modes(), p.modes(), program)
 	}
+}
+
+func TestNodeLooksUpPeersWithoutGetent(t *testing.T) {
+	p := newPod(t, "sh", Assemble(input(t, fullSpec, fullKeys(t))))
+	p.remove("bin/getent")
+	p.env = append(p.env, "DATAPOWER_OPERATOR_PEERS=localhost", "DATAPOWER_OPERATOR_POD_IP=127.0.0.1")
+	assert.Contains(t, p.mustFail(), "lacks the program getent")
+	p.addNode()
+	assert.Contains(t, p.mustStart(), "/root/node looks up the peers\n")
 }
