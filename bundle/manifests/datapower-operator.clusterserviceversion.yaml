@@ -186,7 +186,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: MonitorGatewayPeering lets the operator reset the peering of
-          gateways that list stale peers. Otherwise pod events are only logged.
+          gateways that list stale peers. Otherwise the operator changes no peering.
         displayName: Monitor Gateway Peering
         path: monitorGatewayPeering
         x-descriptors:
@@ -198,8 +198,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: RestManagement says how the operator reaches the REST management
-          interface of the gateways. Used with monitorGatewayPeering, with metrics,
-          and to read the firmware once.
+          interface of the gateways. The operator uses it to repair peering, to read
+          metrics and the firmware, and to quiesce terminating gateways.
         displayName: Rest Management
         path: restManagement
       - description: Port is where the interface listens in each pod.

@@ -118,7 +118,7 @@ spec:
                 default: false
                 description: |-
                   MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
-                  Otherwise pod events are only logged.
+                  Otherwise the operator changes no peering.
                 type: boolean
               peeringRecoveryCheckIntervalMs:
                 default: 1000
@@ -131,7 +131,7 @@ spec:
               restManagement:
                 description: |-
                   RestManagement says how the operator reaches the REST management interface of the gateways.
-                  Used with monitorGatewayPeering, with metrics, and to read the firmware once.
+                  The operator uses it to repair peering, to read metrics and the firmware, and to quiesce terminating gateways.
                 properties:
                   port:
                     default: 5554

@@ -186,7 +186,7 @@ spec:
         datapower.ibm.com/domains.default.reconciled: 0aca21a686db5325
         datapower.ibm.com/domains.legacy.reconciled: 748d90cf28cc42ee
         datapower.ibm.com/generated-secrets: full-rev-70e3de9d120ba018
-        datapower.ibm.com/init.reconciled: 41ec801a8aebf26a
+        datapower.ibm.com/init.reconciled: 6698a448004b1383
         datapower.ibm.com/login: full-rev-3b7224409ee22855
         datapower.ibm.com/references.reconciled: ad812d4876fa276b
         datapower.ibm.com/user.6d9a29bd.reconciled: 9fa33f8d8220a2ab
@@ -432,9 +432,9 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: full-rev-c37a99af6c8cad7a
+              name: full-rev-26ecaa8d3def0c42
           - secret:
-              name: full-rev-cc750c754b3641da
+              name: full-rev-b6bb5c639f2bdd39
       - name: revision-inputs
         projected:
           sources:

@@ -85,7 +85,7 @@ spec:
     metadata:
       annotations:
         datapower.ibm.com/generated-secrets: minimal-rev-36ecab0203f15e6c
-        datapower.ibm.com/init.reconciled: b384932849ddf7ed
+        datapower.ibm.com/init.reconciled: a0a8e19189611a2d
         datapower.ibm.com/login: minimal-rev-cb745720d4ffbb9f
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -214,9 +214,9 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: minimal-rev-9450f72613a15ae2
+              name: minimal-rev-1f91058ab9476f1d
           - secret:
-              name: minimal-rev-582b3d6634c2da43
+              name: minimal-rev-dfde451c09b274a3
       - name: revision-inputs
         projected:
           sources:
