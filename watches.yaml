@@ -34,6 +34,9 @@
   overrideValues: &api
     settings.gateway: '{{ env "APIOPERATORISTIO_COMPONENTGATEWAY" | default "component-gateway" }}'
     settings.publicHostname: '{{ env "APIOPERATORISTIO_PUBLICHOSTNAME" }}'
+    settings.publicScheme: '{{ env "APIOPERATORISTIO_PUBLICSCHEME" }}'
+    settings.publicPort: '{{ env "APIOPERATORISTIO_PUBLICPORT" | default "0" }}'
+    settings.allowExternalName: '{{ env "APIOPERATORISTIO_ALLOWEXTERNALNAME" | default "false" }}'
     settings.metrics: '{{ env "OPENMETRICS_IMPLEMENTATION" | default "ServiceMonitor" }}'
     settings.virtualServiceVersion: '{{ env "APIOPERATORISTIO_VIRTUALSERVICEVERSION" }}'
     settings.hostFromSpec: '{{ env "APIOPERATORISTIO_HOSTFROMSPEC" | default "false" }}'

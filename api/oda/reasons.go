@@ -34,6 +34,14 @@ const (
 	ReasonHostNotServed = "HostNotServed"
 	// ReasonHostTaken says that another VirtualService gets all requests for the host of the URL.
 	ReasonHostTaken = "HostTaken"
+	// ReasonExternalName says that the implementation has the type ExternalName, and therefore gets no route.
+	ReasonExternalName = "ExternalNameNotAllowed"
+	// ReasonServiceNotExported says that Istio hides the implementation from the gateway.
+	ReasonServiceNotExported = "ServiceNotExported"
+	// ReasonRouteShadowed says that another API of the namespace gets the requests until its route is updated.
+	ReasonRouteShadowed = "RouteShadowed"
+	// ReasonRouteNotVerified says that the operator cannot determine where the API's requests go.
+	ReasonRouteNotVerified = "RouteNotVerified"
 
 	// ReasonMonitored says that the ServiceMonitor is in place.
 	ReasonMonitored = "ServiceMonitorInPlace"
@@ -49,6 +57,8 @@ const (
 	ReasonNoSelector = "ServiceWithoutSelector"
 	// ReasonAnnotationsTaken says that the annotations of the pods belong to another metrics API.
 	ReasonAnnotationsTaken = "AnnotationsTaken"
+	// ReasonBasicAuthIncomplete says that spec.basicAuth lacks the user name or the password.
+	ReasonBasicAuthIncomplete = "BasicAuthIncomplete"
 
 	// ReasonReady says that the implementation has a ready endpoint.
 	ReasonReady = "EndpointReady"

@@ -11,10 +11,13 @@ import (
 // Environment variables that messages refer to. watches.yaml reads them. The first three have the names and defaults of
 // TM Forum's own operator.
 const (
-	EnvGateway          = "APIOPERATORISTIO_COMPONENTGATEWAY"
-	EnvPublicHostname   = "APIOPERATORISTIO_PUBLICHOSTNAME"
-	EnvMetrics          = "OPENMETRICS_IMPLEMENTATION"
-	EnvInternalSegments = "APIOPERATORISTIO_INTERNALSEGMENTS"
+	EnvGateway           = "APIOPERATORISTIO_COMPONENTGATEWAY"
+	EnvPublicHostname    = "APIOPERATORISTIO_PUBLICHOSTNAME"
+	EnvMetrics           = "OPENMETRICS_IMPLEMENTATION"
+	EnvInternalSegments  = "APIOPERATORISTIO_INTERNALSEGMENTS"
+	EnvPublicScheme      = "APIOPERATORISTIO_PUBLICSCHEME"
+	EnvPublicPort        = "APIOPERATORISTIO_PUBLICPORT"
+	EnvAllowExternalName = "APIOPERATORISTIO_ALLOWEXTERNALNAME"
 )
 
 // DefaultGateway is the default Istio Gateway of APIs, in the API's own namespace.
@@ -63,6 +66,12 @@ type Settings struct {
 	Gateway string
 	// PublicHostname is the host name or address of all APIs; "" for any host.
 	PublicHostname string
+	// PublicScheme is the scheme of all URLs, "http" or "https". If it is empty, the Gateway determines the scheme.
+	PublicScheme string
+	// PublicPort is the port of all URLs. If it is 0, PublicScheme or the Gateway's Service determines the port.
+	PublicPort int32
+	// AllowExternalName allows routes to Services of the type ExternalName, which can lead to other namespaces.
+	AllowExternalName bool
 	// Metrics is how metrics APIs are monitored.
 	Metrics MetricsMode
 	// HostFromSpec binds an API with spec.hostname to that host only.

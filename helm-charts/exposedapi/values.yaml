@@ -60,13 +60,13 @@ quota: null
 # -- (object) Validation against the specification: ignored or refused, see `settings.unsupportedPolicies`.
 OASValidation: null
 
+# -- (string) URL of gateway configuration: ignored or refused, see `settings.unsupportedPolicies`.
+template: null
+
 # @section -- Fields without effect
 
 # -- (object) The API's specification.
 specification: null
-
-# -- (string) URL of gateway configuration.
-template: null
 
 # -- (list) Resources of the API.
 resources: null
@@ -83,6 +83,18 @@ settings:
 
   # -- Host of the routes; every host when empty. Environment: `APIOPERATORISTIO_PUBLICHOSTNAME`.
   publicHostname: ""
+
+  # -- Scheme of the URLs in the status, `http` or `https`. When empty, the Gateway determines the scheme. Environment:
+  # `APIOPERATORISTIO_PUBLICSCHEME`.
+  publicScheme: ""
+
+  # -- Port of the URLs in the status. When 0, the standard port of `publicScheme`, or else the port of the Gateway's
+  # Service. Environment: `APIOPERATORISTIO_PUBLICPORT`.
+  publicPort: 0
+
+  # -- Allow routes to Services of the type ExternalName. Such a Service can publish a Service of any namespace.
+  # Environment: `APIOPERATORISTIO_ALLOWEXTERNALNAME`.
+  allowExternalName: false
 
   # -- How metrics APIs are monitored, case-insensitive: `ServiceMonitor`, or annotations of the operator with
   # `PrometheusAnnotation(s)` or `DataDogAnnotation(s)`. Environment: `OPENMETRICS_IMPLEMENTATION`.
@@ -112,7 +124,7 @@ settings:
 
 # @section -- Set by the operator
 
-# -- (object) From the operator: `name` and `labels` of the ExposedAPI; `conflict`, the reason why another API owns its
-# path and it gets no route; `longerPaths`, the rules of other APIs that must precede its own; `metricsPort`, the `name`
-# and `targetPort` of the Service's port.
+# -- (object) From the operator: `name` and `labels` of the ExposedAPI; `conflict`, the reason why the API gets no
+# route; `longerPaths`, the rules of other APIs that must precede its own; `metricsPort`, the `name` and `targetPort` of
+# the Service's port.
 operator: {}

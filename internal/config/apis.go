@@ -4,8 +4,12 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"math"
+	"net"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
@@ -41,6 +45,9 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 		Settings struct {
 			Gateway               string   `json:"gateway"`
 			PublicHostname        string   `json:"publicHostname"`
+			PublicScheme          string   `json:"publicScheme"`
+			PublicPort            int32    `json:"publicPort"`
+			AllowExternalName     bool     `json:"allowExternalName"`
 			Metrics               string   `json:"metrics"`
 			VirtualServiceVersion string   `json:"virtualServiceVersion"`
 			HostFromSpec          bool     `json:"hostFromSpec"`
@@ -71,7 +78,12 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 	out := APISettings{IstioVersions: istioVersions, CORS: s.CORS, RefuseUnsupported: policies == "refuse", Settings: oda.Settings{
 		Gateway: cmp.Or(strings.TrimSpace(s.Gateway), oda.DefaultGateway), PublicHostname: strings.TrimSpace(s.PublicHostname), Metrics: metrics,
 		HostFromSpec: s.HostFromSpec, SegmentSafePrefix: s.SegmentSafePrefix, InternalSegments: s.InternalSegments,
+		PublicScheme: strings.ToLower(strings.TrimSpace(s.PublicScheme)), PublicPort: s.PublicPort,
+		AllowExternalName: s.AllowExternalName,
 	}}
+	if err := validatePublicAddress(out.Settings); err != nil {
+		return APISettings{}, err
+	}
 	if v := s.VirtualServiceVersion; v != "" {
 		if !slices.Contains(istioVersions, v) {
 			return APISettings{}, fmt.Errorf("%w: APIOPERATORISTIO_VIRTUALSERVICEVERSION is %q; known are %s",
@@ -80,4 +92,25 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 		out.IstioVersions = []string{v}
 	}
 	return out, nil
+}
+
+// validatePublicAddress refuses a scheme, host or port that a URL or an Istio route cannot have.
+func validatePublicAddress(s oda.Settings) error {
+	switch {
+	case !slices.Contains([]string{"", "http", "https"}, s.PublicScheme):
+		return fmt.Errorf("%w: %s is %q; known are http and https",
+			oda.ErrSettings, oda.EnvPublicScheme, s.PublicScheme)
+	case s.PublicPort < 0 || s.PublicPort > math.MaxUint16:
+		return fmt.Errorf("%w: %s is %d; use a port from 1 to 65535", oda.ErrSettings, oda.EnvPublicPort, s.PublicPort)
+	case s.PublicHostname != "" && !isRouteHost(s.PublicHostname):
+		return fmt.Errorf("%w: %s is %q; use a host name or an IP address, and put a scheme into %s and a port into %s",
+			oda.ErrSettings, oda.EnvPublicHostname, s.PublicHostname, oda.EnvPublicScheme, oda.EnvPublicPort)
+	}
+	return nil
+}
+
+// isRouteHost reports whether a VirtualService can have a host: an IP address, a DNS name or a wildcard.
+func isRouteHost(host string) bool {
+	name := strings.TrimSuffix(strings.TrimPrefix(strings.ToLower(host), "*."), ".")
+	return host == oda.AnyHost || net.ParseIP(host) != nil || len(validation.IsDNS1123Subdomain(name)) == 0
 }
