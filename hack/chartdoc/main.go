@@ -29,12 +29,15 @@ type source struct {
 	loose []string
 	// kustomizations are built into files of the chart, by their names.
 	kustomizations map[string]string
+	// copies are files of the chart that are copied from another chart, by their names.
+	copies map[string]string
 }
 
 var sources = []source{
 	{
 		folder: "helm-charts/datapowerservice", version: "v1beta3", readme: "README.md.tmpl",
-		crd: "config/crd/bases/datapower.ibm.com_datapowerservices.yaml",
+		crd:    "config/crd/bases/datapower.ibm.com_datapowerservices.yaml",
+		copies: map[string]string{"templates/_tracking.tpl": "helm-charts/exposedapi/templates/_tracking.tpl"},
 	},
 	{
 		folder: "helm-charts/exposedapi", version: "v1", readme: "exposedapi.md.tmpl",
@@ -103,14 +106,24 @@ func (src source) generate(root string) (map[string][]byte, error) {
 		return nil, fmt.Errorf("while making the README: %w", err)
 	}
 	files := map[string][]byte{"values.schema.json": schema, "README.md": readme}
+	return files, src.addFiles(root, files)
+}
+
+// addFiles adds the chart's copied files and built kustomizations.
+func (src source) addFiles(root string, files map[string][]byte) (err error) {
+	for name, original := range src.copies {
+		if files[name], err = os.ReadFile(filepath.Join(root, original)); err != nil {
+			return err
+		}
+	}
 	for name, folder := range src.kustomizations {
 		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(root, folder))
 		if err != nil {
-			return nil, fmt.Errorf("while building %s: %w", folder, err)
+			return fmt.Errorf("while building %s: %w", folder, err)
 		}
 		if files[name], err = built.AsYaml(); err != nil {
-			return nil, fmt.Errorf("while writing %s: %w", name, err)
+			return fmt.Errorf("while writing %s: %w", name, err)
 		}
 	}
-	return files, nil
+	return nil
 }

@@ -29,6 +29,7 @@ app.kubernetes.io/version: {{ include "datapowerservice.version" . | quote }}
 {{- $_ := set $labels $key $value -}}
 {{- end -}}
 {{- end -}}
+{{- include "tracking.remove" $labels -}}
 {{- toYaml $labels -}}
 {{- end -}}
 
@@ -42,6 +43,7 @@ app.kubernetes.io/version: {{ include "datapowerservice.version" . | quote }}
 {{- $_ := set $annotations $key $value -}}
 {{- end -}}
 {{- end -}}
+{{- include "tracking.remove" $annotations -}}
 {{- include "datapowerservice.yaml" $annotations -}}
 {{- end -}}
 

@@ -3,7 +3,9 @@ apiVersion: v1
 kind: Service
 metadata:
   {{- include "datapowerservice.metadata" (dict "root" $) | nindent 2 }}
-  {{- with .annotations }}
+  {{- $annotations := deepCopy (.annotations | default dict) }}
+  {{- include "tracking.remove" $annotations }}
+  {{- with $annotations }}
   annotations:
     {{- include "datapowerservice.yaml" . | nindent 4 }}
   {{- end }}

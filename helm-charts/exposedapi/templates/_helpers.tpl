@@ -7,7 +7,9 @@
 {{- define "exposedapi.metadata" -}}
 name: {{ include "exposedapi.name" . }}
 namespace: {{ .Release.Namespace }}
-{{- with .Values.operator.labels }}
+{{- $labels := deepCopy (.Values.operator.labels | default dict) }}
+{{- include "tracking.remove" $labels }}
+{{- with $labels }}
 labels:
   {{- toYaml . | nindent 2 }}
 {{- end }}
@@ -67,6 +69,22 @@ true
 {{- fail (printf "spec.port: %d is no port; use 1 to 65535" $port) -}}
 {{- end -}}
 {{- $port -}}
+{{- end -}}
+
+{{/* Refuses a spec.hostname that cannot be in a URL or, with settings.hostFromSpec, in a route. */}}
+{{- define "exposedapi.checkHostname" -}}
+{{- with .Values.hostname -}}
+{{- $name := `([a-z0-9]([-a-z0-9]*[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]*[a-z0-9])?\.?` -}}
+{{- $ipv6 := `[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*` -}}
+{{- $hasPort := regexMatch (printf `^(?i)(%s|\[%s\]):[1-9][0-9]{0,4}$` $name $ipv6) . -}}
+{{- if and $hasPort $.Values.settings.hostFromSpec -}}
+{{- fail (printf "spec.hostname: %q has a port, which the host of a route cannot have; remove the port" .) -}}
+{{- end -}}
+{{- $hasPort = and $hasPort (le (atoi (regexFind "[0-9]+$" .)) 65535) -}}
+{{- if not (or $hasPort (regexMatch (printf "^(?i)(%s|%s)$" $name $ipv6) .)) -}}
+{{- fail (printf "spec.hostname: %q is not a host name, such as \"api.example.com\"" .) -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}
 
 {{/* The host of the route. */}}

@@ -7,6 +7,17 @@
 {{- $items | toJson -}}
 {{- end -}}
 
+{{/* The match of one origin. https://*.example.com matches all subdomains of example.com. */}}
+{{- define "exposedapi.origin" -}}
+{{- if not (contains "*" .) -}}
+exact: {{ toJson . }}
+{{- else if regexMatch `^https?://\*(\.[-a-zA-Z0-9]+){2,}(:[0-9]+)?$` . -}}
+regex: {{ regexQuoteMeta . | replace `\*` `[-a-zA-Z0-9.]+` | toJson }}
+{{- else -}}
+{{- fail (printf "spec.CORS.allowOrigins: %q is not supported; a wildcard has the form https://*.example.com" .) -}}
+{{- end -}}
+{{- end -}}
+
 {{/* The corsPolicy of the route, empty without CORS settings. */}}
 {{- define "exposedapi.corsPolicy" -}}
 {{- $cors := .Values.CORS | default dict -}}
@@ -22,12 +33,12 @@ allowOrigins:
   - regex: ".*"
 {{- else }}
 {{- range $origins }}
-  - exact: {{ . | toJson }}
+  - {{ include "exposedapi.origin" . }}
 {{- end }}
 {{- end }}
 allowMethods: {{ include "exposedapi.items" ($preflight.allowMethods | default "GET, POST, HEAD, OPTIONS") }}
 allowHeaders: {{ include "exposedapi.items" ($preflight.allowHeaders | default "Origin, Accept, X-Requested-With, Content-Type, Access-Control-Request-Method, Access-Control-Request-Headers") }}
-maxAge: {{ $preflight.maxAge | default 1800 | int }}s
+maxAge: {{ ternary 1800 $preflight.maxAge (kindIs "invalid" $preflight.maxAge) | int }}s
 allowCredentials: {{ $cors.allowCredentials | default false }}
 {{- end -}}
 {{- end -}}

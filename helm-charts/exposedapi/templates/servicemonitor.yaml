@@ -21,6 +21,8 @@ spec:
       targetPort: {{ .targetPort | toJson }}
       {{- end }}
       relabelings:
+        {{- /* Another Service can have the same label, and would double the targets. */}}
+        - {action: keep, sourceLabels: [__meta_kubernetes_service_name], regex: {{ $.Values.implementation | toJson }}}
         {{- if $byAddress }}
         - {action: keep, sourceLabels: [__address__], regex: {{ print ".+:" .targetPort | toJson }}}
         {{- end }}

@@ -1,5 +1,6 @@
 {{- $version := include "exposedapi.istioVersion" . -}}
 {{- if include "exposedapi.routed" . -}}
+{{- include "exposedapi.checkHostname" . -}}
 {{- $cors := include "exposedapi.corsPolicy" . -}}
 {{- if $version -}}
 apiVersion: networking.istio.io/{{ $version }}

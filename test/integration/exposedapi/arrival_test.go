@@ -48,9 +48,11 @@ func TestTheServiceMonitorFollowsThePortOfTheService(t *testing.T) {
 		`{"port":8080,"targetPort":9464}`:                  "||.+:9464",
 	} {
 		s.Patch("service/prodcatapi", `{"spec":{"ports":[`+port+`]}}`)
-		s.Becomes("servicemonitor/metrics", "{.spec.endpoints[0].port}|{.spec.endpoints[0].targetPort}|{.spec..regex}", want)
+		s.Becomes("servicemonitor/metrics", "{.spec.endpoints[0].port}|{.spec.endpoints[0].targetPort}|"+
+			"{.spec.endpoints[0].relabelings[1].regex}", want)
 		s.Says("exposedapi/metrics", "Monitored", "True")
 	}
+	s.Becomes("servicemonitor/metrics", ".spec.endpoints[0].relabelings[0].regex", "prodcatapi") // only its own Service
 }
 
 func TestPodsAreAnnotatedWithTheirOwnPort(t *testing.T) {
