@@ -69,6 +69,9 @@ func (m *sources) forAPIs(w config.Watch) (values.Source, error) {
 		if err := m.apis.AnnotatePods(m.mgr, annotations(m.config)); err != nil {
 			return nil, err
 		}
+		if err := m.apis.GuardRoutes(m.mgr); err != nil {
+			return nil, fmt.Errorf("add the controller that guards the routes of exposed APIs: %w", err)
+		}
 	}
 	return m.apis.Source(w.Kind, m.config.APIs[w.Kind]), nil
 }

@@ -92,6 +92,7 @@ data:
       return health
     end
     local routes = routed.status == "True" or routed.reason == "External" or routed.reason == "Internal"
+      or routed.reason == "RouteNotVerified"
     if not routes then
       health.message = routed.message
     elseif ready.status == "False" then

@@ -37,6 +37,7 @@ type Cluster struct {
 	first     chan struct{}
 	firstOnce sync.Once
 	annotator *pods.Annotator // nil unless pods are annotated
+	guard     *guard          // nil until GuardRoutes is called
 
 	mu sync.Mutex
 	// entrypoints caches the entrypoints of the APIs' gateways by "namespace/name".
@@ -119,6 +120,7 @@ func (c *Cluster) follow(before, after *unstructured.Unstructured) {
 func (c *Cluster) Source(kind string, settings config.APISettings) *Source {
 	s := &Source{
 		cluster: c, kind: kind, settings: settings, changed: make(chan event.GenericEvent, changeBuffer), synced: make(chan struct{}),
+		aliases: aliasIndex{targets: map[client.ObjectKey]client.ObjectKey{}},
 	}
 	c.kinds[kind] = s
 	return s
@@ -143,14 +145,16 @@ func (c *Cluster) entrypoint(ctx context.Context, gateway string, objects values
 	namespace, name, _ := strings.Cut(gateway, "/")
 	kind, listed := objects.Listed(gatewayKind)
 	d := status.Entrypoint{Hidden: !listed || len(c.namespaces) > 0 && !slices.Contains(c.namespaces, namespace)}
+	d.Partial = len(c.namespaces) > 0
+	gateways := &unstructured.UnstructuredList{}
 	if !d.Hidden {
-		u := &unstructured.Unstructured{}
-		u.SetGroupVersionKind(kind)
-		err := c.cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, u)
-		if client.IgnoreNotFound(err) != nil {
-			return d, fmt.Errorf("read Gateway %s: %w", gateway, err)
+		gateways.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		if err := c.cached.List(ctx, gateways, client.UnsafeDisableDeepCopy); err != nil {
+			return d, fmt.Errorf("list the Gateways to find %s: %w", gateway, err)
 		}
-		if err == nil {
+	}
+	for i := range gateways.Items {
+		if u := &gateways.Items[i]; u.GetNamespace() == namespace && u.GetName() == name {
 			d.Gateway = status.ReadGateway(u)
 		}
 	}
@@ -159,8 +163,27 @@ func (c *Cluster) entrypoint(ctx context.Context, gateway string, objects values
 		return d, fmt.Errorf("list the Services in front of Gateway %s: %w", gateway, err)
 	}
 	d.Front = status.FrontService(d.Gateway, services.Items)
+	for i := range gateways.Items {
+		if other := status.ReadGateway(&gateways.Items[i]); d.Shares(other) {
+			d.Neighbours = append(d.Neighbours, other)
+		}
+	}
 	c.entrypoints[gateway] = entrypoint{Entrypoint: d, stale: !listed} // also without a Gateway, so that a change of the Service invalidates it
 	return d, nil
+}
+
+// contested returns the gateways on which a VirtualService can take hosts from all APIs of other namespaces or of
+// another Gateway.
+func (c *Cluster) contested(b paths.Binding) map[string]bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	gateways := map[string]bool{}
+	for gateway, d := range c.entrypoints {
+		if slices.ContainsFunc(d.Competitors(), b.IsFor) {
+			gateways[gateway] = true
+		}
+	}
+	return gateways
 }
 
 // invalidate marks the entrypoints that a change may concern as stale, and returns the names of their gateways.

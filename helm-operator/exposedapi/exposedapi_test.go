@@ -38,6 +38,7 @@ func TestPoliciesThatAreNotEnforcedAreNamed(t *testing.T) {
 		"CORS": "CORS: {enabled: true}", "apiKeyVerification": "apiKeyVerification: {enabled: true, location: header}",
 		"rateLimit": `rateLimit: {enabled: true, identifier: IP, limit: "100", interval: pm}`, "quota": `quota: {identifier: x, limit: "1000"}`,
 		"OASValidation.responseEnabled": "OASValidation: {responseEnabled: true}",
+		"template":                      "template: 'https://plugins.example.com/auth.yaml'",
 	} {
 		got := unenforced(object(t, "spec: {"+text+"}"), routed, config.APISettings{})
 		require.Len(t, got, 1, field)

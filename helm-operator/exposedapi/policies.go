@@ -20,6 +20,7 @@ var policies = []struct {
 	{[]string{"quota", "limit"}, "spec.quota (Istio counts no calls over time)"},
 	{[]string{"OASValidation", "requestEnabled"}, "spec.OASValidation.requestEnabled (Istio reads no specifications)"},
 	{[]string{"OASValidation", "responseEnabled"}, "spec.OASValidation.responseEnabled (Istio reads no specifications)"},
+	{[]string{"template"}, "spec.template (Istio loads no plugins from a template)"},
 }
 
 // unenforced lists the policies of a routed API that its route does not enforce, each with the reason.

@@ -2,14 +2,13 @@ package exposedapi
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/internal/scrape"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
 )
 
 // addMetricsPort gives the chart the Service's port behind a metrics API, if it is known.
@@ -17,15 +16,29 @@ func (s *Source) addMetricsPort(ctx context.Context, api oda.API, values map[str
 	if !oda.Metrics(api.Type) || api.External() || s.settings.Metrics != oda.MetricsServiceMonitor {
 		return nil
 	}
-	service := &corev1.Service{}
-	err := s.cluster.cached.Get(ctx, client.ObjectKey{Namespace: api.Namespace, Name: api.Implementation}, service)
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read Service %s: %w", api.Implementation, err)
+	service, err := s.cluster.service(ctx, api.Namespace, api.Implementation)
+	if service == nil {
+		return err
 	}
 	if port := scrape.ServicePort(service, api.Port); port != nil {
 		values["metricsPort"] = map[string]any{"name": port.Name, "targetPort": port.TargetPort.String()}
 	}
 	return nil
+}
+
+// basicAuthOf returns the state of spec.basicAuth.
+func basicAuthOf(cr *unstructured.Unstructured) status.BasicAuth {
+	auth, _, _ := unstructured.NestedMap(cr.Object, "spec", "basicAuth")
+	if len(auth) == 0 {
+		return status.NoBasicAuth
+	}
+	for _, credential := range []string{"username", "password"} {
+		name, _, _ := unstructured.NestedString(auth, credential, "name")
+		if key, _, _ := unstructured.NestedString(auth, credential, "key"); name == "" || key == "" {
+			return status.IncompleteBasicAuth
+		}
+	}
+	return status.CompleteBasicAuth
 }
 
 // metricsOf returns the metrics APIs that have the same Service as an API.

@@ -7,10 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
-	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
@@ -46,6 +47,7 @@ type Source struct {
 	cluster  *Cluster
 	kind     string
 	settings config.APISettings
+	aliases  aliasIndex
 	changed  chan event.GenericEvent
 	// synced is closed when all APIs of the kind are known.
 	synced     chan struct{}
@@ -58,6 +60,7 @@ var (
 	_ values.Notifier       = (*Source)(nil)
 	_ values.ChangeObserver = (*Source)(nil)
 	_ values.Watcher        = (*Source)(nil)
+	_ values.Reviser        = (*Source)(nil)
 	_ values.Reporter       = (*Source)(nil)
 )
 
@@ -105,6 +108,12 @@ func (s *Source) Values(ctx context.Context, cr *unstructured.Unstructured, _ va
 	}
 	if len(place.Longer) > 0 {
 		out["longerPaths"] = place.Longer
+	}
+	if err := s.withoutAliases(ctx, api.Namespace, api.Implementation, out); err != nil {
+		return nil, err
+	}
+	if out["conflict"] != nil {
+		return out, nil // A refused policy must not keep the route that the API had before.
 	}
 	if asked := unenforced(cr, api, s.settings); len(asked) > 0 && s.settings.RefuseUnsupported {
 		return nil, &values.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf("not exposed, because the API asks for what the "+
@@ -171,18 +180,15 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
 		Conflict: place.Conflict, TooMany: place.TooMany, Unenforced: unenforced(cr, api, s.settings),
-		Rivals: s.cluster.paths.Rivals(api.Key), AnnotatedFor: s.annotatedFor(api),
+		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr),
+		HeldBack: isPaused(cr) && !s.cluster.paths.IsDeployed(api.Key),
 	}
 	if api.External() {
 		return in, nil
 	}
-	service := &corev1.Service{}
-	err := s.cluster.cached.Get(ctx, client.ObjectKey{Namespace: api.Namespace, Name: api.Implementation}, service)
-	if client.IgnoreNotFound(err) != nil {
-		return in, fmt.Errorf("read Service %s: %w", api.Implementation, err)
-	}
-	if err == nil {
-		in.Service = service
+	err := s.observeService(ctx, &in)
+	if err != nil {
+		return in, err
 	}
 	endpoints := &discoveryv1.EndpointSliceList{}
 	err = s.cluster.cached.List(ctx, endpoints, client.InNamespace(api.Namespace), client.UnsafeDisableDeepCopy,
@@ -195,8 +201,32 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	}
 	if in.Route != "" {
 		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), objects)
+		// The rivals are read last. A later change of a VirtualService then finds the entrypoint, and reconciles the API.
+		in.Rivals = s.cluster.paths.Rivals(api.Key)
 	}
 	return in, err
+}
+
+// observeService reads the API's Service, and the Service behind it if the first one is an alias.
+func (s *Source) observeService(ctx context.Context, in *status.Input) (err error) {
+	if in.Service, err = s.cluster.service(ctx, in.API.Namespace, in.API.Implementation); err != nil {
+		return err
+	}
+	key, found := aliasTarget(in.Service)
+	isWatched := len(s.cluster.namespaces) == 0 || slices.Contains(s.cluster.namespaces, key.Namespace)
+	if !found || !isWatched || !s.settings.AllowExternalName {
+		return nil
+	}
+	target, err := s.cluster.service(ctx, key.Namespace, key.Name)
+	if !isAlias(target) { // Istio does not follow an alias of an alias.
+		in.AliasTarget = target
+	}
+	return err
+}
+
+func isPaused(cr *unstructured.Unstructured) bool {
+	isSet, _ := strconv.ParseBool(cr.GetAnnotations()[datapower.PauseAnnotation])
+	return isSet
 }
 
 func (s *Source) gatewayOf(api oda.API) string {

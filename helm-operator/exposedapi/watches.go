@@ -1,7 +1,9 @@
 package exposedapi
 
 import (
+	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -59,22 +61,27 @@ func either(before, after client.Object) client.Object {
 }
 
 // routeChanged updates the directory, which reconciles the APIs whose path changed. It returns the APIs whose
-// host the VirtualService may have taken or given back.
+// requests the VirtualService may have taken or given back.
 func (s *Source) routeChanged(before, after client.Object) []reconcile.Request {
 	if vs, ok := after.(*unstructured.Unstructured); ok {
 		s.cluster.paths.SetVirtualService(vs)
+		s.cluster.guard.observe(vs, s.settings.Settings)
 	} else {
 		s.cluster.paths.ForgetVirtualService(client.ObjectKeyFromObject(before))
 	}
 	var bindings []paths.Binding
+	contested := map[string]bool{}
 	for _, state := range []client.Object{before, after} {
 		if vs, ok := state.(*unstructured.Unstructured); ok {
-			bindings = append(bindings, paths.BindingOf(vs))
+			binding := paths.BindingOf(vs)
+			bindings = append(bindings, binding)
+			maps.Copy(contested, s.cluster.contested(binding))
 		}
 	}
 	return s.requests(func(api oda.API) bool {
 		route, _ := s.settings.Route(api)
-		return slices.ContainsFunc(bindings, func(b paths.Binding) bool { return b.Rivals(route) })
+		return contested[route.Gateway] ||
+			slices.ContainsFunc(bindings, func(b paths.Binding) bool { return b.Rivals(route) })
 	})
 }
 
@@ -83,8 +90,17 @@ func (s *Source) gatewayChanged(before, after client.Object) []reconcile.Request
 		return nil
 	}
 	name := client.ObjectKeyFromObject(either(before, after)).String()
-	s.cluster.invalidate(func(gateway string, _ status.Entrypoint) bool { return gateway == name })
-	return s.requests(func(api oda.API) bool { return s.gatewayOf(api) == name })
+	var states []*status.Gateway
+	for _, state := range []client.Object{before, after} {
+		if u, ok := state.(*unstructured.Unstructured); ok {
+			states = append(states, status.ReadGateway(u))
+		}
+	}
+	gateways := s.cluster.invalidate(func(gateway string, d status.Entrypoint) bool {
+		return gateway == name || slices.ContainsFunc(states, d.Shares)
+	})
+	gateways[name] = true
+	return s.requests(func(api oda.API) bool { return gateways[s.gatewayOf(api)] })
 }
 
 func (s *Source) componentChanged(before, after client.Object) []reconcile.Request {
@@ -100,13 +116,17 @@ func (s *Source) serviceChanged(before, after client.Object) []reconcile.Request
 	was, _ := before.(*corev1.Service)
 	is, _ := after.(*corev1.Service)
 	if was != nil && is != nil && equality.Semantic.DeepEqual(was.Labels, is.Labels) && equality.Semantic.DeepEqual(was.Spec, is.Spec) &&
-		equality.Semantic.DeepEqual(was.Status.LoadBalancer, is.Status.LoadBalancer) {
+		equality.Semantic.DeepEqual(was.Status.LoadBalancer, is.Status.LoadBalancer) &&
+		was.Annotations[status.ExportAnnotation] == is.Annotations[status.ExportAnnotation] {
 		return nil
 	}
+	s.cluster.guard.observe(is, s.settings.Settings)
 	gateways := s.cluster.invalidate(func(_ string, d status.Entrypoint) bool { return d.Concerns(was) || d.Concerns(is) })
-	service := either(before, after)
+	changed := client.ObjectKeyFromObject(either(before, after))
+	aliases := s.aliases.update(changed, is)
 	return s.requests(func(api oda.API) bool {
-		return api.Implementation == service.GetName() && api.Namespace == service.GetNamespace() || gateways[s.gatewayOf(api)]
+		implementation := client.ObjectKey{Namespace: api.Namespace, Name: api.Implementation}
+		return implementation == changed || slices.Contains(aliases, implementation) || gateways[s.gatewayOf(api)]
 	})
 }
 
@@ -127,13 +147,22 @@ func anyReady(s *discoveryv1.EndpointSlice) bool {
 	return s != nil && slices.ContainsFunc(s.Endpoints, func(e discoveryv1.Endpoint) bool { return ptr.Deref(e.Conditions.Ready, true) })
 }
 
+// maxExportTo bounds the memory for the one annotation of a Service that the cache keeps.
+const maxExportTo = 4096
+
 // Slim removes unused fields from Services, EndpointSlices and Components, so that the cache stays small. A second call
 // changes nothing.
 func Slim(object any) {
 	switch o := object.(type) {
 	case *corev1.Service:
-		o.Annotations, o.ManagedFields, o.Status.Conditions = nil, nil, nil
-		o.Spec = corev1.ServiceSpec{Selector: o.Spec.Selector, Ports: o.Spec.Ports, Type: o.Spec.Type}
+		exportTo := o.Annotations[status.ExportAnnotation]
+		if o.Annotations, o.ManagedFields, o.Status.Conditions = nil, nil, nil; exportTo != "" {
+			kept := strings.Clone(exportTo[:min(len(exportTo), maxExportTo)])
+			o.Annotations = map[string]string{status.ExportAnnotation: kept}
+		}
+		o.Spec = corev1.ServiceSpec{
+			Selector: o.Spec.Selector, Ports: o.Spec.Ports, Type: o.Spec.Type, ExternalName: o.Spec.ExternalName,
+		}
 	case *discoveryv1.EndpointSlice:
 		ready := anyReady(o)
 		o.ObjectMeta = metav1.ObjectMeta{

@@ -32,6 +32,9 @@ func (q *request) desired(ctx context.Context) (desired render.Request, missing 
 	if err != nil {
 		return desired, "", fmt.Errorf("read spec: %w", err)
 	}
+	if fromCluster != nil {
+		delete(spec, values.Key) // A CRD without a schema would let users supply the operator's values.
+	}
 	desired = render.Request{Name: q.cr.GetName(), Namespace: q.cr.GetNamespace()}
 	if desired.Values, err = q.overrides.Merge(spec, fromCluster); err != nil {
 		return desired, "", &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}

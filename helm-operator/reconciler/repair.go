@@ -8,6 +8,7 @@ import (
 
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 
@@ -35,6 +36,11 @@ func (q *request) repairDeployed(ctx context.Context) error {
 	previous := render.Request{Name: q.cr.GetName(), Namespace: q.cr.GetNamespace()}
 	if err := utiljson.Unmarshal(q.known.values, (*map[string]any)(&previous.Values)); err != nil {
 		return fmt.Errorf("decode the deployed values: %w", err)
+	}
+	if reviser, ok := q.source.(values.Reviser); ok {
+		if err := reviser.ReviseDeployed(ctx, q.cr, previous.Values); err != nil {
+			return err
+		}
 	}
 	if previous.Capabilities, err = q.discovery.Get(); err != nil {
 		return err

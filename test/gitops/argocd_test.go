@@ -102,6 +102,8 @@ func TestTheHealthOfOtherKinds(t *testing.T) {
 {type: Ready, status: "True", observedGeneration: 1}]}}`, "Progressing: The operator has not reported yet"},
 		{"oda.tmforum.org_ExposedAPI", `{}`, "Progressing: The operator has not reported yet"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "True", message: a}, {type: Ready, status: "True"}]}}`, "Healthy: a"},
+		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Ready, status: "True"},
+			{type: Routed, status: Unknown, reason: RouteNotVerified, message: a}]}}`, "Healthy: a"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "False", reason: External, message: a}, {type: Ready, status: Unknown}]}}`, "Healthy: a"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "True"}, {type: Ready, status: "False", message: no endpoint}]}}`, "Progressing: no endpoint"},
 		{"oda.tmforum.org_ExposedAPI", `{status: {conditions: [{type: Routed, status: "False", reason: AddressPending, message: a}, {type: Ready, status: "True"}]}}`, "Progressing: a"},

@@ -56,12 +56,6 @@ type Place struct {
 	TooMany bool
 }
 
-// Limits of Place.Longer. They bound the memory for many paths with a common prefix.
-const (
-	maxLonger      = 50
-	maxLongerBytes = 32 << 10
-)
-
 // NewDirectory returns an empty Directory. changed must not call its methods.
 func NewDirectory(changed func([]oda.Key)) *Directory {
 	return &Directory{changed: changed, apis: map[oda.Key]*api{}, routes: map[types.NamespacedName]virtualService{}}
@@ -246,28 +240,4 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 		}
 	}
 	return changed
-}
-
-// longer returns the rules of longer paths that must precede the route of an API, because Istio uses the first match.
-// next are the APIs whose paths follow in the alphabet.
-func (d *Directory) longer(a *api, next []*api, lost map[oda.Key]Conflict) (rules []any, tooMany bool) {
-	size := 0
-	end := 0
-	for end < len(next) && next[end].route.Gateway == a.route.Gateway && strings.HasPrefix(next[end].route.Path, a.route.Path) && a.route.Path != "/" {
-		end++ // Istio puts "/" after all others
-	}
-	for _, b := range slices.Backward(next[:end]) { // what follows in the alphabet and begins alike is longer
-		hidden := b.Namespace == a.Namespace && b.route.Path != a.route.Path && overlap(a.route.Matches, b.route.Matches) &&
-			(slices.Equal(a.route.Hosts, b.route.Hosts) || slices.Contains(b.route.Hosts, oda.AnyHost))
-		if _, has := lost[b.Key]; !hidden || has {
-			continue
-		}
-		if s := d.virtualServiceOf(b.Key); s.serves(b.route) {
-			if size += s.size; len(rules) == maxLonger || size > maxLongerBytes {
-				return rules, true
-			}
-			rules = append(rules, s.rule)
-		}
-	}
-	return rules, false
 }

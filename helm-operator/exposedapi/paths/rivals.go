@@ -1,6 +1,7 @@
 package paths
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,7 +11,10 @@ import (
 )
 
 // Binding says for which hosts of which gateways a VirtualService has HTTP routes.
-type Binding struct{ gateways, hosts []string }
+type Binding struct {
+	gateways, hosts []string
+	matchers        []matcher
+}
 
 // BindingOf reads the binding of a VirtualService.
 func BindingOf(vs *unstructured.Unstructured) Binding {
@@ -25,26 +29,56 @@ func BindingOf(vs *unstructured.Unstructured) Binding {
 			b.gateways = append(b.gateways, oda.QualifiedGateway(gateway, vs.GetNamespace()))
 		}
 	}
+	if len(b.gateways) > 0 {
+		b.matchers = matchersOf(vs)
+	}
 	return b
 }
 
-// Rivals reports whether the VirtualService may get requests of a route although it names other hosts, because of a
-// wildcard. For the same hosts the [Directory] decides.
+// IsFor reports whether the VirtualService has HTTP routes for a gateway.
+func (b Binding) IsFor(gateway string) bool { return slices.Contains(b.gateways, gateway) }
+
+// Rivals reports whether the VirtualService may get requests of a route on the route's gateway: because one of its
+// rules may match the path, or because a wildcard overlaps with other hosts.
 func (b Binding) Rivals(r oda.Route) bool {
+	if !b.IsFor(r.Gateway) {
+		return false
+	}
 	wild := func(host string) bool { return strings.HasPrefix(host, "*") }
-	return slices.Contains(b.gateways, r.Gateway) && !slices.Equal(b.hosts, r.Hosts) &&
-		(slices.ContainsFunc(b.hosts, wild) || slices.ContainsFunc(r.Hosts, wild))
+	hasWildcard := slices.ContainsFunc(b.hosts, wild) || slices.ContainsFunc(r.Hosts, wild)
+	if hasWildcard && !slices.Equal(b.hosts, r.Hosts) {
+		return true
+	}
+	return slices.ContainsFunc(b.matchers, func(m matcher) bool { return m.mayMatchPath(r.Path) })
 }
 
-// Rival is a VirtualService that may get the requests of an API. Whether it does depends on the Gateway's hosts.
+// Rival is a VirtualService that may get the requests of an API. Whether it does depends on the Gateway's servers.
 type Rival struct {
 	oda.Key
 	Hosts []string
-	// Precedes is true if it is older than the API's VirtualService, and has a rule for the API's path.
+	// ExportTo is the VirtualService's field exportTo.
+	ExportTo []string
+	// Precedes is true if the rival is older than the API's VirtualService.
 	Precedes bool
+	// Yields is true if the rival belongs to an API of the same namespace, and the operator will resolve the overlap,
+	// usually by copying the API's rule into the rival.
+	Yields bool
+
+	binding Binding
+	created int64
+	// own is the action of the API's own rule.
+	own action
 }
 
-// Rivals returns the rivals of an API by name.
+// Follow returns what the rival's rules do with a request, whatever the rival's hosts are.
+func (r Rival) Follow(request Request) Outcome {
+	if !r.binding.IsFor(request.Gateway) {
+		return Outcome{}
+	}
+	return firstMatch(r.binding.matchers, request, r.own)
+}
+
+// Rivals returns the rivals of an API on all gateways, in the order in which Istio merges them.
 func (d *Directory) Rivals(key oda.Key) []Rival {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -52,19 +86,37 @@ func (d *Directory) Rivals(key oda.Key) []Rival {
 	if a == nil {
 		return nil
 	}
-	precedes := func(c claim) bool {
-		return c.foreign && c.Gateway == a.route.Gateway && strings.HasPrefix(a.route.Path, c.Path) &&
-			overlap(c.Matches, a.route.Matches) && (len(own.claims) == 0 || byAge(c, own.claims[0]) < 0)
-	}
+	self, isDeployed := Rival{Key: key, created: own.created}, own.isCurrent(a)
 	var rivals []Rival
 	for name, s := range d.routes {
-		if s.owner != key && s.binding.Rivals(a.route) {
-			rivals = append(rivals, Rival{
-				Key:   oda.Key{Kind: KindVirtualService, Namespace: name.Namespace, Name: name.Name},
-				Hosts: s.binding.hosts, Precedes: slices.ContainsFunc(s.claims, precedes),
-			})
+		isSibling := name.Namespace == key.Namespace && slices.Equal(s.binding.gateways, []string{a.route.Gateway})
+		isHarmless := isSibling && !s.binding.Rivals(a.route)
+		if s.owner == key || isHarmless {
+			continue
 		}
+		r := Rival{
+			Key:   oda.Key{Kind: KindVirtualService, Namespace: name.Namespace, Name: name.Name},
+			Hosts: s.binding.hosts, ExportTo: s.exportTo, binding: s.binding, created: s.created, own: own.action,
+		}
+		r.Precedes = len(own.claims) == 0 || inIstioOrder(r, self) < 0
+		isTwin := isDeployed && s.holds(a.route)
+		r.Yields = isSibling && s.owner != oda.Key{} && !isTwin
+		rivals = append(rivals, r)
 	}
-	slices.SortFunc(rivals, func(a, b Rival) int { return strings.Compare(a.String(), b.String()) })
+	slices.SortFunc(rivals, inIstioOrder)
 	return rivals
+}
+
+// IsDeployed reports whether the VirtualService of an API has the API's current hosts, path and destination.
+func (d *Directory) IsDeployed(key oda.Key) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	a := d.apis[key]
+	return a != nil && d.virtualServiceOf(key).isCurrent(a)
+}
+
+// inIstioOrder sorts VirtualServices as Istio does: by age, then by name, then by namespace.
+func inIstioOrder(a, b Rival) int {
+	return cmp.Or(
+		cmp.Compare(a.created, b.created), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Namespace, b.Namespace))
 }

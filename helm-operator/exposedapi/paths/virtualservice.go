@@ -23,17 +23,22 @@ type virtualService struct {
 	// owner is the API that the VirtualService belongs to, zero when there is none.
 	owner   oda.Key
 	binding Binding
+	// created is the creation time in seconds since 1970.
+	created  int64
+	exportTo []string
 	// claims are all paths of a foreign VirtualService, else those of the owner.
 	claims []claim
 	// rule is the route of the owner, of size bytes as JSON.
-	rule map[string]any
-	size int
+	rule   map[string]any
+	size   int
+	action action
 }
 
 // readVirtualService reads the paths of a VirtualService. In that of an API the last rule is its own; the others belong
 // to APIs with longer paths.
 func readVirtualService(vs *unstructured.Unstructured) virtualService {
-	out := virtualService{owner: ownerOf(vs), binding: BindingOf(vs)}
+	out := virtualService{owner: ownerOf(vs), binding: BindingOf(vs), created: vs.GetCreationTimestamp().Unix()}
+	out.exportTo, _, _ = unstructured.NestedStringSlice(vs.Object, "spec", "exportTo")
 	key := oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}
 	hosts, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "hosts")
 	gateways, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "gateways")
@@ -70,7 +75,7 @@ func readVirtualService(vs *unstructured.Unstructured) virtualService {
 	if out.owner == (oda.Key{}) {
 		out.rule = nil
 	} else if data, err := json.Marshal(out.rule); err == nil { // JSON from the API server always is
-		out.size = len(data)
+		out.size, out.action = len(data), actionOf(out.rule, vs.GetNamespace())
 	}
 	return out
 }
@@ -92,6 +97,11 @@ func (s virtualService) serves(r oda.Route) bool {
 	return slices.ContainsFunc(s.claims, func(c claim) bool {
 		return c.Gateway == r.Gateway && slices.Equal(c.Hosts, r.Hosts) && slices.Equal(c.Matches, r.Matches)
 	})
+}
+
+// isCurrent reports whether a VirtualService has the route and the destination of its API.
+func (s virtualService) isCurrent(a *api) bool {
+	return s.serves(a.route) && targetOf(s.rule) == target(a.Implementation, a.Port)
 }
 
 // holds reports whether a VirtualService has the path of a route. After a change of the settings its host, gateway or

@@ -7,7 +7,8 @@
 // Service in front of the Istio Gateway. That Service is one whose pods the Gateway selects, which is known from the
 // Service's own selector, else one that carries the Gateway's selector as labels, else one labelled
 // istio=ingressgateway, as upstream has it. Scheme and port belong together: they are those of a server of the Gateway
-// and of the Service's port that leads to it; HTTPS is preferred.
+// and of the Service's port that leads to it; HTTPS is preferred. The public scheme and port of the settings override
+// both.
 //
 // The status has a URL exactly while there is a VirtualService of the API, and an address.
 package status

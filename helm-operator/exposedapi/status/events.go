@@ -5,11 +5,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
 // harmless are reasons of conditions that are not True, but are expected or temporary.
-var harmless = map[string]bool{ReasonExternal: true, ReasonInternal: true, ReasonNotReady: true}
+var harmless = map[string]bool{
+	ReasonExternal: true, ReasonInternal: true, ReasonNotReady: true, oda.ReasonRouteShadowed: true,
+}
 
 // Transitions returns an event for each condition that changed its status or its reason.
 func Transitions(before, after []metav1.Condition) []values.Event {

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
 // ingressLabel is the label by which upstream finds the Services in front of Istio's gateways.
@@ -25,6 +25,12 @@ type Gateway struct {
 	Selector map[string]string
 	// Servers that HTTP routes can be bound to, in the order of the spec.
 	Servers []Server
+	// opaque are the other servers. They can take a port or a TLS server name.
+	opaque []Server
+	// name is "namespace/name".
+	name string
+	// order has the keys by which Istio sorts Gateways: the creation time, the name and the namespace.
+	order []string
 }
 
 // Server is a server of a Gateway that accepts HTTP or terminates HTTPS.
@@ -41,27 +47,35 @@ type Server struct {
 	Hosts []string
 	// namespaces has, for each host, the namespace whose routes may use it; "*" is every one.
 	namespaces []string
+	// gateway is the "namespace/name" of the server's Gateway, and position is the server's index in that Gateway.
+	gateway  string
+	position int
+	// isOpaque is true if the server handles no HTTP: it forwards TCP, or passes TLS through.
+	isOpaque bool
 }
 
-// ReadGateway reads a Gateway. It ignores servers of other protocols, and those that pass TLS through, because Istio
-// binds no HTTP routes to them.
+// ReadGateway reads a Gateway. Servers of other protocols, and those that pass TLS through, are not among its Servers,
+// because Istio binds no HTTP routes to them.
 func ReadGateway(u *unstructured.Unstructured) *Gateway {
 	selector, _, _ := unstructured.NestedStringMap(u.Object, "spec", "selector")
 	list, _, _ := unstructured.NestedSlice(u.Object, "spec", "servers")
-	g := &Gateway{Selector: selector}
-	for _, item := range list {
-		fields, ok := item.(map[string]any)
-		if !ok {
-			continue
-		}
-		if s, ok := readServer(fields, u.GetNamespace()); ok {
+	g := &Gateway{
+		Selector: selector, name: u.GetNamespace() + "/" + u.GetName(),
+		order: []string{u.GetCreationTimestamp().UTC().Format(time.RFC3339), u.GetName(), u.GetNamespace()},
+	}
+	for i, item := range list {
+		fields, _ := item.(map[string]any)
+		s := readServer(fields, u.GetNamespace())
+		if s.gateway, s.position = g.name, i; s.isOpaque {
+			g.opaque = append(g.opaque, s)
+		} else {
 			g.Servers = append(g.Servers, s)
 		}
 	}
 	return g
 }
 
-func readServer(fields map[string]any, own string) (Server, bool) {
+func readServer(fields map[string]any, own string) Server {
 	number, _, _ := unstructured.NestedInt64(fields, "port", "number")
 	s := Server{Port: int32(number)}
 	s.Name, _, _ = unstructured.NestedString(fields, "port", "name")
@@ -70,13 +84,11 @@ func readServer(fields map[string]any, own string) (Server, bool) {
 	case "HTTP", "HTTP2", "GRPC", "GRPC-WEB":
 		s.Redirect, _, _ = unstructured.NestedBool(fields, "tls", "httpsRedirect")
 	case "HTTPS":
+		// Istio's default mode is PASSTHROUGH.
 		mode, _, _ := unstructured.NestedString(fields, "tls", "mode")
-		if strings.HasSuffix(strings.ToUpper(mode), "PASSTHROUGH") {
-			return Server{}, false
-		}
-		s.TLS = true
+		s.TLS, s.isOpaque = true, mode == "" || strings.HasSuffix(strings.ToUpper(mode), "PASSTHROUGH")
 	default:
-		return Server{}, false
+		s.TLS, s.isOpaque = strings.EqualFold(protocol, "TLS"), true
 	}
 	hosts, _, _ := unstructured.NestedStringSlice(fields, "hosts")
 	for _, host := range hosts {
@@ -88,31 +100,52 @@ func readServer(fields map[string]any, own string) (Server, bool) {
 		}
 		s.Hosts, s.namespaces = append(s.Hosts, bare), append(s.namespaces, namespace)
 	}
-	return s, true
+	return s
 }
 
 // accepts reports whether requests for the host reach the server.
 func (s Server) accepts(host string) bool { return specificity(s.Hosts, host) > 0 }
 
-// inFront rates whether a Service leads to a Gateway, which may be nil. 3: it selects the Gateway's pods. 2: it has the
-// Gateway's selector as labels. 1: upstream would choose it. 0: it does not lead to the Gateway.
+// Ratings of a Service as the way to a Gateway, from worst to best.
+const (
+	unrelated = iota
+	// selectsOtherPods has suitable labels, but its selector contradicts the Gateway's selector.
+	selectsOtherPods
+	// hasUpstreamLabel is a Service that upstream would choose.
+	hasUpstreamLabel
+	// hasGatewayLabels has the Gateway's selector as labels.
+	hasGatewayLabels
+	// selectsPods selects only pods that the Gateway selects too.
+	selectsPods
+)
+
+// inFront rates whether a Service leads to a Gateway, which may be nil.
 func inFront(g *Gateway, service *corev1.Service) int {
-	if g != nil && len(g.Selector) > 0 {
-		switch pods := labels.SelectorFromSet(g.Selector); {
-		case pods.Matches(labels.Set(service.Spec.Selector)):
-			return 3
-		case pods.Matches(labels.Set(service.Labels)):
-			return 2
-		}
+	var selector labels.Set
+	if g != nil {
+		selector = g.Selector
 	}
-	if service.Labels[ingressLabel] == ingressValue {
-		return 1
+	has := func(set labels.Set) bool { return len(selector) > 0 && labels.SelectorFromSet(selector).Matches(set) }
+	switch {
+	case has(service.Spec.Selector):
+		return selectsPods
+	case !has(service.Labels) && service.Labels[ingressLabel] != ingressValue:
+		return unrelated
+	case labels.Conflicts(selector, service.Spec.Selector):
+		return selectsOtherPods
+	case has(service.Labels):
+		return hasGatewayLabels
 	}
-	return 0
+	return hasUpstreamLabel
+}
+
+// exposes reports whether one of a Service's ports leads to a server.
+func exposes(ports []corev1.ServicePort, s Server) bool {
+	return slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return leads(ports, p, s) })
 }
 
 // FrontService returns the Service with the highest rating of inFront, nil when there is none. Of several it returns
-// the oldest one with an address, so that a new Service cannot take over all requests.
+// the oldest one with an address and a port for the Gateway, so that a new Service cannot take over all requests.
 func FrontService(g *Gateway, services []corev1.Service) *corev1.Service {
 	var best *corev1.Service
 	for i := range services {
@@ -130,7 +163,15 @@ func isBefore(g *Gateway, a, b *corev1.Service) bool {
 		}
 		return 0
 	}
-	return cmp.Or(inFront(g, b)-inFront(g, a), withoutAddress(a)-withoutAddress(b), a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
+	withoutPort := func(s *corev1.Service) int {
+		ports := tcpPorts(s)
+		if g != nil && slices.ContainsFunc(g.Servers, func(server Server) bool { return exposes(ports, server) }) {
+			return 0
+		}
+		return 1
+	}
+	return cmp.Or(inFront(g, b)-inFront(g, a), withoutAddress(a)-withoutAddress(b), withoutPort(a)-withoutPort(b),
+		a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
 		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name)) < 0
 }
 
@@ -182,90 +223,47 @@ type origin struct {
 
 var standardOrigin = origin{tls: true, port: portHTTPS}
 
+// Schemes of URLs.
+const (
+	schemeHTTP  = "http"
+	schemeHTTPS = "https"
+)
+
 // base returns the URL of a host with this scheme and port.
 func (o origin) base(host string) string {
-	scheme, standard := "http", portHTTP
 	if o.tls {
-		scheme, standard = "https", portHTTPS
+		return schemeHTTPS + "://" + o.authority(host)
 	}
+	return schemeHTTP + "://" + o.authority(host)
+}
+
+// authority returns the host and port of a URL. A host that has its own port stays as it is.
+func (o origin) authority(host string) string {
 	if address, err := netip.ParseAddr(host); err == nil && address.Is6() {
 		host = "[" + host + "]"
 	}
-	if o.port == standard {
-		return scheme + "://" + host
+	if _, port := splitHost(host); port != 0 || o.isStandard() {
+		return host
 	}
-	return scheme + "://" + host + ":" + strconv.Itoa(int(o.port))
+	return host + ":" + strconv.Itoa(int(o.port))
 }
 
-// originOf returns the scheme and port for the host: HTTPS if a port of the Service leads to such a server of the
-// Gateway, else HTTP. A server that redirects to HTTPS means HTTPS on its standard port, with TLS terminated before the
-// Service. Gateway and Service may be nil.
-func originOf(g *Gateway, service *corev1.Service, host string) origin {
-	if g == nil || len(g.Servers) == 0 {
-		return originOfPorts(service)
-	}
-	servers := slices.Clone(g.Servers)
-	if apt := slices.DeleteFunc(servers, func(s Server) bool { return !s.accepts(host) }); len(apt) > 0 {
-		servers = apt
-	} else {
-		servers = g.Servers
-	}
-	best, found := origin{}, false
-	redirects := false
-	for _, s := range servers {
-		port, exposed := exposedPort(service, s)
-		redirects = redirects || s.Redirect
-		if !exposed || s.Redirect {
-			continue
-		}
-		if o := (origin{tls: s.TLS, port: port}); !found || o.before(best) {
-			best, found = o, true
-		}
-	}
-	switch {
-	case found:
-		return best
-	case redirects || slices.ContainsFunc(servers, func(s Server) bool { return s.TLS }):
-		return standardOrigin
-	}
-	return origin{port: servers[0].Port}
-}
+func (o origin) isStandard() bool { return o == standardOrigin || o == origin{port: portHTTP} }
 
 // before sorts by preference: HTTPS first, then the standard port, then the lowest port.
 func (o origin) before(p origin) bool {
 	if o.tls != p.tls {
 		return o.tls
 	}
-	standard := func(x origin) bool { return x.tls && x.port == portHTTPS || !x.tls && x.port == portHTTP }
-	if standard(o) != standard(p) {
-		return standard(o)
+	if o.isStandard() != p.isStandard() {
+		return o.isStandard()
 	}
 	return o.port < p.port
 }
 
-// exposedPort returns the Service's port that leads to a server of the Gateway: the one with its number, else the one
-// whose pods listen on it, else the one with its name. Without a Service it returns the server's own port.
-func exposedPort(service *corev1.Service, s Server) (int32, bool) {
-	if service == nil {
-		return s.Port, true
-	}
-	for _, leads := range []func(corev1.ServicePort) bool{
-		func(p corev1.ServicePort) bool { return p.Port == s.Port },
-		func(p corev1.ServicePort) bool { return p.TargetPort == intstr.FromInt32(s.Port) },
-		func(p corev1.ServicePort) bool {
-			return p.Name != "" && (p.Name == s.Name || !s.TLS && plainHTTP(p.Name) || s.TLS && p.Name == "https")
-		},
-	} {
-		if i := slices.IndexFunc(service.Spec.Ports, leads); i >= 0 {
-			return service.Spec.Ports[i].Port, true
-		}
-	}
-	return 0, false
-}
-
 func plainHTTP(name string) bool { return name == "http" || name == "http2" }
 
-// originOfPorts returns the scheme and port when the Gateway is unknown: HTTPS on the port named https, else HTTP on a
+// originOfPorts returns the scheme and port by the names of the ports: HTTPS on the port named https, else HTTP on a
 // non-standard port named http or http2, else HTTPS on its standard port, as upstream does.
 func originOfPorts(service *corev1.Service) origin {
 	if service == nil {

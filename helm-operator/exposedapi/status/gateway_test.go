@@ -39,7 +39,7 @@ func TestSchemeAndPortBelongTogether(t *testing.T) {
 		"HTTP only, on another port":               {[]string{plain}, []corev1.ServicePort{port("http2", 8080)}, "a", "http://a:8080"},
 		"HTTPS that no port leads to":              {[]string{plain, https}, []corev1.ServicePort{port("http2", 8080)}, "a", "http://a:8080"},
 		"a redirect means HTTPS":                   {[]string{redirect}, []corev1.ServicePort{port("http2", 80)}, "a", "https://a"},
-		"no port leads anywhere":                   {[]string{plain}, []corev1.ServicePort{port("status", 15021)}, "a", "http://a"},
+		"no port leads anywhere":                   {[]string{plain}, []corev1.ServicePort{port("status", 15021)}, "a", "https://a"},
 		"servers of other hosts don't count":       {[]string{plain, api}, []corev1.ServicePort{port("http2", 80), port("https", 443)}, "a", "http://a"},
 		"the server of the host":                   {[]string{plain, api}, []corev1.ServicePort{port("http2", 80), port("https", 443)}, "x.api.example.com", "https://x.api.example.com"},
 		"no server is for the host":                {[]string{api}, []corev1.ServicePort{port("https", 443)}, "a", "https://a"},
@@ -59,7 +59,9 @@ func TestSchemeAndPortBelongTogether(t *testing.T) {
 				}
 				g = ReadGateway(object(t, text+"]}}"))
 			}
-			assert.Equal(t, tc.want, originOf(g, front("f", tc.ports), tc.host).base(tc.host))
+			input := Input{Entrypoint: Entrypoint{Gateway: g, Front: front("f", tc.ports)}}
+			input.API.Namespace = "other"
+			assert.Equal(t, tc.want, wayOf(input, tc.host).base(tc.host))
 		})
 	}
 }

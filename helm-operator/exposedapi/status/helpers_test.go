@@ -36,6 +36,7 @@ spec:
 // front is a Service in front of the gateway.
 func front(name string, ports []corev1.ServicePort, ingress ...corev1.LoadBalancerIngress) *corev1.Service {
 	s := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "istio-ingress", Name: name, Labels: map[string]string{"istio": "ingressgateway"}}}
+	s.Spec.Selector = map[string]string{"istio": "ingressgateway"}
 	s.Spec.Ports, s.Status.LoadBalancer.Ingress = ports, ingress
 	return s
 }
@@ -74,7 +75,8 @@ func in(t require.TestingT, api oda.API, change ...func(*Input)) Input {
 		API: api, Settings: oda.Settings{Gateway: oda.DefaultGateway, Metrics: oda.MetricsServiceMonitor},
 		Conditions: []metav1.Condition{{Type: "Deployed", Status: "True", Reason: "UpToDate"}}, Route: routeUID, Monitor: "m",
 		Entrypoint: Entrypoint{Gateway: ReadGateway(object(t, chartGateway)),
-			Front: front("istio-ingress", []corev1.ServicePort{port("http2", 80)}, corev1.LoadBalancerIngress{IP: "203.0.113.10"})},
+			Front: front("istio-ingress", []corev1.ServicePort{port("http2", 80), port("https", 443)},
+				corev1.LoadBalancerIngress{IP: "203.0.113.10"})},
 		Service: service, ReadyEndpoint: true,
 	}
 	for _, c := range change {

@@ -2,10 +2,10 @@ package status
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"net"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
@@ -16,9 +16,7 @@ import (
 
 // specificity rates how closely the best of some patterns matches a host. It is 0 if none matches.
 func specificity(patterns []string, host string) int {
-	if bare, _, err := net.SplitHostPort(host); err == nil {
-		host = bare
-	}
+	host, _ = splitHost(host)
 	best := 0
 	for _, pattern := range patterns {
 		if strings.EqualFold(pattern, host) {
@@ -31,6 +29,40 @@ func specificity(patterns []string, host string) int {
 	return best
 }
 
+// splitHost separates the port from a host. The port is 0 if the host has none.
+func splitHost(host string) (name string, port int32) {
+	name, text, err := net.SplitHostPort(host)
+	if err != nil {
+		return host, 0
+	}
+	number, _ := strconv.ParseUint(text, 10, 16)
+	return name, int32(number)
+}
+
+// namespaceOf returns the namespace whose routes may use the host with an index, or "*".
+func (s Server) namespaceOf(host int) string {
+	if host >= len(s.namespaces) {
+		return "*"
+	}
+	return s.namespaces[host]
+}
+
+// isScoped reports whether a host of the server is reserved for one namespace.
+func (s Server) isScoped() bool {
+	return slices.ContainsFunc(s.namespaces, func(namespace string) bool { return namespace != "*" })
+}
+
+// admitted returns the hosts that VirtualServices of a namespace may use.
+func (s Server) admitted(namespace string) []string {
+	var hosts []string
+	for i, host := range s.Hosts {
+		if scope := s.namespaceOf(i); scope == "*" || scope == namespace {
+			hosts = append(hosts, host)
+		}
+	}
+	return hosts
+}
+
 // admitting returns the Gateway with only the hosts that VirtualServices of a namespace may use. It may be nil.
 func (g *Gateway) admitting(namespace string) *Gateway {
 	if g == nil {
@@ -38,14 +70,7 @@ func (g *Gateway) admitting(namespace string) *Gateway {
 	}
 	out := &Gateway{Selector: g.Selector}
 	for _, s := range g.Servers {
-		all := s
-		s.Hosts, s.namespaces = nil, nil
-		for i, host := range all.Hosts {
-			if i >= len(all.namespaces) || all.namespaces[i] == "*" || all.namespaces[i] == namespace {
-				s.Hosts = append(s.Hosts, host)
-			}
-		}
-		if len(s.Hosts) > 0 {
+		if s.Hosts, s.namespaces = s.admitted(namespace), nil; len(s.Hosts) > 0 {
 			out.Servers = append(out.Servers, s)
 		}
 	}
@@ -84,37 +109,26 @@ func hostOf(in Input, address string) string {
 	return address
 }
 
-// unserved returns the reason why requests for the API's URL do not get its route, nil if they do.
-func unserved(in Input, route oda.Route) *finding {
-	_, address := addressOf(in)
-	host, gateway := hostOf(in, address), in.Entrypoint.Gateway
+// unserved returns the reason why the Gateway or the route is not for the host of the API's URL, nil if both are.
+func unserved(in Input, route oda.Route, host string) *finding {
+	gateway := in.Entrypoint.Gateway
 	served := gateway.admitting(in.API.Namespace).hosts()
 	switch {
 	case len(served) == 0 && len(gateway.hosts()) > 0:
-		return &finding{ReasonNamespaceNotAdmitted, fmt.Sprintf("Gateway %s admits no routes of namespace %s. "+
-			"Add a host such as %[2]s/* to one of its servers.", route.Gateway, in.API.Namespace)}
+		return refusal(ReasonNamespaceNotAdmitted, "Gateway %s admits no routes of namespace %s. "+
+			"Add a host such as %[2]s/* to one of its servers.", route.Gateway, in.API.Namespace)
+	case strings.HasPrefix(host, "*"):
+		return refusal(ReasonHostNotServed, "The host %s of the URL is a wildcard. Name a host in spec.hostname.", host)
 	case specificity(served, host) == 0:
-		return &finding{ReasonHostNotServed, fmt.Sprintf("Gateway %s does not serve the host %s of the URL. Its HTTP hosts for "+
+		return refusal(ReasonHostNotServed, "Gateway %s does not serve the host %s of the URL. Its HTTP hosts for "+
 			"this namespace: %s. Add the host to the Gateway, or name one of its hosts in spec.hostname or %s.",
-			route.Gateway, host, cmp.Or(strings.Join(served[:min(len(served), 5)], ", "), "none"), oda.EnvPublicHostname)}
+			route.Gateway, host, cmp.Or(strings.Join(served[:min(len(served), 5)], ", "), "none"), oda.EnvPublicHostname)
 	case !strings.ContainsAny(route.Hosts[0], ".:*"):
-		return &finding{ReasonHostNotServed, fmt.Sprintf("Istio takes the host %s of the route for the name of a Service, "+
-			"because it has no dot. Use a fully qualified name or an IP address.", route.Hosts[0])}
+		return refusal(ReasonHostNotServed, "Istio takes the host %s of the route for the name of a Service, "+
+			"because it has no dot. Use a fully qualified name or an IP address.", route.Hosts[0])
 	case specificity(route.Hosts, host) == 0:
-		return &finding{ReasonHostNotServed, fmt.Sprintf("The URL has the host %s, but the route is for %s. "+
-			"Remove spec.hostname, or set APIOPERATORISTIO_HOSTFROMSPEC=true.", host, route.Hosts[0])}
-	}
-	own := virtualHost(served, route.Hosts, host)
-	for _, rival := range in.Rivals {
-		switch theirs := virtualHost(gateway.admitting(rival.Namespace).hosts(), rival.Hosts, host); {
-		case theirs > own:
-			return &finding{ReasonHostTaken, fmt.Sprintf("%s names the host %s more closely than this route (%s), and so gets all of "+
-				"its requests. Let the route name the host too: set %s, or spec.hostname with APIOPERATORISTIO_HOSTFROMSPEC=true.",
-				rival.Key, host, route.Hosts[0], oda.EnvPublicHostname)}
-		case theirs == own && rival.Precedes:
-			return &finding{ReasonPathConflict, fmt.Sprintf("%s came first, and gets the requests for %s on host %s. "+
-				"Change spec.path, or the other route.", rival.Key, route.Path, host)}
-		}
+		return refusal(ReasonHostNotServed, "The URL has the host %s, but the route is for %s. "+
+			"Remove spec.hostname, or set APIOPERATORISTIO_HOSTFROMSPEC=true.", host, route.Hosts[0])
 	}
 	return nil
 }

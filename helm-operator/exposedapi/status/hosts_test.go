@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 )
 
 // The expected results follow buildGatewayHTTPRouteConfig and ResolveShortnameToFQDN of istio.io/istio.
@@ -41,11 +40,13 @@ func TestRoutedOnlyIfIstioServesTheURL(t *testing.T) {
 		"merged, and the rival comes first": {served: name, rival: name, precedes: true, want: "False PathConflict", host: name},
 	} {
 		got := Compute(in(t, catalog(), func(in *Input) {
-			in.API.Hostname, in.Settings.PublicHostname = c.hostname, c.public
-			in.Entrypoint.Gateway = ReadGateway(object(t, `{apiVersion: networking.istio.io/v1, kind: Gateway, metadata: {namespace: canvas},
+			in.API.Hostname, in.Settings.PublicHostname, in.Settings.Gateway = c.hostname, c.public, "canvas/g"
+			in.Entrypoint.Gateway = ReadGateway(object(t, `{apiVersion: networking.istio.io/v1, kind: Gateway,
+metadata: {namespace: canvas, name: g},
 spec: {servers: [{port: {number: 80, protocol: HTTP}, hosts: ["`+c.served+`"]}]}}`))
 			if c.rival != "" {
-				in.Rivals = []paths.Rival{{Key: oda.Key{Namespace: "sso", Name: "login"}, Hosts: []string{c.rival}, Precedes: c.precedes}}
+				age := map[bool]int{true: older, false: younger}[c.precedes]
+				withRoutes(t, foreign("sso/login", age, `hosts: ["`+c.rival+`"], http: [{match: [{uri: {regex: /p.*}}]}]`))(in)
 			}
 		}))
 		assert.Equal(t, c.want, says(got, oda.ConditionRouted), title)
@@ -79,11 +80,11 @@ func TestRoutedOnlyIfTheLoadBalancerLeadsToTheGateway(t *testing.T) {
 		port         corev1.ServicePort
 		public, want string
 	}{
-		"the same number":  {port: port("a", 8081), want: "True Routed"},
-		"the target port":  {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromInt32(8081)}, want: "True Routed"},
-		"a named target":   {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromString("web")}, want: "True Routed"},
-		"another port":     {port: port("status-port", 15021), want: "False GatewayPortNotExposed"},
-		"another entrance": {port: port("status-port", 15021), public: "apis.example.com", want: "True Routed"},
+		"the same number": {port: port("a", 8081), want: "True Routed"},
+		"the target port": {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromInt32(8081)}, want: "True Routed"},
+		"a named target":  {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromString("web")}, want: unknown},
+		"another port":    {port: port("status-port", 15021), want: "False GatewayPortNotExposed"},
+		"a public host":   {port: port("status-port", 15021), public: "a.example.com", want: notExposed},
 	} {
 		got := Compute(in(t, catalog(), func(in *Input) {
 			in.Settings.PublicHostname, in.Entrypoint.Front.Spec.Ports = c.public, []corev1.ServicePort{c.port}

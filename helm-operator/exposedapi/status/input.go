@@ -26,6 +26,8 @@ type Input struct {
 	Route, Monitor types.UID
 	// Conflict is the reason why the API does not get its path; nil when it does.
 	Conflict *paths.Conflict
+	// HeldBack is true if the API is paused and its VirtualService differs from the spec.
+	HeldBack bool
 	// TooMany is true when rules of longer paths were omitted.
 	TooMany    bool
 	Entrypoint Entrypoint
@@ -36,9 +38,22 @@ type Input struct {
 	// Service is the implementation, nil when it is missing. ReadyEndpoint is true when any of its EndpointSlices has one.
 	Service       *corev1.Service
 	ReadyEndpoint bool
+	// AliasTarget is the Service that an ExternalName implementation names. It is nil if there is no such Service.
+	AliasTarget *corev1.Service
+	BasicAuth   BasicAuth
 	// Unenforced are the policies of the API that the gateway does not enforce, each with the reason.
 	Unenforced []string
 }
+
+// BasicAuth is the state of spec.basicAuth.
+type BasicAuth int
+
+// States of spec.basicAuth. A complete one names a Secret and a key for both the user name and the password.
+const (
+	NoBasicAuth BasicAuth = iota
+	IncompleteBasicAuth
+	CompleteBasicAuth
+)
 
 // Entrypoint is the way by which clients reach a gateway.
 type Entrypoint struct {
@@ -47,6 +62,10 @@ type Entrypoint struct {
 	Hidden  bool
 	// Front is the Service that leads to the gateway, nil when there is none.
 	Front *corev1.Service
+	// Neighbours are the other Gateways that select the same pods.
+	Neighbours []*Gateway
+	// Partial is true if the operator watches only some namespaces, and so may not see the Gateway's Service.
+	Partial bool
 }
 
 // Status is the part of a status that is about the API.
@@ -72,4 +91,19 @@ func (in Input) failure() string {
 func (in Input) lacksKind(object types.UID) bool {
 	deployed := meta.FindStatusCondition(in.Conditions, release.Deployed)
 	return object == "" && deployed != nil && deployed.Reason == datapower.ReasonKindNotServed
+}
+
+func (in Input) isAlias() bool {
+	return in.Service != nil && in.Service.Spec.Type == corev1.ServiceTypeExternalName
+}
+
+// isForbidden reports whether the type of the API's Service rules out a route.
+func (in Input) isForbidden() bool { return in.isAlias() && !in.Settings.AllowExternalName }
+
+// destination returns the Service to which Istio sends the API's requests, or nil if that Service is unknown.
+func (in Input) destination() *corev1.Service {
+	if in.isAlias() {
+		return in.AliasTarget
+	}
+	return in.Service
 }

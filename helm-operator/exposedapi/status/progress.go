@@ -13,7 +13,7 @@ import (
 // address, usually end while a Component is being installed.
 var permanent = []string{
 	ReasonPathConflict, ReasonPortMissing, ReasonGatewayPortMissing, ReasonHostNotServed, ReasonHostTaken,
-	ReasonNamespaceNotAdmitted,
+	ReasonNamespaceNotAdmitted, oda.ReasonExternalName, oda.ReasonServiceNotExported,
 }
 
 // Progress returns the condition Stalled or Reconciling for the conditions that [Compute] returned. The result is empty

@@ -138,6 +138,12 @@ type EventSource interface {
 // ExistenceCheck fails when the custom resource is being deleted. Call it before an object gets an owner reference.
 type ExistenceCheck func() error
 
+// Reviser is a Source whose deployed values can become unsafe while the custom resource cannot be rendered.
+type Reviser interface {
+	// ReviseDeployed may change the chart values of the last deployment, before objects are repaired from them.
+	ReviseDeployed(ctx context.Context, cr *unstructured.Unstructured, deployed map[string]any) error
+}
+
 // Hibernator is a Source of a kind with rendered objects that hold users' settings.
 type Hibernator interface {
 	// KeptKinds are the kinds that hibernation does not delete.

@@ -1,0 +1,191 @@
+package paths
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// maxRegex is the length of the longest regular expression that Istio accepts.
+const maxRegex = 1024
+
+// Request is a request for the URL of an API, as a server of a Gateway receives it.
+type Request struct {
+	// Gateway is "namespace/name".
+	Gateway string
+	// Port is the number of the Gateway's server, or 0 if the Gateway cannot be read.
+	Port int32
+	// Authority is the host of the URL, with the port if the URL has one.
+	Authority string
+	Path      string
+}
+
+// Outcome says what the rules of a VirtualService do with a [Request].
+type Outcome struct {
+	// HasRules is false if no rule applies to the request's Gateway and port. Istio then ignores the VirtualService.
+	HasRules bool
+	// Matches is true if a rule gets the request.
+	Matches bool
+	// CatchAll is true if that rule matches all requests. Istio puts such a rule after all other rules.
+	CatchAll bool
+	// LikeOwn is true if that rule has the same destination and policies as the API's own rule.
+	LikeOwn bool
+	// MayMatch is true if a rule gets some requests of the API, depending on more than their URL.
+	MayMatch bool
+}
+
+// action identifies what a rule does with a request: its destination and its policies.
+type action [sha256.Size]byte
+
+// textMatch is Istio's StringMatch. The zero value matches every text.
+type textMatch struct{ exact, prefix, regex string }
+
+// matcher is one match of an HTTP rule.
+type matcher struct {
+	uri, authority textMatch
+	ignoreCase     bool
+	port           int64
+	// gateways are "namespace/name". An empty list means all gateways of the VirtualService.
+	gateways []string
+	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
+	conditional bool
+	// isOfAPI is true in the VirtualService of an API. APIs may divide a path among themselves.
+	isOfAPI bool
+	action  action
+}
+
+// matchersOf returns the matches of all HTTP rules of a VirtualService, in order.
+func matchersOf(vs *unstructured.Unstructured) []matcher {
+	var out []matcher
+	isOfAPI := ownerOf(vs) != oda.Key{}
+	value, _, _ := unstructured.NestedFieldNoCopy(vs.Object, "spec", "http")
+	rules, _ := value.([]any)
+	for _, item := range rules {
+		rule, _ := item.(map[string]any)
+		matches, _ := rule["match"].([]any)
+		if len(matches) == 0 {
+			matches = []any{nil}
+		}
+		does := actionOf(rule, vs.GetNamespace())
+		for _, match := range matches {
+			fields, _ := match.(map[string]any)
+			m := readMatcher(fields, vs.GetNamespace())
+			m.action, m.isOfAPI, m.conditional = does, isOfAPI, m.conditional || rule["delegate"] != nil
+			out = append(out, m)
+		}
+	}
+	return out
+}
+
+// actionOf includes the namespace, because Istio resolves the name of a destination in it.
+func actionOf(rule map[string]any, namespace string) action {
+	rest := maps.Clone(rule)
+	delete(rest, "match")
+	delete(rest, "name")
+	return sha256.Sum256(fmt.Appendf(nil, "%s %#v", namespace, rest)) // fmt sorts the keys of maps.
+}
+
+func readMatcher(fields map[string]any, namespace string) matcher {
+	m := matcher{uri: readTextMatch(fields, "uri"), authority: readTextMatch(fields, "authority")}
+	m.ignoreCase, _, _ = unstructured.NestedBool(fields, "ignoreUriCase")
+	m.port, _, _ = unstructured.NestedInt64(fields, "port")
+	gateways, _, _ := unstructured.NestedStringSlice(fields, "gateways")
+	for _, gateway := range gateways {
+		m.gateways = append(m.gateways, oda.QualifiedGateway(gateway, namespace))
+	}
+	rest := maps.Clone(fields)
+	delete(rest, "authority")
+	delete(rest, "port")
+	m.conditional = hasConditions(rest)
+	return m
+}
+
+func readTextMatch(fields map[string]any, name string) textMatch {
+	match, _, _ := unstructured.NestedStringMap(fields, name)
+	return textMatch{exact: match["exact"], prefix: match["prefix"], regex: match["regex"]}
+}
+
+// matches reports whether a text matches. isKnown is false for a regular expression that cannot be evaluated. As in
+// Envoy, a regular expression must match the whole text, and ignoreCase does not apply to it.
+func (t textMatch) matches(text string, ignoreCase bool) (isMatch, isKnown bool) {
+	if len(t.regex) > maxRegex {
+		return false, false
+	}
+	if t.regex != "" {
+		isMatch, err := regexp.MatchString("^(?:"+t.regex+")$", text)
+		return isMatch, err == nil
+	}
+	if ignoreCase {
+		text, t.exact, t.prefix = strings.ToLower(text), strings.ToLower(t.exact), strings.ToLower(t.prefix)
+	}
+	if t.exact != "" {
+		return text == t.exact, true
+	}
+	return strings.HasPrefix(text, t.prefix), true
+}
+
+// mayMatchPath is a cheap test that never misses a match of the path or of all paths below it.
+func (m matcher) mayMatchPath(path string) bool {
+	if m.uri.regex != "" {
+		return true
+	}
+	hasPath, _ := m.uri.matches(path, m.ignoreCase)
+	hasChild, _ := m.uri.matches(child(path), m.ignoreCase)
+	return hasPath || hasChild
+}
+
+func (m matcher) appliesTo(r Request) bool {
+	isForPort := m.port == 0 || r.Port == 0 || m.port == int64(r.Port)
+	return isForPort && (len(m.gateways) == 0 || slices.Contains(m.gateways, r.Gateway))
+}
+
+func (m matcher) isCatchAll() bool {
+	hasAllPaths := m.uri == textMatch{} || m.uri.prefix == "/" || m.uri.regex == ".*"
+	return hasAllPaths && m.authority == textMatch{}
+}
+
+// evaluate reports whether the match gets a request for certain, or else whether it gets some requests of the API.
+func (m matcher) evaluate(r Request) (isCertain, isPossible bool) {
+	hasHost, isHostKnown := m.authority.matches(r.Authority, false)
+	if isHostKnown && !hasHost {
+		return false, false
+	}
+	hasPath, isPathKnown := m.uri.matches(r.Path, m.ignoreCase)
+	isPossible = hasPath || !isPathKnown
+	if !isPossible && !m.isOfAPI {
+		// A match such as /orders/.* misses the API's own path, but gets the paths below it.
+		hasChild, _ := m.uri.matches(child(r.Path), m.ignoreCase)
+		hasGrandchild, _ := m.uri.matches(child(r.Path)+"/1", m.ignoreCase)
+		hasPath, isPossible = hasChild && hasGrandchild, hasChild || hasGrandchild
+	}
+	isPortKnown := m.port == 0 || r.Port != 0
+	return hasPath && isHostKnown && isPortKnown && !m.conditional, isPossible
+}
+
+// child returns an arbitrary path below a path.
+func child(path string) string { return strings.TrimSuffix(path, "/") + "/anything" }
+
+// firstMatch applies the matches in order until one of them gets the request.
+func firstMatch(matchers []matcher, r Request, own action) Outcome {
+	var out Outcome
+	for _, m := range matchers {
+		if !m.appliesTo(r) {
+			continue
+		}
+		out.HasRules = true
+		isCertain, isPossible := m.evaluate(r)
+		if isCertain {
+			out.Matches, out.CatchAll, out.LikeOwn = true, m.isCatchAll(), m.action == own
+			break
+		}
+		out.MayMatch = out.MayMatch || isPossible
+	}
+	return out
+}

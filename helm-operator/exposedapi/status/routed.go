@@ -1,0 +1,226 @@
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// ExportAnnotation lists the namespaces whose Istio proxies see a Service.
+const ExportAnnotation = "networking.istio.io/exportTo"
+
+// finding is the reason why Routed is not True.
+type finding struct {
+	status          metav1.ConditionStatus
+	reason, message string
+}
+
+// refusal returns a finding that requests do not arrive.
+func refusal(reason, message string, args ...any) *finding {
+	return &finding{metav1.ConditionFalse, reason, fmt.Sprintf(message, args...)}
+}
+
+// uncertainty returns a finding that the operator cannot determine whether requests arrive.
+func uncertainty(message string, args ...any) *finding {
+	return &finding{metav1.ConditionUnknown, oda.ReasonRouteNotVerified, fmt.Sprintf(message, args...)}
+}
+
+// routed is True only if a request for the API's URL reaches the API's own Service with the API's own policies.
+func routed(in Input) metav1.Condition {
+	route, exposure := in.Settings.Route(in.API)
+	problem := cmp.Or(unrouted(in, exposure), undeployedRoute(in, route))
+	if problem == nil {
+		problem = gravest(wrongPort(in), unreachable(in, route), unusableService(in))
+	}
+	if problem != nil {
+		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s", problem.message)
+	}
+	crowded := ""
+	if in.TooMany {
+		crowded = " Requests for some APIs below this path may go there too, because one VirtualService " +
+			"cannot hold all their rules."
+	}
+	return condition(oda.ConditionRouted, metav1.ConditionTrue, ReasonRouted,
+		"Gateway %s sends requests for %s to Service %s, port %d.%s",
+		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, crowded)
+}
+
+// gravest returns the first refusal, or else the first uncertainty, or else nil.
+func gravest(findings ...*finding) *finding {
+	for _, f := range findings {
+		if f != nil && f.status == metav1.ConditionFalse {
+			return f
+		}
+	}
+	return cmp.Or(findings...)
+}
+
+// unrouted returns the reason why the API is to have no route.
+func unrouted(in Input, exposure oda.Exposure) *finding {
+	switch {
+	case exposure == oda.External:
+		return refusal(ReasonExternal, "spec.implementation is %s: nothing is routed, and you supply the URL. A CRD "+
+			"with the status subresource drops the status of a manifest, so write it with: kubectl -n %s patch %s %s "+
+			"--subresource=status --type=merge "+
+			`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
+			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
+	case exposure == oda.Internal:
+		return refusal(ReasonInternal, "APIs of the segment %s are kept inside the cluster by %s; the URL works "+
+			"there only.", in.API.Segment, oda.EnvInternalSegments)
+	case in.isForbidden():
+		return refusal(oda.ReasonExternalName, "Service %s/%s has the type ExternalName, which can publish a Service "+
+			"of another namespace. Use a Service that selects pods, or ask an administrator to set %s=true.",
+			in.API.Namespace, in.API.Implementation, oda.EnvAllowExternalName)
+	case in.Conflict != nil:
+		return refusal(ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.", in.Conflict)
+	}
+	return nil
+}
+
+// undeployedRoute returns the reason why the VirtualService or its Gateway is missing or outdated.
+func undeployedRoute(in Input, route oda.Route) *finding {
+	switch {
+	case in.lacksKind(in.Route):
+		return refusal(ReasonIstioMissing, "The cluster does not serve VirtualService (networking.istio.io). "+
+			"Install Istio or its CRDs. The operator then creates the route.")
+	case in.failure() != "" && in.Route != "":
+		return refusal(ReasonNotDeployed,
+			"Requests are routed as before the last change, which cannot be deployed: %s", in.failure())
+	case in.failure() != "":
+		return refusal(ReasonNotDeployed, "Not routed: %s", in.failure())
+	case in.Route == "":
+		return refusal(ReasonRouteMissing, "There is no VirtualService %s/%s. Check whether the resource is paused.",
+			in.API.Namespace, in.API.Name)
+	case in.HeldBack:
+		return refusal(ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec. "+
+			"End the pause.", in.API.Namespace, in.API.Name)
+	case in.Entrypoint.Gateway == nil && !in.Entrypoint.Hidden:
+		return refusal(ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
+			"(the form namespace/name names one of another namespace).", route.Gateway, oda.EnvGateway)
+	}
+	return nil
+}
+
+// wrongPort reports a Service that lacks the API's port.
+func wrongPort(in Input) *finding {
+	service := in.destination()
+	if service == nil || hasPort(service, in.API.Port) {
+		return nil
+	}
+	return refusal(ReasonPortMissing, "Service %s has no port %d, so requests fail. Its ports: %s. Correct spec.port, "+
+		"or add the port to the Service.", service.Name, in.API.Port, portsText(service))
+}
+
+// unusableService returns the reason why the gateway cannot send requests to the API's Service.
+func unusableService(in Input) *finding {
+	if in.Service == nil {
+		return refusal(ReasonServiceMissing, "The Service %s/%s does not exist, so requests fail. Create it, or "+
+			"correct spec.implementation.", in.API.Namespace, in.API.Implementation)
+	}
+	service := in.destination()
+	if service == nil {
+		return uncertainty("Service %s/%s is an alias of %s, which is no Service that the operator can read. Requests "+
+			"arrive only if Istio knows that name, for example from a ServiceEntry. Test the API.",
+			in.API.Namespace, in.API.Implementation, in.Service.Spec.ExternalName)
+	}
+	exportTo := strings.Fields(strings.ReplaceAll(service.Annotations[ExportAnnotation], ",", " "))
+	if exportOf(exportTo, service.Namespace, in.Entrypoint) == notExported {
+		return refusal(oda.ReasonServiceNotExported, "Istio hides Service %s/%s from the gateway. Add the namespace "+
+			"%s to the Service's annotation %s.",
+			service.Namespace, service.Name, in.Entrypoint.Front.Namespace, ExportAnnotation)
+	}
+	return nil
+}
+
+// unreachable follows the API's URL from the load balancer to the API's rule, and returns the first obstacle.
+func unreachable(in Input, route oda.Route) *finding {
+	_, address := addressOf(in)
+	if address == "" {
+		return noAddress(in, route.Gateway)
+	}
+	host := hostOf(in, address)
+	w := wayOf(in, host)
+	if problem := unserved(in, route, host); problem != nil {
+		return problem
+	}
+	if len(w.servers) == 0 {
+		return gravest(wrongPods(in, route.Gateway), unexposed(in, route.Gateway, host))
+	}
+	return gravest(wrongPods(in, route.Gateway), taken(in, w, host))
+}
+
+// noAddress returns the reason for a missing URL.
+func noAddress(in Input, gateway string) *finding {
+	service := in.Entrypoint.Front
+	if service == nil {
+		return refusal(ReasonFrontMissing, "The address is not known: no Service selects the pods of Gateway %s "+
+			"(selector %s), and none is labelled %s=%s. Create one, or set %s.",
+			gateway, selectorText(in.Entrypoint.Gateway), ingressLabel, ingressValue, oda.EnvPublicHostname)
+	}
+	return refusal(ReasonAddressPending, "The address is not known: Service %s/%s in front of Gateway %s has no load "+
+		"balancer address yet (type %s). Wait for the address, or set %s.",
+		service.Namespace, service.Name, gateway, service.Spec.Type, oda.EnvPublicHostname)
+}
+
+// wrongPods reports that no Service is known to lead to the pods that the Gateway selects.
+func wrongPods(in Input, name string) *finding {
+	gateway, front := in.Entrypoint.Gateway, in.Entrypoint.Front
+	mayBeElsewhere := in.Settings.PublicHostname != "" && in.Entrypoint.Partial
+	if gateway == nil || len(gateway.Selector) == 0 || mayBeElsewhere {
+		return nil
+	}
+	if front != nil && inFront(gateway, front) == selectsPods {
+		return nil
+	}
+	if front != nil && inFront(gateway, front) == selectsOtherPods {
+		return refusal(ReasonFrontMissing, "No Service selects the pods of Gateway %s (selector %s). Service %s/%s "+
+			"selects other pods. Correct the Gateway's selector.",
+			name, selectorText(gateway), front.Namespace, front.Name)
+	}
+	return uncertainty("No Service has the selector of Gateway %s (%s), so the operator cannot verify that requests "+
+		"reach the Gateway's pods. Use only labels from the Service's selector in the Gateway's selector.",
+		name, selectorText(gateway))
+}
+
+// unexposed returns the reason why no port leads to a server of the Gateway for the URL.
+func unexposed(in Input, name, host string) *finding {
+	ports := in.Entrypoint.ports()
+	var needed []string
+	isExposed := false
+	for _, s := range in.Entrypoint.Gateway.Servers {
+		if specificity(s.hostsFor(in), host) > 0 && !s.Redirect {
+			needed = append(needed, strconv.Itoa(int(s.Port)))
+			isExposed = isExposed || exposes(ports, s)
+		}
+	}
+	hasWays := len(waysOf(in, host)) > 0
+	switch {
+	case hasWays && publicPort(in, host) != 0:
+		return refusal(ReasonGatewayPortMissing, "No server of Gateway %s handles requests for %s. Correct %s, %s or "+
+			"the port in spec.hostname.", name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort)
+	case hasWays && len(needed) == 0 && hasName(in):
+		return uncertainty("Gateway %s only redirects to HTTPS. If a load balancer in front of the Gateway terminates "+
+			"TLS, set %s=https.", name, oda.EnvPublicScheme)
+	case isExposed:
+		return refusal(ReasonHostTaken, "Istio does not use the server of Gateway %s for the host %s. Another server "+
+			"or Gateway has that host on the same port, or the server needs a TLS server name and the host is an IP "+
+			"address. Use one Gateway for each host and port.", name, host)
+	case slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return p.TargetPort.StrVal != "" }):
+		return uncertainty("The Service in front of Gateway %s has named target ports, which the operator cannot "+
+			"resolve. Give the Gateway's servers the numbers of the Service's ports.", name)
+	}
+	exposed := "no Service is in front of it"
+	if front := in.Entrypoint.service(); front != nil {
+		exposed = fmt.Sprintf("Service %s/%s in front of it has the ports %s",
+			front.Namespace, front.Name, portsText(front))
+	}
+	return refusal(ReasonGatewayPortMissing, "Gateway %s needs port %s, but %s. Add the port to the Service, or "+
+		"correct the Gateway.", name, cmp.Or(strings.Join(needed, ", "), "443"), exposed)
+}
