@@ -201,7 +201,7 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	}
 	if in.Route != "" {
 		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), objects)
-		// The rivals are read last. A later change of a VirtualService then finds the entrypoint, and reconciles the API.
+		// The rivals are read last, so that a later change of a VirtualService finds the cached entrypoint.
 		in.Rivals = s.cluster.paths.Rivals(api.Key)
 	}
 	return in, err

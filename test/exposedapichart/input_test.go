@@ -58,7 +58,9 @@ func TestCORSKeepsAMaxAgeOfZeroAndWildcardOrigins(t *testing.T) {
 }
 
 func TestTrackingLabelsAreNotCopied(t *testing.T) {
-	kept := map[string]string{"release": "prometheus", "app.kubernetes.io/instance": "a", "my.tanka.dev/environment": "a"}
+	kept := map[string]string{
+		"release": "prometheus", "app.kubernetes.io/instance": "a", "my.tanka.dev/environment": "a",
+	}
 	labels := map[string]string{
 		"applyset.kubernetes.io/part-of": "a", "argocd.argoproj.io/instance": "a", "kapp.k14s.io/app": "1",
 		"kustomize.toolkit.fluxcd.io/name": "a", "helm.toolkit.fluxcd.io/namespace": "a", "tanka.dev/environment": "a",

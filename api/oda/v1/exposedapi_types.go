@@ -120,7 +120,7 @@ type ExposedAPISpec struct {
 	CORS *CORS `json:"CORS,omitempty"`
 
 	// Template is the URL of gateway configuration.
-	// Not used by this operator.
+	// Istio cannot apply it, and the condition PoliciesEnforced reports that.
 	// +optional
 	Template string `json:"template,omitempty"`
 

@@ -43,8 +43,9 @@ func (d *Directory) longer(a *api, next []*api, lost map[oda.Key]Conflict) (rule
 		return cmp.Or(cmp.Compare(y.path, x.path), cmp.Compare(y.host, x.host),
 			cmp.Compare(x.from.created, y.from.created), cmp.Compare(x.name, y.name))
 	})
+	copies = slices.CompactFunc(copies, func(x, y copied) bool { return x.path == y.path && x.host == y.host })
 	size := 0
-	for _, c := range slices.CompactFunc(copies, func(x, y copied) bool { return x.path == y.path && x.host == y.host }) {
+	for _, c := range copies {
 		if size += c.from.size; len(rules) == maxLonger || size > maxLongerBytes {
 			return rules, true
 		}

@@ -39,7 +39,6 @@ func TestSchemeAndPortBelongTogether(t *testing.T) {
 		"HTTP only, on another port":               {[]string{plain}, []corev1.ServicePort{port("http2", 8080)}, "a", "http://a:8080"},
 		"HTTPS that no port leads to":              {[]string{plain, https}, []corev1.ServicePort{port("http2", 8080)}, "a", "http://a:8080"},
 		"a redirect means HTTPS":                   {[]string{redirect}, []corev1.ServicePort{port("http2", 80)}, "a", "https://a"},
-		"no port leads anywhere":                   {[]string{plain}, []corev1.ServicePort{port("status", 15021)}, "a", "https://a"},
 		"servers of other hosts don't count":       {[]string{plain, api}, []corev1.ServicePort{port("http2", 80), port("https", 443)}, "a", "http://a"},
 		"the server of the host":                   {[]string{plain, api}, []corev1.ServicePort{port("http2", 80), port("https", 443)}, "x.api.example.com", "https://x.api.example.com"},
 		"no server is for the host":                {[]string{api}, []corev1.ServicePort{port("https", 443)}, "a", "https://a"},
@@ -49,6 +48,8 @@ func TestSchemeAndPortBelongTogether(t *testing.T) {
 		"no Gateway, HTTPS elsewhere":              {nil, []corev1.ServicePort{port("http2", 80), port("https", 8443)}, "a", "https://a:8443"},
 		"no Gateway and no port of a known name":   {nil, []corev1.ServicePort{port("status", 15021)}, "a", "https://a"},
 		"an IPv6 address is in brackets":           {nil, []corev1.ServicePort{port("https", 8443)}, "2001:db8::1", "https://[2001:db8::1]:8443"},
+
+		"no port leads anywhere": {[]string{plain}, []corev1.ServicePort{port("status", 15021)}, "a", "https://a"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var g *Gateway

@@ -122,7 +122,8 @@ func unserved(in Input, route oda.Route, host string) *finding {
 	case specificity(served, host) == 0:
 		return refusal(ReasonHostNotServed, "Gateway %s does not serve the host %s of the URL. Its HTTP hosts for "+
 			"this namespace: %s. Add the host to the Gateway, or name one of its hosts in spec.hostname or %s.",
-			route.Gateway, host, cmp.Or(strings.Join(served[:min(len(served), 5)], ", "), "none"), oda.EnvPublicHostname)
+			route.Gateway, host, cmp.Or(strings.Join(served[:min(len(served), 5)], ", "), "none"),
+			oda.EnvPublicHostname)
 	case !strings.ContainsAny(route.Hosts[0], ".:*"):
 		return refusal(ReasonHostNotServed, "Istio takes the host %s of the route for the name of a Service, "+
 			"because it has no dot. Use a fully qualified name or an IP address.", route.Hosts[0])

@@ -46,7 +46,8 @@ metadata: {namespace: canvas, name: g},
 spec: {servers: [{port: {number: 80, protocol: HTTP}, hosts: ["`+c.served+`"]}]}}`))
 			if c.rival != "" {
 				age := map[bool]int{true: older, false: younger}[c.precedes]
-				withRoutes(t, foreign("sso/login", age, `hosts: ["`+c.rival+`"], http: [{match: [{uri: {regex: /p.*}}]}]`))(in)
+				spec := `hosts: ["` + c.rival + `"], http: [{match: [{uri: {regex: /p.*}}]}]`
+				withRoutes(t, foreign("sso/login", age, spec))(in)
 			}
 		}))
 		assert.Equal(t, c.want, says(got, oda.ConditionRouted), title)
@@ -81,7 +82,7 @@ func TestRoutedOnlyIfTheLoadBalancerLeadsToTheGateway(t *testing.T) {
 		public, want string
 	}{
 		"the same number": {port: port("a", 8081), want: "True Routed"},
-		"the target port": {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromInt32(8081)}, want: "True Routed"},
+		"the target port": {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromInt32(8081)}, want: arrives},
 		"a named target":  {port: corev1.ServicePort{Port: 80, TargetPort: intstr.FromString("web")}, want: unknown},
 		"another port":    {port: port("status-port", 15021), want: "False GatewayPortNotExposed"},
 		"a public host":   {port: port("status-port", 15021), public: "a.example.com", want: notExposed},

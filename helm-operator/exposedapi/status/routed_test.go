@@ -119,19 +119,23 @@ func TestRoutedFollowsIstiosOrderOfRoutes(t *testing.T) {
 	}{
 		"the same second, an earlier name": {conflict, []string{foreign("z/a", sameAge, takes)}},
 		"the same second, a later name":    {arrives, []string{foreign("a/z", sameAge, takes)}},
-		"exported to the proxies":          {conflict, []string{foreign("a/x", younger, takes+", exportTo: [istio-ingress]")}},
-		"hidden from the proxies":          {arrives, []string{foreign("a/x", older, takes+", exportTo: [.]")}},
-		"on an unrelated gateway":          {arrives, []string{foreign("a/x", older, takes+", gateways: [other]")}},
-		"a delegate":                       {unknown, []string{foreign("a/x", older, "http: [{delegate: {name: d}}]")}},
+		"exported to the proxies": {conflict, []string{
+			foreign("a/x", younger, takes+", exportTo: [istio-ingress]"),
+		}},
+		"hidden from the proxies": {arrives, []string{foreign("a/x", older, takes+", exportTo: [.]")}},
+		"on an unrelated gateway": {arrives, []string{foreign("a/x", older, takes+", gateways: [other]")}},
+		"a delegate":              {unknown, []string{foreign("a/x", older, "http: [{delegate: {name: d}}]")}},
 		"a closer host without a rule for the port": {arrives, []string{
 			foreign("a/x", older, "hosts: [203.0.113.10], http: [{match: [{port: 80}]}]"),
 		}},
-		"an equal twin":                   {arrives, []string{ofAPI("twin", older, own)}},
-		"a twin with another policy":      {conflict, []string{ofAPI("twin", older, open)}},
-		"a younger twin":                  {arrives, []string{ofAPI("twin", younger, open)}},
-		"a shorter path with a copy":      {arrives, []string{ofAPI("desk", older, own, shorter)}},
-		"a shorter path without a copy":   {"False RouteShadowed", []string{ofAPI("desk", older, shorter)}},
-		"a shorter path with a twin's":    {conflict, []string{ofAPI("desk", older, open, shorter), ofAPI("t", older, open)}},
+		"an equal twin":                 {arrives, []string{ofAPI("twin", older, own)}},
+		"a twin with another policy":    {conflict, []string{ofAPI("twin", older, open)}},
+		"a younger twin":                {arrives, []string{ofAPI("twin", younger, open)}},
+		"a shorter path with a copy":    {arrives, []string{ofAPI("desk", older, own, shorter)}},
+		"a shorter path without a copy": {"False RouteShadowed", []string{ofAPI("desk", older, shorter)}},
+		"a shorter path with a twin's": {conflict, []string{
+			ofAPI("desk", older, open, shorter), ofAPI("t", older, open),
+		}},
 		"the same path with a slash":      {arrives, []string{ofAPI("slash", older, rule("/shop/v4/", "other", ""))}},
 		"a namesake in another namespace": {conflict, []string{foreign("other/x", older, "http: ["+own+"]")}},
 	} {
@@ -144,10 +148,11 @@ func gatewayOf(t *testing.T, name string, second int, servers string) *Gateway {
 	return ReadGateway(object(t, fmt.Sprintf(text, metadata(name, second), servers)))
 }
 
+// server returns a server of a Gateway. The protocol "http" in lower case stands for a redirect to HTTPS.
 func server(port int, protocol, host string) string {
-	tls := map[string]string{"HTTPS": "mode: SIMPLE", "TLS": "mode: PASSTHROUGH", "http": "httpsRedirect: true"}[protocol]
+	tls := map[string]string{"HTTPS": "mode: SIMPLE", "TLS": "mode: PASSTHROUGH", "http": "httpsRedirect: true"}
 	const text = "{port: {number: %d, name: %s, protocol: %[2]s}, hosts: [%q], tls: {%s}},"
-	return fmt.Sprintf(text, port, protocol, host, tls)
+	return fmt.Sprintf(text, port, protocol, host, tls[protocol])
 }
 
 func TestTheURLLeadsToAServerOfTheGateway(t *testing.T) {
@@ -158,40 +163,65 @@ func TestTheURLLeadsToAServerOfTheGateway(t *testing.T) {
 		port, target443           int32
 		want, base                string
 	}{
-		"the target port": {servers: server(8443, "HTTPS", "*"), want: arrives, base: "https://" + ip},
+		"the target port": {
+			servers: server(8443, "HTTPS", "*"), want: arrives, base: "https://" + ip,
+		},
 		"only the name of the port": {
 			servers: server(8443, "HTTPS", "*"), target443: 443, want: notExposed, base: "https://" + ip,
 		},
-		"no port":                     {servers: server(8000, "HTTP", "*"), want: notExposed, base: "https://" + ip},
-		"only a redirect":             {servers: redirect, want: notExposed, base: "https://" + ip},
-		"only a redirect, and a name": {servers: redirect, hostname: name, want: unknown, base: "https://" + name},
-		"plain HTTP behind 443":       {servers: redirect + server(443, "HTTP", "*"), want: arrives, base: "https://" + ip},
-		"a redirect behind 443":       {servers: redirect, target443: 8080, want: arrives, base: "https://" + ip},
+		"no port": {
+			servers: server(8000, "HTTP", "*"), want: notExposed, base: "https://" + ip,
+		},
+		"only a redirect": {
+			servers: redirect, want: notExposed, base: "https://" + ip,
+		},
+		"only a redirect, and a name": {
+			servers: redirect, hostname: name, want: unknown, base: "https://" + name,
+		},
+		"plain HTTP behind 443": {
+			servers: redirect + server(443, "HTTP", "*"), want: arrives, base: "https://" + ip,
+		},
+		"a redirect behind 443": {
+			servers: redirect, target443: 8080, want: arrives, base: "https://" + ip,
+		},
 		"plain HTTP on 443 by choice": {
-			servers: server(443, "HTTP", "*"), scheme: "http", port: 443, want: arrives, base: "http://" + ip + ":443",
+			servers: server(443, "HTTP", "*"), scheme: "http", port: 443,
+			want: arrives, base: "http://" + ip + ":443",
 		},
-		"TLS ends at the public port": {servers: plain, scheme: "https", port: 80, want: arrives, base: "https://" + ip + ":80"},
+		"TLS ends at the public port": {
+			servers: plain, scheme: "https", port: 80, want: arrives, base: "https://" + ip + ":80",
+		},
 		"a name with a forwarded port": {
-			servers: plain, hostname: name, scheme: "https", port: 9443, want: arrives, base: "https://" + name + ":9443",
+			servers: plain, hostname: name, scheme: "https", port: 9443,
+			want: arrives, base: "https://" + name + ":9443",
 		},
-		"an address has only its ports": {servers: secure, port: 9443, want: notExposed, base: "https://" + ip + ":9443"},
-		"HTTP by choice":                {servers: plain + secure, scheme: "http", want: arrives, base: "http://" + ip},
-		"HTTP is redirected":            {servers: redirect + secure, scheme: "http", want: notExposed, base: "http://" + ip},
+		"an address has only its ports": {
+			servers: secure, port: 9443, want: notExposed, base: "https://" + ip + ":9443",
+		},
+		"HTTP by choice": {
+			servers: plain + secure, scheme: "http", want: arrives, base: "http://" + ip,
+		},
+		"HTTP is redirected": {
+			servers: redirect + secure, scheme: "http", want: notExposed, base: "http://" + ip,
+		},
 		"a port in the host name": {
 			servers: plain + secure, hostname: name + ":80", want: arrives, base: "http://" + name + ":80",
 		},
 		"a closer server passes TLS through": {
-			servers: secure + server(443, "TLS", name), hostname: name, want: "False HostTaken", base: "https://" + name,
+			servers: secure + server(443, "TLS", name), hostname: name,
+			want: "False HostTaken", base: "https://" + name,
 		},
 		"a closer server is for another namespace": {
-			servers: secure + server(443, "HTTPS", "other/"+name) + plain, hostname: name, want: arrives, base: "http://" + name,
+			servers: secure + server(443, "HTTPS", "other/"+name) + plain, hostname: name,
+			want: arrives, base: "http://" + name,
 		},
 	} {
 		got := Compute(in(t, shop(), func(in *Input) {
 			in.API.Hostname, in.Settings.PublicScheme, in.Settings.PublicPort = c.hostname, c.scheme, c.port
 			in.Entrypoint.Gateway = gatewayOf(t, "components/component-gateway", sameAge, c.servers)
 			ports := in.Entrypoint.Front.Spec.Ports
-			ports[0].TargetPort, ports[1].TargetPort = intstr.FromInt32(8080), intstr.FromInt32(cmp.Or(c.target443, 8443))
+			ports[0].TargetPort = intstr.FromInt32(8080)
+			ports[1].TargetPort = intstr.FromInt32(cmp.Or(c.target443, 8443))
 		}))
 		assert.Equal(t, c.want, says(got, oda.ConditionRouted), title)
 		assert.Equal(t, c.base+shop().Path, got.APIStatus.URL, title)

@@ -74,3 +74,19 @@ annotations: {` + annotations + `}}, spec: {containers: [{name: app, image: x, p
 	s.Becomes("pod/plain", target, "true 9464/second")
 	s.Says("exposedapi/second", "Monitored", "True")
 }
+
+func TestRoutedFollowsAnotherGatewayOnTheSamePods(t *testing.T) {
+	t.Parallel()
+	const api = "exposedapi/orders"
+	s := open(t, shared, "neighbour")
+	s.gateway()
+	s.service("prodcatapi")
+	s.Apply(env.ExposedAPI("orders", "/orders", "hostname: a.example.com"))
+	s.Says(api, "Routed", "True")
+	s.Apply(`{apiVersion: networking.istio.io/v1, kind: Gateway, metadata: {name: other}, spec: {
+selector: {istio: neighbour}, servers: [{port: {number: 443, name: https, protocol: HTTPS}, hosts: [a.example.com],
+tls: {mode: SIMPLE, credentialName: c}}]}}`)
+	s.Says(api, "Routed", "False HostTaken")
+	s.Delete("gateway/other")
+	s.Says(api, "Routed", "True")
+}

@@ -45,6 +45,7 @@ func TestAnExternalNameServiceGetsNoRouteUnlessAllowed(t *testing.T) {
 func TestNoStateOfAnAPIKeepsARouteToAnExternalNameService(t *testing.T) {
 	t.Parallel()
 	s := open(t, shared, "stuck")
+	s.gateway()
 	s.service("hub")
 	frozen := []string{"paused", "invalid", "deleting", "orphan"}
 	for _, name := range frozen {
@@ -80,7 +81,8 @@ func TestASpecCannotSupplyTheOperatorsValues(t *testing.T) {
 	s := open(t, shared, "values")
 	api := env.ExposedAPI("catalog", "/v4",
 		"operator: {longerPaths: [{route: [{destination: {host: inner.other.svc.cluster.local}}]}]}")
-	s.Apply(strings.NewReplacer("ExposedAPI", "API", "apiType", "apitype", "forum.org/v1", "forum.org/v1beta4").Replace(api))
+	toLegacy := strings.NewReplacer("ExposedAPI", "API", "apiType", "apitype", "forum.org/v1", "forum.org/v1beta4")
+	s.Apply(toLegacy.Replace(api))
 	assert.NotEmpty(t, s.Field("apis.v1beta4.oda.tmforum.org/catalog", ".spec.operator.longerPaths"))
 	assert.Equal(t, "prodcatapi", env.Field(s.There("virtualservice/catalog"), destinations))
 }
