@@ -259,7 +259,7 @@ spec:
               template:
                 description: |-
                   Template is the URL of gateway configuration.
-                  Not used by this operator.
+                  Istio cannot apply it, and the condition PoliciesEnforced reports that.
                 type: string
             required:
             - apiType
