@@ -165,7 +165,7 @@ func (c *Cluster) entrypoint(ctx context.Context, gateway string, objects values
 	d.Front = status.FrontService(d.Gateway, services.Items)
 	for i := range gateways.Items {
 		if other := status.ReadGateway(&gateways.Items[i]); d.Shares(other) {
-			d.Neighbours = append(d.Neighbours, other)
+			d.Gateway.Neighbours = append(d.Gateway.Neighbours, other)
 		}
 	}
 	c.entrypoints[gateway] = entrypoint{Entrypoint: d, stale: !listed} // also without a Gateway, so that a change of the Service invalidates it

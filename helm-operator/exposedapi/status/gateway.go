@@ -25,6 +25,8 @@ type Gateway struct {
 	Selector map[string]string
 	// Servers that HTTP routes can be bound to, in the order of the spec.
 	Servers []Server
+	// Neighbours are the other Gateways that select the same pods. [ReadGateway] does not set them.
+	Neighbours []*Gateway
 	// opaque are the other servers. They can take a port or a TLS server name.
 	opaque []Server
 	// name is "namespace/name".

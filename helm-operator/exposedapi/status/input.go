@@ -62,8 +62,6 @@ type Entrypoint struct {
 	Hidden  bool
 	// Front is the Service that leads to the gateway, nil when there is none.
 	Front *corev1.Service
-	// Neighbours are the other Gateways that select the same pods.
-	Neighbours []*Gateway
 	// Partial is true if the operator watches only some namespaces, and so may not see the Gateway's Service.
 	Partial bool
 }

@@ -28,11 +28,14 @@ func (d Entrypoint) Shares(other *Gateway) bool {
 // Competitors returns the gateways on which any VirtualService can take a host of the entrypoint, whatever the paths
 // and hosts of the VirtualService are.
 func (d Entrypoint) Competitors() []string {
+	if d.Gateway == nil {
+		return nil
+	}
 	var names []string
-	for _, g := range d.Neighbours {
+	for _, g := range d.Gateway.Neighbours {
 		names = append(names, g.name)
 	}
-	if d.Gateway != nil && slices.ContainsFunc(d.Gateway.Servers, Server.isScoped) {
+	if slices.ContainsFunc(d.Gateway.Servers, Server.isScoped) {
 		names = append(names, d.Gateway.name)
 	}
 	return names
@@ -48,7 +51,7 @@ func (d Entrypoint) service() *corev1.Service {
 
 // servers returns the servers of all Gateways on the pods, in Istio's order.
 func (d Entrypoint) servers() []Server {
-	gateways := append(slices.Clone(d.Neighbours), d.Gateway)
+	gateways := append(slices.Clone(d.Gateway.Neighbours), d.Gateway)
 	slices.SortFunc(gateways, func(a, b *Gateway) int { return slices.Compare(a.order, b.order) })
 	var out []Server
 	for _, g := range gateways {

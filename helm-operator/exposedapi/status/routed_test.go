@@ -242,8 +242,8 @@ func TestGatewaysOnTheSamePodsCompete(t *testing.T) {
 	} {
 		got := Compute(in(t, shop(), withRoutes(t, theirs), func(in *Input) {
 			in.Entrypoint.Gateway = gatewayOf(t, "components/component-gateway", sameAge, c.server)
-			in.Entrypoint.Neighbours = []*Gateway{gatewayOf(t, "other/g", c.age, c.server)}
-			assert.True(t, in.Entrypoint.Shares(in.Entrypoint.Neighbours[0]))
+			in.Entrypoint.Gateway.Neighbours = []*Gateway{gatewayOf(t, "other/g", c.age, c.server)}
+			assert.True(t, in.Entrypoint.Shares(in.Entrypoint.Gateway.Neighbours[0]))
 		}))
 		assert.Equal(t, c.want, says(got, oda.ConditionRouted), title)
 	}
