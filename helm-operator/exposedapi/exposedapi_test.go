@@ -50,6 +50,9 @@ func TestPoliciesThatAreNotEnforcedAreNamed(t *testing.T) {
 	asked := object(t, "spec: {CORS: {enabled: true}}")
 	assert.Empty(t, unenforced(asked, routed, config.APISettings{CORS: true}))
 	assert.Empty(t, unenforced(asked, routed, config.APISettings{Settings: oda.Settings{InternalSegments: []string{oda.SegmentCore}}}), "no gateway")
+	require.NoError(t, unstructured.SetNestedField(asked.Object, int64(0),
+		"spec", "CORS", "handlePreflightRequests", "maxAge"))
+	assert.Len(t, unenforced(asked, routed, config.APISettings{CORS: true}), 1, "Istio has no maxAge of 0")
 }
 
 func TestListsOfAComponentAreNeverReplaced(t *testing.T) {

@@ -40,5 +40,9 @@ func unenforced(cr *unstructured.Unstructured, api oda.API, s config.APISettings
 	if s.CORS && enabled && set && !preflight {
 		out = append(out, "spec.CORS.handlePreflightRequests.enabled=false (Istio responds to preflight requests wherever it handles CORS)")
 	}
+	maxAge, hasMaxAge, _ := unstructured.NestedInt64(cr.Object, "spec", "CORS", "handlePreflightRequests", "maxAge")
+	if s.CORS && enabled && hasMaxAge && maxAge == 0 {
+		out = append(out, "spec.CORS.handlePreflightRequests.maxAge=0 (the route has Istio's minimum of 1 second)")
+	}
 	return out
 }

@@ -38,7 +38,8 @@ allowOrigins:
 {{- end }}
 allowMethods: {{ include "exposedapi.items" ($preflight.allowMethods | default "GET, POST, HEAD, OPTIONS") }}
 allowHeaders: {{ include "exposedapi.items" ($preflight.allowHeaders | default "Origin, Accept, X-Requested-With, Content-Type, Access-Control-Request-Method, Access-Control-Request-Headers") }}
-maxAge: {{ ternary 1800 $preflight.maxAge (kindIs "invalid" $preflight.maxAge) | int }}s
+{{- /* Istio refuses 0 and fractions of a second, so 1s is the shortest maxAge. */}}
+maxAge: {{ ternary 1800 $preflight.maxAge (kindIs "invalid" $preflight.maxAge) | int | default 1 }}s
 allowCredentials: {{ $cors.allowCredentials | default false }}
 {{- end -}}
 {{- end -}}
