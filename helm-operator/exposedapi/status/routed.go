@@ -204,7 +204,8 @@ func unexposed(in Input, name, host string) *finding {
 	switch {
 	case hasWays && publicPort(in, host) != 0:
 		return refusal(ReasonGatewayPortMissing, "No server of Gateway %s handles requests for %s. Correct %s, %s or "+
-			"the port in spec.hostname.", name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort)
+			"the port in spec.hostname. If another load balancer forwards that port, remove the port from the "+
+			"Gateway's Service.", name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort)
 	case hasWays && len(needed) == 0 && hasName(in):
 		return uncertainty("Gateway %s only redirects to HTTPS. If a load balancer in front of the Gateway terminates "+
 			"TLS, set %s=https.", name, oda.EnvPublicScheme)
