@@ -38,6 +38,7 @@ func TestPoliciesThatAreNotEnforcedAreNamed(t *testing.T) {
 		"CORS": "CORS: {enabled: true}", "apiKeyVerification": "apiKeyVerification: {enabled: true, location: header}",
 		"rateLimit": `rateLimit: {enabled: true, identifier: IP, limit: "100", interval: pm}`, "quota": `quota: {identifier: x, limit: "1000"}`,
 		"OASValidation.responseEnabled": "OASValidation: {responseEnabled: true}",
+		"template":                      "template: 'https://plugins.example.com/auth.yaml'",
 	} {
 		got := unenforced(object(t, "spec: {"+text+"}"), routed, config.APISettings{})
 		require.Len(t, got, 1, field)
@@ -49,6 +50,9 @@ func TestPoliciesThatAreNotEnforcedAreNamed(t *testing.T) {
 	asked := object(t, "spec: {CORS: {enabled: true}}")
 	assert.Empty(t, unenforced(asked, routed, config.APISettings{CORS: true}))
 	assert.Empty(t, unenforced(asked, routed, config.APISettings{Settings: oda.Settings{InternalSegments: []string{oda.SegmentCore}}}), "no gateway")
+	require.NoError(t, unstructured.SetNestedField(asked.Object, int64(0),
+		"spec", "CORS", "handlePreflightRequests", "maxAge"))
+	assert.Len(t, unenforced(asked, routed, config.APISettings{CORS: true}), 1, "Istio has no maxAge of 0")
 }
 
 func TestListsOfAComponentAreNeverReplaced(t *testing.T) {

@@ -20,6 +20,7 @@ var policies = []struct {
 	{[]string{"quota", "limit"}, "spec.quota (Istio counts no calls over time)"},
 	{[]string{"OASValidation", "requestEnabled"}, "spec.OASValidation.requestEnabled (Istio reads no specifications)"},
 	{[]string{"OASValidation", "responseEnabled"}, "spec.OASValidation.responseEnabled (Istio reads no specifications)"},
+	{[]string{"template"}, "spec.template (Istio loads no plugins from a template)"},
 }
 
 // unenforced lists the policies of a routed API that its route does not enforce, each with the reason.
@@ -38,6 +39,10 @@ func unenforced(cr *unstructured.Unstructured, api oda.API, s config.APISettings
 	preflight, set, _ := unstructured.NestedBool(cr.Object, "spec", "CORS", "handlePreflightRequests", "enabled")
 	if s.CORS && enabled && set && !preflight {
 		out = append(out, "spec.CORS.handlePreflightRequests.enabled=false (Istio responds to preflight requests wherever it handles CORS)")
+	}
+	maxAge, hasMaxAge, _ := unstructured.NestedInt64(cr.Object, "spec", "CORS", "handlePreflightRequests", "maxAge")
+	if s.CORS && enabled && hasMaxAge && maxAge == 0 {
+		out = append(out, "spec.CORS.handlePreflightRequests.maxAge=0 (the route has Istio's minimum of 1 second)")
 	}
 	return out
 }

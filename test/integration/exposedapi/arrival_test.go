@@ -48,9 +48,11 @@ func TestTheServiceMonitorFollowsThePortOfTheService(t *testing.T) {
 		`{"port":8080,"targetPort":9464}`:                  "||.+:9464",
 	} {
 		s.Patch("service/prodcatapi", `{"spec":{"ports":[`+port+`]}}`)
-		s.Becomes("servicemonitor/metrics", "{.spec.endpoints[0].port}|{.spec.endpoints[0].targetPort}|{.spec..regex}", want)
+		s.Becomes("servicemonitor/metrics", "{.spec.endpoints[0].port}|{.spec.endpoints[0].targetPort}|"+
+			"{.spec.endpoints[0].relabelings[1].regex}", want)
 		s.Says("exposedapi/metrics", "Monitored", "True")
 	}
+	s.Becomes("servicemonitor/metrics", ".spec.endpoints[0].relabelings[0].regex", "prodcatapi") // only its own Service
 }
 
 func TestPodsAreAnnotatedWithTheirOwnPort(t *testing.T) {
@@ -71,4 +73,20 @@ annotations: {` + annotations + `}}, spec: {containers: [{name: app, image: x, p
 	s.Delete("exposedapi/first")
 	s.Becomes("pod/plain", target, "true 9464/second")
 	s.Says("exposedapi/second", "Monitored", "True")
+}
+
+func TestRoutedFollowsAnotherGatewayOnTheSamePods(t *testing.T) {
+	t.Parallel()
+	const api = "exposedapi/orders"
+	s := open(t, shared, "neighbour")
+	s.gateway()
+	s.service("prodcatapi")
+	s.Apply(env.ExposedAPI("orders", "/orders", "hostname: a.example.com"))
+	s.Says(api, "Routed", "True")
+	s.Apply(`{apiVersion: networking.istio.io/v1, kind: Gateway, metadata: {name: other}, spec: {
+selector: {istio: neighbour}, servers: [{port: {number: 443, name: https, protocol: HTTPS}, hosts: [a.example.com],
+tls: {mode: SIMPLE, credentialName: c}}]}}`)
+	s.Says(api, "Routed", "False HostTaken")
+	s.Delete("gateway/other")
+	s.Says(api, "Routed", "True")
 }
