@@ -19,6 +19,7 @@ var valueTypes = map[string]func(value any) []error{
 	"catalogue/advisories":               fits[map[string]advisory],
 	"catalogue/aliases":                  fits[map[string]string],
 	"catalogue/licenses":                 fits[map[string]license],
+	"catalogue/unmaintained":             fits[[]unmaintained],
 	"containerPorts":                     fits[[]corev1.ContainerPort],
 	"defaults/affinity":                  fits[corev1.Affinity],
 	"defaults/annotations":               fits[map[string]string],
