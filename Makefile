@@ -191,6 +191,13 @@ $(BIN)/kube-score: tools/kubescore/go.sum
 $(BIN)/versitygw: tools/s3/go.sum
 	cd tools/s3 && $(BUILD_TOOL) -o $@ github.com/versity/versitygw/cmd/versitygw
 
+# istiod, and a client that follows URLs through its configuration. They compile much faster without optimization and
+# without the generated validation of Envoy's types.
+$(BIN)/istio/follow: tools/istio/go.sum $(wildcard tools/istio/follow/*.go)
+	@echo "building istiod (the first time takes some minutes)"
+	cd tools/istio && $(BUILD) -tags disable_pgv -gcflags='all=-dwarf=false -N -l' -gcflags=std=-dwarf=false \
+		-o $(@D)/ istio.io/istio/pilot/cmd/pilot-discovery ./follow
+
 $(BIN)/golangci-lint: tools/lint/go.sum hack/download.sh
 	@rm -f $@
 	@hack/download.sh golangci-lint $@ || (cd tools/lint && $(BUILD) -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint)

@@ -1,6 +1,7 @@
 ##@ Tests and checks
 
-# The modules in tools/ with programs or tests of our own. The others pin third-party programs.
+# The modules in tools/ with programs or tests of our own. The others pin third-party programs. tools/istio is left out,
+# because the linter would have to compile Envoy's API.
 TESTED_TOOLS := tools/image tools/bundle tools/snmp tools/bench
 TEST_TAGS    := slow,manual
 
@@ -51,14 +52,18 @@ test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1
 	$(BIN)/helm4/helm lint --strict $(CHARTS)
 	@$(TEST_ENV) DATAPOWER_HELM=$(BIN)/helm4/helm $(BIN)/testrun slow ./test/delivery -run TestTheChartOnARealAPIServer
 
+.PHONY: test-istio
+test-istio: test-programs $(BIN)/istio/follow ## Compare Routed of ExposedAPIs with a real istiod; TEST_FLAGS='-cases=50 -seed=7'
+	@$(TEST_ENV) $(BIN)/testrun e2e ./test/integration/exposedapi -tags=manual -run TestRoutedAgreesWithIstiod $(TEST_FLAGS)
+
 .PHONY: test-node
 test-node: need-node cluster-build-node $(BIN)/testrun ## The real node of the cluster tool; root on Debian
 	@$(BIN)/testrun e2e ./test/cluster -tags=manual -run TestARealNodeRunsPods
 
 .PHONY: test-all
-test-all: ## What CI runs, then the tools, OLM and Kubernetes 1.37; root on Debian
+test-all: ## What CI runs, then the tools, Istio, OLM and Kubernetes 1.37; root on Debian
 	.ci/run
-	CI=true $(MAKE) --keep-going test-tools test-versions
+	CI=true $(MAKE) --keep-going test-tools test-versions test-istio
 	CI=true $(MAKE) --keep-going test-node e2e KUBERNETES=source
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.

@@ -1,0 +1,18 @@
+package exposedapi_test
+
+import (
+	"testing"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/routing"
+)
+
+// make test-istio checks the expectations of this table against a real istiod.
+func TestRoutedIsAsTheTableOfIstioCasesExpects(t *testing.T) {
+	t.Parallel()
+	for _, c := range routing.Table(t) {
+		t.Run(c.Name, func(t *testing.T) {
+			t.Parallel()
+			c.Expect(c.Play(t, shared))
+		})
+	}
+}

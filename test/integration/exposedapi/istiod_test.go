@@ -1,0 +1,96 @@
+//go:build manual
+
+package exposedapi_test
+
+import (
+	"flag"
+	"maps"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/routing"
+)
+
+var (
+	randomCases = flag.Int("cases", 1000, "the number of random changes that istiod judges")
+	firstSeed   = flag.Uint64("seed", 1, "the seed of the first random world")
+)
+
+// make test-istio builds istiod and runs this test.
+func TestRoutedAgreesWithIstiod(t *testing.T) {
+	istiod := routing.StartIstiod(t, shared)
+	t.Run("table", func(t *testing.T) {
+		outcomes := newIstioTally(t)
+		for _, c := range routing.Table(t) {
+			t.Run(c.Name, func(t *testing.T) {
+				t.Parallel()
+				scene := c.Play(t, shared)
+				if outcomes.add(istiod.Judge(scene)); !t.Failed() {
+					c.Expect(scene)
+				}
+			})
+		}
+	})
+	t.Run("random", func(t *testing.T) { judgeRandomWorlds(t, istiod) })
+}
+
+func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
+	outcomes := newIstioTally(t)
+	// An operator that refuses everything, or is never sure, would agree with istiod too. Small samples vary too much.
+	t.Cleanup(func() {
+		if outcomes.total >= 1000 {
+			assert.Greater(t, outcomes.percent(routing.Arrives), 40, "percent of the APIs are routed")
+			assert.Less(t, outcomes.percent(routing.Refused), 30, "percent of the APIs are refused")
+			assert.Less(t, outcomes.percent(routing.Unevaluated), 5, "percent of the APIs have Routed=Unknown")
+		}
+	})
+	for i := 0; i*routing.ChangesPerWorld < *randomCases; i++ {
+		world := routing.Random(*firstSeed + uint64(i))
+		t.Run(world.Name, func(t *testing.T) {
+			t.Parallel()
+			scene := world.Start(t, shared)
+			outcomes.add(istiod.Judge(scene))
+			for _, step := range world.Steps[1:] {
+				if t.Failed() {
+					return // later steps would repeat the failure
+				}
+				scene.Step(step)
+				outcomes.add(istiod.Judge(scene))
+			}
+		})
+	}
+}
+
+// istioTally adds up the outcomes of parallel tests.
+type istioTally struct {
+	mu     sync.Mutex
+	counts map[routing.Outcome]int
+	total  int
+}
+
+// newIstioTally returns a tally that is logged at the end of the test.
+func newIstioTally(t *testing.T) *istioTally {
+	tally := &istioTally{counts: map[routing.Outcome]int{}}
+	t.Cleanup(func() {
+		for _, outcome := range slices.Sorted(maps.Keys(tally.counts)) {
+			t.Logf("%5d of %d: %s", tally.counts[outcome], tally.total, outcome)
+		}
+	})
+	return tally
+}
+
+func (tally *istioTally) add(counts map[routing.Outcome]int) {
+	tally.mu.Lock()
+	defer tally.mu.Unlock()
+	for outcome, count := range counts {
+		tally.counts[outcome] += count
+		tally.total += count
+	}
+}
+
+func (tally *istioTally) percent(outcome routing.Outcome) int {
+	return 100 * tally.counts[outcome] / tally.total
+}

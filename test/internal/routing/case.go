@@ -1,0 +1,60 @@
+package routing
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/datapower-operator/datapower-operator/test/env"
+)
+
+// Case is a world with the status that each of its APIs has after the last step.
+type Case struct {
+	World
+	want map[string]status
+}
+
+// status has the beginnings of two conditions, such as "True" or "False PathConflict", and the URL. Empty fields are
+// not compared.
+type status struct{ routed, policies, url string }
+
+// Play applies all steps. The routes of one step are not younger than those of the next step.
+func (c Case) Play(t *testing.T, e *env.Env) *Scene {
+	t.Helper()
+	s := c.Start(t, e)
+	for _, step := range c.Steps[1:] {
+		s.reported()
+		s.Step(step)
+	}
+	return s
+}
+
+// Expect waits until all APIs of a scene have the expected status.
+func (c Case) Expect(s *Scene) {
+	s.Helper()
+	s.Until("the APIs have the expected status", func() error {
+		apis := s.reported()
+		if len(apis) != len(c.want) {
+			return fmt.Errorf("the case has %d APIs, but expects a status of %d", len(apis), len(c.want))
+		}
+		var problems []error
+		for name, api := range apis {
+			if want, found := c.want[name]; !found || !want.matches(statusOf(api)) {
+				problems = append(problems, fmt.Errorf("%s has %q, should have %q", name, statusOf(api), want))
+			}
+		}
+		return errors.Join(problems...)
+	})
+}
+
+func statusOf(api *unstructured.Unstructured) status {
+	return status{env.Condition(api, "Routed"), env.Condition(api, "PoliciesEnforced"), urlOf(api)}
+}
+
+func (want status) matches(got status) bool {
+	sameURL := want.url == "" || want.url == got.url
+	return sameURL && strings.HasPrefix(got.routed, want.routed) && strings.HasPrefix(got.policies, want.policies)
+}

@@ -1,0 +1,142 @@
+package routing
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/test/env"
+)
+
+// Outcome says how the condition Routed of an API compares with istiod's configuration.
+type Outcome string
+
+// The outcomes of an API.
+const (
+	Arrives     Outcome = "True, and the requests arrive"
+	Fails       Outcome = "False, and the requests do not arrive"
+	Refused     Outcome = "refused on purpose"
+	Unevaluated Outcome = "Unknown"
+	WrongTrue   Outcome = "WRONG: True, but the requests do not arrive"
+	WrongFalse  Outcome = "WRONG: False, but the requests arrive"
+)
+
+// privateService is a Service that no API and no VirtualService names. Only Services of type ExternalName lead to it.
+const privateService = "private"
+
+// outcome compares a condition, as [env.Condition] prints it, with what happens to the requests. A refused API has no
+// URL, or keeps the route of an earlier spec.
+func outcome(routed string, hasURL, arrives bool) Outcome {
+	switch {
+	case strings.HasPrefix(routed, "True") && arrives:
+		return Arrives
+	case strings.HasPrefix(routed, "True"):
+		return WrongTrue
+	case strings.HasPrefix(routed, "Unknown"):
+		return Unevaluated
+	case !hasURL, strings.HasPrefix(routed, "False NotDeployed"):
+		return Refused
+	case arrives:
+		return WrongFalse
+	}
+	return Fails
+}
+
+// Judge waits for the operator and istiod, and counts the outcomes of the scene's APIs. A wrong outcome fails the test.
+func (i Istiod) Judge(s *Scene) map[Outcome]int {
+	s.Helper()
+	for previous := ""; ; {
+		apis, routes := s.settled()
+		i.catchUp(s)
+		counts, problems := i.compare(s, apis)
+		if len(problems) == 0 {
+			return counts
+		}
+		// On a busy machine a working operator can look idle. So a problem counts only if nothing changes any more.
+		state := fmt.Sprint(problems, describe(routes))
+		if state == previous {
+			s.Errorf("settings: %s\n%s\n\nVirtualServices:\n%s\nApplied manifests:\n%s", s.world.settings,
+				strings.Join(problems, "\n"), describe(routes), strings.Join(s.history, "---\n"))
+			return counts
+		}
+		previous = state
+	}
+}
+
+// settled waits until the operator and the garbage collector have finished, and returns the APIs and VirtualServices.
+func (s *Scene) settled() (apis, routes map[string]*unstructured.Unstructured) {
+	s.Helper()
+	kind := schema.FromAPIVersionAndKind(istioV1, "VirtualService")
+	exists := map[types.UID]bool{}
+	for _, api := range s.reported() {
+		exists[api.GetUID()] = true
+	}
+	s.Until("the VirtualServices of deleted APIs are gone", func() error {
+		for name, route := range s.list(kind) {
+			if owner := metav1.GetControllerOf(route); owner != nil && !exists[owner.UID] {
+				return fmt.Errorf("%s still exists", name)
+			}
+		}
+		return nil
+	})
+	s.Idle(s.user())
+	return s.reported(), s.list(kind)
+}
+
+func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (map[Outcome]int, []string) {
+	s.Helper()
+	var urls, problems []string
+	for _, api := range apis {
+		for _, request := range requestsOf(api, apis) {
+			if atPod, accepted := s.world.atPod(request); accepted {
+				urls = append(urls, atPod)
+			}
+		}
+	}
+	v, counts := i.follow(s, s.expand("$gw"), urls), map[Outcome]int{}
+	for _, name := range slices.Sorted(maps.Keys(apis)) {
+		api := apis[name]
+		routed, promise := env.Condition(api, "Routed"), s.world.promise(api)
+		arrives, details := s.world.arrive(requestsOf(api, apis), promise, v)
+		result := outcome(routed, urlOf(api) != "", arrives)
+		if counts[result]++; result == WrongTrue || result == WrongFalse {
+			problems = append(problems,
+				fmt.Sprintf("%s: %s\n  Routed: %s\n  the API asks for: %s%s", name, result, routed, promise, details))
+		}
+	}
+	for _, cluster := range v.Destinations {
+		if strings.Contains(cluster, "|"+privateService+".") {
+			problems = append(problems, "WRONG: the gateway publishes "+cluster)
+		}
+	}
+	return counts, problems
+}
+
+// arrive reports whether all requests get what was promised. The details say what each request gets.
+func (w World) arrive(requests []string, promise string, v view) (all bool, details string) {
+	all = true
+	for _, request := range requests {
+		answer := "the load balancer does not accept the request"
+		if atPod, accepted := w.atPod(request); accepted {
+			answer = v.Answers[atPod]
+		}
+		all = all && answer == promise
+		details += fmt.Sprintf("\n  %s gets: %s", request, answer)
+	}
+	return all, details
+}
+
+// describe prints VirtualServices with their creation times, by which Istio orders them.
+func describe(routes map[string]*unstructured.Unstructured) string {
+	var text strings.Builder
+	for _, name := range slices.Sorted(maps.Keys(routes)) {
+		fmt.Fprintln(&text, name, env.Field(routes[name], "{.metadata.creationTimestamp} {.spec}"))
+	}
+	return text.String()
+}
