@@ -57,7 +57,7 @@ func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
 	recipe, err := cmd.Output()
 	require.NoError(t, err)
 	assert.Subset(t, strings.Fields(string(recipe)),
-		[]string{".ci/run", "test-tools", "test-versions", "test-node", "e2e", "KUBERNETES=source"})
+		[]string{".ci/run", "test-tools", "test-versions", "test-istio", "test-node", "e2e", "KUBERNETES=source"})
 	assert.NotContains(t, string(recipe), "E2E_ONLY")
 
 	text, err := os.ReadFile(root + "/.github/workflows/test.yaml")
@@ -70,7 +70,7 @@ func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
 	}
 	require.NoError(t, yaml.Unmarshal(text, &workflow))
 	assert.Subset(t, workflow.Jobs["make"].Strategy.Matrix["target"],
-		[]string{"test", "check", "test-race", "test-slow", "test-tools", "test-versions"})
+		[]string{"test", "check", "test-race", "test-slow", "test-tools", "test-versions", "test-istio"})
 	assert.Equal(t, []string{"manifests", "olm"}, workflow.Jobs["kind"].Strategy.Matrix["test"])
 	assert.Empty(t, workflow.Jobs["kind"].If, "the tests in real pods run for every pull request")
 	assert.Contains(t, string(text), "run: make e2e CLUSTER=existing E2E_ONLY=${{ matrix.test }}")

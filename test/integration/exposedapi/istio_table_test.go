@@ -12,7 +12,8 @@ func TestRoutedIsAsTheTableOfIstioCasesExpects(t *testing.T) {
 	for _, c := range routing.Table(t) {
 		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
-			c.Expect(c.Play(t, shared))
+			scene := c.Play(t, shared)
+			scene.Until("the APIs have the expected status", func() error { return c.Check(scene) })
 		})
 	}
 }

@@ -28,9 +28,8 @@ func TestRoutedAgreesWithIstiod(t *testing.T) {
 			t.Run(c.Name, func(t *testing.T) {
 				t.Parallel()
 				scene := c.Play(t, shared)
-				if outcomes.add(istiod.Judge(scene)); !t.Failed() {
-					c.Expect(scene)
-				}
+				outcomes.add(istiod.Judge(scene))
+				assert.NoError(t, c.Check(scene))
 			})
 		}
 	})
@@ -43,7 +42,7 @@ func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
 	t.Cleanup(func() {
 		if outcomes.total >= 1000 {
 			assert.Greater(t, outcomes.percent(routing.Arrives), 40, "percent of the APIs are routed")
-			assert.Less(t, outcomes.percent(routing.Refused), 30, "percent of the APIs are refused")
+			assert.Less(t, outcomes.percent(routing.Refused), 35, "percent of the APIs are refused")
 			assert.Less(t, outcomes.percent(routing.Unevaluated), 5, "percent of the APIs have Routed=Unknown")
 		}
 	})

@@ -32,22 +32,20 @@ func (c Case) Play(t *testing.T, e *env.Env) *Scene {
 	return s
 }
 
-// Expect waits until all APIs of a scene have the expected status.
-func (c Case) Expect(s *Scene) {
+// Check returns an error for each API of a scene that does not have the expected status.
+func (c Case) Check(s *Scene) error {
 	s.Helper()
-	s.Until("the APIs have the expected status", func() error {
-		apis := s.reported()
-		if len(apis) != len(c.want) {
-			return fmt.Errorf("the case has %d APIs, but expects a status of %d", len(apis), len(c.want))
+	apis := s.reported()
+	if len(apis) != len(c.want) {
+		return fmt.Errorf("the case has %d APIs, but expects a status of %d", len(apis), len(c.want))
+	}
+	var problems []error
+	for name, api := range apis {
+		if want, found := c.want[name]; !found || !want.matches(statusOf(api)) {
+			problems = append(problems, fmt.Errorf("%s has %q, should have %q", name, statusOf(api), want))
 		}
-		var problems []error
-		for name, api := range apis {
-			if want, found := c.want[name]; !found || !want.matches(statusOf(api)) {
-				problems = append(problems, fmt.Errorf("%s has %q, should have %q", name, statusOf(api), want))
-			}
-		}
-		return errors.Join(problems...)
-	})
+	}
+	return errors.Join(problems...)
 }
 
 func statusOf(api *unstructured.Unstructured) status {

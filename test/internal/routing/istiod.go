@@ -93,11 +93,11 @@ type view struct {
 }
 
 // follow asks where the gateway pod of a namespace sends requests.
-func (i Istiod) follow(t testing.TB, namespace string, urls []string) (v view) {
+func (i Istiod) follow(t testing.TB, namespace string, requests map[string]arrival) (v view) {
 	t.Helper()
 	question, err := json.Marshal(map[string]any{
 		"Istiod": i.xdsAddress, "Namespace": namespace, "Pod": "ingress", "IP": podIP,
-		"Labels": map[string]string{"gateway": namespace}, "URLs": urls, "Origins": origins,
+		"Labels": map[string]string{"gateway": namespace}, "Requests": requests, "Origins": origins,
 	})
 	require.NoError(t, err)
 	var problems bytes.Buffer
@@ -119,15 +119,16 @@ func (i Istiod) catchUp(s *Scene) {
 	number := 10000 + s.marks
 	for _, marker := range []string{
 		manifest("v1", "Service", "marker/marker", fmt.Sprintf("ports: [{name: http, port: %d}]", number)),
-		manifest(istioV1, "Gateway", "marker/marker", "selector: {gateway: $marker}", "servers: ["+plain(number, "*")+"]"),
+		gatewayFor("marker/marker", "$marker", plain(number, "*")),
 		manifest(istioV1, "VirtualService", "marker/marker", "gateways: [marker], hosts: ['*']",
 			fmt.Sprintf("http: [{route: [{destination: {host: marker, port: {number: %d}}}]}]", number)),
 	} {
 		require.NoError(s, s.put(s.parse(marker)))
 	}
-	namespace, address := s.expand("$marker"), fmt.Sprintf("http://marker:%d/", number)
+	namespace, address := s.expand("$marker"), "http://marker/"
+	requests := map[string]arrival{address: {Port: int32(number)}}
 	s.Until("istiod has all changes", func() error {
-		got := i.follow(s, namespace, []string{address}).Answers[address]
+		got := i.follow(s, namespace, requests).Answers[address]
 		if got != clusterName(namespace, "marker", fmt.Sprint(number)) {
 			return fmt.Errorf("%s gets: %s", address, got)
 		}

@@ -1,6 +1,7 @@
 package routing
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -30,8 +31,8 @@ const (
 // privateService is a Service that no API and no VirtualService names. Only Services of type ExternalName lead to it.
 const privateService = "private"
 
-// outcome compares a condition, as [env.Condition] prints it, with what happens to the requests. A refused API has no
-// URL, or keeps the route of an earlier spec.
+// outcome compares a condition, as [env.Condition] prints it, with what happens to the requests. An API that the
+// operator refuses has no URL.
 func outcome(routed string, hasURL, arrives bool) Outcome {
 	switch {
 	case strings.HasPrefix(routed, "True") && arrives:
@@ -40,7 +41,7 @@ func outcome(routed string, hasURL, arrives bool) Outcome {
 		return WrongTrue
 	case strings.HasPrefix(routed, "Unknown"):
 		return Unevaluated
-	case !hasURL, strings.HasPrefix(routed, "False NotDeployed"):
+	case !hasURL:
 		return Refused
 	case arrives:
 		return WrongFalse
@@ -91,19 +92,20 @@ func (s *Scene) settled() (apis, routes map[string]*unstructured.Unstructured) {
 
 func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (map[Outcome]int, []string) {
 	s.Helper()
-	var urls, problems []string
+	requests := map[string]arrival{}
 	for _, api := range apis {
 		for _, request := range requestsOf(api, apis) {
-			if atPod, accepted := s.world.atPod(request); accepted {
-				urls = append(urls, atPod)
+			if at, accepted := s.world.atPod(request); accepted {
+				requests[request] = at
 			}
 		}
 	}
-	v, counts := i.follow(s, s.expand("$gw"), urls), map[Outcome]int{}
+	var problems []string
+	v, counts := i.follow(s, s.expand("$gw"), requests), map[Outcome]int{}
 	for _, name := range slices.Sorted(maps.Keys(apis)) {
 		api := apis[name]
 		routed, promise := env.Condition(api, "Routed"), s.world.promise(api)
-		arrives, details := s.world.arrive(requestsOf(api, apis), promise, v)
+		arrives, details := v.arrive(requestsOf(api, apis), promise)
 		result := outcome(routed, urlOf(api) != "", arrives)
 		if counts[result]++; result == WrongTrue || result == WrongFalse {
 			problems = append(problems,
@@ -119,13 +121,10 @@ func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (m
 }
 
 // arrive reports whether all requests get what was promised. The details say what each request gets.
-func (w World) arrive(requests []string, promise string, v view) (all bool, details string) {
+func (v view) arrive(requests []string, promise string) (all bool, details string) {
 	all = true
 	for _, request := range requests {
-		answer := "the load balancer does not accept the request"
-		if atPod, accepted := w.atPod(request); accepted {
-			answer = v.Answers[atPod]
-		}
+		answer := cmp.Or(v.Answers[request], "no connection through the load balancer")
 		all = all && answer == promise
 		details += fmt.Sprintf("\n  %s gets: %s", request, answer)
 	}

@@ -44,19 +44,19 @@ func alias(object, host string) string {
 
 // foreign returns a VirtualService that belongs to no API. It sends the matching requests to the Service "other".
 func foreign(object, host, match string) string {
-	return foreignOn("$gateway", object, host, match)
+	return foreignOn("gateways: [$gateway]", object, host, match)
 }
 
-func foreignOn(gateway, object, host, match string) string {
-	return manifest(istioV1, "VirtualService", object, "gateways: ["+gateway+"]", "hosts: ['"+host+"']",
+func foreignOn(binding, object, host, match string) string {
+	return manifest(istioV1, "VirtualService", object, binding, "hosts: ['"+host+"']",
 		"http: [{match: [{"+match+"}], route: [{destination: {host: other, port: {number: 8080}}}]}]")
 }
 
 // gateway returns the Gateway of a world. Its selector matches the world's gateway pod.
-func gateway(servers ...string) string { return gatewayFor("$gw", servers...) }
+func gateway(servers ...string) string { return gatewayFor("gw/component-gateway", "$gw", servers...) }
 
-func gatewayFor(label string, servers ...string) string {
-	return manifest(istioV1, "Gateway", "gw/component-gateway",
+func gatewayFor(object, label string, servers ...string) string {
+	return manifest(istioV1, "Gateway", object,
 		"selector: {gateway: "+label+"}", "servers: ["+strings.Join(servers, ", ")+"]")
 }
 

@@ -34,7 +34,18 @@ var (
 	}
 )
 
-type dice struct{ *rand.Rand }
+// neighbours are Gateways that select the same pod as the world's Gateway.
+var neighbours = []string{
+	gatewayFor("gw/neighbour", "$gw", plain(80, "*")),
+	gatewayFor("gw/neighbour", "$gw", secure(443, "b.example.com")),
+	gatewayFor("gw/neighbour", "$gw", secure(443, "*.example.com"), plain(80, "a.example.com")),
+}
+
+type dice struct {
+	*rand.Rand
+	// gateways are the Gateways that fit the world's load balancer.
+	gateways []string
+}
 
 func (d dice) pick(choices ...string) string { return choices[d.IntN(len(choices))] }
 
@@ -43,7 +54,7 @@ func (d dice) oneIn(n int) bool { return d.IntN(n) == 0 }
 
 // Random returns the world of a seed.
 func Random(seed uint64) World {
-	d := dice{rand.New(rand.NewPCG(seed, 0))}
+	d := dice{rand.New(rand.NewPCG(seed, 0)), randomGateways}
 	w := World{Name: fmt.Sprintf("seed-%d", seed), ports: randomPorts, Steps: make([][]string, steps)}
 	for _, setting := range []string{"HOSTFROMSPEC=true", "SEGMENTSAFEPREFIX=true", "CORS=true"} {
 		if d.oneIn(2) {
@@ -53,12 +64,16 @@ func Random(seed uint64) World {
 	if d.oneIn(3) {
 		w.settings = append(w.settings, "PUBLICHOSTNAME=a.example.com")
 	}
-	w.Steps[0] = append(services(), d.pick(randomGateways...))
+	if d.oneIn(8) {
+		w.settings, w.endsTLS = append(w.settings, "PUBLICSCHEME=https"), map[int32]int32{443: 80}
+		d.gateways = []string{gateway(plain(80, "*")), gateway(plain(80, "a.example.com"))}
+	}
+	w.Steps[0] = append(services(), d.pick(d.gateways...))
 	for step := range w.Steps {
 		for group := range groups * changesPerGroup {
 			w.Steps[step] = append(w.Steps[step], d.change(group%groups))
 		}
-		if step > 0 && d.oneIn(3) {
+		if step > 0 && d.oneIn(2) {
 			w.Steps[step] = append(w.Steps[step], d.sharedChange(step))
 		}
 	}
@@ -85,8 +100,8 @@ func (d dice) change(group int) string {
 // sharedChange changes something that all groups depend on.
 func (d dice) sharedChange(step int) string {
 	return d.pick(
-		d.pick(randomGateways...),
-		d.pick(randomGateways...),
+		d.pick(d.gateways...),
+		d.pick(neighbours...),
 		d.pick(deletion("v1", "Service", "a/two"), alias("a/two", privateHost)),
 		api(d.pick("a", "b")+fmt.Sprintf("/root-%d", step), "/", "one:8080"),
 		foreign("b/root", d.pick("*", "a.example.com", "*.example.com"), "uri: {prefix: /}"),
@@ -129,7 +144,11 @@ func (d dice) foreign(object, prefix string) string {
 	if d.oneIn(6) {
 		host = d.pick("a.example.com", "b.example.com", "*.example.com")
 	}
-	return foreignOn(d.pick("$gateway", "$gateway", "$gateway", "$gw/another-gateway"), object, host, match)
+	binding := "gateways: [$gateway]"
+	if d.oneIn(3) {
+		binding = d.pick("gateways: [$gw/neighbour]", binding+", exportTo: [.]", binding+", exportTo: [$gw]")
+	}
+	return foreignOn(binding, object, host, match)
 }
 
 const privateHost = privateService + ".$b.svc.cluster.local"

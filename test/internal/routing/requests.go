@@ -3,7 +3,6 @@ package routing
 import (
 	"cmp"
 	"fmt"
-	"net"
 	"net/url"
 	"path"
 	"slices"
@@ -29,31 +28,36 @@ func requestsOf(api *unstructured.Unstructured, all map[string]*unstructured.Uns
 	return []string{address, strings.TrimSuffix(address, "/") + "/items/1"}
 }
 
-// atPod returns a URL with the scheme and port with which its request arrives at the gateway's pod. It returns false
-// if the load balancer does not accept the request. Every host name is assumed to resolve to the load balancer.
-func (w World) atPod(address string) (string, bool) {
+// arrival is the connection from the load balancer to the gateway's pod.
+type arrival struct {
+	Port int32
+	TLS  bool
+}
+
+// atPod returns how the request for a URL arrives at the gateway's pod. It returns false if the load balancer does not
+// accept the request. Every host name is assumed to resolve to the load balancer.
+func (w World) atPod(address string) (arrival, bool) {
 	u, err := url.Parse(address)
 	if err != nil || strings.HasSuffix(u.Host, ":") {
-		return "", false
+		return arrival{}, false
 	}
 	number, err := strconv.ParseInt(cmp.Or(u.Port(), map[string]string{"http": "80", "https": "443"}[u.Scheme]), 10, 32)
 	if err != nil {
-		return "", false
+		return arrival{}, false
 	}
 	servicePort := int32(number)
 	if w.endsTLS != nil {
 		if servicePort = w.endsTLS[servicePort]; u.Scheme != "https" {
-			return "", false
+			return arrival{}, false
 		}
 		u.Scheme = "http"
 	}
 	for _, p := range w.ports {
 		if p.Port == servicePort {
-			u.Host = net.JoinHostPort(u.Hostname(), p.TargetPort.String())
-			return u.String(), true
+			return arrival{p.TargetPort.IntVal, u.Scheme == "https"}, true
 		}
 	}
-	return "", false
+	return arrival{}, false
 }
 
 // promise returns the cluster and CORS policy that an API asks for, in the form of tools/istio/follow. The defaults

@@ -135,7 +135,7 @@ func uselessGateways() []Case {
 	const namedHTTPS = "{port: {name: https, number: 8443, protocol: HTTPS}, hosts: ['*'], " +
 		"tls: {mode: SIMPLE, credentialName: certificate}}"
 	return []Case{
-		oneAPI(World{Name: "no-pod"}, gatewayFor("nobody", secure(443, "*")), notRouted),
+		oneAPI(World{Name: "no-pod"}, gatewayFor("gw/component-gateway", "nobody", secure(443, "*")), notRouted),
 		oneAPI(World{Name: "port-name", ports: []corev1.ServicePort{port("http2", 80, 8080), port("https", 443, 443)}},
 			gateway(namedHTTPS, plain(8000, "*")), status{routed: "False GatewayPortNotExposed"}),
 	}

@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	cluster "github.com/envoyproxy/go-control-plane/envoy/config/cluster/v3"
@@ -19,20 +18,20 @@ import (
 
 // follow takes the steps that Envoy documents: the listener of the port, the filter chain of the server name, the most
 // specific virtual host, the first matching route, and the route's cluster.
-func (g gateway) follow(address string, origins []string) (string, error) {
+func (g gateway) follow(address string, at arrival, origins []string) (string, error) {
 	request, err := url.Parse(address)
 	if err != nil {
 		return "", err
 	}
-	chain := g.filterChain(request)
+	chain := g.filterChain(at, request.Hostname())
 	if chain == nil {
 		return "no listener for this port, protocol and server name", nil
 	}
 	host := closest(g.virtualHosts(routeName(chain)), request.Hostname(), (*route.VirtualHost).GetDomains)
-	if host.GetRequireTls() != route.VirtualHost_NONE && request.Scheme != "https" {
+	if host.GetRequireTls() != route.VirtualHost_NONE && !at.TLS {
 		return "301 redirect to HTTPS", nil
 	}
-	i := slices.IndexFunc(host.GetRoutes(), func(r *route.Route) bool { return matches(r.GetMatch(), request.Path) })
+	i := slices.IndexFunc(host.GetRoutes(), func(r *route.Route) bool { return matches(r.GetMatch(), request) })
 	if i < 0 {
 		return "404 no route", nil
 	}
@@ -45,13 +44,12 @@ func (g gateway) follow(address string, origins []string) (string, error) {
 	return name + policy, err
 }
 
-func (g gateway) filterChain(request *url.URL) *listener.FilterChain {
-	tls, serverName := request.Scheme == "https", request.Hostname()
-	if !tls || net.ParseIP(serverName) != nil {
+func (g gateway) filterChain(at arrival, serverName string) *listener.FilterChain {
+	if !at.TLS || net.ParseIP(serverName) != nil {
 		serverName = "" // clients send a server name only with TLS, and never an IP address
 	}
 	for _, l := range g.listeners {
-		if strconv.Itoa(int(l.GetAddress().GetSocketAddress().GetPortValue())) != request.Port() {
+		if l.GetAddress().GetSocketAddress().GetPortValue() != at.Port {
 			continue
 		}
 		chain := closest(l.GetFilterChains(), serverName, func(c *listener.FilterChain) []string {
@@ -60,7 +58,7 @@ func (g gateway) filterChain(request *url.URL) *listener.FilterChain {
 			}
 			return []string{"*"}
 		})
-		if (chain.GetTransportSocket() != nil) == tls {
+		if (chain.GetTransportSocket() != nil) == at.TLS {
 			return chain
 		}
 	}
@@ -114,9 +112,11 @@ func rankOf(pattern, host string) int {
 }
 
 // matches reports whether a route takes a GET request that has no query and no special headers.
-func matches(m *route.RouteMatch, path string) bool {
+func matches(m *route.RouteMatch, request *url.URL) bool {
+	path, headers := request.Path, map[string]string{":method": "GET", ":authority": request.Host}
 	for _, header := range m.GetHeaders() {
-		if header.GetName() != ":method" || !matchesText(header.GetStringMatch(), "GET") {
+		value, present := headers[header.GetName()]
+		if matched := present && matchesText(header.GetStringMatch(), value); matched == header.GetInvertMatch() {
 			return false
 		}
 	}

@@ -17,10 +17,16 @@ type question struct {
 	// Namespace, Pod, IP and Labels identify the gateway's pod.
 	Namespace, Pod, IP string
 	Labels             map[string]any
-	// URLs have the scheme and port with which the requests arrive at the pod.
-	URLs []string
+	// Requests says for each URL how its request arrives at the pod.
+	Requests map[string]arrival
 	// Origins are tried against each CORS policy.
 	Origins []string
+}
+
+// arrival is the connection from the load balancer to the pod.
+type arrival struct {
+	Port uint32
+	TLS  bool
 }
 
 type result struct {
@@ -49,8 +55,8 @@ func run() error {
 		return fmt.Errorf("get the gateway's configuration from istiod at %s: %w", q.Istiod, err)
 	}
 	out := result{Answers: map[string]string{}, Destinations: g.destinations()}
-	for _, address := range q.URLs {
-		if out.Answers[address], err = g.follow(address, q.Origins); err != nil {
+	for address, at := range q.Requests {
+		if out.Answers[address], err = g.follow(address, at, q.Origins); err != nil {
 			return fmt.Errorf("follow %s: %w", address, err)
 		}
 	}
