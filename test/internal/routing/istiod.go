@@ -129,7 +129,7 @@ func (i Istiod) catchUp(s *Scene) {
 	requests := map[string]arrival{address: {Port: int32(number)}}
 	s.Until("istiod has all changes", func() error {
 		got := i.follow(s, namespace, requests).Answers[address]
-		if got != clusterName(namespace, "marker", fmt.Sprint(number)) {
+		if got != clusterName(serviceHost(namespace, "marker"), fmt.Sprint(number)) {
 			return fmt.Errorf("%s gets: %s", address, got)
 		}
 		return nil
@@ -137,6 +137,8 @@ func (i Istiod) catchUp(s *Scene) {
 }
 
 // clusterName returns Istio's name for the port of a Service.
-func clusterName(namespace, service, port string) string {
-	return fmt.Sprintf("outbound|%s||%s.%s.svc.cluster.local", port, service, namespace)
+func clusterName(host, port string) string { return "outbound|" + port + "||" + host }
+
+func serviceHost(namespace, service string) string {
+	return service + "." + namespace + ".svc.cluster.local"
 }

@@ -104,7 +104,7 @@ func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (m
 	v, counts := i.follow(s, s.expand("$gw"), requests), map[Outcome]int{}
 	for _, name := range slices.Sorted(maps.Keys(apis)) {
 		api := apis[name]
-		routed, promise := env.Condition(api, "Routed"), s.world.promise(api)
+		routed, promise := env.Condition(api, "Routed"), s.promise(api)
 		arrives, details := v.arrive(requestsOf(api, apis), promise)
 		result := outcome(routed, urlOf(api) != "", arrives)
 		if counts[result]++; result == WrongTrue || result == WrongFalse {

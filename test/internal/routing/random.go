@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 )
 
 // A random world has several groups of objects. The paths of each group have their own prefix, so that the objects of
@@ -65,7 +67,8 @@ func Random(seed uint64) World {
 		w.settings = append(w.settings, "PUBLICHOSTNAME=a.example.com")
 	}
 	if d.oneIn(8) {
-		w.settings, w.endsTLS = append(w.settings, "PUBLICSCHEME=https"), map[int32]int32{443: 80}
+		w.settings, w.endsTLS = append(w.settings, "PUBLICSCHEME=https"), map[int32]int32{443: 443}
+		w.ports = []corev1.ServicePort{port("http2", 80, 8080), port("https", 443, 8080)}
 		d.gateways = []string{gateway(plain(80, "*")), gateway(plain(80, "a.example.com"))}
 	}
 	w.Steps[0] = append(services(), d.pick(d.gateways...))

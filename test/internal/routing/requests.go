@@ -62,12 +62,17 @@ func (w World) atPod(address string) (arrival, bool) {
 
 // promise returns the cluster and CORS policy that an API asks for, in the form of tools/istio/follow. The defaults
 // are those of the API's reference.
-func (w World) promise(api *unstructured.Unstructured) string {
+func (s *Scene) promise(api *unstructured.Unstructured) string {
 	field := func(name, fallback string) string {
 		return strings.ReplaceAll(cmp.Or(env.Field(api, ".spec."+name), fallback), " ", "")
 	}
-	cluster := clusterName(api.GetNamespace(), field("implementation", ""), field("port", ""))
-	if !slices.Contains(w.settings, "CORS=true") || field("CORS.enabled", "") != "true" {
+	namespace, service := api.GetNamespace(), field("implementation", "")
+	host := serviceHost(namespace, service)
+	if slices.Contains(s.world.settings, "ALLOWEXTERNALNAME=true") {
+		host = cmp.Or(s.At(namespace).Field("service/"+service, ".spec.externalName"), host)
+	}
+	cluster := clusterName(host, field("port", ""))
+	if !slices.Contains(s.world.settings, "CORS=true") || field("CORS.enabled", "") != "true" {
 		return cluster
 	}
 	patterns := strings.Split(field("CORS.allowOrigins", "*"), ",")
@@ -77,7 +82,11 @@ func (w World) promise(api *unstructured.Unstructured) string {
 			return matched || pattern == "*"
 		})
 	})
+	maxAge := field("CORS.handlePreflightRequests.maxAge", "1800")
+	if maxAge == "0" && strings.Contains(env.Condition(api, "PoliciesEnforced"), "maxAge") {
+		maxAge = "1" // Istio accepts nothing shorter
+	}
 	return fmt.Sprintf("%s origins=%s methods=%s maxAge=%s credentials=%s", cluster, allowed,
 		field("CORS.handlePreflightRequests.allowMethods", "GET,POST,HEAD,OPTIONS"),
-		field("CORS.handlePreflightRequests.maxAge", "1800"), field("CORS.allowCredentials", "false"))
+		maxAge, field("CORS.allowCredentials", "false"))
 }

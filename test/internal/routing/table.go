@@ -16,13 +16,16 @@ import (
 // Table returns the hand-written cases. Each case starts an operator, so APIs that need the same Gateway and settings
 // share a case. Istio orders VirtualServices of the same second by name, so an older object has the earlier name.
 func Table(t testing.TB) []Case {
-	return slices.Concat([]Case{samples(t), foreignRoutes(), policies(), refusedPolicies(), hostFromSpec()},
+	return slices.Concat(
+		[]Case{samples(t), foreignRoutes(), allowedAliases(), policies(), refusedPolicies(), hostFromSpec()},
 		uselessGateways(), tlsAtTheLoadBalancer())
 }
 
 var (
 	routed    = status{routed: "True"}
 	notRouted = status{routed: "False"}
+	// reportsPolicy is the status of a routed API with a policy that the route does not enforce.
+	reportsPolicy = status{routed: "True", policies: "False"}
 )
 
 // samples has the samples and the manifests of the chart's tests, with the default settings.
@@ -42,7 +45,8 @@ func samples(t testing.TB) Case {
 		require.NoError(t, err)
 		step = append(step, string(text), manifest("v1", "Service", "a/"+env.Field(sample, ".spec.implementation"),
 			fmt.Sprintf("ports: [{name: http, port: %s}]", env.Field(sample, ".spec.port"))))
-		want["a/"+sample.GetName()] = status{routed: "True", url: "https://" + balancerIP + env.Field(sample, ".spec.path")}
+		url := "https://" + balancerIP + env.Field(sample, ".spec.path")
+		want["a/"+sample.GetName()] = status{routed: "True", url: url}
 	}
 	return Case{World{Name: "samples", localGateway: true, Steps: [][]string{step}}, want}
 }
@@ -77,6 +81,15 @@ func foreignRoutes() Case {
 	}}
 }
 
+// allowedAliases has Services of type ExternalName with the setting that allows them.
+func allowedAliases() Case {
+	return Case{World{Name: "aliases", settings: []string{"ALLOWEXTERNALNAME=true"}, Steps: [][]string{{
+		canvasGateway, service("b/one"),
+		alias("a/inside", serviceHost("$b", "one")), api("a/inside", "/inside", "inside:8080"),
+		alias("a/outside", "api.example.org"), api("a/outside", "/outside", "outside:8080"),
+	}}}, map[string]status{"a/inside": routed, "a/outside": {routed: "Unknown"}}}
+}
+
 // policies has twins, which are APIs with the same path and Service, and policies that the route might lose.
 func policies() Case {
 	const shopOnly = "CORS: {enabled: true, allowOrigins: 'https://shop.example.com'}"
@@ -96,7 +109,7 @@ func policies() Case {
 		},
 	}}, map[string]status{
 		"a/orders-v4": routed, "a/orders-v5": notRouted, "a/shop": routed, "a/shop-v4": routed, "a/shop-v5": routed,
-		"a/no-cache": routed, "a/wildcard": routed, "a/template": {routed: "True", policies: "False"},
+		"a/wildcard": routed, "a/no-cache": reportsPolicy, "a/template": reportsPolicy,
 	}}
 }
 
@@ -149,8 +162,8 @@ func tlsAtTheLoadBalancer() []Case {
 			ports: []corev1.ServicePort{port("https", 443, 8080)}, endsTLS: map[int32]int32{443: 443},
 		}, gateway(plain(443, "*")), status{routed: "True", url: "https://" + balancerIP + "/shop"}),
 		oneAPI(World{
-			Name: "tls-8443", settings: []string{"PUBLICSCHEME=https", "PUBLICPORT=8443", "PUBLICHOSTNAME=a.example.com"},
-			endsTLS: map[int32]int32{8443: 80},
+			Name: "tls-8443", endsTLS: map[int32]int32{8443: 80},
+			settings: []string{"PUBLICSCHEME=https", "PUBLICPORT=8443", "PUBLICHOSTNAME=a.example.com"},
 		}, gateway(plain(80, "*")), status{routed: "True", url: "https://a.example.com:8443/shop"}),
 	}
 }
