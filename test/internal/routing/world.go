@@ -92,7 +92,7 @@ func (w World) Start(t *testing.T, e *env.Env) *Scene {
 	return s
 }
 
-func (s *Scene) user() string { return "operator-of-" + s.world.Name }
+func (s *Scene) user() string { return "operator-of-world-" + s.world.Name }
 
 // expand replaces the placeholders of a manifest.
 func (s *Scene) expand(text string) string {
