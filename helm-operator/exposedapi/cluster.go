@@ -47,6 +47,8 @@ type Cluster struct {
 type entrypoint struct {
 	status.Entrypoint
 	stale bool // it may have changed
+	// hasName is true if the Service was chosen for a public host name. Each kind of API has its own settings.
+	hasName bool
 }
 
 // NewCluster returns a Cluster. namespaces are the watched ones, nil for all.
@@ -135,11 +137,13 @@ func (c *Cluster) reconcile(keys []oda.Key) {
 	}
 }
 
-// entrypoint returns the entrypoint of a gateway.
-func (c *Cluster) entrypoint(ctx context.Context, gateway string, objects values.Objects) (status.Entrypoint, error) {
+// entrypoint returns the entrypoint of a gateway. hasName is true if the settings have a public host name.
+func (c *Cluster) entrypoint(
+	ctx context.Context, gateway string, hasName bool, objects values.Objects,
+) (status.Entrypoint, error) {
 	c.mu.Lock() // held while reading, so that a concurrent change invalidates the result afterwards
 	defer c.mu.Unlock()
-	if known, ok := c.entrypoints[gateway]; ok && !known.stale {
+	if known, ok := c.entrypoints[gateway]; ok && !known.stale && known.hasName == hasName {
 		return known.Entrypoint, nil
 	}
 	namespace, name, _ := strings.Cut(gateway, "/")
@@ -162,13 +166,18 @@ func (c *Cluster) entrypoint(ctx context.Context, gateway string, objects values
 	if err := c.cached.List(ctx, services, client.UnsafeDisableDeepCopy); err != nil {
 		return d, fmt.Errorf("list the Services in front of Gateway %s: %w", gateway, err)
 	}
-	d.Front = status.FrontService(d.Gateway, services.Items)
+	choose := status.FrontService
+	if hasName {
+		choose = status.FrontServiceBehindName
+	}
+	d.Front = choose(d.Gateway, services.Items)
 	for i := range gateways.Items {
 		if other := status.ReadGateway(&gateways.Items[i]); d.Shares(other) {
 			d.Gateway.Neighbours = append(d.Gateway.Neighbours, other)
 		}
 	}
-	c.entrypoints[gateway] = entrypoint{Entrypoint: d, stale: !listed} // also without a Gateway, so that a change of the Service invalidates it
+	// The entrypoint is also cached without a Gateway, so that a change of the Service invalidates it.
+	c.entrypoints[gateway] = entrypoint{Entrypoint: d, stale: !listed, hasName: hasName}
 	return d, nil
 }
 

@@ -33,7 +33,7 @@ import (
 // Istio sends the requests for a Service of the type ExternalName to whatever the Service names, also in another
 // namespace. This file keeps such Services out of the operator's routes.
 
-// guardDelay lets the reconciles of the APIs remove a rule first, because they do not interrupt other routes.
+// guardDelay lets the reconciles of the APIs remove a rule first, so that they do not report the removal as drift.
 const guardDelay = 2 * time.Second
 
 // service returns a Service from the cache, or nil if the Service does not exist.
@@ -99,6 +99,16 @@ func (c *Cluster) leadsToAlias(ctx context.Context, namespace string, rule any) 
 	return false, nil
 }
 
+// allowedRules returns the HTTP rules that lead to no ExternalName Service.
+func (c *Cluster) allowedRules(ctx context.Context, namespace string, rules []any) (allowed []any, err error) {
+	allowed = slices.DeleteFunc(slices.Clone(rules), func(rule any) bool {
+		isForbidden, readErr := c.leadsToAlias(ctx, namespace, rule)
+		err = errors.Join(err, readErr)
+		return isForbidden
+	})
+	return allowed, err
+}
+
 // withoutAliases changes the operator's chart values, so that the chart renders no rule for an ExternalName Service.
 func (s *Source) withoutAliases(ctx context.Context, namespace, implementation string, out map[string]any) error {
 	if s.settings.AllowExternalName {
@@ -108,17 +118,13 @@ func (s *Source) withoutAliases(ctx context.Context, namespace, implementation s
 	if isAlias(service) {
 		out["conflict"] = "its Service has the type ExternalName"
 	}
-	if longer, found := out["longerPaths"].([]any); found {
-		out["longerPaths"] = slices.DeleteFunc(slices.Clone(longer), func(rule any) bool {
-			isForbidden, readErr := s.cluster.leadsToAlias(ctx, namespace, rule)
-			err = errors.Join(err, readErr)
-			return isForbidden
-		})
+	if longer, found := out["longerPaths"].([]any); found && err == nil {
+		out["longerPaths"], err = s.cluster.allowedRules(ctx, namespace, longer)
 	}
 	return err
 }
 
-// ReviseDeployed implements [values.Reviser]. Without it, a repair would restore a route that the guard has deleted.
+// ReviseDeployed implements [values.Reviser]. Without it, a repair would restore a route that the guard has removed.
 func (s *Source) ReviseDeployed(ctx context.Context, cr *unstructured.Unstructured, deployed map[string]any) error {
 	implementation, _ := deployed["implementation"].(string)
 	if operator, found := deployed[values.Key].(map[string]any); found {
@@ -127,7 +133,7 @@ func (s *Source) ReviseDeployed(ctx context.Context, cr *unstructured.Unstructur
 	return nil
 }
 
-// guard deletes VirtualServices of the operator that lead to an ExternalName Service. It covers the routes that no
+// guard removes rules that lead to an ExternalName Service from the operator's routes. It covers the routes that no
 // reconcile of an API corrects: the API is paused, invalid or being deleted, or the route is an orphan.
 type guard struct {
 	cluster *Cluster
@@ -137,7 +143,7 @@ type guard struct {
 	kind atomic.Pointer[schema.GroupVersionKind]
 }
 
-// GuardRoutes adds the controller that deletes routes to Services of the type ExternalName.
+// GuardRoutes adds the controller that removes routes to Services of the type ExternalName.
 func (c *Cluster) GuardRoutes(mgr manager.Manager) error {
 	c.guard = &guard{cluster: c, changed: make(chan event.GenericEvent, changeBuffer)}
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -198,23 +204,30 @@ func (g *guard) Reconcile(ctx context.Context, request reconcile.Request) (recon
 	return reconcile.Result{}, err
 }
 
-// check deletes a VirtualService if one of its rules leads to an ExternalName Service.
+// check removes the rules that lead to an ExternalName Service, and deletes the VirtualService if no rule is left.
 func (g *guard) check(ctx context.Context, vs *unstructured.Unstructured) error {
 	rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
-	for _, rule := range rules {
-		isForbidden, err := g.cluster.leadsToAlias(ctx, vs.GetNamespace(), rule)
-		if err != nil {
-			return err
-		}
-		if !isForbidden {
-			continue
-		}
-		log.FromContext(ctx).Info("Deleting a route to an ExternalName Service", "virtualService", vs.GetName())
-		unchanged := client.Preconditions{UID: ptr.To(vs.GetUID()), ResourceVersion: ptr.To(vs.GetResourceVersion())}
-		if err := g.cluster.client.Delete(ctx, vs, unchanged); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("delete VirtualService %s: %w", vs.GetName(), err)
-		}
-		return nil
+	allowed, err := g.cluster.allowedRules(ctx, vs.GetNamespace(), rules)
+	if err != nil || len(allowed) == len(rules) {
+		return err
+	}
+	log.FromContext(ctx).Info("Removing a route to an ExternalName Service", "virtualService", vs.GetName())
+	if err := g.keepOnly(ctx, vs, allowed); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("remove rules of VirtualService %s: %w", vs.GetName(), err)
 	}
 	return nil
+}
+
+// keepOnly replaces the rules of a VirtualService. It fails if the VirtualService has changed since it was read.
+func (g *guard) keepOnly(ctx context.Context, vs *unstructured.Unstructured, rules []any) error {
+	if len(rules) == 0 {
+		unchanged := client.Preconditions{UID: ptr.To(vs.GetUID()), ResourceVersion: ptr.To(vs.GetResourceVersion())}
+		return g.cluster.client.Delete(ctx, vs, unchanged)
+	}
+	changed := vs.DeepCopy()
+	if err := unstructured.SetNestedSlice(changed.Object, rules, "spec", "http"); err != nil {
+		return err
+	}
+	patch := client.MergeFromWithOptions(vs, client.MergeFromWithOptimisticLock{})
+	return g.cluster.client.Patch(ctx, changed, patch, client.FieldOwner(fieldManager))
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -28,7 +27,8 @@ import (
 
 const (
 	istioGroup = "networking.istio.io"
-	// fieldManager owns the fields that the operator writes into the status of Components.
+	// fieldManager owns the fields that the operator writes outside of the chart: in the status of Components, and
+	// in routes from which it removes a rule.
 	fieldManager = "datapower-helm-operator-exposure"
 )
 
@@ -181,7 +181,9 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
 		Conflict: place.Conflict, TooMany: place.TooMany, Unenforced: unenforced(cr, api, s.settings),
 		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr),
-		HeldBack: isPaused(cr) && !s.cluster.paths.IsDeployed(api.Key),
+	}
+	if datapower.PauseOf(cr.GetAnnotations()).Active() {
+		in.HeldBack = !s.cluster.paths.IsDeployed(api.Key, corsPolicyOf(cr, s.settings))
 	}
 	if api.External() {
 		return in, nil
@@ -200,7 +202,7 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		in.ReadyEndpoint = in.ReadyEndpoint || anyReady(&endpoints.Items[i])
 	}
 	if in.Route != "" {
-		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), objects)
+		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), s.settings.PublicHostname != "", objects)
 		// The rivals are read last, so that a later change of a VirtualService finds the cached entrypoint.
 		in.Rivals = s.cluster.paths.Rivals(api.Key)
 	}
@@ -222,11 +224,6 @@ func (s *Source) observeService(ctx context.Context, in *status.Input) (err erro
 		in.AliasTarget = target
 	}
 	return err
-}
-
-func isPaused(cr *unstructured.Unstructured) bool {
-	isSet, _ := strconv.ParseBool(cr.GetAnnotations()[datapower.PauseAnnotation])
-	return isSet
 }
 
 func (s *Source) gatewayOf(api oda.API) string {

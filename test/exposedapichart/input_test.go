@@ -21,8 +21,8 @@ func TestAHostnameThatNoURLOrRouteCanHaveIsRefused(t *testing.T) {
 		for hostname, isValid := range map[string]bool{
 			"API.example.com": true, "localhost": true, "10.1.2.3": true, "2001:db8::1": true,
 			"a.example.com:8443": hostFromSpec == "false", "[2001:db8::1]:8443": hostFromSpec == "false",
-			"https://a.example.com": false, "a.example.com/v4": false, "*.example.com": false, "a b": false,
-			"a.example.com:65536": false, "user@a.example.com": false,
+			"https://a.example.com": false, "a.example.com/v4": false, "a.*.com": false, "a b": false,
+			"a.example.com:65536": false, "user@a.example.com": false, "*.example.com": true, "*": true,
 		} {
 			_, err := b.render(api1(t, "hostname: '"+hostname+"'"), served, nil)
 			if isValid {

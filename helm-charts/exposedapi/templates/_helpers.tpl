@@ -81,7 +81,7 @@ true
 {{- fail (printf "spec.hostname: %q has a port, which the host of a route cannot have; remove the port" .) -}}
 {{- end -}}
 {{- $hasPort = and $hasPort (le (atoi (regexFind "[0-9]+$" .)) 65535) -}}
-{{- if not (or $hasPort (regexMatch (printf "^(?i)(%s|%s)$" $name $ipv6) .)) -}}
+{{- if not (or $hasPort (regexMatch (printf `^(?i)(\*|(\*\.)?%s|%s)$` $name $ipv6) .)) -}}
 {{- fail (printf "spec.hostname: %q is not a host name, such as \"api.example.com\"" .) -}}
 {{- end -}}
 {{- end -}}

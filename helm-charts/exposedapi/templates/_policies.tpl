@@ -18,7 +18,7 @@ regex: {{ regexQuoteMeta . | replace `\*` `[-a-zA-Z0-9.]+` | toJson }}
 {{- end -}}
 {{- end -}}
 
-{{/* The corsPolicy of the route, empty without CORS settings. */}}
+{{/* The corsPolicy of the route, empty without CORS settings. helm-operator/exposedapi/cors.go must agree. */}}
 {{- define "exposedapi.corsPolicy" -}}
 {{- $cors := .Values.CORS | default dict -}}
 {{- if and .Values.settings.cors $cors.enabled -}}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
@@ -70,12 +71,16 @@ type Rival struct {
 	own action
 }
 
-// Follow returns what the rival's rules do with a request, whatever the rival's hosts are.
-func (r Rival) Follow(request Request) Outcome {
-	if !r.binding.IsFor(request.Gateway) {
-		return Outcome{}
-	}
-	return firstMatch(r.binding.matchers, request, r.own)
+// HasRules reports whether a rule applies to a request's Gateway and port. Otherwise, Istio ignores the rival.
+func (r Rival) HasRules(request Request) bool {
+	return r.binding.IsFor(request.Gateway) &&
+		slices.ContainsFunc(r.binding.matchers, func(m matcher) bool { return m.appliesTo(request) })
+}
+
+// Follow returns what the rival's rules do with a request, whatever the rival's hosts and gateways are.
+func (r Rival) Follow(request Request, budget *Budget) Outcome {
+	budget.spentOnRival = 0
+	return firstMatch(r.binding.matchers, request, r.own, budget)
 }
 
 // Rivals returns the rivals of an API on all gateways, in the order in which Istio merges them.
@@ -107,12 +112,14 @@ func (d *Directory) Rivals(key oda.Key) []Rival {
 	return rivals
 }
 
-// IsDeployed reports whether the VirtualService of an API has the API's current hosts, path and destination.
-func (d *Directory) IsDeployed(key oda.Key) bool {
+// IsDeployed reports whether the VirtualService of an API has the API's current hosts, path and destination, and the
+// given corsPolicy, which is nil for none.
+func (d *Directory) IsDeployed(key oda.Key, corsPolicy map[string]any) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	a := d.apis[key]
-	return a != nil && d.virtualServiceOf(key).isCurrent(a)
+	a, own := d.apis[key], d.virtualServiceOf(key)
+	deployed, _ := own.rule["corsPolicy"].(map[string]any)
+	return a != nil && own.isCurrent(a) && equality.Semantic.DeepEqual(deployed, corsPolicy)
 }
 
 // inIstioOrder sorts VirtualServices as Istio does: by age, then by name, then by namespace.

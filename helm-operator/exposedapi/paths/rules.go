@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,9 +11,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
-
-// maxRegex is the length of the longest regular expression that Istio accepts.
-const maxRegex = 1024
 
 // Request is a request for the URL of an API, as a server of a Gateway receives it.
 type Request struct {
@@ -29,15 +25,14 @@ type Request struct {
 
 // Outcome says what the rules of a VirtualService do with a [Request].
 type Outcome struct {
-	// HasRules is false if no rule applies to the request's Gateway and port. Istio then ignores the VirtualService.
-	HasRules bool
 	// Matches is true if a rule gets the request.
 	Matches bool
 	// CatchAll is true if that rule matches all requests. Istio puts such a rule after all other rules.
 	CatchAll bool
 	// LikeOwn is true if that rule has the same destination and policies as the API's own rule.
 	LikeOwn bool
-	// MayMatch is true if a rule gets some requests of the API, depending on more than their URL.
+	// MayMatch is true if a rule gets some requests of the API, depending on more than their URL, or if a
+	// rule cannot be evaluated.
 	MayMatch bool
 }
 
@@ -114,31 +109,27 @@ func readTextMatch(fields map[string]any, name string) textMatch {
 
 // matches reports whether a text matches. isKnown is false for a regular expression that cannot be evaluated. As in
 // Envoy, a regular expression must match the whole text, and ignoreCase does not apply to it.
-func (t textMatch) matches(text string, ignoreCase bool) (isMatch, isKnown bool) {
-	if len(t.regex) > maxRegex {
-		return false, false
-	}
+func (t textMatch) matches(text string, ignoreCase bool, budget *Budget) (isMatch, isKnown bool) {
 	if t.regex != "" {
-		isMatch, err := regexp.MatchString("^(?:"+t.regex+")$", text)
-		return isMatch, err == nil
+		return budget.match(t.regex, text)
 	}
+	return t.matchesLiterally(text, ignoreCase), true
+}
+
+func (t textMatch) matchesLiterally(text string, ignoreCase bool) bool {
 	if ignoreCase {
 		text, t.exact, t.prefix = strings.ToLower(text), strings.ToLower(t.exact), strings.ToLower(t.prefix)
 	}
 	if t.exact != "" {
-		return text == t.exact, true
+		return text == t.exact
 	}
-	return strings.HasPrefix(text, t.prefix), true
+	return strings.HasPrefix(text, t.prefix)
 }
 
 // mayMatchPath is a cheap test that never misses a match of the path or of all paths below it.
 func (m matcher) mayMatchPath(path string) bool {
-	if m.uri.regex != "" {
-		return true
-	}
-	hasPath, _ := m.uri.matches(path, m.ignoreCase)
-	hasChild, _ := m.uri.matches(child(path), m.ignoreCase)
-	return hasPath || hasChild
+	return m.uri.regex != "" ||
+		m.uri.matchesLiterally(path, m.ignoreCase) || m.uri.matchesLiterally(child(path), m.ignoreCase)
 }
 
 func (m matcher) appliesTo(r Request) bool {
@@ -152,18 +143,22 @@ func (m matcher) isCatchAll() bool {
 }
 
 // evaluate reports whether the match gets a request for certain, or else whether it gets some requests of the API.
-func (m matcher) evaluate(r Request) (isCertain, isPossible bool) {
-	hasHost, isHostKnown := m.authority.matches(r.Authority, false)
+func (m matcher) evaluate(r Request, budget *Budget) (isCertain, isPossible bool) {
+	if !m.mayMatchPath(r.Path) {
+		return false, false
+	}
+	hasHost, isHostKnown := m.authority.matches(r.Authority, false, budget)
 	if isHostKnown && !hasHost {
 		return false, false
 	}
-	hasPath, isPathKnown := m.uri.matches(r.Path, m.ignoreCase)
+	hasPath, isPathKnown := m.uri.matches(r.Path, m.ignoreCase, budget)
 	isPossible = hasPath || !isPathKnown
 	if !isPossible && !m.isOfAPI {
 		// A match such as /orders/.* misses the API's own path, but gets the paths below it.
-		hasChild, _ := m.uri.matches(child(r.Path), m.ignoreCase)
-		hasGrandchild, _ := m.uri.matches(child(r.Path)+"/1", m.ignoreCase)
-		hasPath, isPossible = hasChild && hasGrandchild, hasChild || hasGrandchild
+		hasChild, isChildKnown := m.uri.matches(child(r.Path), m.ignoreCase, budget)
+		hasGrandchild, isGrandchildKnown := m.uri.matches(child(r.Path)+"/1", m.ignoreCase, budget)
+		hasPath = hasChild && hasGrandchild
+		isPossible = hasChild || hasGrandchild || !isChildKnown || !isGrandchildKnown
 	}
 	isPortKnown := m.port == 0 || r.Port != 0
 	return hasPath && isHostKnown && isPortKnown && !m.conditional, isPossible
@@ -173,14 +168,13 @@ func (m matcher) evaluate(r Request) (isCertain, isPossible bool) {
 func child(path string) string { return strings.TrimSuffix(path, "/") + "/anything" }
 
 // firstMatch applies the matches in order until one of them gets the request.
-func firstMatch(matchers []matcher, r Request, own action) Outcome {
+func firstMatch(matchers []matcher, r Request, own action, budget *Budget) Outcome {
 	var out Outcome
 	for _, m := range matchers {
 		if !m.appliesTo(r) {
 			continue
 		}
-		out.HasRules = true
-		isCertain, isPossible := m.evaluate(r)
+		isCertain, isPossible := m.evaluate(r, budget)
 		if isCertain {
 			out.Matches, out.CatchAll, out.LikeOwn = true, m.isCatchAll(), m.action == own
 			break

@@ -146,35 +146,59 @@ func exposes(ports []corev1.ServicePort, s Server) bool {
 	return slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return leads(ports, p, s) })
 }
 
-// FrontService returns the Service with the highest rating of inFront, nil when there is none. Of several it returns
-// the oldest one with an address and a port for the Gateway, so that a new Service cannot take over all requests.
+// FrontService returns the Service that leads to a Gateway, or nil if there is none. It prefers a port for the Gateway,
+// then a high rating of inFront, then an address, then age, so that a new Service cannot take over all requests.
 func FrontService(g *Gateway, services []corev1.Service) *corev1.Service {
+	return bestService(g, services, func(s *corev1.Service) bool { return addressOfService(s) != entry{} })
+}
+
+// FrontServiceBehindName is [FrontService] for a gateway with a public host name, whose Service needs no address.
+func FrontServiceBehindName(g *Gateway, services []corev1.Service) *corev1.Service {
+	return bestService(g, services, func(*corev1.Service) bool { return true })
+}
+
+func bestService(g *Gateway, services []corev1.Service, isReachable func(*corev1.Service) bool) *corev1.Service {
+	compare := func(a, b *corev1.Service) int {
+		return cmp.Or(
+			trueFirst(inFront(g, a) != selectsOtherPods, inFront(g, b) != selectsOtherPods),
+			trueFirst(hasFittingPort(g, a), hasFittingPort(g, b)),
+			inFront(g, b)-inFront(g, a),
+			trueFirst(isReachable(a), isReachable(b)),
+			a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
+			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	}
 	var best *corev1.Service
 	for i := range services {
-		if s := &services[i]; inFront(g, s) > 0 && (best == nil || isBefore(g, s, best)) {
+		if s := &services[i]; inFront(g, s) > 0 && (best == nil || compare(s, best) < 0) {
 			best = s
 		}
 	}
 	return best.DeepCopy()
 }
 
-func isBefore(g *Gateway, a, b *corev1.Service) bool {
-	withoutAddress := func(s *corev1.Service) int {
-		if addressOfService(s) == (entry{}) {
-			return 1
-		}
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
 		return 0
+	case a:
+		return -1
 	}
-	withoutPort := func(s *corev1.Service) int {
-		ports := tcpPorts(s)
-		if g != nil && slices.ContainsFunc(g.Servers, func(server Server) bool { return exposes(ports, server) }) {
-			return 0
-		}
-		return 1
-	}
-	return cmp.Or(inFront(g, b)-inFront(g, a), withoutAddress(a)-withoutAddress(b), withoutPort(a)-withoutPort(b),
-		a.CreationTimestamp.Compare(b.CreationTimestamp.Time),
-		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name)) < 0
+	return 1
+}
+
+// hasFittingPort reports whether a port of a Service leads, or may lead, to a server of a Gateway, which may be nil.
+func hasFittingPort(g *Gateway, service *corev1.Service) bool {
+	ports := tcpPorts(service)
+	return g != nil && slices.ContainsFunc(g.Servers, func(s Server) bool {
+		return exposes(ports, s) || hasNamedTarget(ports, customaryPort(service, s))
+	})
+}
+
+// hasNamedTarget reports whether the port with a number has a target that only the pods can resolve.
+func hasNamedTarget(ports []corev1.ServicePort, number int32) bool {
+	return slices.ContainsFunc(ports, func(p corev1.ServicePort) bool {
+		return p.Port == number && p.TargetPort.StrVal != ""
+	})
 }
 
 // Concerns reports whether a Service may lead to the gateway. It returns false for nil.
@@ -261,25 +285,4 @@ func (o origin) before(p origin) bool {
 		return o.isStandard()
 	}
 	return o.port < p.port
-}
-
-func plainHTTP(name string) bool { return name == "http" || name == "http2" }
-
-// originOfPorts returns the scheme and port by the names of the ports: HTTPS on the port named https, else HTTP on a
-// non-standard port named http or http2, else HTTPS on its standard port, as upstream does.
-func originOfPorts(service *corev1.Service) origin {
-	if service == nil {
-		return standardOrigin
-	}
-	for _, p := range service.Spec.Ports {
-		if p.Name == "https" {
-			return origin{tls: true, port: p.Port}
-		}
-	}
-	for _, p := range service.Spec.Ports {
-		if plainHTTP(p.Name) && p.Port != portHTTP && p.Port != portHTTPS {
-			return origin{port: p.Port}
-		}
-	}
-	return standardOrigin
 }

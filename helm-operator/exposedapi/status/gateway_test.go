@@ -49,7 +49,7 @@ func TestSchemeAndPortBelongTogether(t *testing.T) {
 		"no Gateway and no port of a known name":   {nil, []corev1.ServicePort{port("status", 15021)}, "a", "https://a"},
 		"an IPv6 address is in brackets":           {nil, []corev1.ServicePort{port("https", 8443)}, "2001:db8::1", "https://[2001:db8::1]:8443"},
 
-		"no port leads anywhere": {[]string{plain}, []corev1.ServicePort{port("status", 15021)}, "a", "https://a"},
+		"no port leads anywhere": {[]string{plain}, []corev1.ServicePort{port("status", 15021)}, "a", "http://a"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var g *Gateway

@@ -117,6 +117,9 @@ func unserved(in Input, route oda.Route, host string) *finding {
 	case len(served) == 0 && len(gateway.hosts()) > 0:
 		return refusal(ReasonNamespaceNotAdmitted, "Gateway %s admits no routes of namespace %s. "+
 			"Add a host such as %[2]s/* to one of its servers.", route.Gateway, in.API.Namespace)
+	case strings.HasPrefix(host, "*") && strings.EqualFold(host, route.Hosts[0]):
+		return uncertainty("The route is for all hosts that match %s, so the operator cannot follow one URL. Test "+
+			"the API with one of these hosts.", host)
 	case strings.HasPrefix(host, "*"):
 		return refusal(ReasonHostNotServed, "The host %s of the URL is a wildcard. Name a host in spec.hostname.", host)
 	case specificity(served, host) == 0:

@@ -67,11 +67,30 @@ func (d Entrypoint) ports() []corev1.ServicePort {
 	if front := d.service(); front != nil {
 		return tcpPorts(front)
 	}
+	if d.Gateway == nil {
+		return nil
+	}
 	var out []corev1.ServicePort
 	for _, s := range d.Gateway.Servers {
 		out = append(out, corev1.ServicePort{Port: s.Port})
 	}
 	return out
+}
+
+func (d Entrypoint) hasPort(number int32) bool {
+	return slices.ContainsFunc(d.ports(), func(p corev1.ServicePort) bool { return p.Port == number })
+}
+
+// isUsed reports whether the port with a number is known to lead to a server of any Gateway.
+func (d Entrypoint) isUsed(number int32) bool {
+	ports := d.ports()
+	i := slices.IndexFunc(ports, func(p corev1.ServicePort) bool { return p.Port == number })
+	return i >= 0 && slices.ContainsFunc(d.servers(), func(s Server) bool { return leads(ports, ports[i], s) })
+}
+
+// isUnresolved reports whether only the pods know to which server the port with a number leads.
+func (d Entrypoint) isUnresolved(number int32) bool {
+	return hasNamedTarget(d.ports(), number) && !d.isUsed(number)
 }
 
 func tcpPorts(service *corev1.Service) []corev1.ServicePort {

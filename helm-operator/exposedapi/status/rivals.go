@@ -70,9 +70,11 @@ type contender struct {
 	paths.Rival
 	paths.Outcome
 	place
+	request paths.Request
 }
 
-// contenderOf returns the place and the outcome of a rival. The closeness is 0 if Istio ignores the rival.
+// contenderOf returns the place of a rival and the request that it sees. The closeness is 0 if Istio ignores the
+// rival.
 func (w way) contenderOf(in Input, rival paths.Rival, host string) contender {
 	c := contender{Rival: rival, place: place{export: exportOf(rival.ExportTo, rival.Namespace, in.Entrypoint)}}
 	for i, s := range w.servers {
@@ -81,8 +83,8 @@ func (w way) contenderOf(in Input, rival paths.Rival, host string) contender {
 			continue
 		}
 		request := paths.Request{Gateway: s.gateway, Port: s.Port, Authority: w.authority(host), Path: in.API.Path}
-		if outcome := rival.Follow(request); outcome.HasRules {
-			c.Outcome, c.closeness, c.server = outcome, closeness, i
+		if rival.HasRules(request) {
+			c.request, c.closeness, c.server = request, closeness, i
 		}
 	}
 	return c
@@ -99,6 +101,7 @@ func taken(in Input, w way, host string) *finding {
 	own := w.ownPlace(in, host)
 	var matching []contender
 	var doubt *finding
+	var budget paths.Budget
 	for _, rival := range in.Rivals {
 		c := w.contenderOf(in, rival, host)
 		if c.closeness > own.closeness {
@@ -106,12 +109,13 @@ func taken(in Input, w way, host string) *finding {
 				"of its requests. Let the route name the host too: set %s, or spec.hostname with "+
 				"APIOPERATORISTIO_HOSTFROMSPEC=true.", c.Key, host, in.Settings.Hosts(in.API)[0], oda.EnvPublicHostname)
 		}
-		if c.closeness < own.closeness {
+		if c.closeness < own.closeness || !c.precedes(own) {
 			continue
 		}
-		if c.MayMatch && c.precedes(own) && doubt == nil {
+		if c.Outcome = c.Follow(c.request, &budget); c.MayMatch && doubt == nil {
 			doubt = uncertainty("%s comes first, and has a rule that may get requests for %s on host %s. The "+
-				"operator cannot evaluate that rule, because the rule depends on more than the URL. Test the API, or "+
+				"operator cannot evaluate that rule, because the rule depends on more than the URL, or because the "+
+				"gateway's routes have too many or too complex regular expressions. Test the API, or "+
 				"limit the rule to other paths.", c.Key, in.API.Path, host)
 		}
 		if c.CatchAll {

@@ -153,7 +153,18 @@ func unreachable(in Input, route oda.Route) *finding {
 	if len(w.servers) == 0 {
 		return gravest(wrongPods(in, route.Gateway), unexposed(in, route.Gateway, host))
 	}
-	return gravest(wrongPods(in, route.Gateway), taken(in, w, host))
+	return gravest(wrongPods(in, route.Gateway), taken(in, w, host), unknownPort(in, host))
+}
+
+// unknownPort reports a port in spec.hostname that neither the settings nor the Gateway's Service have.
+func unknownPort(in Input, host string) *finding {
+	_, port := splitHost(host)
+	if port == 0 || port == portOfSettings(in.Settings) || in.Entrypoint.hasPort(port) {
+		return nil
+	}
+	return uncertainty("The Gateway's Service has no port %d, so requests arrive only if another load balancer "+
+		"forwards that port. Correct the port in spec.hostname, or ask an administrator to set %s.",
+		port, oda.EnvPublicPort)
 }
 
 // noAddress returns the reason for a missing URL.
@@ -200,12 +211,20 @@ func unexposed(in Input, name, host string) *finding {
 			isExposed = isExposed || exposes(ports, s)
 		}
 	}
-	hasWays := len(waysOf(in, host)) > 0
+	ways, port := waysOf(in, host), publicPort(in, host)
+	hasWays := len(ways) > 0
 	switch {
-	case hasWays && publicPort(in, host) != 0:
+	case in.Entrypoint.isUnresolved(cmp.Or(port, customaryOrigin(in, host).port)):
+		return namedTargets(name)
+	case slices.ContainsFunc(ways, func(w way) bool { return w.isBehindTerminator(in, port) }):
+		return uncertainty("Gateway %s serves the host %s only with plain HTTP, and port %d of its Service leads to "+
+			"other servers. Requests arrive only if another load balancer terminates TLS. Test the API.",
+			name, host, port)
+	case hasWays && port != 0:
 		return refusal(ReasonGatewayPortMissing, "No server of Gateway %s handles requests for %s. Correct %s, %s or "+
-			"the port in spec.hostname. If another load balancer forwards that port, remove the port from the "+
-			"Gateway's Service.", name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort)
+			"the port in spec.hostname. If another load balancer forwards that port, set %s, and remove the port "+
+			"from the Gateway's Service.",
+			name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort, oda.EnvPublicHostname)
 	case hasWays && len(needed) == 0 && hasName(in):
 		return uncertainty("Gateway %s only redirects to HTTPS. If a load balancer in front of the Gateway terminates "+
 			"TLS, set %s=https.", name, oda.EnvPublicScheme)
@@ -214,8 +233,7 @@ func unexposed(in Input, name, host string) *finding {
 			"or Gateway has that host on the same port, or the server needs a TLS server name and the host is an IP "+
 			"address. Use one Gateway for each host and port.", name, host)
 	case slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return p.TargetPort.StrVal != "" }):
-		return uncertainty("The Service in front of Gateway %s has named target ports, which the operator cannot "+
-			"resolve. Give the Gateway's servers the numbers of the Service's ports.", name)
+		return namedTargets(name)
 	}
 	exposed := "no Service is in front of it"
 	if front := in.Entrypoint.service(); front != nil {
@@ -224,4 +242,9 @@ func unexposed(in Input, name, host string) *finding {
 	}
 	return refusal(ReasonGatewayPortMissing, "Gateway %s needs port %s, but %s. Add the port to the Service, or "+
 		"correct the Gateway.", name, cmp.Or(strings.Join(needed, ", "), "443"), exposed)
+}
+
+func namedTargets(gateway string) *finding {
+	return uncertainty("The Service in front of Gateway %s has named target ports, which the operator cannot "+
+		"resolve. Give the Gateway's servers the numbers of the Service's ports.", gateway)
 }

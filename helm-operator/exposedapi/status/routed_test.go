@@ -170,7 +170,7 @@ func TestTheURLLeadsToAServerOfTheGateway(t *testing.T) {
 			servers: server(8443, "HTTPS", "*"), target443: 443, want: notExposed, base: "https://" + ip,
 		},
 		"no port": {
-			servers: server(8000, "HTTP", "*"), want: notExposed, base: "https://" + ip,
+			servers: server(8000, "HTTP", "*"), want: notExposed, base: "http://" + ip,
 		},
 		"only a redirect": {
 			servers: redirect, want: notExposed, base: "https://" + ip,

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
@@ -22,34 +20,48 @@ type way struct {
 // wayOf returns the preferred way for an API's URL with a host.
 func wayOf(in Input, host string) way {
 	route, _ := in.Settings.Route(in.API)
-	port := publicPort(in, host)
+	port, customary := publicPort(in, host), customaryOrigin(in, host)
+	guess := way{origin: publicOrigin(in, origin{tls: customary.tls, port: cmp.Or(port, customary.port)})}
 	if in.Entrypoint.Gateway == nil {
-		unknown := Server{Hosts: []string{oda.AnyHost}, gateway: route.Gateway}
-		return way{origin: guessOrigin(in, port), servers: []Server{unknown}}
+		guess.servers = []Server{{Hosts: []string{oda.AnyHost}, gateway: route.Gateway}}
+		return guess
+	}
+	ways := slices.DeleteFunc(waysOf(in, host), func(w way) bool { return !w.serves(in, port) })
+	if len(ways) == 0 || (port == 0 && in.Entrypoint.isUnresolved(customary.port)) {
+		return guess
+	}
+	best := slices.MinFunc(ways, func(a, b way) int {
+		return cmp.Or(trueFirst(!a.redirects, !b.redirects), trueFirst(a.origin == customary, b.origin == customary),
+			trueFirst(a.before(b.origin), b.before(a.origin)))
+	})
+	best.origin = best.public(in, port)
+	return best
+}
+
+// public returns the origin that clients use for a way of waysOf. The public port is 0 if nothing demands one.
+func (w way) public(in Input, port int32) origin {
+	return publicOrigin(in, origin{tls: w.tls, port: cmp.Or(port, w.port)})
+}
+
+// serves reports whether the requests for the public port can take a way of waysOf.
+func (w way) serves(in Input, port int32) bool {
+	isTLS := w.public(in, port).tls
+	switch {
+	case w.redirects && !isTLS:
+		return false
+	case port == 0 || port == w.port:
+		return isTLS || !w.tls
+	case in.Entrypoint.hasPort(port):
+		// Istio's Service has port 443 even if no server uses that port.
+		return w.isBehindTerminator(in, port) && !in.Entrypoint.isUsed(port)
 	}
 	// A name can belong to a load balancer that forwards the public port to any port of the Service.
-	isForwarded := hasName(in) && !slices.ContainsFunc(in.Entrypoint.ports(), func(p corev1.ServicePort) bool {
-		return p.Port == port
-	})
-	var best way
-	for _, w := range waysOf(in, host) {
-		isPublicPort := port == 0 || port == w.port
-		if !isPublicPort && !isForwarded {
-			continue
-		}
-		public := publicOrigin(in, origin{tls: w.tls, port: cmp.Or(port, w.port)})
-		needsTLS := w.redirects || (w.tls && isPublicPort)
-		if needsTLS && !public.tls {
-			continue
-		}
-		if w.origin = public; best.servers == nil || w.before(best.origin) {
-			best = w
-		}
-	}
-	if best.servers == nil {
-		best.origin = guessOrigin(in, port)
-	}
-	return best
+	return hasName(in)
+}
+
+// isBehindTerminator reports whether the settings say that an outer load balancer terminates TLS for a plain way.
+func (w way) isBehindTerminator(in Input, port int32) bool {
+	return hasName(in) && port == portOfSettings(in.Settings) && !w.tls && w.public(in, port).tls
 }
 
 // waysOf returns a way for each port on which a server of the API's Gateway accepts the host and the API's namespace.
@@ -86,8 +98,12 @@ func hasName(in Input) bool { return in.API.Hostname != "" || in.Settings.Public
 // publicPort returns the port that spec.hostname or the settings demand, or 0.
 func publicPort(in Input, host string) int32 {
 	_, port := splitHost(host)
-	ofScheme := map[string]int32{schemeHTTP: portHTTP, schemeHTTPS: portHTTPS}[in.Settings.PublicScheme]
-	return cmp.Or(port, in.Settings.PublicPort, ofScheme)
+	return cmp.Or(port, portOfSettings(in.Settings))
+}
+
+// portOfSettings returns the port that the settings demand, or 0.
+func portOfSettings(s oda.Settings) int32 {
+	return cmp.Or(s.PublicPort, map[string]int32{schemeHTTP: portHTTP, schemeHTTPS: portHTTPS}[s.PublicScheme])
 }
 
 // publicOrigin applies the public scheme. Without that setting, plain HTTP behind port 443 means that the load balancer
@@ -97,13 +113,4 @@ func publicOrigin(in Input, o origin) origin {
 		return origin{tls: in.Settings.PublicScheme == schemeHTTPS, port: o.port}
 	}
 	return origin{tls: o.tls || o.port == portHTTPS, port: o.port}
-}
-
-// guessOrigin returns the scheme and port for a URL that leads to no known server. A Component still needs the URL.
-func guessOrigin(in Input, publicPort int32) origin {
-	o, g := originOfPorts(in.Entrypoint.Front), in.Entrypoint.Gateway
-	if !o.tls && g != nil && slices.ContainsFunc(g.Servers, func(s Server) bool { return s.Redirect }) {
-		o = standardOrigin
-	}
-	return publicOrigin(in, origin{tls: o.tls, port: cmp.Or(publicPort, o.port)})
 }
