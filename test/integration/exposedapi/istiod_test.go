@@ -28,7 +28,9 @@ func TestRoutedAgreesWithIstiod(t *testing.T) {
 			t.Run(c.Name, func(t *testing.T) {
 				t.Parallel()
 				scene := c.Play(t, shared)
-				outcomes.add(istiod.Judge(scene))
+				counts := istiod.Judge(scene)
+				outcomes.add(counts)
+				assert.Equal(t, c.Unverified(), counts[routing.Unverified], routing.Unverified)
 				assert.NoError(t, c.Check(scene))
 			})
 		}
@@ -38,13 +40,15 @@ func TestRoutedAgreesWithIstiod(t *testing.T) {
 
 func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
 	outcomes := newIstioTally(t)
-	// An operator that refuses everything, or is never sure, would agree with istiod too. Small samples vary too much.
+	// An operator that refuses everything, or is never sure, would agree with istiod too.
 	t.Cleanup(func() {
-		if outcomes.total >= 1000 {
-			assert.Greater(t, outcomes.percent(routing.Arrives), 40, "percent of the APIs are routed")
-			assert.Less(t, outcomes.percent(routing.Refused), 35, "percent of the APIs are refused")
-			assert.Less(t, outcomes.percent(routing.Unevaluated), 5, "percent of the APIs have Routed=Unknown")
-		}
+		// Samples below 1,000 outcomes vary more, so the limits get a margin of up to 20 percentage points.
+		margin := max(0, 1000-outcomes.total) / 50
+		t.Logf("the limits have a margin of %d percentage points", margin)
+		assert.Greater(t, outcomes.percent(routing.Arrives), 40-margin, "percent of the APIs are routed")
+		assert.Less(t, outcomes.percent(routing.Refused), 35+margin, "percent of the APIs are refused")
+		assert.Less(t, outcomes.percent(routing.Unevaluated, routing.Unverified), 5+margin,
+			"percent of the APIs have Routed=Unknown")
 	})
 	for i := 0; i*routing.ChangesPerWorld < *randomCases; i++ {
 		world := routing.Random(*firstSeed + uint64(i))
@@ -90,6 +94,10 @@ func (tally *istioTally) add(counts map[routing.Outcome]int) {
 	}
 }
 
-func (tally *istioTally) percent(outcome routing.Outcome) int {
-	return 100 * tally.counts[outcome] / tally.total
+func (tally *istioTally) percent(outcomes ...routing.Outcome) int {
+	count := 0
+	for _, outcome := range outcomes {
+		count += tally.counts[outcome]
+	}
+	return 100 * count / max(1, tally.total)
 }

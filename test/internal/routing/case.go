@@ -19,7 +19,11 @@ type Case struct {
 
 // status has the beginnings of two conditions, such as "True" or "False PathConflict", and the URL. Empty fields are
 // not compared.
-type status struct{ routed, policies, url string }
+type status struct {
+	routed, policies, url string
+	// works is true if the requests arrive although Routed is Unknown.
+	works bool
+}
 
 // Play applies all steps. The routes of one step are not younger than those of the next step.
 func (c Case) Play(t *testing.T, e *env.Env) *Scene {
@@ -42,14 +46,27 @@ func (c Case) Check(s *Scene) error {
 	var problems []error
 	for name, api := range apis {
 		if want, found := c.want[name]; !found || !want.matches(statusOf(api)) {
-			problems = append(problems, fmt.Errorf("%s has %q, should have %q", name, statusOf(api), want))
+			problems = append(problems, fmt.Errorf("%s has %+v, should have %+v", name, statusOf(api), want))
 		}
 	}
 	return errors.Join(problems...)
 }
 
+// Unverified returns the number of APIs that must have the outcome [Unverified].
+func (c Case) Unverified() int {
+	count := 0
+	for _, want := range c.want {
+		if want.works {
+			count++
+		}
+	}
+	return count
+}
+
 func statusOf(api *unstructured.Unstructured) status {
-	return status{env.Condition(api, "Routed"), env.Condition(api, "PoliciesEnforced"), urlOf(api)}
+	return status{
+		routed: env.Condition(api, "Routed"), policies: env.Condition(api, "PoliciesEnforced"), url: urlOf(api),
+	}
 }
 
 func (want status) matches(got status) bool {

@@ -23,7 +23,8 @@ const (
 	Arrives     Outcome = "True, and the requests arrive"
 	Fails       Outcome = "False, and the requests do not arrive"
 	Refused     Outcome = "refused on purpose"
-	Unevaluated Outcome = "Unknown"
+	Unevaluated Outcome = "Unknown, and the requests do not arrive"
+	Unverified  Outcome = "Unknown, and the requests arrive"
 	WrongTrue   Outcome = "WRONG: True, but the requests do not arrive"
 	WrongFalse  Outcome = "WRONG: False, but the requests arrive"
 )
@@ -39,6 +40,8 @@ func outcome(routed string, hasURL, arrives bool) Outcome {
 		return Arrives
 	case strings.HasPrefix(routed, "True"):
 		return WrongTrue
+	case strings.HasPrefix(routed, "Unknown") && arrives:
+		return Unverified
 	case strings.HasPrefix(routed, "Unknown"):
 		return Unevaluated
 	case !hasURL:

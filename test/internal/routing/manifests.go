@@ -36,6 +36,12 @@ func service(object string) string {
 	return manifest("v1", "Service", object, "ports: [{name: http, port: 8080}, {name: http-2, port: 9090}]")
 }
 
+// exported limits the namespaces that see a Service.
+func exported(service, namespaces string) string {
+	annotations := fmt.Sprintf("annotations: {networking.istio.io/exportTo: '%s'}, ", namespaces)
+	return strings.Replace(service, "metadata: {", "metadata: {"+annotations, 1)
+}
+
 // alias returns a Service of type ExternalName.
 func alias(object, host string) string {
 	return manifest("v1", "Service", object,

@@ -54,7 +54,7 @@ func (w World) atPod(address string) (arrival, bool) {
 	}
 	for _, p := range w.ports {
 		if p.Port == servicePort {
-			return arrival{p.TargetPort.IntVal, u.Scheme == "https"}, true
+			return arrival{cmp.Or(p.TargetPort.IntVal, containerPorts[p.TargetPort.StrVal]), u.Scheme == "https"}, true
 		}
 	}
 	return arrival{}, false

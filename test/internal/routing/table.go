@@ -18,7 +18,8 @@ import (
 func Table(t testing.TB) []Case {
 	return slices.Concat(
 		[]Case{samples(t), foreignRoutes(), allowedAliases(), policies(), refusedPolicies(), hostFromSpec()},
-		uselessGateways(), tlsAtTheLoadBalancer())
+		[]Case{exportedServices(), portsInHostnames()},
+		uselessGateways(), tlsAtTheLoadBalancer(), outerLoadBalancers(), namedTargets(), passthroughServers())
 }
 
 var (
@@ -88,6 +89,15 @@ func allowedAliases() Case {
 		alias("a/inside", serviceHost("$b", "one")), api("a/inside", "/inside", "inside:8080"),
 		alias("a/outside", "api.example.org"), api("a/outside", "/outside", "outside:8080"),
 	}}}, map[string]status{"a/inside": routed, "a/outside": {routed: "Unknown"}}}
+}
+
+// exportedServices has Services that Istio shows only to some namespaces.
+func exportedServices() Case {
+	return Case{World{Name: "export", Steps: [][]string{{
+		canvasGateway,
+		exported(service("a/hidden"), "."), api("a/hidden", "/hidden", "hidden:8080"),
+		exported(service("a/shown"), ".,$gw"), api("a/shown", "/shown", "shown:8080"),
+	}}}, map[string]status{"a/hidden": {routed: "False ServiceNotExported"}, "a/shown": routed}}
 }
 
 // policies has twins, which are APIs with the same path and Service, and policies that the route might lose.

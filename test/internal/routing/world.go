@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -34,6 +35,9 @@ type World struct {
 	ports []corev1.ServicePort
 	// endsTLS maps each port on which the load balancer ends TLS to a port of that Service.
 	endsTLS map[int32]int32
+	// tenantPort, unless it is 0, is the port of a tenant's younger load balancer that selects the gateway's pod. The
+	// gateway's own Service then has the type ClusterIP.
+	tenantPort int32
 	// localGateway puts the Gateway into namespace a, where the operator looks for it by default.
 	localGateway bool
 }
@@ -45,6 +49,9 @@ const (
 )
 
 var standardPorts = []corev1.ServicePort{port("http2", 80, 8080), port("https", 443, 8443)}
+
+// containerPorts are the named ports of the gateway's pod.
+var containerPorts = map[string]int32{"http": 8080, "https": 8443}
 
 func port(name string, number, target int32) corev1.ServicePort {
 	return corev1.ServicePort{Name: name, Port: number, TargetPort: intstr.FromInt32(target)}
@@ -110,14 +117,30 @@ func (s *Scene) createGatewayPod() {
 	require.NoError(s, err)
 	const metadata = "metadata: {namespace: $gw, name: ingress, labels: {gateway: $gw, istio: ingressgateway}}"
 	s.create("{apiVersion: v1, kind: ServiceAccount, metadata: {namespace: $gw, name: ingress}}")
-	s.create("{apiVersion: v1, kind: Pod, " + metadata +
-		", spec: {serviceAccountName: ingress, containers: [{name: proxy, image: none}]}}")
-	s.create("{apiVersion: v1, kind: Service, " + metadata + ", spec: {type: LoadBalancer, " +
-		"allocateLoadBalancerNodePorts: false, selector: {gateway: $gw}, ports: " + string(ports) + "}}")
-	gw := s.At(s.expand("$gw"))
-	gw.PatchStatus("pod/ingress", `{"status":{"phase":"Running","podIP":"`+podIP+`","podIPs":[{"ip":"`+podIP+`"}],`+
-		`"conditions":[{"type":"Ready","status":"True"}]}}`)
-	gw.PatchStatus("service/ingress", `{"status":{"loadBalancer":{"ingress":[{"ip":"`+balancerIP+`"}]}}}`)
+	s.create(fmt.Sprintf(`{apiVersion: v1, kind: Pod, %s, spec: {serviceAccountName: ingress, containers: [
+		{name: proxy, image: none, ports: [{name: http, containerPort: %d}, {name: https, containerPort: %d}]}]}}`,
+		metadata, containerPorts["http"], containerPorts["https"]))
+	s.At(s.expand("$gw")).PatchStatus("pod/ingress", `{"status":{"phase":"Running","podIP":"`+podIP+`",`+
+		`"podIPs":[{"ip":"`+podIP+`"}],"conditions":[{"type":"Ready","status":"True"}]}}`)
+	if s.world.tenantPort == 0 {
+		s.createLoadBalancer("$gw", string(ports))
+		return
+	}
+	s.create("{apiVersion: v1, kind: Service, " + metadata + ", spec: {selector: {gateway: $gw}, ports: " +
+		string(ports) + "}}")
+	// Of two Services of the same second, the operator prefers the namespace that comes first in the alphabet.
+	time.Sleep(time.Second)
+	s.createLoadBalancer("$b", fmt.Sprintf("[{port: %d, targetPort: 9999}]", s.world.tenantPort))
+}
+
+// createLoadBalancer creates a Service with an address that has the selector of the gateway's pod.
+func (s *Scene) createLoadBalancer(namespace, ports string) {
+	s.create(fmt.Sprintf(`{apiVersion: v1, kind: Service,
+		metadata: {namespace: %s, name: ingress, labels: {gateway: $gw, istio: ingressgateway}},
+		spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, selector: {gateway: $gw}, ports: %s}}`,
+		namespace, ports))
+	s.At(s.expand(namespace)).PatchStatus("service/ingress",
+		`{"status":{"loadBalancer":{"ingress":[{"ip":"`+balancerIP+`"}]}}}`)
 }
 
 func (s *Scene) parse(manifest string) *unstructured.Unstructured {
