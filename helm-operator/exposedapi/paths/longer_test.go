@@ -34,7 +34,8 @@ func TestALongerPathOfOneHostIsCopiedOnlyForThatHost(t *testing.T) {
 	for authority, want := range map[string]bool{
 		"a.example.com": true, "A.example.com:8443": true, "b.example.com": false, "a.example.com.example.org": false,
 	} {
-		got := rivals[0].Follow(Request{Gateway: "canvas/g", Port: 443, Authority: authority, Path: metrics.Path}, &Budget{})
+		request := Request{Gateway: "canvas/g", Port: 443, Authority: authority, Path: metrics.Path}
+		got := rivals[0].Follow(request, &Budget{})
 		assert.Equal(t, Outcome{Matches: true, LikeOwn: want}, got, authority)
 	}
 }
