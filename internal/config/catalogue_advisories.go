@@ -24,7 +24,8 @@ type versionRange struct {
 }
 
 func (r versionRange) contains(exact string) bool {
-	return compareVersions(r.From, exact) <= 0 && compareVersions(exact, r.Before) < 0
+	return exactVersion.MatchString(exact) &&
+		compareVersions(r.From, exact) <= 0 && compareVersions(exact, r.Before) < 0
 }
 
 // Advisories returns a sentence for each known vulnerability of a version, with the version that fixes it, and a

@@ -47,7 +47,7 @@ func TestRevisionsStayTheSameAcrossReleases(t *testing.T) {
 	for _, part := range Assemble(in).Parts {
 		digests = append(digests, fmt.Sprintf("%.8x", part.Digest))
 	}
-	assert.Equal(t, []string{"efbbd39414e9ecda", "f1eef3814a2433b7"}, digests)
+	assert.Equal(t, []string{"1b8ed043d733690d", "f1eef3814a2433b7"}, digests)
 }
 
 func TestConfigMapsDoNotDependOnSecrets(t *testing.T) {

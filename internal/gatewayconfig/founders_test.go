@@ -23,20 +23,24 @@ const never = 100_000
 type neighbour struct {
 	address                 string
 	listed, running, member int
-	// waits is true if the pod runs peers.sh from the second at which DNS lists it.
+	// waits is true if the pod runs peers.sh. The script begins delay seconds after DNS lists the pod.
 	waits bool
+	delay int
 }
 
 // situation has the pods of a service by their ordinals.
 type situation struct {
 	pods []neighbour
 	mesh bool
+	// epoch is the wall-clock time of second 0.
+	epoch int
 }
 
-// network replaces DNS and the connections of peers.sh. It takes the second at which the script begins, the rows of
-// the pods, and the response to a request for a closed port.
+// network replaces DNS and the connections of peers.sh. It takes the epoch, the second at which the script begins,
+// the rows of the pods, and the response to a request for a closed port.
 const network = `
-begin=%d pods=(%s)
+epoch=%d begin=%d pods=(%s)
+date() { echo $((epoch + begin + SECONDS)); }
 getent() { for row in "${pods[@]}"; do set -- $row; ((begin + SECONDS < $2)) || echo "$1"; done; }
 timeout() {
   local peer=$5 port=$6
@@ -56,7 +60,7 @@ func (s situation) release(p *pod, ordinal int) int {
 	if s.mesh {
 		closed = "echo 'HTTP/1.1 503'"
 	}
-	p.fakeClock(fmt.Sprintf(network, own.listed, strings.Join(rows, " "), closed))
+	p.fakeClock(fmt.Sprintf(network, s.epoch, own.listed+own.delay, strings.Join(rows, " "), closed))
 	command := p.command("peers.sh", "1", "2")
 	command.Env = append(slices.Clone(p.env),
 		fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=gw-", ordinal), "DATAPOWER_OPERATOR_POD_IP="+own.address)
@@ -64,7 +68,7 @@ func (s situation) release(p *pod, ordinal int) int {
 	require.NoError(p.t, err, "%s", output)
 	waited, err := strconv.Atoi(strings.TrimSpace(p.read("clock")))
 	require.NoError(p.t, err)
-	return own.listed + waited
+	return own.listed + own.delay + waited
 }
 
 // founders returns the pods that start without a member. The first of them needs 105 seconds to become a member.
@@ -87,13 +91,16 @@ func (s situation) founders(p *pod) []int {
 }
 
 // newSituation reads one word for each pod. "old" runs without the peering, "broken" never starts, "absent" has no
-// address, and a number is the second at which a pod with the peering begins.
+// address, and a number is the second at which DNS lists a pod with the peering. "0+120" is such a pod
+// whose script begins 120 seconds later, as after a restart of its container.
 func newSituation(random *rand.Rand, pods string) situation {
 	words := strings.Fields(pods)
-	s := situation{mesh: random.IntN(2) == 0}
+	s := situation{mesh: random.IntN(2) == 0, epoch: 15 * random.IntN(100)}
 	for ordinal, host := range random.Perm(20)[:len(words)] {
 		n := neighbour{address: fmt.Sprint("10.0.0.", host), running: never, member: never}
-		switch second, err := strconv.Atoi(words[ordinal]); {
+		listed, delay, _ := strings.Cut(words[ordinal], "+")
+		n.delay, _ = strconv.Atoi(delay)
+		switch second, err := strconv.Atoi(listed); {
 		case err == nil:
 			n.listed, n.waits = second, true
 		case words[ordinal] == "old":
@@ -114,9 +121,11 @@ func TestOnlyOnePodFoundsAGroup(t *testing.T) {
 		"old 0 0", "old 15 0", "old 120 0", "old 195 0",
 		"old old old old old 0 0", // the peering comes together with more replicas
 		"0 0 old", "30 old 0",     // the user deletes several old pods
+		"old 0+120 0", "old 0 0+120", "old 0+120 0+240", "absent 0+45 0", "absent 0 0+45", // containers restart
 	}
+	waiting := func() string { return fmt.Sprintf("%d+%d", 15*random.IntN(20), 60*random.IntN(4)) }
 	for range 12 {
-		words := []string{"old", fmt.Sprint(15 * random.IntN(20)), fmt.Sprint(15 * random.IntN(20))}
+		words := []string{"old", waiting(), waiting()}
 		words = append(words, []string{"old", "broken", "absent", "0"}[random.IntN(4)])
 		random.Shuffle(len(words), func(a, b int) { words[a], words[b] = words[b], words[a] })
 		situations = append(situations, strings.Join(words, " "))
@@ -127,8 +136,10 @@ func TestOnlyOnePodFoundsAGroup(t *testing.T) {
 	}
 }
 
-func TestBrokenPodsDelayAStartByAtMostTenMinutes(t *testing.T) {
-	s := newSituation(rand.New(rand.NewPCG(1, 2)), strings.Repeat("broken ", 6)+"0")
-	s.pods[6].address = "10.0.0.99"
-	assert.Equal(t, 600, s.release(newPod(t, "bash", Assemble(input(t, "", nil))), 6))
+func TestEachBrokenPodDelaysAStartByAtMostOneTurn(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for broken := range 5 {
+		s := newSituation(random, "absent 0"+strings.Repeat(" broken", broken))
+		assert.LessOrEqual(t, s.release(newPod(t, "bash", Assemble(input(t, "", nil))), 1), (2+broken)*120, broken)
+	}
 }

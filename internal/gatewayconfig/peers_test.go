@@ -22,6 +22,7 @@ import (
 func (p *pod) fakeClock(functions string) {
 	p.write("functions", `unset SECONDS BASH_ENV; SECONDS=0
 sleep() { SECONDS=$((SECONDS + 15)); }
+date() { echo $((SECONDS + 120)); }
 trap 'echo $SECONDS >clock' EXIT
 `+functions)
 	p.env = append(p.env, "BASH_ENV="+p.path("functions"))

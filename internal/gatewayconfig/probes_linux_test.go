@@ -56,6 +56,10 @@ func TestTheStartEndsWhateverTheFirmwareSignals(t *testing.T) {
 			hasChecker: true, signals: map[int]string{70: home + billing + shop},
 			endsAt: 130, log: `^.*warning: .* answers the probes\nchecker -port=\d+\n$`,
 		},
+		"the health service stays down, and nothing signals for ten minutes": {
+			hasChecker: true, signals: map[int]string{610: home + billing + shop},
+			endsAt: 670, log: `^.*error: .* nor signalled .*\n.*warning: .* answers the probes\n`,
+		},
 		"the health service stays down, and the image has no checker": {
 			signals: map[int]string{1: home + billing + shop}, endsAt: 61, log: "error: .* has not opened port",
 		},

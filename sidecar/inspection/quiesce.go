@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -15,7 +16,8 @@ import (
 )
 
 // Quiesce makes the gateway of a pod finish its requests and accept no new connections. The problem is empty if the
-// gateway has accepted the action. Failures are not counted in the metrics, because REST management is optional.
+// gateway has accepted the action. The metrics count the request only if peering is monitored, because REST
+// management is optional otherwise.
 func (i *Inspector) Quiesce(
 	ctx context.Context, pod *corev1.Pod, service *v1beta3.DataPowerService, monitor *v1beta2.DataPowerMonitor,
 ) peering.Problem {
@@ -23,7 +25,9 @@ func (i *Inspector) Quiesce(
 	if problem.Reason != "" {
 		return problem
 	}
-	to.options.Observe = nil
+	if !ptr.Deref(monitor.Spec.MonitorGatewayPeering, false) {
+		to.options.Observe = nil
+	}
 	connection, err := i.Connect(ctx, pod, to)
 	if err != nil {
 		return ProblemOf(true, err)

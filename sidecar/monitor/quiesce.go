@@ -95,7 +95,7 @@ func (r *Reconciler) quiesce(ctx context.Context, req ctrl.Request) (ctrl.Result
 		return ctrl.Result{}, err
 	}
 	problem := r.Inspector.Quiesce(ctx, live, owner.service, owner.monitor)
-	if worthRetrying(problem) && r.Clock.Since(t.deleted) < preStopWait(pod) {
+	if worthRetrying(problem) && r.Clock.Since(t.deleted) < preStopWait(pod).duration {
 		return ctrl.Result{RequeueAfter: urgentPause}, nil
 	}
 	r.terminations.update(pod.UID, func(t *termination) { t.finished = true })

@@ -32,10 +32,14 @@ func TestQuiescingLeavesAPartOfThePreStopWaitForOpenRequests(t *testing.T) {
 	for name, test := range map[string]struct {
 		preStop, observedAfter time.Duration
 		monitored, handedOver  bool
+		otherHook              bool
 		want                   time.Duration
 	}{
 		"by default":                        {preStop: 20 * s, want: 5 * s},
 		"with a short wait":                 {preStop: 4 * s, want: 2 * s},
+		"with a long wait":                  {preStop: 60 * s, want: 45 * s},
+		"with a long wait and monitoring":   {preStop: 60 * s, monitored: true, handedOver: true, want: 5 * s},
+		"with a hook other than sleep":      {preStop: 60 * s, otherHook: true, want: 5 * s},
 		"in a new process":                  {preStop: 20 * s, observedAfter: 12 * s, want: 5 * s},
 		"after a switchover":                {preStop: 20 * s, monitored: true, handedOver: true, want: 5 * s},
 		"during a switchover":               {preStop: 20 * s, monitored: true, want: 10 * s},
@@ -44,7 +48,8 @@ func TestQuiescingLeavesAPartOfThePreStopWaitForOpenRequests(t *testing.T) {
 		"during one in a very late process": {preStop: 20 * s, observedAfter: 12 * s, monitored: true, want: 15 * s},
 	} {
 		ending := termination{deleted: noon, observed: noon.Add(test.observedAfter), handedOver: test.handedOver}
-		assert.Equal(t, test.want, ending.quiesceAt(test.preStop, test.monitored).Sub(noon), name)
+		wait := preStop{test.preStop, !test.otherHook}
+		assert.Equal(t, test.want, ending.quiesceAt(wait, test.monitored).Sub(noon), name)
 	}
 }
 
@@ -60,7 +65,7 @@ func TestTheCacheKeepsThePreStopWaitOfATerminatingPod(t *testing.T) {
 		}
 		_, err := slim(pod)
 		require.NoError(t, err)
-		assert.Equal(t, want, preStopWait(pod))
+		assert.Equal(t, preStop{want, hook.Sleep != nil}, preStopWait(pod))
 	}
 }
 

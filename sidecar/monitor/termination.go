@@ -24,14 +24,21 @@ type termination struct {
 	finished bool
 }
 
+// finishingTime is the part of a long pre-stop wait that is reserved for open requests.
+const finishingTime = 15 * time.Second
+
 // quiesceAt returns when to quiesce the gateway. Normally that is as soon as the nodes have stopped sending it new
 // connections. A switchover comes first. Both waits are cut short to leave a part of the pre-stop wait for open
-// requests.
-func (t termination) quiesceAt(preStop time.Duration, monitored bool) time.Time {
-	if !monitored || t.handedOver {
-		return t.deleted.Add(min(rollout.DrainTime, preStop/2))
+// requests. Without monitoring, a long sleep delays quiescing, because users set one for a slow load balancer.
+func (t termination) quiesceAt(wait preStop, monitored bool) time.Time {
+	drained := min(rollout.DrainTime, wait.duration/2)
+	switch {
+	case monitored && !t.handedOver:
+		return t.deleted.Add(min(t.observed.Sub(t.deleted)+rollout.HandOverTime, wait.duration*3/4))
+	case !monitored && wait.exact:
+		return t.deleted.Add(max(drained, wait.duration-finishingTime))
 	}
-	return t.deleted.Add(min(t.observed.Sub(t.deleted)+rollout.HandOverTime, preStop*3/4))
+	return t.deleted.Add(drained)
 }
 
 // gracePeriod returns the time from the deletion of a pod until Kubernetes kills its containers.
@@ -39,16 +46,21 @@ func gracePeriod(pod *corev1.Pod) time.Duration {
 	return time.Duration(ptr.Deref(pod.DeletionGracePeriodSeconds, 0)) * time.Second
 }
 
-// preStopWait returns the time from the deletion of a pod until its gateway is told to exit. The duration of a hook
-// other than sleep is unknown, so the grace period stands in for it.
-func preStopWait(pod *corev1.Pod) time.Duration {
+// preStop is the time from the deletion of a pod until its gateway gets SIGTERM.
+type preStop struct {
+	duration time.Duration
+	// exact is false for a hook other than sleep. The duration is then the grace period, which is an upper limit.
+	exact bool
+}
+
+func preStopWait(pod *corev1.Pod) preStop {
 	for _, container := range pod.Spec.Containers {
 		hook := ptr.Deref(container.Lifecycle, corev1.Lifecycle{}).PreStop
 		if container.Name == datapower.ContainerName && hook != nil && hook.Sleep != nil {
-			return min(time.Duration(hook.Sleep.Seconds)*time.Second, gracePeriod(pod))
+			return preStop{min(time.Duration(hook.Sleep.Seconds)*time.Second, gracePeriod(pod)), true}
 		}
 	}
-	return gracePeriod(pod)
+	return preStop{duration: gracePeriod(pod)}
 }
 
 // terminations has the terminating pods of all services. It is safe for concurrent use.

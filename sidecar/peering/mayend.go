@@ -23,8 +23,8 @@ func needing(groups []*group, uid types.UID) (*group, string) {
 			continue
 		}
 		gw := g.members[at]
-		if g.unknown != "" {
-			return g, "peering " + g.key.String() + ": " + g.unknown
+		if g.unknownInQuorum != "" {
+			return g, "peering " + g.key.String() + ": " + g.unknownInQuorum
 		}
 		if gw.Ready && !g.hasQuorum() {
 			return g, "peering " + g.key.String() + " has no quorum"

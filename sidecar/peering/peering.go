@@ -22,7 +22,8 @@
 //   - When the primary's container is certainly gone and no election follows, a survivor with the data is promoted.
 //   - Disabling a peering erases the member's data. It is never done to a primary, or to what may be the last copy.
 //   - Peerings in cluster mode are left alone.
-//   - While a member reports an unknown role or link status, nothing is done to the peering, and no member may end.
+//   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
+//     unless the reporting member is disconnected from a primary that has a quorum.
 package peering
 
 import (

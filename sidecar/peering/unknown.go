@@ -2,14 +2,22 @@
 
 package peering
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // findUnknown finds the first member that reports an unknown value that decisions depend on.
 func (g *group) findUnknown() {
 	for _, gw := range g.members {
-		if what := g.unknownValue(gw); what != "" {
-			g.unknown = fmt.Sprintf("the gateway in pod %s reports an unknown %s", gw.Name, what)
-			return
+		what := g.unknownValue(gw)
+		if what == "" {
+			continue
+		}
+		report := fmt.Sprintf("the gateway in pod %s reports an unknown %s", gw.Name, what)
+		g.unknown = cmp.Or(g.unknown, report)
+		if g.active[gw.UID] || !g.hasQuorum() {
+			g.unknownInQuorum = cmp.Or(g.unknownInQuorum, report)
 		}
 	}
 }
@@ -41,6 +49,6 @@ func (p *planner) stateUnknown(g *group) Problem {
 		advice = "if no gateway is the primary, run gateway-peering-switch-primary on the gateway that has run longest"
 	}
 	return Problem{Reason: ReasonStateUnknown, Passing: p.wait("connect", g.key, "unknown"), Message: g.unknown +
-		", so the operator does not repair the peering or replace its pods: " +
+		", so the operator does not repair the peering, and a rollout may wait: " +
 		"run show gateway-peering-status on each gateway; " + advice}
 }

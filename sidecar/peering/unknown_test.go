@@ -140,3 +140,10 @@ func TestAnUnknownValueDelaysNoOtherPeering(t *testing.T) {
 		assert.Equal(t, peering.ReasonStateUnknown, plan.Findings[target].Reason, object.Name)
 	}
 }
+
+func TestADisconnectedMemberWithAnUnknownRoleBlocksNeitherItsReplacementNorASwitchover(t *testing.T) {
+	all := gateways{listing(1, "1* 2 (3)"), listing(2, "1* 2 (3)"), listing(3, "(1) (2) 3", unknownRole(3))}
+	all[2].Ready = false
+	assert.ElementsMatch(t, []string{"delete gw-2", "switch to gw-1"}, slices.Compact(slices.Sorted(
+		slices.Values(changes(all)))))
+}

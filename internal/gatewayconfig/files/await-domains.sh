@@ -37,8 +37,18 @@ inspect_domains() {
   done
 }
 
+# There is no fallback here. A slow gateway looks the same, and it still needs the port.
+await_default_domain() {
+  seconds=0
+  until port_is_open || [ -d "$root/local/$loaded" ]; do
+    [ $seconds -ne 600 ] || say "error: after ten minutes, the gateway has neither opened port $port nor signalled" \
+      "that its default domain has loaded: look for errors about datapower-operator-health-check and mkdir in this log"
+    sleep 1
+    seconds=$((seconds + 1))
+  done
+}
+
 await_domains() {
-  until port_is_open || [ -d "$root/local/$loaded" ]; do sleep 1; done
   seconds=0 deadline=60
   while [ $seconds -lt $deadline ] && [ $seconds -lt 600 ]; do
     inspect_domains
@@ -72,6 +82,7 @@ remove_signals # An earlier container may have left them on a volume.
 echo "the default domain has not loaded yet" >"$waiting"
 (
   trap 'remove_signals; rm -f "$waiting"' EXIT
+  await_default_domain
   await_domains
   port_is_open || replace_health_service
 ) &

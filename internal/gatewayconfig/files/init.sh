@@ -140,7 +140,7 @@ step "unpack the revision" unpack
 if [ "$dp_debug" = true ]; then PS4='+ datapower-operator: ' && set -x; fi
 
 if [ -n "$dp_monitor_ports" ]; then
-  need bash timeout
+  need bash date timeout
   [ -x "$dp_node" ] || need getent
   bash "$dp_revision/peers.sh" "$dp_health_port" "$dp_monitor_ports" "$dp_node" >"$dp_work/peers" &
   wait $! || die "DNS does not list this pod in ${DATAPOWER_OPERATOR_PEERS-}: check that Service, and that NetworkPolicies allow DNS"

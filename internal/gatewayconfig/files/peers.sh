@@ -5,6 +5,7 @@
 #
 # A member that reaches no peer founds a group, so pods that start together would found one each. Therefore a pod waits
 # until another pod is a member. If no member comes, the waiting pods take turns in the order of their addresses.
+# The wall clock assigns the turns, so the pods agree on them even if their scripts began at different times.
 set -eu
 
 health_port=$1
@@ -14,8 +15,6 @@ ordinal=${DATAPOWER_OPERATOR_POD_NAME##*-}
 dns_seconds=120
 # A turn is the time that a gateway gets to start and to open its monitor ports.
 turn_seconds=120
-# The startup probe restarts a container that waits much longer.
-max_turns=5
 
 # A proxy of a service mesh accepts connections to closed ports, too. So only a response shows that a port is open.
 # Every TLS server responds to this ClientHello, either with a handshake record (0x16) or with an alert (0x15).
@@ -85,17 +84,22 @@ until resolve; do
   sleep 1
 done
 
-# All waiting pods restart their wait when a pod comes or goes. That keeps their turns apart, whenever each one began.
-seen_starting=' ' announced=''
+# Succeeds if a turn has just begun and belongs to this pod.
+own_turn_begins() {
+  local previous=$turn
+  turn=$(($(date +%s) / turn_seconds))
+  ((turn != ${previous:-$turn} && turn % (starting + 1) == ahead))
+}
+
+seen_starting=' ' announced='' turn=''
 while survey; do
   if ((ordinal == 0 && running == 0)); then break; fi # At a cold start, pod 0 founds the group at once.
-  # Even the first pod waits for one turn, because a founder may have started just before it came.
-  seconds=$(((ahead < max_turns ? ahead + 1 : max_turns) * turn_seconds))
-  if [[ "$starting $seconds" != "$announced" ]]; then
-    announced="$starting $seconds" changed_at=$SECONDS
-    say "waiting up to $seconds seconds for another member of the peering"
+  if [[ "$starting $ahead" != "$announced" ]]; then
+    announced="$starting $ahead" changed_at=$SECONDS
+    say "waiting up to $(((starting > 0 ? starting + 2 : 1) * turn_seconds)) seconds for another member of the peering"
   fi
-  if ((SECONDS - changed_at >= seconds)); then
+  # After each change, a pod waits for a whole turn, because a founder may have started just before the change.
+  if { own_turn_begins || ((starting == 0)); } && ((SECONDS - changed_at >= turn_seconds)); then
     say "no other member listens: this gateway may found the group"
     break
   fi

@@ -34,7 +34,7 @@ func image(r *Run) {
 	})
 	for _, need := range []struct{ purpose, programs string }{
 		{"every start", "cat cp grep mkdir mktemp mv rm rmdir sed sleep"},
-		{"spec.peering", "bash timeout"},
+		{"spec.peering", "bash date timeout"},
 		{"the watchdog", "curl date"},
 	} {
 		r.Check("it has the programs for "+need.purpose+": "+need.programs, func() {

@@ -186,7 +186,7 @@ spec:
         datapower.ibm.com/domains.default.reconciled: 0aca21a686db5325
         datapower.ibm.com/domains.legacy.reconciled: 748d90cf28cc42ee
         datapower.ibm.com/generated-secrets: full-rev-70e3de9d120ba018
-        datapower.ibm.com/init.reconciled: 6698a448004b1383
+        datapower.ibm.com/init.reconciled: 53b2d4d705aabcc3
         datapower.ibm.com/login: full-rev-3b7224409ee22855
         datapower.ibm.com/references.reconciled: ad812d4876fa276b
         datapower.ibm.com/user.6d9a29bd.reconciled: 9fa33f8d8220a2ab
@@ -432,7 +432,7 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: full-rev-26ecaa8d3def0c42
+              name: full-rev-685059dfd9fd0a61
           - secret:
               name: full-rev-b6bb5c639f2bdd39
       - name: revision-inputs

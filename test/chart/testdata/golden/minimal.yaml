@@ -85,7 +85,7 @@ spec:
     metadata:
       annotations:
         datapower.ibm.com/generated-secrets: minimal-rev-36ecab0203f15e6c
-        datapower.ibm.com/init.reconciled: a0a8e19189611a2d
+        datapower.ibm.com/init.reconciled: 1abe31148bff6c15
         datapower.ibm.com/login: minimal-rev-cb745720d4ffbb9f
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -214,7 +214,7 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: minimal-rev-1f91058ab9476f1d
+              name: minimal-rev-e5b8ba97e8a26059
           - secret:
               name: minimal-rev-dfde451c09b274a3
       - name: revision-inputs

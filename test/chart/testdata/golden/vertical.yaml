@@ -107,7 +107,7 @@ spec:
     metadata:
       annotations:
         datapower.ibm.com/generated-secrets: vertical-rev-a60148485edd8344
-        datapower.ibm.com/init.reconciled: 1e1be82291c1bed6
+        datapower.ibm.com/init.reconciled: 4695fe0ab06828c6
         datapower.ibm.com/login: vertical-rev-003b7d7cccb76e99
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -244,7 +244,7 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: vertical-rev-c1462c0a2ec00418
+              name: vertical-rev-96a138eb41d36715
           - secret:
               name: vertical-rev-9a9d378a73284edd
       - name: revision-inputs
