@@ -30,8 +30,8 @@ type group struct {
 	disconnected map[types.UID]bool
 	// unknown says which member reports an unknown value that decisions depend on. It is empty if no member does.
 	unknown string
-	// unknownInQuorum is like unknown, but leaves out members that are disconnected from a primary with a quorum. Such
-	// members are no reason to keep a pod or to refuse a switchover.
+	// unknownInQuorum is like unknown, but leaves out the members of [group.isHarmlessOutsider]. Those members are no
+	// reason to keep a pod or to refuse a switchover.
 	unknownInQuorum string
 }
 

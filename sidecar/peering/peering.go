@@ -23,7 +23,7 @@
 //   - Disabling a peering erases the member's data. It is never done to a primary, or to what may be the last copy.
 //   - Peerings in cluster mode are left alone.
 //   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
-//     unless the reporting member is disconnected from a primary that has a quorum.
+//     unless the unknown value is the own role of a member that is disconnected from a primary with a quorum.
 package peering
 
 import (

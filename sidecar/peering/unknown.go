@@ -16,10 +16,30 @@ func (g *group) findUnknown() {
 		}
 		report := fmt.Sprintf("the gateway in pod %s reports an unknown %s", gw.Name, what)
 		g.unknown = cmp.Or(g.unknown, report)
-		if g.active[gw.UID] || !g.hasQuorum() {
+		if !g.isHarmlessOutsider(gw) {
 			g.unknownInQuorum = cmp.Or(g.unknownInQuorum, report)
 		}
 	}
+}
+
+// isHarmlessOutsider reports whether a member is disconnected from a primary with a quorum, and reports nothing
+// unknown except its own role. Even as a primary, such a member does not hold the last copy of the data if an active
+// member lists it or is older.
+func (g *group) isHarmlessOutsider(gw *Gateway) bool {
+	member := gw.Peerings[g.key]
+	if g.active[gw.UID] || !g.hasQuorum() || member.StateUnknown {
+		return false
+	}
+	for _, row := range member.Rows {
+		isOwn := g.owners[row.Address] == gw && row.Up
+		if row.LinkUnknown || (row.RoleUnknown && !isOwn) {
+			return false
+		}
+	}
+	return g.anyActive(func(other *Gateway) bool {
+		_, lists := g.rowOf(other, gw)
+		return lists || other.Started.Before(gw.Started)
+	})
 }
 
 // unknownValue names the value that a member reports as unknown, or returns "". A member has one primary. If the member

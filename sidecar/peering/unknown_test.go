@@ -146,4 +146,8 @@ func TestADisconnectedMemberWithAnUnknownRoleBlocksNeitherItsReplacementNorASwit
 	all[2].Ready = false
 	assert.ElementsMatch(t, []string{"delete gw-2", "switch to gw-1"}, slices.Compact(slices.Sorted(
 		slices.Values(changes(all)))))
+
+	all[0], all[1] = listing(1, "1* 2"), listing(2, "1* 2")
+	all[2].Started = all[0].Started.Add(-time.Hour)
+	assert.Empty(t, changes(all), "an older member that no other member lists may have data of its own")
 }
