@@ -2,16 +2,44 @@
 
 package peering
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // findUnknown finds the first member that reports an unknown value that decisions depend on.
 func (g *group) findUnknown() {
 	for _, gw := range g.members {
-		if what := g.unknownValue(gw); what != "" {
-			g.unknown = fmt.Sprintf("the gateway in pod %s reports an unknown %s", gw.Name, what)
-			return
+		what := g.unknownValue(gw)
+		if what == "" {
+			continue
+		}
+		report := fmt.Sprintf("the gateway in pod %s reports an unknown %s", gw.Name, what)
+		g.unknown = cmp.Or(g.unknown, report)
+		if !g.isHarmlessOutsider(gw) {
+			g.unknownInQuorum = cmp.Or(g.unknownInQuorum, report)
 		}
 	}
+}
+
+// isHarmlessOutsider reports whether a member is disconnected from a primary with a quorum, and reports nothing
+// unknown except its own role. Even as a primary, such a member does not hold the last copy of the data if an active
+// member lists it or is older.
+func (g *group) isHarmlessOutsider(gw *Gateway) bool {
+	member := gw.Peerings[g.key]
+	if g.active[gw.UID] || !g.hasQuorum() || member.StateUnknown {
+		return false
+	}
+	for _, row := range member.Rows {
+		isOwn := g.owners[row.Address] == gw && row.Up
+		if row.LinkUnknown || (row.RoleUnknown && !isOwn) {
+			return false
+		}
+	}
+	return g.anyActive(func(other *Gateway) bool {
+		_, lists := g.rowOf(other, gw)
+		return lists || other.Started.Before(gw.Started)
+	})
 }
 
 // unknownValue names the value that a member reports as unknown, or returns "". A member has one primary. If the member
@@ -41,6 +69,6 @@ func (p *planner) stateUnknown(g *group) Problem {
 		advice = "if no gateway is the primary, run gateway-peering-switch-primary on the gateway that has run longest"
 	}
 	return Problem{Reason: ReasonStateUnknown, Passing: p.wait("connect", g.key, "unknown"), Message: g.unknown +
-		", so the operator does not repair the peering or replace its pods: " +
+		", so the operator does not repair the peering, and a rollout may wait: " +
 		"run show gateway-peering-status on each gateway; " + advice}
 }
