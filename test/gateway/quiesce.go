@@ -45,21 +45,22 @@ func (i *Instance) quiesce(domain string, args arguments) {
 	from := i.host.clock.Now().Add(time.Duration(args.number("delay")) * time.Second)
 	order := quiescence{from: from, until: from.Add(time.Duration(args.number("timeout")) * time.Second)}
 	i.quiesced[domain] = order
-	i.stopHandlersWhenIdle(domain, order)
+	i.stopHandlersWhenIdle(domain, order, false)
 }
 
 // stopHandlersWhenIdle ends a quiescence in the background. The handlers go down, as IBM's documentation of the command
 // appliance-quiesce says, so their connections are closed. After the timeout, that also breaks open transactions.
-func (i *Instance) stopHandlersWhenIdle(domain string, order quiescence) {
+func (i *Instance) stopHandlersWhenIdle(domain string, order quiescence, wasIdle bool) {
 	time.AfterFunc(idleTime/10, func() {
-		for _, conn := range i.stopIdleHandlers(domain, order) {
+		for _, conn := range i.stopIdleHandlers(domain, order, wasIdle) {
 			_ = conn.Close()
 		}
 	})
 }
 
-// stopIdleHandlers returns the connections to close. If it is too early for that, it plans another attempt.
-func (i *Instance) stopIdleHandlers(domain string, order quiescence) []*target {
+// stopIdleHandlers returns the connections to close. If it is too early for that, it plans another attempt. Two
+// attempts in a row must find the handlers idle, because a process that was starved of CPU may have unread requests.
+func (i *Instance) stopIdleHandlers(domain string, order quiescence, wasIdle bool) []*target {
 	i.mutex.Lock()
 	defer i.mutex.Unlock()
 	if i.closed || i.quiesced[domain] != order {
@@ -72,8 +73,8 @@ func (i *Instance) stopIdleHandlers(domain string, order quiescence) []*target {
 			busy = true
 		}
 	}
-	if busy && now.Before(order.until) {
-		i.stopHandlersWhenIdle(domain, order)
+	if (busy || !wasIdle) && now.Before(order.until) {
+		i.stopHandlersWhenIdle(domain, order, !busy)
 		return nil
 	}
 	order.down = true

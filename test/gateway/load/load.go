@@ -17,6 +17,9 @@ import (
 const (
 	// requestTimeout bounds a request.
 	requestTimeout = 10 * time.Second
+	// idleTimeout is shorter than the time after which a quiescing simulator closes an idle connection. Otherwise a
+	// request could cross that close, which is a race of HTTP that no operator can prevent.
+	idleTimeout = time.Second
 	// maxErrors bounds the different errors that are reported.
 	maxErrors = 20
 )
@@ -70,6 +73,7 @@ func Run(ctx context.Context, options Options) (Report, error) {
 	}
 	keeping := options.Transport.Clone()
 	keeping.MaxIdleConnsPerHost = options.Rate
+	keeping.IdleConnTimeout = idleTimeout
 	defer keeping.CloseIdleConnections()
 	closing := options.Transport.Clone()
 	closing.DisableKeepAlives = true
