@@ -26,7 +26,7 @@ coverage: test-programs ## make test with statement coverage, also of the progra
 
 .PHONY: need-slow
 need-slow:
-	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl
+	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl nodejs node
 
 .PHONY: slow-programs
 slow-programs: test-programs need-slow $(BIN)/kube-score $(BIN)/versitygw

@@ -27,7 +27,8 @@ func (p *pod) addNode() {
 // modes returns the modes of the gateway's files and folders.
 func (p *pod) modes() map[string]fs.FileMode {
 	modes := map[string]fs.FileMode{}
-	require.NoError(p.t, fs.WalkDir(os.DirFS(p.path("drouter")), ".", func(name string, e fs.DirEntry, err error) error {
+	files := os.DirFS(p.path("drouter"))
+	require.NoError(p.t, fs.WalkDir(files, ".", func(name string, e fs.DirEntry, err error) error {
 		require.NoError(p.t, err)
 		info, err := e.Info()
 		require.NoError(p.t, err)

@@ -38,7 +38,8 @@ func newPod(t *testing.T, shell string, r Result) *pod {
 	p := &pod{t: t, root: filepath.Join(t.TempDir(), "opt/ibm/datapower")}
 	p.write("start.sh", "#!/bin/sh\nread -r typed\necho \"started $# $(umask) ${LC_ALL-unset} $name $typed\"")
 	p.write("bin/getent", "#!/bin/sh\nprintf '127.0.0.%s STREAM gw\\n' 1 1 2 2")
-	for program := range strings.FieldsSeq("cat cp date grep gzip mkdir mktemp mv rm rmdir sed tar bash sleep timeout") {
+	const programs = "bash cat cp date grep gzip mkdir mktemp mv rm rmdir sed sleep tar timeout"
+	for program := range strings.FieldsSeq(programs) {
 		p.link(program, program)
 	}
 	p.link("sh", shell)

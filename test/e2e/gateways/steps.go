@@ -61,7 +61,8 @@ func Test(t *testing.T, cluster *env.Env, options Options) {
 	runs, slots := make([]*Run, len(steps)+len(variantSteps)), make(chan struct{}, max(1, options.Parallel))
 	run := func(i int, s step) {
 		t.Run(s.name, func(t *testing.T) {
-			r := &Run{Env: cluster.With(t).At(prefix + s.name), options: options, step: s.name, assumption: s.assumption}
+			namespace := cluster.With(t).At(prefix + s.name)
+			r := &Run{Env: namespace, options: options, step: s.name, assumption: s.assumption}
 			runs[i] = r
 			r.Kubectl("create", "namespace", r.Namespace)
 			t.Cleanup(func() { r.Kubectl("delete", "namespace", r.Namespace) })

@@ -15,7 +15,8 @@ var variantSteps = []step{
 	variant("health-down", startOption("health=down"), tarUnpacks, healthDown, mkdirWorks, ciphersRequired),
 	variant("health-taken", startOption("health=taken"), tarUnpacks, healthTaken, mkdirWorks, ciphersRequired),
 	variant("mkdir-refused", startOption("mkdir=refused"), tarUnpacks, healthUp, mkdirRefused, ciphersRequired),
-	variant("mkdir-default", startOption("mkdir=default-only"), tarUnpacks, healthUp, mkdirDefaultOnly, ciphersRequired),
+	variant("mkdir-default", startOption("mkdir=default-only"),
+		tarUnpacks, healthUp, mkdirDefaultOnly, ciphersRequired),
 	variant("ciphers", startOption("ciphers=optional"), tarUnpacks, healthUp, mkdirWorks, ciphersOptional),
 }
 
