@@ -177,7 +177,7 @@ func (f *Follower) adopt(ctx context.Context, found *stored) (rejected, err erro
 	if rejected != nil {
 		if values, loaded = f.lastValid(found); loaded == nil {
 			// The chart's own defaults would change gateways that run with the values of an earlier installation.
-			return rejected, fmt.Errorf("correct or delete ConfigMap %s/%s: %w", f.namespace, found.desired.Name, rejected)
+			return rejected, f.blame(found, rejected)
 		}
 	}
 	if err := found.accept(ctx, f.client, values); err != nil {
@@ -186,6 +186,15 @@ func (f *Follower) adopt(ctx context.Context, found *stored) (rejected, err erro
 	f.values = values
 	f.current.Store(loaded)
 	return rejected, nil
+}
+
+// blame returns the error for a configuration that cannot be loaded. The error names the ConfigMap only if the
+// configuration is valid without the ConfigMap. Otherwise, the cause is elsewhere, usually in the environment.
+func (f *Follower) blame(found *stored, rejected error) error {
+	if _, err := config.Load(f.WatchesFile, f.Getenv); err != nil {
+		return err
+	}
+	return fmt.Errorf("correct or delete ConfigMap %s/%s: %w", f.namespace, found.desired.Name, rejected)
 }
 
 // lastValid returns the values that stay in force after a mistake. There is no configuration in a new installation, or if

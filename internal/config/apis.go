@@ -3,6 +3,7 @@ package config
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math"
 	"net"
@@ -58,7 +59,7 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 		} `json:"settings"`
 	}
 	if err := json.Unmarshal(text, &in); err != nil {
-		return APISettings{}, fmt.Errorf("%w: chart value settings: %w", oda.ErrSettings, err)
+		return APISettings{}, undecodableSetting(text, err)
 	}
 	s := in.Settings
 	metrics, err := oda.ParseMetricsMode(s.Metrics)
@@ -92,6 +93,40 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 		out.IstioVersions = []string{v}
 	}
 	return out, nil
+}
+
+const trueOrFalse = "true or false"
+
+// settingVariables has the variable and the allowed values for each key of the chart value settings.
+var settingVariables = map[string]struct{ name, allowed string }{
+	"gateway":               {oda.EnvGateway, "the name of a Gateway, or namespace/name"},
+	"publicHostname":        {oda.EnvPublicHostname, "a host name or an IP address"},
+	"publicScheme":          {oda.EnvPublicScheme, "http or https"},
+	"publicPort":            {oda.EnvPublicPort, "a port from 1 to 65535"},
+	"allowExternalName":     {oda.EnvAllowExternalName, trueOrFalse},
+	"metrics":               {oda.EnvMetrics, "ServiceMonitor, PrometheusAnnotations or DataDogAnnotations"},
+	"virtualServiceVersion": {"APIOPERATORISTIO_VIRTUALSERVICEVERSION", "v1alpha3, v1beta1 or v1"},
+	"hostFromSpec":          {"APIOPERATORISTIO_HOSTFROMSPEC", trueOrFalse},
+	"segmentSafePrefix":     {"APIOPERATORISTIO_SEGMENTSAFEPREFIX", trueOrFalse},
+	"internalSegments":      {oda.EnvInternalSegments, strings.Join(segments, ", ")},
+	"cors":                  {"APIOPERATORISTIO_CORS", trueOrFalse},
+	"unsupportedPolicies":   {"APIOPERATORISTIO_UNSUPPORTEDPOLICIES", "ignore or refuse"},
+}
+
+// undecodableSetting explains the error of decoding the chart values in text by the variable that has the wrong type.
+func undecodableSetting(text []byte, err error) error {
+	var wrongType *json.UnmarshalTypeError
+	var raw struct {
+		Settings map[string]json.RawMessage `json:"settings"`
+	}
+	if errors.As(err, &wrongType) && json.Unmarshal(text, &raw) == nil {
+		key, _, _ := strings.Cut(strings.TrimPrefix(wrongType.Field, "settings."), ".")
+		if variable, found := settingVariables[key]; found {
+			return fmt.Errorf("%w: %s is %s; use %s",
+				oda.ErrSettings, variable.name, raw.Settings[key], variable.allowed)
+		}
+	}
+	return fmt.Errorf("%w: chart value settings: %w", oda.ErrSettings, err)
 }
 
 // validatePublicAddress refuses a scheme, host or port that a URL or an Istio route cannot have.

@@ -110,7 +110,11 @@ func load(path string, data []byte, open chartOpener, getenv func(string) string
 			charts[w.ChartPath], keys = chart, append(keys, keyOf(chart.Chart))
 		}
 		w.ChartFiles, w.OverrideValues = chart.files, withGivenFallbacks(w.OverrideValues, chart.given, getenv)
-		if err := c.add(w, chart.Values, getenv); err != nil {
+		err := c.add(w, chart.Values, getenv)
+		if errors.Is(err, oda.ErrSettings) {
+			return nil, err // The error names the variable, which is in neither file.
+		}
+		if err != nil {
 			return nil, fmt.Errorf("%s: %s: values of chart %s: %w", path, w.Kind, w.ChartPath, err)
 		}
 	}

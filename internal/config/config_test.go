@@ -92,7 +92,7 @@ func TestSettingsOfAPIsComeFromTheEnvironment(t *testing.T) {
 	}, s.Settings)
 	for variable, c := range map[string][2]string{
 		oda.EnvMetrics:                  {"Graphite", `OPENMETRICS_IMPLEMENTATION is "Graphite"; known are ServiceMonitor, PrometheusAnnotation(s) and DataDogAnnotation(s)`},
-		"APIOPERATORISTIO_HOSTFROMSPEC": {"perhaps", "settings.hostFromSpec"},
+		"APIOPERATORISTIO_HOSTFROMSPEC": {"perhaps", `APIOPERATORISTIO_HOSTFROMSPEC is "perhaps"`},
 		oda.EnvInternalSegments: {"coreFunction, managment",
 			`APIOPERATORISTIO_INTERNALSEGMENTS has "managment"; known are coreFunction, managementFunction, securityFunction`},
 	} {
