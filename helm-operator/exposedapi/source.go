@@ -116,8 +116,9 @@ func (s *Source) Values(ctx context.Context, cr *unstructured.Unstructured, _ va
 		return out, nil // A refused policy must not keep the route that the API had before.
 	}
 	if asked := unenforced(cr, api, s.settings); len(asked) > 0 && s.settings.RefuseUnsupported {
-		return nil, &values.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf("not exposed, because the API asks for what the "+
-			"gateway can't enforce: %s. Remove it from the API, or have it ignored with APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", strings.Join(asked, ", "))}
+		return nil, &values.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf(
+			"the spec is refused, because the gateway cannot enforce %s. Remove these fields, or ask an administrator "+
+				"to set APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", strings.Join(asked, ", "))}
 	}
 	return out, nil
 }
@@ -179,7 +180,8 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	in := status.Input{
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
-		Conflict: place.Conflict, TooMany: place.TooMany, Unenforced: unenforced(cr, api, s.settings),
+		Conflict: place.Conflict, TooMany: place.TooMany,
+		Unenforced:   slices.Concat(unenforced(cr, api, s.settings), mistakes(cr, api, s.settings)),
 		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr),
 	}
 	if datapower.PauseOf(cr.GetAnnotations()).Active() {

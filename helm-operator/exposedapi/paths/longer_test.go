@@ -36,7 +36,8 @@ func TestALongerPathOfOneHostIsCopiedOnlyForThatHost(t *testing.T) {
 	} {
 		request := Request{Gateway: "canvas/g", Port: 443, Authority: authority, Path: metrics.Path}
 		got := rivals[0].Follow(request, &Budget{})
-		assert.Equal(t, Outcome{Matches: true, LikeOwn: want}, got, authority)
+		assert.Equal(t, Outcome{Matches: true, LikeOwn: want, Difference: got.Difference}, got, authority)
+		assert.Equal(t, want, got.Difference == "", authority)
 	}
 }
 

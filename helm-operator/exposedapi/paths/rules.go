@@ -1,8 +1,6 @@
 package paths
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -31,13 +29,12 @@ type Outcome struct {
 	CatchAll bool
 	// LikeOwn is true if that rule has the same destination and policies as the API's own rule.
 	LikeOwn bool
+	// Difference names the parts in which that rule differs from the API's own rule, such as "the port".
+	Difference string
 	// MayMatch is true if a rule gets some requests of the API, depending on more than their URL, or if a
 	// rule cannot be evaluated.
 	MayMatch bool
 }
-
-// action identifies what a rule does with a request: its destination and its policies.
-type action [sha256.Size]byte
 
 // textMatch is Istio's StringMatch. The zero value matches every text.
 type textMatch struct{ exact, prefix, regex string }
@@ -77,14 +74,6 @@ func matchersOf(vs *unstructured.Unstructured) []matcher {
 		}
 	}
 	return out
-}
-
-// actionOf includes the namespace, because Istio resolves the name of a destination in it.
-func actionOf(rule map[string]any, namespace string) action {
-	rest := maps.Clone(rule)
-	delete(rest, "match")
-	delete(rest, "name")
-	return sha256.Sum256(fmt.Appendf(nil, "%s %#v", namespace, rest)) // fmt sorts the keys of maps.
 }
 
 func readMatcher(fields map[string]any, namespace string) matcher {
@@ -177,6 +166,7 @@ func firstMatch(matchers []matcher, r Request, own action, budget *Budget) Outco
 		isCertain, isPossible := m.evaluate(r, budget)
 		if isCertain {
 			out.Matches, out.CatchAll, out.LikeOwn = true, m.isCatchAll(), m.action == own
+			out.Difference = m.action.difference(own)
 			break
 		}
 		out.MayMatch = out.MayMatch || isPossible

@@ -80,7 +80,8 @@ func conditionsOf(in Input) []metav1.Condition {
 	conditions = append(conditions, ready(in))
 	if len(in.Unenforced) > 0 {
 		conditions = append(conditions, condition(oda.ConditionPoliciesEnforced, metav1.ConditionFalse, ReasonNotEnforced,
-			"The gateway does not enforce what the API asks for: %s. Protect the API in its implementation, or remove these fields.",
+			"The gateway does not enforce what the API asks for: %s. Correct or remove these fields, or protect "+
+				"the API in its implementation.",
 			strings.Join(in.Unenforced, ", ")))
 	}
 	return conditions
@@ -145,8 +146,7 @@ func monitored(in Input) metav1.Condition {
 		return say(metav1.ConditionFalse, ReasonNotDeployed, "Not monitored: %s", in.failure())
 	case in.Monitor == "":
 		return say(metav1.ConditionFalse, ReasonMonitorMissing,
-			"There is no ServiceMonitor %s/%s. Check whether the resource is paused.",
-			in.API.Namespace, in.API.Name)
+			"There is no ServiceMonitor %s/%s. %s", in.API.Namespace, in.API.Name, checkPause)
 	case in.BasicAuth == IncompleteBasicAuth:
 		return say(metav1.ConditionFalse, oda.ReasonBasicAuthIncomplete, "prometheus-operator skips the "+
 			"ServiceMonitor. Give both username and password of spec.basicAuth a name and a key.")

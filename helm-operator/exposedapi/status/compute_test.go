@@ -55,7 +55,7 @@ func TestRoutedSaysWhatIsMissing(t *testing.T) {
 		}, noRoute},
 		"False IstioNotInstalled: The cluster does not serve VirtualService":                  {noRoute, undeployed("x", "KindNotServed", "")},
 		"False NotDeployed: Not routed: spec.port: 0 is no port":                              {noRoute, undeployed("Irreconcilable", "RenderError", "spec.port: 0 is no port")},
-		"False NotDeployed: Requests are routed as before the last change":                    {undeployed("ReleaseFailed", "UpgradeError", "refused")},
+		"False NotDeployed: VirtualService components/prdcat3-productcata":                    {undeployed("ReleaseFailed", "UpgradeError", "refused")},
 		"False VirtualServiceNotFound: There is no VirtualService components/prdcat3-":        {noRoute},
 		"False GatewayNotFound: The Gateway components/component-gateway does not exist.":     {func(in *Input) { in.Entrypoint.Gateway = nil }},
 		"False GatewayServiceNotFound: The address is not known: no Service selects the pods": {withFront(nil)},

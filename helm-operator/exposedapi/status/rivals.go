@@ -135,8 +135,9 @@ func shadowed(matching []contender, requests string) *finding {
 		return nil
 	}
 	if i := slices.IndexFunc(matching, func(c contender) bool { return !c.Yields && !c.LikeOwn }); i >= 0 {
-		return refusal(ReasonPathConflict, "%s comes first, and gets the requests for %s. Its destination or its "+
-			"policies differ from those of this API. Change spec.path, or the other route.", matching[i].Key, requests)
+		return refusal(ReasonPathConflict, "%s comes first, and gets the requests for %s. Its rule differs from "+
+			"this API's rule in %s. Change spec.path, or the other route.",
+			matching[i].Key, requests, matching[i].Difference)
 	}
 	return refusal(oda.ReasonRouteShadowed, "%s of another API gets the requests for %s until the operator has "+
 		"updated both routes. If this lasts, check whether the other API is paused or invalid, or has too many APIs "+

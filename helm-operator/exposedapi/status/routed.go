@@ -10,11 +10,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
 // ExportAnnotation lists the namespaces whose Istio proxies see a Service.
 const ExportAnnotation = "networking.istio.io/exportTo"
+
+// checkPause is the advice for an object that is missing without a known cause.
+const checkPause = "Check whether the annotation " + datapower.PauseAnnotation + " pauses the API."
 
 // finding is the reason why Routed is not True.
 type finding struct {
@@ -91,16 +95,16 @@ func undeployedRoute(in Input, route oda.Route) *finding {
 		return refusal(ReasonIstioMissing, "The cluster does not serve VirtualService (networking.istio.io). "+
 			"Install Istio or its CRDs. The operator then creates the route.")
 	case in.failure() != "" && in.Route != "":
-		return refusal(ReasonNotDeployed,
-			"Requests are routed as before the last change, which cannot be deployed: %s", in.failure())
+		return refusal(ReasonNotDeployed, "VirtualService %s/%s still exists, but the current spec cannot be "+
+			"deployed: %s", in.API.Namespace, in.API.Name, in.failure())
 	case in.failure() != "":
 		return refusal(ReasonNotDeployed, "Not routed: %s", in.failure())
 	case in.Route == "":
-		return refusal(ReasonRouteMissing, "There is no VirtualService %s/%s. Check whether the resource is paused.",
-			in.API.Namespace, in.API.Name)
+		return refusal(ReasonRouteMissing, "There is no VirtualService %s/%s. %s",
+			in.API.Namespace, in.API.Name, checkPause)
 	case in.HeldBack:
 		return refusal(ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec. "+
-			"End the pause.", in.API.Namespace, in.API.Name)
+			"To end the pause, remove the annotation %s.", in.API.Namespace, in.API.Name, datapower.PauseAnnotation)
 	case in.Entrypoint.Gateway == nil && !in.Entrypoint.Hidden:
 		return refusal(ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
 			"(the form namespace/name names one of another namespace).", route.Gateway, oda.EnvGateway)
@@ -153,7 +157,18 @@ func unreachable(in Input, route oda.Route) *finding {
 	if len(w.servers) == 0 {
 		return gravest(wrongPods(in, route.Gateway), unexposed(in, route.Gateway, host))
 	}
-	return gravest(wrongPods(in, route.Gateway), taken(in, w, host), unknownPort(in, host))
+	return gravest(wrongPods(in, route.Gateway), taken(in, w, host), redirectLoop(w, route.Gateway),
+		unknownPort(in, host))
+}
+
+// redirectLoop reports a server that gets the requests for an HTTPS URL as plain HTTP, and redirects them to HTTPS.
+func redirectLoop(w way, gateway string) *finding {
+	if !w.redirects || w.servers[0].TLS {
+		return nil
+	}
+	return uncertainty("Gateway %s gets the requests as plain HTTP, and redirects them to HTTPS. That is a redirect "+
+		"loop unless Istio trusts the load balancer's header X-Forwarded-Proto (see Istio's numTrustedProxies). Test "+
+		"the API, or remove httpsRedirect from the Gateway.", gateway)
 }
 
 // unknownPort reports a port in spec.hostname that neither the settings nor the Gateway's Service have.

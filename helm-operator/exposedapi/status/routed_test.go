@@ -182,7 +182,7 @@ func TestTheURLLeadsToAServerOfTheGateway(t *testing.T) {
 			servers: redirect + server(443, "HTTP", "*"), want: arrives, base: "https://" + ip,
 		},
 		"a redirect behind 443": {
-			servers: redirect, target443: 8080, want: arrives, base: "https://" + ip,
+			servers: redirect, target443: 8080, want: unknown, base: "https://" + ip,
 		},
 		"plain HTTP on 443 by choice": {
 			servers: server(443, "HTTP", "*"), scheme: "http", port: 443,

@@ -68,6 +68,10 @@ func outerLoadBalancers() []Case {
 		oneAPI(World{
 			Name: "outer-tls", settings: []string{name, "PUBLICSCHEME=https"}, endsTLS: map[int32]int32{443: 80},
 		}, gateway(plain(80, "*")), want),
+		// By default, Istio does not trust the forwarded scheme, and redirects every request again.
+		oneAPI(World{
+			Name: "outer-loop", settings: []string{name, "PUBLICSCHEME=https"}, endsTLS: map[int32]int32{443: 80},
+		}, gateway(redirect(80, "*")), status{routed: "Unknown", url: want.url}),
 		oneAPI(World{Name: "tenant-9999", settings: []string{name}, tenantPort: 9999}, canvasGateway, want),
 		oneAPI(World{Name: "tenant-80", settings: []string{name}, tenantPort: 80}, canvasGateway, want),
 	}
