@@ -21,7 +21,8 @@ import (
 )
 
 func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
-	e := env.New(t, cluster.Options{Nodes: 3}, env.File(t, "config/crd/bases"), env.File(t, "config/crd/oda/bases"))
+	e := env.New(t, cluster.Options{Nodes: 3}, env.File(t, "config/crd/bases"), env.File(t, "config/crd/oda/bases"),
+		env.IstioCRDs(t))
 	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
 	e.Kubectl("create", "namespace", "datapower-system")
 	e.Start(env.Command{Program: "helm-operator"})
