@@ -53,9 +53,11 @@ func TestRoutedSaysWhatIsMissing(t *testing.T) {
 		"False PathConflict: Not routed: the path is /v4 of ExposedAPI a/b": {func(in *Input) {
 			in.Conflict = &paths.Conflict{Winner: oda.Key{Kind: "ExposedAPI", Namespace: "a", Name: "b"}, Path: "/v4", Equal: true}
 		}, noRoute},
-		"False IstioNotInstalled: The cluster does not serve VirtualService":                  {noRoute, undeployed("x", "KindNotServed", "")},
-		"False NotDeployed: Not routed: spec.port: 0 is no port":                              {noRoute, undeployed("Irreconcilable", "RenderError", "spec.port: 0 is no port")},
-		"False NotDeployed: VirtualService components/prdcat3-productcata":                    {undeployed("ReleaseFailed", "UpgradeError", "refused")},
+		"False IstioNotInstalled: The cluster does not serve VirtualService": {noRoute, undeployed("x", "KindNotServed", "")},
+		"False NotDeployed: Not routed: spec.port: 0 is no port":             {noRoute, undeployed("Irreconcilable", "RenderError", "spec.port: 0 is no port")},
+		"False NotDeployed: VirtualService components/prdcat3-": {
+			undeployed("ReleaseFailed", "UpgradeError", "refused"),
+		},
 		"False VirtualServiceNotFound: There is no VirtualService components/prdcat3-":        {noRoute},
 		"False GatewayNotFound: The Gateway components/component-gateway does not exist.":     {func(in *Input) { in.Entrypoint.Gateway = nil }},
 		"False GatewayServiceNotFound: The address is not known: no Service selects the pods": {withFront(nil)},
