@@ -1,8 +1,7 @@
 ##@ Tests and checks
 
-# The modules in tools/ with programs or tests of our own. The others pin third-party programs. tools/istio is left out,
-# because the linter would have to compile Envoy's API.
-TESTED_TOOLS := tools/image tools/bundle tools/snmp tools/bench
+# The modules in tools/ with programs or tests of our own. The others pin third-party programs.
+TESTED_TOOLS := tools/image tools/bundle tools/snmp tools/bench tools/istio
 TEST_TAGS    := slow,manual
 
 .PHONY: $(BIN)/testrun

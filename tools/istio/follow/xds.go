@@ -40,7 +40,7 @@ func fetch(ctx context.Context, q question) (g gateway, err error) {
 	if err != nil {
 		return g, err
 	}
-	defer conn.Close()
+	defer func() { _ = conn.Close() }()
 	ads, err := discovery.NewAggregatedDiscoveryServiceClient(conn).StreamAggregatedResources(ctx)
 	if err != nil {
 		return g, err
