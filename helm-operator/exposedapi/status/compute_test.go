@@ -53,8 +53,12 @@ func TestRoutedSaysWhatIsMissing(t *testing.T) {
 		"False PathConflict: Not routed: the path is /v4 of ExposedAPI a/b": {func(in *Input) {
 			in.Conflict = &paths.Conflict{Winner: oda.Key{Kind: "ExposedAPI", Namespace: "a", Name: "b"}, Path: "/v4", Equal: true}
 		}, noRoute},
-		"False IstioNotInstalled: The cluster does not serve VirtualService": {noRoute, undeployed("x", "KindNotServed", "")},
-		"False NotDeployed: Not routed: spec.port: 0 is no port":             {noRoute, undeployed("Irreconcilable", "RenderError", "spec.port: 0 is no port")},
+		"False IstioNotInstalled: The cluster does not serve VirtualService": {
+			noRoute, undeployed("x", "KindNotServed", ""),
+		},
+		"False NotDeployed: Not routed: spec.port: 0 is no port": {
+			noRoute, undeployed("Irreconcilable", "RenderError", "spec.port: 0 is no port"),
+		},
 		"False NotDeployed: VirtualService components/prdcat3-": {
 			undeployed("ReleaseFailed", "UpgradeError", "refused"),
 		},
