@@ -59,7 +59,8 @@ func TestTheLoadKeepsConnectionsUntilTheGatewayAsksToCloseThem(t *testing.T) {
 		}
 		_, _ = io.WriteString(w, "{\"hello\":\n\"shop\"}")
 		if number%2 == 0 {
-			assert.NoError(t, http.NewResponseController(w).Flush()) // The response is sent in chunks.
+			// The response is sent in chunks. The flush fails for requests that are open when the script is killed.
+			_ = http.NewResponseController(w).Flush()
 		}
 	})
 	assert.Zero(t, totals.fresh.Failed)
