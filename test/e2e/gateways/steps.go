@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -48,7 +49,7 @@ type Options struct {
 	Memory string
 	// Report is the folder for results, responses and logs.
 	Report string
-	// Parallel is how many steps run at once.
+	// Parallel is how many steps run at once. The same limit applies to the variants of the simulator.
 	Parallel int
 	// Short leaves out the steps of fullOnly, and all mistakes but the first.
 	Short bool
@@ -58,7 +59,7 @@ type Options struct {
 func Test(t *testing.T, cluster *env.Env, options Options) {
 	t.Helper()
 	prefix := "conformance-" + strings.ToLower(rand.Text()[:5]) + "-"
-	runs, slots := make([]*Run, len(steps)+len(variantSteps)), make(chan struct{}, max(1, options.Parallel))
+	runs := make([]*Run, len(steps)+len(variantSteps))
 	run := func(i int, s step) {
 		t.Run(s.name, func(t *testing.T) {
 			namespace := cluster.With(t).At(prefix + s.name)
@@ -71,22 +72,21 @@ func Test(t *testing.T, cluster *env.Env, options Options) {
 			s.run(r)
 		})
 	}
-	var running sync.WaitGroup
+	runAll := func(first int, list []step) {
+		var running errgroup.Group
+		running.SetLimit(max(1, options.Parallel))
+		for i, s := range list {
+			if !options.Short || !slices.Contains(fullOnly, s.name) {
+				running.Go(func() error { run(first+i, s); return nil })
+			}
+		}
+		assert.NoError(t, running.Wait())
+	}
+	var variants sync.WaitGroup
 	if options.License == "" {
-		for i, s := range variantSteps { // They mostly wait, so they take no slot.
-			running.Go(func() { run(len(steps)+i, s) })
-		}
+		variants.Go(func() { runAll(len(steps), variantSteps) })
 	}
-	for i, s := range steps {
-		if options.Short && slices.Contains(fullOnly, s.name) {
-			continue
-		}
-		slots <- struct{}{}
-		running.Go(func() {
-			defer func() { <-slots }()
-			run(i, s)
-		})
-	}
-	running.Wait()
+	runAll(0, steps)
+	variants.Wait()
 	assert.NoError(t, writeReport(options, runs))
 }
