@@ -110,15 +110,23 @@ func (n *redisNode) loadTLS() error {
 	return err
 }
 
-// findPrimary follows IBM's rule: ask the peers for the primary, and be it when none responds.
+// findPrimary follows IBM's rule: ask the peers for the primary, and be it when none responds. No record says how long
+// a gateway waits for a slow peer, so the simulator waits until Sentinel would regard that peer as down.
 func (n *redisNode) findPrimary() string {
-	for _, peer := range n.options.Peers {
-		primary, err := n.primaryOf(peer)
-		if err == nil && (!n.options.Variant.JoinAlive || n.store(primary).Ping(n.ctx).Err() == nil) {
-			return primary
+	deadline := time.Now().Add(downAfter * time.Millisecond)
+	for {
+		timedOut := false
+		for _, peer := range n.options.Peers {
+			primary, err := n.primaryOf(peer)
+			if err == nil && (!n.options.Variant.JoinAlive || n.store(primary).Ping(n.ctx).Err() == nil) {
+				return primary
+			}
+			timedOut = timedOut || os.IsTimeout(err)
+		}
+		if !timedOut || time.Now().After(deadline) {
+			return n.options.Address
 		}
 	}
-	return n.options.Address
 }
 
 // run starts a process and waits until it responds.
