@@ -134,7 +134,7 @@ func (c *Cluster) start(ctx context.Context) error {
 		return err
 	}
 	if c.options.Nodes > 0 {
-		if err := c.launch(kwok, kwokArgs); err != nil {
+		if err := errors.Join(c.restrictNodeDeletions(ctx), c.launch(kwok, kwokArgs)); err != nil {
 			return err
 		}
 	}
