@@ -77,6 +77,7 @@ func TestAgainstRealSentinels(t *testing.T) {
 		"switch=sentinel", "own=always,link=eager,switch=direct")
 	run("all three crash", 3, allCrash, "switch=sentinel")
 	run("roles are unknown during a failover", 3, unknownRoles, "unknown=all,link=eager")
+	run("a newcomer follows a dead primary of unknown role", 3, unknownRoleOfADeadPrimary, "unknown=all,link=eager")
 	run("stale peer", 3, stalePeer, "switch=sentinel", "own=always,link=eager,unknown=peers")
 	require.NoError(t, cases.Wait())
 }

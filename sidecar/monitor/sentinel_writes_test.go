@@ -9,6 +9,7 @@ package monitor
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	simulator "github.com/datapower-operator/datapower-operator/test/gateway"
+	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )
 
 // awaitPrimary waits until one of the given gateways is the primary, and returns its ordinal.
@@ -136,9 +138,36 @@ func allCrash(l *lab) {
 // unknownRoles leaves the election to the Sentinels, although the operator sees at once that the primary is gone.
 func unknownRoles(l *lab) {
 	w := l.startWriter()
-	w.crashPrimary(0)
+	w.inject(func() { l.kill(0) })
+	l.recreate(0)
+	primary := l.awaitPrimary(2*time.Minute, 1, 2) // After a split vote, the election takes longer than a boot.
+	l.boot = 5 * time.Second
+	l.await(time.Minute, func() error { return l.follow(primary, 1, 2) })
+	l.start(0)
 	l.recovers()
 	w.assertNothingLost()
 	assert.Zero(l, l.sent(gateway.ActionSwitchPrimary))
-	assert.NotContains(l, l.noted(), "PeeringHealthy=False")
+}
+
+// follow returns an error unless the gateways list the given gateway as their primary.
+func (l *lab) follow(primary int, ordinals ...int) error {
+	isPrimary := func(row backend.Row) bool { return row.Primary && row.Address == l.snapshot()[primary].address }
+	for _, ordinal := range ordinals {
+		if !slices.ContainsFunc(l.member(ordinal).Rows(), isPrimary) {
+			return fmt.Errorf("gw-%d does not follow gw-%d", ordinal, primary)
+		}
+	}
+	return nil
+}
+
+// unknownRoleOfADeadPrimary starts the new pod before the election, so that its gateway follows the dead primary. The
+// operator cannot see that, because the role is unknown. It must change nothing, and its advice must heal the peering.
+func unknownRoleOfADeadPrimary(l *lab) {
+	l.boot = time.Second
+	l.crash(0)
+	l.awaitPrimary(2*time.Minute, 1, 2)
+	l.awaitNote(2*time.Minute, "check that the primary in another pod has the data")
+	assert.Zero(l, l.sent("GatewayPeering")+l.sent("disabled"))
+	l.crash(0)
+	l.recovers()
 }
