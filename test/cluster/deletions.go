@@ -23,7 +23,7 @@ func (c *Cluster) restrictNodeDeletions(ctx context.Context) error {
 			ResourceRules: []admissionv1.NamedRuleWithOperations{{RuleWithOperations: deletions}},
 		},
 		Validations: []admissionv1.Validation{{
-			Expression: fmt.Sprintf("request.userInfo.username != %q || has(oldObject.metadata.deletionTimestamp)", kwok),
+			Expression: "has(oldObject.metadata.deletionTimestamp) || request.userInfo.username != '" + kwok + "'",
 			Message:    "a simulated node may delete only a terminating pod",
 		}},
 	}}
