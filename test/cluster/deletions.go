@@ -33,11 +33,11 @@ func (c *Cluster) restrictNodeDeletions(ctx context.Context) error {
 			PolicyName: meta.Name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny},
 		},
 	}
-	admission := c.client.AdmissionregistrationV1()
-	if _, err := admission.ValidatingAdmissionPolicies().Create(ctx, policy, metav1.CreateOptions{}); err != nil {
+	admission, options := c.client.AdmissionregistrationV1(), metav1.CreateOptions{}
+	if _, err := admission.ValidatingAdmissionPolicies().Create(ctx, policy, options); err != nil {
 		return fmt.Errorf("create the admission policy of the simulated nodes: %w", err)
 	}
-	if _, err := admission.ValidatingAdmissionPolicyBindings().Create(ctx, binding, metav1.CreateOptions{}); err != nil {
+	if _, err := admission.ValidatingAdmissionPolicyBindings().Create(ctx, binding, options); err != nil {
 		return fmt.Errorf("bind the admission policy of the simulated nodes: %w", err)
 	}
 	return nil

@@ -25,8 +25,9 @@ func TestASimulatedNodeDeletesOnlyTerminatingPods(t *testing.T) {
 		Spec:       corev1.PodSpec{NodeName: "node-1", Containers: []corev1.Container{{Name: "web", Image: "web"}}},
 	}, metav1.CreateOptions{})
 	require.NoError(t, err)
+	dryRun := metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}}
 	require.Eventually(t, func() bool {
-		return apierrors.IsInvalid(asNode.Delete(ctx, "web-0", metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}}))
+		return apierrors.IsInvalid(asNode.Delete(ctx, "web-0", dryRun))
 	}, eventually, tick)
 
 	require.NoError(t, pods.Delete(ctx, "web-0", metav1.DeleteOptions{}))
