@@ -58,9 +58,28 @@ func (h history) desiredSnapshot(ctx context.Context, c Clients) (*revision.Snap
 }
 
 // edited reports whether a ConfigMap has content that is not deployed yet. Such an edit changes no generation.
+//
+// The record may be newer than the StatefulSet, so it is used only while the StatefulSet lacks the desired template.
 func (r revisions) edited(ctx context.Context, c Clients) (bool, error) {
-	h, err := readHistory(ctx, c, r, "")
-	return h.inputsEdited, err
+	if plan := rolloutstate.PlanOf(r.set); plan.Stage.HasStableTemplate() && plan.Desired != plan.Stable {
+		h, err := readHistory(ctx, c, r, "")
+		return h.inputsEdited, err
+	}
+	return history{revisions: r}.differsFromInputs(ctx, c)
+}
+
+// differsFromInputs reports whether a ConfigMap differs from the desired revision. It returns false if the user may not
+// read the revision or the ConfigMap.
+func (h history) differsFromInputs(ctx context.Context, c Clients) (bool, error) {
+	var restores []restore
+	snapshot, err := h.desiredSnapshot(ctx, c)
+	if err == nil {
+		restores, err = restoresOf(ctx, c, h.service, snapshot)
+	}
+	if unavailable(err) {
+		return false, nil
+	}
+	return len(restores) > 0, err
 }
 
 // restore is a ConfigMap, and the other content that it had in a revision.

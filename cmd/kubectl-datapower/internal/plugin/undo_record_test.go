@@ -315,8 +315,21 @@ func TestRolloutStatusComparesConfigMapsWithTheDesiredRevision(t *testing.T) {
 		c := Clients{Objects: u.objects, Namespace: "prod"}
 		r, err := readRevisions(t.Context(), c, "gw")
 		require.NoError(t, err)
+		plan := rolloutstate.Plan{
+			Stage: rolloutstate.UseStable, Hash: "1", Stable: "gw-1", Desired: shop.record.Desired.Name,
+		}
+		r.set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(mustJSON(t, plan))}
 		edited, err := r.edited(t.Context(), c)
 		require.NoError(t, err)
 		assert.Equal(t, waits, edited)
+	}
+}
+
+// The operator writes the record before the StatefulSet, and it may write both between two requests of the plugin.
+func TestARolloutIsNotCompleteWhileOnlyTheRecordHasAnEditedConfigMap(t *testing.T) {
+	for state, shop := range map[string]*recordedShop{stateComplete: newShop(t), stateInProgress: newShop(t).deploy()} {
+		u := shop.terminal()
+		require.NoError(t, u.run("rollout", "status", "gw"))
+		assert.Contains(t, u.out.String(), "prod/gw: "+state+"\n")
 	}
 }

@@ -46,15 +46,8 @@ func readHistory(ctx context.Context, c Clients, r revisions, sealKey string) (h
 	case !unavailable(err):
 		return h, err
 	}
-	snapshot, err := h.desiredSnapshot(ctx, c)
-	if err == nil {
-		var restores []restore
-		restores, err = restoresOf(ctx, c, r.service, snapshot)
-		h.inputsEdited = len(restores) > 0
-	}
-	if unavailable(err) {
-		return h, nil
-	}
+	var err error
+	h.inputsEdited, err = h.differsFromInputs(ctx, c)
 	return h, err
 }
 
