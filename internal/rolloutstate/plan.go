@@ -59,6 +59,9 @@ type Plan struct {
 	Hash string `json:"hash,omitempty"`
 }
 
+// LacksDesiredTemplate reports whether the StatefulSet has the stable template although another one is desired.
+func (p Plan) LacksDesiredTemplate() bool { return p.Stage.HasStableTemplate() && p.Desired != p.Stable }
+
 // HoldsChange reports whether a change waits for the rollout gate or for the user, so that the gateways keep the
 // stable revision.
 func (p Plan) HoldsChange() bool {

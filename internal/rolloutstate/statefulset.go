@@ -111,7 +111,7 @@ func SetOf(set *appsv1.StatefulSet) *Set {
 // Kubernetes' own status describes the stable revision while the StatefulSet has the stable template.
 func TowardsDesired(set *appsv1.StatefulSet, pods []Pod) *appsv1.StatefulSet {
 	plan := PlanOf(set)
-	if !plan.Stage.HasStableTemplate() || plan.Desired == plan.Stable {
+	if !plan.LacksDesiredTemplate() {
 		return set
 	}
 	view := set.DeepCopy()

@@ -59,9 +59,10 @@ func (h history) desiredSnapshot(ctx context.Context, c Clients) (*revision.Snap
 
 // edited reports whether a ConfigMap has content that is not deployed yet. Such an edit changes no generation.
 //
-// The record may be newer than the StatefulSet, so it is used only while the StatefulSet lacks the desired template.
+// The ConfigMaps are normally compared with the StatefulSet's template, because the record may be newer than the
+// StatefulSet. The record is used only while the StatefulSet lacks the desired template.
 func (r revisions) edited(ctx context.Context, c Clients) (bool, error) {
-	if plan := rolloutstate.PlanOf(r.set); plan.Stage.HasStableTemplate() && plan.Desired != plan.Stable {
+	if rolloutstate.PlanOf(r.set).LacksDesiredTemplate() {
 		h, err := readHistory(ctx, c, r, "")
 		return h.inputsEdited, err
 	}
