@@ -147,6 +147,7 @@ func unknownRoles(l *lab) {
 	l.recovers()
 	w.assertNothingLost()
 	assert.Zero(l, l.sent(gateway.ActionSwitchPrimary))
+	assert.NotContains(l, l.noted(), "PeeringHealthy=False")
 }
 
 // follow returns an error unless the gateways list the given gateway as their primary.
@@ -161,7 +162,8 @@ func (l *lab) follow(primary int, ordinals ...int) error {
 }
 
 // unknownRoleOfADeadPrimary starts the new pod before the election, so that its gateway follows the dead primary. The
-// operator cannot see that, because the role is unknown. It must change nothing, and its advice must heal the peering.
+// operator cannot see that, because the role is unknown. The operator must change nothing, and deleting the new pod
+// must heal the peering.
 func unknownRoleOfADeadPrimary(l *lab) {
 	l.boot = time.Second
 	l.crash(0)
