@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -73,14 +72,19 @@ func Test(t *testing.T, cluster *env.Env, options Options) {
 		})
 	}
 	runAll := func(first int, list []step) {
-		var running errgroup.Group
-		running.SetLimit(max(1, options.Parallel))
+		var running sync.WaitGroup
+		slots := make(chan struct{}, max(1, options.Parallel))
 		for i, s := range list {
-			if !options.Short || !slices.Contains(fullOnly, s.name) {
-				running.Go(func() error { run(first+i, s); return nil })
+			if options.Short && slices.Contains(fullOnly, s.name) {
+				continue
 			}
+			slots <- struct{}{}
+			running.Go(func() {
+				defer func() { <-slots }()
+				run(first+i, s)
+			})
 		}
-		assert.NoError(t, running.Wait())
+		running.Wait()
 	}
 	var variants sync.WaitGroup
 	if options.License == "" {
