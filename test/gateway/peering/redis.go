@@ -110,8 +110,8 @@ func (n *redisNode) loadTLS() error {
 	return err
 }
 
-// findPrimary follows IBM's rule: ask the peers for the primary, and be it when none responds. No record says how long
-// a gateway waits for a slow peer, so the simulator waits until Sentinel would regard that peer as down.
+// findPrimary follows IBM's rule: a member asks its peers for the primary, and becomes the primary if no peer responds.
+// No record says how long a gateway waits for a slow peer, so the simulator waits for Sentinel's down period.
 func (n *redisNode) findPrimary() string {
 	deadline := time.Now().Add(downAfter * time.Millisecond)
 	for {
