@@ -60,7 +60,9 @@ type Plan struct {
 }
 
 // LacksDesiredTemplate reports whether the StatefulSet has the stable template although another one is desired.
-func (p Plan) LacksDesiredTemplate() bool { return p.Stage.HasStableTemplate() && p.Desired != p.Stable }
+func (p Plan) LacksDesiredTemplate() bool {
+	return p.Stage.HasStableTemplate() && p.Desired != p.Stable
+}
 
 // HoldsChange reports whether a change waits for the rollout gate or for the user, so that the gateways keep the
 // stable revision.
