@@ -89,7 +89,9 @@ func (c *Cluster) apiServerArgs() []string {
 		args = append(args, "--kubelet-preferred-address-types=InternalDNS")
 	}
 	if c.options.AuditLog {
-		args = append(args, "--audit-policy-file="+auditPolicy, "--audit-log-path="+auditLog, "--audit-log-mode=blocking", "--audit-log-maxsize=0")
+		// Readers need the whole log in one file. The size is in megabytes, and 0 would rotate the log at 100.
+		args = append(args, "--audit-policy-file="+auditPolicy, "--audit-log-path="+auditLog,
+			"--audit-log-mode=blocking", "--audit-log-maxsize=1000000")
 	}
 	return append(args, c.options.APIServerArgs...)
 }

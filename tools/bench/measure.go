@@ -7,22 +7,18 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strings"
 	"syscall"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/cluster/audit"
-	"github.com/datapower-operator/datapower-operator/test/cluster/binaries"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 )
 
@@ -44,45 +40,59 @@ const (
 	stopGrace = time.Minute
 )
 
-// measurement measures one program with n custom resources.
+// measurement measures one subject with n custom resources.
 type measurement struct {
 	context.Context
-	root, program string
-	n             int
-	cluster       *cluster.Cluster
-	client        client.Client
-	round         int // the version of the specs
-	processes     []*process.Process
-	profiles      *profiles
+	subject
+	n            int
+	listRequests bool
+	cluster      *cluster.Cluster
+	client       client.WithWatch
+	round        int // the version of the specs
+	edits        int // the number of edits of single resources so far
+	processes    []*process.Process
+	profiles     *profiles
 }
 
 type phase struct {
 	name string
-	work func(m *measurement) error
+	run  func(m *measurement) ([]figure, error)
 }
 
 // phases are what is measured, in this order.
 var phases = []phase{
-	{"install", func(m *measurement) error { m.round++; return m.each(m.create) }},
-	{"idle", func(*measurement) error { time.Sleep(idleTime); return nil }},
-	{"no-op", func(m *measurement) error { return m.each(m.touch) }},
-	{"upgrade", func(m *measurement) error { m.round++; return m.each(m.change) }},
-	{"restart", func(m *measurement) error { m.stop(); return m.start() }},
+	{"install", (*measurement).install},
+	{"idle", costOf(func(*measurement) error { time.Sleep(idleTime); return nil })},
+	{"no-op", costOf(func(m *measurement) error { return m.each(0, m.touch) })},
+	{"upgrade", costOf(func(m *measurement) error { m.round++; return m.each(0, m.change) })},
+	{"restart", costOf(func(m *measurement) error { m.stop(); return m.start() })},
+	{"edit", (*measurement).editLatencies},
+}
+
+// costOf returns a phase that reports what the program uses for some work.
+func costOf(work func(m *measurement) error) func(*measurement) ([]figure, error) {
+	return func(m *measurement) ([]figure, error) {
+		used, err := m.measure(func() error { return work(m) })
+		return used.figures(m.n, m.listRequests), err
+	}
+}
+
+func (m *measurement) install() ([]figure, error) {
+	finish := m.profiles.record(m, max(2*time.Second, time.Duration(m.n)*profileTime))
+	m.round++
+	used, err := m.measure(func() error { return m.each(0, m.create) })
+	return used.figures(m.n, m.listRequests), errors.Join(err, finish())
 }
 
 // measure gives each measurement a cluster of its own, so that no program pays for what another left.
-func measure(ctx context.Context, program string, n int, selected []phase, profileFolder string) (used []usage, err error) {
-	root, err := binaries.RepositoryRoot(".")
-	if err != nil {
-		return nil, err
-	}
+func measure(ctx context.Context, s subject, n int, o options) (all []figure, err error) {
 	c, err := cluster.Start(ctx, cluster.Options{AuditLog: true, ControllerManagerArgs: []string{controllers}})
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
-	m := &measurement{Context: ctx, root: root, program: program, n: n, cluster: c}
-	m.profiles = &profiles{folder: profileFolder, prefix: fmt.Sprintf("%s-%d", program, n)}
+	m := &measurement{Context: ctx, subject: s, n: n, cluster: c, listRequests: o.listRequests}
+	m.profiles = &profiles{folder: o.profileFolder, prefix: fmt.Sprintf("%s-%d", s, n)}
 	if err := m.prepare(); err != nil {
 		return nil, err
 	}
@@ -91,72 +101,45 @@ func measure(ctx context.Context, program string, n int, selected []phase, profi
 	if _, err := m.measure(m.start); err != nil {
 		return nil, err
 	}
-	for _, phase := range selected {
-		finish := func() error { return nil }
-		if phase.name == "install" {
-			finish = m.profiles.record(ctx, max(2*time.Second, time.Duration(n)*profileTime))
-		}
-		u, err := m.measure(func() error { return phase.work(m) })
-		if err = errors.Join(err, finish()); err != nil {
+	for _, phase := range o.phases {
+		figures, err := phase.run(m)
+		if err != nil {
 			return nil, fmt.Errorf("%s: %w", phase.name, err)
 		}
-		used = append(used, u)
+		for _, f := range figures {
+			all = append(all, figure{phase.name + ": " + f.label, f.value})
+		}
 	}
-	return used, nil
+	return all, nil
 }
 
-// prepare installs the definitions, makes the namespaces, and writes the files of the operator.
+// prepare installs the CRDs, creates the namespaces, and writes the kubeconfig of the program.
 func (m *measurement) prepare() error {
 	config := m.cluster.RESTConfig()
 	config.QPS = -1
-	_, err := envtest.InstallCRDs(config, envtest.CRDInstallOptions{
-		Paths: []string{filepath.Join(m.root, "config", "crd", "bases"), filepath.Join(m.root, "tools", "bench", "workload.yaml")}, ErrorIfPathMissing: true,
-	})
+	_, err := envtest.InstallCRDs(config, envtest.CRDInstallOptions{Paths: m.crds, ErrorIfPathMissing: true})
 	if err != nil {
 		return fmt.Errorf("install CRDs: %w", err)
 	}
-	if m.client, err = client.New(config, client.Options{}); err != nil {
+	if m.client, err = client.NewWithWatch(config, client.Options{}); err != nil {
 		return fmt.Errorf("create client: %w", err)
 	}
-	for i := 0; i < m.n; i += 10 {
-		if err := m.createNamespace(m.resource(i).GetNamespace()); err != nil {
-			return fmt.Errorf("create namespace: %w", err)
-		}
+	if err := m.createNamespaces(0); err != nil {
+		return err
 	}
 	kubeconfig, err := m.cluster.KubeconfigFor(user, "system:masters")
 	if err != nil {
 		return err
 	}
-	watches, err := os.ReadFile(filepath.Join(m.root, "watches.yaml"))
-	if err != nil {
-		return fmt.Errorf("read watches: %w", err)
-	}
-	own := strings.NewReplacer("group: datapower.ibm.com\n  version: v1beta3\n  kind: DataPowerService", "group: bench.example\n  version: v1\n  kind: Gateway",
-		"chart: ", "chart: "+m.root+"/").Replace(string(watches))
-	return errors.Join(os.WriteFile(m.file("kubeconfig"), kubeconfig, 0o600), os.WriteFile(m.file("watches.yaml"), []byte(own), 0o600))
+	return os.WriteFile(m.file("kubeconfig"), kubeconfig, 0o600)
 }
 
 func (m *measurement) file(name string) string { return filepath.Join(m.cluster.Dir(), "bench-"+name) }
 
-// commands returns the processes of the program that is measured.
-func (m *measurement) commands() []*exec.Cmd {
-	own := func(program, watches string, flags ...string) *exec.Cmd {
-		return exec.Command(filepath.Join(m.root, "bin", program), append(flags, "--watches-file="+watches, "--leader-elect=false",
-			"--metrics-bind-address=0", "--health-probe-bind-address=0")...)
-	}
-	switch watches := filepath.Join(m.root, "watches.yaml"); m.program {
-	case ours:
-		return []*exec.Cmd{own("helm-operator", m.file("watches.yaml"))}
-	case product:
-		return []*exec.Cmd{own("helm-operator", watches), own("sidecar", watches, "--webhooks=false")}
-	}
-	return []*exec.Cmd{exec.Command("/proc/self/exe", m.program, filepath.Join(m.root, "helm-charts", "datapowerservice"))}
-}
-
 func (m *measurement) start() error {
 	for i, cmd := range m.commands() {
 		cmd.Env = append(os.Environ(), "KUBECONFIG="+m.file("kubeconfig"), "GOGC=", "GOMEMLIMIT=460MiB") // as under a limit of 512 MiB
-		if m.program == ours || m.program == product {
+		if isOurs(m.program) {
 			if err := m.profiles.enable(cmd); err != nil {
 				return err
 			}
@@ -197,15 +180,11 @@ func (m *measurement) measure(work func() error) (used usage, err error) {
 	if slices.Equal(processes, m.processes) {
 		used.cpu -= before.cpu
 	}
-	events, err := audit.Read(m.cluster.AuditLogPath(), log.Size())
-	for _, event := range events {
-		if event.User.Username == user && event.Verb != "watch" {
-			used.requests++
-			if event.Verb != "get" && event.Verb != "list" && !strings.Contains(event.RequestURI, "dryRun=") {
-				used.writes++
-			}
-		}
+	if now, err := os.Stat(m.cluster.AuditLogPath()); err != nil || !os.SameFile(log, now) {
+		return used, errors.Join(errLogRotated, err)
 	}
+	events, err := audit.Read(m.cluster.AuditLogPath(), log.Size())
+	used.requests = countRequests(events)
 	return used, errors.Join(err, used.check(runtime.NumCPU()))
 }
 
@@ -245,12 +224,14 @@ func (m *measurement) awaitQuiet(begin time.Time, logged int64) (busy usage, _ e
 }
 
 func (m *measurement) allDeployed() (bool, error) {
+	if m.edits > 0 {
+		return true, nil // Each edit has waited for its own StatefulSet.
+	}
 	var sets appsv1.StatefulSetList
 	err := m.client.List(m, &sets)
-	ofRound := func(e corev1.EnvVar) bool { return e.Value == roundText(m.round) }
 	deployed := 0
 	for _, set := range sets.Items {
-		if slices.ContainsFunc(set.Spec.Template.Spec.Containers[0].Env, ofRound) {
+		if hasVariable(&set, roundText(m.round)) {
 			deployed++
 		}
 	}

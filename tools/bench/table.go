@@ -3,55 +3,88 @@ package main
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 )
 
-// rows are the rows of the table for each phase.
-var rows = []struct {
+// figure is one measured number. The label contains its unit.
+type figure struct {
 	label string
-	value func(u usage, n float64) float64
-}{
-	{"wall, s", func(u usage, _ float64) float64 { return u.wall.Seconds() }},
-	{"requests per service", func(u usage, n float64) float64 { return float64(u.requests) / n }},
-	{"requests in all", func(u usage, _ float64) float64 { return float64(u.requests) }},
-	{"writes in all", func(u usage, _ float64) float64 { return float64(u.writes) }},
-	{"CPU per service, ms", func(u usage, n float64) float64 { return u.cpu.Seconds() * 1000 / n }},
-	{"peak memory, MiB", func(u usage, _ float64) float64 { return u.memory[0] }},
-	{"peak memory of the sidecar, MiB", func(u usage, _ float64) float64 { return u.memory[1] }},
+	value float64
 }
 
-// ratios are the last columns, each a numerator and a denominator.
-var ratios = [][2]string{{ours, bare}, {stock, ours}}
+// column has the figures of one subject.
+type column struct {
+	subject
+	figures []figure
+}
 
-// printTable prints what programs used for n custom resources as a Markdown table.
-func printTable(w io.Writer, n int, selected []phase, results map[string][]usage) error {
-	t := tabwriter.NewWriter(w, 0, 0, 1, ' ', 0)
-	line := func(cells ...string) { fmt.Fprintf(t, "| %s\t|\n", strings.Join(cells, "\t| ")) }
-	head := append([]string{fmt.Sprintf("N = %d", n)}, allPrograms...)
-	for _, ratio := range ratios {
-		head = append(head, ratio[0]+" / "+ratio[1])
+func (c column) value(label string) (value float64, found bool) {
+	at := slices.IndexFunc(c.figures, func(f figure) bool { return f.label == label })
+	if at < 0 {
+		return 0, false
 	}
-	line(head...)
-	line(strings.Fields("---" + strings.Repeat(" ---:", len(head)-1))...)
-	for i, phase := range selected {
-		for _, row := range rows {
-			cells, values := make([]string, len(head)), map[string]float64{}
-			cells[0] = phase.name + ": " + row.label
-			for j, program := range allPrograms {
-				if used := results[program]; used != nil {
-					values[program] = row.value(used[i], float64(n))
-					cells[1+j] = fmt.Sprintf("%.1f", values[program])
-				}
+	return c.figures[at].value, true
+}
+
+// ratio is a column that divides the figures of two subjects.
+type ratio struct{ numerator, denominator column }
+
+func ratiosOf(columns []column) (ratios []ratio) {
+	for _, a := range columns {
+		for _, b := range columns {
+			againstFloor := a.program == ours && b.program == bare
+			againstStock := a.program == stock && b.String() == ours
+			againstEarlier := a.program == b.program && a.commit == "" && b.commit != ""
+			if againstFloor || againstStock || againstEarlier {
+				ratios = append(ratios, ratio{a, b})
 			}
-			for j, ratio := range ratios {
-				if a, b := values[ratio[0]], values[ratio[1]]; a > 0 && b > 0 {
-					cells[1+len(allPrograms)+j] = fmt.Sprintf("%.2f", a/b)
-				}
-			}
-			line(cells...)
 		}
+	}
+	return ratios
+}
+
+// printTable prints the figures for n custom resources as a Markdown table.
+func printTable(w io.Writer, n int, columns []column) error {
+	t := tabwriter.NewWriter(w, 0, 0, 1, ' ', 0)
+	line := func(cells []string) { fmt.Fprintf(t, "| %s\t|\n", strings.Join(cells, "\t| ")) }
+	head, ratios := []string{fmt.Sprintf("N = %d", n)}, ratiosOf(columns)
+	var labels []string
+	for _, c := range columns {
+		head = append(head, c.String())
+		for _, f := range c.figures {
+			if !slices.Contains(labels, f.label) {
+				labels = append(labels, f.label)
+			}
+		}
+	}
+	for _, r := range ratios {
+		head = append(head, r.numerator.String()+" / "+r.denominator.String())
+	}
+	line(head)
+	line(strings.Fields("---" + strings.Repeat(" ---:", len(head)-1)))
+	for _, label := range labels {
+		line(rowOf(label, columns, ratios))
 	}
 	fmt.Fprintln(t)
 	return t.Flush()
+}
+
+// rowOf leaves a cell empty if its subject lacks the figure.
+func rowOf(label string, columns []column, ratios []ratio) []string {
+	cells := make([]string, 1+len(columns)+len(ratios))
+	cells[0] = label
+	for i, c := range columns {
+		if value, found := c.value(label); found {
+			cells[1+i] = fmt.Sprintf("%.1f", value)
+		}
+	}
+	for i, r := range ratios {
+		a, _ := r.numerator.value(label)
+		if b, _ := r.denominator.value(label); a > 0 && b > 0 {
+			cells[1+len(columns)+i] = fmt.Sprintf("%.2f", a/b)
+		}
+	}
+	return cells
 }

@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/prometheus/procfs"
@@ -13,9 +15,28 @@ import (
 type usage struct {
 	wall     time.Duration // until the last request, or the last work of the CPU if that is later
 	cpu      time.Duration // within wall
-	requests int           // without watches
-	writes   int           // without dry runs
-	memory   [2]float64    // of each process at its peak since its start, in MiB
+	requests requests
+	memory   [2]float64 // of each process at its peak since its start, in MiB
+}
+
+// figures returns the rows of the table for n custom resources.
+func (u usage) figures(n int, listRequests bool) []figure {
+	figures := []figure{
+		{"wall, s", u.wall.Seconds()},
+		{"requests per service", float64(u.requests.all) / float64(n)},
+		{"requests in all", float64(u.requests.all)},
+		{"writes in all", float64(u.requests.writes)},
+		{"conflicts in all", float64(u.requests.conflicts)},
+		{"CPU per service, ms", u.cpu.Seconds() * 1000 / float64(n)},
+		{"peak memory, MiB", u.memory[0]},
+		{"peak memory of the sidecar, MiB", u.memory[1]},
+	}
+	if listRequests {
+		for _, label := range slices.Sorted(maps.Keys(u.requests.byLabel)) {
+			figures = append(figures, figure{label, float64(u.requests.byLabel[label])})
+		}
+	}
+	return figures
 }
 
 // clockTolerance allows for the kernel's ticks of 10 ms, in which it counts user and system time of each process.

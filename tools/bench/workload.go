@@ -3,8 +3,10 @@ package main
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -32,6 +34,19 @@ func newResource(kind schema.GroupVersionKind) *unstructured.Unstructured {
 	return u
 }
 
+// perNamespace is the number of custom resources that share a namespace, as in the namespaces of teams.
+const perNamespace = 10
+
+// createNamespaces creates the namespaces of n custom resources. first must be a multiple of perNamespace.
+func (m *measurement) createNamespaces(first int) error {
+	for i := first; i < first+m.n; i += perNamespace {
+		if err := m.createNamespace(m.resource(i).GetNamespace()); err != nil {
+			return fmt.Errorf("create namespace: %w", err)
+		}
+	}
+	return nil
+}
+
 // createNamespace creates a namespace with the inputs that the spec names.
 func (m *measurement) createNamespace(name string) error {
 	return errors.Join(
@@ -47,22 +62,23 @@ func (m *measurement) createNamespace(name string) error {
 	)
 }
 
-// resource is custom resource i. Ten share a namespace, as in the namespaces of teams.
+// resource is custom resource i.
 func (m *measurement) resource(i int) *unstructured.Unstructured {
 	u := newResource(kind)
 	if m.program == product {
 		u = newResource(v1beta3.GroupVersion.WithKind("DataPowerService"))
 	}
-	u.SetNamespace(fmt.Sprintf("team-%d", i/10))
+	u.SetNamespace(fmt.Sprintf("team-%d", i/perNamespace))
 	u.SetName(fmt.Sprintf("gateway-%d", i))
 	return u
 }
 
-func (m *measurement) each(do func(*unstructured.Unstructured) error) error {
+// each calls do for n custom resources, beginning with the number first.
+func (m *measurement) each(first int, do func(*unstructured.Unstructured) error) error {
 	var group errgroup.Group
 	group.SetLimit(writers)
 	for i := range m.n {
-		group.Go(func() error { return do(m.resource(i)) })
+		group.Go(func() error { return do(m.resource(first + i)) })
 	}
 	return group.Wait()
 }
@@ -82,6 +98,17 @@ func (m *measurement) touch(u *unstructured.Unstructured) error {
 }
 
 func (m *measurement) change(u *unstructured.Unstructured) error {
-	patch := fmt.Appendf(nil, `{"spec":{"env":[{"name":"ROUND","value":%q}]}}`, roundText(m.round))
+	return m.setVariable(u, roundText(m.round))
+}
+
+// setVariable changes the environment variable of a custom resource.
+func (m *measurement) setVariable(u *unstructured.Unstructured, value string) error {
+	patch := fmt.Appendf(nil, `{"spec":{"env":[{"name":"ROUND","value":%q}]}}`, value)
 	return m.client.Patch(m, u, client.RawPatch(types.MergePatchType, patch))
+}
+
+// hasVariable reports whether a StatefulSet has the value of [measurement.setVariable].
+func hasVariable(set *appsv1.StatefulSet, value string) bool {
+	variables := set.Spec.Template.Spec.Containers[0].Env
+	return slices.ContainsFunc(variables, func(e corev1.EnvVar) bool { return e.Value == value })
 }
