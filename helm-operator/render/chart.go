@@ -14,6 +14,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chart/loader"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/render/internal/parsed"
 )
 
 // ErrUnsupported is returned for charts with hooks, CustomResourceDefinitions or other features that the operator does
@@ -26,6 +28,8 @@ type Chart struct {
 	files  []*loader.BufferedFile
 	digest string
 	schema *jsonschema.Schema
+	// templates is nil if only Helm's engine can render the chart.
+	templates *parsed.Templates
 }
 
 // Load reads the chart in the directory or archive at path. It returns ErrUnsupported for charts with hooks, with a
@@ -52,6 +56,7 @@ func newChart(c *chart.Chart, name string) (*Chart, error) {
 		return nil, fmt.Errorf("load chart %s: %w", name, err)
 	}
 	out := &Chart{chart: c, digest: digest(c.Raw), schema: compileSchema(c)}
+	out.templates, _ = parsed.New(c) // Helm reports the errors of templates when it renders them.
 	for _, f := range c.Raw {
 		out.files = append(out.files, &loader.BufferedFile{Name: f.Name, Data: f.Data})
 	}

@@ -17,6 +17,7 @@ import (
 	"slices"
 	"strings"
 
+	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/release"
@@ -80,18 +81,34 @@ func (c *Chart) Render(r Request) (Result, error) {
 	if err := chartutil.ProcessDependenciesWithMerge(private, r.Values); err != nil {
 		return Result{}, fmt.Errorf("process chart dependencies: %w", err)
 	}
-	// Revision and IsInstall are those of `helm template`.
-	options := chartutil.ReleaseOptions{Name: ReleaseName(r.Name), Namespace: r.Namespace, Revision: 1, IsInstall: true}
-	renderValues, err := c.renderValues(private, r, options)
+	files, err := c.execute(private, r)
 	if err != nil {
-		return Result{}, fmt.Errorf("compute values: %w", err)
-	}
-	files, err := engine.Engine{}.Render(private, renderValues)
-	if err != nil {
-		return Result{}, templateError(err)
+		return Result{}, err
 	}
 	objects, err := objectsOf(files)
 	return Result{Values: r.Values, Notes: files[path.Join(private.Name(), "templates", notesFile)], Objects: objects}, err
+}
+
+// execute returns the output of each template. It uses Helm's engine if the parsed templates fail.
+func (c *Chart) execute(private *chart.Chart, r Request) (map[string]string, error) {
+	if c.templates != nil {
+		values, err := c.renderValues(private, r)
+		if err != nil {
+			return nil, err
+		}
+		if files, err := c.templates.Render(values); err == nil {
+			return files, nil
+		}
+	}
+	values, err := c.renderValues(private, r)
+	if err != nil {
+		return nil, err
+	}
+	files, err := engine.Render(private, values)
+	if err != nil {
+		return nil, templateError(err)
+	}
+	return files, nil
 }
 
 // objectsOf returns the objects of rendered templates in Helm's install order, without those of `helm test`.

@@ -2,6 +2,7 @@ package render
 
 import (
 	"bytes"
+	"fmt"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"helm.sh/helm/v3/pkg/chart"
@@ -26,12 +27,18 @@ func compileSchema(c *chart.Chart) *jsonschema.Schema {
 
 // renderValues is [chartutil.ToRenderValues] with the compiled schema. Helm validates invalid values again, so that
 // users get its message.
-func (c *Chart) renderValues(private *chart.Chart, r Request, options chartutil.ReleaseOptions) (chartutil.Values, error) {
+func (c *Chart) renderValues(private *chart.Chart, r Request) (chartutil.Values, error) {
+	// Revision and IsInstall are those of `helm template`.
+	options := chartutil.ReleaseOptions{Name: ReleaseName(r.Name), Namespace: r.Namespace, Revision: 1, IsInstall: true}
 	if c.schema != nil {
 		top, err := chartutil.ToRenderValuesWithSchemaValidation(private, r.Values, options, r.Capabilities, true)
 		if values, ok := top["Values"].(chartutil.Values); err == nil && ok && c.schema.Validate(values.AsMap()) == nil {
 			return top, nil
 		}
 	}
-	return chartutil.ToRenderValues(private, r.Values, options, r.Capabilities)
+	top, err := chartutil.ToRenderValues(private, r.Values, options, r.Capabilities)
+	if err != nil {
+		return nil, fmt.Errorf("compute values: %w", err)
+	}
+	return top, nil
 }
