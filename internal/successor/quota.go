@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	quotav1 "k8s.io/apiserver/pkg/quota/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -39,28 +40,28 @@ func checkQuotas(ctx context.Context, live client.Reader, set *appsv1.StatefulSe
 		if scoped && !strings.Contains(exceeded, exceededQuota+quota.Name+",") {
 			continue // it may not apply to these pods
 		}
-		for _, name := range slices.Sorted(maps.Keys(growth)) {
-			hard, limited := quota.Status.Hard[name]
-			needed := quota.Status.Used[name]
-			if needed.Add(growth[name]); limited && needed.Cmp(hard) > 0 {
-				return refusal(fmt.Sprintf("%s%s allows %s=%s, and the update needs %s", exceededQuota, quota.Name, name, &hard, &needed))
-			}
+		total := quotav1.Mask(quotav1.Add(quota.Status.Used, growth), quotav1.ResourceNames(growth))
+		if fits, excess := quotav1.LessThanOrEqual(total, quota.Status.Hard); !fits {
+			name := slices.Min(excess)
+			hard, needed := quota.Status.Hard[name], total[name]
+			return refusal(fmt.Sprintf("%s%s allows %s=%s, and the update needs %s",
+				exceededQuota, quota.Name, name, &hard, &needed))
 		}
 	}
 	return nil
 }
 
 // usage has amounts by the names that quotas use.
-type usage corev1.ResourceList
+type usage = corev1.ResourceList
 
-// add adds a multiple of another usage.
-func (u usage) add(other usage, times int64) {
-	for name, amount := range other {
-		sum := amount.DeepCopy()
-		sum.Mul(times)
-		sum.Add(u[name])
-		u[name] = sum
+// times returns a multiple of a usage.
+func times(factor int, used usage) usage {
+	product := used.DeepCopy()
+	for name, amount := range product {
+		amount.Mul(int64(factor))
+		product[name] = amount
 	}
+	return product
 }
 
 func usageOf(container corev1.Container) usage {
@@ -74,21 +75,12 @@ func usageOf(container corev1.Container) usage {
 	return used
 }
 
-// raise sets each amount to that of another usage if it is higher.
-func (u usage) raise(other usage) {
-	for name, amount := range other {
-		if own, known := u[name]; !known || own.Cmp(amount) < 0 {
-			u[name] = amount.DeepCopy()
-		}
-	}
-}
-
 // usageOfPod returns what a pod counts in a quota.
 func usageOfPod(containers map[string]usage) usage {
 	one := resource.MustParse("1")
 	used := usage{corev1.ResourcePods: one, "count/pods": one.DeepCopy()}
 	for _, container := range containers {
-		used.add(container, 1)
+		used = quotav1.Add(used, container)
 	}
 	return used
 }
@@ -134,18 +126,18 @@ func growthOf(set *appsv1.StatefulSet, previous *corev1.PodSpec, pods []corev1.P
 		case ordinal < replicas:
 			staying[ordinal] = &pod.Spec
 		default:
-			growth.add(usageOfPod(containersOf(&pod.Spec)), -1)
+			growth = quotav1.Subtract(growth, usageOfPod(containersOf(&pod.Spec)))
 		}
 	}
 	if missing := replicas - len(staying); missing > 0 {
-		growth.add(usageOfPod(containersOf(&set.Spec.Template.Spec)), int64(missing))
-		peak.raise(growth)
+		growth = quotav1.Add(growth, times(missing, usageOfPod(containersOf(&set.Spec.Template.Spec))))
+		peak = quotav1.Max(peak, growth)
 	}
 	for _, ordinal := range slices.Backward(slices.Sorted(maps.Keys(staying))) {
 		if ordinal >= partition {
-			growth.add(usageOfPod(containersOf(staying[ordinal])), -1)
-			growth.add(usageOfPod(successorOf(staying[ordinal], previous, &set.Spec.Template.Spec)), 1)
-			peak.raise(growth)
+			growth = quotav1.Subtract(growth, usageOfPod(containersOf(staying[ordinal])))
+			growth = quotav1.Add(growth, usageOfPod(successorOf(staying[ordinal], previous, &set.Spec.Template.Spec)))
+			peak = quotav1.Max(peak, growth)
 		}
 	}
 	return peak

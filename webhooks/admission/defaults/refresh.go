@@ -1,80 +1,11 @@
 package defaults
 
 import (
-	"encoding/json"
 	"reflect"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime"
 )
-
-// owner holds the spec fields of one field manager.
-type owner struct {
-	fields  map[string]any // in the form of fieldsV1, below f:spec
-	applies bool           // by server-side apply
-}
-
-type owners []owner
-
-// ownersOf returns the field managers of an object, and the fields of its last `kubectl apply`.
-func ownersOf(object map[string]any) owners {
-	var out owners
-	managers, _ := at(object, "metadata", "managedFields").([]any)
-	for _, element := range managers {
-		manager, _ := element.(map[string]any)
-		fields, ok := at(manager, "fieldsV1", "f:spec").(map[string]any)
-		if ok && manager["subresource"] == nil {
-			out = append(out, owner{fields, manager["operation"] == "Apply"})
-		}
-	}
-	if applied := lastApplied(object); len(out) > 0 && applied != nil {
-		out = append(out, owner{fields: fieldsV1Of(applied)})
-	}
-	return out
-}
-
-// lastApplied returns the spec of the last `kubectl apply`, if it has the object's version. This also covers applied
-// values that equal the stored default: they have no field manager, because the API server records only changes.
-func lastApplied(object map[string]any) map[string]any {
-	text, _ := at(object, "metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration").(string)
-	var noted map[string]any
-	if json.Unmarshal([]byte(text), &noted) != nil || noted["apiVersion"] != object["apiVersion"] {
-		return nil
-	}
-	spec, _ := noted["spec"].(map[string]any)
-	return spec
-}
-
-// fieldsV1Of returns the fields of an object in the form of fieldsV1.
-func fieldsV1Of(object map[string]any) map[string]any {
-	fields := make(map[string]any, len(object))
-	for name, value := range object {
-		inner, _ := value.(map[string]any)
-		fields["f:"+name] = fieldsV1Of(inner)
-	}
-	return fields
-}
-
-// own reports whether a field manager owns a spec field or a field below it.
-func (o owners) own(path []string) bool {
-	return slices.ContainsFunc(o, func(manager owner) bool { return manager.owns(path) })
-}
-
-// apply is own for managers that use server-side apply.
-func (o owners) apply(path []string) bool {
-	return slices.ContainsFunc(o, func(manager owner) bool { return manager.applies && manager.owns(path) })
-}
-
-func (o owner) owns(path []string) bool {
-	fields := o.fields
-	for _, name := range path {
-		var isOwned bool
-		if fields, isOwned = fields["f:"+name].(map[string]any); !isOwned {
-			return false
-		}
-	}
-	return true
-}
 
 // atomicObject is the only default with x-kubernetes-map-type: atomic. managedFields contain the field itself, but no
 // fields below it.
@@ -146,10 +77,8 @@ func dropDefaultUsers(spec, stored map[string]any, managers owners, fill func(ma
 	}
 	isUnowned := func(user any) bool {
 		object, _ := user.(map[string]any)
-		key, err := json.Marshal(map[string]any{"name": object["name"]})
-		return err == nil && !slices.ContainsFunc(managers, func(manager owner) bool {
-			return at(manager.fields, "f:users", "k:"+string(key)) != nil
-		})
+		name, _ := object["name"].(string)
+		return !managers.ownUser(name)
 	}
 	if all, ok := spec["users"].([]any); ok {
 		spec["users"] = slices.DeleteFunc(all, func(user any) bool {
