@@ -96,6 +96,8 @@ func coalesce(given, defaults map[string]any, key string) any {
 
 // Decode returns a stored DataPowerService with its [Service.EffectiveSpec]. A service without users gets the default
 // users, as in the chart. Decode returns [ErrUnreadable], or the error of an override that does not fit the spec.
+//
+// The result lacks status.versions.available, which is the largest part of a service and is only for users.
 func (s *Service) Decode(stored *unstructured.Unstructured) (*v1beta3.DataPowerService, error) {
 	spec, _ := stored.Object["spec"].(map[string]any)
 	effective, err := s.EffectiveSpec(spec)
@@ -104,7 +106,7 @@ func (s *Service) Decode(stored *unstructured.Unstructured) (*v1beta3.DataPowerS
 	}
 	fields := map[string]any{}
 	maps.Copy(fields, stored.Object)
-	fields["spec"] = effective
+	fields["spec"], fields["status"] = effective, withoutAvailableVersions(fields["status"])
 	service := &v1beta3.DataPowerService{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, service); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
@@ -113,6 +115,19 @@ func (s *Service) Decode(stored *unstructured.Unstructured) (*v1beta3.DataPowerS
 		service.Spec.Users = s.Users
 	}
 	return service, nil
+}
+
+// withoutAvailableVersions does not change its argument.
+func withoutAvailableVersions(status any) any {
+	fields, _ := status.(map[string]any)
+	versions, found := fields["versions"].(map[string]any)
+	if !found {
+		return status
+	}
+	fields, versions = maps.Clone(fields), maps.Clone(versions)
+	delete(versions, "available")
+	fields["versions"] = versions
+	return fields
 }
 
 // Effective is [Service.Decode] for a service that was read with its Go type. The result shares its metadata and its
