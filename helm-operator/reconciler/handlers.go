@@ -4,15 +4,12 @@ import (
 	"context"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
 // changed reports whether an update changed anything that a chart can render.
@@ -24,28 +21,18 @@ func changed(e event.UpdateEvent) bool {
 
 // beforeAndAfter returns an event handler for functions that compare an object before and after its change.
 func beforeAndAfter(requests func(before, after client.Object) []reconcile.Request) handler.EventHandler {
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	enqueue := func(q queue, before, after client.Object) {
+	return handlerOf(func(q queue, before, after client.Object) {
 		for _, request := range requests(before, after) {
 			q.Add(request)
 		}
-	}
+	})
+}
+
+// handlerOf returns an event handler that calls enqueue. before is nil for a new object, and after for a deleted one.
+func handlerOf(enqueue func(q queue, before, after client.Object)) handler.EventHandler {
 	return handler.Funcs{
 		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(q, nil, e.Object) },
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) { enqueue(q, e.ObjectOld, e.ObjectNew) },
 		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) { enqueue(q, e.Object, nil) },
 	}
-}
-
-// notifyObserver returns an event handler that calls a ChangeObserver before the custom resource is reconciled.
-func notifyObserver(f values.ChangeObserver) handler.EventHandler {
-	return beforeAndAfter(func(before, after client.Object) []reconcile.Request {
-		oldCR, _ := before.(*unstructured.Unstructured)
-		newCR, _ := after.(*unstructured.Unstructured)
-		f.OnChange(oldCR, newCR)
-		if newCR == nil {
-			newCR = oldCR
-		}
-		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(newCR)}}
-	})
 }

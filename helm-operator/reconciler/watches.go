@@ -26,11 +26,8 @@ func (k *kindController) watchResources(ctx context.Context) error {
 	if err := k.once("index", func() error { return k.indexReferences(ctx, cr) }); err != nil {
 		return fmt.Errorf("index the references of %s: %w", k.watch.Kind, err)
 	}
-	var events handler.EventHandler = &handler.EnqueueRequestForObject{}
 	observer, observes := k.reconciler.source.(values.ChangeObserver)
-	if observes {
-		events = notifyObserver(observer)
-	}
+	events := resourceEvents(observer)
 	listed, err := k.watchKind(ctx, k.watch.GroupVersionKind, cr, events, predicate.ResourceVersionChangedPredicate{})
 	if err != nil {
 		return err
@@ -42,8 +39,7 @@ func (k *kindController) watchResources(ctx context.Context) error {
 			}
 		}()
 	}
-	refresh := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request { return k.requests(ctx) })
-	if err := k.controller.Watch(source.Channel(k.refresh, refresh)); err != nil {
+	if err := k.controller.Watch(source.Channel(k.refresh, k.recheckAll())); err != nil {
 		return err
 	}
 	if n, ok := k.reconciler.source.(values.Notifier); ok {

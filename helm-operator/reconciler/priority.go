@@ -1,0 +1,77 @@
+package reconciler
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+)
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// priority orders the work queue, so that a change of a running resource does not wait for bulk work. A resource that
+// is queued twice has the higher priority.
+type priority int
+
+const (
+	// changePriority is for edits, and for all events of other objects. It is controller-runtime's default.
+	changePriority priority = 0
+	// installPriority is for new resources.
+	installPriority priority = handler.LowPriority / 2
+	// recheckPriority is for resources that are probably up to date, for example after a restart.
+	recheckPriority priority = handler.LowPriority
+)
+
+// priorityOfAdded returns the priority of a custom resource that has appeared in the cache.
+func priorityOfAdded(cr *unstructured.Unstructured) priority {
+	switch observed, _, _ := unstructured.NestedInt64(cr.Object, "status", "observedGeneration"); {
+	case observed <= 0: // Our CRDs have the default -1.
+		return installPriority
+	case observed == cr.GetGeneration():
+		return recheckPriority
+	default:
+		return changePriority // The resource was edited while the operator was down.
+	}
+}
+
+func (p priority) enqueue(q queue, request reconcile.Request) {
+	if ordered, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
+		ordered.AddWithOpts(priorityqueue.AddOpts{Priority: new(int(p))}, request)
+	} else {
+		q.Add(request)
+	}
+}
+
+// resourceEvents returns the event handler for the custom resources themselves. It calls the observer, which may be
+// nil, before the resource is reconciled.
+func resourceEvents(observer values.ChangeObserver) handler.EventHandler {
+	handle := func(q queue, before, after client.Object) {
+		oldCR, _ := before.(*unstructured.Unstructured)
+		newCR, _ := after.(*unstructured.Unstructured)
+		if observer != nil {
+			observer.OnChange(oldCR, newCR)
+		}
+		if oldCR == nil {
+			priorityOfAdded(newCR).enqueue(q, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(newCR)})
+		} else {
+			changePriority.enqueue(q, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(oldCR)})
+		}
+	}
+	return handlerOf(handle)
+}
+
+// recheckAll returns an event handler that reconciles all custom resources of the kind.
+func (k *kindController) recheckAll() handler.EventHandler {
+	return handler.Funcs{GenericFunc: func(ctx context.Context, _ event.GenericEvent, q queue) {
+		for _, request := range k.requests(ctx) {
+			recheckPriority.enqueue(q, request)
+		}
+	}}
+}
