@@ -44,6 +44,21 @@ type known struct {
 	status *status.Status
 	// reported is the resourceVersion of the custom resource with this status, "" when the status is not written yet.
 	reported string
+	// reportedAt is the time at which reported was set.
+	reportedAt time.Time
+}
+
+// maxStatusLag is how long reconciles wait for the cache to show the last status write. The limit keeps a broken watch
+// from stopping all work.
+const maxStatusLag = 5 * time.Second
+
+// waitForOwnStatus returns how long to wait if the cached resource is older than the last status write, and otherwise
+// 0. A status patch for that older version would always conflict.
+func (k *known) waitForOwnStatus(cached metav1.Object, now time.Time) time.Duration {
+	if !isNewer(k.reported, cached.GetResourceVersion()) {
+		return 0
+	}
+	return max(0, maxStatusLag-now.Sub(k.reportedAt))
 }
 
 // knownObject is an object as the last write or check left it.

@@ -46,8 +46,10 @@ const (
 	busyRetry = 500 * time.Millisecond
 	// waitingRetry is the time until a resource that waits is reconciled again, unless an event comes sooner.
 	waitingRetry = 10 * time.Second
-	// statusTimeout bounds the final status write, which runs even when the reconcile was cancelled.
-	statusTimeout = 5 * time.Second
+	// statusTimeout bounds the status write. A shorter timeout would repeat writes to an API server that is overloaded.
+	statusTimeout = time.Minute
+	// statusGrace is how long the status write may continue after the reconcile was cancelled.
+	statusGrace = 5 * time.Second
 	// reportedErrors is how many reconciles in a row must fail before the status reports the error. A restart of the API
 	// server says nothing about a custom resource.
 	reportedErrors = 3
@@ -116,6 +118,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, nil
 	}
 	q := r.newRequest(ctx, cr)
+	if wait := q.known.waitForOwnStatus(cr, r.clock.Now()); wait > 0 {
+		return reconcile.Result{RequeueAfter: wait}, nil // The event of the status write usually comes much sooner.
+	}
 	err := q.run(ctx)
 	if errors.Is(err, values.ErrBusy) && q.known.inputs == "" {
 		// This process does not know the warnings about the inputs yet, and a report would remove them from the status.

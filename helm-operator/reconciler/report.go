@@ -28,7 +28,7 @@ import (
 // report adds the kind's part to the status, and writes the status once for each reconcile, only if it changed.
 // requeueAfter is the time until the status changes without an event; 0 when it does not.
 func (q *request) report(ctx context.Context) (requeueAfter time.Duration, err error) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), statusTimeout)
+	ctx, cancel := statusContext(ctx)
 	defer cancel()
 	report, kindErr := q.reportOfKind(ctx)
 	_, hasReporter := q.source.(values.Reporter)
@@ -52,6 +52,7 @@ func (q *request) report(ctx context.Context) (requeueAfter time.Duration, err e
 		if q.known.reported, err = q.statusWriter.Write(ctx, q.cr, q.status); err != nil {
 			return 0, errors.Join(kindErr, err)
 		}
+		q.known.reportedAt = q.clock.Now()
 	}
 	release := metrics.Release{State: releaseState(q.status.Conditions)}
 	if q.status.DeployedRelease != nil {
@@ -59,11 +60,16 @@ func (q *request) report(ctx context.Context) (requeueAfter time.Duration, err e
 	}
 	q.metrics.SetRelease(client.ObjectKeyFromObject(q.cr), release)
 	if report.AfterWrite != nil && kindErr == nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), statusTimeout) // the status write may have used up the first timeout
-		defer cancel()
 		kindErr = report.AfterWrite(ctx)
 	}
 	return report.RequeueAfter, kindErr
+}
+
+// statusContext outlives the reconcile by statusGrace, so that an operator that stops still reports what it has done.
+func statusContext(parent context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(parent), statusTimeout)
+	stop := context.AfterFunc(parent, func() { time.AfterFunc(statusGrace, cancel) })
+	return ctx, func() { stop(); cancel() }
 }
 
 // reportOfKind adds the kind's fields and conditions to the status.
