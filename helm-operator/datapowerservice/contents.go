@@ -18,9 +18,6 @@ func (v Values) contentsOf(
 	ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster,
 ) (map[values.Reference]values.Content, error) {
 	refs := references(svc, v.preview())
-	if err := checkCount(refs); err != nil {
-		return nil, err
-	}
 	contents, err := v.readContents(ctx, svc, refs, cluster)
 	if err != nil {
 		return nil, err

@@ -2,7 +2,6 @@ package datapowerservice
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,8 +13,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
@@ -24,7 +25,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
-var errNoData = errors.New("a revision needs a cluster that implements values.DataReader")
+var (
+	errNoData        = errors.New("a revision needs a cluster that implements values.DataReader")
+	errInputsChanged = errors.New("an input has changed during the reconcile")
+)
 
 // assembler turns the inputs of services into revisions.
 type assembler struct {
@@ -43,28 +47,46 @@ func newAssembler(service *config.Service) *assembler {
 
 // inputs are what one reconcile knows of the inputs of a revision.
 type inputs struct {
-	service  *v1beta3.DataPowerService
-	contents map[values.Reference]values.Content
-	key      string
-	cluster  values.Cluster
+	service *v1beta3.DataPowerService
+	key     string
+	cluster values.Cluster
 	// preview is true outside of the operator, where generated Secrets may not exist yet.
 	preview bool
+
+	// [Values.readInputs] sets the following fields.
+	contents map[values.Reference]values.Content
+	// contentDigest changes whenever the revision may change. versionsDigest also changes with the inputs' metadata.
+	contentDigest, versionsDigest string
 }
 
 func (in inputs) packer() revision.Packer {
 	return revision.Packer{Service: in.service.Name, Key: []byte(in.key)}
 }
 
-// digest changes whenever the revision may change.
-func (in inputs) digest() ([sha256.Size]byte, error) {
-	hashes := map[string]string{}
-	for ref, content := range in.contents {
-		hashes[ref.Kind+"/"+ref.Name] = content.Hash
-	}
+// digest returns a keyed hash of the spec and of further facts.
+func (in inputs) digest(facts ...any) (string, error) {
 	spec := in.service.Spec
-	spec.Replicas = nil // scaling reads no input again
-	text, err := json.Marshal([]any{in.key, hashes, spec})
-	return sha256.Sum256(text), err
+	spec.Replicas = nil // Scaling reads no input again.
+	text, err := json.Marshal([]any{spec, facts})
+	if err != nil {
+		return "", fmt.Errorf("hash the inputs: %w", err)
+	}
+	return keyed(in.key, string(text)), nil
+}
+
+// readInputs returns in with its contents and their digests.
+func (v Values) readInputs(ctx context.Context, in inputs) (_ inputs, err error) {
+	if in.contents, err = v.contentsOf(ctx, in.service, in.cluster); err != nil {
+		return in, err
+	}
+	hashes, versions := map[string]string{}, map[string]string{}
+	for ref, content := range in.contents {
+		hashes[ref.Kind+"/"+ref.Name], versions[ref.Kind+"/"+ref.Name] = content.Hash, content.Version
+	}
+	if in.contentDigest, err = in.digest(hashes); err == nil && !in.preview {
+		in.versionsDigest, err = v.versionsDigest(in, versions)
+	}
+	return in, err
 }
 
 func (in inputs) size() (size revision.InputSize) {
@@ -76,9 +98,9 @@ func (in inputs) size() (size revision.InputSize) {
 
 // build reads the inputs and assembles them. Small inputs can need much work, for example an archive of zeros. So an
 // assembly that exceeds the share of its class starts again in the next lane.
-func (v Values) build(ctx context.Context, in inputs, digest [sha256.Size]byte) (assembled, []revision.Object, error) {
+func (v Values) build(ctx context.Context, in inputs) (assembled, []revision.Object, error) {
 	state := v.store.stateOf(in.service)
-	class := max(lanes.ClassOf(in.size()), state.work.classFor(digest), state.ticket.Class())
+	class := max(lanes.ClassOf(in.size()), state.work.classFor(in.contentDigest), state.ticket.Class())
 	if err := v.store.enter(in.service, class); err != nil {
 		return assembled{}, nil, err
 	}
@@ -96,7 +118,7 @@ func (v Values) build(ctx context.Context, in inputs, digest [sha256.Size]byte) 
 			return result, objects, err
 		}
 		class++ // The share of the last class is the whole, which cannot be exceeded.
-		state.work = neededLane[[sha256.Size]byte]{digest, class}
+		state.work = neededLane[string]{in.contentDigest, class}
 		if err := v.store.enter(in.service, class); err != nil {
 			return assembled{}, nil, err
 		}
@@ -133,29 +155,55 @@ func (in inputs) read(ctx context.Context) (input gatewayconfig.Input, secretHas
 	return input, hashesOf(in.key, usedInputs(input, revision.Secret)), nil
 }
 
-// revisionValues returns the values operator.revision and operator.references.
-// It assembles only when the inputs have changed.
-func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, error) {
-	state := v.store.stateOf(in.service)
-	digest, err := in.digest()
+// ensureAssembled makes the state of the service describe the revision of the present inputs. It reads the inputs only
+// if their versions have changed. It assembles, and returns objects, only if their content has changed.
+func (v Values) ensureAssembled(ctx context.Context, in inputs, state *serviceState) ([]revision.Object, error) {
+	if isAssembled, err := v.isAssembled(ctx, in); err != nil || isAssembled {
+		return nil, err
+	}
+	in, err := v.readInputs(ctx, in)
 	if err != nil {
-		return nil, fmt.Errorf("hash the inputs: %w", err)
+		return nil, err
 	}
 	var objects []revision.Object
-	if state.inputs != digest {
+	if state.inputs != in.contentDigest {
 		var result assembled
-		if result, objects, err = v.build(ctx, in, digest); err != nil {
+		if result, objects, err = v.build(ctx, in); err != nil {
 			return nil, err
 		}
-		state.inputs, state.assembled = digest, result
+		state.inputs, state.versions, state.assembled = in.contentDigest, "", result
 	}
 	if problems := state.assembled.problems; len(problems) > 0 {
 		return nil, unusableError(strings.Join(problems, "; "))
 	}
+	state.versions = in.versionsDigest
+	return objects, nil
+}
+
+// rebuild returns the objects of a revision that was assembled earlier from inputs with these versions.
+func (v Values) rebuild(ctx context.Context, in inputs, versions string) ([]revision.Object, error) {
+	in, err := v.readInputs(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	if in.versionsDigest != versions {
+		return nil, apierrors.NewConflict(schema.GroupResource{Resource: "inputs"}, in.service.Name, errInputsChanged)
+	}
+	_, objects, err := v.build(ctx, in)
+	return objects, err
+}
+
+// revisionValues returns the values operator.revision and operator.references. The hashes cover only the used keys.
+func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, error) {
+	state := v.store.stateOf(in.service)
+	objects, err := v.ensureAssembled(ctx, in, state)
+	if err != nil {
+		return nil, err
+	}
 	state.desired = desiredRevision{packer: in.packer(), refs: state.assembled.refs}
 	state.desired.objects = func(ctx context.Context) (_ []revision.Object, err error) {
 		if objects == nil {
-			_, objects, err = v.build(ctx, in, digest)
+			objects, err = v.rebuild(ctx, in, state.versions)
 		}
 		return objects, err
 	}

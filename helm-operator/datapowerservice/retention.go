@@ -134,8 +134,7 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 	if situation == w.state.pruned && !w.hasReappeared(ctx) {
 		return nil
 	}
-	hasOnlyDesired := w.state.desired.written && sets.New(w.state.desired.refs...).Equal(sets.KeySet(stored))
-	if hasOnlyDesired && len(cached.revisions()) == 1 {
+	if len(cached.revisions()) == 1 && w.hasOnlyDesiredAndUndo(cached, stored) {
 		w.state.pruned, w.state.lost = situation, nil
 		return nil
 	}
@@ -153,6 +152,18 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 	}
 	w.state.pruned = situationOf(live, stored, w.state.desired.refs)
 	return nil
+}
+
+// hasOnlyDesiredAndUndo reports whether the desired revision is complete, and all other objects are kept for undo.
+func (w revisionWriter) hasOnlyDesiredAndUndo(l workload, stored storedObjects) bool {
+	others, desired := sets.KeySet(stored), w.state.desired
+	if !desired.written || !others.HasAll(desired.refs...) {
+		return false
+	}
+	forUndo := l.forUndo(w.owner.Name)
+	return !slices.ContainsFunc(others.Delete(desired.refs...).UnsortedList(), func(ref revision.Ref) bool {
+		return !forUndo.Has(ref) || !w.owner.Owns(stored[ref])
+	})
 }
 
 // situationOf changes whenever pruning may have another result.

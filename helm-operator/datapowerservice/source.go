@@ -117,17 +117,20 @@ func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 	if err != nil {
 		return nil, err
 	}
-	contents, err := v.contentsOf(ctx, svc, cluster)
-	if err != nil {
+	if err := checkCount(references(svc, false)); err != nil {
 		return nil, err
 	}
 	key, err := hashKey(ctx, svc, cluster)
 	if err != nil {
 		return nil, err
 	}
-	hashes := map[string]map[string]any{"Secret": {}, "ConfigMap": {}}
-	for ref, content := range contents {
-		hashes[ref.Kind][ref.Name] = keyed(key, content.Hash)
+	valuesOfInputs := v.revisionValues
+	if v.assembler == nil {
+		valuesOfInputs = v.hashValues
+	}
+	ofInputs, err := valuesOfInputs(ctx, inputs{service: svc, key: key, cluster: cluster, preview: v.preview()})
+	if err != nil {
+		return nil, err
 	}
 	monitor, err := monitorOf(ctx, svc, cluster)
 	if err != nil {
@@ -138,24 +141,32 @@ func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 		return nil, err
 	}
 	out := map[string]any{
-		"references":  map[string]any{"secrets": hashes["Secret"], "configMaps": hashes["ConfigMap"]},
 		"monitor":     monitor,
 		"stopped":     svc.Annotations[datapower.StopAnnotation] == "true",
 		"heldVersion": v.heldVersion(svc),
 		"budgeted":    isBudgeted,
 	}
 	if v.assembler != nil {
-		in := inputs{service: svc, contents: contents, key: key, cluster: cluster, preview: v.preview()}
 		if out["legacyVolumes"], err = v.hasLegacyVolumes(ctx, svc, cluster); err != nil {
 			return nil, err
 		}
-		ofRevision, err := v.revisionValues(ctx, in)
-		if err != nil {
-			return nil, err
-		}
-		maps.Copy(out, ofRevision) // Its hashes cover only the used keys.
 	}
+	maps.Copy(out, ofInputs)
 	return out, nil
+}
+
+// hashValues returns the value operator.references for a chart that takes no revision.
+func (v Values) hashValues(ctx context.Context, in inputs) (map[string]any, error) {
+	contents, err := v.contentsOf(ctx, in.service, in.cluster)
+	if err != nil {
+		return nil, err
+	}
+	hashes := map[string]map[string]any{"Secret": {}, "ConfigMap": {}}
+	for ref, content := range contents {
+		hashes[ref.Kind][ref.Name] = keyed(in.key, content.Hash)
+	}
+	byKind := map[string]any{"secrets": hashes["Secret"], "configMaps": hashes["ConfigMap"]}
+	return map[string]any{"references": byKind}, nil
 }
 
 // preview reports whether nothing creates the generated Secrets, as in `kubectl datapower render`.

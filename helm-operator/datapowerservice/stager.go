@@ -2,6 +2,7 @@ package datapowerservice
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,6 +36,8 @@ func (s services) Mistakes(cr metav1.Object) []rolloutstate.Mistake {
 	}
 	return s.store.stateOf(cr).assembled.mistakes
 }
+
+func (s services) Checkpoint(cr metav1.Object) json.RawMessage { return s.store.checkpointOf(cr) }
 
 func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
 	return SealKey(ctx, cr, cluster)

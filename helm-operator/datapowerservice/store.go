@@ -55,8 +55,10 @@ type store struct {
 // serviceState saves requests and work; a new process finds all of it again. One reconcile at a time uses it.
 type serviceState struct {
 	uid types.UID
-	// inputs is the digest of what assembled was made from.
-	inputs    [sha256.Size]byte
+	// inputs is the digest of the content that assembled was made from. It is empty if assembled is from a checkpoint.
+	inputs string
+	// versions is the digest of the versions of those inputs. It is empty if the assembly has found problems.
+	versions  string
 	assembled assembled
 	// desired is set during a reconcile whose inputs are usable.
 	desired desiredRevision
@@ -65,7 +67,7 @@ type serviceState struct {
 	// unread is the lane that was busy when the inputs were last read. work is the lane that their assembly needs. The
 	// next attempt asks for these lanes first, so that it does not repeat work before it is refused again.
 	unread neededLane[int64]
-	work   neededLane[[sha256.Size]byte]
+	work   neededLane[string]
 	// contents describes the inputs as they were last read.
 	// The reader returns the same pointer again while an object is unchanged.
 	contents map[values.Reference]*values.Content

@@ -104,6 +104,7 @@ func (q *request) createGenerated(ctx context.Context, g values.GeneratedSecret,
 		return client.IgnoreAlreadyExists(err) // The cache lags, or the user has provided the Secret.
 	case former == nil:
 		q.event(corev1.EventTypeNormal, datapower.ReasonSecretGenerated, "Generate "+g.Name, "created Secret "+g.Name)
+		return q.known.references.Created(s)
 	default:
 		q.event(corev1.EventTypeWarning, datapower.ReasonSecretRestored, "Restore "+g.Name,
 			"Secret "+g.Name+" was missing, and the operator has restored its former content")

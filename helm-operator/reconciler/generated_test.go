@@ -44,6 +44,7 @@ func TestAGeneratedSecretChangesItsOwnerAndNothingElse(t *testing.T) {
 		Data: map[string][]byte{"passphrase": []byte("never changes")},
 	}
 	stored := fake.NewClientBuilder().WithObjects(secret, q.cr.DeepCopy()).Build()
+	q.Reconciler.live = stored
 	q.client = interceptor.NewClient(stored, interceptor.Funcs{
 		// The manager's client answers such a read from a cache, which it fills with all Secrets of the cluster.
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {

@@ -171,9 +171,8 @@ func digestOf(u *unstructured.Unstructured) (string, error) {
 // before an object gets its owner reference back: `kubectl delete --cascade=orphan` removes these references, and the
 // garbage collector would delete an object that has one again.
 func (q *request) stillExists(ctx context.Context) error {
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(q.cr.GroupVersionKind())
-	if err := q.client.Get(ctx, client.ObjectKeyFromObject(q.cr), live); client.IgnoreNotFound(err) != nil {
+	live := metadataFor(q.cr.GroupVersionKind())
+	if err := q.Reconciler.live.Get(ctx, client.ObjectKeyFromObject(q.cr), live); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the resource again: %w", err)
 	}
 	if live.GetUID() != q.cr.GetUID() || !live.GetDeletionTimestamp().IsZero() {

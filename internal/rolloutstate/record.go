@@ -92,6 +92,8 @@ type Record struct {
 	Policy Policy `json:"policy"`
 	// StatefulSet is the rendered StatefulSet without its pod template. With it, a rollback needs no inputs.
 	StatefulSet json.RawMessage `json:"statefulSet,omitempty"`
+	// Checkpoint lets a restarted helm-operator recognise unchanged inputs. It has no effect on the rollout.
+	Checkpoint json.RawMessage `json:"checkpoint,omitempty"`
 }
 
 // HasCandidate reports whether the desired revision differs from an existing stable revision.

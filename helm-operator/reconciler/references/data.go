@@ -31,7 +31,7 @@ func (r *Reader) Data(ctx context.Context, ref values.Reference, namespace strin
 	if err != nil {
 		return nil, err
 	}
-	if !found || r.contents[ref].version != versionOf(u) {
+	if known := r.contents[ref]; !found || known == nil || known.Version != VersionOf(u) {
 		r.forget(ref)
 		return nil, apierrors.NewConflict(schema.GroupResource{Resource: ref.Kind}, ref.Name, errChanged)
 	}

@@ -14,10 +14,12 @@ import (
 	"strings"
 	"unicode"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -30,7 +32,7 @@ import (
 type Reader struct {
 	cache    client.Reader
 	live     client.Reader
-	contents map[values.Reference]content
+	contents map[values.Reference]*values.Content
 	// rememberedKeys is the number of keys that contents describe.
 	rememberedKeys int
 	// data are those that Content read since the last Release, held is their size.
@@ -38,16 +40,11 @@ type Reader struct {
 	held int
 }
 
-type content struct {
-	*values.Content
-	version string // UID and resourceVersion of the object
-}
-
 var _ values.Cluster = (*Reader)(nil)
 
 // NewReader returns a Reader that reads metadata from cache and content from live.
 func NewReader(cache, live client.Reader) *Reader {
-	return &Reader{cache: cache, live: live, contents: map[values.Reference]content{}}
+	return &Reader{cache: cache, live: live, contents: map[values.Reference]*values.Content{}}
 }
 
 // Keep forgets all objects except these.
@@ -66,8 +63,11 @@ func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace st
 	if err != nil {
 		return nil, err
 	}
-	if known, ok := r.contents[ref]; ok && m != nil && known.version == versionOf(m) {
-		return known.Content, nil
+	if known := r.contents[ref]; known != nil {
+		_, isOfThisReconcile := r.data[ref]
+		if (m != nil && known.Version == VersionOf(m)) || (m == nil && isOfThisReconcile) {
+			return known, nil
+		}
 	}
 	// An object that is missing in the cache may have been created just now.
 	u := &unstructured.Unstructured{}
@@ -75,6 +75,23 @@ func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace st
 	if found, err := get(ctx, r.live, ref, namespace, u); !found {
 		return nil, err
 	}
+	return r.remember(ref, u)
+}
+
+// Created remembers a Secret that the caller has just created, so that this reconcile does not read it back.
+func (r *Reader) Created(secret *corev1.Secret) error {
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(secret)
+	if err != nil {
+		return fmt.Errorf("encode Secret %s: %w", secret.Name, err)
+	}
+	u := &unstructured.Unstructured{Object: fields}
+	u.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	_, err = r.remember(values.Reference{GroupVersionKind: u.GroupVersionKind(), Name: secret.Name}, u)
+	return err
+}
+
+// remember describes an object, and holds its data until [Reader.Release].
+func (r *Reader) remember(ref values.Reference, u *unstructured.Unstructured) (*values.Content, error) {
 	hash, err := contentHash(u)
 	if err != nil {
 		return nil, err
@@ -84,13 +101,13 @@ func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace st
 		return nil, err
 	}
 	r.hold(ref, data, size)
-	fresh := &values.Content{Hash: hash, Size: size, Keys: len(data)}
+	fresh := &values.Content{Version: VersionOf(u), Hash: hash, Size: size, Keys: len(data)}
 	r.forget(ref)
 	if fresh.KeysOmitted = r.rememberedKeys+fresh.Keys > maxRememberedKeys; !fresh.KeysOmitted {
 		fresh.SingleLine, fresh.Binary = singleLineValues(u), binaryKeys(u)
 		r.rememberedKeys += len(fresh.SingleLine)
 	}
-	r.contents[ref] = content{Content: fresh, version: versionOf(u)}
+	r.contents[ref] = fresh
 	return fresh, nil
 }
 
@@ -142,7 +159,8 @@ func binaryKeys(u *unstructured.Unstructured) []string {
 	return keys
 }
 
-func versionOf(o metav1.Object) string { return string(o.GetUID()) + "/" + o.GetResourceVersion() }
+// VersionOf returns the [values.Content.Version] of an object.
+func VersionOf(o metav1.Object) string { return string(o.GetUID()) + "/" + o.GetResourceVersion() }
 
 // contentHash covers data and binaryData. It ignores metadata, so that a label on a Secret restarts no pod.
 func contentHash(u *unstructured.Unstructured) (string, error) {

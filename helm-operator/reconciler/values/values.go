@@ -229,6 +229,8 @@ type DataReader interface {
 
 // Content describes the data of a Secret or ConfigMap. It contains no values.
 type Content struct {
+	// Version changes with each write to the object, and when the object is created again.
+	Version string
 	// Hash changes with the data.
 	Hash string
 	// Size of the keys and values, in bytes.

@@ -110,6 +110,9 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 	if err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", recordKey(cr).Name, err)
 	}
+	if checkpoint := s.Services.Checkpoint(cr); checkpoint != nil {
+		record.Checkpoint = checkpoint
+	}
 	isIntact := version != "" && version == stored.version && stored.key == key
 	if isIntact && reflect.DeepEqual(record, stored.record) {
 		stored.current = true
