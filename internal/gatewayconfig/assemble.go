@@ -55,7 +55,11 @@ type assembler struct {
 	unsignalled map[string]bool
 	// unknown are the folders of the tree that lack the files of an absent or invalid input.
 	unknown map[string]bool
-	// ports collects the listeners of all domains.
+	// listeners has the listeners of all domains.
+	listeners Listeners
+	// packageBytes counts the XML of the packages that were inspected.
+	packageBytes int
+	// ports collects further signs that an exposed port is open.
 	ports *portSearch
 }
 
@@ -109,7 +113,7 @@ func (a *assembler) assemble() Result {
 	if a.stopped() {
 		return Result{Findings: a.findings}
 	}
-	a.checkExposedPorts()
+	a.checkPorts()
 	a.addScriptInput()
 	a.addInventories(persistentFolders(a.Spec.Storage), a.service)
 	if a.failed() {

@@ -60,7 +60,7 @@ func Commands(text string) iter.Seq[Command] {
 			end := offset + len(strings.TrimRight(line, "\r\n"))
 			for at := offset; at < end; {
 				if cap(free) < usualWords {
-					free = make([]Word, 0, min(wordsPerBlock, usualWords+len(text)/2))
+					free = make([]Word, 0, min(wordsPerBlock, usualWords+len(text)/usualWordBytes))
 				}
 				var c Command
 				c, at = readCommand(text[:end], at, free)
@@ -75,7 +75,7 @@ func Commands(text string) iter.Seq[Command] {
 	}
 }
 
-const usualWords, wordsPerBlock = 4, 128
+const usualWords, wordsPerBlock, usualWordBytes = 4, 128, 16
 
 // readCommand reads from an offset in the last line of text, and appends the words to the empty slice free. It also
 // returns the offset of the next command.

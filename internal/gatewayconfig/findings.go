@@ -3,6 +3,7 @@
 package gatewayconfig
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -48,16 +49,22 @@ type Finding struct {
 	Name string `json:"name"`
 	Key  string `json:"key,omitempty"`
 	Line int    `json:"line,omitempty"`
-	// Message says what is wrong and what to do.
+	// Message says what is wrong and what to do. Rollout records identify a certain mistake by this text, so a changed
+	// text would count as a new mistake and block the rollout of a single gateway.
 	Message string `json:"message"`
+	// Wording, unless it is empty, has more specific advice. Users see it in place of Message.
+	Wording string `json:"wording,omitempty"`
 	// Certain marks a mistake that takes an object down although the gateway starts. lint reports it as an error.
 	Certain bool `json:"-"`
 }
 
 // String returns the location and the message.
 func (f Finding) String() string {
-	return origin{f.Kind, f.Name, f.Key, f.Line}.String() + ": " + f.Message
+	return origin{f.Kind, f.Name, f.Key, f.Line}.String() + ": " + f.Text()
 }
+
+// Text returns the message for users.
+func (f Finding) Text() string { return cmp.Or(f.Wording, f.Message) }
 
 // Findings are in the order in which they were found, which is the same for the same input.
 type Findings []Finding

@@ -43,6 +43,7 @@ type linker struct {
 // link returns the commands of the domain's files, and checks them in the order in which they run. generated are the
 // commands that precede them.
 func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated string) []byte {
+	a.listeners.addText(domain.Name, generated, a.service)
 	if len(sources) == 0 {
 		return nil
 	}
@@ -170,6 +171,7 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 		}
 	}
 	out.WriteString(strings.TrimSuffix(file.text[copied:], "\n") + "\n")
+	l.listeners.endFile()
 	// Gateways save files that leave a condition open. It must not extend to what follows.
 	out.WriteString(strings.Repeat("%endif%\n", conditions))
 }

@@ -3,7 +3,7 @@
 package gatewayconfig
 
 import (
-	"cmp"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -17,23 +17,14 @@ var references = map[string]string{
 	"idcred": "identification credentials", "valcred": "validation credentials",
 }
 
-// defaultPorts has the handlers whose ports are compared.
-var defaultPorts = map[string]string{"source-http": "80", "source-https": "443"}
-
-const anyAddress = "0.0.0.0"
-
 type objectName struct{ class, name string }
-
-type endpoint struct{ address, port string }
 
 // linter checks the commands of one domain. It has only rules that files saved by gateways pass.
 type linter struct {
 	*assembler
-	domain  string
-	defined map[objectName]bool
-	// listeners has the last handler of each endpoint, and of each port with an empty address.
-	listeners map[endpoint]objectName
-	endpoints map[objectName]endpoint
+	domain   string
+	defined  map[objectName]bool
+	packages Packages
 	// optional are the URLs whose existence the commands test.
 	optional map[string]bool
 	// incomplete is true if the gateway may have files or objects that no input shows.
@@ -43,11 +34,10 @@ type linter struct {
 func newLinter(a *assembler, domain, generated string) *linter {
 	l := &linter{
 		assembler: a, domain: domain, optional: map[string]bool{},
-		defined: map[objectName]bool{}, listeners: map[endpoint]objectName{}, endpoints: map[objectName]endpoint{},
+		defined:    map[objectName]bool{},
 		incomplete: a.mayHaveOtherSources(),
 	}
 	for s := range statements(generated) {
-		l.checkPort(a.service, s)
 		l.define(s)
 	}
 	return l
@@ -92,7 +82,10 @@ func (l *linter) check(file *source, s statement) {
 			l.checkReference(at, c)
 		}
 	}
-	l.checkPort(file.at(s.Line), s)
+	l.listeners.addStatement(l.domain, file, s)
+	if p, executed := l.packages.Read(s.Command); executed {
+		l.checkPackage(file.at(s.Line), p)
+	}
 	if s.is("gateway-peering") && !disabled && !l.defined[objectName{"gateway-peering", s.Word(1)}] &&
 		s.value("local-address") == "" && s.value("peer-group") == "" && !l.incomplete {
 		l.warnf(file.at(s.Line), RulePeeringAddress,
@@ -120,9 +113,6 @@ func definedClass(s statement) string {
 	return ""
 }
 
-// shortened cuts a word that is compared with later statements. No valid name, address or port is that long.
-func shortened(word string) string { return word[:min(len(word), maxNameBytes)] }
-
 func (l *linter) checkReference(at origin, c Command) {
 	term, name := references[c.Word(0)], c.Word(1)
 	builtIn := name == "default" || strings.HasPrefix(name, "default-")
@@ -141,53 +131,49 @@ var nonReaders = []string{"summary", "value", "mkdir", "rmdir", "delete", "copy"
 
 func (l *linter) checkFiles(at origin, c Command) {
 	for _, word := range c.Words[1:] {
-		scheme, name, found := strings.Cut(word.Text, ":/")
-		index := slices.IndexFunc(areas, func(a area) bool { return a.scheme == scheme })
-		// Folders, patterns and URLs with variables name no single file.
-		if !found || index < 0 || path.Ext(name) == "" || strings.ContainsAny(name, "*?#$%{") ||
-			slices.Contains(nonReaders, c.Word(0)) {
+		in, _, isFile := fileOf(word.Text)
+		if !isFile || slices.Contains(nonReaders, c.Word(0)) {
 			continue
 		}
-		in := areas[index]
-		if in == configArea && c.Word(0) != "exec" && c.Word(0) != "config-url" {
-			continue
-		}
-		own := in.path(l.domain, name)
-		if file := l.entries[own]; file.secret && len(file.Data) == 0 {
-			l.mistakef(true, file.from, RuleInvalidValue, "is empty, but %s uses it: set a value", at)
-		}
-		if !l.has(own) && !l.optional[word.Text] && !l.unknown[in.path(l.domain, "")] {
-			l.mistakef(!l.incomplete, at, RuleMissingFile,
-				"no input has the file %q: add it to %s of domain %s, or correct the URL", word.Text, areaFields[in], l.domain)
+		if in != configArea || c.Word(0) == "exec" || c.Word(0) == "config-url" {
+			l.checkFile(at, word.Text, IsKeyClass(c.Word(0)), !l.incomplete)
 		}
 	}
 }
 
-func (l *linter) checkPort(at origin, s statement) {
-	if !s.object || defaultPorts[s.Word(0)] == "" {
+// fileOf splits the URL of a file. Folders, patterns and URLs with variables name no single file.
+func fileOf(url string) (in area, name string, isFile bool) {
+	scheme, name, found := strings.Cut(url, ":/")
+	index := slices.IndexFunc(areas, func(a area) bool { return a.scheme == scheme })
+	if !found || index < 0 || path.Ext(name) == "" || strings.ContainsAny(name, "*?#$%{") {
+		return area{}, "", false
+	}
+	return areas[index], name, true
+}
+
+// checkFile reports a file that is missing or empty. isKey is true if a key object reads the file.
+func (l *linter) checkFile(at origin, url string, isKey, certain bool) {
+	in, name, _ := fileOf(url)
+	own := in.path(l.domain, name)
+	if file := l.entries[own]; file.secret && len(file.Data) == 0 {
+		l.mistakef(true, file.from, RuleInvalidValue, "is empty, but %s uses it: set a value", at)
+	}
+	if l.has(own) || l.optional[url] || l.unknown[in.path(l.domain, "")] {
 		return
 	}
-	// A later file may change or disable a handler.
-	handler := objectName{s.Word(0), shortened(s.Word(1))}
-	before := l.endpoints[handler]
-	delete(l.endpoints, handler)
-	if s.disabled() {
+	first := len(l.findings)
+	l.mistakef(certain, at, RuleMissingFile,
+		"no input has the file %q: add it to %s of domain %s, or correct the URL", url, areaFields[in], l.domain)
+	if len(l.findings) == first || l.findings[first].Rule != RuleMissingFile {
 		return
 	}
-	own := endpoint{
-		address: cmp.Or(shortened(s.value("local-address")), before.address, anyAddress),
-		port:    cmp.Or(shortened(s.value("port")), before.port, defaultPorts[handler.class]),
+	switch folder := path.Base(path.Dir(own)); {
+	case in == localArea && (isKey || HasKeyExtension(name)):
+		l.findings[first].Wording = fmt.Sprintf("no input has the key file %.200q: put it into a Secret in certs of "+
+			"domain %s, and use a URL of cert:", url, l.domain)
+	case l.domain == defaultDomain && own == in.path(folder, startupName(folder)) &&
+		l.has(localArea.path(folder, "")):
+		l.findings[first].Wording = fmt.Sprintf("%.200q is the start-up file of another domain: remove this "+
+			"reference, and add the commands to dpApp.config of domain %.200s", url, folder)
 	}
-	rivals := []endpoint{own, {anyAddress, own.port}}
-	if own.address == anyAddress {
-		rivals = append(rivals, endpoint{port: own.port})
-	}
-	for _, rival := range rivals {
-		if other := l.listeners[rival]; l.endpoints[other].port == own.port {
-			l.warnf(at, RuleDuplicatePort, "the handlers %q and %q both use port %q: change or disable one",
-				other.name, handler.name, own.port)
-			break
-		}
-	}
-	l.endpoints[handler], l.listeners[own], l.listeners[endpoint{port: own.port}] = own, handler, handler
 }

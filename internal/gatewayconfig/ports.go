@@ -19,11 +19,9 @@ var managementPorts = []int32{22, 5550, 5554, 9090}
 // maxWellKnownPort is the highest port that a protocol such as FTP has by default.
 const maxWellKnownPort = 1023
 
-// importCommands load objects that the operator cannot see.
-var importCommands = []string{"import-package", "import-execute", "include-config"}
-
-// portSearch finds the target ports of spec.expose that no command opens. There is no full grammar, so every argument
-// that equals a port counts as a listener. The search can therefore miss a mistake, but it rarely invents one.
+// portSearch finds signs that a target port of spec.expose is open although [Listeners] does not have it. Commands may
+// be abbreviated or of later firmware, so every argument that equals a port counts. A finding can block a rollout, so
+// the search rather misses a mistake than invents one.
 type portSearch struct {
 	// targets has the target ports as they appear in commands.
 	targets map[string]bool
@@ -35,6 +33,8 @@ type portSearch struct {
 	otherProtocols bool
 	// hiddenCommands is true if the gateway runs commands that no input shows.
 	hiddenCommands bool
+	// unreadPackages has the domain and the name of each package whose objects the linter has not read.
+	unreadPackages map[[2]string]bool
 	// apiConnect counts the API Connect gateway services that are not disabled. API Connect adds listeners at run time.
 	apiConnect int
 	// inAPIConnect is true while the commands are settings of such a service.
@@ -52,7 +52,10 @@ type handlerPorts struct {
 }
 
 func newPortSearch(targets []int32) *portSearch {
-	p := &portSearch{targets: map[string]bool{}, opened: map[string]bool{}, handlers: map[handlerName]handlerPorts{}}
+	p := &portSearch{
+		targets: map[string]bool{}, opened: map[string]bool{}, handlers: map[handlerName]handlerPorts{},
+		unreadPackages: map[[2]string]bool{},
+	}
 	for _, port := range targets {
 		p.targets[strconv.Itoa(int(port))] = true
 	}
@@ -63,7 +66,9 @@ func newPortSearch(targets []int32) *portSearch {
 func (p *portSearch) add(domain string, s statement) {
 	switch {
 	case len(p.targets) == 0:
-	case s.object && defaultPorts[s.Word(0)] != "":
+	case s.Word(0) == "import-package" && len(p.unreadPackages) < maxPackages:
+		p.unreadPackages[[2]string{domain, s.Word(1)}] = true
+	case s.is("source-http"), s.is("source-https"):
 		p.addHandler(handlerName{domain, objectName{s.Word(0), s.Word(1)}}, s)
 	case !s.disabled():
 		for _, port := range p.namedBy(s) {
@@ -78,7 +83,7 @@ func (p *portSearch) add(domain string, s statement) {
 func (p *portSearch) addHandler(name handlerName, s statement) {
 	handler, exists := p.handlers[name]
 	if !exists && s.value("port") == "" {
-		handler.ports = []string{defaultPorts[name.class]}
+		handler.ports = []string{classByCommand[name.class].sockets[0].defaultPort}
 	}
 	for _, port := range p.namedBy(s) {
 		if !slices.Contains(handler.ports, port) {
@@ -124,7 +129,7 @@ func runsHiddenCommands(s statement) bool {
 	if s.object {
 		return s.value("config-mode") == "import"
 	}
-	return slices.Contains(importCommands, s.Word(0))
+	return s.Word(0) == "import-package" || s.Word(0) == "include-config"
 }
 
 // mayListen reports whether the commands may open a target port.
@@ -135,17 +140,37 @@ func (p *portSearch) mayListen(port int32) bool {
 			return true
 		}
 	}
-	return p.opened[name] || p.hiddenCommands || p.apiConnect > 0 || (p.otherProtocols && port <= maxWellKnownPort)
+	unknownObjects := p.hiddenCommands || len(p.unreadPackages) > 0 || p.apiConnect > 0
+	return p.opened[name] || unknownObjects || (p.otherProtocols && port <= maxWellKnownPort)
 }
 
-// checkExposedPorts warns of each target port of spec.expose on which nothing listens. It runs after all domains.
-func (a *assembler) checkExposedPorts() {
+// checkPorts runs after all domains, because the domains share the gateway's ports.
+func (a *assembler) checkPorts() {
+	listeners := a.listeners.All()
+	for _, clash := range Clashes(listeners) {
+		if clash.Later.at == a.service { // Point to the object that the user wrote.
+			clash.Earlier, clash.Later = clash.Later, clash.Earlier
+		}
+		a.warnf(clash.Later.at, RuleDuplicatePort,
+			"%q of domain %s and %q of domain %s both use port %d: change or disable one",
+			clash.Earlier.Title(), clash.Earlier.Domain, clash.Later.Title(), clash.Later.Domain, clash.Later.Port)
+	}
+	if len(a.listeners.objects) < maxListeners {
+		a.checkExposedPorts(listeners)
+	}
+}
+
+// checkExposedPorts warns of each target port of spec.expose on which nothing listens.
+func (a *assembler) checkExposedPorts(listeners []Listener) {
 	if a.mayHaveOtherSources() || len(a.Spec.ExtraExe) > 0 || a.lacksCommands() {
 		return
 	}
-	builtIn := a.builtInPorts()
+	open := a.builtInPorts()
+	for _, listener := range listeners {
+		open = append(open, int32(listener.Port))
+	}
 	for _, port := range expose.TargetPorts(a.Spec) {
-		if !slices.Contains(builtIn, port) && !a.ports.mayListen(port) {
+		if !slices.Contains(open, port) && !a.ports.mayListen(port) {
 			a.warnf(a.service, RuleUnservedPort, "spec.expose sends clients to port %d, but no command opens that "+
 				"port: add a handler with this port, or correct targetPort", port)
 		}

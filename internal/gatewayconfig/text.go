@@ -58,6 +58,9 @@ func withUnixLineEnds(text string) string {
 	return converted.String()
 }
 
+// IsUTF16 reports whether a file begins like text in UTF-16.
+func IsUTF16(data []byte) bool { return utf16Order(data) != nil }
+
 // utf16Order detects UTF-16 by its byte order mark or by two leading Latin characters. It returns nil for other data.
 func utf16Order(data []byte) binary.ByteOrder {
 	switch {

@@ -1,9 +1,11 @@
 package objectstatus
 
 import (
+	"iter"
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"k8s.io/utils/ptr"
 
@@ -11,8 +13,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
-// classes maps commands to the classes that they create: services, handlers and what no other object has to refer to. The loss
-// of any other object shows in the one that uses it.
+// classes maps commands to the classes that they create: services and what no other object has to refer to.
+// [gatewayconfig.Listeners] adds the objects with a port. The loss of any other object shows in the one that uses it.
 var classes = map[string]string{
 	"mpgw": "MultiProtocolGateway", "wsgw": "WSGateway", "xmlfirewall": "XMLFirewallService", "apigw": "APIGateway",
 	"b2bgw": "B2BGateway", "httpserv": "HTTPService", "tcpproxy": "TCPProxyService", "gateway-peering": "GatewayPeering",
@@ -29,31 +31,100 @@ const (
 	minBytes = 100
 )
 
-// Declared returns the objects that the configuration files of domains name. configMaps has the files by ConfigMap and
-// key. Files beyond the limits declare nothing.
+// Declared returns the objects that the configuration files of domains name, and those of the packages that the files
+// import. configMaps has the files by ConfigMap and key. Files beyond the limits declare nothing.
 func Declared(domains []v1beta3.Domain, configMaps map[string]map[string][]byte) map[Key]bool {
-	declared, bytes := map[Key]bool{}, 0
+	d := declarations{
+		objects: map[Key]bool{}, configMaps: configMaps,
+		archives: gatewayconfig.Budget{Bytes: maxBytes, Files: maxDeclared},
+	}
 	for _, domain := range domains {
-		for _, name := range ptr.Deref(domain.DPApp, v1beta3.DPApp{}).Config {
-			for _, key := range slices.Sorted(maps.Keys(configMaps[name])) {
-				file := configMaps[name][key]
-				if bytes += max(len(file), minBytes); bytes > maxBytes || len(declared) > maxDeclared {
-					return declared
+		d.addDomain(domain.Name, ptr.Deref(domain.DPApp, v1beta3.DPApp{}))
+	}
+	for _, listener := range d.listeners.All() {
+		if listener.Name != "" && listener.Use != gatewayconfig.Outgoing {
+			d.objects[Key{listener.Domain, listener.Class, listener.Name}] = true
+		}
+	}
+	return d.objects
+}
+
+type declarations struct {
+	objects    map[Key]bool
+	listeners  gatewayconfig.Listeners
+	configMaps map[string]map[string][]byte
+	// bytes and packageBytes count what was read. archives is what may still be unpacked.
+	bytes, packageBytes int
+	archives            gatewayconfig.Budget
+}
+
+// files yields the values of ConfigMaps until a limit is reached.
+func (d *declarations) files(configMaps []string) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		for _, name := range configMaps {
+			if d.full() {
+				return
+			}
+			for _, key := range slices.Sorted(maps.Keys(d.configMaps[name])) {
+				file := d.configMaps[name][key]
+				if d.bytes += max(len(file), minBytes); d.full() || !yield(file) {
+					return
 				}
-				declare(declared, domain.Name, file)
 			}
 		}
 	}
-	return declared
 }
 
-func declare(declared map[Key]bool, domain string, file []byte) {
-	text, _ := gatewayconfig.DecodeText(file) // what is not text declares nothing
-	for command := range gatewayconfig.Commands(text) {
-		if class, creates := classes[command.Word(0)]; creates {
-			declared[Key{domain, class, strings.Clone(command.Word(1))}] = true
-		} else if command.Word(0) == "no" {
-			delete(declared, Key{domain, classes[command.Word(1)], command.Word(2)})
+func (d *declarations) full() bool { return d.bytes > maxBytes || len(d.objects) > maxDeclared }
+
+func (d *declarations) addDomain(domain string, app v1beta3.DPApp) {
+	var packages gatewayconfig.Packages
+	exports := sync.OnceValue(func() map[string][]byte { return d.exports(app.Local) })
+	for file := range d.files(app.Config) {
+		text, _ := gatewayconfig.DecodeText(file) // what is not text declares nothing
+		d.listeners.AddCommands(domain, text)
+		for command := range gatewayconfig.Commands(text) {
+			if class, creates := classes[command.Word(0)]; creates {
+				d.objects[Key{domain, class, strings.Clone(command.Word(1))}] = true
+			} else if command.Word(0) == "no" {
+				delete(d.objects, Key{domain, classes[command.Word(1)], command.Word(2)})
+			}
+			// A deployment policy may drop objects on purpose.
+			if p, executed := packages.Read(command); executed && p.Prepared() && p.Policy == "" {
+				d.addPackage(domain, exports()[p.Path])
+			}
+		}
+	}
+}
+
+// exports returns the prepared packages in the archives of dpApp.local, by path.
+func (d *declarations) exports(configMaps []string) map[string][]byte {
+	found := map[string][]byte{}
+	for archive := range d.files(configMaps) {
+		files, _, _ := gatewayconfig.ReadArchive(archive, &d.archives) // Another kind of file has no package.
+		for _, file := range files {
+			if (gatewayconfig.Package{Path: file.Path}).Prepared() {
+				found[file.Path] = file.Data
+			}
+		}
+	}
+	return found
+}
+
+func (d *declarations) addPackage(domain string, data []byte) {
+	if d.packageBytes += max(len(data), minBytes); d.packageBytes > gatewayconfig.MaxPackageBytes {
+		return
+	}
+	export, err := gatewayconfig.ParseExport(data)
+	if err != nil {
+		return // The linter reports a damaged package.
+	}
+	known := slices.Collect(maps.Values(classes))
+	for _, object := range export.Objects() {
+		if slices.Contains(known, object.Tag) {
+			d.objects[Key{domain, object.Tag, object.Name()}] = true
+		} else {
+			d.listeners.AddObject(domain, object)
 		}
 	}
 }

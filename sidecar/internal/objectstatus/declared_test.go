@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
 func TestOneFileInManyDomainsDoesNotFillTheMemory(t *testing.T) {
@@ -24,4 +26,22 @@ func TestOneFileInManyDomainsDoesNotFillTheMemory(t *testing.T) {
 	declared := Declared(domains, map[string]map[string][]byte{"c": {"a.cfg": []byte(file.String())}})
 	assert.True(t, declared[Key{"d0", "CryptoKey", "k0"}])
 	assert.LessOrEqual(t, len(declared), maxDeclared+objects)
+}
+
+func TestListenersAndTheObjectsOfPackagesAreDeclared(t *testing.T) {
+	p := gatewayconfig.Package{Name: "a", Path: gatewayconfig.PackageFolder + "/a.xml"}
+	archive, err := gatewayconfig.WriteArchive([]gatewayconfig.File{{Path: p.Path, Data: []byte(
+		`<datapower-configuration><configuration><WSGateway name="w"/><AS2SourceProtocolHandler name="h"/>` +
+			`</configuration></datapower-configuration>`)}})
+	require.NoError(t, err)
+	domains := []v1beta3.Domain{{Name: "d", DPApp: &v1beta3.DPApp{Config: []string{"c"}, Local: []string{"l"}}}}
+	declared := func() map[Key]bool {
+		commands := "source-ftp-server f\nexit\n" + p.Commands()
+		return Declared(domains, map[string]map[string][]byte{"c": {"a": []byte(commands)}, "l": {"a.tgz": archive}})
+	}
+	ftp := Key{"d", "FTPServerSourceProtocolHandler", "f"}
+	assert.Equal(t, map[Key]bool{ftp: true, {"d", "WSGateway", "w"}: true, {"d", "AS2SourceProtocolHandler", "h"}: true},
+		declared())
+	p.Policy = "filter"
+	assert.Equal(t, map[Key]bool{ftp: true}, declared(), "a policy may drop objects on purpose")
 }
