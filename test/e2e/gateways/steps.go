@@ -31,9 +31,10 @@ var steps = []step{
 	{"users", "the spec decides who can log in", users},
 	{"domains", "the domain of the domains guide serves", domains},
 	{"persistence", "what is uploaded and saved survives the pod", persistence},
+	{"packages", "an export of objects in local: is imported at the start", packages},
 }
 
-var fullOnly = []string{"image", "questions", "persistence"}
+var fullOnly = []string{"image", "questions", "persistence", "packages"}
 
 // Options say what is tested.
 type Options struct {

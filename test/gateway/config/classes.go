@@ -51,7 +51,7 @@ const (
 // of ibm-mrrt-workshop/datapower-operator-scripts. Forms that differ from "setting value" are those of the firmware's writer of
 // commands beside it, clixform.xsl, and of the files that a 10.6 container saved in ScottW514/terraform-provider-datapower,
 // .devcontainer/datapower/config. Peering groups are newer than the schema: they follow gen/definitions of that repository.
-var Classes = slices.Concat(cryptoClasses, peeringClasses, systemClasses, serviceClasses)
+var Classes = slices.Concat(cryptoClasses, peeringClasses, systemClasses, packageClasses, serviceClasses)
 
 var cryptoClasses = []*Class{
 	{Name: ClassPasswordAlias, Command: "password-alias", Complete: true, Attributes: common(Enabled,

@@ -46,6 +46,8 @@ type Object struct {
 	Class  *Class
 	Name   string
 	Values map[string][]string
+	// External objects come from a package at each start, and are not saved.
+	External bool
 }
 
 // User is an account.

@@ -130,6 +130,8 @@ func (s *session) run(c command) {
 		s.refuse(c, "is outside of the configuration mode: there is an exit too many, or no configure terminal")
 	case slices.Contains(s.unavailable, c.name), s.config.variant.refuses(s.domain.Name, c.name):
 		s.refuse(c, "is not available in this firmware")
+	case c.name == "import-execute" && s.mode == modeGlobal:
+		s.importPackage(c)
 	case c.name == "crypto":
 		s.mode = modeCrypto
 	default:

@@ -16,7 +16,7 @@ func (d *Domain) Commands(saved time.Time) []byte {
 	text.WriteString("%if% available \"domain-settings\"\n\ndomain-settings\n  admin-state enabled\n  password-treatment masked\nexit\n\n%endif%\n")
 	for _, object := range d.Objects {
 		switch {
-		case object.Class.Name == ClassSettings:
+		case object.Class.Name == ClassSettings, object.External:
 		case object.Class.Name == ClassStatistics && object.Enabled():
 			text.WriteString("\nstatistics\n")
 		case object.Class.Name == ClassStatistics:
@@ -38,6 +38,9 @@ func (d *Domain) Commands(saved time.Time) []byte {
 				text.WriteString(" " + quote(object.Name))
 			}
 			text.WriteString("\n" + object.settings() + "exit\n\n%endif%\n")
+			if object.Class.Name == ClassPackage && object.Enabled() && object.On("OnStartup") {
+				fmt.Fprintf(&text, "\nimport-execute %s\n", quote(object.Name))
+			}
 		}
 	}
 	return []byte(text.String())
