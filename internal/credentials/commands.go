@@ -152,12 +152,22 @@ func (s *Scanner) command(line string, c gatewayconfig.Command) []Value {
 		case slices.Contains(positions.secrets, i) && !s.keys[word.Text]:
 			found = append(found, Value{Start: word.Start, End: word.End, Setting: setting, Argument: true})
 		case strings.Contains(word.Text, "://"):
-			for _, at := range inURL.FindAllStringSubmatchIndex(line[word.Start:word.End], -1) {
-				value := Value{Start: word.Start + max(at[2], at[4]), End: word.Start + max(at[3], at[5]), Setting: "the password in a URL"}
-				if !indirect.MatchString(strings.TrimPrefix(line[value.Start:value.End], ":")) {
-					found = append(found, value)
-				}
-			}
+			found = append(found, valuesInURL(line[:word.End], word.Start)...)
+		}
+	}
+	return found
+}
+
+// valuesInURL returns the passwords of the URL that begins at an offset of a text.
+func valuesInURL(text string, start int) []Value {
+	if !strings.ContainsAny(text[start:], "@=") {
+		return nil
+	}
+	var found []Value
+	for _, at := range inURL.FindAllStringSubmatchIndex(text[start:], -1) {
+		from, to := start+max(at[2], at[4]), start+max(at[3], at[5])
+		if !indirect.MatchString(strings.TrimPrefix(text[from:to], ":")) {
+			found = append(found, Value{Start: from, End: to, Setting: "the password in a URL"})
 		}
 	}
 	return found

@@ -7,12 +7,10 @@ import (
 	"crypto/x509"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
-)
 
-// keyFiles are extensions of files that hold private keys in a binary form.
-var keyFiles = []string{".p12", ".pfx", ".p8", ".pk8", ".jks", ".jceks", ".keystore", ".kdb", ".sth", ".keytab", ".key"}
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+)
 
 // keyTexts are the forms of keys in text: PEM, OpenPGP, JSON web keys, PuTTY and LTPA. The literal spares most files the pattern.
 // No pattern matches a program that only mentions a form.
@@ -30,9 +28,6 @@ var keyTexts = []struct {
 var (
 	// enter matches the command with which a gateway's files begin.
 	enter = regexp.MustCompile(`(?m)^(top\s*;\s*)?configure terminal\s*;?\s*$`)
-	// assigned matches what follows the name of a credential in a program, stylesheet or document that sets it.
-	assigned = regexp.MustCompile(`^\w*["']?(\s*[:=>]|\s+select=)\s*["']*\w`)
-	login    = regexp.MustCompile(`^[^/\s:@"]*:[^@/\s"]+@`)
 
 	aaaEntry    = regexp.MustCompile(`(?s)<(\w+:)?Authenticate[\s>].*?</(\w+:)?Authenticate\s*>`)
 	aaaPassword = regexp.MustCompile(`<(\w+:)?Password(\s[^>/]*)?>\s*([^<\s]|<!\[)`)
@@ -40,7 +35,7 @@ var (
 
 // IsPrivateKey reports whether a file is or contains a private key.
 func IsPrivateKey(name string, data []byte) bool {
-	if slices.Contains(keyFiles, strings.ToLower(path.Ext(name))) {
+	if gatewayconfig.HasKeyExtension(name) {
 		return true
 	}
 	if bytes.HasPrefix(data, []byte{0x30}) { // a DER sequence
@@ -78,31 +73,4 @@ func WithoutAAAPasswords(data []byte, with string) []byte {
 		}
 		return entry
 	})
-}
-
-// MayContainSecret reports whether a program or document seems to set a credential. Only a person can decide.
-func MayContainSecret(data []byte) bool {
-	lower := make([]byte, len(data))
-	for i, c := range data { // bytes.ToLower is slow on binary files, and triples them
-		if c >= 'A' && c <= 'Z' {
-			c += 'a' - 'A'
-		}
-		lower[i] = c
-	}
-	names := []string{"passw", "passphrase", "secret", "token", "apikey", "api-key", "authorization"}
-	return followedBy(lower, "://", login) ||
-		slices.ContainsFunc(names, func(name string) bool { return followedBy(lower, name, assigned) })
-}
-
-func followedBy(data []byte, literal string, pattern *regexp.Regexp) bool {
-	const reach = 200
-	for {
-		var found bool
-		if _, data, found = bytes.Cut(data, []byte(literal)); !found {
-			return false
-		}
-		if pattern.Match(data[:min(len(data), reach)]) {
-			return true
-		}
-	}
 }

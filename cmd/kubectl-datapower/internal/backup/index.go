@@ -3,6 +3,7 @@
 package backup
 
 import (
+	"bytes"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -10,7 +11,11 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
 // indexFile describes the running configuration. The .cfg files have the saved one.
@@ -20,6 +25,12 @@ type index struct {
 	domain, firmware string
 	// objects are those that users made.
 	objects []object
+	// count also includes the objects of the firmware.
+	count int
+	// listsDomains is true for the index at the top of a backup.
+	listsDomains bool
+	// embedsFiles is true for an export in the XML format that has the content of files.
+	embedsFiles bool
 }
 
 type object struct{ class, name string }
@@ -30,41 +41,71 @@ func readIndex(t Tree) (index, error) {
 	if !t.has(indexFile) {
 		return found, nil
 	}
-	if t[indexFile].size > maxDomainBytes {
-		return found, fmt.Errorf("%s is larger than %d MiB: unpack the backup, delete this file and import the folder",
-			indexFile, maxDomainBytes>>20)
+	if err := checkIndexSize(t); err != nil {
+		return found, err
 	}
 	reader, err := t[indexFile].open()
 	if err != nil {
 		return found, fmt.Errorf("read %s: %w", indexFile, err)
 	}
 	defer reader.Close()
-	decoder := xml.NewDecoder(reader)
+	err = found.read(transform.NewReader(reader, unicode.BOMOverride(unicode.UTF8.NewDecoder())))
+	return found, err
+}
+
+func checkIndexSize(t Tree) error {
+	if t[indexFile].size > maxDomainBytes {
+		return fmt.Errorf("%s is larger than %d MiB: unpack the backup, delete this file and import the folder",
+			indexFile, maxDomainBytes>>20)
+	}
+	return nil
+}
+
+func (x *index) read(from io.Reader) error {
+	decoder := xml.NewDecoder(from)
 	decoder.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // names are ASCII
 	depth, section, element := 0, "", ""
 	for {
 		token, err := decoder.RawToken()
 		if errors.Is(err, io.EOF) {
-			return found, nil
+			return nil
 		} else if err != nil {
-			return found, fmt.Errorf("read %s: %w: download the backup again", indexFile, err)
+			return fmt.Errorf("read %s: %w", indexFile, objectexport.WithoutContent(err))
 		}
 		switch token := token.(type) {
 		case xml.StartElement:
 			if depth, element = depth+1, token.Name.Local; depth == 2 {
 				section = element
 			}
+			x.listsDomains = x.listsDomains || section == "domains"
 			if section == "configuration" {
-				found.add(token, depth)
+				x.add(token, depth)
 			}
 		case xml.EndElement:
 			depth, element = depth-1, ""
 		case xml.CharData:
-			if element == "firmware-version" {
-				_, found.firmware, _ = strings.Cut(strings.TrimSpace(string(token)), ".") // after the product, as in IDG.10.6.0.1
-			}
+			x.addText(element, token)
 		}
 	}
+}
+
+func (x *index) addText(element string, text []byte) {
+	switch element {
+	case "firmware-version": // The version follows the product, as in IDG.10.6.0.1.
+		_, x.firmware, _ = strings.Cut(strings.TrimSpace(string(text)), ".")
+	case "file":
+		x.embedsFiles = x.embedsFiles || len(bytes.TrimSpace(text)) > 0
+	}
+}
+
+// isPattern reports whether the export has only patterns and their deployment policies.
+func (x *index) isPattern() bool {
+	classes := map[string]bool{}
+	for _, o := range x.objects {
+		classes[o.class] = true
+	}
+	delete(classes, "ConfigDeploymentPolicy")
+	return len(classes) == 1 && classes["Pattern"]
 }
 
 func (x *index) add(element xml.StartElement, depth int) {
@@ -73,6 +114,9 @@ func (x *index) add(element xml.StartElement, depth int) {
 			return element.Attr[at].Value
 		}
 		return ""
+	}
+	if depth == 3 {
+		x.count++
 	}
 	if depth == 2 {
 		x.domain = attribute("domain")
@@ -83,14 +127,20 @@ func (x *index) add(element xml.StartElement, depth int) {
 
 // unsaved returns the objects that the commands do not mention.
 func (x *index) unsaved(commands string) (found []string) {
-	words := map[string]bool{"default": true}
+	missing := map[string]bool{}
+	for _, o := range x.objects {
+		missing[o.name] = o.name != "default"
+	}
 	for command := range gatewayconfig.Commands(commands) {
+		if len(missing) == 0 {
+			break
+		}
 		for _, word := range command.Words {
-			words[word.Text] = true
+			delete(missing, word.Text)
 		}
 	}
 	for _, o := range x.objects {
-		if !words[o.name] {
+		if missing[o.name] {
 			found = append(found, o.class+" "+o.name)
 		}
 	}

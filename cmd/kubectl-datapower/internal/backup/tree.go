@@ -11,8 +11,11 @@ import (
 	"maps"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
 // Limits of what is read. They apply to the stated sizes, before anything is unpacked; a file cannot exceed its stated size.
@@ -32,11 +35,30 @@ type file struct {
 	size uint64
 	// open is nil for a link or another special file.
 	open func() (io.ReadCloser, error)
+	// path is "" unless the file is on a disk.
+	path string
+}
+
+func diskFile(path string, size int64) file {
+	return file{uint64(size), func() (io.ReadCloser, error) { return os.Open(path) }, path}
+}
+
+// diskReader opens its file for each read, so that a folder with many archives keeps no file open.
+type diskReader string
+
+func (path diskReader) ReadAt(buffer []byte, offset int64) (int, error) {
+	f, err := os.Open(string(path))
+	if err != nil {
+		return 0, err
+	}
+	defer f.Close()
+	return f.ReadAt(buffer, offset)
 }
 
 // Add adds a file.
 func (t Tree) Add(name string, data []byte) {
-	t[name] = file{uint64(len(data)), func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
+	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }
+	t[name] = file{size: uint64(len(data)), open: open}
 }
 
 // isLitter is true for what file managers and Git add to a folder.
@@ -63,14 +85,25 @@ func ReadFolder(folder string) (Tree, error) {
 			if err != nil {
 				return err
 			}
-			t[name] = file{uint64(info.Size()), func() (io.ReadCloser, error) { return root.Open(name) }}
+			t[name] = diskFile(filepath.Join(folder, name), info.Size())
 		}
 		return nil
 	})
 }
 
-// ReadZIP lists a ZIP archive.
-func ReadZIP(from io.ReaderAt, size int64) (Tree, error) {
+// openZIP lists a ZIP archive of the tree. An archive within an archive is read into memory.
+func (t Tree) openZIP(name string) (Tree, error) {
+	if f := t[name]; f.path != "" {
+		return readZIP(diskReader(f.path), int64(f.size))
+	}
+	data, err := t.read(name)
+	if err != nil {
+		return nil, err
+	}
+	return readZIP(bytes.NewReader(data), int64(len(data)))
+}
+
+func readZIP(from io.ReaderAt, size int64) (Tree, error) {
 	archive, err := zip.NewReader(from, size)
 	if err != nil {
 		return nil, fmt.Errorf("%w: download the backup again, or unpack it and import the folder", err)
@@ -90,7 +123,7 @@ func ReadZIP(from io.ReaderAt, size int64) (Tree, error) {
 		case f.Mode()&fs.ModeSymlink != 0:
 			t[name] = file{}
 		default:
-			t[name] = file{f.UncompressedSize64, f.Open}
+			t[name] = file{size: f.UncompressedSize64, open: f.Open}
 		}
 	}
 	return t, nil
@@ -102,10 +135,14 @@ func (t Tree) names() []string { return slices.Sorted(maps.Keys(t)) }
 
 // matching returns the sorted paths that match a pattern of path.Match.
 func (t Tree) matching(pattern string) []string {
-	return slices.DeleteFunc(t.names(), func(name string) bool {
-		matches, _ := path.Match(pattern, name) // the patterns are constants
-		return !matches
-	})
+	var names []string
+	for name := range t {
+		if matches, _ := path.Match(pattern, name); matches { // the patterns are constants
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // below returns the files in a folder.
@@ -117,6 +154,47 @@ func (t Tree) below(folder string) Tree {
 		}
 	}
 	return sub
+}
+
+// without returns the files outside of some folders.
+func (t Tree) without(folders []string) Tree {
+	rest := maps.Clone(t)
+	maps.DeleteFunc(rest, func(name string, _ file) bool {
+		folder, _, nested := strings.Cut(name, "/")
+		return nested && slices.Contains(folders, folder)
+	})
+	return rest
+}
+
+// split returns the sorted files at the top, and the folders by name.
+func (t Tree) split() (files []string, folders map[string]Tree) {
+	folders = map[string]Tree{}
+	for name, f := range t {
+		switch folder, rest, nested := strings.Cut(name, "/"); {
+		case !nested:
+			files = append(files, name)
+		case folders[folder] == nil:
+			folders[folder] = Tree{rest: f}
+		default:
+			folders[folder][rest] = f
+		}
+	}
+	slices.Sort(files)
+	return files, folders
+}
+
+// head returns the start of a file, to recognise its format. It returns what it could read before an error.
+func (t Tree) head(name string) []byte {
+	if !t.has(name) {
+		return nil
+	}
+	reader, err := t[name].open()
+	if err != nil {
+		return nil
+	}
+	defer reader.Close()
+	data, _ := io.ReadAll(io.LimitReader(reader, objectexport.HeadBytes))
+	return data
 }
 
 func (t Tree) size() (sum uint64) {

@@ -124,12 +124,18 @@ func (c *commands) movePassphrase(s *script.Script, first, last int) bool {
 }
 
 func (c *commands) addCertificates(command gatewayconfig.Command) {
-	for _, word := range command.Words {
-		place, name, _ := strings.Cut(word.Text, ":")
-		if name = strings.TrimLeft(name, "/"); name != "" && (place == "cert" || place == "sharedcert") &&
-			command.Word(0) != "summary" {
-			c.certificates = append(c.certificates, place+":///"+name)
+	if command.Word(0) != "summary" {
+		for _, word := range command.Words[1:] {
+			c.addCertificate(word.Text)
 		}
+	}
+}
+
+// addCertificate records a value if it is the URL of a file of cert: or sharedcert:.
+func (c *commands) addCertificate(value string) {
+	place, name, _ := strings.Cut(value, ":")
+	if name = strings.TrimLeft(name, "/"); name != "" && (place == "cert" || place == "sharedcert") {
+		c.certificates = append(c.certificates, place+":///"+name)
 	}
 }
 

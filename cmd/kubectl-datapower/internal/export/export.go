@@ -71,14 +71,18 @@ type Notes map[string][]string
 const (
 	useAlias = "Left out: secret values, marked VALUE REMOVED in the file. " +
 		"Use a password alias in their place, if the object can have one"
+	useAliasInXML = "Left out: secret values, marked <?value-removed?> in the package. " +
+		"Use a password alias in their place, if the object can have one"
+	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets for cert:"
 	changedFile = "Left out: passwords in these files. " +
 		"To keep one, put the original into a Secret of certs and use it as cert:///NAME"
 	cleanArchive = "Left out: archives with private keys or passwords. Remove those, and add the archive again if you need it"
 	renameFile   = "No Secret can supply these files. Rename them in the configuration: letters, digits, '-', '_' and '.'"
 	useSecret    = "Left out: private keys. Put them into a Secret, name that in certs, and use them as cert:///NAME"
 	useImage     = "Left out: files that do not fit into a ConfigMap. Put them into your own image (spec.image) or on a volume"
-	addFile      = "Left out: files of config: that the start-up file does not execute"
-	check        = "Check these files before you commit them. They may contain a password"
+	addFile      = "Left out: files of config: that the start-up file does not execute. " +
+		"If you need their commands, add them to the domain's .cfg file"
+	check = "Check these files before you commit them. They may contain a password"
 )
 
 // Add adds a note, unless it is there.
@@ -94,8 +98,7 @@ func Make(from Source) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("read the configuration of domain %s: %w", from.Domain, err)
 	}
-	config := clean(text)
-	files := cleanFiles(config.adoptExecuted(from.Files), config.notes)
+	config, files := cleanDomain(text, from.Files)
 	result := Result{
 		Aliases: config.aliases, Certificates: config.certificates, Passphrase: config.passphrase, Notes: config.notes,
 		Files: files, prefix: cmp.Or(from.Prefix, from.Domain),

@@ -4,8 +4,6 @@ package export
 
 import (
 	"bytes"
-	"compress/flate"
-	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -14,45 +12,71 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
 // RemovedEntry replaces an entry of an AAA information file. It is no comment, because the entry may be inside one.
-const RemovedEntry = "<?value-removed an Authenticate entry with a password?>"
+const RemovedEntry = RemovedInXML + "an Authenticate entry with a password?>"
 
 // operatorFile matches what the operator puts into local: at each start.
 var operatorFile = regexp.MustCompile(`^(\.datapower-operator\.files$|datapower-operator[^/]*/)`)
 
-// adoptExecuted adds the aliases and certificates of the files of local: that the commands execute. It returns all files.
-// Those lose their password aliases, which would otherwise replace the operator's by empty ones.
-func (c *commands) adoptExecuted(files map[string][]byte) map[string][]byte {
+// cleanDomain returns the commands and the files of a domain without secret values.
+func cleanDomain(text string, files map[string][]byte) (commands, map[string][]byte) {
+	keys := &keyMover{files: files, moved: map[string]string{}}
+	config := clean(keys.inCommands(text))
+	files = config.adoptExecuted(files, keys)
+	for _, name := range slices.Sorted(maps.Keys(keys.moved)) {
+		config.notes.Add(movedKey, "local:///"+name+" is now "+keys.moved[name])
+		delete(files, name)
+	}
+	return config, cleanFiles(files, config.notes)
+}
+
+// adoptExecuted adds the aliases and certificates of the files of local: that the commands execute or import. It
+// returns all files.
+func (c *commands) adoptExecuted(files map[string][]byte, keys *keyMover) map[string][]byte {
 	files = maps.Clone(files)
 	seen := map[string]bool{}
 	for texts := []string{c.text}; len(texts) > 0; texts = texts[1:] {
 		for command := range gatewayconfig.Commands(texts[0]) {
-			name, isLocal := strings.CutPrefix(command.Word(1), "local:")
-			name = strings.TrimLeft(name, "/")
-			if !isLocal || seen[name] || command.Word(0) != "exec" && command.Word(0) != "config-url" {
+			name := gatewayconfig.LocalPath(command.Word(1))
+			if name == "" || seen[name] || files[name] == nil {
 				continue
 			}
-			seen[name] = true
-			text, _ := gatewayconfig.DecodeText(files[name]) // empty for a missing or binary file
-			executed := clean(text)
-			if (&commands{notes: Notes{}}).blank(text) != text {
-				files[name] = []byte(executed.text)
+			switch command.Word(0) {
+			case "source-url":
+				seen[name], files[name] = true, c.adoptPackage(name, files[name], keys)
+			case "exec", "config-url":
+				text, _ := gatewayconfig.DecodeText(files[name]) // empty for a binary file
+				if cleaned := c.adoptCommands(name, text, keys); cleaned != text {
+					files[name] = []byte(cleaned)
+				}
+				seen[name], texts = true, append(texts, text)
 			}
-			for _, what := range executed.notes[useAlias] {
-				c.notes.Add(useAlias, "local:///"+name+": "+what)
-			}
-			c.aliases, c.certificates = union(c.aliases, executed.aliases), union(c.certificates, executed.certificates)
-			c.passphrase = c.passphrase || executed.passphrase
-			texts = append(texts, text)
 		}
 	}
+	slices.Sort(c.aliases)
+	slices.Sort(c.certificates)
+	c.aliases, c.certificates = slices.Compact(c.aliases), slices.Compact(c.certificates)
 	return files
 }
 
-func union(a, b []string) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+// adoptCommands returns an executed file without secret values. The file also loses its password aliases, which would
+// replace the operator's by empty ones.
+func (c *commands) adoptCommands(name, text string, keys *keyMover) string {
+	text = keys.inCommands(text)
+	executed := clean(text)
+	for _, what := range executed.notes[useAlias] {
+		c.notes.Add(useAlias, "local:///"+name+": "+what)
+	}
+	c.aliases = append(c.aliases, executed.aliases...)
+	c.certificates = append(c.certificates, executed.certificates...)
+	c.passphrase = c.passphrase || executed.passphrase
+	if (&commands{notes: Notes{}}).blank(text) != text {
+		return executed.text
+	}
+	return text
 }
 
 // cleanFiles returns the files of local: without private keys, and without the passwords of known formats.
@@ -62,39 +86,73 @@ func cleanFiles(files map[string][]byte, notes Notes) map[string][]byte {
 		if operatorFile.MatchString(name) {
 			continue
 		}
-		data, remedies := cleanFile(name, files[name])
-		remedies = append(remedies, inspectArchive(data, budget)...)
-		for _, remedy := range remedies {
-			notes.Add(remedy, "local:///"+name)
-		}
+		file := cleanFile(name, files[name], budget)
+		remedies := slices.Concat(file.remedies, inspectArchive(file.data, budget))
 		if !slices.Contains(remedies, useSecret) && !slices.Contains(remedies, cleanArchive) {
-			kept[name] = data
+			kept[name] = file.data
+		}
+		for _, remedy := range remedies {
+			if remedy != check {
+				notes.Add(remedy, "local:///"+name)
+			} else if kept[name] != nil {
+				notes.Add(remedy, "local:///"+name+describeLines(file.lines))
+			}
 		}
 	}
 	return kept
 }
 
-// cleanFile returns a file without the passwords of known formats, and the headings of its notes.
-func cleanFile(name string, data []byte) (_ []byte, remedies []string) {
+func describeLines(lines []int) string {
+	const shown = 20
+	list := strings.ReplaceAll(strings.Trim(fmt.Sprint(lines[:min(len(lines), shown)]), "[]"), " ", ", ")
+	switch {
+	case len(lines) == 0:
+		return ""
+	case len(lines) == 1:
+		return ": line " + list
+	case len(lines) > shown:
+		return fmt.Sprintf(": lines %s and %d more", list, len(lines)-shown)
+	}
+	return ": lines " + list
+}
+
+// cleanedFile is a file without the passwords of known formats.
+type cleanedFile struct {
+	data []byte
+	// remedies are the headings of its notes.
+	remedies []string
+	// lines are the numbers of the lines that may still have a credential.
+	lines []int
+}
+
+func cleanFile(name string, data []byte, budget *gatewayconfig.Budget) cleanedFile {
 	text := data
-	if bytes.HasPrefix(data, []byte{0xff, 0xfe}) || bytes.HasPrefix(data, []byte{0xfe, 0xff}) {
-		decoded, _ := gatewayconfig.DecodeText(data) // empty for a binary file
-		text = []byte(decoded)
+	if gatewayconfig.IsUTF16(data) {
+		if decoded, err := gatewayconfig.DecodeText(data); err == nil {
+			text = []byte(decoded)
+		}
 	}
 	if credentials.IsPrivateKey(name, text) {
-		return nil, []string{useSecret}
+		return cleanedFile{remedies: []string{useSecret}}
 	}
-	cleaned := credentials.WithoutAAAPasswords(text, RemovedEntry)
-	if credentials.IsCommands(name, text) {
+	var cleaned []byte
+	doubtful := false
+	switch {
+	case objectexport.IsExport(text):
+		cleaned, doubtful = cleanExport(text, budget)
+	case credentials.IsCommands(name, text):
 		cleaned = []byte((&commands{notes: Notes{}}).blank(string(text)))
+	default:
+		cleaned = credentials.WithoutAAAPasswords(text, RemovedEntry)
 	}
+	file := cleanedFile{data: data, lines: credentials.SecretLines(name, cleaned)}
 	if !bytes.Equal(cleaned, text) {
-		data, remedies = cleaned, append(remedies, changedFile)
+		file.data, file.remedies = cleaned, []string{changedFile}
 	}
-	if credentials.MayContainSecret(cleaned) {
-		remedies = append(remedies, check)
+	if doubtful || len(file.lines) > 0 {
+		file.remedies = append(file.remedies, check)
 	}
-	return data, remedies
+	return file
 }
 
 // inspectArchive returns the headings for a file that is an archive, such as an earlier backup. It is not changed, because a
@@ -106,7 +164,7 @@ func inspectArchive(data []byte, budget *gatewayconfig.Budget) (remedies []strin
 			remedies = []string{check}
 		}
 		for _, file := range files {
-			_, found := cleanFile(file.Path, file.Data)
+			found := cleanFile(file.Path, file.Data, budget).remedies
 			if slices.Contains(found, useSecret) || slices.Contains(found, changedFile) {
 				return []string{cleanArchive}
 			} else if len(found) > 0 {
@@ -120,57 +178,4 @@ func inspectArchive(data []byte, budget *gatewayconfig.Budget) (remedies []strin
 
 func isCompressed(data []byte) bool {
 	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte{0x1f, 0x8b})
-}
-
-// Pack puts files into reproducible archives that each fit into a ConfigMap. It also returns the files that are too large.
-func Pack(files map[string][]byte) (archives [][]byte, tooLarge []string, err error) {
-	// The fastest level overestimates a file's share of the archive.
-	var compressed counter
-	estimator, err := flate.NewWriter(&compressed, flate.BestSpeed)
-	if err != nil {
-		return nil, nil, err
-	}
-	const header = 150
-	var groups, alone [][]gatewayconfig.File
-	size := 0
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		compressed = counter(header + len(name))
-		estimator.Reset(&compressed)
-		_, err := estimator.Write(files[name])
-		if err := errors.Join(err, estimator.Close()); err != nil {
-			return nil, nil, fmt.Errorf("pack local:///%s: %w", name, err)
-		}
-		file := gatewayconfig.File{Path: name, Data: files[name]}
-		if compressed > maxData {
-			alone = append(alone, []gatewayconfig.File{file})
-			continue
-		}
-		if size += int(compressed); len(groups) == 0 || size > maxData {
-			groups, size = append(groups, nil), int(compressed)
-		}
-		groups[len(groups)-1] = append(groups[len(groups)-1], file)
-	}
-	groups = append(groups, alone...)
-	for i := 0; i < len(groups); i++ {
-		group := groups[i]
-		switch archive, err := gatewayconfig.WriteArchive(group); {
-		case err != nil:
-			return nil, nil, fmt.Errorf("pack the files of local:///: %w", err)
-		case len(archive) <= maxData:
-			archives = append(archives, archive)
-		case len(group) == 1:
-			tooLarge = append(tooLarge, group[0].Path)
-		default:
-			groups = append(groups, group[:len(group)/2], group[len(group)/2:])
-		}
-	}
-	return archives, tooLarge, nil
-}
-
-// counter counts the bytes written to it.
-type counter int
-
-func (c *counter) Write(p []byte) (int, error) {
-	*c += counter(len(p))
-	return len(p), nil
 }

@@ -4,9 +4,7 @@ package importer
 
 import (
 	"cmp"
-	"net/netip"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -17,24 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
-// Headings of the report.
 const (
-	noteHardware  = "Commented out: a container lacks these objects. Kubernetes provides network, time and storage"
-	noteDomain    = "Commented out: domains that are not part of this import"
-	noteKept      = "Kept: domain objects with settings that spec.domains does not have"
-	noteUser      = "Commented out: users that are disabled, restricted to domains, or of an access level that spec.users lacks"
-	noteLogin     = "Check: these objects decide whether the operator can log in. It needs rest-mgmt enabled and a local user"
-	noteAddress   = "Check: a pod does not have the appliance's addresses. Listen on 0.0.0.0"
-	noteDNS       = "Check: these settings may keep the gateway from resolving the names of Services"
-	notePeering   = "Check: the addresses of pods change. Replace these objects by spec.peering"
-	noteExec      = "Check: the configuration executes these files, which are not in the backup"
-	notePorts     = "Ports that services listen on. Publish those that clients need with spec.expose"
-	noteLowPort   = "Check: a gateway in a pod is not root, and many clusters deny it ports below 1024. Use a higher one"
-	noteSNMP      = "Missing: the SNMPv3 credentials of these users, which spec.users does not have"
-	noteUnsaved   = "Missing: these objects were running but not saved. Save the domain, back up and import again"
-	noteEmpty     = "Check: the start-up file is missing or has no commands"
-	noteLinks     = "Left out: links. Put the files themselves there"
-	noteServer    = "These ConfigMaps are too large for client-side apply. In Argo CD, set the sync option ServerSideApply=true"
 	notImported   = "# NOT IMPORTED: "
 	administrator = "admin"
 )
@@ -45,104 +26,152 @@ var applianceOnly = []string{
 	"ipmi-user", "ipmi-lan-channel", "raid-volume",
 }
 
-// management are the interfaces that one line with an address and a port can enable.
-var management = []string{"ssh", "web-mgmt", "xml-mgmt", "rest-mgmt"}
-
-// adapter fits the commands of one domain to a container.
+// adapter fits the configuration of one domain to a container.
 type adapter struct {
 	*script.Script
+	domain string
 	// domains are all that are imported.
-	domains []string
-	notes   export.Notes
-	users   []v1beta3.User
+	domains      []string
+	localScripts []string
+	notes        export.Notes
+	users        []v1beta3.User
 }
 
+// object is a configuration object in the terms of commands, also if it comes from an export.
+type object struct {
+	kind, name string
+	setting    func(name string) string
+	// customised is true for a domain object with settings that spec.domains lacks.
+	customised bool
+}
+
+func (o object) title() string  { return strings.TrimSpace(o.kind + " " + o.name) }
+func (o object) disabled() bool { return o.setting("admin-state") == "disabled" }
+
 // adapt comments out what a container lacks or the DataPowerService describes, and notes what a person has to check.
-func adapt(domain, commands string, domains []string) *adapter {
-	a := &adapter{Script: script.Parse(commands), domains: domains, notes: export.Notes{}}
-	if len(a.Commands) == 0 {
-		a.notes.Add(noteEmpty, domain)
+func adapt(name string, domain backup.Domain, domains []string) *adapter {
+	a := &adapter{
+		Script: script.Parse(domain.Commands), domain: name, domains: domains,
+		localScripts: domain.LocalScripts, notes: export.Notes{},
 	}
 	for i := 0; i < len(a.Commands); i++ {
-		if url := a.Commands[i].Word(1); a.Name(i) == "exec" && strings.HasPrefix(url, "config:") {
-			if strings.HasSuffix(url, "/auto-user.cfg") {
-				a.commentOut(i, i, "users are in spec.users")
-			} else {
-				a.notes.Add(noteExec, url)
-			}
-		}
-		if c := a.Commands[i]; slices.Contains(management, c.Word(0)) && !c.Indented && len(c.Words) > 2 {
-			a.noteListener(c.Word(0), c.Word(1), c.Word(2))
-			continue
-		}
-		if strings.HasPrefix(a.Name(i), "%") ||
-			slices.Contains([]string{"top", "configure", "config", "co", "exit", "exec"}, a.Name(i)) {
-			continue
-		}
-		last, isObject := a.Object(i)
-		if !isObject {
-			continue
-		}
-		if domain == backup.Default && a.systemObject(i, last) {
+		if last, reason := a.adaptCommand(i); reason != "" {
+			a.commentOut(i, last, reason)
 			i = last
-		} else if a.Commands[i+1].Indented || !slices.ContainsFunc(a.Commands[i:last], isIndented) {
-			a.inspect(i, last)
 		}
 	}
 	return a
 }
 
-func isIndented(c gatewayconfig.Command) bool { return c.Indented }
-
-func (a *adapter) title(i int) string {
-	return strings.TrimSpace(a.Name(i) + " " + a.Commands[i].Word(1))
+// adaptCommand returns why a command is left out together with those up to last, or "".
+func (a *adapter) adaptCommand(first int) (last int, reason string) {
+	c := a.Commands[first]
+	if c.Word(0) == "exec" {
+		return first, a.include(c.Word(1))
+	}
+	if strings.HasPrefix(c.Word(0), "%") || c.Word(0) == "exit" {
+		return first, ""
+	}
+	last, isObject := a.Object(first)
+	if !isObject {
+		return first, ""
+	}
+	return last, a.inspect(object{
+		kind: c.Word(0), name: c.Word(1), setting: func(name string) string { return a.Setting(first, last, name) },
+		customised: c.Word(0) == "domain" && slices.ContainsFunc(a.Commands[first:last], differsFromSpec),
+	})
 }
 
-// systemObject handles an object of the domain default. It returns true if it commented the object out.
-func (a *adapter) systemObject(first, last int) bool {
-	name, kind := a.Commands[first].Word(1), a.Name(first)
-	disabled := a.Setting(first, last, "admin-state") == "disabled"
-	reason := ""
+// include handles a file that the configuration executes, and that could not be inlined. It returns why the command is
+// left out, or "".
+func (a *adapter) include(url string) string {
+	scheme, name, _ := strings.Cut(url, ":")
+	name = strings.TrimLeft(name, "/")
+	folder, file, _ := strings.Cut(name, "/")
+	startsDomain := a.domain == backup.Default && file == folder+".cfg"
 	switch {
-	case slices.Contains(applianceOnly, kind):
-		reason = "a container lacks this object"
-		if !disabled {
-			a.notes.Add(noteHardware, a.title(first))
+	case scheme == "local" && startsDomain && slices.Contains(a.domains, folder) &&
+		!slices.Contains(a.localScripts, name):
+		return "this file does not exist, and domain " + folder + " executes its own start-up file"
+	case scheme != "config":
+		return ""
+	case strings.HasSuffix(url, "/auto-user.cfg"):
+		return "users are in spec.users"
+	case startsDomain:
+		if !slices.Contains(a.domains, folder) {
+			a.notes.Add(noteDomain, folder)
 		}
-	case kind == "user":
-		reason = "users are in spec.users"
-		user := v1beta3.User{Name: name, AccessLevel: v1beta3.AccessLevel(a.Setting(first, last, "access-level"))}
-		if user.AccessLevel == v1beta3.AccessLevelGroupDefined {
-			user.Group = a.Setting(first, last, "group")
+		return "domain " + folder + " executes this file itself"
+	}
+	a.notes.Add(noteExec, url)
+	return ""
+}
+
+// inspect notes what a person has to check in an object. It returns why the object is left out, or "".
+func (a *adapter) inspect(o object) string {
+	switch {
+	case o.kind == "include-config" && !o.disabled():
+		return a.include(o.setting("config-url"))
+	case o.kind == "gateway-peering" && !o.disabled() && o.setting("peer") != "":
+		a.notes.Add(notePeering, o.title())
+	case a.domain != backup.Default:
+	case slices.Contains(applianceOnly, o.kind):
+		if !o.disabled() && o.kind != "network" && o.kind != "ntp-service" { // The node replaces these two fully.
+			a.notes.Add(noteHardware, o.title())
 		}
-		if !disabled && a.Setting(first, last, "snmp-cred")+a.Setting(first, last, "snmp-cred-hashed") != "" {
-			a.notes.Add(noteSNMP, name)
-		}
-		// A user that was restricted to some domains must not get all.
-		if !disabled && a.Setting(first, last, "domain") == "" &&
-			(user.AccessLevel == v1beta3.AccessLevelPrivileged || user.Group != "") {
-			a.users = append(a.users, user)
-		} else if name != administrator {
-			a.notes.Add(noteUser, name)
-		}
-	case kind == "domain" && !slices.Contains(a.domains, name):
-		reason = "this domain is not part of the import"
-		a.notes.Add(noteDomain, name)
-	case kind == "domain" && (disabled || slices.ContainsFunc(a.Commands[first:last], differsFromSpec)):
-		a.notes.Add(noteKept, name+": disabled, or with its own visible domains, permissions, auditing or source")
-	case kind == "domain":
-		reason = "domains are in spec.domains"
-	case kind == "rest-mgmt" && disabled:
+		return "a container lacks this object"
+	case o.kind == "user":
+		a.addUser(o)
+		return "users are in spec.users"
+	case o.kind == "domain":
+		return a.inspectDomain(o)
+	default:
+		a.inspectSettings(o)
+	}
+	return ""
+}
+
+func (a *adapter) addUser(o object) {
+	user := v1beta3.User{Name: o.name, AccessLevel: v1beta3.AccessLevel(o.setting("access-level"))}
+	if user.AccessLevel == v1beta3.AccessLevelGroupDefined {
+		user.Group = o.setting("group")
+	}
+	if !o.disabled() && o.setting("snmp-cred")+o.setting("snmp-cred-hashed") != "" {
+		a.notes.Add(noteSNMP, o.name)
+	}
+	// A user that was restricted to some domains must not get all.
+	if !o.disabled() && o.setting("domain") == "" &&
+		(user.AccessLevel == v1beta3.AccessLevelPrivileged || user.Group != "") {
+		a.users = append(a.users, user)
+	} else if o.name != administrator {
+		a.notes.Add(noteUser, o.name)
+	}
+}
+
+func (a *adapter) inspectDomain(o object) string {
+	switch {
+	case !slices.Contains(a.domains, o.name):
+		a.notes.Add(noteDomain, o.name)
+		return "this domain is not part of the import"
+	case o.disabled() || o.customised:
+		a.notes.Add(noteKept, o.name+": disabled, or with its own visible domains, permissions, auditing or source")
+		return ""
+	}
+	return "domains are in spec.domains"
+}
+
+// inspectSettings notes the settings of the whole gateway that get in the way in a cluster.
+func (a *adapter) inspectSettings(o object) {
+	switch {
+	case o.kind == "rest-mgmt" && o.disabled():
 		a.notes.Add(noteLogin, "rest-mgmt is disabled")
-	case kind == "rbm":
-		a.notes.Add(noteLogin, "rbm: au-method "+a.Setting(first, last, "au-method"))
-	case kind == "dns":
-		a.notes.Add(noteDNS, "dns")
+	case o.kind == "dns" && o.disabled():
+		a.notes.Add(noteDNS, "dns: admin-state disabled")
+	case o.kind == "rbm" && cmp.Or(o.setting("au-method"), "local") != "local":
+		a.notes.Add(noteLogin, "rbm: au-method "+o.setting("au-method"))
+	case o.kind == "dns" && o.setting("name-server") != "":
+		a.notes.Add(noteDNS, "dns: name-server")
 	}
-	if reason != "" {
-		a.commentOut(first, last, reason)
-	}
-	return reason != ""
 }
 
 // plainDomain has settings as gateways save them for a new domain. spec.domains cannot change them.
@@ -154,35 +183,6 @@ var plainDomain = map[string]string{
 func differsFromSpec(c gatewayconfig.Command) bool {
 	plain, known := plainDomain[c.Word(0)]
 	return known && c.Word(1) != plain
-}
-
-// inspect notes the addresses and ports of an enabled object.
-func (a *adapter) inspect(first, last int) {
-	if a.Setting(first, last, "admin-state") == "disabled" {
-		return
-	}
-	if a.Name(first) == "gateway-peering" && a.Setting(first, last, "peer") != "" {
-		a.notes.Add(notePeering, a.title(first))
-	}
-	for _, c := range a.Commands[first:last] {
-		if c.Word(0) == "local-address" || c.Word(0) == "ip-address" {
-			a.noteListener(a.title(first), c.Word(1), cmp.Or(c.Word(2), a.Setting(first, last, "port")))
-		}
-	}
-}
-
-// noteListener notes an address, and its port if there is one.
-func (a *adapter) noteListener(title, address, port string) {
-	const firstUnprivileged = 1024
-	if parsed, _ := netip.ParseAddr(address); address != "0" && !parsed.IsUnspecified() && !parsed.IsLoopback() {
-		a.notes.Add(noteAddress, title+": "+address)
-	}
-	if port != "" {
-		a.notes.Add(notePorts, title+": "+port)
-	}
-	if number, _ := strconv.Atoi(port); number > 0 && number < firstUnprivileged {
-		a.notes.Add(noteLowPort, title+": "+port)
-	}
 }
 
 func (a *adapter) commentOut(first, last int, reason string) {

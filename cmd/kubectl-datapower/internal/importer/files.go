@@ -45,6 +45,7 @@ type report struct {
 	Name, Namespace, Firmware, Version, License string
 	Secrets                                     []export.Secret
 	Domains                                     []domainReport
+	Guesses, Skipped                            []string
 }
 
 type domainReport struct {
@@ -95,7 +96,9 @@ func (im *importer) writeTemplate(name string) error {
 	code := func(text string) string {
 		return "`" + strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "'")), " ") + "`"
 	}
-	parsed, err := template.New(name+".tmpl").Funcs(template.FuncMap{"code": code}).ParseFS(templates, "templates/"+name+".tmpl")
+	cell := func(text string) string { return strings.ReplaceAll(code(text), "|", `\|`) }
+	functions := template.FuncMap{"code": code, "cell": cell}
+	parsed, err := template.New(name+".tmpl").Funcs(functions).ParseFS(templates, "templates/"+name+".tmpl")
 	if err != nil {
 		return err
 	}
@@ -107,6 +110,16 @@ func (im *importer) writeTemplate(name string) error {
 		return im.write(name, text.Bytes(), 0o755)
 	}
 	return im.write(name, text.Bytes(), 0o644)
+}
+
+// later returns the later of two firmware versions. Either may be empty.
+func later(a, b string) string {
+	first, errFirst := version.ParseGeneric(a)
+	second, errSecond := version.ParseGeneric(b)
+	if errSecond == nil && (errFirst != nil || second.GreaterThan(first)) {
+		return b
+	}
+	return cmp.Or(a, b)
 }
 
 // channelFor returns the default channel, or the newest if the firmware is of a later release: older firmware lacks its commands.

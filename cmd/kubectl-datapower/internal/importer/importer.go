@@ -4,7 +4,6 @@
 package importer
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,7 +20,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
 // clientSideLimit is the size from which a ConfigMap may not fit into the annotation of kubectl apply, which has 256 KiB.
@@ -37,6 +38,8 @@ type Options struct {
 	Folder string
 	// Domains chooses domains; none means all.
 	Domains []string
+	// Policies chooses among the deployment policies of exports, and among their variables.
+	Policies []string
 	// Version and Use are spec.version and spec.license.use. Without a version, one is chosen that can read the backup.
 	Version, Use string
 	Catalogue    *config.Catalogue
@@ -52,17 +55,24 @@ type importer struct {
 	generators []types.ConfigMapArgs
 	names      export.Names
 	// shared are the files of sharedcert: that an earlier domain has a Secret for.
-	shared map[string]bool
-	report report
+	shared    map[string]bool
+	listeners gatewayconfig.Listeners
+	// applied are the deployment policies and variables that packages use.
+	applied []string
+	report  report
 }
 
-// Import writes the folder completely or not at all.
-func Import(ctx context.Context, from *backup.Backup, o Options) (err error) {
-	if o.Domains, err = from.Domains(o.Domains); err != nil {
+// Import writes the folder completely or not at all. Inputs have the form PATH or DOMAIN=PATH.
+func Import(ctx context.Context, inputs []string, o Options) error {
+	from, err := backup.Open(inputs, o.Domains)
+	if err != nil {
+		return err
+	}
+	if o.Domains, err = from.Domains(); err != nil {
 		return err
 	}
 	entries, err := os.ReadDir(o.Folder)
-	if len(entries) > 0 || err != nil && !errors.Is(err, os.ErrNotExist) {
+	if len(entries) > 0 || (err != nil && !errors.Is(err, os.ErrNotExist)) {
 		return errors.Join(fmt.Errorf("%s is not an empty folder: remove it, or name another with --output-dir", o.Folder), err)
 	}
 	existed := err == nil
@@ -87,6 +97,13 @@ func Import(ctx context.Context, from *backup.Backup, o Options) (err error) {
 
 func (im *importer) run(ctx context.Context, from *backup.Backup) error {
 	im.addUser(v1beta3.User{Name: administrator, AccessLevel: v1beta3.AccessLevelPrivileged})
+	im.report.Guesses, im.report.Skipped = from.Guesses, from.Skipped
+	for _, guess := range from.Guesses {
+		fmt.Fprintf(im.Progress, "Guessed: %s\n", guess)
+	}
+	for _, skipped := range from.Skipped {
+		fmt.Fprintf(im.Progress, "Not imported: %s\n", skipped)
+	}
 	folders := export.Names{"": true}
 	for i, name := range im.Domains {
 		if err := ctx.Err(); err != nil {
@@ -101,6 +118,10 @@ func (im *importer) run(ctx context.Context, from *backup.Backup) error {
 			return fmt.Errorf("domain %s: %w", name, err)
 		}
 	}
+	if err := im.checkPolicies(); err != nil {
+		return err
+	}
+	im.noteListeners()
 	return im.writeTop()
 }
 
@@ -114,14 +135,43 @@ func (im *importer) addUser(user v1beta3.User) {
 		export.Secret{Name: user.PasswordSecret, Keys: []string{"password"}, Purpose: "user " + user.Name})
 }
 
-func (im *importer) addDomain(name, folder string, domain backup.Domain) error {
-	adapted := adapt(name, domain.Commands, im.Domains)
+// convert returns the ConfigMaps of a domain, and records its users and listeners.
+func (im *importer) convert(name, folder string, domain backup.Domain) (export.Result, error) {
+	adapted := adapt(name, domain, im.Domains)
+	commands := adapted.String()
+	im.listeners.AddCommands(name, commands)
+	packages, err := im.addPackages(adapted, domain)
+	if err != nil {
+		return export.Result{}, err
+	}
+	if len(adapted.Commands)+len(packages) == 0 && name != backup.Default {
+		adapted.notes.Add(noteEmpty, name)
+	}
 	for _, user := range adapted.users {
 		im.addUser(user)
 	}
+	var imports strings.Builder
+	for _, p := range packages {
+		imports.WriteString(p.Commands())
+	}
 	result, err := export.Make(export.Source{
-		Domain: name, Prefix: im.Name + "-" + folder, Config: []byte(adapted.String()), Files: domain.Files, Others: domain.Unused,
+		Domain: name, Prefix: im.Name + "-" + folder, Config: []byte(script.Join(commands, imports.String())),
+		Files: domain.Files, Others: domain.Unused,
 	})
+	if err != nil {
+		return export.Result{}, err
+	}
+	for _, p := range packages {
+		if result.Files[p.Path] == nil {
+			return export.Result{}, leftOutError(p, domain.Files[p.Path])
+		}
+	}
+	maps.Copy(result.Notes, adapted.notes)
+	return result, nil
+}
+
+func (im *importer) addDomain(name, folder string, domain backup.Domain) error {
+	result, err := im.convert(name, folder, domain)
 	if err != nil {
 		return err
 	}
@@ -136,9 +186,11 @@ func (im *importer) addDomain(name, folder string, domain backup.Domain) error {
 	im.spec.Domains = append(im.spec.Domains, entry)
 
 	notes := result.Notes
-	maps.Copy(notes, adapted.notes)
 	notes[noteUnsaved], notes[noteLinks] = domain.Unsaved, domain.Links
-	im.report.Firmware = cmp.Or(im.report.Firmware, domain.Firmware)
+	notes[noteReplaced] = append(notes[noteReplaced], domain.Replaced...)
+	for _, firmware := range domain.Firmware {
+		im.report.Firmware = later(im.report.Firmware, firmware)
+	}
 	im.report.Domains = append(im.report.Domains, domainReport{Name: name, Folder: folder, Files: len(result.Files), Notes: notes})
 	return im.writeDomain(path.Join(domainsFolder, folder), result)
 }

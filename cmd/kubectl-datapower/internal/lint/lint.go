@@ -135,10 +135,11 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 		if source, known := sources[revision.Ref{Kind: f.Kind, Name: f.Name}]; known {
 			at = source.Key(f.Key, f.Line)
 		}
+		message := f.Text()
 		if f.Line == 0 {
-			f.Message = f.String()
+			message = f.String()
 		}
-		l.findings = append(l.findings, Finding{at, f.Severity, f.Rule, f.Message})
+		l.findings = append(l.findings, Finding{at, f.Severity, f.Rule, message})
 	}
 }
 
@@ -149,16 +150,26 @@ func (l *Linter) object(source manifest.Object, data map[string][]byte, budget *
 		l.removedValues(data[key], func(line int) manifest.Position { return source.Key(key, line) })
 		files, _, _ := gatewayconfig.ReadArchive(data[key], budget) // Assemble reports what is wrong with an archive
 		for _, file := range files {
-			if bytes.Contains(file.Data, []byte(export.RemovedMarker)) || bytes.Contains(file.Data, []byte(export.RemovedEntry)) {
-				l.warn(source.Key(key, 0), RuleRemovedValue, fmt.Sprintf("%q lacks secret values: "+
-					"use password aliases, or a Secret of certs for the whole file, then delete the marks of removed values", file.Path))
-			}
+			l.removedInFile(source.Key(key, 0), file)
 		}
 	}
 	if size > corev1.MaxSecretSize {
 		l.Error(source.Field(""), gatewayconfig.RuleLimit, source.GetKind()+" "+source.GetName()+" is larger than 1 MiB: split it")
 	}
 	return size
+}
+
+func (l *Linter) removedInFile(at manifest.Position, file gatewayconfig.File) {
+	has := func(marker string) bool { return bytes.Contains(file.Data, []byte(marker)) }
+	if !has(export.RemovedMarker) && !has(export.RemovedInXML) {
+		return
+	}
+	remedy := "use password aliases, or a Secret of certs for the whole file"
+	if (gatewayconfig.Package{Path: file.Path}).Prepared() {
+		remedy = "use password aliases"
+	}
+	l.warn(at, RuleRemovedValue,
+		fmt.Sprintf("%q lacks secret values: %s, then delete the marks of removed values", file.Path, remedy))
 }
 
 func (l *Linter) removedValues(data []byte, at func(line int) manifest.Position) {
@@ -186,6 +197,6 @@ func (l *Linter) Commands(file string, data []byte) {
 	for _, f := range gatewayconfig.Assemble(gatewayconfig.Input{
 		Spec: spec, Settings: l.settings, Offline: true, Strict: true, ConfigMaps: gatewayconfig.Objects{known: {"file.cfg": data}},
 	}).Findings {
-		l.findings = append(l.findings, Finding{at(f.Line), f.Severity, f.Rule, f.Message})
+		l.findings = append(l.findings, Finding{at(f.Line), f.Severity, f.Rule, f.Text()})
 	}
 }

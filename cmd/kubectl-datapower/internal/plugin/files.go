@@ -3,9 +3,11 @@
 package plugin
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -33,16 +35,32 @@ func (f *fileFlags) paths() []string { return slices.Concat(f.files, f.kustomiza
 
 // loadChart uses the values of --values, else those given.
 func (f *fileFlags) loadChart(values config.ChartValues) (*chart.Chart, error) {
-	if f.values != "" {
-		data, err := os.ReadFile(f.values)
-		if err != nil {
-			return nil, fmt.Errorf("--values: %w", err)
-		}
-		text, err := gatewayconfig.DecodeText(data)
-		if err != nil {
-			return nil, fmt.Errorf("%s %w", f.values, err)
-		}
-		values = config.ChartValues{config.ServiceValuesKey: text}
+	if f.values == "" {
+		return chart.Load(f.chart, values)
 	}
-	return chart.Load(f.chart, values)
+	data, err := os.ReadFile(f.values)
+	if err != nil {
+		return nil, fmt.Errorf("--values: %w", err)
+	}
+	text, err := gatewayconfig.DecodeText(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s %w", f.values, err)
+	}
+	loaded, err := chart.Load(f.chart, config.ChartValues{config.ServiceValuesKey: text})
+	if errors.Is(err, config.ErrMalformed) {
+		return nil, valuesError{f.values, err}
+	}
+	return loaded, err
 }
+
+// valuesError names the file of --values in place of the key that the values have in the operator's ConfigMap.
+type valuesError struct {
+	file  string
+	cause error
+}
+
+func (e valuesError) Error() string {
+	return "--values " + e.file + ": " + strings.Replace(e.cause.Error(), " in "+config.ServiceValuesKey, "", 1)
+}
+
+func (e valuesError) Unwrap() error { return e.cause }

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
 )
@@ -28,16 +26,23 @@ func newImport(o Options) *cobra.Command {
 	options := importer.Options{Progress: o.ErrOut}
 	var repack bool
 	cmd := &cobra.Command{
-		Use: "import BACKUP.zip|FOLDER", Short: "Turn the backup of a gateway into a kustomize folder, without a cluster",
-		Long: `Turn the backup of a gateway into a kustomize folder, without a cluster.
+		Use:   "import [DOMAIN=]PATH...",
+		Short: "Turn backups and exports of a gateway into a kustomize folder, without a cluster",
+		Long: `Turn backups and exports of a gateway into a kustomize folder, without a cluster.
 
-The folder has a DataPowerService, the files of its domains, a script that creates the Secrets, and a report of what you have to
-check. Passwords and private keys are left out.`,
-		Example: "  kubectl datapower import backup.zip --name shop",
-		Args:    cobra.ExactArgs(1),
+Each PATH is a backup, an export of objects, a .cfg file, or a folder with these. All inputs become one service.
+Write DOMAIN=PATH to state the domain of an export or of .cfg files.
+
+The folder has a DataPowerService, the files of its domains, a script that creates the Secrets, and a report of what
+you have to check. Passwords and private keys are left out.`,
+		Example: "  kubectl datapower import backup.zip --name shop\n" +
+			"  kubectl datapower import backup.zip shop=orders.xml default=web-mgmt.cfg",
+		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			options.Namespace, _ = cmd.Flags().GetString("namespace") // the caller of New may not have added it
-			switch {
+			switch earlier := slices.IndexFunc(args, importer.IsImport); {
+			case repack && len(args) > 1:
+				return fmt.Errorf("%w: --repack takes one folder", ErrUsage)
 			case repack:
 				return runRepack(o, args[0])
 			case len(validation.IsDNS1035Label(options.Name)) > 0:
@@ -48,12 +53,13 @@ check. Passwords and private keys are left out.`,
 				return fmt.Errorf("%w: --namespace may have only lower-case letters, digits and '-'", ErrUsage)
 			case !slices.Contains(licenseUses, options.Use):
 				return fmt.Errorf("%w: --use must be one of %s", ErrUsage, strings.Join(licenseUses, ", "))
-			case importer.IsImport(args[0]):
-				return fmt.Errorf("%w: %s is the result of an import: add --repack to update its archives", ErrUsage, args[0])
+			case earlier >= 0:
+				return fmt.Errorf("%w: %s is the result of an import: add --repack to update its archives",
+					ErrUsage, args[earlier])
 			}
 			options.Folder = cmp.Or(options.Folder, options.Name)
-			if err := runImport(contextOf(cmd), args[0], options); err != nil {
-				return fmt.Errorf("import %s: %w", args[0], err)
+			if err := runImport(contextOf(cmd), args, options); err != nil {
+				return fmt.Errorf("import: %w", err)
 			}
 			fmt.Fprintf(o.Out, "Wrote %s. The next steps are in %s.\n", options.Folder, filepath.Join(options.Folder, importer.ReportFile))
 			return nil
@@ -62,33 +68,22 @@ check. Passwords and private keys are left out.`,
 	cmd.Flags().StringVar(&options.Name, "name", "gateway", "name of the DataPowerService")
 	cmd.Flags().StringVarP(&options.Folder, "output-dir", "o", "", "folder to write, absent or empty; the default is the name")
 	cmd.Flags().StringSliceVar(&options.Domains, "domain", nil, "import only these domains")
+	cmd.Flags().StringSliceVar(&options.Policies, "deployment-policy", nil,
+		"deployment policy and variables to apply to exports of objects, or none; the default is the only one")
 	cmd.Flags().StringVar(&options.Version, "version", "",
 		"spec.version; the default is 10.6-lts, or the newest channel for later firmware")
 	cmd.Flags().StringVar(&options.Use, "use", "nonproduction", "spec.license.use")
-	cmd.Flags().BoolVar(&repack, "repack", false, "FOLDER is an earlier import: pack its edited files of local: again")
+	cmd.Flags().BoolVar(&repack, "repack", false, "PATH is an earlier import: pack its edited files of local: again")
 	return cmd
 }
 
-func runImport(ctx context.Context, path string, options importer.Options) error {
-	file, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	tree, err := backup.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	from, err := backup.Open(tree)
-	if err != nil {
-		return err
-	}
+func runImport(ctx context.Context, inputs []string, options importer.Options) error {
 	loaded, err := chart.Load("", nil)
 	if err != nil {
 		return err
 	}
 	options.Catalogue = loaded.Catalogue
-	return importer.Import(ctx, from, options)
+	return importer.Import(ctx, inputs, options)
 }
 
 func runRepack(o Options, folder string) error {

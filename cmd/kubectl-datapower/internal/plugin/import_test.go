@@ -5,11 +5,9 @@ package plugin
 import (
 	"archive/zip"
 	"bytes"
-	"fmt"
 	"io"
 	"io/fs"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -148,7 +146,7 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 		}
 	}
 	for _, note := range []string{
-		"`ethernet eth0`", "`host-alias public: 192.0.2.7`", "`rest-mgmt is disabled`", "`Matching unsaved`", "`retired`", "`former`",
+		"`ethernet eth0`", "`rest-mgmt is disabled`", "`Matching unsaved`", "`retired`", "`former`",
 		"`source-http orders: 8080`", "`local:///old.p12`", "`local:///partners.xml`", "`user-agent backend: basicauth`",
 		"`config:///copy.cfg`",
 	} {
@@ -217,15 +215,12 @@ func TestARefusedBackupLeavesNothing(t *testing.T) {
 	_, err := archive.CreateRaw(&zip.FileHeader{Name: "local/huge", Method: zip.Deflate, UncompressedSize64: 1 << 30})
 	require.NoError(t, err)
 	require.NoError(t, archive.Close())
-	objects := files{"export.xml": `<x><configuration domain="shop"><Matching name="a"/></configuration></x>`}
 	for want, input := range map[string]string{
-		"an export of objects":             objects.zip(t),
 		"a secure backup":                  files{"b/backupmanifest.xml": "<x/>", "b/config.tgz": "x"}.zip(t),
-		"neither a backup nor a .cfg file": files{"a.txt": "x"}.zip(t),
+		"no backup, no export and no .cfg": files{"a.txt": "x"}.zip(t),
 		"download the backup again":        top.zip(t)[:500],
 		"domain z: the limit is 256 MiB":   top.with(files{"z.zip": huge.String()}).zip(t),
 		"leads out of the archive":         top.with(files{"z.zip": files{"local/../../x": "x"}.zip(t)}).zip(t),
-		"never saved":                      top.with(files{"z.zip": objects.zip(t)}).zip(t),
 	} {
 		t.Run(want, func(t *testing.T) {
 			assert.ErrorContains(t, offline(t, files{"backup.zip": input}).run("import", "backup.zip"), want)
@@ -292,7 +287,8 @@ func TestTheScriptCreatesTheSecretsOfTheReport(t *testing.T) {
 		"my values/gw-user-admin/password": "a", "my values/gw-shop-certs/c.pem": "b", "my values/gw-shop-certs/c.pem~": "c",
 	})
 	require.NoError(t, os.Chmod("bin/kubectl", 0o700))
-	require.NoError(t, runImport(t.Context(), "shop.cfg", importer.Options{Name: "gw", Namespace: "prod", Folder: "gw", Progress: io.Discard}))
+	require.NoError(t, runImport(t.Context(), []string{"shop.cfg"},
+		importer.Options{Name: "gw", Namespace: "prod", Folder: "gw", Progress: io.Discard}))
 	assert.Contains(t, filesOf(t, "gw")["kustomization.yaml"], "\nnamespace: prod\n")
 	t.Setenv("PATH", "bin:"+os.Getenv("PATH"))
 	create := func() (string, error) {
@@ -340,43 +336,4 @@ func TestExecutedFilesOfLocalGetSecrets(t *testing.T) {
 	assert.NotContains(t, written["create-secrets.sh"], "old.pem")
 	assert.NotContains(t, written["domains/shop/local/db.txt"], "  password")
 	assert.NoError(t, u.run("lint", "gateway"), u.out.String())
-}
-
-// largeBackup has domains of 2 MiB each: 0.2 MiB of commands, as much export.xml, and 100 stylesheets.
-func largeBackup(t testing.TB, domains int) string {
-	random := rand.New(rand.NewPCG(1, 2))
-	text := func(format string, size int) string {
-		var out strings.Builder
-		for out.Len() < size {
-			fmt.Fprintf(&out, format, random.Uint32())
-		}
-		return out.String()
-	}
-	top := files{"export.xml": "<x/>"}
-	for d := range domains {
-		domain := files{
-			fmt.Sprintf("config/d%d.cfg", d): text("matching \"m%[1]x\"\n  urlmatch \"/%[1]d/*\"\n  no match-with-pcre\nexit\n\n",
-				224<<10),
-			"export.xml": "<x><files>" + text(`<file name="%x" location="local"/>`, 224<<10) + "</files></x>",
-		}
-		for f := range 100 {
-			domain[fmt.Sprintf("local/%d/%d.xsl", f%10, f)] = text("<xsl:value-of select=\"/order/item[@id='%x']\"/>\n", 16<<10)
-		}
-		top[fmt.Sprintf("d%d.zip", d)] = domain.zip(t)
-	}
-	return top.zip(t)
-}
-
-func BenchmarkImport(b *testing.B) {
-	for _, domains := range []int{5, 50} {
-		b.Run(fmt.Sprint(domains, " domains"), func(b *testing.B) {
-			b.Chdir(b.TempDir())
-			files{"backup.zip": largeBackup(b, domains)}.write(b)
-			b.SetBytes(int64(domains) * 2 << 20)
-			for b.Loop() {
-				require.NoError(b, runImport(b.Context(), "backup.zip",
-					importer.Options{Name: "gw", Folder: b.TempDir(), Progress: io.Discard}))
-			}
-		})
-	}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -129,11 +130,21 @@ func lintArchives(linter *lint.Linter, path string) error {
 	outdated, err := importer.Outdated(path)
 	for _, local := range outdated {
 		linter.Error(manifest.Position{File: local}, lint.RuleOutdatedArchive,
-			"the archives beside this folder have other files: run kubectl datapower import --repack "+path)
+			"the archives beside this folder have other files: run kubectl datapower import --repack "+shellWord(path))
 	}
 	unlisted, failed := importer.Unlisted(path)
 	for _, archive := range unlisted {
 		linter.Error(manifest.Position{File: archive}, lint.RuleOutdatedArchive, "this archive is not applied: "+addArchive)
 	}
 	return errors.Join(err, failed)
+}
+
+var plainWord = regexp.MustCompile(`^[\w./-]+$`)
+
+// shellWord quotes a path for a command that the user copies.
+func shellWord(path string) string {
+	if plainWord.MatchString(path) {
+		return path
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }

@@ -13,8 +13,38 @@ import (
 // Inline returns a start-up file with the commands of the files of config: that it executes, each once. It also returns the URLs
 // of those that it does not execute. read returns a file by its path in config:.
 func Inline(start string, names []string, read func(name string) ([]byte, error)) (text string, unused []string, err error) {
+	return InlineAll([]string{start}, names, read)
+}
+
+// Join returns the commands of two files as one file.
+func Join(first, second string) string {
+	if first == "" || second == "" {
+		return first + second
+	}
+	open := 0 // Gateways save files that leave a condition open. It must not extend to the second file.
+	for line := range strings.Lines(first) {
+		if line = strings.TrimSpace(line); strings.HasPrefix(line, "%if%") {
+			open++
+		} else if strings.HasPrefix(line, "%endif%") {
+			open = max(0, open-1)
+		}
+	}
+	return first + "\n" + strings.Repeat("%endif%\n", open) + Enter + "\n" + second
+}
+
+// InlineAll is [Inline] for several files that run one after another.
+func InlineAll(starts, names []string, read func(name string) ([]byte, error)) (string, []string, error) {
 	in := inliner{names: names, read: read, done: map[string]bool{}}
-	text, err = in.file(start)
+	var text string
+	var unused []string
+	var err error
+	for _, start := range starts {
+		if err == nil && !in.done[start] {
+			var more string
+			more, err = in.file(start)
+			text = Join(text, more)
+		}
+	}
 	for _, name := range names {
 		if !in.done[name] {
 			unused = append(unused, "config:///"+name)
@@ -38,6 +68,9 @@ func (in inliner) file(name string) (string, error) {
 	text, err := gatewayconfig.DecodeText(data)
 	if err != nil {
 		return "", fmt.Errorf("config:///%s: %w", name, err)
+	}
+	if !strings.Contains(text, "config:") {
+		return text, nil
 	}
 	s := Parse(text)
 	var conditions []bool // true for one that tests for an inlined file

@@ -26,7 +26,9 @@ type edit struct {
 
 // Parse reads a text whose lines end with LF.
 func Parse(text string) *Script {
-	return &Script{text: text, Commands: slices.Collect(gatewayconfig.Commands(text))}
+	const maxGuess = 1 << 16
+	commands := make([]gatewayconfig.Command, 0, min(strings.Count(text, "\n")+1, maxGuess))
+	return &Script{text: text, Commands: slices.AppendSeq(commands, gatewayconfig.Commands(text))}
 }
 
 // Name returns the first word of a command, "" if there is no such command.

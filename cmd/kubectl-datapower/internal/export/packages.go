@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package export
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+)
+
+// RemovedInXML begins the processing instruction that marks a removed value in an XML file.
+const RemovedInXML = "<?value-removed "
+
+// adoptPackage adds the aliases and certificates of an export that the commands import, and returns the export without
+// secret values. The export also loses its password aliases, which would replace the operator's by empty ones.
+func (c *commands) adoptPackage(name string, data []byte, keys *keyMover) []byte {
+	export, err := gatewayconfig.ParseExport(data)
+	if err != nil {
+		return data // cleanFiles inspects archives and other files.
+	}
+	for _, object := range export.Objects() {
+		switch {
+		case strings.HasPrefix(object.Name(), operatorPrefix):
+			export.Replace(object, "")
+		case object.Tag == "PasswordAlias":
+			c.aliases = append(c.aliases, object.Name())
+			export.Replace(object, "")
+		case object.Tag == "DomainSettings": // The object would also reset the passphrase that the operator sets.
+			c.passphrase = c.passphrase || object.Value("Passphrase") != ""
+			export.Replace(object, "")
+		default:
+			c.adoptObject(export, object, keys)
+			for _, property := range blankObject(export, object) {
+				c.notes.Add(useAliasInXML, "local:///"+name+": "+object.Title()+": "+property)
+			}
+		}
+	}
+	if !export.Edited() {
+		return data
+	}
+	return export.Bytes()
+}
+
+func (c *commands) adoptObject(export *objectexport.Document, object *objectexport.Element, keys *keyMover) {
+	for parent, value := range object.Values {
+		if credentials.PropertyOf(parent, value).Alias {
+			c.aliases = append(c.aliases, value.Text)
+		}
+		if value.Tag == "UserSummary" {
+			continue
+		}
+		url := keys.move(object.Tag, value.Text)
+		if url != value.Text {
+			export.SetText(value, url, "")
+		}
+		c.addCertificate(url)
+	}
+}
+
+// blankObject empties the secret values of an object, and returns the names of their properties.
+func blankObject(export *objectexport.Document, object *objectexport.Element) (properties []string) {
+	for parent, value := range object.Values {
+		if property := credentials.PropertyOf(parent, value); property.Secret {
+			export.SetText(value, property.Rest, RemovedInXML+value.Tag+"?>")
+			properties = append(properties, value.Tag)
+		}
+	}
+	return properties
+}
+
+// cleanExport returns an export without secret values, and without the embedded files that have any. doubtful is true
+// if a person has to check the export.
+func cleanExport(data []byte, budget *gatewayconfig.Budget) (cleaned []byte, doubtful bool) {
+	export, err := gatewayconfig.ParseExport(data)
+	if err != nil {
+		return data, true
+	}
+	for _, object := range export.Objects() {
+		blankObject(export, object)
+	}
+	for _, file := range export.Files() {
+		if file.Text == "" {
+			continue
+		}
+		content, err := file.Content()
+		remedies := cleanFile(path.Base(file.Name()), content, budget).remedies
+		remedies = append(remedies, inspectArchive(content, budget)...)
+		inSecureFolder := strings.HasPrefix(file.Name(), "cert:") || strings.HasPrefix(file.Name(), "sharedcert:")
+		if inSecureFolder || slices.ContainsFunc(remedies, func(remedy string) bool { return remedy != check }) {
+			export.Replace(file, RemovedInXML+"the file "+strings.ReplaceAll(file.Name(), "?>", "")+"?>")
+		} else if err != nil || len(remedies) > 0 {
+			doubtful = true
+		}
+	}
+	if !export.Edited() {
+		return data, doubtful
+	}
+	return export.Bytes(), doubtful
+}

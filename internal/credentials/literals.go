@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package credentials
+
+import (
+	"bytes"
+	"encoding/base64"
+	"iter"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// reach is the number of bytes before and after a name in which its value is searched.
+const reach = 400
+
+// nameParts are searched first, which spares most of a file the regular expressions.
+var nameParts = []string{"pass", "pwd", "secret", "token", "key", "authorization", "credential"}
+
+// quoted matches a string literal. The end of a long literal may be out of reach.
+const quoted = `(?:"([^"\n]*)(?:"|$)|'([^'\n]*)(?:'|$)|` + "`([^`\n]*)`)"
+
+// All patterns are for lower-case text. The groups of a pattern are the candidates for the value.
+var (
+	credentialName = regexp.MustCompile(`(passw(or)?d|pass(phrase|code)|(^|[_-]|db|user|auth|key|store)pass|pwd|` +
+		`secret|token|(api|access|secret|private|shared|signing|subscription|encryption|hmac|aes)[_-]?key|` +
+		`authorization|credentials)[_-]?(\d*|value|text|string|header|hash|b64|base64|prod|test|dev)$`)
+	loginToken = regexp.MustCompile(`access|auth|api|bearer|refresh|session|secret|security|jwt|admin|vault`)
+	// randomValue matches a login, a long word, or a word in which letters and digits alternate.
+	randomValue = regexp.MustCompile(`^[\w.@-]+:\S+$|^[a-z0-9+/]{20,}=*$|^\S*(\d[a-z]+\d|[a-z]\d{3}|\d{6})\S*$`)
+
+	// afterName has the forms in which a value follows its name.
+	afterName = []*regexp.Regexp{
+		regexp.MustCompile(`^["']?\]?\s*(?::=?|!?=+>?|\|\|)\s*` + quoted),         // password = "x"
+		regexp.MustCompile(`^\\"\s*:\s*\\"([^"\\]*)\\"`),                          // JSON within a string
+		regexp.MustCompile(`^["']\s*,\s*` + quoted + `\s*\)`),                     // set("password", "x")
+		regexp.MustCompile(`^["']?,?\s*["']?value["']?\s*:\s*` + quoted),          // {name: "password", value: "x"}
+		regexp.MustCompile(`^\s*</[\w:]+>\s*<[\w:]*value>([^<]*)`),                // <name>password</name><value>x
+		regexp.MustCompile(`^\r?\n\s*value:[ \t]*([^\s"']\S*)[ \t]*(?:\r?\n|\z)`), // the same in YAML
+	}
+	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
+	queryValue    = regexp.MustCompile(`^=([\w%.!@#~-]+)(?:[&;"'<\s]|$)`)
+	propertyStart = regexp.MustCompile(`^[\s#-]*(export |set )?[\w.-]*$`)
+	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"']\S*)[ \t]*(?:\r?\n|#|$)`)
+
+	// namingTag matches the start of a tag up to the name of the element, or up to the value of a naming attribute.
+	namingTag      = regexp.MustCompile(`^<([\w.]+[:.])?$|^<[^<>]*\s(name|key|id)\s*=\s*["']+[^"'<>\s]*$`)
+	valueAttribute = regexp.MustCompile(`\s(?:value|select|default)\s*=\s*` + quoted)
+	xpathLiteral   = regexp.MustCompile(`^\s*(?:string\(|concat\(\s*'(?:basic|bearer) ',\s*)?` + quoted + `\)?\s*$`)
+	elementText    = regexp.MustCompile(
+		`^\s*(?:<(?:xsl:text|value)>)?(?:<!\[cdata\[([^\]]*)|<xsl:value-of select="'([^']*)'"|([^<]*)(?:</|$))`)
+
+	// placeholder matches values that are empty, computed, a keyword or a location.
+	placeholder = regexp.MustCompile(`^((basic|bearer)\s*)?(\W*$|\$[({]|\{|%\w+%$|<|&lt;)|^\s*[+,]|` +
+		`^(on|off|true|false|yes|no|none|null|undefined|string|object|function|required|optional|[01])$|` +
+		`^(\w+://|urn:|(name|alias):|\\[0-9a-f]{4}$|\w+\(\)$|%s\W*$)`)
+
+	// anywhere has the forms that are a credential under any name, by the text that precedes them.
+	anywhere = map[string]*regexp.Regexp{
+		"://":     regexp.MustCompile(`^[^/\s:@"'<>]*:[^@/\s"'<>${][^@/\s"'<>]*@`),
+		"bearer ": regexp.MustCompile(`^([\w.~+/-]{16,}\d|[a-z]*\d[\w.~+/-]{15})`),
+		".eyj":    regexp.MustCompile(`^[\w-]{16}`), // the claims of a JSON web token
+		"encode(": encodedLogin, "buffer(": encodedLogin, "buffer.from(": encodedLogin, "btoa(": encodedLogin,
+	}
+	encodedLogin = regexp.MustCompile(`^\s*["'][\w.@-]+:[^\s"'/][^\s"']*["']`)
+	base64Word   = regexp.MustCompile(`^[A-Za-z0-9+/]{4,}`)
+	plainLogin   = regexp.MustCompile(`^[\w.@\\-]+:[[:print:]]+\s*$`)
+)
+
+// programExtensions are those of files in which a word without quotes is an expression and not a value.
+var programExtensions = []string{".js", ".mjs", ".ts", ".xsl", ".xslt", ".xq", ".xquery", ".html", ".css"}
+
+// SecretLines returns the numbers of the lines in which a program or document seems to have a literal credential.
+// Computed values do not count. Only a person can decide whether a literal is secret.
+func SecretLines(name string, data []byte) []int {
+	lower := make([]byte, len(data))
+	for i, c := range data { // bytes.ToLower is slow on binary files, and moves offsets
+		if c >= 'A' && c <= 'Z' {
+			c += 'a' - 'A'
+		}
+		lower[i] = c
+	}
+	text, isProgram := string(lower), slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
+	offsets, known := unnamedCredentials(text, data), map[string]bool{}
+	for _, part := range nameParts {
+		for at := range endsOf(text, part) {
+			if m := mentionAt(text, at); m.isCredential(known) && m.hasLiteral(isProgram) {
+				offsets = append(offsets, at)
+			}
+		}
+	}
+	slices.Sort(offsets)
+	var lines []int
+	line, counted := 1, 0
+	for _, at := range offsets {
+		line, counted = line+bytes.Count(data[counted:at], []byte("\n")), at
+		lines = append(lines, line)
+	}
+	return slices.Compact(lines)
+}
+
+// unnamedCredentials returns the offsets of values whose form shows that they are credentials.
+func unnamedCredentials(lower string, data []byte) (offsets []int) {
+	for start, pattern := range anywhere {
+		for at := range endsOf(lower, start) {
+			if pattern.MatchString(lower[at:min(len(lower), at+reach)]) {
+				offsets = append(offsets, at)
+			}
+		}
+	}
+	for at := range endsOf(lower, "basic ") {
+		word := base64Word.Find(data[at:min(len(data), at+reach)])
+		if login, err := base64.RawStdEncoding.DecodeString(string(word)); err == nil && plainLogin.Match(login) {
+			offsets = append(offsets, at)
+		}
+	}
+	return offsets
+}
+
+// endsOf yields the offset after each occurrence of a part.
+func endsOf(text, part string) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for at := 0; ; {
+			next := strings.Index(text[at:], part)
+			if at += next + len(part); next < 0 || !yield(at) {
+				return
+			}
+		}
+	}
+}
+
+// mention is an identifier with the text around it.
+type mention struct{ before, name, after string }
+
+func mentionAt(text string, at int) mention {
+	const letters = "abcdefghijklmnopqrstuvwxyz0123456789_-"
+	from, to := max(0, at-reach), min(len(text), at+reach)
+	before, after := strings.TrimRight(text[from:at], letters), strings.TrimLeft(text[at:to], letters)
+	return mention{before, text[from+len(before) : to-len(after)], after}
+}
+
+// isCredential reports whether the name is that of a credential. known caches the result, because files repeat names.
+func (m mention) isCredential(known map[string]bool) bool {
+	const longestName, maxKnown = 100, 10_000
+	if len(m.name) > longestName || strings.HasSuffix(m.before, "xmlns:") {
+		return false
+	}
+	is, cached := known[m.name]
+	if !cached {
+		if is = credentialName.MatchString(m.name); len(known) < maxKnown {
+			known[m.name] = is
+		}
+	}
+	return is
+}
+
+func (m mention) hasLiteral(isProgram bool) bool {
+	line := m.before[strings.LastIndexByte(m.before, '\n')+1:]
+	inQuery := line != "" && strings.ContainsAny(line[len(line)-1:], "?&;")
+	switch {
+	case inQuery && strings.HasPrefix(m.after, "=") && strings.ContainsAny(line, `"'?=`):
+		if m.isLiteral(valueOf(queryValue, m.after)) {
+			return true
+		}
+	case strings.HasPrefix(m.name, "set") && m.isLiteral(valueOf(setterValue, m.after)):
+		return true
+	case !isProgram && propertyStart.MatchString(line) && m.isLiteral(valueOf(propertyValue, m.after)):
+		return true
+	}
+	return m.hasLiteralInTag() ||
+		slices.ContainsFunc(afterName, func(form *regexp.Regexp) bool { return m.isLiteral(valueOf(form, m.after)) })
+}
+
+// hasLiteralInTag inspects an XML element that has the name as its tag or in an attribute.
+func (m mention) hasLiteralInTag() bool {
+	start := m.before[max(0, strings.LastIndexByte(m.before, '<')):]
+	rest, content, _ := strings.Cut(m.after, ">")
+	endsName := rest == "" || strings.ContainsAny(rest[:1], "\"' \t\r\n")
+	if !endsName || !namingTag.MatchString(start) || strings.HasPrefix(rest, " class=") { // a reference in an export
+		return false
+	}
+	value := valueOf(valueAttribute, start+rest)
+	if strings.HasPrefix(start, "<dp:set-") || strings.HasPrefix(start, "<dp:append-") ||
+		strings.Contains(start+rest, "select=") {
+		value = valueOf(xpathLiteral, strings.NewReplacer("&apos;", "'", "&quot;", `"`).Replace(value))
+	}
+	return m.isLiteral(value) || (!strings.HasSuffix(rest, "/") && m.isLiteral(valueOf(elementText, content)))
+}
+
+func valueOf(pattern *regexp.Regexp, text string) string {
+	if groups := pattern.FindStringSubmatch(text); groups != nil {
+		return strings.TrimSpace(strings.Join(groups[1:], ""))
+	}
+	return ""
+}
+
+// isLiteral reports whether a value can be the credential.
+func (m mention) isLiteral(value string) bool {
+	if value == "" || placeholder.MatchString(value) {
+		return false
+	}
+	// Parsers have tokens too, and browsers have the option credentials.
+	isAmbiguous := strings.Contains(m.name, "token") || m.name == "credentials"
+	return !isAmbiguous || loginToken.MatchString(m.name) || randomValue.MatchString(value)
+}
