@@ -52,7 +52,7 @@ var (
 		`^\s*(?:<(?:xsl:text|value)>)?(?:<!\[cdata\[([^\]]*)|<xsl:value-of select="'([^']*)'"|([^<]*)(?:</|$))`)
 
 	// placeholder matches values that are empty, computed, a keyword or a location.
-	placeholder = regexp.MustCompile(`^((basic|bearer)\s*)?(\W*$|\$[({]|\{|%\w+%$|<|&lt;)|^\s*[+,]|` +
+	placeholder = regexp.MustCompile(`^((basic|bearer)\s*)?([^\pL\pN]*$|\$[({]|\{|%\w+%$|<|&lt;)|^\s*[+,]|` +
 		`^(on|off|true|false|yes|no|none|null|undefined|string|object|function|required|optional|[01])$|` +
 		`^(\w+://|urn:|(name|alias):|\\[0-9a-f]{4}$|\w+\(\)$|%s\W*$)`)
 

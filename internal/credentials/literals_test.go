@@ -30,7 +30,7 @@ func TestEachFormOfALiteralIsFoundUnderEachName(t *testing.T) {
 	}
 	for _, text := range []string{
 		`x = "Basic dXNlcjpodXNo"`, `x = "Bearer 0123456789abcdef"`, `ftp://u:hush@host`, `token = "9f3a77c1"`,
-		`dp:encode('u:hush', 'base-64')`,
+		`dp:encode('u:hush', 'base-64')`, `password = "пароль"`,
 	} {
 		assert.Equal(t, []int{1}, SecretLines("a.js", []byte(text)), text)
 	}

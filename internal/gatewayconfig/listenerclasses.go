@@ -78,7 +78,9 @@ var listenerClasses = []listenerClass{
 	{command: "gateway-peering", name: "GatewayPeering", use: ForPeers,
 		sockets: onPort("16380", socket{address: localAddress, port: "MonitorPort", toggle: "EnablePeerGroup"})},
 	{command: "quota-enforcement-server", name: "QuotaEnforcementServer", singleton: true, use: ForPeers,
-		sockets: []socket{{port: "ServerPort", defaultPort: "16379"}, {port: "MonitorPort", toggle: "EnablePeerGroup"}}},
+		sockets: []socket{
+			{port: "ServerPort", defaultPort: "16379"}, {port: "MonitorPort", toggle: "EnablePeerGroup"},
+		}},
 	// These three classes have a list of endpoints.
 	{command: "web-application-firewall", name: "WebAppFW"},
 	{command: "web-token-service", name: "WebTokenService"},

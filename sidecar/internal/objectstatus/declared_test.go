@@ -40,7 +40,8 @@ func TestListenersAndTheObjectsOfPackagesAreDeclared(t *testing.T) {
 		return Declared(domains, map[string]map[string][]byte{"c": {"a": []byte(commands)}, "l": {"a.tgz": archive}})
 	}
 	ftp := Key{"d", "FTPServerSourceProtocolHandler", "f"}
-	assert.Equal(t, map[Key]bool{ftp: true, {"d", "WSGateway", "w"}: true, {"d", "AS2SourceProtocolHandler", "h"}: true},
+	assert.Equal(t,
+		map[Key]bool{ftp: true, {"d", "WSGateway", "w"}: true, {"d", "AS2SourceProtocolHandler", "h"}: true},
 		declared())
 	p.Policy = "filter"
 	assert.Equal(t, map[Key]bool{ftp: true}, declared(), "a policy may drop objects on purpose")

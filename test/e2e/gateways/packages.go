@@ -64,12 +64,10 @@ func packages(r *Run) {
 	commands, files := packagedDomain()
 	archive, err := gatewayconfig.WriteArchive(files)
 	require.NoError(r, err)
-	const rest = "rest-mgmt\n  admin-state enabled\n  local-address 0.0.0.0 5554\nexit\n"
-	r.Apply(fmt.Sprintf(configMap, "rest", "rest.cfg", base64.StdEncoding.EncodeToString([]byte(rest))))
 	r.Apply(fmt.Sprintf(configMap, "orders", "orders.cfg", base64.StdEncoding.EncodeToString([]byte(commands))))
 	r.Apply(fmt.Sprintf(configMap, "packages", "local.tar.gz", base64.StdEncoding.EncodeToString(archive)))
 	r.createShop("replicas: 1", noDrain, `domains:
-- {name: default, dpApp: {config: [rest]}}
+- {name: default, dpApp: {config: [management]}}
 - {name: orders, dpApp: {config: [orders], local: [packages]}}`)
 	r.Becomes("pod/"+pod, podReady, "True")
 	serves := func(port int) func() {

@@ -94,7 +94,8 @@ func (b *Backup) add(domain string, k kind, origin string, f folders) {
 
 func (b *Backup) addSource(domain string, s source) {
 	sources := b.domains[domain]
-	if slices.ContainsFunc(sources, func(other source) bool { return other.kind == s.kind && other.origin == s.origin }) {
+	isSame := func(other source) bool { return other.kind == s.kind && other.origin == s.origin }
+	if slices.ContainsFunc(sources, isSame) {
 		return // The user has named a folder, and also something in it.
 	}
 	b.domains[domain] = append(sources, s)

@@ -16,11 +16,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
-// defaultFiles are the start-up files of the domain default, by priority: of containers, of appliances, of other tools.
+const cfgFiles = "*.[cC][fF][gG]"
+
+// defaultFiles are the start-up files of the domain default, by priority: of containers, appliances and tools.
 var defaultFiles = []string{"auto-startup.cfg", "autoconfig.cfg", "default.cfg"}
 
 // systemCommands exist only in the domain default.
-var systemCommands = []string{"web-mgmt", "xml-mgmt", "rest-mgmt", "rbm", "host-alias", "snmp", "ethernet", "usergroup"}
+var systemCommands = []string{
+	"web-mgmt", "xml-mgmt", "rest-mgmt", "rbm", "host-alias", "snmp", "ethernet", "usergroup",
+}
 
 var (
 	// otherSyntax matches the first line of shell variables, an INI file, YAML, XML or JSON.
@@ -41,14 +45,14 @@ func startFile(domain string, config Tree) string {
 
 // configOf returns the files of config:, which are in the folder config or at the top of the tree.
 func configOf(t Tree) Tree {
-	if config := t.below("config"); len(config.matching("*.cfg"))+len(config.matching("*/*.cfg")) > 0 {
+	if config := t.below("config"); len(config.matching(cfgFiles))+len(config.matching("*/*.cfg")) > 0 {
 		return config
 	}
 	if startFile(Default, t) != "" {
 		return t.without([]string{"local"})
 	}
 	config := Tree{}
-	for _, name := range t.matching("*.cfg") {
+	for _, name := range t.matching(cfgFiles) {
 		config[name] = t[name]
 	}
 	return config
@@ -68,7 +72,7 @@ func nestedDomains(config Tree) []string {
 
 // commandFiles returns the .cfg files at the top of config, except for those of other programs.
 func commandFiles(config Tree) []string {
-	return slices.DeleteFunc(config.matching("*.cfg"), func(name string) bool {
+	return slices.DeleteFunc(config.matching(cfgFiles), func(name string) bool {
 		return otherSyntax.Match(bytes.TrimPrefix(config.head(name), []byte("\ufeff")))
 	})
 }
@@ -182,7 +186,7 @@ func (f folders) partOf(domain string, starts map[string][]string) folders {
 
 // guessDomain returns "" if nothing indicates the domain of a file.
 func (b *Backup) guessDomain(all folders, name string, alone bool) string {
-	named := strings.TrimSuffix(name, ".cfg")
+	named := strings.TrimSuffix(name, path.Ext(name))
 	switch {
 	case slices.Contains(b.chosen, named):
 		return named

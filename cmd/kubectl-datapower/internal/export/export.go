@@ -73,7 +73,7 @@ const (
 		"Use a password alias in their place, if the object can have one"
 	useAliasInXML = "Left out: secret values, marked <?value-removed?> in the package. " +
 		"Use a password alias in their place, if the object can have one"
-	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets for cert:"
+	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets that are listed above"
 	changedFile = "Left out: passwords in these files. " +
 		"To keep one, put the original into a Secret of certs and use it as cert:///NAME"
 	cleanArchive = "Left out: archives with private keys or passwords. Remove those, and add the archive again if you need it"

@@ -239,7 +239,10 @@ func TestFilesAreInArchivesThatFit(t *testing.T) {
 			require.NoError(t, err)
 		}
 	}
-	assert.Equal(t, Notes{useImage: {"local:///huge"}, useSecret: {"local:///keys.txt", "local:///store.P12"}, check: {"local:///b.js: line 1"}}, result.Notes)
+	assert.Equal(t, Notes{
+		useImage: {"local:///huge"}, useSecret: {"local:///keys.txt", "local:///store.P12"},
+		check: {"local:///b.js: line 1"},
+	}, result.Notes)
 	for _, name := range []string{"huge", "store.P12", "keys.txt"} {
 		delete(files, name)
 	}

@@ -12,7 +12,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
-// Pack puts files into reproducible archives that each fit into a ConfigMap. It also returns the files that are too large.
+// Pack puts files into reproducible archives that each fit into a ConfigMap.
+// It also returns the files that are too large.
 func Pack(files map[string][]byte) (archives [][]byte, tooLarge []string, err error) {
 	// The fastest level overestimates a file's share of the archive.
 	var compressed counter

@@ -35,8 +35,8 @@ var properties = map[string]string{
 
 // packager turns the exports of one domain into packages among its files.
 //
-// A package has the XML format and only objects. Its files become ordinary files of the domain, so they are checked for
-// credentials and split over ConfigMaps like all others, and users can edit both.
+// A package has the XML format and only objects. Its files become ordinary files of the domain, so they are checked
+// for credentials and split over ConfigMaps like all others, and users can edit both.
 type packager struct {
 	*adapter
 	files     map[string][]byte
@@ -185,7 +185,8 @@ func (p *packager) noteMissing(o *objectexport.Element) {
 	for _, value := range o.Values {
 		class, name := value.Attribute("class"), value.Text
 		builtIn := strings.HasPrefix(name, "default") || strings.HasPrefix(name, "__")
-		if !builtIn && !slices.Contains(providedClasses, class) && p.loaded[class+" "+name] == nil && !p.inCommands[name] {
+		defined := p.loaded[class+" "+name] != nil || p.inCommands[name]
+		if !builtIn && !defined && !slices.Contains(providedClasses, class) {
 			p.notes.Add(noteObjects, class+" "+name)
 		}
 	}

@@ -36,7 +36,8 @@ func (im *importer) choosePolicy(exports []backup.Export) (settings gatewayconfi
 		return settings, nil
 	}
 	// Each pattern has a policy of its own name, which is only for deploying the pattern.
-	policies := slices.DeleteFunc(names[classPolicy], func(n string) bool { return slices.Contains(names["Pattern"], n) })
+	policies := slices.DeleteFunc(names[classPolicy],
+		func(n string) bool { return slices.Contains(names["Pattern"], n) })
 	if settings.Policy, err = im.choose("deployment policies", policies); settings.Policy != "" {
 		settings.Variables, err = im.choose("sets of deployment policy variables", names[classVariables])
 	}
@@ -46,7 +47,8 @@ func (im *importer) choosePolicy(exports []backup.Export) (settings gatewayconfi
 // choose returns the name that the user has chosen, or the only name.
 func (im *importer) choose(what string, names []string) (string, error) {
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
-	chosen := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(im.Policies, name) })
+	chosen := slices.DeleteFunc(slices.Clone(names),
+		func(name string) bool { return !slices.Contains(im.Policies, name) })
 	if len(chosen) == 0 && !slices.Contains(im.Policies, noPolicy) {
 		chosen = names
 	}

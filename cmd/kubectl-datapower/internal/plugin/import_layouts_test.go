@@ -32,7 +32,7 @@ func TestNoDomainIsGuessedSilently(t *testing.T) {
 			"in", "default/default.cfg shop/shop.cfg shop/local/a", "web.cfg has commands of domain default",
 		},
 		"system commands": {files{"web.cfg": "web-mgmt 0 9090"}, "in/web.cfg", "default/default.cfg", "domain default"},
-		"a single file":   {files{"shop.cfg": s}, "in/shop.cfg", "shop/shop.cfg", "shop.cfg has commands of domain shop"},
+		"a single file":   {files{"shop.CFG": s}, "in", "shop/shop.cfg", "shop.CFG has commands of domain shop"},
 		"files beside their folders": {
 			files{"config/a.cfg": s, "config/b.cfg": s, "local/a/x": "", "local/b/y": "", "local/z": ""},
 			"in", "a/a.cfg a/local/x b/b.cfg b/local/y default/default.cfg default/local/z", "domain b",
@@ -45,10 +45,12 @@ func TestNoDomainIsGuessedSilently(t *testing.T) {
 			"in", "a/a.cfg b/b.cfg", "in/b.zip",
 		},
 		"a backup beside a tree": {
-			files{"config/auto-startup.cfg": s, "old/a.zip": backupOf(t, "a")}, "in", "default/default.cfg", "in/old/a.zip",
+			files{"config/auto-startup.cfg": s, "old/a.zip": backupOf(t, "a")},
+			"in", "default/default.cfg", "in/old/a.zip",
 		},
 		"both of them": {
-			files{"config/auto-startup.cfg": s, "a.zip": backupOf(t, "a")}, "in in/a.zip", "default/default.cfg a/a.cfg", "",
+			files{"config/auto-startup.cfg": s, "a.zip": backupOf(t, "a")},
+			"in in/a.zip", "default/default.cfg a/a.cfg", "",
 		},
 		"a stated folder": {files{"1.cfg": s, "2.cfg": s, "local/x": ""}, "a=in", "a/a.cfg a/local/x", ""},
 		"stated files":    {files{"1.cfg": s, "2.cfg": s}, "a=in/1.cfg b=in/2.cfg", "a/a.cfg b/b.cfg", ""},

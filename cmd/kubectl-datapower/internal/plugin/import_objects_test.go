@@ -61,7 +61,9 @@ func handlerPorts(domain *simulated.Domain) map[string]int {
 
 func TestEachFormOfAnExportGivesTheSameService(t *testing.T) {
 	objects := serviceXML("orders", 8080)
-	tree := files{"export.xml": exportOf("shop", objects, files{"local:///a.js": ""}), "local/a.js": "a", "dp-aux/x": ""}
+	tree := files{
+		"export.xml": exportOf("shop", objects, files{"local:///a.js": ""}), "local/a.js": "a", "dp-aux/x": "",
+	}
 	single := exportOf("shop", objects, files{"local:///a.js": "a"})
 	wide, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(single)
 	require.NoError(t, err)
