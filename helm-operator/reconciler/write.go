@@ -48,30 +48,34 @@ func (q *request) write(ctx context.Context, now current, result render.Result, 
 		return nil, err
 	}
 	result.Objects = staged
-	plans, rendered, err := q.check(ctx, w, now, result, which)
+	c, err := q.check(ctx, w, now, result, which)
 	if err != nil {
 		return nil, err
 	}
 	// A new resource has no objects that could have been orphaned.
-	if len(now.cached) > 0 || q.status.DeployedRelease != nil || slices.ContainsFunc(plans, apply.Plan.Exists) {
+	if !q.isFirstInstall(now) || slices.ContainsFunc(c.plans, apply.Plan.Exists) {
 		if err := q.stillExists(ctx); err != nil {
 			return nil, err
 		}
+	}
+	changes, err := q.writeBlank(ctx, w, c)
+	if err != nil {
+		return changes, err
 	}
 	if which == all {
 		if err := q.store.Write(ctx, q.cr, func() error { return nil }); err != nil { // its existence was just checked
 			return nil, err
 		}
 	}
-	if which == all && len(plans) > 0 {
+	if which == all && len(c.plans) > 0 {
 		q.known.inputs = "" // until all objects are written
 	}
-	changes, err := q.applyPlans(ctx, w, plans, rendered, commit)
-	if err != nil {
+	applied, err := q.applyPlans(ctx, w, c.plans, c.digests, commit)
+	if changes = append(changes, applied...); err != nil {
 		return changes, err
 	}
 	if which == all {
-		keep := func(ref apply.Ref) bool { return rendered[ref] != "" || ref.Kind == secretGVK.Kind }
+		keep := func(ref apply.Ref) bool { return c.digests[ref] != "" || ref.Kind == secretGVK.Kind }
 		pruned, err := q.prune(ctx, w, now, keep)
 		changes = append(changes, pruned...)
 		if err != nil {
@@ -104,12 +108,28 @@ func (q *request) applyPlans(
 	return changes, commitOnce()
 }
 
-// check returns plans for the objects that may differ from the rendered ones, and the digests of all rendered objects.
-// The workloads come last, so that no pod starts before the objects that it needs.
-func (q *request) check(ctx context.Context, w apply.Writer, now current, result render.Result, which scope) ([]apply.Plan, map[apply.Ref]string, error) {
-	var plans []apply.Plan
+// isFirstInstall reports whether the custom resource has never had any objects.
+func (q *request) isFirstInstall(now current) bool {
+	return len(now.cached) == 0 && q.status.DeployedRelease == nil
+}
+
+// checked is the result of the dry runs.
+type checked struct {
+	// plans are for the objects that may differ from the rendered ones. The workloads come last, so that no pod starts
+	// before the objects that it needs.
+	plans []apply.Plan
+	// blank are the objects that needed no dry run: see [isBlank].
+	blank []*unstructured.Unstructured
+	// digests has the digests of all rendered objects.
+	digests map[apply.Ref]string
+}
+
+// check tries each necessary change as a dry run, and returns all refusals.
+func (q *request) check(
+	ctx context.Context, w apply.Writer, now current, result render.Result, which scope,
+) (checked, error) {
+	c := checked{digests: map[apply.Ref]string{}}
 	var errs []error
-	rendered := map[apply.Ref]string{}
 	for _, u := range workloadsLast(result.Objects) {
 		ref := apply.RefOf(u)
 		if !slices.ContainsFunc(q.watch.Kinds, func(k schema.GroupVersionKind) bool { return k.GroupKind() == ref.GroupKind }) {
@@ -118,15 +138,15 @@ func (q *request) check(ctx context.Context, w apply.Writer, now current, result
 		}
 		digest, err := digestOf(u)
 		if err != nil {
-			return nil, nil, err
+			return c, err
 		}
-		rendered[ref] = digest
-		before := q.known.objects[ref]
-		if now.fingerprints[ref] == before.fingerprint && before.fingerprint != "" && (before.rendered == digest || which == drifted) {
+		if c.digests[ref] = digest; !q.mayDiffer(ref, digest, now, which) {
 			continue
 		}
-		if which == drifted && q.refusedObjects[ref] {
-			continue // the user may be deleting it, so that it can be created again
+		isInNamespace := u.GetNamespace() == "" || u.GetNamespace() == q.cr.GetNamespace()
+		if q.isFirstInstall(now) && isBlank(u) && isInNamespace {
+			c.blank = append(c.blank, u)
+			continue
 		}
 		checker := w
 		if isTrue(u.GetAnnotations()[enforceAnnotation]) {
@@ -137,9 +157,20 @@ func (q *request) check(ctx context.Context, w apply.Writer, now current, result
 			errs = append(errs, err)
 			q.refusedObjects[ref] = true
 		}
-		plans = append(plans, plan)
+		c.plans = append(c.plans, plan)
 	}
-	return plans, rendered, errors.Join(errs...)
+	return c, errors.Join(errs...)
+}
+
+// mayDiffer reports whether an object with this rendered digest is in the scope, and may need a write.
+func (q *request) mayDiffer(ref apply.Ref, digest string, now current, which scope) bool {
+	before := q.known.objects[ref]
+	hasDrifted := before.fingerprint == "" || now.fingerprints[ref] != before.fingerprint
+	if which == drifted {
+		// The user may be deleting a refused object, so that it can be created again.
+		return hasDrifted && !q.refusedObjects[ref]
+	}
+	return hasDrifted || before.rendered != digest
 }
 
 // workloadsLast moves the objects that create pods to the end.
