@@ -110,3 +110,16 @@ func TestAChangeEndsTheWaitAfterAFailure(t *testing.T) {
 }
 
 func allListed(schema.GroupKind) bool { return true }
+
+func TestAReconcileWaitsOnlyBrieflyForTheCacheToShowItsOwnStatus(t *testing.T) {
+	k, now := newKnown(), time.Now()
+	wait := func(cached string, after time.Duration) time.Duration {
+		return k.waitForOwnStatus(&metav1.ObjectMeta{ResourceVersion: cached}, now.Add(after))
+	}
+	assert.Zero(t, wait("99", 0), "no status was written")
+	k.reported, k.reportedAt = "100", now
+	assert.Equal(t, 4*time.Second, wait("99", time.Second))
+	assert.Zero(t, wait("100", time.Second))
+	assert.Zero(t, wait("101", time.Second))
+	assert.Zero(t, wait("99", time.Minute), "a broken watch does not stop the work")
+}

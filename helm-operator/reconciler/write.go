@@ -108,7 +108,7 @@ func (q *request) applyPlans(
 	return changes, commitOnce()
 }
 
-// isFirstInstall reports whether the custom resource has never had any objects.
+// isFirstInstall reports whether the custom resource has neither objects nor a deployed release.
 func (q *request) isFirstInstall(now current) bool {
 	return len(now.cached) == 0 && q.status.DeployedRelease == nil
 }

@@ -86,3 +86,19 @@ func TestFilesFromWindowsAreRead(t *testing.T) {
 	s.Apply(env.Service("config", "domains: [{name: shop, dpApp: {config: [shop]}}]"))
 	s.Ready("config") // UTF-16 is converted
 }
+
+func TestARefusedFirstInstallCreatesNoneOfItsObjects(t *testing.T) {
+	t.Parallel()
+	// The ServiceAccount is created without a dry run, and the Service only after one.
+	for name, foreign := range map[string][]string{
+		"gw-datapower": {"create", "serviceaccount", "gw-datapower"},
+		"gw-headless":  {"create", "service", "clusterip", "gw-headless", "--clusterip=None"},
+	} {
+		s := shared.In(t, "taken-"+name)
+		s.Kubectl(foreign...)
+		s.Apply(env.Service("gw"))
+		s.Says("dp/gw", "ReleaseFailed", "True", name)
+		assert.Empty(t, s.Kubectl("get", "serviceaccounts,services,statefulsets,datapowermonitors,secrets,configmaps",
+			"--selector=datapower.ibm.com/service=gw", "--output=name"))
+	}
+}

@@ -4,6 +4,7 @@ package product_test
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"syscall"
 	"testing"
@@ -30,17 +31,58 @@ func TestAnInstallTakesFewRequestsAndARestartNoWrite(t *testing.T) {
 	s.Idle(operator)
 	requests := s.Requests(operator, since)
 	t.Log(len(requests), requests)
-	assert.LessOrEqual(t, len(requests), 24)
+	assert.LessOrEqual(t, len(requests), 21)
 
 	program.Stop(syscall.SIGTERM)
 	since = s.Now()
 	s.Start(command)
-	s.Eventually("the new process has read an input", func() bool {
+	s.Eventually("the new process has read the rollout record", func() bool {
 		return slices.ContainsFunc(s.Requests(operator, since), func(r env.Request) bool {
-			return r.ObjectRef != nil && r.ObjectRef.Name == "gw-admin"
+			return r.ObjectRef != nil && r.ObjectRef.Name == "gw-rollout-record"
 		})
 	})
 	s.Idle(operator)
 	writes := slices.DeleteFunc(s.Requests(operator, since), func(r env.Request) bool { return r.Verb == "get" || r.Verb == "list" })
 	assert.Equal(t, "[]", fmt.Sprint(writes))
+}
+
+func TestRunningGatewaysCauseNoConflictAndARestartReadsTwoObjects(t *testing.T) {
+	const operator = "helm-operator"
+	s := env.New(t, cluster.Options{AuditLog: true, Nodes: 3}).In(t, "restart")
+	command := env.Command{Program: operator, Kubeconfig: s.KubeconfigFor(operator)}
+	program := s.Start(command)
+	s.Apply(shopFile("# first"))
+	s.Apply(env.Service("gw", shopDomain, "replicas: 3"))
+	s.Ready("gw")
+	first := s.Field("statefulset/gw", ".status.currentRevision")
+	s.Apply(shopFile("# second")) // The previous revision now stays for undo.
+	s.Changes("statefulset/gw", ".status.currentRevision", first)
+	s.Ready("gw")
+	since := s.Idle(operator)
+	for _, r := range s.Requests(operator, 0) {
+		assert.False(t, r.ObjectRef.Subresource == "status" && r.ResponseStatus.Code == http.StatusConflict, r.String())
+	}
+
+	program.Stop(syscall.SIGKILL)
+	s.Start(command)
+	inNamespace := func() (requests []string) {
+		for _, r := range s.Requests(operator, since) {
+			if r.ObjectRef.Namespace == s.Namespace {
+				requests = append(requests, r.Verb+" "+r.ObjectRef.Resource+"/"+r.ObjectRef.Name)
+			}
+		}
+		return requests
+	}
+	s.Eventually("the new process has sent a request", func() bool { return len(inNamespace()) > 0 })
+	s.Idle(operator)
+	assert.Equal(t, []string{"get secrets/gw-hash-key", "get configmaps/gw-rollout-record"}, inNamespace())
+
+	// The process has never read the inputs, and can still restore everything.
+	pod := gatewayPod(s, "gw-0").UID
+	for _, object := range append(revisionOf(s, "gw-0"), "configmap/gw-rollout-record", "secret/gw-hash-key") {
+		s.Delete(object)
+		s.There(object)
+	}
+	s.Idle(operator)
+	assert.Equal(t, pod, gatewayPod(s, "gw-0").UID)
 }
