@@ -175,5 +175,8 @@ func (l *linter) checkFile(at origin, url string, isKey, certain bool) {
 		l.has(localArea.path(folder, "")):
 		l.findings[first].Wording = fmt.Sprintf("%.200q is the start-up file of another domain: remove this "+
 			"reference, and add the commands to dpApp.config of domain %.200s", url, folder)
+	case in == localArea:
+		l.findings[first].Wording = l.findings[first].Message +
+			"; if the file is too large for a ConfigMap, put it into your own image (spec.image) or on a volume"
 	}
 }

@@ -57,11 +57,10 @@ func FilesOf(object *objectexport.Element) []string {
 // readPackage returns nil if the objects of the package are unknown.
 func (l *linter) readPackage(at origin, p Package) *objectexport.Document {
 	file, exists := l.entries[localArea.path(l.domain, p.Path)]
-	if !p.Prepared() || !exists {
+	if !p.Prepared() || !exists || l.packageBytes > MaxPackageBytes/l.share {
 		return nil
 	}
-	const minBytes = 1 << 10 // Even an empty package takes time.
-	if l.packageBytes += max(len(file.Data), minBytes); l.packageBytes > MaxPackageBytes/l.share {
+	if l.packageBytes += PackageBytes(file.Data); l.packageBytes > MaxPackageBytes/l.share {
 		l.overLimit = l.overLimit || l.share > 1 // The caller then tries again with the whole limit.
 		return nil
 	}

@@ -15,7 +15,7 @@ import (
 // AnyAddress stands for all addresses of a gateway.
 const AnyAddress = "0.0.0.0"
 
-// maxListeners bounds the memory of [Listeners], which ignores further objects.
+// maxListeners bounds the memory of [Listeners], which ignores further objects and listeners.
 const maxListeners = 20_000
 
 // Listener is an address and a port that an enabled object binds.
@@ -277,6 +277,9 @@ func (l *Listeners) All() []Listener {
 	var all []Listener
 	for _, b := range l.objects {
 		for _, e := range b.endpoints() {
+			if len(all) == maxListeners {
+				return all
+			}
 			address, alias := l.resolve(e.address)
 			all = append(all, Listener{
 				Domain: b.domain, Command: b.class.command, Class: b.class.name, Name: b.name,

@@ -93,6 +93,8 @@ func TestTheLinterSeesTheObjectsOfPreparedPackages(t *testing.T) {
 		"a missing file":            {prepared, "", handler + "<A><B>local:///a.js</B></A>", "", "missing-file"},
 		"damaged XML":               {prepared, "", "<A>", "", "invalid-file"},
 		"a deployment policy":       {prepared, "p", "", "", ""},
+		"too many elements":         {prepared, "", strings.Repeat("<a/>", 300_000), "", ""},
+		"too many attributes":       {prepared, "", "<a" + strings.Repeat(` b=""`, 300_000) + "/>", "", ""},
 		"the user's own package":    {"a.xml", "", "<A>", "", ""},
 	} {
 		archive, err := WriteArchive([]File{{Path: c.path, Data: []byte(exportOf(c.objects))}})
@@ -113,6 +115,7 @@ func TestSpecificAdviceKeepsTheMessageThatRolloutsRecord(t *testing.T) {
 	for commands, advice := range map[string]string{
 		"key k local:///a.pem": "put it into a Secret", "x local:///a.keytab": "put it into a Secret",
 		"exec config:///shop/shop.cfg": "dpApp.config of domain shop",
+		"x local:///large.bin":         "too large for a ConfigMap, put it into your own image",
 	} {
 		const spec = "domains: [{name: default, dpApp: {config: [c]}}, {name: shop}]"
 		findings := Assemble(input(t, spec, keys{"configmap/c/a": commands})).Findings
@@ -121,4 +124,13 @@ func TestSpecificAdviceKeepsTheMessageThatRolloutsRecord(t *testing.T) {
 		assert.Regexp(t, `^no input has the file "\S+": add it to dpApp.\w+ of domain default, or correct the URL$`,
 			findings[0].Message)
 	}
+}
+
+func TestListsOfEndpointsCountTowardsTheLimitOfListeners(t *testing.T) {
+	var listeners Listeners
+	for i := range maxListeners/2 + 1 {
+		listeners.AddCommands("shop", block(fmt.Sprint("web-token-service w", i), "listen-on a 1", "listen-on a 2"))
+	}
+	count := len(listeners.All())
+	assert.Equal(t, maxListeners, count)
 }

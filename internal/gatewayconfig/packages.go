@@ -3,6 +3,7 @@
 package gatewayconfig
 
 import (
+	"bytes"
 	"path"
 	"strings"
 
@@ -12,8 +13,16 @@ import (
 // PackageFolder is the folder of local: for the exports of objects that kubectl datapower import has prepared.
 const PackageFolder = "imported-objects"
 
-// MaxPackageBytes bounds the XML that is inspected for one service. The objects of further packages count as unknown.
+// MaxPackageBytes bounds the sum of [PackageBytes] for one service. The objects of further packages count as unknown.
 const MaxPackageBytes = 16 << 20
+
+// PackageBytes returns the size with which a package counts towards [MaxPackageBytes]. Each element and attribute
+// counts with a minimum size, because a short one needs far more memory than its text.
+func PackageBytes(data []byte) int {
+	const minPerPackage, minPerNode = 1 << 10, 64
+	nodes := bytes.Count(data, []byte("<")) - bytes.Count(data, []byte("</")) + bytes.Count(data, []byte("="))
+	return max(len(data), nodes*minPerNode, minPerPackage)
+}
 
 // maxPackages bounds the memory of [Packages].
 const maxPackages = 1000

@@ -155,7 +155,7 @@ func (a *assembler) checkPorts() {
 			"%q of domain %s and %q of domain %s both use port %d: change or disable one",
 			clash.Earlier.Title(), clash.Earlier.Domain, clash.Later.Title(), clash.Later.Domain, clash.Later.Port)
 	}
-	if len(a.listeners.objects) < maxListeners {
+	if max(len(a.listeners.objects), len(listeners)) < maxListeners {
 		a.checkExposedPorts(listeners)
 	}
 }

@@ -112,7 +112,10 @@ func (d *declarations) exports(configMaps []string) map[string][]byte {
 }
 
 func (d *declarations) addPackage(domain string, data []byte) {
-	if d.packageBytes += max(len(data), minBytes); d.packageBytes > gatewayconfig.MaxPackageBytes {
+	if d.packageBytes <= gatewayconfig.MaxPackageBytes { // Measuring a package also takes time.
+		d.packageBytes += gatewayconfig.PackageBytes(data)
+	}
+	if d.packageBytes > gatewayconfig.MaxPackageBytes {
 		return
 	}
 	export, err := gatewayconfig.ParseExport(data)
