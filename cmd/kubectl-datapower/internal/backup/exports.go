@@ -20,6 +20,8 @@ var (
 		"deploy the pattern on a gateway, and export the service that it creates")
 	errEmptyExport = errors.New("this export has no objects, files or domains: if it is the index of a backup, " +
 		"name the whole archive or folder")
+	errMixedDomains = errors.New("this XML is a backup or has the objects of several domains: " +
+		"back up in the ZIP format, or export each domain into its own file")
 	errNoDomain = errors.New("this export does not name its domain: write the input as DOMAIN=PATH")
 )
 
@@ -43,6 +45,8 @@ func (b *Backup) addExported(in input) error {
 	}
 	f, domain := savedFolders(x.domain, in.tree), cmp.Or(in.domain, x.domain)
 	switch {
+	case len(f.starts) == 0 && x.mixesDomains:
+		return errMixedDomains
 	case len(f.starts) == 0 && len(f.local) == 0 && (x.count == 0 || x.listsDomains):
 		return errEmptyExport
 	case domain == "":
@@ -69,6 +73,7 @@ func (b *Backup) addBackup(in input) (found bool, err error) {
 		if err != nil {
 			return false, fmt.Errorf("%s: %w", path.Dir(name), err)
 		}
+		//nolint:unparam // The functions for archives have the same type, and can fail.
 		trees[cmp.Or(x.domain, path.Dir(name))] = func() (Tree, error) { return inner, nil }
 	}
 	if in.domain != "" && len(trees) > 1 {

@@ -29,6 +29,8 @@ type index struct {
 	count int
 	// listsDomains is true for the index at the top of a backup.
 	listsDomains bool
+	// mixesDomains is true if the document itself has the objects of listed domains, or of several domains.
+	mixesDomains bool
 	// embedsFiles is true for an export in the XML format that has the content of files.
 	embedsFiles bool
 }
@@ -77,8 +79,10 @@ func (x *index) read(from io.Reader) error {
 			if depth, element = depth+1, token.Name.Local; depth == 2 {
 				section = element
 			}
-			x.listsDomains = x.listsDomains || section == "domains"
-			if section == "configuration" {
+			switch section {
+			case "domains":
+				x.listsDomains, x.mixesDomains = true, x.mixesDomains || element == "configuration"
+			case "configuration":
 				x.add(token, depth)
 			}
 		case xml.EndElement:
@@ -119,6 +123,7 @@ func (x *index) add(element xml.StartElement, depth int) {
 		x.count++
 	}
 	if depth == 2 {
+		x.mixesDomains = x.mixesDomains || (x.count > 0 && x.domain != attribute("domain"))
 		x.domain = attribute("domain")
 	} else if depth == 3 && attribute("intrinsic") != "true" && attribute("external") != "true" && attribute("name") != "" {
 		x.objects = append(x.objects, object{element.Name.Local, attribute("name")})

@@ -156,7 +156,11 @@ func TestADeploymentPolicyIsApplied(t *testing.T) {
 
 func TestAnUnusableExportIsRefusedWithItsReason(t *testing.T) {
 	good := exportOf("shop", serviceXML("a", 1), files{"local:///a": "a"})
+	const other = `<configuration domain="other"><A name="a"/></configuration>`
+	with := func(section string) string { return strings.Replace(good, "<files>", section+"<files>", 1) }
 	for want, input := range map[string]string{
+		"objects of several domains":         with(other),
+		"back up in the ZIP format":          with("<domains><domain>" + other + "</domain></domains>"),
 		"not a gateway's export":             "<project/>",
 		"ends too early":                     good[:150],
 		"a second document":                  good + good,
