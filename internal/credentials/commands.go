@@ -76,11 +76,13 @@ var pairs = map[string]int{
 var (
 	secretSetting = regexp.MustCompile(
 		`^([\w-]+-)?(pass(word|wd|phrase|code)?|pw|secret(-key)?)(-(hashed|encrypted|plaintext))?$|^(api-key|security-token)$`)
-	aliasSetting = regexp.MustCompile(`^([\w-]+-)?(pass(word|phrase)?|pw)-alias$`)
-	secretName   = regexp.MustCompile(`(?i)(password|passwd|pwd|passphrase|secret|token|api[-_]?key|authorization)$`)
+	aliasSetting  = regexp.MustCompile(`^([\w-]+-)?(pass(word|phrase)?|pw)-alias$`)
+	secretName    = regexp.MustCompile(`(?i)(password|passwd|pwd|passphrase|secret|token|api[-_]?key|authorization)$`)
+	authorization = regexp.MustCompile(`^(Basic|Bearer) [\w.~+/-]+=*$`)
 	// indirect matches values that say where a secret is, or match any.
-	indirect = regexp.MustCompile(`^(var://|(local|cert|sharedcert|store):///|((Basic|Bearer) ?)?(\$\([\w.-]+\)|\.?\*)$)`)
-	inURL    = regexp.MustCompile(
+	indirect = regexp.MustCompile(
+		`^(var://|(local|cert|sharedcert|store):///|((Basic|Bearer) ?)?(\$\([\w.-]+\)|\$\{[\w.-]+\}|\$\d|\.?\*)$)`)
+	inURL = regexp.MustCompile(
 		`://[^/\s:@"]*(:[^/\s"]+)@|(?i:[?&;](?:password|passwd|pwd|\w*secret|\w*token|api_?key)=)([^&;\s"]+)`)
 	inProse = regexp.MustCompile(
 		`(?i)(?:passw(?:or)?d|passphrase|secret|token|api[- ]?key|authorization)(?: is | was |\s*[:=]\s*)(\S.*)`)
@@ -96,6 +98,8 @@ type Scanner struct {
 	keys map[string]bool
 	// variable is the name that a later command "value" belongs to.
 	variable string
+	// policyVariables come from the deployment policies so far.
+	policyVariables SecretVariables
 }
 
 // Line returns the secret values of the next line, from left to right.
@@ -151,6 +155,8 @@ func (s *Scanner) command(line string, c gatewayconfig.Command) []Value {
 			s.Aliases = append(s.Aliases, word.Text)
 		case slices.Contains(positions.secrets, i) && !s.keys[word.Text]:
 			found = append(found, Value{Start: word.Start, End: word.End, Setting: setting, Argument: true})
+		case strings.Contains(word.Text, "Property="):
+			found = append(found, valuesInMatch(line[:word.End], word.Start)...)
 		case strings.Contains(word.Text, "://"):
 			found = append(found, valuesInURL(line[:word.End], word.Start)...)
 		}
@@ -182,6 +188,8 @@ func (s *Scanner) track(name string, c gatewayconfig.Command) {
 		s.mode, s.variable = "", ""
 	case name == "name" || name == "var" || name == "variable":
 		s.variable = c.Word(1)
+	case name == "modify":
+		s.policyVariables.addRule(ruleOfCommand(c))
 	case name == "sskey":
 		if s.keys == nil {
 			s.keys = map[string]bool{}
@@ -202,7 +210,7 @@ func (s *Scanner) layoutOf(name string, c gatewayconfig.Command) (l layout, sett
 		}
 		return l, name
 	}
-	switch at := pairs[name]; {
+	switch at := s.namedSecret(name, c); {
 	case name == "key" || name == "certificate" || name == "sskey":
 		for i := 3; i < last; i++ {
 			if c.Word(i) == "password" {
@@ -214,9 +222,9 @@ func (s *Scanner) layoutOf(name string, c gatewayconfig.Command) (l layout, sett
 		return l, "password"
 	case name == "add" && c.Word(1) == "password-map":
 		return layout{aliases: []int{2}, secrets: []int{3}}, "password-map"
-	case at > 0 && at < last && secretName.MatchString(c.Word(at)), name == "value" && secretName.MatchString(s.variable):
-		if last > 0 && !indirect.MatchString(c.Word(last)) {
-			l.secrets = []int{last}
+	case at > 0:
+		if !indirect.MatchString(c.Word(at)) {
+			l.secrets = []int{at}
 		}
 	case strings.HasSuffix(name, "-alias") && aliasSetting.MatchString(name):
 		l.aliases = []int{1}
@@ -224,6 +232,28 @@ func (s *Scanner) layoutOf(name string, c gatewayconfig.Command) (l layout, sett
 		l.secrets = span(1, last)
 	}
 	return l, name
+}
+
+// namedSecret returns the position of the value if a command sets a secret header, parameter, variable or property.
+// Otherwise it returns 0.
+func (s *Scanner) namedSecret(name string, c gatewayconfig.Command) int {
+	at, secret := len(c.Words)-1, false
+	switch nameAt := pairs[name]; {
+	case name == "header-rewrite": // header-rewrite NAME PATTERN VALUE NORMALIZE
+		at, secret = 3, secretName.MatchString(c.Word(1))
+	case name == "modify" && at > 2:
+		secret = ruleOfCommand(c).setsSecret()
+	case name == "value":
+		secret = secretName.MatchString(s.variable)
+	case nameAt > 0 && nameAt < at:
+		secret = secretName.MatchString(c.Word(nameAt)) || (name == "variable" && s.policyVariables.names[c.Word(1)])
+	default:
+		return 0
+	}
+	if secret || authorization.MatchString(c.Word(at)) {
+		return at
+	}
+	return 0
 }
 
 func span(first, last int) (positions []int) {

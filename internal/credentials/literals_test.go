@@ -65,7 +65,7 @@ func TestOnlySecretPropertiesAreFound(t *testing.T) {
 </datapower-configuration>`)
 	require.NoError(t, err)
 	for parent, value := range export.Root.Values {
-		property := PropertyOf(parent, value)
+		property := PropertyOf(parent, value, SecretVariables{})
 		assert.Equal(t, strings.Contains(value.Text, "hush"), property.Secret, "line %d: %s", value.Line, value.Tag)
 		assert.Equal(t, value.Text == "alias", property.Alias, "line %d: %s", value.Line, value.Tag)
 		assert.NotContains(t, property.Rest, "hush")

@@ -25,22 +25,18 @@ var (
 	aliasProperty = regexp.MustCompile(`(Pass(word|phrase)?|Pw)Alias$|^Alias$`)
 	// keyProperty matches references to shared secret keys. Gateways add the attribute class, but people may not.
 	keyProperty = regexp.MustCompile(`(Shared|Token|S)Secret$`)
-	// matchedProperty finds the property that a rule of a deployment policy changes.
-	matchedProperty = regexp.MustCompile(`[?&]Property=([^&]+)`)
-	policyVariable  = regexp.MustCompile(`^\$\{[^}]*\}$`)
-	authorization   = regexp.MustCompile(`^(Basic|Bearer) [\w.~+/=-]+$`)
 )
 
 // namedBy has, for the value of a header, parameter or variable, the properties beside it that can hold its name.
 var namedBy = map[string][]string{
-	"Value": {"Name", "PropertyName", "Variable", "Property"}, "ParameterValue": {"ParameterName"},
+	"Value": {"Name", "PropertyName", "Variable"}, "ParameterValue": {"ParameterName"},
 	"HeaderTagValue": {"HeaderTag"}, "HeaderValue": {"HeaderName"}, "HttpValue": {"HttpTag", "HttpName"},
 	"AddValue": {"AddHeader"}, "PropValue": {"PropName"}, "ParamValue": {"ParamName"},
-	"ConnGroupPropValue": {"ConnGroupPropName"}, "VarValue": {"VarID"},
+	"ConnGroupPropValue": {"ConnGroupPropName"}, "VarValue": {"VarID"}, "InputReplaceRegexp": {"Header"},
 }
 
 // PropertyOf classifies a value that [objectexport.Element.Values] yields.
-func PropertyOf(parent, value *objectexport.Element) Property {
+func PropertyOf(parent, value *objectexport.Element, variables SecretVariables) Property {
 	switch class := value.Attribute("class"); {
 	case class != "":
 		return Property{Alias: class == "PasswordAlias"}
@@ -52,9 +48,14 @@ func PropertyOf(parent, value *objectexport.Element) Property {
 		return Property{Alias: value.Tag != "Alias" || strings.HasPrefix(parent.Tag, "Crypto")}
 	case secretProperty.MatchString(value.Tag), hasSecretName(parent, value):
 		return Property{Secret: true}
+	case parent.Tag == "DeploymentPolicyParameter" && value.Tag == "ParameterValue" &&
+		variables.names[parent.Value("ParameterName")]:
+		return Property{Secret: true}
 	}
 	rest := value.Text
-	if strings.Contains(rest, "://") {
+	if strings.Contains(rest, "Property=") {
+		rest = Replace(rest, valuesInMatch(rest, 0), "")
+	} else if strings.Contains(rest, "://") {
 		rest = Replace(rest, valuesInURL(rest, 0), "")
 	}
 	return Property{Secret: rest != value.Text, Rest: rest}
@@ -63,14 +64,13 @@ func PropertyOf(parent, value *objectexport.Element) Property {
 // hasSecretName reports whether a value belongs to a header, parameter, variable or property that is secret.
 func hasSecretName(parent, value *objectexport.Element) bool {
 	tags := namedBy[value.Tag]
-	if tags == nil || indirect.MatchString(value.Text) || policyVariable.MatchString(value.Text) {
+	if tags == nil || indirect.MatchString(value.Text) {
 		return false
 	}
-	names := []string{valueOf(matchedProperty, parent.Value("Match"))}
-	for _, tag := range tags {
-		names = append(names, parent.Value(tag))
-	}
-	return authorization.MatchString(value.Text) || slices.ContainsFunc(names, func(name string) bool {
-		return secretName.MatchString(name) || secretProperty.MatchString(name)
-	})
+	return authorization.MatchString(value.Text) || ruleOfElement(parent).setsSecret() ||
+		slices.ContainsFunc(tags, func(tag string) bool { return isSecretName(parent.Value(tag)) })
+}
+
+func isSecretName(name string) bool {
+	return secretName.MatchString(name) || secretProperty.MatchString(name)
 }

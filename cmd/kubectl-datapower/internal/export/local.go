@@ -37,7 +37,7 @@ func cleanDomain(text string, files map[string][]byte) (commands, map[string][]b
 // returns all files.
 func (c *commands) adoptExecuted(files map[string][]byte, keys *keyMover) map[string][]byte {
 	files = maps.Clone(files)
-	seen := map[string]bool{}
+	seen, variables := map[string]bool{}, secretVariablesOf(files)
 	for texts := []string{c.text}; len(texts) > 0; texts = texts[1:] {
 		for command := range gatewayconfig.Commands(texts[0]) {
 			name := gatewayconfig.LocalPath(command.Word(1))
@@ -46,7 +46,7 @@ func (c *commands) adoptExecuted(files map[string][]byte, keys *keyMover) map[st
 			}
 			switch command.Word(0) {
 			case "source-url":
-				seen[name], files[name] = true, c.adoptPackage(name, files[name], keys)
+				seen[name], files[name] = true, c.adoptPackage(name, files[name], keys, variables)
 			case "exec", "config-url":
 				text, _ := gatewayconfig.DecodeText(files[name]) // empty for a binary file
 				if cleaned := c.adoptCommands(name, text, keys); cleaned != text {

@@ -3,6 +3,7 @@
 package export
 
 import (
+	"bytes"
 	"path"
 	"slices"
 	"strings"
@@ -15,9 +16,26 @@ import (
 // RemovedInXML begins the processing instruction that marks a removed value in an XML file.
 const RemovedInXML = "<?value-removed "
 
+// secretVariablesOf reads the deployment policies of all files, because a policy and its variables may be in different
+// packages.
+func secretVariablesOf(files map[string][]byte) (variables credentials.SecretVariables) {
+	for _, data := range files {
+		mayHaveVariables := bytes.Contains(data, []byte("${")) || gatewayconfig.IsUTF16(data)
+		if !mayHaveVariables || !objectexport.IsExport(data) {
+			continue
+		}
+		if export, err := gatewayconfig.ParseExport(data); err == nil { // cleanFiles reports a damaged export.
+			variables.AddPolicies(export)
+		}
+	}
+	return variables
+}
+
 // adoptPackage adds the aliases and certificates of an export that the commands import, and returns the export without
 // secret values. The export also loses its password aliases, which would replace the operator's by empty ones.
-func (c *commands) adoptPackage(name string, data []byte, keys *keyMover) []byte {
+func (c *commands) adoptPackage(
+	name string, data []byte, keys *keyMover, variables credentials.SecretVariables,
+) []byte {
 	export, err := gatewayconfig.ParseExport(data)
 	if err != nil {
 		return data // cleanFiles inspects archives and other files.
@@ -34,7 +52,7 @@ func (c *commands) adoptPackage(name string, data []byte, keys *keyMover) []byte
 			export.Replace(object, "")
 		default:
 			c.adoptObject(export, object, keys)
-			for _, property := range blankObject(export, object) {
+			for _, property := range blankObject(export, object, variables) {
 				c.notes.Add(useAliasInXML, "local:///"+name+": "+object.Title()+": "+property)
 			}
 		}
@@ -47,7 +65,7 @@ func (c *commands) adoptPackage(name string, data []byte, keys *keyMover) []byte
 
 func (c *commands) adoptObject(export *objectexport.Document, object *objectexport.Element, keys *keyMover) {
 	for parent, value := range object.Values {
-		if credentials.PropertyOf(parent, value).Alias {
+		if credentials.PropertyOf(parent, value, credentials.SecretVariables{}).Alias {
 			c.aliases = append(c.aliases, value.Text)
 		}
 		if value.Tag == "UserSummary" {
@@ -62,9 +80,11 @@ func (c *commands) adoptObject(export *objectexport.Document, object *objectexpo
 }
 
 // blankObject empties the secret values of an object, and returns the names of their properties.
-func blankObject(export *objectexport.Document, object *objectexport.Element) (properties []string) {
+func blankObject(
+	export *objectexport.Document, object *objectexport.Element, variables credentials.SecretVariables,
+) (properties []string) {
 	for parent, value := range object.Values {
-		if property := credentials.PropertyOf(parent, value); property.Secret {
+		if property := credentials.PropertyOf(parent, value, variables); property.Secret {
 			export.SetText(value, property.Rest, RemovedInXML+value.Tag+"?>")
 			properties = append(properties, value.Tag)
 		}
@@ -79,8 +99,10 @@ func cleanExport(data []byte, budget *gatewayconfig.Budget) (cleaned []byte, dou
 	if err != nil {
 		return data, true
 	}
+	var variables credentials.SecretVariables
+	variables.AddPolicies(export)
 	for _, object := range export.Objects() {
-		blankObject(export, object)
+		blankObject(export, object, variables)
 	}
 	for _, file := range export.Files() {
 		if file.Text == "" {
