@@ -45,7 +45,7 @@ func NewManager(name string, scheme *runtime.Scheme, opts *Options) (manager.Man
 	if err := opts.checkCertDir(); err != nil {
 		return nil, err
 	}
-	tuneGarbageCollector()
+	limitMemory()
 	mgr, err := ctrl.NewManager(cfg, opts.managerOptions(name, scheme, fileExists(inClusterNamespaceFile)))
 	if err != nil {
 		return nil, fmt.Errorf("making the manager: %w", err)
