@@ -16,17 +16,18 @@ import (
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// priority orders the work queue, so that a change of a running resource does not wait for bulk work. A resource that
-// is queued twice has the higher priority.
+// priority orders the work queue, so that a change of a running resource does not wait for bulk work. If a resource is
+// queued twice, the queue keeps the higher of the two priorities.
 type priority int
 
 const (
-	// changePriority is for edits, and for all events of other objects. It is controller-runtime's default.
+	// changePriority is for edits, timers and all events of other objects. It is controller-runtime's default.
 	changePriority priority = 0
-	// installPriority is for new resources.
-	installPriority priority = handler.LowPriority / 2
-	// recheckPriority is for resources that are probably up to date, for example after a restart.
+	// recheckPriority is for resources that are probably up to date, for example after a restart. A recheck is cheap,
+	// and can find that an input or a pod has changed while the operator was down.
 	recheckPriority priority = handler.LowPriority
+	// installPriority is for new resources, which serve no traffic yet.
+	installPriority priority = 2 * handler.LowPriority
 )
 
 // priorityOfAdded returns the priority of a custom resource that has appeared in the cache.

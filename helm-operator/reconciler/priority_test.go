@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-func TestEditsComeBeforeInstallsAndInstallsBeforeRechecks(t *testing.T) {
+func TestEditsComeBeforeRechecksAndRechecksBeforeInstalls(t *testing.T) {
 	resource := func(name string, generation, observed int64) *unstructured.Unstructured {
 		return &unstructured.Unstructured{Object: map[string]any{
 			"metadata": map[string]any{"name": name, "generation": generation},
@@ -20,8 +20,8 @@ func TestEditsComeBeforeInstallsAndInstallsBeforeRechecks(t *testing.T) {
 	q, events := priorityqueue.New[reconcile.Request](t.Name()), resourceEvents(nil)
 	defer q.ShutDown()
 	for _, cr := range []*unstructured.Unstructured{
-		resource("unchanged", 2, 2), resource("edited later", 2, 2), resource("new", 1, 0),
-		resource("new with the default status", 1, -1), resource("edited while down", 3, 2),
+		resource("new", 1, 0), resource("new with the default status", 1, -1),
+		resource("unchanged", 2, 2), resource("edited later", 2, 2), resource("edited while down", 3, 2),
 	} {
 		events.Create(t.Context(), event.CreateEvent{Object: cr, IsInInitialList: true}, q)
 	}
@@ -33,6 +33,6 @@ func TestEditsComeBeforeInstallsAndInstallsBeforeRechecks(t *testing.T) {
 		request, _ := q.Get()
 		order = append(order, request.Name)
 	}
-	want := []string{"edited while down", "edited later", "new", "new with the default status", "unchanged"}
+	want := []string{"edited while down", "edited later", "unchanged", "new", "new with the default status"}
 	assert.Equal(t, want, order)
 }

@@ -98,6 +98,12 @@ type request struct {
 
 // Reconcile makes the objects of one custom resource match its spec.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	result, err := r.reconcile(ctx, req)
+	result.Priority = new(int(changePriority)) // Otherwise a timer would inherit the low priority of a recheck.
+	return result, err
+}
+
+func (r *Reconciler) reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	cr := &unstructured.Unstructured{}
 	cr.SetGroupVersionKind(r.watch.GroupVersionKind)
 	if err := r.objects.cache.Get(ctx, req.NamespacedName, cr); err != nil {

@@ -64,7 +64,7 @@ func (q *request) write(ctx context.Context, now current, result render.Result, 
 	}
 	if which == all {
 		if err := q.store.Write(ctx, q.cr, func() error { return nil }); err != nil { // its existence was just checked
-			return nil, err
+			return changes, err
 		}
 	}
 	if which == all && len(c.plans) > 0 {

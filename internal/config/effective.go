@@ -117,7 +117,7 @@ func (s *Service) Decode(stored *unstructured.Unstructured) (*v1beta3.DataPowerS
 	return service, nil
 }
 
-// withoutAvailableVersions does not change its argument.
+// withoutAvailableVersions returns a copy of a status without versions.available.
 func withoutAvailableVersions(status any) any {
 	fields, _ := status.(map[string]any)
 	versions, found := fields["versions"].(map[string]any)
