@@ -25,6 +25,8 @@ import (
 // The checkpoint is a part of the rollout record, so the record's seal protects it. It is only a cache: without a
 // checkpoint that fits, the operator reads the inputs. So its format needs no migration.
 type checkpoint struct {
+	// Program is the [programDigest] of the writer.
+	Program string `json:"program"`
 	// Versions is the result of [Values.versionsDigest] for the inputs of the assembly.
 	Versions string                       `json:"versions"`
 	Names    revisionNames                `json:"names"`
@@ -52,7 +54,8 @@ func (s *store) checkpointOf(cr metav1.Object) json.RawMessage {
 	}
 	a := state.assembled
 	c := checkpoint{
-		Versions: state.versions, Names: a.names, Hashes: a.hashes, Warnings: a.warnings, Mistakes: a.mistakes,
+		Program: programDigest(), Versions: state.versions,
+		Names: a.names, Hashes: a.hashes, Warnings: a.warnings, Mistakes: a.mistakes,
 	}
 	for _, ref := range a.refs {
 		uid, isVerified := state.verified[ref]
@@ -68,7 +71,13 @@ func (s *store) checkpointOf(cr metav1.Object) json.RawMessage {
 	return data
 }
 
-// resume takes the assembly from an encoded checkpoint, if that was made from inputs with these versions.
+// isOfThisProgram reports whether this executable has written an encoded checkpoint.
+func isOfThisProgram(encoded json.RawMessage) bool {
+	var c struct{ Program string }
+	return json.Unmarshal(encoded, &c) == nil && c.Program == programDigest()
+}
+
+// resume restores the assembly from an encoded checkpoint if the versions of the inputs match.
 func (state *serviceState) resume(encoded json.RawMessage, versions string) {
 	var c checkpoint
 	if json.Unmarshal(encoded, &c) != nil || c.Versions != versions {
@@ -119,7 +128,8 @@ func (v Values) versionsDigest(in inputs, versions map[string]string) (string, e
 // programDigest identifies this executable, because another build may assemble other files from the same inputs. If the
 // executable cannot be read, the digest is random, and no checkpoint of another process fits.
 var programDigest = sync.OnceValue(func() string {
-	file, err := os.Open("/proc/self/exe")
+	path, _ := os.Executable() // Open fails for an empty path.
+	file, err := os.Open(path)
 	if err != nil {
 		return rand.Text()
 	}

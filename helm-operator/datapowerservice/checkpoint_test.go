@@ -57,7 +57,7 @@ func (n *namespace) startAndStore(useRecord bool) outcome {
 	if useRecord {
 		_, commit, err := stager.Stage(n.Context(), in, []*unstructured.Unstructured{{Object: map[string]any{
 			"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": map[string]any{"name": "gw"},
-			"spec": map[string]any{"template": map[string]any{}},
+			"spec": map[string]any{"template": map[string]any{}, "minReadySeconds": n.rollouts},
 		}}}, false)
 		require.NoError(n, err)
 		require.NoError(n, commit(n.Context()))
@@ -111,9 +111,11 @@ func TestACheckpointSavesRequestsAndNeverChangesTheOutcome(t *testing.T) {
 		n.startAndStore(true)
 		for step := range 15 {
 			n.changeWhileDown(random)
+			n.rollouts++ // This changes the record, so that the record gets a new checkpoint.
 			where := fmt.Sprintf("seed %d, step %d", seed, step)
 			got, want := n.startAndStore(true), n.startAndStore(false)
 			require.Equal(t, want, got, where)
+			require.Zero(t, n.writes, "%s: the checkpoint has left nothing to repair", where)
 			require.Equal(t, want, n.startAndStore(true), where)
 			if want.refusal == "" {
 				require.Equal(t, 2, n.reads, "%s: a restart reads only the hash key and the record", where)
@@ -139,4 +141,18 @@ func TestACheckpointWithoutTheSealIsNotUsed(t *testing.T) {
 	n.put(stored)
 
 	assert.Equal(t, want, n.startAndStore(true))
+}
+
+func TestALabelOnAnInputDoesNotRewriteTheRecord(t *testing.T) {
+	n := newNamespace(t)
+	version := func() string {
+		n.startAndStore(true)
+		stored := &corev1.ConfigMap{ObjectMeta: named(rolloutstate.RecordName("gw"))}
+		require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
+		return stored.ResourceVersion
+	}
+	before := version()
+	label := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"synced":"now"}}}`))
+	require.NoError(t, n.api.Patch(t.Context(), &corev1.Secret{ObjectMeta: named("admin")}, label))
+	assert.Equal(t, before, version())
 }

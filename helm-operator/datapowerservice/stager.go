@@ -37,7 +37,14 @@ func (s services) Mistakes(cr metav1.Object) []rolloutstate.Mistake {
 	return s.store.stateOf(cr).assembled.mistakes
 }
 
-func (s services) Checkpoint(cr metav1.Object) json.RawMessage { return s.store.checkpointOf(cr) }
+// Checkpoint asks for a write of its own only once after an upgrade of the operator. Otherwise each annotation on a
+// shared Secret would cause a write for every service.
+func (s services) Checkpoint(cr metav1.Object, stored json.RawMessage, recordChanges bool) json.RawMessage {
+	if !recordChanges && isOfThisProgram(stored) {
+		return nil
+	}
+	return s.store.checkpointOf(cr)
+}
 
 func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
 	return SealKey(ctx, cr, cluster)

@@ -33,8 +33,9 @@ type Services interface {
 	Effective(cr *unstructured.Unstructured) (*v1beta3.DataPowerService, error)
 	// Mistakes returns the lint findings of the revision that was assembled last.
 	Mistakes(cr metav1.Object) []rolloutstate.Mistake
-	// Checkpoint returns the new [rolloutstate.Record.Checkpoint], or nil if the record keeps its checkpoint.
-	Checkpoint(cr metav1.Object) json.RawMessage
+	// Checkpoint returns the new [rolloutstate.Record.Checkpoint], or nil to keep the stored one. recordChanges is true
+	// if the record is written in any case.
+	Checkpoint(cr metav1.Object, stored json.RawMessage, recordChanges bool) json.RawMessage
 	// SealKey returns the secret key of the service. It is empty while the key is being generated.
 	SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error)
 }

@@ -110,11 +110,11 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 	if err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", recordKey(cr).Name, err)
 	}
-	if checkpoint := s.Services.Checkpoint(cr); checkpoint != nil {
-		record.Checkpoint = checkpoint
-	}
 	isIntact := version != "" && version == stored.version && stored.key == key
-	if isIntact && reflect.DeepEqual(record, stored.record) {
+	changes := !isIntact || !reflect.DeepEqual(record, stored.record)
+	if checkpoint := s.Services.Checkpoint(cr, record.Checkpoint, changes); checkpoint != nil {
+		record.Checkpoint = checkpoint
+	} else if !changes {
 		stored.current = true
 		return nil
 	}
