@@ -1,10 +1,10 @@
 package status
 
 import (
+	"reflect"
 	"sync"
 
 	"github.com/datapower-operator/datapower-operator/internal/intern"
-	"github.com/datapower-operator/datapower-operator/internal/jsonvalue"
 )
 
 // maxShared allows for each license.use, with this catalogue and with the one before an upgrade. With the short list of
@@ -28,7 +28,7 @@ func shareAvailable(status map[string]any) {
 	shared.Lock()
 	defer shared.Unlock()
 	for _, value := range shared.values {
-		if jsonvalue.Equal(value, versions["available"]) {
+		if reflect.DeepEqual(value, versions["available"]) {
 			versions["available"] = value
 			return
 		}

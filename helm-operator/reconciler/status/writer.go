@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,8 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/datapower-operator/datapower-operator/internal/jsonvalue"
 )
 
 // FieldManager owns this program's fields of the status.
@@ -101,7 +100,7 @@ func (w *Writer) hasWithoutGenerations(cr *unstructured.Unstructured, s Status) 
 		return false, nil
 	}
 	after, err := w.merge(before, s.withoutGenerations())
-	return jsonvalue.Equal(before, after), err
+	return reflect.DeepEqual(before, after), err
 }
 
 // patch changes the status of exactly the given version of a resource. It sends nothing if the status is up to date.
@@ -138,7 +137,7 @@ func (w *Writer) patch(cr *unstructured.Unstructured, s Status, send func(client
 func differing(before, after map[string]any) (_, _ map[string]any) {
 	removed, added := map[string]any{}, maps.Clone(after)
 	for name, value := range before {
-		if other, found := after[name]; found && jsonvalue.Equal(value, other) {
+		if other, found := after[name]; found && reflect.DeepEqual(value, other) {
 			delete(added, name)
 		} else {
 			removed[name] = value
