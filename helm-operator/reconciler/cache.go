@@ -21,7 +21,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/intern"
 )
 
 var secretGVK = schema.GroupVersionKind{Version: "v1", Kind: "Secret"}
@@ -73,7 +72,6 @@ func compact(obj any, transform toolscache.TransformFunc) (any, error) {
 	default:
 		apply.Compact(m)
 	}
-	intern.Metadata(&m.ObjectMeta)
 	return obj, nil
 }
 

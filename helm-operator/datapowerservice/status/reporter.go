@@ -31,7 +31,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/intern"
 )
 
 // Reporter reads the inputs of [Compute].
@@ -303,12 +302,10 @@ func Slim(object any) (any, error) {
 	case *unstructured.Unstructured:
 		switch o.GetKind() {
 		case "DataPowerService":
-			o.SetManagedFields(nil)
-			slimService(o.Object)
+			status, _ := o.Object["status"].(map[string]any)
+			shareAvailable(status)
 		case "DataPowerMonitor":
 			delete(o.Object, "status")
-			o.SetManagedFields(nil)
-			intern.Fields(o.Object)
 		case "PodDisruptionBudget":
 			slimBudget(o)
 		}
