@@ -110,8 +110,17 @@ func newRetryingClient(single *http.Client, options Options, idempotent bool) *r
 		RetryWaitMax: 10 * options.RetryWait,
 		CheckRetry:   retryPolicy(idempotent),
 		Backoff:      backoff,
-		ErrorHandler: retryablehttp.PassthroughErrorHandler,
+		ErrorHandler: lastAttempt,
 	}
+}
+
+// lastAttempt returns either the response or the error of the last attempt. An attempt has both if its context ended
+// when the response arrived. The response must then be closed here, or its timer would keep running.
+func lastAttempt(response *http.Response, err error, _ int) (*http.Response, error) {
+	if err != nil && response != nil {
+		return nil, errors.Join(err, response.Body.Close())
+	}
+	return response, err
 }
 
 // backoff doubles the pause with each attempt. It ignores Retry-After, which no gateway sends.
