@@ -65,18 +65,9 @@ func download(ctx context.Context, o Options, c Clients, name, operator, file st
 		return fmt.Errorf("%w: see kubectl describe datapowermustgather %s --namespace %s", ErrNoArchive, name, c.Namespace)
 	}
 	archive := m.Status.Available[len(m.Status.Available)-1]
-	pod := archive.Pod
-	if pod == "" { // all replicas have it
-		pods := &corev1.PodList{}
-		err := c.Objects.List(ctx, pods, client.InNamespace(operator), client.MatchingLabels{datapower.NameLabel: datapower.OperatorName})
-		if err != nil {
-			return fmt.Errorf("list the operator's pods in %s: %w", operator, err)
-		}
-		for i := range pods.Items {
-			if pods.Items[i].Status.Phase == corev1.PodRunning {
-				pod = pods.Items[i].Name
-			}
-		}
+	pod, err := podWithArchive(ctx, c, operator, archive)
+	if err != nil {
+		return err
 	}
 	ctx, closeTunnel := context.WithCancel(ctx)
 	defer closeTunnel()
@@ -91,6 +82,25 @@ func download(ctx context.Context, o Options, c Clients, name, operator, file st
 	}
 	fmt.Fprintf(o.Out, "%s. Review the archive before you share it.\n", file)
 	return nil
+}
+
+// podWithArchive returns a pod of the operator that has an archive. If the archive names no pod, all replicas have it.
+func podWithArchive(ctx context.Context, c Clients, operator string, archive v1beta1.AvailableArchive) (string, error) {
+	if archive.Pod != "" {
+		return archive.Pod, nil
+	}
+	pods := &corev1.PodList{}
+	ofOperator := client.MatchingLabels{datapower.NameLabel: datapower.OperatorName}
+	if err := c.Objects.List(ctx, pods, client.InNamespace(operator), ofOperator); err != nil {
+		return "", fmt.Errorf("list the operator's pods in %s: %w", operator, err)
+	}
+	for i := range pods.Items {
+		if pods.Items[i].Status.Phase == corev1.PodRunning {
+			return pods.Items[i].Name, nil
+		}
+	}
+	return "", fmt.Errorf("no pod of the operator runs in namespace %q: start the operator, "+
+		"or set --operator-namespace", operator)
 }
 
 // fetch writes a file, and removes it again if it is not the expected one.

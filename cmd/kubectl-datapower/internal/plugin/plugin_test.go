@@ -354,6 +354,15 @@ func TestAnArchiveOfTheOperatorIsDownloadedAndChecked(t *testing.T) {
 	assert.ErrorIs(t, u.run("must-gather", "download", "gw"), ErrNoArchive)
 }
 
+func TestADownloadSaysThatNoOperatorRuns(t *testing.T) {
+	u := newTerminal(t, &v1beta1.DataPowerMustGather{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: "gw"},
+		Status:     v1beta1.DataPowerMustGatherStatus{Available: []v1beta1.AvailableArchive{{FileName: "gw-1.tar.gz"}}},
+	})
+	err := u.run("must-gather", "download", "gw", "--operator-namespace", "elsewhere")
+	assert.ErrorContains(t, err, `no pod of the operator runs in namespace "elsewhere"`)
+}
+
 func TestADifferenceShowsWhatTheChartRendersAndNoSecret(t *testing.T) {
 	objects, err := readAll("testdata/live.yaml", "testdata/rendered.yaml")
 	require.NoError(t, err)
