@@ -43,7 +43,8 @@ func rendersLikeHelm(t *testing.T, c *chart.Chart, given map[string]any) bool {
 
 func TestOurChartsDoNotNeedHelmsEngine(t *testing.T) {
 	for name, pattern := range map[string]string{
-		"datapowerservice": "test/chart/testdata/values/*.yaml", "exposedapi": "test/exposedapichart/testdata/v1-*.yaml",
+		"datapowerservice": "test/chart/testdata/values/*.yaml",
+		"exposedapi":       "test/exposedapichart/testdata/v1-*.yaml",
 	} {
 		c, err := loader.Load(filepath.Join(repository, "helm-charts", name))
 		require.NoError(t, err)
