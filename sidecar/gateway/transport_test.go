@@ -38,7 +38,7 @@ func TestAResponseIsClosedIfTheCallerHasGivenUp(t *testing.T) {
 	require.NoError(t, err)
 	retrying := newRetryingClient(&http.Client{Transport: late}, Options{}, true)
 
-	_, err = retrying.Do(request) //nolint:bodyclose // A caller closes nothing after an error.
+	_, err = retrying.Do(request)
 
 	require.ErrorIs(t, err, context.Canceled)
 	assert.True(t, late.closed)
