@@ -80,8 +80,10 @@ func foreignDefinitions(in Input) []string {
 	if len(in.ForeignDefinitions) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("another operator's CustomResourceDefinitions replaced those of this one (%s), and the API server drops the fields "+
-		"that they lack: apply this operator's again, with 'kubectl apply --server-side --force-conflicts -k config/crd' in its repository",
+	return []string{fmt.Sprintf("another operator's CustomResourceDefinitions replaced those of this one (%s), and "+
+		"the API server drops the fields that they lack. A service that loses spec.expose also loses its Service. "+
+		"Run 'kubectl apply --server-side --force-conflicts -k config/crd' in this operator's repository. "+
+		"Then set the lost fields again",
 		strings.Join(in.ForeignDefinitions, ", "))}
 }
 
