@@ -243,7 +243,7 @@ func down(ctx context.Context, o *options) error {
 	if err := errors.Join(err, cluster.RemoveState(o.dir), os.RemoveAll(filepath.Join(o.dir, statusFile))); err != nil {
 		return err
 	}
-	fmt.Fprintln(o.stdout, "No cluster runs.")
+	fmt.Fprintln(o.stdout, "The cluster is stopped.")
 	return nil
 }
 

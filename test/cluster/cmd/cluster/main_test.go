@@ -111,7 +111,7 @@ func TestAClusterFromUpToDown(t *testing.T) {
 	for range 2 {
 		code, stdout, stderr = call("down", "--dir", dir)
 		require.Zero(t, code, stderr)
-		assert.Equal(t, "No cluster runs.\n", stdout)
+		assert.Equal(t, "The cluster is stopped.\n", stdout)
 		assert.Empty(t, env.Processes(t, dir))
 		left, err := os.ReadDir(dir)
 		require.NoError(t, err)
