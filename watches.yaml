@@ -13,7 +13,7 @@
     policy/v1: [PodDisruptionBudget]
     rbac.authorization.k8s.io/v1: [RoleBinding]
   ignoreDrift:
-    # The default monitor is rendered without settings, so that those a user makes are the user's.
+    # Users may edit the default monitor.
     - kind: DataPowerMonitor
       paths: [/spec]
     # Claim templates are immutable: the operator expands the PVCs themselves.

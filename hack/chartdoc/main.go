@@ -96,6 +96,9 @@ func (src source) generate(root string) (map[string][]byte, error) {
 	}
 	schema, err := src.valuesSchema(entries, inputs[2])
 	if err == nil {
+		schema, err = withMonitorSchema(root, schema)
+	}
+	if err == nil {
 		schema, err = withChartSchemas(root, schema)
 	}
 	if err != nil {

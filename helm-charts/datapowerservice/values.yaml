@@ -269,6 +269,9 @@ defaults:
   updateStrategy:
     # -- Number of DataPowerRollouts to keep.
     rolloutHistoryLimit: 10
+  # -- (object) Fields of the spec of every default DataPowerMonitor, such as `lifecycleDebounceMs` or `metrics.enabled`.
+  # A field that a user has set in a monitor keeps its value.
+  monitor: {}
 
 # @section -- Catalogue of versions, images and licences
 
@@ -592,9 +595,9 @@ operator:
   monitor:
     # -- True if a user created a DataPowerMonitor of the same name; the chart then renders none.
     external: false
-    # -- True if the DataPowerMonitor of the same name has `monitorGatewayPeering: true`. The operator then replaces the
-    # pods itself, one by one, unless `updateStrategy.mode` is `manual`.
-    peering: false
+    # -- (bool) True if the DataPowerMonitor of the same name has `monitorGatewayPeering: true`. The operator then replaces
+    # the pods itself, one by one, unless `updateStrategy.mode` is `manual`. When absent, the default monitor decides.
+    peering: null
   # -- True if a PodDisruptionBudget of another owner selects the pods. The chart then renders none, because Kubernetes
   # evicts no pod with two.
   budgeted: false

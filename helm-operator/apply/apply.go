@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/internal/successor"
@@ -49,6 +50,8 @@ type Writer struct {
 	Owner  Owner
 	// Ignored are fields that the operator sets at creation and never changes afterwards.
 	Ignored Ignored
+	// Frozen replaces Ignored for the rendered fields, unless it is nil. Ignored still protects the fields of users.
+	Frozen *Ignored
 	// PrunedManagers are patterns of field managers whose additions are removed; nil means DefaultPrunedManagers.
 	PrunedManagers []string
 	// Staging is true for the writes between the stages of a rollout. Such a write is checked for pods that the
@@ -127,7 +130,7 @@ func (w Writer) Check(ctx context.Context, object *unstructured.Unstructured, ca
 		return plan, err
 	}
 	plan.live, plan.desired = live, w.desired(object, live)
-	if err := w.keepAdded(plan.desired, live); err != nil {
+	if err := errors.Join(w.keepAdded(plan.desired, live), w.KeepOverrides(plan.desired, live)); err != nil {
 		return plan, err
 	}
 	return w.compare(ctx, plan)
@@ -138,7 +141,7 @@ func (w Writer) Check(ctx context.Context, object *unstructured.Unstructured, ca
 func (w Writer) desired(object, live *unstructured.Unstructured) *unstructured.Unstructured {
 	out := object.DeepCopy()
 	if live != nil {
-		w.Ignored.keepLive(out, live)
+		ptr.Deref(w.Frozen, w.Ignored).keepLive(out, live)
 		out.SetUID(live.GetUID()) // the write fails if another object of this name replaces it before
 	}
 	out.SetNamespace(w.Owner.Namespace)

@@ -36,12 +36,17 @@ func (rules Ignored) covers(kind, pointer string) bool {
 // chart does not render.
 func (rules Ignored) keepLive(desired, live *unstructured.Unstructured) {
 	for _, pointer := range rules.pointers(desired.GetKind()) {
-		steps := strings.Split(pointer[1:], "/")
-		for i, s := range steps {
-			steps[i] = strings.NewReplacer("~1", "/", "~0", "~").Replace(s)
-		}
-		keepPath(desired.Object, live.Object, steps)
+		keepPath(desired.Object, live.Object, stepsOf(pointer))
 	}
+}
+
+// stepsOf returns the keys of a JSON pointer.
+func stepsOf(pointer string) []string {
+	steps := strings.Split(pointer[1:], "/")
+	for i, s := range steps {
+		steps[i] = strings.NewReplacer("~1", "/", "~0", "~").Replace(s)
+	}
+	return steps
 }
 
 // keepPath keeps the live value at a path. The step "*" stands for each item that both lists have.

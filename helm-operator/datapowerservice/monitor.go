@@ -1,6 +1,7 @@
 package datapowerservice
 
 import (
+	"cmp"
 	"context"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -21,13 +22,16 @@ var MonitorKind = v1beta2.GroupVersion.WithKind("DataPowerMonitor")
 
 // monitorOf returns what the chart depends on in the DataPowerMonitor with the name of the service: whether the user
 // created it, so that the operator does not change it, and whether it monitors peering.
-func monitorOf(ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster) (map[string]any, error) {
+func (v Values) monitorOf(
+	ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster,
+) (map[string]any, error) {
 	implied := len(svc.Spec.Peering) > 0
 	monitor, err := cluster.Get(ctx, values.Reference{GroupVersionKind: MonitorKind, Name: svc.Name}, svc.Namespace)
 	if err != nil || monitor == nil {
-		return map[string]any{"external": false, "peering": implied}, err
+		return map[string]any{"external": false, "peering": implied || v.config.MonitorsPeering()}, err
 	}
-	external := ownerOf(monitor, svc.UID) != svc.UID
+	uid := cmp.Or(svc.UID, "new") // In a preview, a new service has no UID.
+	external := ownerOf(monitor, uid) != uid
 	return map[string]any{"external": external, "peering": monitorsPeering(monitor) || implied && !external}, nil
 }
 

@@ -132,7 +132,30 @@ func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 	if err != nil {
 		return nil, err
 	}
-	monitor, err := monitorOf(ctx, svc, cluster)
+	out, err := v.clusterValues(ctx, svc, cluster)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(out, ofInputs)
+	return out, nil
+}
+
+// WithoutInputs is [Values.Values] for a preview that lacks the Secrets and ConfigMaps. It names no revision.
+func (v Values) WithoutInputs(
+	ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster,
+) (map[string]any, error) {
+	svc, err := v.decode(cr)
+	if err != nil {
+		return nil, err
+	}
+	return v.clusterValues(ctx, svc, cluster)
+}
+
+// clusterValues returns the values that do not depend on the service's Secrets and ConfigMaps.
+func (v Values) clusterValues(
+	ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster,
+) (map[string]any, error) {
+	monitor, err := v.monitorOf(ctx, svc, cluster)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +174,6 @@ func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 			return nil, err
 		}
 	}
-	maps.Copy(out, ofInputs)
 	return out, nil
 }
 

@@ -28,6 +28,8 @@ const (
 	AcceptedValuesConfigMap = ChartValuesConfigMap + "-accepted"
 	// ServiceValuesKey is the key for the chart of DataPowerService.
 	ServiceValuesKey = "datapowerservice.yaml"
+	// APIValuesKey is the key for the chart of ExposedAPI.
+	APIValuesKey = "exposedapi.yaml"
 )
 
 // ChartValues are values files by "<chart name>.yaml". Each is merged over its chart's values.yaml, as by helm --values.

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -57,6 +58,9 @@ func (r *Reconciler) adoptLegacySettings(ctx context.Context, s *subject) (chang
 	if s.monitor.Annotations[legacyDigestAnnotation] == digest {
 		return false, nil
 	}
+	if len(s.service.Spec.Peering) > 0 {
+		delete(fields, "monitorGatewayPeering") // spec.peering decides this field.
+	}
 	kept, err := r.applyUnowned(ctx, s.monitor, fields, digest)
 	if err != nil {
 		return false, fmt.Errorf("adopt the v1beta1 monitor settings: %w", err)
@@ -70,10 +74,12 @@ func (r *Reconciler) adoptLegacySettings(ctx context.Context, s *subject) (chang
 	return true, nil
 }
 
-// applyUnowned applies the fields and the digest in one write. It leaves out fields that others own, and returns them.
+// applyUnowned applies the fields and the digest in one write. It leaves out fields that users own, and returns them.
+// It takes fields over from helm-operator, because the settings of a service have priority over defaults.monitor.
 func (r *Reconciler) applyUnowned(
 	ctx context.Context, monitor *v1beta2.DataPowerMonitor, fields map[string]any, digest string,
 ) (kept []string, err error) {
+	options := []client.ApplyOption{client.FieldOwner(legacyFieldManager)}
 	for {
 		object := &unstructured.Unstructured{Object: map[string]any{}}
 		object.SetGroupVersionKind(v1beta2.GroupVersion.WithKind("DataPowerMonitor"))
@@ -84,10 +90,13 @@ func (r *Reconciler) applyUnowned(
 		if len(fields) > 0 {
 			object.Object["spec"] = maps.Clone(fields)
 		}
-		err := r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), client.FieldOwner(legacyFieldManager))
+		err := r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), options...)
+		if !apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) {
+			return kept, err
+		}
 		conflicts := conflictsOf(err, fields)
 		if len(conflicts) == 0 {
-			return kept, err
+			options = append(options, client.ForceOwnership)
 		}
 		for _, name := range conflicts {
 			delete(fields, name)
@@ -96,7 +105,7 @@ func (r *Reconciler) applyUnowned(
 	}
 }
 
-// conflictsOf returns the fields of the spec that others own, according to an error of the API server.
+// conflictsOf returns the fields of the spec that users own, according to an error of the API server.
 func conflictsOf(err error, fields map[string]any) []string {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) || status.Status().Details == nil {
@@ -104,6 +113,9 @@ func conflictsOf(err error, fields map[string]any) []string {
 	}
 	var names []string
 	for _, cause := range status.Status().Details.Causes {
+		if strings.Contains(cause.Message, strconv.Quote(datapower.HelmFieldManager)) {
+			continue
+		}
 		name := strings.TrimPrefix(cause.Field, ".spec.")
 		if _, ours := fields[name]; ours && cause.Type == metav1.CauseTypeFieldManagerConflict && !slices.Contains(names, name) {
 			names = append(names, name)

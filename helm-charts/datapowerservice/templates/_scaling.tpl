@@ -103,7 +103,7 @@ rollingUpdate:
 type: RollingUpdate
 rollingUpdate:
   partition: 2147483647
-{{- else if or (kindIs "map" .Values.rolloutGate) ((.Values.operator).monitor).peering -}}
+{{- else if or (kindIs "map" .Values.rolloutGate) (include "datapowerservice.monitor.peering" .) -}}
 type: OnDelete
 {{- else -}}
 type: RollingUpdate

@@ -1,14 +1,17 @@
-{{- /* The spec has only what `peering` implies, so that the API's defaults apply and users' other edits stay. */ -}}
 {{- if not ((.Values.operator).monitor).external -}}
+{{- $spec := include "datapowerservice.monitor.spec" . | fromJson -}}
 apiVersion: datapower.ibm.com/v1beta2
 kind: DataPowerMonitor
 metadata:
   {{- include "datapowerservice.metadata" (dict "root" .) | nindent 2 }}
-{{- if .Values.peering }}
+{{- if $spec }}
   annotations:
     helm.sdk.operatorframework.io/enforce: "true"
+    {{- with include "datapowerservice.monitor.overridable" . }}
+    helm.sdk.operatorframework.io/overridable: {{ . | quote }}
+    {{- end }}
 spec:
-  monitorGatewayPeering: true
+  {{- toYaml $spec | nindent 2 }}
 {{- else }}
 spec: {}
 {{- end }}

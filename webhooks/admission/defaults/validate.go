@@ -1,6 +1,7 @@
 package defaults
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
@@ -26,7 +28,24 @@ func Validate(service *config.Service) error {
 			return fmt.Errorf("%w: a service with license.use %s and these defaults would be rejected: %w", ErrMalformed, use, err)
 		}
 	}
+	if err := admitMonitor(service.MonitorDefaults()); err != nil {
+		return fmt.Errorf("%w: a DataPowerMonitor with defaults.monitor would be rejected: %w", ErrMalformed, err)
+	}
 	return nil
+}
+
+// admitMonitor validates the spec of the default monitor. An invalid monitor would block every service.
+func admitMonitor(spec map[string]any) error {
+	text, err := json.Marshal(spec)
+	if err != nil {
+		return err
+	}
+	monitor := &v1beta2.DataPowerMonitor{}
+	if err := json.Unmarshal(text, &monitor.Spec); err != nil {
+		return err
+	}
+	found, _ := validation.MonitorWithSchema(monitor)
+	return found.ToAggregate()
 }
 
 // admitMinimal defaults and validates a service that takes all it can from the defaults.

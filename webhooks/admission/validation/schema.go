@@ -21,21 +21,24 @@ import (
 	"github.com/datapower-operator/datapower-operator/config/crd"
 )
 
-// crdFile is the file with the CRD of DataPowerService.
-const crdFile = "bases/datapower.ibm.com_datapowerservices.yaml"
-
-// schema is the schema of v1beta3 in the CRD of DataPowerService, for the API server's own validation code.
+// schema is one version of a CRD, for the API server's own validation code.
 type schema struct {
 	structural *structuralschema.Structural
 	fields     apiservervalidation.SchemaValidator
 	rules      *cel.Validator
 }
 
-// serviceSchema is read at the first use. It fails only if the embedded CRD is invalid, which tests exclude.
-var serviceSchema = sync.OnceValues(func() (*schema, error) {
+// The schemas are read at their first use. That fails only if an embedded CRD is invalid, which tests exclude.
+var (
+	serviceSchema = sync.OnceValues(func() (*schema, error) { return readSchema("datapowerservices", "v1beta3") })
+	monitorSchema = sync.OnceValues(func() (*schema, error) { return readSchema("datapowermonitors", "v1beta2") })
+)
+
+func readSchema(plural, versionName string) (*schema, error) {
+	crdFile := "bases/datapower.ibm.com_" + plural + ".yaml"
 	text, err := crd.Bases.ReadFile(crdFile)
 	if err != nil {
-		return nil, fmt.Errorf("reading the CustomResourceDefinition of DataPowerService: %w", err)
+		return nil, fmt.Errorf("reading %s: %w", crdFile, err)
 	}
 	external, internal := &apiextensionsv1.CustomResourceDefinition{}, &apiextensions.CustomResourceDefinition{}
 	if err := yaml.Unmarshal(text, external); err != nil {
@@ -44,7 +47,7 @@ var serviceSchema = sync.OnceValues(func() (*schema, error) {
 	if err := apiextensionsv1.Convert_v1_CustomResourceDefinition_To_apiextensions_CustomResourceDefinition(external, internal, nil); err != nil {
 		return nil, fmt.Errorf("reading %s: %w", crdFile, err)
 	}
-	version, err := apiextensions.GetSchemaForVersion(internal, v1beta3.GroupVersion.Version)
+	version, err := apiextensions.GetSchemaForVersion(internal, versionName)
 	if err != nil {
 		return nil, fmt.Errorf("reading %s: %w", crdFile, err)
 	}
@@ -57,17 +60,21 @@ var serviceSchema = sync.OnceValues(func() (*schema, error) {
 	}
 	s.rules = cel.NewValidator(s.structural, true, celconfig.PerCallLimit)
 	return s, nil
-})
+}
 
 // schema validates a service, and its transition from old if that is not nil, as the API server does. Stored services
 // can be older than the schema, and those of older versions passed another one.
 func (f *findings) schema(svc, old *v1beta3.DataPowerService) {
-	s, err := serviceSchema()
+	f.bySchema(serviceSchema, plain(svc), plain(old))
+}
+
+// bySchema validates an object, and its transition from before if that is not nil.
+func (f *findings) bySchema(read func() (*schema, error), object, before map[string]any) {
+	s, err := read()
 	if err != nil {
 		f.errors = append(f.errors, field.InternalError(nil, err))
 		return
 	}
-	object, before := plain(svc), plain(old)
 	found := apiservervalidation.ValidateCustomResource(nil, object, s.fields)
 	found = append(found, listtype.ValidateListSetsAndMaps(nil, s.structural, object)...)
 	if len(found) == 0 { // like the API server: CEL rules expect an object that matches the schema
