@@ -42,3 +42,13 @@ func Join(all []string, most, limit int) string {
 	}
 	return strings.Join(parts, "; ")
 }
+
+// ForTerminal returns a text on one line, without control characters.
+func ForTerminal(s string) string {
+	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
+		if r < ' ' || r == 0x7f {
+			return ' '
+		}
+		return r
+	}, s)), " ")
+}

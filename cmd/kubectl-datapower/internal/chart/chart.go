@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package chart gives the plugin the operator's chart of DataPowerService, with its defaults and catalogue.
+// Package chart gives the plugin the operator's charts, with their defaults and catalogue.
 package chart
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"helm.sh/helm/v3/pkg/chartutil"
@@ -20,7 +22,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 
-// Kind is what the chart renders.
+// Kind is the newest version of DataPowerService.
 var Kind = v1beta3.GroupVersion.WithKind("DataPowerService")
 
 // IsService reports whether an object is a DataPowerService of any version.
@@ -28,42 +30,66 @@ func IsService(u *unstructured.Unstructured) bool {
 	return u.GroupVersionKind().GroupKind() == Kind.GroupKind()
 }
 
-// Chart is a loaded chart.
+// Chart has the loaded charts of services and APIs.
 type Chart struct {
 	*config.Service
-	// Kinds are those that the operator prunes.
-	Kinds []schema.GroupVersionKind
+	// APIs has the settings of each kind of API.
+	APIs map[string]config.APISettings
 
-	templates *render.Chart
+	watches map[schema.GroupKind]watch
 }
 
-// Load loads the chart at path, or the embedded one for "", with an administrator's values.
-func Load(path string, given config.ChartValues) (*Chart, error) {
-	noEnvironment := func(string) string { return "" } // the user's is not the operator's
-	forEmbedded := given
+// watch is what renders one kind of resource.
+type watch struct {
+	templates *render.Chart
+	overrides *config.Overrides
+	kinds     []schema.GroupVersionKind
+}
+
+// Load loads the embedded charts for a site. The chart at path replaces that of services, unless path is "".
+func Load(path string, site Site) (*Chart, error) {
+	getenv := func(name string) string { return site.Settings[name] }
+	forEmbedded := maps.Clone(site.Values)
 	if path != "" {
-		forEmbedded = nil
+		maps.DeleteFunc(forEmbedded, func(key, _ string) bool { return key != config.APIValuesKey })
 	}
-	loaded, err := config.LoadFS(operator.Files, "watches.yaml", noEnvironment, forEmbedded)
+	loaded, err := config.LoadFS(operator.Files, "watches.yaml", getenv, forEmbedded)
 	if err != nil {
 		return nil, err
 	}
-	watch := loaded.Watches[slices.IndexFunc(loaded.Watches, func(w config.Watch) bool { return w.GroupVersionKind == Kind })]
+	service := &loaded.Watches[slices.IndexFunc(loaded.Watches, func(w config.Watch) bool { return w.Kind == Kind.Kind })]
 	if path != "" {
-		if watch.ChartFiles, err = config.LoadChart(path, given); err != nil {
+		if service.ChartFiles, err = config.LoadChart(path, site.Values); err != nil {
 			return nil, fmt.Errorf("%w: --chart names a copy of helm-charts/datapowerservice; omit it for the built-in one", err)
 		}
 	}
-	c := &Chart{Kinds: watch.Kinds}
-	if c.templates, err = render.LoadFiles(watch.ChartFiles); err != nil {
-		return nil, err
+	c := &Chart{APIs: loaded.APIs, watches: map[schema.GroupKind]watch{}}
+	for _, w := range loaded.Watches {
+		templates, loadErr := render.LoadFiles(w.ChartFiles)
+		overrides, parseErr := config.ParseOverrides(w.OverrideValues, getenv)
+		if err := errors.Join(loadErr, parseErr); err != nil {
+			return nil, err
+		}
+		c.watches[w.GroupKind()] = watch{templates, overrides, w.Kinds}
 	}
-	c.Service, err = config.NewService(c.templates.Values(), watch.OverrideValues, noEnvironment)
+	c.Service, err = config.NewService(c.watches[Kind.GroupKind()].templates.Values(), service.OverrideValues, getenv)
 	return c, err
 }
 
-// Version returns the version of the chart.
-func (c *Chart) Version() string { return c.templates.Version() }
+// Version returns the version of the chart of services.
+func (c *Chart) Version() string { return c.watches[Kind.GroupKind()].templates.Version() }
+
+// Renders reports whether an object is a service or an API.
+func (c *Chart) Renders(u *unstructured.Unstructured) bool { return c.watchOf(u).templates != nil }
+
+// KindsOf returns the kinds that the operator prunes for a service or an API.
+func (c *Chart) KindsOf(u *unstructured.Unstructured) []schema.GroupVersionKind {
+	return c.watchOf(u).kinds
+}
+
+func (c *Chart) watchOf(u *unstructured.Unstructured) watch {
+	return c.watches[u.GroupVersionKind().GroupKind()]
+}
 
 // Convert returns a service as v1beta3, as the conversion webhook does.
 func (c *Chart) Convert(service *unstructured.Unstructured) (*unstructured.Unstructured, error) {
@@ -88,31 +114,40 @@ type Cluster struct {
 	Capabilities *chartutil.Capabilities
 }
 
-// Render returns the objects of a service, in install order.
-func (c *Chart) Render(service *unstructured.Unstructured, cluster Cluster) ([]*unstructured.Unstructured, error) {
+// optionalKinds are the kinds that a preview without a cluster assumes to be installed.
+var optionalKinds = chartutil.VersionSet{
+	"autoscaling.k8s.io/v1/VerticalPodAutoscaler", "monitoring.coreos.com/v1/ServiceMonitor",
+	"networking.istio.io/v1alpha3/VirtualService", "networking.istio.io/v1beta1/VirtualService",
+	"networking.istio.io/v1/VirtualService",
+}
+
+// Render returns the objects of a service or an API, in install order.
+func (c *Chart) Render(resource *unstructured.Unstructured, cluster Cluster) ([]*unstructured.Unstructured, error) {
 	request := render.Request{
-		Name: service.GetName(), Namespace: cmp.Or(service.GetNamespace(), "default"), Capabilities: cluster.Capabilities,
+		Name: resource.GetName(), Namespace: cmp.Or(resource.GetNamespace(), "default"),
+		Capabilities: cluster.Capabilities,
 	}
 	if request.Capabilities == nil {
 		local := chartutil.DefaultCapabilities.Copy()
 		local.KubeVersion = chartutil.KubeVersion{Version: "v1.37.0", Major: "1", Minor: "37"} // that of the client libraries
-		local.APIVersions = slices.Concat(local.APIVersions, chartutil.VersionSet{"autoscaling.k8s.io/v1/VerticalPodAutoscaler"})
+		local.APIVersions = slices.Concat(local.APIVersions, optionalKinds)
 		request.Capabilities = local
 	}
-	spec, _, err := unstructured.NestedMap(service.Object, "spec")
+	spec, _, err := unstructured.NestedMap(resource.Object, "spec")
 	if err != nil {
 		return nil, fmt.Errorf("read spec: %w", err)
 	}
+	delete(spec, values.Key) // The operator also ignores this field.
 	var mapped map[string]any
 	if cluster.Values != nil {
 		mapped = map[string]any{values.Key: cluster.Values}
 	}
-	if request.Values, err = c.Overrides.Merge(spec, mapped); err != nil {
+	if request.Values, err = c.watchOf(resource).overrides.Merge(spec, mapped); err != nil {
 		return nil, err
 	}
-	out, err := c.templates.Render(request)
+	out, err := c.watchOf(resource).templates.Render(request)
 	if err != nil {
-		return nil, fmt.Errorf("render DataPowerService %s/%s: %w", request.Namespace, request.Name, err)
+		return nil, fmt.Errorf("render %s %s/%s: %w", resource.GetKind(), request.Namespace, request.Name, err)
 	}
 	return out.Objects, nil
 }

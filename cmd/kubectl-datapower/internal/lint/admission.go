@@ -5,6 +5,7 @@ package lint
 import (
 	"encoding/json"
 	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
@@ -31,17 +33,19 @@ var (
 // pathIn returns the first field that a message names.
 func pathIn(message string) string { return fieldPath.FindString(message) }
 
-// admit checks a service as the API server and the webhooks check a new one. It returns nil if it cannot be decoded.
-func (l *Linter) admit(object manifest.Object) *v1beta3.DataPowerService {
+// admit checks a service as the API server and the webhooks check a new one. The first result is nil for an invalid
+// service, and the second for a service that cannot be decoded.
+func (l *Linter) admit(object manifest.Object) (*unstructured.Unstructured, *v1beta3.DataPowerService) {
+	first := len(l.findings)
 	typed := map[string]any{
 		"v1beta1": &v1beta1.DataPowerService{}, "v1beta2": &v1beta2.DataPowerService{}, "v1beta3": &v1beta3.DataPowerService{},
 	}[object.GroupVersionKind().Version]
 	if typed == nil {
 		l.Error(object.Field("apiVersion"), RuleAdmission, "this API version does not exist: use "+v1beta3.GroupVersion.String())
-		return nil
+		return nil, nil
 	}
 	if !l.decode(object, typed) {
-		return nil
+		return nil, nil
 	}
 	written := object.DeepCopy()
 	// import leaves this decision to a person. The rest is checked as if it were made.
@@ -53,7 +57,7 @@ func (l *Linter) admit(object manifest.Object) *v1beta3.DataPowerService {
 	current, service, err := l.stored(written)
 	if err != nil {
 		l.Error(object.Field(pathIn(err.Error())), RuleAdmission, err.Error())
-		return nil
+		return nil, nil
 	}
 	var problems field.ErrorList
 	var warnings []string
@@ -64,21 +68,43 @@ func (l *Linter) admit(object manifest.Object) *v1beta3.DataPowerService {
 	} else {
 		problems, warnings = validation.OlderService(written, nil, l.chart.Catalogue)
 	}
-	if l.report(object, problems, warnings); len(problems) == 0 {
-		if _, err := l.chart.Render(current, chart.Cluster{}); err != nil {
-			l.Error(object.Field(pathIn(err.Error())), RuleAdmission, err.Error())
-		}
+	l.report(object, problems, warnings)
+	if slices.ContainsFunc(l.findings[first:], func(f Finding) bool { return f.Severity == gatewayconfig.Error }) {
+		return nil, service
 	}
-	return service
+	return current, service
 }
 
-// stored returns a service as the operator gets it: as v1beta3, with defaults, without unknown fields.
+// dropNulls removes the fields without a value, as the API server does.
+func dropNulls(value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		maps.DeleteFunc(value, func(_ string, field any) bool {
+			dropNulls(field)
+			return field == nil
+		})
+	case []any:
+		for _, item := range value {
+			dropNulls(item)
+		}
+	}
+}
+
+// stored adds the defaults to written, and returns the service as the operator gets it: as v1beta3.
 func (l *Linter) stored(written *unstructured.Unstructured) (*unstructured.Unstructured, *v1beta3.DataPowerService, error) {
 	values, err := defaults.FromValues(l.chart.Values)
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := defaults.Object(written.Object, values); err != nil {
+	dropNulls(written.Object)
+	raw, err := written.MarshalJSON()
+	if err == nil {
+		raw, err = defaults.JSON(raw, nil, values)
+	}
+	if err == nil {
+		err = written.UnmarshalJSON(raw)
+	}
+	if err != nil {
 		return nil, nil, err
 	}
 	current, err := l.chart.Convert(written)
@@ -89,13 +115,12 @@ func (l *Linter) stored(written *unstructured.Unstructured) (*unstructured.Unstr
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(current.Object, service); err != nil {
 		return nil, nil, err
 	}
-	current.Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(service)
-	return current, service, err
+	return current, service, nil
 }
 
 func (l *Linter) admitMonitor(object manifest.Object) {
 	if monitor := (&v1beta2.DataPowerMonitor{}); l.decode(object, monitor) {
-		problems, warnings := validation.Monitor(monitor, nil, false)
+		problems, warnings := validation.MonitorWithSchema(monitor)
 		l.report(object, problems, warnings)
 	}
 }

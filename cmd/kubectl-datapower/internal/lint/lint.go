@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
@@ -20,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // Rules in addition to those of gatewayconfig.
@@ -43,7 +45,7 @@ func (f Finding) String() string {
 	if f.Line > 0 {
 		f.File += fmt.Sprint(":", f.Line)
 	}
-	return fmt.Sprintf("%s: %s: %s [%s]", f.File, f.Severity, f.Message, f.Rule)
+	return text.ForTerminal(fmt.Sprintf("%s: %s: %s [%s]", f.File, f.Severity, f.Message, f.Rule))
 }
 
 // Linter collects findings.
@@ -77,22 +79,45 @@ func (l *Linter) Findings() []Finding {
 	return l.findings
 }
 
-// Objects checks the services and monitors among objects, and returns their number.
+// Objects checks the services, monitors and APIs among objects, and returns their number.
 func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 	for _, object := range objects {
-		switch {
-		case chart.IsService(object.Unstructured):
-			if service := l.admit(object); service != nil {
-				l.inputs(object, service, objects)
-			}
-		case object.GroupVersionKind() == monitorKind:
-			l.admitMonitor(object)
-		default:
-			continue
+		if l.check(object, objects); l.chart.Renders(object.Unstructured) || object.GroupVersionKind() == monitorKind {
+			checked++
 		}
-		checked++
 	}
 	return checked
+}
+
+// Spec checks one resource without its ConfigMaps and Secrets. It returns a valid service or API as the API server
+// would store it, and otherwise nil.
+func (l *Linter) Spec(object manifest.Object) *unstructured.Unstructured {
+	stored := l.check(object, nil)
+	l.findings = slices.DeleteFunc(l.findings, func(f Finding) bool { return f.Rule == gatewayconfig.RuleMissingObject })
+	return stored
+}
+
+func (l *Linter) check(object manifest.Object, all []manifest.Object) (stored *unstructured.Unstructured) {
+	switch {
+	case chart.IsService(object.Unstructured):
+		var service *v1beta3.DataPowerService
+		if stored, service = l.admit(object); service != nil {
+			l.inputs(object, service, all)
+		}
+	case l.chart.Renders(object.Unstructured):
+		stored = object.DeepCopy()
+		dropNulls(stored.Object)
+	case object.GroupVersionKind() == monitorKind:
+		l.admitMonitor(object)
+	}
+	if stored == nil {
+		return nil
+	}
+	if _, err := l.chart.Render(stored, chart.Cluster{}); err != nil {
+		l.Error(object.Field(pathIn(err.Error())), RuleAdmission, err.Error())
+		return nil
+	}
+	return stored
 }
 
 // inputs checks the ConfigMaps and Secrets of a service. Secrets are rarely in a repository, so an absent one is no finding.

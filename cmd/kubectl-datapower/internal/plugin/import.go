@@ -78,7 +78,7 @@ you have to check. Passwords and private keys are left out.`,
 }
 
 func runImport(ctx context.Context, inputs []string, options importer.Options) error {
-	loaded, err := chart.Load("", nil)
+	loaded, err := chart.Load("", chart.Site{})
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	simulated "github.com/datapower-operator/datapower-operator/test/gateway/config"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
 )
 
 // exportOf returns an export in the XML format. embedded has files by their URL.
@@ -101,7 +103,7 @@ func TestAnExportKeepsNoSecret(t *testing.T) {
 	require.NoError(t, u.run("import", "all.xml"))
 	written := filesOf(t, "gateway")
 	for name, text := range written {
-		for inner, data := range unpacked(map[string][]byte{name: []byte(text)}) {
+		for inner, data := range diff.Unpacked(map[string][]byte{name: []byte(text)}) {
 			assert.NotRegexp(t, "hush|aHVza", string(data), inner)
 		}
 	}

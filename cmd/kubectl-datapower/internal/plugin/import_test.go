@@ -25,6 +25,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	simulated "github.com/datapower-operator/datapower-operator/test/gateway/config"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
 )
 
 // files are contents by path.
@@ -107,7 +109,7 @@ func assembled(t *testing.T, secrets gatewayconfig.Objects, paths ...string) (*v
 		}
 		require.NoError(t, err)
 	}
-	loaded, err := chart.Load("", nil)
+	loaded, err := chart.Load("", chart.Site{})
 	require.NoError(t, err)
 	in.Settings, err = gatewayconfig.SettingsFrom(loaded.Values)
 	require.NoError(t, err)
@@ -141,7 +143,7 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	assert.Equal(t, "[1/2] domain default\n[2/2] domain My_Shop\n", u.problem.String())
 	written := filesOf(t, "gw")
 	for name, text := range written {
-		for inner, data := range unpacked(map[string][]byte{name: []byte(text)}) {
+		for inner, data := range diff.Unpacked(map[string][]byte{name: []byte(text)}) {
 			assert.NotContains(t, string(data), "hush", inner)
 		}
 	}

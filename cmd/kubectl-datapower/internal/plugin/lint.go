@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
@@ -75,14 +76,14 @@ func writeFindings(o Options, findings []lint.Finding, output format) (LintRepor
 		return report, writeJSON(o.Out, report)
 	}
 	for _, f := range findings {
-		fmt.Fprintln(o.Out, oneLine(f.String()))
+		fmt.Fprintln(o.Out, f)
 	}
 	fmt.Fprintf(o.Out, "Errors: %d, warnings: %d.\n", report.Errors, report.Warnings)
 	return report, nil
 }
 
 func runLint(o Options, flags fileFlags) ([]lint.Finding, error) {
-	loaded, err := flags.loadChart(nil)
+	loaded, err := flags.loadChart(chart.Site{})
 	if err != nil {
 		return nil, err
 	}

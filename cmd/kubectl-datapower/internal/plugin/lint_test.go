@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -138,6 +139,7 @@ func TestInstalledValuesMayBeUTF16(t *testing.T) {
 	text := powerShell("debug: true\n")
 	accepted := &corev1.ConfigMap{BinaryData: map[string][]byte{config.ServiceValuesKey: []byte(text)}}
 	accepted.Namespace, accepted.Name = "system", config.AcceptedValuesConfigMap
-	got := installedValues(t.Context(), fake.NewFakeClient(accepted), "system", t.Output())
-	assert.Equal(t, config.ChartValues{config.ServiceValuesKey: text}, got)
+	got, err := chart.ReadSite(t.Context(), fake.NewFakeClient(accepted), "system")
+	require.NoError(t, err)
+	assert.Equal(t, config.ChartValues{config.ServiceValuesKey: text}, got.Values)
 }

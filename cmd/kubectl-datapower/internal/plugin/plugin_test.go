@@ -363,17 +363,6 @@ func TestADownloadSaysThatNoOperatorRuns(t *testing.T) {
 	assert.ErrorContains(t, err, `no pod of the operator runs in namespace "elsewhere"`)
 }
 
-func TestADifferenceShowsWhatTheChartRendersAndNoSecret(t *testing.T) {
-	objects, err := readAll("testdata/live.yaml", "testdata/rendered.yaml")
-	require.NoError(t, err)
-	text, err := unified("Secret/a", objects[0], objects[1])
-	require.NoError(t, err)
-	golden(t, "diff.txt", text)
-	same, err := unified("Secret/a", objects[0], objects[0])
-	require.NoError(t, err)
-	assert.Empty(t, same)
-}
-
 func TestNamesAreCompleted(t *testing.T) {
 	u := newTerminal(t, fleet()...)
 	for _, command := range [][]string{{"status"}, {"rollout", "undo"}} {

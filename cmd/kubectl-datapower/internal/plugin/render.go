@@ -7,20 +7,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
-	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/preview"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
 )
 
@@ -39,11 +36,12 @@ func newRender(o Options) *cobra.Command {
 	var flags renderFlags
 	cmd := &cobra.Command{
 		Use:   "render -f FILE",
-		Short: "Print what the operator would apply for a DataPowerService",
-		Long: `Print what the operator would apply for a DataPowerService.
+		Short: "Print what the operator would apply for DataPowerServices and ExposedAPIs",
+		Long: `Print what the operator would apply for DataPowerServices and ExposedAPIs.
 
-The API server validates the service and fills in defaults (a dry run). The Secrets and ConfigMaps that it names are read from
-the files, else from the cluster. With --local, the service is rendered without a cluster, like "helm template".`,
+The API server validates each resource and fills in defaults (a dry run). The Secrets, ConfigMaps, Services and
+DataPowerMonitors in the files take priority over those in the cluster.
+With --local, no cluster is needed, and each spec is checked as "lint" checks it.`,
 		Args: cobra.NoArgs,
 	}
 	flags.bind(cmd)
@@ -74,34 +72,26 @@ func runRender(ctx context.Context, o Options, flags renderFlags) error {
 	if err != nil {
 		return err
 	}
-	services := slices.DeleteFunc(slices.Clone(files), func(o manifest.Object) bool { return !chart.IsService(o.Unstructured) })
-	if len(services) == 0 {
-		return fmt.Errorf("%w to render in %s", ErrNoService, strings.Join(flags.paths(), ", "))
-	}
-	p := previewer{Clients: Clients{Namespace: flags.namespace}, files: files, warnings: o.ErrOut}
-	var values config.ChartValues
-	if !flags.local {
-		if p.Clients, err = o.Connect(); err != nil {
-			return err
-		}
-		if flags.values == "" {
-			values = installedValues(ctx, p.Objects, flags.operator, o.ErrOut)
-		}
-	}
-	if p.chart, err = flags.loadChart(values); err != nil {
+	p, err := newPreviewer(ctx, o, flags)
+	if err != nil {
 		return err
 	}
-	var objects []*unstructured.Unstructured
+	p.Files = files
+	changes, err := p.Changes(ctx)
+	if err != nil {
+		return err
+	}
+	if len(changes) == 0 {
+		return fmt.Errorf("%w to render in %s, and no ExposedAPI", ErrNoService, strings.Join(flags.paths(), ", "))
+	}
+	objects := []*unstructured.Unstructured{}
 	var diff strings.Builder
-	for _, service := range services {
-		change, err := p.preview(ctx, service.Unstructured)
-		if err == nil && flags.diff {
-			err = p.writeDiffs(ctx, change, &diff)
-		}
-		if err != nil {
+	for _, change := range changes {
+		if !flags.diff {
+			objects = append(objects, change.Objects...)
+		} else if err := p.WriteDiffs(ctx, change, &diff); err != nil {
 			return err
 		}
-		objects = append(objects, change.objects...)
 	}
 	if !flags.diff {
 		return writeObjects(o.Out, objects, flags.output)
@@ -113,18 +103,28 @@ func runRender(ctx context.Context, o Options, flags renderFlags) error {
 	return nil
 }
 
-// installedValues returns the chart values that the operator uses. Tenants may not be allowed to read them.
-func installedValues(ctx context.Context, objects client.Reader, namespace string, warnings io.Writer) config.ChartValues {
-	accepted := &corev1.ConfigMap{}
-	err := objects.Get(ctx, client.ObjectKey{Namespace: namespace, Name: config.AcceptedValuesConfigMap}, accepted)
-	if client.IgnoreNotFound(err) != nil {
-		fmt.Fprintf(warnings, "Warning: using the chart's defaults; name your installation's values with --values: %v\n", err)
+// newPreviewer connects to the cluster unless the preview is local, and loads the charts.
+func newPreviewer(ctx context.Context, o Options, flags renderFlags) (p preview.Previewer, err error) {
+	p.Namespace, p.Warnings = flags.namespace, o.ErrOut
+	if flags.local {
+		p.Chart, err = flags.loadChart(chart.Site{})
+		return p, err
 	}
-	values := config.ChartValues{}
-	for key, data := range revision.DataOf(accepted) { // a file in UTF-16 is in binaryData
-		values[key] = string(data)
+	clients, err := o.Connect()
+	if err != nil {
+		return p, err
 	}
-	return values
+	p.Client, p.Namespace = clients.Objects, clients.Namespace
+	if p.Capabilities, err = discovery.NewCapabilities(clients.Discovery).Get(); err != nil {
+		return p, fmt.Errorf("discover the APIs of the cluster: %w", err)
+	}
+	site, err := chart.ReadSite(ctx, p.Client, flags.operator)
+	if err != nil && flags.values == "" && flags.apiValues == "" {
+		fmt.Fprintf(o.ErrOut, "Warning: using the chart's defaults; name your installation's values with --values: %v\n",
+			err)
+	}
+	p.Chart, err = flags.loadChart(site)
+	return p, err
 }
 
 func writeObjects(w io.Writer, objects []*unstructured.Unstructured, output format) error {

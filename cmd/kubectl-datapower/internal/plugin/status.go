@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 func newStatus(o Options) *cobra.Command {
@@ -197,11 +198,4 @@ func age(t metav1.Time, now time.Time) string {
 func dash(s string) string { return cmp.Or(s, "-") }
 
 // oneLine removes line breaks and control sequences from messages.
-func oneLine(s string) string {
-	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
-		if r < ' ' || r == 0x7f {
-			return ' '
-		}
-		return r
-	}, s)), " ")
-}
+func oneLine(s string) string { return text.ForTerminal(s) }

@@ -17,6 +17,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
 )
 
 // ErrNoRevision is returned when there is no revision to go back to.
@@ -207,7 +209,7 @@ func diffSpecs(live, after v1beta3.DataPowerServiceSpec, title string) (string, 
 		}
 		texts[i] = string(data)
 	}
-	return diffTexts("live", title, texts[0], texts[1])
+	return diff.Texts("live", title, texts[0], texts[1])
 }
 
 // addInputs compares ConfigMaps and Secrets with those of the target.
@@ -224,11 +226,11 @@ func (u *undo) addInputs(ctx context.Context, c Clients) error {
 	}
 	for _, one := range u.restores {
 		path := "/ConfigMap/" + one.live.Name
-		diff, err := diffContent("live"+path, u.target.title+path, revision.DataOf(one.live), one.data)
+		text, err := diff.Content("live"+path, u.target.title+path, revision.DataOf(one.live), one.data)
 		if err != nil {
 			return err
 		}
-		u.diff, u.changed = u.diff+diff, append(u.changed, "ConfigMap "+one.live.Name)
+		u.diff, u.changed = u.diff+text, append(u.changed, "ConfigMap "+one.live.Name)
 	}
 	newest, err := u.desiredSnapshot(ctx, c)
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -55,8 +54,8 @@ type predictor struct {
 
 func newPredictor(ctx context.Context, c Clients, service *v1beta3.DataPowerService) (p predictor, err error) {
 	p.service = service
-	values := installedValues(ctx, c.Objects, datapower.DefaultOperatorNamespace, io.Discard)
-	if p.chart, err = chart.Load("", values); err != nil {
+	site, _ := chart.ReadSite(ctx, c.Objects, datapower.DefaultOperatorNamespace) // Tenants may not read it.
+	if p.chart, err = chart.Load("", site); err != nil {
 		return p, fmt.Errorf("load the chart with the operator's values: %w", err)
 	}
 	if p.settings, err = gatewayconfig.SettingsFrom(p.chart.Values); err != nil {
@@ -106,6 +105,7 @@ func (p predictor) effectsOf(spec specFields) (effects, error) {
 // render renders the service with a version and a licence that every chart accepts.
 func (p predictor) render(service *v1beta3.DataPowerService) ([]*unstructured.Unstructured, error) {
 	service = service.DeepCopy()
+	service.SetGroupVersionKind(chart.Kind)
 	service.Spec.Version = standInVersion
 	service.Spec.License = v1beta3.License{
 		Accept: true, License: standInLicense, Use: cmp.Or(service.Spec.License.Use, "production"),

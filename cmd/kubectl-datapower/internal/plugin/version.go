@@ -37,7 +37,7 @@ func newVersion(o Options) *cobra.Command {
 			if err := output.check(); err != nil {
 				return err
 			}
-			loaded, err := chart.Load("", nil)
+			loaded, err := chart.Load("", chart.Site{})
 			if err != nil {
 				return err
 			}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package plugin
+package diff
 
 import (
 	"testing"
@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheDiffOfARemovedKeyAddsNoLine(t *testing.T) {
-	diff, err := diffContent("live", "old", map[string][]byte{"a.cfg": []byte("exit\n")}, nil)
+	diff, err := Content("live", "old", map[string][]byte{"a.cfg": []byte("exit\n")}, nil)
 	require.NoError(t, err)
 	assert.Equal(t, "--- live/a.cfg\n+++ old/a.cfg\n@@ -1 +0,0 @@\n-exit\n", diff)
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package plugin
+package diff
 
 import (
 	"bytes"
@@ -15,15 +15,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
-// diffContent compares two versions of a ConfigMap, file by file, also inside archives. It hides secret values.
-func diffContent(from, to string, before, after map[string][]byte) (string, error) {
-	before, after = unpacked(before), unpacked(after)
+// Content compares two versions of a ConfigMap, file by file, also inside archives. It hides secret values.
+func Content(from, to string, before, after map[string][]byte) (string, error) {
+	before, after = Unpacked(before), Unpacked(after)
 	var out strings.Builder
 	for _, name := range sets.List(sets.KeySet(before).Union(sets.KeySet(after))) {
 		if bytes.Equal(before[name], after[name]) {
 			continue
 		}
-		text, err := diffTexts(from+"/"+name, to+"/"+name, readable(name, before[name]), readable(name, after[name]))
+		text, err := Texts(from+"/"+name, to+"/"+name, readable(name, before[name]), readable(name, after[name]))
 		if err != nil {
 			return "", err
 		}
@@ -40,7 +40,8 @@ func diffContent(from, to string, before, after map[string][]byte) (string, erro
 	}, out.String()), nil
 }
 
-func unpacked(data map[string][]byte) map[string][]byte {
+// Unpacked returns the keys of a ConfigMap, with each archive replaced by its files.
+func Unpacked(data map[string][]byte) map[string][]byte {
 	all, budget := map[string][]byte{}, gatewayconfig.NewBudget()
 	for key, value := range data {
 		files, _, err := gatewayconfig.ReadArchive(value, budget)

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package chart
+
+import (
+	"cmp"
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+)
+
+// settingsConfigMap has the operator's environment variables.
+const settingsConfigMap = "datapower-operator-settings"
+
+// Site is what an administrator has configured.
+type Site struct {
+	Values config.ChartValues
+	// Settings are the operator's environment variables.
+	Settings map[string]string
+}
+
+// ReadSite returns the configuration of the operator in a namespace. Tenants may not be allowed to read it, so the
+// result is usable despite an error: it then stands for the built-in defaults.
+func ReadSite(ctx context.Context, objects client.Reader, namespace string) (Site, error) {
+	var failure error
+	read := func(name string) map[string]string {
+		object, texts := &corev1.ConfigMap{}, map[string]string{}
+		err := objects.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, object)
+		failure = cmp.Or(failure, client.IgnoreNotFound(err))
+		for key, data := range revision.DataOf(object) { // A file in UTF-16 is in binaryData.
+			texts[key] = string(data)
+		}
+		return texts
+	}
+	site := Site{Values: read(config.AcceptedValuesConfigMap), Settings: read(settingsConfigMap)}
+	return site, failure
+}

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package preview
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+)
+
+// WriteDiffs prints how a resource, its ConfigMaps and its rendered objects would change, and which would be deleted.
+func (p Previewer) WriteDiffs(ctx context.Context, c Change, out io.Writer) error {
+	if c.live != nil { // in the StatefulSet, users and domains are only a hash
+		if err := p.writeInputDiffs(ctx, c, out); err != nil {
+			return err
+		}
+	}
+	for _, desired := range c.Objects {
+		text, err := diffOf(ctx, p.Client, c.resource.GetNamespace(), desired)
+		if err != nil {
+			return fmt.Errorf("compare %s %s: %w", desired.GetKind(), desired.GetName(), err)
+		}
+		fmt.Fprint(out, text)
+	}
+	if c.live == nil {
+		return nil
+	}
+	return p.writePruned(ctx, c, out)
+}
+
+func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer) error {
+	text, err := diff.Objects(c.resource.GetKind()+"/"+c.resource.GetName(), c.live, c.resource)
+	if fmt.Fprint(out, text); err != nil || !chart.IsService(c.resource) {
+		return err
+	}
+	service := &v1beta3.DataPowerService{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(c.resource.Object, service); err != nil {
+		return err
+	}
+	for _, ref := range v1beta3.References(service) {
+		object, found := manifest.Find(p.Files, ref.Kind, service.Namespace, ref.Name)
+		if !found || ref.Kind != v1beta3.KindConfigMap {
+			continue
+		}
+		live, key := &corev1.ConfigMap{}, client.ObjectKey{Namespace: service.Namespace, Name: ref.Name}
+		data, err := manifest.Data(object.Unstructured)
+		if err = errors.Join(err, client.IgnoreNotFound(p.Client.Get(ctx, key, live))); err == nil {
+			text, err = diff.Content("live/ConfigMap/"+ref.Name, "file/ConfigMap/"+ref.Name,
+				revision.DataOf(live), data)
+		}
+		if err != nil {
+			return fmt.Errorf("compare ConfigMap %s: %w", ref.Name, err)
+		}
+		fmt.Fprint(out, text)
+	}
+	return nil
+}
+
+// writePruned prints the objects of the service that are no longer rendered. Those of revisions stay while pods use them.
+func (p Previewer) writePruned(ctx context.Context, c Change, out io.Writer) error {
+	selector, err := labels.Parse(fmt.Sprintf("%s=%s,!%s", apply.OwnerUIDLabel, c.live.GetUID(), revision.Label))
+	if err != nil {
+		return err
+	}
+	for _, kind := range p.Chart.KindsOf(c.resource) {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		err := p.Client.List(ctx, list, client.InNamespace(c.live.GetNamespace()),
+			client.MatchingLabelsSelector{Selector: selector})
+		if apierrors.IsForbidden(err) {
+			fmt.Fprintf(p.Warnings, "Warning: you may not list the kind %s, so its deletions are not shown.\n",
+				kind.Kind)
+		} else if err != nil && !meta.IsNoMatchError(err) {
+			return fmt.Errorf("list %s: %w", kind.Kind, err)
+		}
+		for _, live := range list.Items {
+			same := func(u *unstructured.Unstructured) bool {
+				return u.GetKind() == kind.Kind && u.GetName() == live.GetName()
+			}
+			if !metav1.IsControlledBy(&live, c.live) || slices.ContainsFunc(c.Objects, same) {
+				continue
+			}
+			text, err := diff.Objects(kind.Kind+"/"+live.GetName(), &live, &unstructured.Unstructured{})
+			if err != nil {
+				return err
+			}
+			fmt.Fprint(out, text)
+		}
+	}
+	return nil
+}
+
+func diffOf(
+	ctx context.Context, c client.Client, namespace string, desired *unstructured.Unstructured,
+) (string, error) {
+	if desired.GetNamespace() == "" { // the chart renders namespaced objects only
+		desired.SetNamespace(namespace)
+	}
+	live := &unstructured.Unstructured{}
+	live.SetGroupVersionKind(desired.GroupVersionKind())
+	err := c.Get(ctx, client.ObjectKeyFromObject(desired), live)
+	if apierrors.IsNotFound(err) {
+		live.Object = nil
+	} else if err != nil {
+		return "", fmt.Errorf("read it: %w", err)
+	}
+	after := desired.DeepCopy()
+	if err := (apply.Writer{}).KeepOverrides(after, live); err != nil {
+		return "", err
+	}
+	after.SetResourceVersion("") // A dry run reverts no edit, so it needs no precondition.
+	// The operator adds the plan to the rendered StatefulSet, so the plan is not a difference.
+	unstructured.RemoveNestedField(live.Object, "metadata", "annotations", datapower.RolloutPlanAnnotation)
+	err = c.Apply(ctx, client.ApplyConfigurationFromUnstructured(after),
+		client.DryRunAll, client.ForceOwnership, client.FieldOwner(datapower.HelmFieldManager))
+	if err != nil {
+		return "", fmt.Errorf("apply it as a dry run: %w", err)
+	}
+	return diff.Objects(desired.GetKind()+"/"+desired.GetName(), live, after)
+}

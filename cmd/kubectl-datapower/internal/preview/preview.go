@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package preview computes what the operator would apply if some files were applied. It uses the operator's own
+// charts and values, and changes nothing in the cluster.
+package preview
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"helm.sh/helm/v3/pkg/chartutil"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+)
+
+// Previewer has the inputs of a preview.
+type Previewer struct {
+	Chart *chart.Chart
+	Files []manifest.Object
+	// Namespace applies to the objects in the files that have none.
+	Namespace string
+	// Client and Capabilities are nil for a preview without a cluster.
+	Client       client.Client
+	Capabilities *chartutil.Capabilities
+	Warnings     io.Writer
+}
+
+// Change is a resource before and after the files are applied.
+type Change struct {
+	// Objects are what the chart renders for the resource.
+	Objects []*unstructured.Unstructured
+
+	live     *unstructured.Unstructured // nil for a new resource
+	resource *unstructured.Unstructured
+}
+
+// Changes returns the changes of all services in the files, and then those of all APIs.
+func (p Previewer) Changes(ctx context.Context) ([]Change, error) {
+	objects := overlay{cluster: p.Client}
+	for _, file := range p.Files {
+		file.SetNamespace(cmp.Or(file.GetNamespace(), p.Namespace, metav1.NamespaceDefault))
+		objects.files = append(objects.files, file.Unstructured)
+	}
+	admitted, err := p.admit(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var services, apis []Change
+	withRendered := objects // An API can lead to the Service of a gateway.
+	for _, c := range admitted {
+		if !chart.IsService(c.resource) {
+			apis = append(apis, c)
+			continue
+		}
+		if c.Objects, err = p.renderService(ctx, c, objects); err != nil {
+			return nil, err
+		}
+		services, withRendered.files = append(services, c), slices.Concat(withRendered.files, c.owned())
+	}
+	if err := p.renderAPIs(ctx, apis, withRendered); err != nil {
+		return nil, err
+	}
+	return append(services, apis...), nil
+}
+
+// owned returns the rendered objects with the namespace and the owner that the operator gives them.
+func (c Change) owned() (objects []*unstructured.Unstructured) {
+	for _, rendered := range c.Objects {
+		object := rendered.DeepCopy()
+		object.SetNamespace(c.resource.GetNamespace())
+		object.SetCreationTimestamp(c.resource.GetCreationTimestamp())
+		apply.OwnerOf(c.resource).Label(object)
+		objects = append(objects, object)
+	}
+	return objects
+}
+
+func (c Change) cannotBeRendered(cause error) error {
+	return fmt.Errorf("%s %s cannot be rendered: %w", c.resource.GetKind(), client.ObjectKeyFromObject(c.resource), cause)
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package preview
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"regexp"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
+	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
+)
+
+// renderService returns the objects of a service. Without a cluster, its Secrets and ConfigMaps are not read.
+func (p Previewer) renderService(ctx context.Context, c Change, objects overlay) ([]*unstructured.Unstructured, error) {
+	source := datapowerservice.NewValues(p.Chart.Service)
+	valuesOf := source.Values
+	if p.Client == nil {
+		valuesOf = source.WithoutInputs
+	}
+	values, err := valuesOf(ctx, c.resource, references.NewReader(objects, objects))
+	if err == nil && c.live == nil {
+		addLegacyMonitor(values, c.resource)
+		values, err = withoutHashes(values)
+	}
+	if err != nil {
+		return nil, c.cannotBeRendered(err)
+	}
+	return p.Chart.Render(c.resource, chart.Cluster{Values: values, Capabilities: p.Capabilities})
+}
+
+// addLegacyMonitor anticipates that the sidecar copies datapowerMonitor of a v1beta1 service into the default monitor.
+func addLegacyMonitor(values map[string]any, service *unstructured.Unstructured) {
+	monitor, _ := values["monitor"].(map[string]any)
+	spec, _, _ := conversion.MonitorSpec(service) // The sidecar also ignores invalid settings.
+	if monitor["external"] == false && spec.MonitorGatewayPeering != nil {
+		monitor["peering"] = *spec.MonitorGatewayPeering
+	}
+}
+
+// hashInJSON matches a hash at the end of a value.
+var hashInJSON = regexp.MustCompile(`\b[0-9a-f]{16}"[,\]}]`)
+
+// withoutHashes numbers the hashes of content. A new service has no key for them yet, so they would
+// let readers test passwords.
+func withoutHashes(values map[string]any) (map[string]any, error) {
+	data, err := json.Marshal(values)
+	if err != nil {
+		return nil, err
+	}
+	count := 0
+	data = hashInJSON.ReplaceAllFunc(data, func(match []byte) []byte {
+		count++
+		return fmt.Appendf(nil, "%016d%s", count, match[16:])
+	})
+	var out map[string]any
+	err = utiljson.Unmarshal(data, &out)
+	return out, err
+}

@@ -1,0 +1,39 @@
+package exposedapi
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+)
+
+// Preview computes the chart values of APIs outside of the operator. It writes nothing.
+type Preview struct {
+	cluster  *Cluster
+	settings map[string]config.APISettings
+}
+
+// NewPreview returns a Preview that reads Services from services. settings has the settings of each kind of API.
+func NewPreview(services client.Reader, settings map[string]config.APISettings) Preview {
+	return Preview{&Cluster{cached: services, paths: paths.NewDirectory(func([]oda.Key) {})}, settings}
+}
+
+// Add records an API or a VirtualService, because each of them can claim a path. It ignores other objects.
+func (p Preview) Add(object *unstructured.Unstructured) {
+	kind := object.GroupVersionKind().GroupKind()
+	if settings, isAPI := p.settings[kind.Kind]; isAPI && kind.Group == oda.Group {
+		p.cluster.paths.Set(oda.Read(object), settings.Settings)
+	} else if kind == virtualServiceKind {
+		p.cluster.paths.SetVirtualService(object)
+	}
+}
+
+// Values is [Source.Values] for an API that was added.
+func (p Preview) Values(ctx context.Context, api *unstructured.Unstructured) (map[string]any, error) {
+	source := &Source{cluster: p.cluster, settings: p.settings[api.GetKind()]}
+	return source.Values(ctx, api, nil)
+}
