@@ -1,4 +1,5 @@
-# Metrics: routed as every API, and collected by Prometheus. The Service needs a label `name` with its own name.
+# Metrics that Prometheus collects. The Service needs a label `name` with its own name. The path also gets a public route
+# without authentication, unless the operator has APIOPERATORISTIO_INTERNALSEGMENTS=managementFunction.
 apiVersion: oda.tmforum.org/v1
 kind: ExposedAPI
 metadata:
