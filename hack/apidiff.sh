@@ -14,9 +14,9 @@ trap 'rm -rf "$old"' EXIT
 git archive "$release" | tar -x -C "$old"
 rm -r "$old/test" "$old/hack" "$old/cmd" # not part of the promise
 (cd "$old" && "$apidiff" -m -w api.data "$module")
-# A constant may get a corrected value. The type of State.Verdict is internal, so no caller can name its package.
+# A constant may get a corrected value.
 broken=$("$apidiff" -m -incompatible "$old/api.data" "$module" 2> >(grep -v '^Ignoring internal package' >&2) |
-  sed -e '/: value changed from /d' -e '/State.Verdict: changed from .*hold.Verdict to .*rolloutstate.Verdict$/d')
+  sed -e '/: value changed from /d')
 if [ -n "$broken" ]; then
   printf 'exported Go names of %s changed; keep each, marked as deprecated if need be:\n%s\n' "$release" "$broken" >&2
   exit 1

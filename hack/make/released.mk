@@ -4,7 +4,7 @@
 .PHONY: check-released
 check-released: build $(BIN)/apidiff ## Fail if a released flag, value, field, metric, reason or exported Go name is gone
 	$(GO) run ./hack/internal/released
-	hack/apidiff.sh ef18fa1
+	hack/apidiff.sh 88d292a
 
 $(BIN)/apidiff: tools/apidiff/go.sum
 	cd tools/apidiff && $(GO) build -o $@ golang.org/x/exp/cmd/apidiff

@@ -40,6 +40,10 @@ func beginRollouts(e *env.Env, r release) {
 		}
 		if name != "paused" || r.hasRevisions { // Earlier releases pause only services with monitored peering.
 			e.Patch("dp/"+name, noNode)
+			if r.keepsPods { // Such a release can keep the candidate out of the StatefulSet.
+				e.Changes("dp/"+name, ".status.rolloutState", "Stable")
+				continue
+			}
 			e.Changes("sts/"+name, ".status.updateRevision", e.Field("pod/"+name+"-0", podRevision))
 		}
 	}
@@ -54,6 +58,9 @@ func podsInRollouts(r release) map[string]string {
 	pods := map[string]string{"pod/stuck-0": uid, "pod/paused-0": uid, "pod/paused-1": uid}
 	if r.hasRevisions {
 		pods["pod/rejected-0"] = uid // The upgrade changes the candidate, so the gate tries it on pod 1 again.
+	}
+	if r.keepsPods {
+		pods["pod/rejected-1"], pods["pod/stuck-1"] = uid, uid // The candidate and its verdict stay.
 	}
 	return pods
 }

@@ -66,17 +66,23 @@ type release struct {
 	commit string
 	// hasRevisions is true if the pods start from immutable revisions.
 	hasRevisions bool
+	// keepsPods is true if the release has the pod template of this version, so that the upgrade replaces no pod.
+	keepsPods bool
 }
 
 func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
-	for _, r := range []release{{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true}} {
+	for _, r := range []release{
+		{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true},
+		{commit: "88d292a", hasRevisions: true, keepsPods: true},
+	} {
 		t.Run(r.commit, func(t *testing.T) { takeOver(deployWith(t, r), r) })
 	}
 }
 
 func takeOver(e *env.Env, r release) {
 	permanent := map[string]string{
-		"dp/gw": "{.spec.domains} {.spec.storage}", "sts/gw": uid, "svc/gw-headless": uid, "dpm/gw": uidAndSpec,
+		"dp/gw": "{.spec.domains} {.spec.storage}", "sts/gw": uid, "svc/gw-headless": uid,
+		"dpm/gw":                "{.metadata.uid} {.spec.lifecycleDebounceMs} {.spec.monitorGatewayPeering}",
 		"pvc/storage-data-gw-0": content, "pvc/storage-data-gw-1": content,
 		"secret/gw-shop-passphrase": content, "secret/gw-shop-db-password": content,
 		"exposedapi/orders": uidAndSpec, virtualService: uidAndSpec,
@@ -87,17 +93,20 @@ func takeOver(e *env.Env, r release) {
 			"dpr/" + e.Field("sts/gated", ".status.updateRevision"): uidAndSpec,
 		})
 	}
+	if r.keepsPods {
+		maps.Copy(permanent, map[string]string{"pod/gated-0": uid, "cm/gw-rollout-record": uid})
+	}
 	inRollouts := snapshot(e, podsInRollouts(r))
 	oldFiles := filesOf(e, "gw-0")
 	kept, keptFiles := snapshot(e, permanent), snapshot(e, oldFiles)
 	keptPod := snapshot(e, map[string]string{"pod/gw-0": uid})
 	updated := e.Field("pod/gw-1", uid)
 
-	env.InstallCRDs(e, e.Config)
-	e.Start(env.Command{Program: "helm-operator"})
-	e.Start(env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
-	updated = e.Changes("pod/gw-1", uid, updated)
-	// No release has the short list of versions, so this status comes from the new operator. gw-0 has the oldest
+	upgrade(e)
+	if !r.keepsPods {
+		updated = e.Changes("pod/gw-1", uid, updated)
+	}
+	// No release runs with the short list of versions, so this status comes from the new operator. gw-0 has the oldest
 	// version, because it is below the partition.
 	e.Becomes("dp/gw", ".status.versions.available.versions[0].name", e.Field("pod/gw-0", versionLabel))
 	e.Becomes("sts/gw", "{.status.updatedReplicas} {.status.readyReplicas}", "1 2")
@@ -121,6 +130,18 @@ func takeOver(e *env.Env, r release) {
 	e.Delete("exposedapi/orders")
 	e.Gone("dp/gw", "sts/gw", "pvc/storage-data-gw-0", virtualService)
 	e.Gone(slices.Collect(maps.Keys(oldFiles))...)
+}
+
+// upgrade starts this version, and waits until its chart values have reached the monitor that the release created.
+func upgrade(e *env.Env) {
+	watches := env.WatchesFile(e)
+	env.EditFile(e, filepath.Join(filepath.Dir(watches), env.ServiceValuesFile),
+		"monitor: {}", "monitor: {lifecycleDebounceMs: 2000, peeringRecoveryCheckIntervalMs: 2000}")
+	env.InstallCRDs(e, e.Config)
+	e.Start(env.Command{Program: "helm-operator", Args: []string{"--watches-file=" + watches}})
+	e.Start(env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
+	e.Becomes("dpm/gw", ".spec",
+		`{"lifecycleDebounceMs":1234,"monitorGatewayPeering":false,"peeringRecoveryCheckIntervalMs":2000}`)
 }
 
 // filesOf returns the ConfigMaps and Secrets that a pod starts from and that the operator created, for [snapshot].
