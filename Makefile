@@ -30,13 +30,19 @@ TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" KUBEBUILDER_ASSETS=$(CLUSTER_
 ##@ The two commands
 
 .PHONY: demo
-demo: $(if $(filter existing,$(CLUSTER)),demo-images,build-demo cluster-up) ## Create gateways on a local cluster and show their repair; CLUSTER=existing uses real pods in the cluster of KUBECONFIG
-	hack/demo.sh $(CLUSTER)
+demo: ## Show the operator's features on a local cluster; CLUSTER=existing runs a shorter demo with real pods in the cluster of KUBECONFIG
+ifeq ($(CLUSTER),existing)
+	@hack/quietly.sh "Building the images (the first time takes some minutes)" $(MAKE) demo-images
+	@hack/demo/existing.sh
+else
+	@hack/quietly.sh "Building the operator, its kubectl plugin and the simulator (the first time takes some minutes)" $(MAKE) build-demo
+	@hack/quietly.sh "Starting Kubernetes (the first time, it is downloaded or compiled)" $(MAKE) cluster-up
+	@hack/demo/local.sh
+endif
 
 .PHONY: build-demo
 build-demo:
-	@echo "building the operator and the gateway simulator (the first time takes some minutes)"
-	$(BUILD) -o $(BIN)/ ./cmd/helm-operator ./cmd/sidecar ./test/gateway/cmd/gateway
+	$(BUILD) -o $(BIN)/ ./cmd/... ./test/gateway/cmd/gateway
 
 .PHONY: demo-images
 demo-images:

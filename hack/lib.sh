@@ -38,14 +38,17 @@ image_loader() {
   fi
 }
 
-# short_version_list creates the ConfigMap of chart values with listOlderVersions: false, unless the ConfigMap exists.
-short_version_list() {
-  local name=datapower-operator-chart-values
-  if ! kubectl -n datapower-system get configmap $name >/dev/null 2>&1; then
-    say "A chart value shortens the list of versions in the status of each service:"
-    kubectl -n datapower-system create configmap $name --save-config \
-      --from-literal='datapowerservice.yaml=catalogue: {listOlderVersions: false}'
-  fi
+# install_crds installs the DataPower CRDs, and waits until the API server serves them.
+install_crds() {
+  kubectl apply --server-side -k config/crd
+  wait_for_crds -f config/crd/bases
+}
+
+# wait_for_crds ARGUMENT... waits until the API server serves the CRDs that these arguments of kubectl select.
+wait_for_crds() {
+  # The second wait fails for a CRD without conditions.
+  kubectl wait --for=jsonpath='{.status.conditions[0].type}' --timeout=60s "$@" >/dev/null
+  kubectl wait --for=condition=Established --timeout=60s "$@" >/dev/null
 }
 
 # need_namespace creates the namespace for the certificates of the sidecar's webhooks.
@@ -70,11 +73,6 @@ sidecar_flags() {
   mkdir -p .cluster/archives
   say --webhook-host=127.0.0.1 --webhook-bind-address=127.0.0.1:0 --webhook-drain=0 --conversion=process \
     --must-gather-folder=.cluster/archives --must-gather-bind-address=127.0.0.1:0
-}
-
-# host_flags prints the flags for programs outside a pod: no leader election, no fixed ports.
-host_flags() {
-  say --leader-elect=false --metrics-bind-address=0 --health-probe-bind-address=0
 }
 
 # use_simulator LOG waits until bin/gateway --fleet has logged its proxy, and sends the sidecar there. The addresses of

@@ -7,10 +7,7 @@ cd "$(dirname "$0")/.."
 . hack/lib.sh
 
 need_cluster
-kubectl apply --server-side -k config/crd
-# The second wait fails for a CRD without conditions.
-kubectl wait --for=jsonpath='{.status.conditions[0].type}' --timeout=60s -f config/crd/bases >/dev/null
-kubectl wait --for=condition=Established --timeout=60s -f config/crd/bases >/dev/null
+install_crds
 # An ODA Canvas has its own CRD of ExposedAPI.
 kubectl get crd exposedapis.oda.tmforum.org >/dev/null 2>&1 || kubectl apply --server-side -k config/crd/oda
 
@@ -41,7 +38,8 @@ fi
 
 for program in helm-operator sidecar; do
   # shellcheck disable=SC2046,SC2086 # flags are words
-  bin/$program $(host_flags) $([ $program != sidecar ] || sidecar_flags) ${RUN_FLAGS:-} &
+  bin/$program --leader-elect=false --metrics-bind-address=0 --health-probe-bind-address=0 \
+    $([ $program != sidecar ] || sidecar_flags) ${RUN_FLAGS:-} &
   pids+=($!)
 done
 say "running helm-operator and sidecar against $KUBECONFIG; Ctrl-C stops them"

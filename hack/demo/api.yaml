@@ -1,0 +1,27 @@
+# Publishes the gateways of the sample "orders" through Istio. The demo puts its namespace into the path, because the
+# APIs of two namespaces cannot share a path.
+apiVersion: networking.istio.io/v1
+kind: Gateway
+metadata: {name: component-gateway}
+spec:
+  selector: {istio: ingressgateway}
+  servers:
+    - port: {number: 80, name: http, protocol: HTTP}
+      hosts: ["*"]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: orders-api}
+spec:
+  selector: {datapower.ibm.com/service: orders}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: oda.tmforum.org/v1
+kind: ExposedAPI
+metadata: {name: orders-api}
+spec:
+  name: orders
+  apiType: openapi
+  implementation: orders-api
+  path: /NAMESPACE/orders
+  port: 8080

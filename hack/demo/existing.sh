@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Runs a short demo on the cluster of KUBECONFIG, in real pods that need 1 CPU and 5 Gi of memory.
+# LOAD_IMAGE is a command that loads an image archive into the cluster's nodes. kind and minikube need no such command.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. hack/lib.sh
+. hack/demo/steps.sh
+
+timeout_seconds=300
+
+need_cluster
+check_namespace
+loader=$(image_loader)
+trap '[ $? = 0 ] || explain_failure "kubectl -n datapower-system logs deployment/datapower-operator --all-containers"' EXIT
+
+step "Install the operator in the cluster $(kubectl config current-context)."
+install_crds >/dev/null
+show "$loader dist/datapower-operator.tar"
+show "$loader dist/datapower-gateway-standin.tar"
+show "IMAGE=datapower-operator:${VERSION:-0.1.0} hack/manifests.sh | kubectl apply --server-side -f - >/dev/null"
+# The cluster may already have the user's chart values.
+kubectl get -f hack/demo/chart-values.yaml >/dev/null 2>&1 || show "kubectl apply -f hack/demo/chart-values.yaml" created
+show "kubectl -n datapower-system rollout status deployment/datapower-operator --timeout=3m" 'successfully rolled out'
+new_namespace
+
+step "Create a small DataPowerService (dp), whose pods run a simulator because IBM's image needs an entitlement."
+resources='resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {cpu: 500m, memory: 2Gi}}'
+show "awk '1; /^  replicas/ {print \"  $resources\"}' \\
+    config/samples/service-minimal.yaml | $k apply -f -" 'gateway created$'
+show_eventually "$k get dp gateway" '^gateway +Running +True .* 1/1 '
+
+step "Scale the service to two gateways."
+show "$k scale dp gateway --replicas=2" scaled
+show_eventually "$k get pods" '^gateway-'{0,1}' +1/1 +Running'
+
+repair_drift gateway
+refuse_invalid_spec gateway
+
+cat <<EOF
+
+The operator and the gateways keep running. To remove them, run:
+  kubectl delete namespace $ns
+  make undeploy uninstall CLUSTER=existing
+EOF

@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# Runs the demo on the cluster of make cluster-up, with the operator on this machine. Both keep running afterwards.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+# Ignore KUBECONFIG of the environment: it may be another cluster.
+KUBECONFIG=$PWD/.cluster/kubeconfig
+. hack/lib.sh
+. hack/demo/steps.sh
+
+need_cluster
+check_namespace
+trap '[ $? = 0 ] || explain_failure .cluster/operator/' EXIT
+hack/quietly.sh "Starting two replicas of the operator, each with a helm-operator and a sidecar" hack/demo/install.sh
+new_namespace
+
+cat <<EOF
+
+The operator and the Kubernetes control plane are real. Nodes, pods, DataPower gateways and the load balancer are
+simulated. Istio and prometheus-operator are only CRDs. To repeat a command, first run these lines in this folder:
+  export KUBECONFIG="\$PWD/.cluster/kubeconfig"
+  export PATH="${cluster_bin/#"$PWD"\//\$PWD/}:\$PWD/bin:\$PATH"
+EOF
+
+preview
+apply_samples
+default_and_convert
+refuse_invalid_spec peers
+repair_drift orders
+default_monitor
+repair_peering
+reject_change
+expose_api
+compare_metrics
+
+cat <<EOF
+
+Prometheus alerts and Grafana dashboards use these metrics: see docs/observability.md.
+The cluster and the operator keep running, with logs in .cluster/operator/. To stop them, run: make cluster-down
+EOF

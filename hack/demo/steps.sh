@@ -1,0 +1,106 @@
+# shellcheck shell=bash
+# The steps of the demo. show.sh explains how the commands run and how their output is checked.
+
+. hack/demo/show.sh
+. hack/demo/namespace.sh
+
+k="kubectl -n $ns"
+
+preview() {
+  step "Preview what a DataPowerService becomes, without a cluster ('helm template' renders the same chart)."
+  show "kubectl datapower render --local -f config/samples/service-peering.yaml | grep ^kind:" \
+    ' StatefulSet$' ' Service$' ' DataPowerMonitor$'
+}
+
+apply_samples() {
+  step "Apply the samples, and the helm-operator creates such objects for each DataPowerService (dp)."
+  show "$k apply -k config/samples >/dev/null"
+  eventually "$k wait --for=condition=Ready dp --all --timeout=0"
+  show_eventually "$k get dp orders peers" '^orders +Running +True .* 3/3 .*Stable' '^peers +Running +True .* 3/3 .*Stable'
+  show "$k get statefulset,service,dpm -l datapower.ibm.com/service=peers -o name" \
+    '^statefulset' '^service/' '^datapowermonitor'
+}
+
+default_and_convert() {
+  local columns=API:apiVersion,LICENSE:spec.license.license,MEMORY:spec.resources.limits.memory
+  step "The sidecar's webhooks convert a service from the deprecated v1beta1, and add defaults such as the memory limit."
+  show "grep -E 'apiVersion:|license:|memory:' hack/demo/v1beta1.yaml" '/v1beta1$'
+  show "$k create -f hack/demo/v1beta1.yaml" 'legacy created$'
+  show "$k get dp legacy \\
+    -o custom-columns=$columns" '/v1beta3 +L-[A-Z0-9-]+ +[0-9]+Gi$'
+}
+
+# refuse_invalid_spec SERVICE
+refuse_invalid_spec() {
+  step "The validating webhook refuses an unknown firmware version, and names the valid ones."
+  show_refusal "$k patch dp $1 --type=merge -p '{\"spec\":{\"version\":\"9.9-lts\"}}'" \
+    'is invalid: spec.version.*10.6-lts'
+}
+
+# repair_drift SERVICE
+repair_drift() {
+  step "Delete a Service, and the helm-operator repairs that drift."
+  show "$k delete service $1-headless" deleted
+  show_eventually "$k get events --field-selector reason=DriftCorrected" "created Service $1-headless"
+  eventually "$k get service $1-headless"
+}
+
+default_monitor() {
+  step "Each service has a DataPowerMonitor (dpm), and the chart value defaults.monitor configures all default monitors."
+  show "kubectl -n datapower-system describe configmap datapower-operator-chart-values | grep ^defaults" \
+    'lifecycleDebounceMs: 2000'
+  show_eventually "$k get dpm orders peers -o custom-columns=NAME:metadata.name,MS:spec.lifecycleDebounceMs" \
+    '^orders +2000$' '^peers +2000$'
+}
+
+repair_peering() {
+  local healthy='^peers +Running +false +false .* True +NoStalePeers'
+  step "Remove one of three peered gateways: the monitor logs the pod event, and repairs the peering of the other two."
+  eventually "$k get dpm peers" "$healthy"
+  show "$k scale dp peers --replicas=2" scaled
+  eventually "$k get events --field-selector reason=PeeringReset" 'peers-0: removed the stale' 'peers-1: removed the stale'
+  show_eventually "grep -E 'peers-2.*Deleted|Reset the peering' .cluster/operator/sidecar.log | tail -3 | cut -d, -f4,6,9,10" \
+    'Observed Pod event.*peers-2.*Deleted' 'Reset the peering.*peers-0' 'Reset the peering.*peers-1'
+  show_eventually "$k get dpm peers" "$healthy"
+}
+
+reject_change() {
+  local uids="$k get pod gated-0 gated-1 -o 'jsonpath={.items[*].metadata.uid}'" before
+  local stable='^gated +Running +True .* 3/3 .*Stable'
+  step "A change names a missing certificate, so the rollout gate rejects it at the first gateway and restores that one."
+  show "$k apply -f hack/demo/gated.yaml >/dev/null"
+  eventually "$k get dp gated" "$stable"
+  before=$(eval "$uids")
+  show "$k patch configmap gated \\
+    -p '{\"data\":{\"partner.cfg\":\"crypto\\n certificate partner cert:///missing.pem\\nexit\\n\"}}'" patched
+  eventually "$k get dp gated -o 'jsonpath={.status.conditions[*].message}'" 'ready: 3/3, updated: 0/3.*is stopped'
+  show_eventually "$k get dp gated -o 'jsonpath={.status.rolloutState}'" '^Rejected$'
+  show_eventually "$k get events --field-selector reason=RolloutStopped -o 'jsonpath={.items[0].message}'" \
+    'missing.pem.*in pod gated-2'
+  show_eventually "$k get pods -l datapower.ibm.com/service=gated" '^gated-'{0,1,2}' +1/1 +Running'
+  show "$k patch configmap gated -p '{\"data\":{\"partner.cfg\":null}}'  # Revert the change." patched
+  eventually "$k get dp gated" "$stable"
+  # The other two gateways must still have their first pods.
+  attempt 0 "$uids" "^$before$" || fail_step
+}
+
+expose_api() {
+  step "An ExposedAPI publishes a Service: the operator creates an Istio route and reports the URL."
+  show "sed s/NAMESPACE/$ns/ hack/demo/api.yaml | $k apply -f - >/dev/null"
+  show_eventually "$k get virtualservice" "component-gateway +/$ns/orders +orders-api"
+  show_eventually "$k get exposedapi" "http://203.0.113.10/$ns/orders +true +Routed"
+}
+
+compare_metrics() {
+  local login="TOKEN=\$(kubectl -n datapower-system create token datapower-operator-metrics-reader)"
+  local curl="curl -fsS --noproxy '*' --cacert .cluster/operator/ca.crt --oauth2-bearer \"\$TOKEN\""
+  local filter="grep -E '^datapower_operator_(replica_role|peering_resets_total.*healed.*action|resources.*Running)'"
+  step "The leader and the standby replica (follower) serve metrics, but only the leader repairs and counts resources."
+  print_command "$login"
+  eval "$login"
+  show_eventually "$curl $(<.cluster/operator/sidecar.url) |
+    $filter" 'replica_role="leader"} 1$' 'resets_total.* [1-9]' 'resources.*DataPowerService.* [1-9]'
+  show_eventually "$curl $(<.cluster/operator/sidecar-2.url) |
+    $filter" 'replica_role="follower"} 1$' 'resets_total.* 0$'
+  [[ $output != *_resources* ]] || fail "The standby replica must not count resources."
+}
