@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test, check, check-macos, test-race, test-slow, test-tools, test-versions, test-istio, vulncheck]
+        target: [test, check, check-macos, test-race, test-demo, test-slow, test-tools, test-versions, test-istio, vulncheck]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

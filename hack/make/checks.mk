@@ -43,9 +43,18 @@ test-tools: $(BIN)/testrun ## Tests of the modules in tools/
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
 	@$(TEST_ENV) $(BIN)/testrun go $(PACKAGES) $(TEST_FLAGS)
 
+NEED_NO_CLUSTER = ! $(BIN)/cluster status >/dev/null || { echo "The local cluster is in use: make cluster-down first" >&2; exit 2; }
+DEMO_MAX_LINES  = 150
+
+.PHONY: test-demo
+test-demo: $(BIN)/cluster ## Run the demo, fail if its output is too long, and stop its cluster
+	@$(NEED_NO_CLUSTER)
+	@trap '$(MAKE) cluster-down' EXIT; $(MAKE) demo CLUSTER=local 2>&1 | awk -v max=$(DEMO_MAX_LINES) \
+		'{print; fflush()} END {if (NR > max) {print "The demo printed " NR " lines, but the limit is " max "."; exit 1}}'
+
 .PHONY: test-versions
 test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1.34 and 1.37 (compiled), the charts with Helm 4; needs micromamba, mamba or conda
-	@! $(BIN)/cluster status >/dev/null || { echo "The local cluster is in use: make cluster-down first" >&2; exit 2; }
+	@$(NEED_NO_CLUSTER)
 	trap '$(MAKE) cluster-down' EXIT; unset DATAPOWER_CLUSTER_BIN; \
 		for version in source 1.30 1.34; do $(MAKE) demo cluster-down CLUSTER=local KUBERNETES=$$version; done
 	$(BIN)/helm4/helm lint --strict $(CHARTS)

@@ -1,6 +1,7 @@
 //go:build slow
 
-// Package ci_test tests .ci/run, the Makefile and hack/e2e.sh, with scripts in place of the programs that they call.
+// Package ci_test tests .ci/run, the Makefile, hack/e2e.sh and the demo's checks, with scripts in place of the programs
+// that they call.
 package ci_test
 
 import (
@@ -38,7 +39,8 @@ func runCI(t *testing.T, failing string) ([]string, error) {
 
 func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
 	want := []string{
-		"CI=true test", "CI=true check", "CI=true test-race", "CI=true need-node cluster-build-node slow-programs",
+		"CI=true test", "CI=true check", "CI=true test-race", "CI=true test-demo",
+		"CI=true need-node cluster-build-node slow-programs",
 		"CI=true --jobs=2 --keep-going test-slow e2e E2E_ONLY=manifests",
 	}
 	calls, err := runCI(t, "none")
@@ -70,7 +72,7 @@ func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
 	}
 	require.NoError(t, yaml.Unmarshal(text, &workflow))
 	assert.Subset(t, workflow.Jobs["make"].Strategy.Matrix["target"],
-		[]string{"test", "check", "test-race", "test-slow", "test-tools", "test-versions", "test-istio"})
+		[]string{"test", "check", "test-race", "test-demo", "test-slow", "test-tools", "test-versions", "test-istio"})
 	assert.Equal(t, []string{"manifests", "olm"}, workflow.Jobs["kind"].Strategy.Matrix["test"])
 	assert.Empty(t, workflow.Jobs["kind"].If, "the tests in real pods run for every pull request")
 	assert.Contains(t, string(text), "run: make e2e CLUSTER=existing E2E_ONLY=${{ matrix.test }}")
