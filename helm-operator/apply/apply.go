@@ -50,8 +50,9 @@ type Writer struct {
 	Owner  Owner
 	// Ignored are fields that the operator sets at creation and never changes afterwards.
 	Ignored Ignored
-	// Frozen replaces Ignored for the rendered fields, unless it is nil. Ignored still protects the fields of users.
-	Frozen *Ignored
+	// IgnoredIfRendered are the only rules for the fields that the chart renders. If it is nil, Ignored applies to
+	// those fields too.
+	IgnoredIfRendered *Ignored
 	// PrunedManagers are patterns of field managers whose additions are removed; nil means DefaultPrunedManagers.
 	PrunedManagers []string
 	// Staging is true for the writes between the stages of a rollout. Such a write is checked for pods that the
@@ -141,7 +142,7 @@ func (w Writer) Check(ctx context.Context, object *unstructured.Unstructured, ca
 func (w Writer) desired(object, live *unstructured.Unstructured) *unstructured.Unstructured {
 	out := object.DeepCopy()
 	if live != nil {
-		ptr.Deref(w.Frozen, w.Ignored).keepLive(out, live)
+		ptr.Deref(w.IgnoredIfRendered, w.Ignored).keepLive(out, live)
 		out.SetUID(live.GetUID()) // the write fails if another object of this name replaces it before
 	}
 	out.SetNamespace(w.Owner.Namespace)

@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
-	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
 // overridableAnnotation on a rendered object lists the fields that are only defaults, as JSON pointers with commas
@@ -21,26 +20,26 @@ const overridableAnnotation = "helm.sdk.operatorframework.io/overridable"
 // KeepOverrides changes desired so that applying it neither changes nor removes a user's settings.
 func (w Writer) KeepOverrides(desired, live *unstructured.Unstructured) error {
 	overridable := desired.GetAnnotations()[overridableAnnotation]
-	declared := lastAppliedFields(live)
-	if overridable == "" && declared.Len() == 0 {
+	if overridable == "" && lastApplied(live) == nil {
 		return nil
 	}
-	ours, theirs, err := fieldsByOwner(live)
+	fields, err := ownershipOf(live)
 	if err != nil {
 		return err
 	}
 	var overridden []string
 	for pointer := range strings.SplitSeq(overridable, ",") {
-		isInside := func(field string) bool { return isAtOrBelow(field, pointer) }
-		if strings.HasPrefix(pointer, "/") && slices.ContainsFunc(theirs.Union(declared).UnsortedList(), isInside) {
+		if strings.HasPrefix(pointer, "/") && fields.isSetByUser(pointer) {
 			overridden = append(overridden, pointer)
 			unstructured.RemoveNestedField(desired.Object, stepsOf(pointer)...)
 		}
 	}
 	// The API server removes a field when its only manager stops applying the field.
-	for field := range ours.Difference(theirs) {
-		isOverridden := slices.ContainsFunc(overridden, func(pointer string) bool { return isAtOrBelow(field, pointer) })
-		isDeclared := declared.Has(field) && w.Ignored.covers(live.GetKind(), field)
+	for field := range fields.ours.Difference(fields.theirs) {
+		isOverridden := slices.ContainsFunc(overridden, func(pointer string) bool {
+			return isAtOrBelow(field, pointer)
+		})
+		isDeclared := fields.isDeclared(field) && w.Ignored.covers(live.GetKind(), field)
 		if isOverridden || isDeclared {
 			copyIfAbsent(desired, live, stepsOf(field))
 		}
@@ -58,46 +57,59 @@ func isAtOrBelow(field, parent string) bool { return strings.HasPrefix(field+"/"
 func copyIfAbsent(desired, live *unstructured.Unstructured, steps []string) {
 	current, found, _ := unstructured.NestedFieldNoCopy(live.Object, steps...)
 	if _, isMap := current.(map[string]any); found && !isMap && walk(desired.Object, steps) == nil {
-		_ = unstructured.SetNestedField(desired.Object, current, steps...) // The parents are maps, as in the live object.
+		// The parents are maps, as in the live object.
+		_ = unstructured.SetNestedField(desired.Object, current, steps...)
 	}
 }
 
-// fieldsByOwner returns the JSON pointers of the operator's fields, and those of the fields of all other managers.
-func fieldsByOwner(live *unstructured.Unstructured) (ours, theirs sets.Set[string], err error) {
-	ours, theirs = sets.New[string](), sets.New[string]()
+// IsSetByUser reports whether a user has set the field at a JSON pointer, or any field inside it.
+func IsSetByUser(live *unstructured.Unstructured, pointer string) (bool, error) {
+	fields, err := ownershipOf(live)
+	return fields.isSetByUser(pointer), err
+}
+
+// ownership says who has set the fields of an object.
+//
+// The managed fields are not enough for a client-side `kubectl apply`. That command does not become the manager of a
+// field that already has the applied value. It also stays the manager of a removed field that the CRD defaults.
+type ownership struct {
+	// ours and theirs are the JSON pointers of the operator's fields, and of the fields of all other managers.
+	ours, theirs sets.Set[string]
+	// applied is the object of the last client-side apply, or nil. It replaces the managed fields of that command.
+	applied map[string]any
+}
+
+func (o ownership) isDeclared(pointer string) bool { return walk(o.applied, stepsOf(pointer)) != nil }
+
+func (o ownership) isSetByUser(pointer string) bool {
+	isInside := func(field string) bool { return isAtOrBelow(field, pointer) }
+	return o.isDeclared(pointer) || slices.ContainsFunc(o.theirs.UnsortedList(), isInside)
+}
+
+func ownershipOf(live *unstructured.Unstructured) (ownership, error) {
+	o := ownership{ours: sets.New[string](), theirs: sets.New[string](), applied: lastApplied(live)}
 	for _, entry := range live.GetManagedFields() {
-		if entry.FieldsV1 == nil {
+		if entry.FieldsV1 == nil || (entry.Manager == "kubectl-client-side-apply" && o.applied != nil) {
 			continue
 		}
-		fields := fieldpath.NewSet()
+		fields, owned := fieldpath.NewSet(), o.theirs
 		if err := fields.FromJSON(bytes.NewReader(entry.FieldsV1.GetRawBytes())); err != nil {
-			return nil, nil, fmt.Errorf("read managed fields of %s: %w", entry.Manager, err)
+			return o, fmt.Errorf("read managed fields of %s: %w", entry.Manager, err)
 		}
 		if entry.Manager == FieldManager {
-			ours.Insert(pointersOf(fields, live)...)
-		} else {
-			theirs.Insert(pointersOf(fields, live)...)
+			owned = o.ours
 		}
+		fields.Iterate(func(path fieldpath.Path) {
+			if pointer, found := pointerTo(live.Object, path); found {
+				owned.Insert(pointer)
+			}
+		})
 	}
-	return ours, theirs, nil
+	return o, nil
 }
 
-// lastAppliedFields returns the JSON pointers of the fields of the last client-side `kubectl apply`. That command does
-// not become the manager of a field that already has the applied value.
-func lastAppliedFields(live *unstructured.Unstructured) sets.Set[string] {
-	var applied map[string]any
-	if json.Unmarshal([]byte(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied) != nil {
-		return nil
-	}
-	return sets.New(pointersOf(fieldpath.SetFromValue(value.NewValueInterface(applied)), live)...)
-}
-
-// pointersOf returns the JSON pointers of those fields that the live object has.
-func pointersOf(fields *fieldpath.Set, live *unstructured.Unstructured) (pointers []string) {
-	fields.Iterate(func(path fieldpath.Path) {
-		if pointer, found := pointerTo(live.Object, path); found {
-			pointers = append(pointers, pointer)
-		}
-	})
-	return pointers
+func lastApplied(live *unstructured.Unstructured) (applied map[string]any) {
+	// An absent or invalid annotation declares no field.
+	_ = json.Unmarshal([]byte(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied)
+	return applied
 }

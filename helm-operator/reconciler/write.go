@@ -150,7 +150,7 @@ func (q *request) check(
 		}
 		checker := w
 		if isTrue(u.GetAnnotations()[enforceAnnotation]) {
-			checker.Frozen = new(apply.Ignored(q.options.ignored))
+			checker.IgnoredIfRendered = new(apply.Ignored(q.options.ignored))
 		}
 		plan, err := checker.Check(ctx, u, now.cached[ref] != nil)
 		if err != nil {

@@ -50,6 +50,8 @@ func TestDefaultMonitorsFollowTheChartValuesAndKeepTheSettingsOfUsers(t *testing
 	e.Kubectl("patch", "dpm/patched", "--type=merge",
 		`--patch={"spec":{"lifecycleDebounceMs":7000,"restManagement":{"tls":{"serverName":"gw"}}}}`)
 	e.Apply(env.Monitor("applied", "monitorGatewayPeering: true")) // The field already has this value.
+	e.Apply(env.Monitor("plain", "lifecycleDebounceMs: 7000"))
+	e.Apply(env.Monitor("plain"))
 	e.Kubectl("annotate", "dp/legacy", datapower.MonitorSettingsAnnotation+`={"lifecycleDebounceMs":7000}`)
 	e.Patch("dpm/peered", `{"spec":{"lifecycleDebounceMs":7000,"monitorGatewayPeering":false}}`)
 
