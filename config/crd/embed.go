@@ -7,3 +7,8 @@ import "embed"
 //
 //go:embed bases/*.yaml
 var Bases embed.FS
+
+// ODA has the CRD of ExposedAPI, "oda/bases/<group>_<plural>.yaml".
+//
+//go:embed oda/bases/*.yaml
+var ODA embed.FS

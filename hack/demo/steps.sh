@@ -67,7 +67,7 @@ repair_peering() {
 reject_change() {
   local uids="$k get pod gated-0 gated-1 -o 'jsonpath={.items[*].metadata.uid}'" before
   local stable='^gated +Running +True .* 3/3 .*Stable'
-  step "A change names a missing certificate, so the rollout gate rejects it at the first gateway and restores that one."
+  step "A change names a missing certificate, so the rollout gate rejects it on one gateway and restores that gateway."
   show "$k apply -f hack/demo/gated.yaml >/dev/null"
   eventually "$k get dp gated" "$stable"
   before=$(eval "$uids")

@@ -115,12 +115,20 @@ func (s *Source) Values(ctx context.Context, cr *unstructured.Unstructured, _ va
 	if out["conflict"] != nil {
 		return out, nil // A refused policy must not keep the route that the API had before.
 	}
-	if asked := unenforced(cr, api, s.settings); len(asked) > 0 && s.settings.RefuseUnsupported {
-		return nil, &values.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf(
+	if err := CheckPolicies(cr, s.settings); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// CheckPolicies returns a [*values.BlockedError] if the settings refuse an API because of its policies.
+func CheckPolicies(cr *unstructured.Unstructured, settings config.APISettings) error {
+	if asked := unenforced(cr, oda.Read(cr), settings); len(asked) > 0 && settings.RefuseUnsupported {
+		return &values.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf(
 			"the spec is refused, because the gateway cannot enforce %s. Remove these fields, or ask an administrator "+
 				"to set APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", strings.Join(asked, ", "))}
 	}
-	return out, nil
+	return nil
 }
 
 // RequiredKinds implements [values.KindRequirer].

@@ -53,7 +53,9 @@ func normalize(t testing.TB, manifests string) []string {
 		if object.GetKind() == "StatefulSet" {
 			path := []string{"spec", "template", "spec", "volumes"}
 			volumes, _, _ := unstructured.NestedSlice(object.Object, path...)
-			volumes = slices.DeleteFunc(volumes, func(v any) bool { return v.(map[string]any)["name"] == "revision-inputs" })
+			volumes = slices.DeleteFunc(volumes, func(v any) bool {
+				return v.(map[string]any)["name"] == "revision-inputs"
+			})
 			require.NoError(t, unstructured.SetNestedSlice(object.Object, volumes, path...))
 			removeRevision(object.Object)
 		}

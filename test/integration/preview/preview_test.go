@@ -112,7 +112,8 @@ func TestThePreviewOfAnAPIUsesTheCluster(t *testing.T) {
 	e.Apply(env.ExposedAPI("old", "/orders"))
 	e.There("virtualservice/old")
 	assert.Empty(t, previewOf(e, env.ExposedAPI("new", "/orders", "implementation: other")), "the path is taken")
-	assert.Empty(t, previewOf(e, env.ExposedAPI("new", "/roles", "segment: securityFunction")), "the segment is internal")
+	assert.Empty(t, previewOf(e, env.ExposedAPI("new", "/roles", "segment: securityFunction")),
+		"the segment is internal")
 	assert.Equal(t, "No differences.", previewOf(e, env.ExposedAPI("old", "/orders"), "--diff"))
 	assert.Regexp(t, `\+ +prefix: /sales`, previewOf(e, env.ExposedAPI("old", "/sales"), "--diff"))
 }
@@ -121,11 +122,16 @@ func TestAMonitorInTheFilesEditsAnExistingDefaultMonitor(t *testing.T) {
 	e := shared.In(t, "edited-monitor")
 	e.Apply(env.Service("gw"))
 	e.Ready("gw")
-	manifests := documents(env.Monitor("gw", "monitorGatewayPeering: true"), env.Service("gw"))
-	preview := previewOf(e, manifests)
-	assert.Contains(t, preview, "type: OnDelete")
-	e.Apply(manifests)
-	requireApplied(e, manifests, preview)
+	for _, spec := range []string{"monitorGatewayPeering: true", "{}"} {
+		manifests := documents(env.Monitor("gw", spec), env.Service("gw"))
+		assert.Contains(t, previewOf(e, manifests, "--diff"), "type: OnDelete", "the strategy changes")
+		preview := previewOf(e, manifests)
+		e.Apply(manifests)
+		requireApplied(e, manifests, preview)
+	}
+	site := filepath.Join(t.TempDir(), "site.yaml")
+	require.NoError(t, os.WriteFile(site, []byte("defaults: {monitor: {monitorGatewayPeering: true}}"), 0o600))
+	assert.Contains(t, previewOf(e, env.Service("gw"), "--values="+site), "type: OnDelete")
 }
 
 func previewOf(e *env.Env, manifests string, flags ...string) string {

@@ -1,12 +1,12 @@
 package defaults
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -36,16 +36,17 @@ func Validate(service *config.Service) error {
 
 // admitMonitor validates the spec of the default monitor. An invalid monitor would block every service.
 func admitMonitor(spec map[string]any) error {
-	text, err := json.Marshal(spec)
-	if err != nil {
+	if len(spec) == 0 {
+		return nil
+	}
+	written, monitor := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}, &v1beta2.DataPowerMonitor{}
+	written.SetGroupVersionKind(v1beta2.GroupVersion.WithKind(monitorKind))
+	written.SetName("trial")
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(written.Object, monitor); err != nil {
 		return err
 	}
-	monitor := &v1beta2.DataPowerMonitor{}
-	if err := json.Unmarshal(text, &monitor.Spec); err != nil {
-		return err
-	}
-	found, _ := validation.MonitorWithSchema(monitor)
-	return found.ToAggregate()
+	found, _ := validation.Monitor(monitor, nil, false)
+	return append(found, validation.Written(written)...).ToAggregate()
 }
 
 // admitMinimal defaults and validates a service that takes all it can from the defaults.

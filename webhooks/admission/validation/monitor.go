@@ -2,7 +2,6 @@ package validation
 
 import (
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -33,19 +32,6 @@ func Monitor(monitor, old *v1beta2.DataPowerMonitor, serviceExists bool) (field.
 	if old == nil {
 		f.monitorName(monitor.Name, serviceExists)
 	}
-	return f.errors, f.warnings
-}
-
-// MonitorWithSchema validates a new DataPowerMonitor that no API server has checked. It adds the rules of the CRD to
-// those of [Monitor].
-func MonitorWithSchema(monitor *v1beta2.DataPowerMonitor) (field.ErrorList, []string) {
-	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&monitor.Spec)
-	if err != nil {
-		return field.ErrorList{field.InternalError(specPath, err)}, nil
-	}
-	f := &findings{}
-	f.errors, f.warnings = Monitor(monitor, nil, false)
-	f.bySchema(monitorSchema, map[string]any{"spec": spec}, nil)
 	return f.errors, f.warnings
 }
 

@@ -2,6 +2,7 @@ package validation
 
 import (
 	"context"
+	"embed"
 	"fmt"
 	"strings"
 	"sync"
@@ -28,15 +29,15 @@ type schema struct {
 	rules      *cel.Validator
 }
 
-// The schemas are read at their first use. That fails only if an embedded CRD is invalid, which tests exclude.
-var (
-	serviceSchema = sync.OnceValues(func() (*schema, error) { return readSchema("datapowerservices", "v1beta3") })
-	monitorSchema = sync.OnceValues(func() (*schema, error) { return readSchema("datapowermonitors", "v1beta2") })
-)
+var serviceSchema = lazySchema(crd.Bases, "bases/datapower.ibm.com_datapowerservices.yaml", "v1beta3")
 
-func readSchema(plural, versionName string) (*schema, error) {
-	crdFile := "bases/datapower.ibm.com_" + plural + ".yaml"
-	text, err := crd.Bases.ReadFile(crdFile)
+// lazySchema reads a schema at its first use. That fails only if the embedded CRD is invalid, which tests exclude.
+func lazySchema(files embed.FS, crdFile, version string) func() (*schema, error) {
+	return sync.OnceValues(func() (*schema, error) { return readSchema(files, crdFile, version) })
+}
+
+func readSchema(files embed.FS, crdFile, versionName string) (*schema, error) {
+	text, err := files.ReadFile(crdFile)
 	if err != nil {
 		return nil, fmt.Errorf("reading %s: %w", crdFile, err)
 	}

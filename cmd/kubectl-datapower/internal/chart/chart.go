@@ -43,7 +43,7 @@ type Chart struct {
 type watch struct {
 	templates *render.Chart
 	overrides *config.Overrides
-	kinds     []schema.GroupVersionKind
+	config.Watch
 }
 
 // Load loads the embedded charts for a site. The chart at path replaces that of services, unless path is "".
@@ -57,7 +57,8 @@ func Load(path string, site Site) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	service := &loaded.Watches[slices.IndexFunc(loaded.Watches, func(w config.Watch) bool { return w.Kind == Kind.Kind })]
+	service := &loaded.Watches[slices.IndexFunc(loaded.Watches,
+		func(w config.Watch) bool { return w.Kind == Kind.Kind })]
 	if path != "" {
 		if service.ChartFiles, err = config.LoadChart(path, site.Values); err != nil {
 			return nil, fmt.Errorf("%w: --chart names a copy of helm-charts/datapowerservice; omit it for the built-in one", err)
@@ -70,7 +71,7 @@ func Load(path string, site Site) (*Chart, error) {
 		if err := errors.Join(loadErr, parseErr); err != nil {
 			return nil, err
 		}
-		c.watches[w.GroupKind()] = watch{templates, overrides, w.Kinds}
+		c.watches[w.GroupKind()] = watch{templates, overrides, w}
 	}
 	c.Service, err = config.NewService(c.watches[Kind.GroupKind()].templates.Values(), service.OverrideValues, getenv)
 	return c, err
@@ -82,10 +83,8 @@ func (c *Chart) Version() string { return c.watches[Kind.GroupKind()].templates.
 // Renders reports whether an object is a service or an API.
 func (c *Chart) Renders(u *unstructured.Unstructured) bool { return c.watchOf(u).templates != nil }
 
-// KindsOf returns the kinds that the operator prunes for a service or an API.
-func (c *Chart) KindsOf(u *unstructured.Unstructured) []schema.GroupVersionKind {
-	return c.watchOf(u).kinds
-}
+// Watch returns the entry of watches.yaml for a service or an API.
+func (c *Chart) Watch(u *unstructured.Unstructured) config.Watch { return c.watchOf(u).Watch }
 
 func (c *Chart) watchOf(u *unstructured.Unstructured) watch {
 	return c.watches[u.GroupVersionKind().GroupKind()]

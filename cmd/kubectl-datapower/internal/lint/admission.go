@@ -20,13 +20,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
 
 var (
-	monitorKind = v1beta2.GroupVersion.WithKind("DataPowerMonitor")
+	monitorKind = v1beta2.GroupVersion.WithKind("DataPowerMonitor").GroupKind()
 	fieldPath   = regexp.MustCompile(`\b(spec|metadata)(\.[\w\[\]]+)+`)
 )
 
@@ -120,9 +121,26 @@ func (l *Linter) stored(written *unstructured.Unstructured) (*unstructured.Unstr
 
 func (l *Linter) admitMonitor(object manifest.Object) {
 	if monitor := (&v1beta2.DataPowerMonitor{}); l.decode(object, monitor) {
-		problems, warnings := validation.MonitorWithSchema(monitor)
-		l.report(object, problems, warnings)
+		written := object.DeepCopy()
+		dropNulls(written.Object)
+		problems, warnings := validation.Monitor(monitor, nil, false)
+		l.report(object, append(problems, validation.Written(written)...), warnings)
 	}
+}
+
+// admitAPI checks an API as the API server and the operator do. It returns nil for an invalid API.
+func (l *Linter) admitAPI(object manifest.Object) *unstructured.Unstructured {
+	api := object.DeepCopy()
+	dropNulls(api.Object)
+	if problems := validation.Written(api); len(problems) > 0 {
+		l.report(object, problems, nil)
+		return nil
+	}
+	if err := exposedapi.CheckPolicies(api, l.chart.APIs[api.GetKind()]); err != nil {
+		l.Error(object.Field("spec"), RuleAdmission, err.Error())
+		return nil
+	}
+	return api
 }
 
 func (l *Linter) report(object manifest.Object, problems field.ErrorList, warnings []string) {

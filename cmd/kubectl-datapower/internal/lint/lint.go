@@ -82,7 +82,8 @@ func (l *Linter) Findings() []Finding {
 // Objects checks the services, monitors and APIs among objects, and returns their number.
 func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 	for _, object := range objects {
-		if l.check(object, objects); l.chart.Renders(object.Unstructured) || object.GroupVersionKind() == monitorKind {
+		if l.chart.Renders(object.Unstructured) || object.GroupVersionKind().GroupKind() == monitorKind {
+			l.check(object, objects)
 			checked++
 		}
 	}
@@ -93,7 +94,9 @@ func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 // would store it, and otherwise nil.
 func (l *Linter) Spec(object manifest.Object) *unstructured.Unstructured {
 	stored := l.check(object, nil)
-	l.findings = slices.DeleteFunc(l.findings, func(f Finding) bool { return f.Rule == gatewayconfig.RuleMissingObject })
+	l.findings = slices.DeleteFunc(l.findings, func(f Finding) bool {
+		return f.Rule == gatewayconfig.RuleMissingObject
+	})
 	return stored
 }
 
@@ -105,9 +108,8 @@ func (l *Linter) check(object manifest.Object, all []manifest.Object) (stored *u
 			l.inputs(object, service, all)
 		}
 	case l.chart.Renders(object.Unstructured):
-		stored = object.DeepCopy()
-		dropNulls(stored.Object)
-	case object.GroupVersionKind() == monitorKind:
+		stored = l.admitAPI(object)
+	case object.GroupVersionKind().GroupKind() == monitorKind:
 		l.admitMonitor(object)
 	}
 	if stored == nil {

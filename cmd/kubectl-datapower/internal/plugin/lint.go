@@ -36,6 +36,7 @@ func newLint(o Options) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "lint [FILE|FOLDER]...", Short: "Check DataPowerServices and their configuration files, without a cluster",
 		Long: `Check DataPowerServices and their configuration files, without a cluster.
+DataPowerMonitors and ExposedAPIs are checked too.
 
 Name manifests, folders, kustomizations or .cfg files; the default is the current folder.
 The exit code is 1 if there is an error.`,

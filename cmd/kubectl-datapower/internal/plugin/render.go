@@ -119,8 +119,9 @@ func newPreviewer(ctx context.Context, o Options, flags renderFlags) (p preview.
 		return p, fmt.Errorf("discover the APIs of the cluster: %w", err)
 	}
 	site, err := chart.ReadSite(ctx, p.Client, flags.operator)
-	if err != nil && flags.values == "" && flags.apiValues == "" {
-		fmt.Fprintf(o.ErrOut, "Warning: using the chart's defaults; name your installation's values with --values: %v\n",
+	if err != nil && flags.values == "" {
+		fmt.Fprintf(o.ErrOut,
+			"Warning: using the chart's defaults; name your installation's values with --values: %v\n",
 			err)
 	}
 	p.Chart, err = flags.loadChart(site)

@@ -29,14 +29,20 @@ func TestALocalRenderRefusesTheSpecsThatLintRefuses(t *testing.T) {
 		"no licence ID":                  {edited(", license: L-EYGU-PVGRBC", ""), "spec.license.license"},
 		"an unknown field":               {plainService + "  replica: 2\n", "spec.replica"},
 		"a chart value in the spec":      {plainService + "  startCommand: [sh]\n", "spec.startCommand"},
-		"an invalid monitor":             {plainService + monitor + "spec: {lifecycleDebounceMs: 5}", "lifecycleDebounceMs"},
-		"an API without a port":          {strings.Replace(plainAPI, "port: 8080, ", "", 1), "port"},
+		"an invalid monitor": {plainService + monitor + "spec: {lifecycleDebounceMs: 5}",
+			"lifecycleDebounceMs"},
+		"a monitor of v1beta3": {plainService + strings.Replace(monitor, "v1beta2", "v1beta3", 1),
+			"apiVersion"},
+		"an unknown segment": {strings.Replace(plainAPI, "coreFunction", "core", 1), "spec.segment"},
+		"a refused policy": {strings.Replace(plainAPI, "port:", "rateLimit: {enabled: true}, port:", 1),
+			"rateLimit"},
+		"an API without a port": {strings.Replace(plainAPI, "port: 8080, ", "", 1), "port"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			u := offline(t, files{"a.yaml": c.manifests})
-			lintErr := u.run("lint", "a.yaml")
+			u := offline(t, files{"a.yaml": c.manifests, "apis.yaml": "settings: {unsupportedPolicies: refuse}"})
+			lintErr := u.run("lint", "a.yaml", "--api-values=apis.yaml")
 			findings := u.out.String()
-			renderErr := u.run("render", "--local", "-f", "a.yaml")
+			renderErr := u.run("render", "--local", "-f", "a.yaml", "--api-values=apis.yaml")
 			if c.refusal == "" {
 				require.NoError(t, lintErr, findings)
 				require.NoError(t, renderErr)
@@ -45,7 +51,7 @@ func TestALocalRenderRefusesTheSpecsThatLintRefuses(t *testing.T) {
 			require.ErrorIs(t, lintErr, ErrFindings)
 			require.ErrorContains(t, renderErr, c.refusal)
 			assert.Contains(t, findings, renderErr.Error())
-			assert.NotContains(t, u.out.String(), "apiVersion")
+			assert.NotContains(t, u.out.String(), "kind: ")
 		})
 	}
 }

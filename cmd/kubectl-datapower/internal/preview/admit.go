@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -51,7 +52,13 @@ func (p Previewer) admit(ctx context.Context) (changes []Change, err error) {
 
 func (p Previewer) admitInCluster(ctx context.Context, written *unstructured.Unstructured) (Change, error) {
 	if !chart.IsService(written) {
-		return p.dryRun(ctx, written.DeepCopy())
+		c, err := p.dryRun(ctx, written.DeepCopy())
+		if meta.IsNoMatchError(err) {
+			fmt.Fprintf(p.Warnings, "Warning: %s %s is not rendered: install the CRD of %s, or use --local.\n",
+				written.GetKind(), written.GetName(), written.GetAPIVersion())
+			return Change{}, nil
+		}
+		return c, err
 	}
 	service, err := p.Chart.Convert(written)
 	if err != nil {

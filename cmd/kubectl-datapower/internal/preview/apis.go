@@ -53,8 +53,12 @@ func (p Previewer) renderAPI(ctx context.Context, c *Change, routing exposedapi.
 	if err != nil {
 		return c.cannotBeRendered(err)
 	}
-	if conflict, found := values["conflict"]; found {
-		fmt.Fprintf(warnings, "Warning: %s gets no route: %s.\n", oda.Read(c.resource).Key, conflict)
+	api := oda.Read(c.resource)
+	if _, exposure := p.Chart.APIs[api.Kind].Route(api); exposure != oda.Routed {
+		fmt.Fprintf(warnings, "%s gets no route, because its segment is internal or its implementation is external.\n",
+			api.Key)
+	} else if conflict, found := values["conflict"]; found {
+		fmt.Fprintf(warnings, "Warning: %s gets no route: %s.\n", api.Key, conflict)
 	}
 	c.Objects, err = p.Chart.Render(c.resource, chart.Cluster{Values: values, Capabilities: p.Capabilities})
 	for _, object := range c.owned() {

@@ -35,7 +35,7 @@ func (p Previewer) WriteDiffs(ctx context.Context, c Change, out io.Writer) erro
 		}
 	}
 	for _, desired := range c.Objects {
-		text, err := diffOf(ctx, p.Client, c.resource.GetNamespace(), desired)
+		text, err := p.diffOf(ctx, c.resource, desired)
 		if err != nil {
 			return fmt.Errorf("compare %s %s: %w", desired.GetKind(), desired.GetName(), err)
 		}
@@ -75,13 +75,14 @@ func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer)
 	return nil
 }
 
-// writePruned prints the objects of the service that are no longer rendered. Those of revisions stay while pods use them.
+// writePruned prints the objects of the service that are no longer rendered. Those of revisions stay while pods use
+// them.
 func (p Previewer) writePruned(ctx context.Context, c Change, out io.Writer) error {
 	selector, err := labels.Parse(fmt.Sprintf("%s=%s,!%s", apply.OwnerUIDLabel, c.live.GetUID(), revision.Label))
 	if err != nil {
 		return err
 	}
-	for _, kind := range p.Chart.KindsOf(c.resource) {
+	for _, kind := range p.Chart.Watch(c.resource).Kinds {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := p.Client.List(ctx, list, client.InNamespace(c.live.GetNamespace()),
@@ -109,28 +110,26 @@ func (p Previewer) writePruned(ctx context.Context, c Change, out io.Writer) err
 	return nil
 }
 
-func diffOf(
-	ctx context.Context, c client.Client, namespace string, desired *unstructured.Unstructured,
-) (string, error) {
+func (p Previewer) diffOf(ctx context.Context, owner, desired *unstructured.Unstructured) (string, error) {
 	if desired.GetNamespace() == "" { // the chart renders namespaced objects only
-		desired.SetNamespace(namespace)
+		desired.SetNamespace(owner.GetNamespace())
 	}
 	live := &unstructured.Unstructured{}
 	live.SetGroupVersionKind(desired.GroupVersionKind())
-	err := c.Get(ctx, client.ObjectKeyFromObject(desired), live)
+	err := p.Client.Get(ctx, client.ObjectKeyFromObject(desired), live)
 	if apierrors.IsNotFound(err) {
 		live.Object = nil
 	} else if err != nil {
 		return "", fmt.Errorf("read it: %w", err)
 	}
 	after := desired.DeepCopy()
-	if err := (apply.Writer{}).KeepOverrides(after, live); err != nil {
+	if err := (apply.Writer{Ignored: p.Chart.Watch(owner).IgnoreDrift}).KeepOverrides(after, live); err != nil {
 		return "", err
 	}
 	after.SetResourceVersion("") // A dry run reverts no edit, so it needs no precondition.
 	// The operator adds the plan to the rendered StatefulSet, so the plan is not a difference.
 	unstructured.RemoveNestedField(live.Object, "metadata", "annotations", datapower.RolloutPlanAnnotation)
-	err = c.Apply(ctx, client.ApplyConfigurationFromUnstructured(after),
+	err = p.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(after),
 		client.DryRunAll, client.ForceOwnership, client.FieldOwner(datapower.HelmFieldManager))
 	if err != nil {
 		return "", fmt.Errorf("apply it as a dry run: %w", err)

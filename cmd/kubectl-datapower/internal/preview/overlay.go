@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"slices"
 
-	"helm.sh/helm/v3/pkg/chartutil"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -19,8 +18,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 )
 
 // overlay reads objects as the cluster would have them after the files were applied.
@@ -38,12 +35,12 @@ func (o overlay) Get(ctx context.Context, key client.ObjectKey, into client.Obje
 	}
 	file, inFiles := o.filesOf(kind.GroupKind(), key.Namespace)[key.Name]
 	switch {
-	case !inFiles && o.cluster == nil:
+	case !inFiles && o.cluster == nil, key.Name == "":
 		return apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name)
 	case !inFiles:
 		return o.cluster.Get(ctx, key, into)
 	}
-	stored, err := o.stored(ctx, file)
+	stored, err := asStored(file)
 	if err != nil {
 		return err
 	}
@@ -66,7 +63,9 @@ func (o overlay) List(ctx context.Context, into client.ObjectList, options ...cl
 			return err
 		}
 	}
-	list.Items = slices.DeleteFunc(list.Items, func(u unstructured.Unstructured) bool { return files[u.GetName()] != nil })
+	list.Items = slices.DeleteFunc(list.Items, func(u unstructured.Unstructured) bool {
+		return files[u.GetName()] != nil
+	})
 	for _, file := range files {
 		list.Items = append(list.Items, *file)
 	}
@@ -84,16 +83,14 @@ func (o overlay) filesOf(kind schema.GroupKind, namespace string) map[string]*un
 	return found
 }
 
-// stored returns an object of the files with those changes of the API server that the charts depend on.
-func (o overlay) stored(ctx context.Context, file *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+// asStored returns an object of the files with those changes of the API server that the charts depend on.
+func asStored(file *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	object := file.DeepCopy()
 	switch file.GetKind() {
 	case v1beta3.KindSecret, v1beta3.KindConfigMap:
 		return object, normalizeData(object)
 	case "Service":
 		defaultTargetPorts(object)
-	case datapowerservice.MonitorKind.Kind:
-		return o.storedMonitor(ctx, object)
 	}
 	return object, nil
 }
@@ -118,23 +115,4 @@ func defaultTargetPorts(service *unstructured.Unstructured) {
 			port["targetPort"] = port["port"]
 		}
 	}
-}
-
-// storedMonitor returns the monitor of a file. If a default monitor exists, the file only edits that monitor.
-func (o overlay) storedMonitor(
-	ctx context.Context, file *unstructured.Unstructured,
-) (*unstructured.Unstructured, error) {
-	if o.cluster == nil {
-		return file, nil
-	}
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(datapowerservice.MonitorKind)
-	err := o.cluster.Get(ctx, client.ObjectKeyFromObject(file), live)
-	if err != nil || live.GetLabels()[apply.OwnerUIDLabel] == "" {
-		return file, client.IgnoreNotFound(err)
-	}
-	edits, _ := file.Object["spec"].(map[string]any)
-	spec, _ := live.Object["spec"].(map[string]any)
-	live.Object["spec"] = chartutil.CoalesceTables(edits, spec)
-	return live, nil
 }

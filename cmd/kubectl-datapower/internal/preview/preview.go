@@ -84,5 +84,6 @@ func (c Change) owned() (objects []*unstructured.Unstructured) {
 }
 
 func (c Change) cannotBeRendered(cause error) error {
-	return fmt.Errorf("%s %s cannot be rendered: %w", c.resource.GetKind(), client.ObjectKeyFromObject(c.resource), cause)
+	return fmt.Errorf("%s %s cannot be rendered: %w", c.resource.GetKind(), client.ObjectKeyFromObject(c.resource),
+		cause)
 }

@@ -19,6 +19,10 @@ import (
 
 // renderService returns the objects of a service. Without a cluster, its Secrets and ConfigMaps are not read.
 func (p Previewer) renderService(ctx context.Context, c Change, objects overlay) ([]*unstructured.Unstructured, error) {
+	objects, err := p.withDefaultMonitor(ctx, c, objects)
+	if err != nil {
+		return nil, c.cannotBeRendered(err)
+	}
 	source := datapowerservice.NewValues(p.Chart.Service)
 	valuesOf := source.Values
 	if p.Client == nil {

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package preview
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+)
+
+// peeringField is the only field of a monitor's spec that the chart depends on.
+const peeringField = "monitorGatewayPeering"
+
+// withDefaultMonitor adds the existing default monitor of a service to objects. Its peeringField has the value that
+// the field gets from the files and the chart values.
+func (p Previewer) withDefaultMonitor(ctx context.Context, c Change, objects overlay) (overlay, error) {
+	if p.Client == nil {
+		return objects, nil
+	}
+	key, live := client.ObjectKeyFromObject(c.resource), &unstructured.Unstructured{}
+	live.SetGroupVersionKind(datapowerservice.MonitorKind)
+	if err := p.Client.Get(ctx, key, live); err != nil || live.GetLabels()[apply.OwnerUIDLabel] == "" {
+		return objects, client.IgnoreNotFound(err)
+	}
+	if file := objects.filesOf(datapowerservice.MonitorKind.GroupKind(), key.Namespace)[key.Name]; file != nil {
+		if err := applyPeeringField(file, live); err != nil {
+			return objects, err
+		}
+	}
+	isSet, err := apply.IsSetByUser(live, "/spec/"+peeringField)
+	if err == nil && !isSet {
+		err = unstructured.SetNestedField(live.Object, p.Chart.MonitorsPeering(), "spec", peeringField)
+	}
+	objects.files = append(slices.Clone(objects.files), live)
+	return objects, err
+}
+
+// applyPeeringField changes a live monitor as `kubectl apply` of a file would.
+func applyPeeringField(file, live *unstructured.Unstructured) error {
+	applied, err := file.MarshalJSON()
+	if err != nil {
+		return err
+	}
+	live.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: string(applied)})
+	if value, found, _ := unstructured.NestedBool(file.Object, "spec", peeringField); found {
+		return unstructured.SetNestedField(live.Object, value, "spec", peeringField)
+	}
+	return nil
+}
