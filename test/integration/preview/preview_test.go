@@ -134,6 +134,12 @@ func TestAMonitorInTheFilesEditsAnExistingDefaultMonitor(t *testing.T) {
 	assert.Contains(t, previewOf(e, env.Service("gw"), "--values="+site), "type: OnDelete")
 }
 
+func TestAnInputWithoutANamespaceBelongsToAServiceThatNamesOne(t *testing.T) {
+	e := shared.In(t, "named-namespace")
+	manifests := strings.Replace(env.Service("gw"), "metadata:\n", "metadata:\n  namespace: "+e.Namespace+"\n", 1)
+	assert.Contains(t, previewOf(e.At("default"), manifests), "app.kubernetes.io/instance: named-namespace-gw")
+}
+
 func previewOf(e *env.Env, manifests string, flags ...string) string {
 	e.Helper()
 	args := append([]string{"render", "--filename=-", "--namespace=" + e.Namespace}, flags...)

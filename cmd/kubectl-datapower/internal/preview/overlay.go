@@ -76,7 +76,8 @@ func (o overlay) List(ctx context.Context, into client.ObjectList, options ...cl
 func (o overlay) filesOf(kind schema.GroupKind, namespace string) map[string]*unstructured.Unstructured {
 	found := map[string]*unstructured.Unstructured{}
 	for _, u := range o.files {
-		if u.GroupVersionKind().GroupKind() == kind && u.GetNamespace() == namespace && u.Object["sops"] == nil {
+		isInNamespace := u.GetNamespace() == namespace || u.GetNamespace() == ""
+		if u.GroupVersionKind().GroupKind() == kind && isInNamespace && u.Object["sops"] == nil {
 			found[u.GetName()] = u
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
@@ -46,7 +47,10 @@ type Change struct {
 func (p Previewer) Changes(ctx context.Context) ([]Change, error) {
 	objects := overlay{cluster: p.Client}
 	for _, file := range p.Files {
-		file.SetNamespace(cmp.Or(file.GetNamespace(), p.Namespace, metav1.NamespaceDefault))
+		// As in lint, a Secret or ConfigMap without a namespace is an input of the services in all namespaces.
+		if kind := file.GetKind(); kind != v1beta3.KindSecret && kind != v1beta3.KindConfigMap {
+			file.SetNamespace(cmp.Or(file.GetNamespace(), p.Namespace, metav1.NamespaceDefault))
+		}
 		objects.files = append(objects.files, file.Unstructured)
 	}
 	admitted, err := p.admit(ctx)
