@@ -55,7 +55,8 @@ type predictor struct {
 func newPredictor(ctx context.Context, c Clients, service *v1beta3.DataPowerService) (p predictor, err error) {
 	p.service = service
 	site, _ := chart.ReadSite(ctx, c.Objects, datapower.DefaultOperatorNamespace) // Tenants may not read it.
-	if p.chart, err = chart.Load("", site); err != nil {
+	// The settings concern only APIs, and an invalid setting must not prevent an undo.
+	if p.chart, err = chart.Load("", chart.Site{Values: site.Values}); err != nil {
 		return p, fmt.Errorf("load the chart with the operator's values: %w", err)
 	}
 	if p.settings, err = gatewayconfig.SettingsFrom(p.chart.Values); err != nil {
