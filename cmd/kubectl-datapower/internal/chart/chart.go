@@ -57,8 +57,8 @@ func Load(path string, site Site) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	service := &loaded.Watches[slices.IndexFunc(loaded.Watches,
-		func(w config.Watch) bool { return w.Kind == Kind.Kind })]
+	isService := func(w config.Watch) bool { return w.GroupVersionKind == Kind }
+	service := &loaded.Watches[slices.IndexFunc(loaded.Watches, isService)]
 	if path != "" {
 		if service.ChartFiles, err = config.LoadChart(path, site.Values); err != nil {
 			return nil, fmt.Errorf("%w: --chart names a copy of helm-charts/datapowerservice; omit it for the built-in one", err)

@@ -49,7 +49,8 @@ func (p Previewer) WriteDiffs(ctx context.Context, c Change, out io.Writer) erro
 
 func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer) error {
 	text, err := diff.Objects(c.resource.GetKind()+"/"+c.resource.GetName(), c.live, c.resource)
-	if fmt.Fprint(out, text); err != nil || !chart.IsService(c.resource) {
+	fmt.Fprint(out, text)
+	if err != nil || !chart.IsService(c.resource) {
 		return err
 	}
 	service := &v1beta3.DataPowerService{}
