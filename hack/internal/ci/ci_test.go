@@ -40,8 +40,7 @@ func runCI(t *testing.T, failing string) ([]string, error) {
 func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
 	want := []string{
 		"CI=true test", "CI=true check", "CI=true test-race", "CI=true test-demo",
-		"CI=true need-node cluster-build-node slow-programs",
-		"CI=true --jobs=2 --keep-going test-slow e2e E2E_ONLY=manifests",
+		"CI=true test-slow", "CI=true e2e E2E_ONLY=manifests",
 	}
 	calls, err := runCI(t, "none")
 	require.NoError(t, err)
