@@ -595,6 +595,9 @@ operator:
   monitor:
     # -- True if a user created a DataPowerMonitor of the same name; the chart then renders none.
     external: false
+    # -- True if another installation has replaced the DataPowerMonitor's CRD. The default monitor then gets only the
+    # fields of `defaults.monitor` that IBM's CRD has, because the API server would refuse the other fields.
+    foreignCRD: false
     # -- (bool) True if the DataPowerMonitor of the same name has `monitorGatewayPeering: true`. The operator then replaces
     # the pods itself, one by one, unless `updateStrategy.mode` is `manual`. When absent, the default monitor decides.
     peering: null

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -22,6 +23,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
@@ -37,6 +39,8 @@ type Values struct {
 	store *store
 	// stager is nil outside of the operator.
 	stager *rollouts.Stager
+	// foreignCRDs returns the names of the CRDs that were replaced. It is nil outside of the operator.
+	foreignCRDs func(context.Context) ([]string, error)
 }
 
 var (
@@ -158,6 +162,13 @@ func (v Values) clusterValues(
 	monitor, err := v.monitorOf(ctx, svc, cluster)
 	if err != nil {
 		return nil, err
+	}
+	if v.foreignCRDs != nil && len(v.config.MonitorDefaults()) > 0 {
+		foreign, err := v.foreignCRDs(ctx)
+		if err != nil {
+			return nil, err
+		}
+		monitor["foreignCRD"] = slices.Contains(foreign, crds.Monitors)
 	}
 	isBudgeted, err := budgeted(ctx, svc, cluster)
 	if err != nil {

@@ -28,6 +28,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
@@ -106,6 +107,8 @@ type desiredRevision struct {
 // WithStore returns Values that store the revisions that they name. cached must have the metadata of Secrets and
 // ConfigMaps, and the pods and StatefulSets of services.
 func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Values {
+	detector := &crds.Detector{}
+	v.foreignCRDs = func(ctx context.Context) ([]string, error) { return detector.Foreign(ctx, cached, live) }
 	v.stager = &rollouts.Stager{Cached: cached, Live: live, Writer: writer}
 	if v.assembler != nil {
 		v.store = &store{

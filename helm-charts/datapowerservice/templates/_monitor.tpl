@@ -1,6 +1,9 @@
 {{/* The spec of the default DataPowerMonitor, as JSON. The CRD has the defaults of all other fields. */}}
 {{- define "datapowerservice.monitor.spec" -}}
 {{- $spec := deepCopy (.Values.defaults.monitor | default dict) -}}
+{{- if ((.Values.operator).monitor).foreignCRD -}}
+{{- $spec = pick $spec "lifecycleDebounceMs" "monitorGatewayPeering" "peeringRecoveryCheckIntervalMs" -}}
+{{- end -}}
 {{- if .Values.peering -}}
 {{- $_ := set $spec "monitorGatewayPeering" true -}}
 {{- end -}}

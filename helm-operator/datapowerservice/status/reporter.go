@@ -28,6 +28,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -46,7 +47,7 @@ type Reporter struct {
 	// Claims, unless nil, compares the PVCs with the spec, and expands them after the status is written.
 	Claims *claims.Reconciler
 
-	definitions definitions
+	definitions crds.Detector
 	secretTypes secretTypes
 }
 
@@ -69,7 +70,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if err != nil {
 		return values.Report{}, err
 	}
-	if in.ForeignDefinitions, err = r.definitions.foreign(ctx, r.Cached, r.Live); err != nil {
+	if in.ForeignDefinitions, err = r.definitions.Foreign(ctx, r.Cached, r.Live); err != nil {
 		return values.Report{}, err
 	}
 	if _, served := objects.Listed(rolloutKind); served {

@@ -1,4 +1,6 @@
-package status
+// Package crds detects whether another installation, such as that of API Connect, has replaced this operator's
+// CustomResourceDefinitions. The API server does not store the fields that such a foreign CRD lacks.
+package crds
 
 import (
 	"context"
@@ -13,14 +15,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
+var definitionKind = schema.GroupVersionKind{
+	Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition",
+}
 
-// definitionNames are the CustomResourceDefinitions that another installation may replace.
-var definitionNames = []string{"datapowerservices.datapower.ibm.com", "datapowermonitors.datapower.ibm.com"}
+// These are the names of the CRDs that another installation may replace.
+const (
+	Services = "datapowerservices.datapower.ibm.com"
+	Monitors = "datapowermonitors.datapower.ibm.com"
+)
 
-// definitions finds the CustomResourceDefinitions of another operator. The API server drops the fields that these lack.
-// API Connect's installation, for example, replaces ours. A definition is read only when it has changed.
-type definitions struct {
+// Detector finds foreign CRDs, and reads a CRD only when the CRD has changed. The zero value is ready for use.
+type Detector struct {
 	mutex sync.Mutex
 	known map[string]definition
 }
@@ -30,12 +36,12 @@ type definition struct {
 	foreign    bool
 }
 
-// foreign returns the names of the definitions that are not this operator's.
-func (d *definitions) foreign(ctx context.Context, cached, live client.Reader) ([]string, error) {
+// Foreign returns the names of the definitions that are not this operator's.
+func (d *Detector) Foreign(ctx context.Context, cached, live client.Reader) ([]string, error) {
 	d.mutex.Lock()
 	defer d.mutex.Unlock()
 	var names []string
-	for _, name := range definitionNames {
+	for _, name := range []string{Services, Monitors} {
 		metadata := &metav1.PartialObjectMetadata{}
 		metadata.SetGroupVersionKind(definitionKind)
 		switch err := cached.Get(ctx, client.ObjectKey{Name: name}, metadata); {
@@ -79,7 +85,8 @@ func isForeign(crd unstructured.Unstructured) bool {
 	for _, item := range versions {
 		version, _ := item.(map[string]any)
 		if version["storage"] == true {
-			_, has, _ := unstructured.NestedFieldNoCopy(version, "schema", "openAPIV3Schema", "properties", "status", "properties", "observedGeneration")
+			_, has, _ := unstructured.NestedFieldNoCopy(version,
+				"schema", "openAPIV3Schema", "properties", "status", "properties", "observedGeneration")
 			return !has
 		}
 	}
