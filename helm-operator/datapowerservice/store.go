@@ -104,8 +104,8 @@ type desiredRevision struct {
 	written bool
 }
 
-// WithStore returns Values that store the revisions that they name. cached must have the metadata of Secrets and
-// ConfigMaps, and the pods and StatefulSets of services.
+// WithStore returns Values that store the revisions that they name, and that detect foreign CRDs. cached must have the
+// metadata of Secrets, ConfigMaps and CRDs, and the pods and StatefulSets of services.
 func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Values {
 	detector := &crds.Detector{}
 	v.foreignCRDs = func(ctx context.Context) ([]string, error) { return detector.Foreign(ctx, cached, live) }

@@ -2,6 +2,7 @@
 {{- define "datapowerservice.monitor.spec" -}}
 {{- $spec := deepCopy (.Values.defaults.monitor | default dict) -}}
 {{- if ((.Values.operator).monitor).foreignCRD -}}
+{{- /* IBM's CRD has only these fields. */ -}}
 {{- $spec = pick $spec "lifecycleDebounceMs" "monitorGatewayPeering" "peeringRecoveryCheckIntervalMs" -}}
 {{- end -}}
 {{- if .Values.peering -}}

@@ -1,25 +1,41 @@
 package apiconnect_test
 
 import (
+	"os/exec"
 	"path/filepath"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
+const (
+	ibmSettings = `{"lifecycleDebounceMs":2000,"monitorGatewayPeering":false,"peeringRecoveryCheckIntervalMs":3000}`
+	allSettings = `{"lifecycleDebounceMs":2000,"metrics":{"enabled":true,"intervalSeconds":30},` +
+		`"monitorGatewayPeering":false,"peeringRecoveryCheckIntervalMs":3000,"restManagement":{"port":5555}}`
+)
+
 func TestMonitorDefaultsThatAForeignCRDLacksBlockNoService(t *testing.T) {
-	const settings = "{.spec.lifecycleDebounceMs} {.spec.metrics.enabled} {.spec.restManagement.port}"
 	e := env.New(t, cluster.Options{Nodes: 2}).In(t, "team")
 	watches := env.WatchesFile(e)
-	env.EditFile(e, filepath.Join(filepath.Dir(watches), env.ServiceValuesFile),
-		"monitor: {}", "monitor: {lifecycleDebounceMs: 2000, metrics: {enabled: true}, restManagement: {port: 5555}}")
+	values := filepath.Join(filepath.Dir(watches), env.ServiceValuesFile)
+	env.EditFile(e, values, "monitor: {}", "monitor: "+allSettings)
 	e.Start(env.Command{Program: "helm-operator", Args: []string{"--watches-file=" + watches}})
+	expect := func(name, settings string) {
+		t.Helper()
+		e.Becomes("dpm/"+name, ".spec", settings)
+		e.Ready(name)
+		diff := exec.Command(filepath.Join(env.NeedPrograms(e), "kubectl-datapower"), "render", "--diff",
+			"--namespace="+e.Namespace, "--chart="+filepath.Dir(values), "--filename=-")
+		output, err := e.Exec(diff, env.Service(name, "replicas: "+e.Field("dp/"+name, ".spec.replicas")))
+		require.NoError(t, err)
+		assert.NotContains(t, output, "DataPowerMonitor", "the preview differs from the applied monitor")
+	}
 	e.Apply(env.Service("old", "replicas: 1"))
-	e.Ready("old")
-	e.Becomes("dpm/old", settings, "2000 true 5555")
+	expect("old", allSettings)
 
 	_, err := e.TryKubectl(env.IBMDefinitions(t), "replace", "--filename=-")
 	require.NoError(t, err)
@@ -28,11 +44,11 @@ func TestMonitorDefaultsThatAForeignCRDLacksBlockNoService(t *testing.T) {
 	e.Apply(env.Service("new", "replicas: 2"))
 	for _, name := range []string{"old", "new"} {
 		e.Becomes("statefulset/"+name, ".status.readyReplicas", "2")
-		e.Becomes("dpm/"+name, settings, "2000  ")
+		expect(name, ibmSettings)
 	}
 
 	e.Kubectl("apply", "--server-side", "--force-conflicts", "--kustomize="+env.File(t, "config", "crd"))
 	for _, name := range []string{"old", "new"} {
-		e.Becomes("dpm/"+name, settings, "2000 true 5555")
+		expect(name, allSettings)
 	}
 }

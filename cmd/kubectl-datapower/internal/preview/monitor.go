@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -52,4 +53,20 @@ func applyPeeringField(file, live *unstructured.Unstructured) error {
 		return unstructured.SetNestedField(live.Object, value, "spec", peeringField)
 	}
 	return nil
+}
+
+// hasForeignMonitorCRD reports whether defaults.monitor is set, and the API server drops a field that only this
+// operator's CRD has. It uses a dry run, because most users may not read CRDs. If the dry run is refused, the preview
+// assumes this operator's CRD.
+func (p Previewer) hasForeignMonitorCRD(ctx context.Context, c Change) bool {
+	if p.Client == nil || len(p.Chart.MonitorDefaults()) == 0 {
+		return false
+	}
+	probe := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"metrics": map[string]any{}}}}
+	probe.SetGroupVersionKind(datapowerservice.MonitorKind)
+	probe.SetNamespace(c.resource.GetNamespace())
+	probe.SetGenerateName("preview-")
+	err := p.Client.Create(ctx, probe, client.DryRunAll, client.FieldValidation(metav1.FieldValidationIgnore))
+	_, isKept, _ := unstructured.NestedFieldNoCopy(probe.Object, "spec", "metrics")
+	return err == nil && !isKept
 }

@@ -29,6 +29,9 @@ func (p Previewer) renderService(ctx context.Context, c Change, objects overlay)
 		valuesOf = source.WithoutInputs
 	}
 	values, err := valuesOf(ctx, c.resource, references.NewReader(objects, objects))
+	if monitor, found := values["monitor"].(map[string]any); found && p.hasForeignMonitorCRD(ctx, c) {
+		monitor["foreignCRD"] = true
+	}
 	if err == nil && c.live == nil {
 		addLegacyMonitor(values, c.resource)
 		values, err = withoutHashes(values)
