@@ -15,6 +15,8 @@ const (
 	ReasonInstallError = "InstallError"
 	// ReasonRepairError says that the API server refused to restore an object that was changed or deleted.
 	ReasonRepairError = "RepairError"
+	// ReasonInvalid says that the admission webhook would reject the spec.
+	ReasonInvalid = "Invalid"
 	// ReasonInvalidResource says that the spec fails validation.
 	ReasonInvalidResource = "InvalidResource"
 	// ReasonValuesError says that the spec cannot be merged with the chart values.

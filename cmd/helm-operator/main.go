@@ -8,7 +8,6 @@ import (
 	"io"
 	stdlog "log"
 	"os"
-	"slices"
 
 	"github.com/spf13/pflag"
 	appsv1 "k8s.io/api/apps/v1"
@@ -18,8 +17,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
+	"github.com/datapower-operator/datapower-operator/cmd/helm-operator/internal/kinds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -75,15 +73,9 @@ func newManager(opts *manager.Options, configured *config.Config) (ctrl.Manager,
 	if err != nil {
 		return nil, fmt.Errorf("build scheme: %w", err)
 	}
-	byObject, slim, err := cached(configured)
-	if err != nil {
+	if err := kinds.ConfigureCache(opts, configured); err != nil {
 		return nil, err
 	}
-	whole := append(slices.Clone(datapowerservice.ReferencedKinds), datapowerservice.MonitorKind, datapowerservice.BudgetKind)
-	if len(configured.APIs) > 0 {
-		whole = append(whole, exposedapi.CachedKinds...)
-	}
-	opts.Cache.ByObject, opts.NewCache = byObject, reconciler.NewCache(configured.Watches, slim, whole...)
 	mgr, err := manager.NewManager(name, scheme, opts)
 	if err != nil {
 		return nil, err
@@ -91,5 +83,6 @@ func newManager(opts *manager.Options, configured *config.Config) (ctrl.Manager,
 	if err := leader.Add(mgr, opts, leader.HelmOperatorLabel); err != nil {
 		return nil, err
 	}
-	return mgr, reconciler.AddToManager(mgr, configured.Watches, (&sources{mgr: mgr, opts: opts, config: configured}).sourceFor)
+	hooks := &kinds.Hooks{Manager: mgr, Config: configured, Namespaces: opts.Namespaces}
+	return mgr, reconciler.Setup(mgr, configured.Watches, hooks.For)
 }

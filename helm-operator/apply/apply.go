@@ -173,6 +173,17 @@ func (w Writer) compare(ctx context.Context, plan Plan) (Plan, error) {
 	return plan, err
 }
 
+// FinishCheck repeats the check of pods that lacked their ServiceAccount in [Writer.Check]. Call it after the objects
+// that the pods need were applied. It sends no request for any other plan.
+func (w Writer) FinishCheck(ctx context.Context, plan Plan) (_ Plan, err error) {
+	if plan.unadmitted != nil {
+		if err = w.checkSuccessors(ctx, plan.live, plan.unadmitted); err == nil {
+			plan.unadmitted = nil
+		}
+	}
+	return plan, err
+}
+
 // Apply writes a checked object.
 func (w Writer) Apply(ctx context.Context, plan Plan) (Change, error) {
 	switch {
@@ -180,10 +191,9 @@ func (w Writer) Apply(ctx context.Context, plan Plan) (Change, error) {
 		return Change{Ref: plan.Ref, Verb: Unchanged, Metadata: MetadataOf(plan.live)}, nil
 	case plan.live == nil:
 		return w.create(ctx, plan.desired)
-	case plan.unadmitted != nil:
-		if err := w.checkSuccessors(ctx, plan.live, plan.unadmitted); err != nil {
-			return Change{}, err
-		}
+	}
+	if _, err := w.FinishCheck(ctx, plan); err != nil {
+		return Change{}, err
 	}
 	if err := w.switchUnions(ctx, plan.desired, plan.live); err != nil {
 		return Change{}, err

@@ -54,15 +54,13 @@ type Source struct {
 	syncedOnce sync.Once
 }
 
-var (
-	_ values.Source         = (*Source)(nil)
-	_ values.KindRequirer   = (*Source)(nil)
-	_ values.Notifier       = (*Source)(nil)
-	_ values.ChangeObserver = (*Source)(nil)
-	_ values.Watcher        = (*Source)(nil)
-	_ values.Reviser        = (*Source)(nil)
-	_ values.Reporter       = (*Source)(nil)
-)
+// Hooks returns what the kind adds to the reconciler.
+func (s *Source) Hooks() values.Hooks {
+	return values.Hooks{
+		References: s.References, Generated: s.Generated, Values: s.Values,
+		KindRequirer: s, Notifier: s, ChangeObserver: s, Watcher: s, Reviser: s, Reporter: s,
+	}
+}
 
 // OnChange implements [values.ChangeObserver]. All APIs together determine which one gets a path.
 func (s *Source) OnChange(before, after *unstructured.Unstructured) {

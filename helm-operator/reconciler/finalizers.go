@@ -11,7 +11,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
 // removeFinalizers removes the finalizers of former versions of this operator, so that users can delete custom
@@ -28,8 +27,8 @@ func (r *Reconciler) removeFinalizers(ctx context.Context, cr *unstructured.Unst
 	if !r.watch.Selector.Matches(labels.Set(cr.GetLabels())) && !deployedByUs(cr) {
 		return true, nil // another helm-operator set it
 	}
-	if preparer, ok := r.source.(values.Preparer); ok && !cr.GetDeletionTimestamp().IsZero() {
-		if ready, err := preparer.BeforeDelete(ctx, cr); err != nil || !ready {
+	if r.hooks.Preparer != nil && !cr.GetDeletionTimestamp().IsZero() {
+		if ready, err := r.hooks.Preparer.BeforeDelete(ctx, cr); err != nil || !ready {
 			return false, err
 		}
 	}

@@ -2,65 +2,45 @@ package reconciler
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
-// hibernate deletes the rendered objects. It keeps the custom resource, and objects with users' settings.
-func (q *request) hibernate(ctx context.Context) error {
-	now, err := q.observe(ctx)
+// hibernate is the action of the state Hibernate. It deletes the rendered objects and the Helm release. It keeps the
+// custom resource, and objects with users' settings.
+func (q *request) hibernate(ctx context.Context) (result, error) {
+	now, err := q.readObjects(ctx)
 	if err != nil {
-		return err
+		return result{outcome: unchanged}, err
 	}
-	if slices.ContainsFunc(slices.Collect(maps.Keys(now.cached)), func(ref apply.Ref) bool { return !q.keptInHibernation(ref) }) {
-		if preparer, ok := q.source.(values.Preparer); ok {
-			if ready, err := preparer.BeforeDelete(ctx, q.cr); err != nil || !ready {
-				q.requeue = waitingRetry / 10
-				return err
+	isKept := func(ref apply.Ref) bool {
+		return q.hooks.Hibernator != nil && slices.Contains(q.hooks.Hibernator.KeptKinds(), ref.GroupKind)
+	}
+	if len(slices.DeleteFunc(slices.Collect(maps.Keys(now.Cached)), isKept)) > 0 {
+		if q.hooks.Preparer != nil {
+			if ready, err := q.hooks.Preparer.BeforeDelete(ctx, q.cr); err != nil || !ready {
+				return result{outcome: unchanged, requeue: time.Second}, err
 			}
 		}
-		start := q.clock.Now()
-		changes, err := q.deleteRendered(ctx, now)
-		if errors.Is(err, errDeleted) {
-			return nil
+		start := time.Now()
+		if err := q.writer.stillExists(ctx); err != nil {
+			return result{outcome: unchanged}, err
 		}
-		q.metrics.ObserveAction(hibernate, q.clock.Since(start), err)
-		if err == nil {
-			err = q.deleteRecords(ctx, now, apply.Ref{})
+		changes, err := q.writer.prune(ctx, now, isKept)
+		if q.metrics.ObserveAction(string(stateHibernate), time.Since(start), err); err != nil {
+			return result{outcome: unchanged}, err
 		}
-		if err != nil {
-			return err
-		}
-		q.event(corev1.EventTypeNormal, datapower.ReasonUninstallSuccessful, hibernate, apply.Describe(changes, 15))
+		changes = slices.DeleteFunc(changes, func(c apply.Change) bool { return c.Ref.Kind == secretKind })
+		q.reporter.event(corev1.EventTypeNormal, datapower.ReasonUninstallSuccessful, string(stateHibernate),
+			apply.Describe(changes, 15))
 	}
-	q.known.inputs, q.known.values, q.known.release, q.known.objects = "", nil, nil, map[apply.Ref]knownObject{}
-	q.known.failure, q.status.DeployedRelease = failure{}, nil
-	q.status.ObservedGeneration = q.cr.GetGeneration()
-	q.set(status.Deployed, metav1.ConditionFalse, datapower.ReasonHibernated,
-		"the objects are deleted until annotation "+datapower.HibernateAnnotation+" is removed")
-	q.set(status.ReleaseFailed, metav1.ConditionFalse, datapower.ReasonHibernated, "")
-	q.set(status.Irreconcilable, metav1.ConditionFalse, datapower.ReasonHibernated, "")
-	return nil
-}
-
-func (q *request) deleteRendered(ctx context.Context, now current) ([]apply.Change, error) {
-	if err := q.stillExists(ctx); err != nil {
-		return nil, err
-	}
-	w := apply.Writer{Client: q.client, Owner: apply.OwnerOf(q.cr)}
-	return q.prune(ctx, w, now, func(ref apply.Ref) bool { return ref.Kind == secretGVK.Kind || q.keptInHibernation(ref) })
-}
-
-func (q *request) keptInHibernation(ref apply.Ref) bool {
-	hibernator, ok := q.source.(values.Hibernator)
-	return ok && slices.Contains(hibernator.KeptKinds(), ref.GroupKind)
+	clear(q.known.inventory.Objects)
+	q.known.values, q.known.failure, q.reporter.status.DeployedRelease = nil, failure{}, nil
+	return result{outcome: hibernated}, nil
 }

@@ -108,6 +108,14 @@ func (o *options) readPause(annotations map[string]string, now time.Time) {
 	o.paused, o.until = true, until
 }
 
+// untilResumed returns the time until a pause ends, or 0 if the pause has no end.
+func (o *options) untilResumed(now time.Time) time.Duration {
+	if o.until.IsZero() {
+		return 0
+	}
+	return max(o.until.Sub(now), time.Second)
+}
+
 func (o *options) reject(annotation, value, form string) {
 	o.invalid = append(o.invalid, fmt.Sprintf("annotation %s is ignored: %q is not %s", annotation, value, form))
 }

@@ -33,12 +33,12 @@ func progressOf(release, ofKind []metav1.Condition) *metav1.Condition {
 }
 
 // setProgress sets the given one of the conditions Stalled and Reconciling, and removes the other. nil removes both.
-func (q *request) setProgress(progress *metav1.Condition) {
+func (r *reporter) setProgress(progress *metav1.Condition) {
 	for _, conditionType := range status.ProgressTypes {
 		if progress != nil && progress.Type == conditionType {
-			q.set(conditionType, metav1.ConditionTrue, progress.Reason, progress.Message)
+			r.set(conditionType, metav1.ConditionTrue, progress.Reason, progress.Message)
 		} else {
-			meta.RemoveStatusCondition(&q.status.Conditions, conditionType)
+			meta.RemoveStatusCondition(&r.status.Conditions, conditionType)
 		}
 	}
 }

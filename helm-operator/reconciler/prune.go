@@ -13,22 +13,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 )
 
 // prune deletes all objects for which keep returns false. It includes written objects that the cache does not show yet.
-func (q *request) prune(ctx context.Context, w apply.Writer, now current, keep func(apply.Ref) bool) ([]apply.Change, error) {
-	leftovers := maps.Clone(now.cached)
-	for ref := range q.known.objects {
+func (w *writer) prune(ctx context.Context, now inventory.Current, keep func(apply.Ref) bool) ([]apply.Change, error) {
+	leftovers := maps.Clone(now.Cached)
+	for ref := range w.inventory.Objects {
 		if leftovers[ref] != nil || keep(ref) {
 			continue
 		}
-		m, err := q.live(ctx, ref)
+		m, err := w.read(ctx, ref)
 		if err != nil {
 			return nil, err
 		}
 		if leftovers[ref] = m; m == nil { // a user deleted it
 			delete(leftovers, ref)
-			delete(q.known.objects, ref)
+			w.inventory.Deleted(ref, w.inventory.Objects[ref].UID)
 		}
 	}
 	var changes []apply.Change
@@ -36,26 +37,27 @@ func (q *request) prune(ctx context.Context, w apply.Writer, now current, keep f
 		if keep(ref) {
 			continue
 		}
-		change, err := w.Delete(ctx, m)
+		change, err := apply.Writer{Client: w.client, Owner: apply.OwnerOf(w.cr)}.Delete(ctx, m)
 		if err != nil {
 			return changes, err
 		}
-		q.known.prune(ref, m)
-		changes = append(changes, change)
+		if w.inventory.Deleted(ref, m.UID); change.Verb != apply.Unchanged {
+			changes = append(changes, change)
+		}
 	}
 	return changes, nil
 }
 
-// live reads an object's metadata from the API server. It returns nil when the object does not exist.
-func (q *request) live(ctx context.Context, ref apply.Ref) (*metav1.PartialObjectMetadata, error) {
-	kinds := append(slices.Clone(q.kinds()), secretGVK)
+// read returns an object's metadata from the API server. It returns nil when the object does not exist.
+func (w *writer) read(ctx context.Context, ref apply.Ref) (*metav1.PartialObjectMetadata, error) {
+	kinds := w.controller.OwnedKinds()
 	at := slices.IndexFunc(kinds, func(k schema.GroupVersionKind) bool { return k.GroupKind() == ref.GroupKind })
 	if at < 0 {
 		return nil, nil // the API server no longer serves the kind
 	}
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(kinds[at])
-	err := q.client.Get(ctx, client.ObjectKey{Namespace: q.cr.GetNamespace(), Name: ref.Name}, u)
+	err := w.client.Get(ctx, client.ObjectKey{Namespace: w.cr.GetNamespace(), Name: ref.Name}, u)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	}
@@ -63,4 +65,18 @@ func (q *request) live(ctx context.Context, ref apply.Ref) (*metav1.PartialObjec
 		return nil, fmt.Errorf("read %s: %w", ref, err)
 	}
 	return apply.MetadataOf(u), nil
+}
+
+// pruneStored deletes the stored objects that nothing needs any more, and records the events of the store.
+func (q *request) pruneStored(ctx context.Context) error {
+	if q.hooks.Store == nil {
+		return nil
+	}
+	err := q.hooks.Store.Prune(ctx, q.cr, q.writer.existenceCheck(ctx), q.options.hibernate)
+	if q.hooks.EventSource != nil {
+		for _, e := range q.hooks.EventSource.TakeEvents(q.cr) {
+			q.reporter.event(e.Type, e.Reason, e.Note, e.Note)
+		}
+	}
+	return err
 }

@@ -1,34 +1,29 @@
-// Package reconciler keeps the objects of custom resources as their charts render them. It works with any chart.
+// Package reconciler keeps the objects of custom resources as their charts render them. It works with any chart, and
+// [values.Hooks] has what a kind adds.
 //
-// A reconcile computes the digest of everything that a chart depends on. While that digest and the state of the objects
-// are those in the status, nothing is rendered and nothing is asked of the API server. Otherwise the objects are
-// rendered, checked, applied and pruned, and the result is reported.
+// Start to read at request.reconcile in this file. state.go names the states, each action has a file of its own, and
+// write.go is the only path on which a rendered object reaches the API server.
 package reconciler
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"sync"
 	"time"
 
-	"github.com/go-logr/logr"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
@@ -37,211 +32,134 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
-const (
-	// periodJitter spreads the periodic reconciles of many resources.
-	periodJitter = 0.1
-	// conflictRetry is the wait after another writer changed an object between read and write.
-	conflictRetry = 200 * time.Millisecond
-	// busyRetry is the wait after [values.ErrBusy]. A random part of the same length is added.
-	busyRetry = 500 * time.Millisecond
-	// waitingRetry is the time until a resource that waits is reconciled again, unless an event comes sooner.
-	waitingRetry = 10 * time.Second
-	// statusTimeout bounds the status write. A shorter timeout would repeat writes to an API server that is overloaded.
-	statusTimeout = time.Minute
-	// statusGrace is how long the status write may continue after the reconcile was cancelled.
-	statusGrace = 5 * time.Second
-	// reportedErrors is how many reconciles in a row must fail before the status reports the error. A restart of the API
-	// server says nothing about a custom resource.
-	reportedErrors = 3
-)
-
 // Reconciler reconciles the custom resources of one watch.
 type Reconciler struct {
-	client    client.Client // reads unstructured objects from the API server
-	live      client.Reader
-	watch     config.Watch
-	chart     *render.Chart
-	overrides *config.Overrides
-	source    values.Source
-	store     values.Store
-	stager    values.Stager
-	discovery *discovery.Capabilities
-	objects   *objects
-	recorder  events.EventRecorder
-	clock     clock.PassiveClock
-	metrics   metrics.Kind
-	memory    memory
-	// kinds returns the kinds of rendered objects that are watched.
-	kinds func() []schema.GroupVersionKind
-	// read are the kinds that the source reads from the cache.
-	read         *readKinds
+	client       client.Client // reads unstructured objects from the API server
+	cache, live  client.Reader
+	discovery    *discovery.Capabilities
+	controller   *watch.Controller
+	watch        *config.Watch
+	hooks        values.Hooks
+	chart        *render.Chart
+	overrides    *config.Overrides
+	recorder     events.EventRecorder
+	metrics      metrics.Kind
 	statusWriter *status.Writer
+	memory       memory.Map[known]
 }
 
 // request is one reconcile of one custom resource.
 type request struct {
 	*Reconciler
-	log     logr.Logger
-	cr      *unstructured.Unstructured
-	known   *known
-	options options
-	status  status.Status
-	// warnings are the warnings of this reconcile.
-	warnings map[string]bool
-	// storeWarnings are for the status.
-	storeWarnings []string
-	// refusedObjects are the objects that the API server refused in this reconcile.
-	refusedObjects map[apply.Ref]bool
-	// requeue is the time until the next reconcile; 0 means that none is due.
-	requeue time.Duration
+	cr       *unstructured.Unstructured
+	known    *known
+	options  options
+	writer   *writer
+	reporter *reporter
 }
 
 // Reconcile makes the objects of one custom resource match its spec.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
-	result, err := r.reconcile(ctx, req)
-	result.Priority = new(int(changePriority)) // Otherwise a timer would inherit the low priority of a recheck.
-	return result, err
+	q, requeue, err := r.newRequest(ctx, req.NamespacedName)
+	if q != nil {
+		requeue, err = q.reconcile(ctx)
+	}
+	// Without the default priority, a timer would inherit the low priority of a recheck.
+	return reconcile.Result{RequeueAfter: requeue, Priority: new(0)}, err
 }
 
-func (r *Reconciler) reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+// reconcile observes, decides, acts and reports. It returns the time until the next reconcile, or 0 if none is due.
+// A refusal is a result and not an error. An error is a failure that a retry may not repeat.
+func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
+	releaseInputs := sync.OnceFunc(q.releaseInputs)
+	defer releaseInputs()
+
+	observed := q.observe(ctx)
+	state := decide(observed)
+	result, err := q.act(ctx, state, observed)
+	q.reporter.setConditions(ctx, state, result, observed.missingKinds)
+
+	// A rollout goes on even if the deployment has failed, because a rollback must not depend on valid inputs.
+	if state.advancesRollout() && !errors.Is(err, errDeleted) {
+		var advanceErr error
+		result.requeue, advanceErr = q.advance(ctx, result.requeue, errors.Is(err, values.ErrBusy))
+		err = errors.Join(err, advanceErr)
+	}
+	if err == nil && state != statePaused {
+		err = q.pruneStored(ctx)
+	}
+
+	releaseInputs()
+	return q.report(ctx, result.requeue, err)
+}
+
+// act carries out the action of a state.
+func (q *request) act(ctx context.Context, s state, o observation) (result, error) {
+	switch s {
+	case stateUnknown:
+		return result{outcome: unchanged}, o.failure
+	case statePaused:
+		return result{outcome: unchanged, requeue: q.options.untilResumed(time.Now())}, nil
+	case stateHibernate:
+		return q.hibernate(ctx)
+	case stateWaiting:
+		return blockedBy(o.unprepared)
+	case stateUnusable:
+		return q.keepDeployed(ctx, o.unusable)
+	case stateUpToDate:
+		return q.confirm(ctx, o)
+	case stateBackingOff:
+		return result{outcome: unchanged, requeue: sooner(o.backoff, o.objects.Lag)}, nil
+	default: // Install, Upgrade and Repair differ only in how they are reported.
+		return q.deploy(ctx, s, o)
+	}
+}
+
+// newRequest reads the custom resource. It returns no request if there is nothing to do now.
+func (r *Reconciler) newRequest(ctx context.Context, name types.NamespacedName) (*request, time.Duration, error) {
 	cr := &unstructured.Unstructured{}
 	cr.SetGroupVersionKind(r.watch.GroupVersionKind)
-	if err := r.objects.cache.Get(ctx, req.NamespacedName, cr); err != nil {
-		if apierrors.IsNotFound(err) {
-			r.forget(req)
-			return reconcile.Result{}, nil
-		}
-		return reconcile.Result{}, fmt.Errorf("read resource: %w", err)
+	if err := r.cache.Get(ctx, name, cr); apierrors.IsNotFound(err) {
+		r.forget(name)
+		return nil, 0, nil
+	} else if err != nil {
+		return nil, 0, fmt.Errorf("read resource: %w", err)
 	}
 	switch done, err := r.removeFinalizers(ctx, cr); {
 	case err != nil && !apierrors.IsConflict(err):
-		return reconcile.Result{}, err
+		return nil, 0, err
 	case !done:
-		return reconcile.Result{RequeueAfter: time.Second}, nil
+		return nil, time.Second, nil
 	}
 	if !r.watch.Selector.Matches(labels.Set(cr.GetLabels())) || !cr.GetDeletionTimestamp().IsZero() {
-		r.forget(req) // another operator reconciles it, or the garbage collector deletes its objects
-		return reconcile.Result{}, nil
+		r.forget(name) // Another operator reconciles the resource, or the garbage collector deletes its objects.
+		return nil, 0, nil
 	}
-	q := r.newRequest(ctx, cr)
-	if wait := q.known.waitForOwnStatus(cr, r.clock.Now()); wait > 0 {
-		return reconcile.Result{RequeueAfter: wait}, nil // The event of the status write usually comes much sooner.
+	k := r.memory.Get(cr)
+	if k.inventory == nil { // Only a new process reads the status, because the cache may be older than the last write.
+		k.status, k.inventory = r.statusWriter.Read(cr), inventory.New()
+		k.references, k.warned = references.NewReader(r.cache, r.live), map[string]bool{}
 	}
-	err := q.run(ctx)
-	if errors.Is(err, values.ErrBusy) && q.known.inputs == "" {
-		// This process does not know the warnings about the inputs yet, and a report would remove them from the status.
-		return q.result(err)
+	if wait := k.waitForOwnStatus(cr, time.Now()); wait > 0 {
+		return nil, wait, nil // The event of the status write usually comes much sooner.
 	}
-	result, err := q.result(err)
-	requeueAfter, reportErr := q.report(ctx)
-	if requeueAfter > 0 && (result.RequeueAfter == 0 || requeueAfter < result.RequeueAfter) {
-		result.RequeueAfter = requeueAfter
-	}
-	return result, errors.Join(err, reportErr)
-}
-
-func (r *Reconciler) forget(req reconcile.Request) {
-	r.memory.forget(req.NamespacedName)
-	r.store.Forget(req.NamespacedName)
-	r.stager.Forget(req.NamespacedName)
-	r.metrics.DeleteRelease(req.NamespacedName)
-}
-
-// newRequest starts from the status of the last reconcile. Only a new process reads it from the resource, because the
-// cache may be older than the last write. The next write reverts changes that another writer made since.
-func (r *Reconciler) newRequest(ctx context.Context, cr *unstructured.Unstructured) *request {
-	k := r.memory.get(client.ObjectKeyFromObject(cr), cr.GetUID())
-	if k.status == nil {
-		found := r.statusWriter.Read(cr)
-		k.status, k.references = &found, references.NewReader(r.objects.cache, r.live)
-	}
+	options := readOptions(cr.GetAnnotations(), time.Now())
 	return &request{
-		Reconciler: r, log: log.FromContext(ctx), cr: cr, known: k, status: k.status.Copy(),
-		options: readOptions(cr.GetAnnotations(), r.clock.Now()), warnings: map[string]bool{},
-		refusedObjects: map[apply.Ref]bool{},
-	}
+		Reconciler: r, cr: cr, known: k, options: options, reporter: newReporter(r.recorder, cr, k),
+		writer: &writer{
+			client: r.client, live: r.live, controller: r.controller, cr: cr, inventory: k.inventory,
+			ignored: options.ignored,
+		},
+	}, 0, nil
 }
 
-// run follows the annotations, and deploys the chart unless they pause or hibernate the resource.
-func (q *request) run(ctx context.Context) error {
-	defer func() {
-		q.known.references.Release()
-		q.storeWarnings = q.store.Finish(q.cr)
-	}()
-	q.set(status.Initialized, metav1.ConditionTrue, datapower.ReasonAccepted, "")
-	for _, problem := range q.options.invalid {
-		q.warn(datapower.ReasonInvalidAnnotation, problem)
+func (r *Reconciler) forget(name types.NamespacedName) {
+	r.memory.Forget(name)
+	r.metrics.DeleteRelease(name)
+	if r.hooks.Store != nil {
+		r.hooks.Store.Forget(name)
 	}
-	if err := q.annotate(ctx); err != nil {
-		return err
+	if r.hooks.Rollout != nil {
+		r.hooks.Rollout.Forget(name)
 	}
-	if refs, err := q.source.References(q.cr); err == nil { // otherwise Generated returns the error
-		q.known.references.Keep(refs)
-	}
-	act := q.convergeAndAdvance
-	switch {
-	case q.options.paused:
-		if !q.options.until.IsZero() {
-			q.requeue = max(q.options.until.Sub(q.clock.Now()), time.Second)
-		}
-		return nil
-	case q.options.hibernate:
-		act = q.hibernate
-	}
-	if err := q.stager.Load(ctx, q.staging(ctx)); err != nil {
-		return err
-	}
-	if err := act(ctx); err != nil {
-		return err
-	}
-	return q.pruneStored(ctx)
-}
-
-// annotate writes the expiration of a pause, and removes it when the pause has ended.
-func (q *request) annotate(ctx context.Context) error {
-	if len(q.options.set)+len(q.options.remove) == 0 {
-		return nil
-	}
-	patch := client.MergeFromWithOptions(q.cr.DeepCopy(), client.MergeFromWithOptimisticLock{})
-	annotations := q.cr.GetAnnotations()
-	maps.Copy(annotations, q.options.set)
-	for _, key := range q.options.remove {
-		delete(annotations, key)
-	}
-	q.cr.SetAnnotations(annotations)
-	if err := q.client.Patch(ctx, q.cr, patch); err != nil {
-		return fmt.Errorf("write the expiration of the pause: %w", err)
-	}
-	return nil
-}
-
-// result decides when the next reconcile is due.
-func (q *request) result(err error) (reconcile.Result, error) {
-	if err == nil {
-		q.known.errors = 0
-	}
-	switch {
-	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
-		return reconcile.Result{}, nil // the deletion of the resource comes as an event
-	case errors.Is(err, values.ErrBusy):
-		return reconcile.Result{RequeueAfter: wait.Jitter(busyRetry, 1)}, nil
-	case apierrors.IsConflict(err):
-		q.log.V(1).Info("reconciling again", "conflict", err.Error())
-		return reconcile.Result{RequeueAfter: conflictRetry}, nil
-	case errors.Is(err, context.Canceled):
-		return reconcile.Result{}, err // the operator stops
-	case err != nil:
-		if q.known.errors++; q.known.errors >= reportedErrors {
-			q.set(status.Irreconcilable, metav1.ConditionTrue, datapower.ReasonClusterError, err.Error())
-		}
-		return reconcile.Result{}, err
-	}
-	period := q.watch.ReconcilePeriod
-	if q.options.period > 0 {
-		period = q.options.period
-	}
-	if q.requeue == 0 && period > 0 {
-		q.requeue = wait.Jitter(period, periodJitter)
-	}
-	return reconcile.Result{RequeueAfter: q.requeue}, nil
 }

@@ -1,62 +1,117 @@
 package reconciler
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// report adds the kind's part to the status, and writes the status once for each reconcile, only if it changed.
-// requeueAfter is the time until the status changes without an event; 0 when it does not.
-func (q *request) report(ctx context.Context) (requeueAfter time.Duration, err error) {
+const (
+	// periodJitter spreads the periodic reconciles of many resources.
+	periodJitter = 0.1
+	// conflictRetry is the wait after another writer changed an object between read and write.
+	conflictRetry = 200 * time.Millisecond
+	// busyRetry is the wait after [values.ErrBusy]. A random part of the same length is added.
+	busyRetry = 500 * time.Millisecond
+	// waitingRetry is the time until a resource that waits is reconciled again, unless an event comes sooner.
+	waitingRetry = 10 * time.Second
+	// statusTimeout bounds the status write. A shorter timeout would repeat writes to an overloaded API server.
+	statusTimeout = time.Minute
+	// statusGrace is how long the status write may continue after the reconcile was cancelled.
+	statusGrace = 5 * time.Second
+	// reportedErrors is how many reconciles in a row must fail before the status reports the error. A restart of the
+	// API server says nothing about a custom resource.
+	reportedErrors = 3
+)
+
+// report ends a reconcile. It writes the status, and returns the time until the next reconcile.
+func (q *request) report(ctx context.Context, requeue time.Duration, err error) (time.Duration, error) {
+	if errors.Is(err, errDeleted) {
+		return 0, nil // Nothing is written for a deleted resource.
+	}
+	// A process that has not read the inputs yet would remove the warnings about them from the status.
+	lacksWarnings := errors.Is(err, values.ErrBusy) && q.known.values == nil
+	if requeue, err = q.retryAfter(ctx, requeue, err); lacksWarnings {
+		return requeue, err
+	}
+	untilStatusChanges, statusErr := q.writeStatus(ctx)
+	return sooner(requeue, untilStatusChanges), errors.Join(err, statusErr)
+}
+
+// retryAfter decides when the next reconcile is due. It returns only the errors that count as failures.
+func (q *request) retryAfter(ctx context.Context, requeue time.Duration, err error) (time.Duration, error) {
+	switch {
+	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
+		return 0, nil // The deletion of the resource comes as an event.
+	case errors.Is(err, values.ErrBusy):
+		return wait.Jitter(busyRetry, 1), nil
+	case apierrors.IsConflict(err):
+		log.FromContext(ctx).V(1).Info("reconciling again", "conflict", err.Error())
+		return conflictRetry, nil
+	case errors.Is(err, context.Canceled):
+		return 0, err // The operator stops.
+	case err != nil:
+		if q.known.errors++; q.known.errors >= reportedErrors {
+			q.reporter.set(status.Irreconcilable, metav1.ConditionTrue, datapower.ReasonClusterError, err.Error())
+		}
+		return 0, err
+	}
+	q.known.errors = 0
+	return cmp.Or(requeue, wait.Jitter(cmp.Or(q.options.period, q.watch.ReconcilePeriod), periodJitter)), nil
+}
+
+// sooner returns the shorter of two waits. A wait of 0 never ends.
+func sooner(a, b time.Duration) time.Duration { return cmp.Or(min(a, b), max(a, b)) }
+
+// writeStatus adds the kind's part to the status, and writes the status if it has changed. It returns the time until
+// the status changes without an event, or 0.
+func (q *request) writeStatus(ctx context.Context) (_ time.Duration, err error) {
 	ctx, cancel := statusContext(ctx)
 	defer cancel()
+	r := q.reporter
 	report, kindErr := q.reportOfKind(ctx)
-	_, hasReporter := q.source.(values.Reporter)
-	if c := progressOf(q.status.Conditions, report.Conditions); c != nil || !hasReporter || report.Conditions != nil {
-		q.setProgress(c) // If the kind could not report, its previous condition stays.
+	hasReported := q.hooks.Reporter == nil || report.Conditions != nil
+	if c := progressOf(r.status.Conditions, report.Conditions); c != nil || hasReported {
+		r.setProgress(c) // If the kind could not report, its previous condition stays.
 	}
 	for _, e := range report.Events {
 		if e.Type == corev1.EventTypeWarning {
-			q.warn(e.Reason, e.Note)
+			r.warn(e.Reason, e.Note)
 		} else {
-			q.event(e.Type, e.Reason, e.Note, e.Note)
+			r.event(e.Type, e.Reason, e.Note, e.Note)
 		}
 	}
 	before := q.known.status
-	newest := q.status.Copy()
-	q.known.status = &newest
+	q.known.status = r.status.Copy()
 	// The cache may show the resource as it was before the last write.
-	reported := q.known.reported != "" && !isNewer(q.cr.GetResourceVersion(), q.known.reported)
-	if !reported || !reflect.DeepEqual(*before, q.status) {
-		q.known.reported = ""
-		if q.known.reported, err = q.statusWriter.Write(ctx, q.cr, q.status); err != nil {
+	reported := q.known.reported != "" && !inventory.IsNewer(q.cr.GetResourceVersion(), q.known.reported)
+	if !reported || !reflect.DeepEqual(before, r.status) {
+		if q.known.reported, err = q.statusWriter.Write(ctx, q.cr, r.status); err != nil {
 			return 0, errors.Join(kindErr, err)
 		}
-		q.known.reportedAt = q.clock.Now()
+		q.known.reportedAt = time.Now()
 	}
-	release := metrics.Release{State: releaseState(q.status.Conditions)}
-	if q.status.DeployedRelease != nil {
-		release.Revision = q.status.DeployedRelease.Revision
+	release := metrics.Release{State: releaseState(r.status.Conditions)}
+	if r.status.DeployedRelease != nil {
+		release.Revision = r.status.DeployedRelease.Revision
 	}
 	q.metrics.SetRelease(client.ObjectKeyFromObject(q.cr), release)
 	if report.AfterWrite != nil && kindErr == nil {
@@ -74,145 +129,29 @@ func statusContext(parent context.Context) (context.Context, context.CancelFunc)
 
 // reportOfKind adds the kind's fields and conditions to the status.
 func (q *request) reportOfKind(ctx context.Context) (values.Report, error) {
-	reporter, ok := q.source.(values.Reporter)
-	if !ok {
+	reporter := q.hooks.Reporter
+	if reporter == nil {
 		return values.Report{}, nil
 	}
-	if q.read.missing() != "" {
+	if q.controller.Read.Missing() != "" {
 		return values.Report{RequeueAfter: waitingRetry}, nil // half of the objects would give a wrong status
 	}
-	now := sync.OnceValue(func() current {
-		now, _ := q.observe(ctx) // it fails only when the cache has stopped
-		return now
-	})
-	report, err := reporter.Report(ctx, q.cr, rendered{request: q, now: now})
+	report, err := reporter.Report(ctx, q.cr, q.view(ctx))
 	if err != nil {
 		return report, fmt.Errorf("compute the status: %w", err)
 	}
-	q.status.Fields = report.Fields
+	q.reporter.status.Fields = report.Fields
 	for _, t := range reporter.ConditionTypes() {
 		at := slices.IndexFunc(report.Conditions, func(c metav1.Condition) bool { return c.Type == t })
 		if at < 0 {
-			meta.RemoveStatusCondition(&q.status.Conditions, t)
+			meta.RemoveStatusCondition(&q.reporter.status.Conditions, t)
 			continue
 		}
 		c := report.Conditions[at]
-		q.status.Set(c.ObservedGeneration, t, c.Status, c.Reason, c.Message)
+		q.reporter.status.Set(c.ObservedGeneration, t, c.Status, c.Reason, c.Message)
 	}
 	return report, nil
 }
-
-// rendered implements [values.Objects].
-type rendered struct {
-	*request
-	now func() current
-}
-
-// Conditions implements [values.Objects].
-func (r rendered) Conditions() []metav1.Condition { return r.status.Conditions }
-
-// Warnings returns those of the [values.Store].
-func (r rendered) Warnings() []string { return r.storeWarnings }
-
-// Outdated implements [values.Objects].
-func (r rendered) Outdated(kind schema.GroupKind, object metav1.Object) bool {
-	return r.known.objects[apply.Ref{GroupKind: kind, Name: object.GetName()}].newer(object)
-}
-
-// UID implements [values.Objects].
-func (r rendered) UID(kind schema.GroupKind, name string) types.UID {
-	now, ref := r.now(), apply.Ref{GroupKind: kind, Name: name}
-	if now.fingerprints[ref] == "" {
-		return ""
-	}
-	if written := r.known.objects[ref]; written.uid != "" && (now.cached[ref] == nil || written.newer(now.cached[ref])) {
-		return written.uid
-	}
-	return now.cached[ref].UID
-}
-
-// Listed implements [values.Objects].
-func (r rendered) Listed(kind schema.GroupKind) (schema.GroupVersionKind, bool) {
-	return r.read.listed(kind)
-}
-
-func (q *request) set(conditionType string, s metav1.ConditionStatus, reason, message string) {
-	q.status.Set(q.cr.GetGeneration(), conditionType, s, reason, message)
-}
-
-// deployed reports that the objects match the custom resource. missing names kinds that the API server does not serve.
-func (q *request) deployed(missing string) {
-	message := ""
-	if d := q.status.DeployedRelease; d != nil {
-		message = fmt.Sprintf("release %s revision %d, chart %s", d.Name, d.Revision, d.Chart)
-	}
-	if missing == "" {
-		q.set(status.Deployed, metav1.ConditionTrue, datapower.ReasonUpToDate, message)
-	} else {
-		q.set(status.Deployed, metav1.ConditionFalse, datapower.ReasonKindNotServed, missing)
-		q.warn(datapower.ReasonKindNotServed, missing)
-	}
-	q.set(status.ReleaseFailed, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
-	q.set(status.Irreconcilable, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
-	q.status.ObservedGeneration = q.cr.GetGeneration()
-	q.known.warned = q.warnings // a warning that went away is recorded again when it returns
-}
-
-// blocked reports that the custom resource cannot be rendered now, and keeps the deployed objects. It returns all other
-// errors.
-func (q *request) blocked(err error) error {
-	var block *values.BlockedError
-	if !errors.As(err, &block) {
-		return err
-	}
-	q.known.failure = failure{} // the conditions no longer show it
-	irreconcilable := metav1.ConditionTrue
-	if block.Waits {
-		irreconcilable, q.requeue = metav1.ConditionFalse, waitingRetry
-	}
-	q.set(status.Irreconcilable, irreconcilable, block.Reason, block.Message)
-	q.set(status.Deployed, metav1.ConditionFalse, block.Reason, block.Message)
-	q.status.ObservedGeneration = q.cr.GetGeneration()
-	if !block.Waits {
-		q.warn(block.Reason, block.Message)
-	}
-	return nil
-}
-
-// failed reports that the API server refuses the objects.
-func (q *request) failed(verb string, cause error) {
-	reason, message := errorReasons[verb], cause.Error()
-	q.set(status.ReleaseFailed, metav1.ConditionTrue, reason, message)
-	q.set(status.Irreconcilable, metav1.ConditionFalse, reason, "")
-	q.set(status.Deployed, metav1.ConditionFalse, reason, "the spec is not deployed: see the condition ReleaseFailed")
-	q.status.ObservedGeneration = q.cr.GetGeneration()
-	q.warn(datapower.ReasonReleaseFailed, message)
-	q.log.Info("release failed", "action", verb, "attempt", q.known.failure.attempts, "error", message)
-}
-
-// warn records a Warning event unless the same one was recorded since the resource was last deployed.
-func (q *request) warn(reason, message string) {
-	key := text.Cut(reason+": "+message, text.MaxNote)
-	if len(q.known.warned) >= maxWarned {
-		q.known.warned = maps.Clone(q.warnings)
-	}
-	if !q.known.warned[key] {
-		q.event(corev1.EventTypeWarning, reason, message, message)
-	}
-	q.known.warned[key], q.warnings[key] = true, true
-}
-
-// maxWarned bounds how many warnings are remembered, because users can cause a new one with every change.
-const maxWarned = 50
-
-// event records an event. Kubernetes merges events with the same reason and action and keeps the note of the first, so
-// action must contain whatever distinguishes two events.
-func (q *request) event(eventType, reason, action, note string) {
-	q.recorder.Eventf(q.cr, nil, eventType, reason, text.Cut(action, maxAction), "%s", text.Cut(note, text.MaxNote))
-}
-
-// maxAction is the events API's limit of an action, in bytes.
-const maxAction = 128
 
 // releaseState maps the conditions to one state. Problems win.
 func releaseState(conditions []metav1.Condition) metrics.State {

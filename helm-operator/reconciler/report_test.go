@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -17,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/helm-operator/render"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 func TestTheStateOfAReleaseSumsUpItsConditions(t *testing.T) {
@@ -47,19 +46,30 @@ func newRequest() (*request, *events.FakeRecorder) {
 	recorder := events.NewFakeRecorder(9)
 	cr := &unstructured.Unstructured{Object: map[string]any{"kind": "Demo"}}
 	cr.SetGeneration(7)
+	k := &known{warned: map[string]bool{}}
 	return &request{
-		Reconciler: &Reconciler{recorder: recorder}, log: logr.Discard(), cr: cr, known: newKnown(), warnings: map[string]bool{},
+		Reconciler: &Reconciler{watch: &config.Watch{}}, cr: cr, known: k, reporter: newReporter(recorder, cr, k),
 	}, recorder
+}
+
+// block reports an error of the inputs as a reconcile does.
+func block(t *testing.T, q *request, cause error) (result, error) {
+	t.Helper()
+	res, err := blockedBy(cause)
+	q.reporter.setConditions(t.Context(), stateUnusable, res, "")
+	return res, err
 }
 
 func TestAWarningIsRecordedOnceUntilTheResourceIsDeployed(t *testing.T) {
 	q, recorder := newRequest()
 	reconcile := func(fault bool) int {
-		q.warnings = map[string]bool{}
+		q.reporter.warnings = map[string]bool{}
 		if fault {
-			require.NoError(t, q.blocked(&values.BlockedError{Reason: "ReferenceUnusable", Message: "Secret s needs a password"}))
+			_, err := block(t, q, &values.BlockedError{Reason: "ReferenceUnusable", Message: "Secret s is empty"})
+			require.NoError(t, err)
 		} else {
-			q.deployed("")
+			q.reporter.status.DeployedRelease = &status.DeployedRelease{}
+			q.reporter.setConditions(t.Context(), stateUpToDate, result{outcome: applied}, "")
 		}
 		recorded := len(recorder.Events)
 		for range recorded {
@@ -76,10 +86,10 @@ func TestAWarningIsRecordedOnceUntilTheResourceIsDeployed(t *testing.T) {
 // The messages contain text from users, for example an annotation of a paused resource, which is never deployed.
 func TestWarningsTakeABoundedAmountOfMemory(t *testing.T) {
 	q, _ := newRequest()
-	q.recorder = &events.FakeRecorder{}
+	q.reporter.recorder = &events.FakeRecorder{}
 	for i := range 10_000 {
-		q.warnings = map[string]bool{}
-		q.warn("InvalidAnnotation", strconv.Itoa(i)+strings.Repeat("x", 10_000))
+		q.reporter.warnings = map[string]bool{}
+		q.reporter.warn("InvalidAnnotation", strconv.Itoa(i)+strings.Repeat("x", 10_000))
 	}
 	size := 0
 	for text := range q.known.warned {
@@ -100,51 +110,37 @@ func TestABlockedResourceSaysWhatItWaitsFor(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			q, recorder := newRequest()
 			test.block.Reason, test.block.Message = "Because", "of a test"
-			require.NoError(t, q.blocked(&test.block))
-			assert.Equal(t, test.irreconcilable, meta.FindStatusCondition(q.status.Conditions, status.Irreconcilable).Status)
-			deployed := meta.FindStatusCondition(q.status.Conditions, status.Deployed)
+			res, err := block(t, q, &test.block)
+			require.NoError(t, err)
+			irreconcilable := meta.FindStatusCondition(q.reporter.status.Conditions, status.Irreconcilable)
+			assert.Equal(t, test.irreconcilable, irreconcilable.Status)
+			deployed := meta.FindStatusCondition(q.reporter.status.Conditions, status.Deployed)
 			assert.Equal(t, "False Because: of a test", string(deployed.Status)+" "+deployed.Reason+": "+deployed.Message)
-			assert.EqualValues(t, 7, q.status.ObservedGeneration)
-			assert.Equal(t, test.block.Waits, q.requeue > 0)
+			assert.EqualValues(t, 7, q.reporter.status.ObservedGeneration)
+			assert.Equal(t, test.block.Waits, res.requeue > 0)
 			assert.Len(t, recorder.Events, test.events)
 		})
 	}
 	cause := errors.New("no connection")
 	q, _ := newRequest()
-	assert.Equal(t, cause, q.blocked(cause), "other errors are returned")
-	assert.Empty(t, q.status.Conditions)
+	before := q.reporter.status.Copy()
+	_, err := block(t, q, cause)
+	assert.Equal(t, cause, err, "other errors are returned")
+	assert.Equal(t, before, q.reporter.status)
 }
 
 // A restart of the API server says nothing about a custom resource.
 func TestOnlyErrorsThatPersistReachTheStatus(t *testing.T) {
 	q, _ := newRequest()
 	fail := func() bool {
-		q.status = status.Status{}
-		_, err := q.result(errors.New("no connection"))
+		q.reporter.status = status.Status{}
+		_, err := q.retryAfter(t.Context(), 0, errors.New("no connection"))
 		require.Error(t, err)
-		return meta.IsStatusConditionTrue(q.status.Conditions, status.Irreconcilable)
+		return meta.IsStatusConditionTrue(q.reporter.status.Conditions, status.Irreconcilable)
 	}
 	assert.False(t, fail())
 	assert.False(t, fail())
-	_, err := q.result(nil)
+	_, err := q.retryAfter(t.Context(), 0, nil)
 	require.NoError(t, err)
 	assert.Equal(t, []bool{false, false, true}, []bool{fail(), fail(), fail()}, "a success ends the row")
-}
-
-func TestObjectsThatMakePodsAreWrittenLast(t *testing.T) {
-	objects, err := render.Parse(`
-{apiVersion: apps/v1, kind: StatefulSet}
----
-{apiVersion: batch/v1, kind: Job}
----
-{apiVersion: v1, kind: Service}
----
-{apiVersion: example.test/v1, kind: Demo}
-`)
-	require.NoError(t, err)
-	var kinds []string
-	for _, u := range workloadsLast(objects) {
-		kinds = append(kinds, u.GetKind())
-	}
-	assert.Equal(t, []string{"Service", "Demo", "StatefulSet", "Job"}, kinds)
 }

@@ -1,26 +1,16 @@
 package reconciler
 
 import (
-	"context"
 	"fmt"
-	"runtime"
-	"strings"
-	"sync"
-	"time"
 
-	"github.com/go-logr/logr"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clientdiscovery "k8s.io/client-go/discovery"
-	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
@@ -28,102 +18,70 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
-const (
-	// workersPerCore is the default number of concurrent reconciles for each core. A reconcile that writes mostly waits
-	// for the API server.
-	workersPerCore = 4
-	// slowestRetry bounds the wait after errors in a row.
-	slowestRetry = time.Minute
-)
-
-var secretKinds = []schema.GroupVersionKind{secretGVK}
+// NewCache returns the constructor of the manager's cache. Of the kinds that charts render, it caches only rendered
+// objects. Of the kinds that custom resources refer to, it caches all objects. The manager's options apply to other
+// kinds. transform, which may be nil, removes unused fields from objects that are cached whole.
+func NewCache(
+	watches []config.Watch, transform toolscache.TransformFunc, referenced ...schema.GroupVersionKind,
+) cache.NewCacheFunc {
+	return watch.NewCache(watches, transform, referenced...)
+}
 
 // SourceFor returns the values source of a watch, nil when its chart needs nothing from the cluster.
 type SourceFor func(config.Watch) (values.Source, error)
 
-// AddToManager adds a controller for each watch. The manager's cache must come from [NewCache]. It returns an error
-// when a chart cannot be used. A kind that the API server does not serve is watched as soon as it is served.
+// AddToManager is [Setup] for sources that offer their hooks as optional interfaces. sourceFor may be nil.
 func AddToManager(mgr manager.Manager, watches []config.Watch, sourceFor SourceFor) error {
+	return Setup(mgr, watches, func(w config.Watch) (values.Hooks, error) {
+		if sourceFor == nil {
+			return values.HooksOf(nil), nil
+		}
+		source, err := sourceFor(w)
+		if err != nil {
+			return values.Hooks{}, err
+		}
+		return values.HooksOf(source), nil
+	})
+}
+
+// Setup adds a controller for each watch. The manager's cache must come from [NewCache]. It returns an error when a
+// chart cannot be used. A kind that the API server does not serve is watched as soon as it is served.
+func Setup(mgr manager.Manager, watches []config.Watch, hooksFor func(config.Watch) (values.Hooks, error)) error {
 	client, err := clientdiscovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return fmt.Errorf("create discovery client: %w", err)
 	}
 	capabilities := discovery.NewCapabilities(client)
-	shared := &objects{cache: mgr.GetCache(), synced: map[schema.GroupVersionKind]func() bool{}}
-	if pausing, ok := mgr.GetCache().(*pausingCache); ok {
-		pausing.capabilities.Store(capabilities)
-	}
-	var kinds []*kindController
+	var controllers []*watch.Controller
 	for _, w := range watches {
-		k, err := newKindController(mgr, w, shared, capabilities, sourceFor)
+		controller := &watch.Controller{Watch: w}
+		if controller.Hooks, err = hooksFor(w); err == nil {
+			controller.Reconciler, err = newReconciler(mgr, controller, capabilities)
+		}
 		if err != nil {
 			return fmt.Errorf("watch %s: %w", w.Kind, err)
 		}
-		kinds = append(kinds, k)
+		controllers = append(controllers, controller)
 	}
-	// This runs on the leader only, so that the other replicas cache nothing.
-	err = mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
-		return capabilities.Watch(ctx, mgr.GetCache(), func() error {
-			for _, k := range kinds {
-				if err := k.update(ctx); err != nil {
-					return fmt.Errorf("watch %s: %w", k.watch.Kind, err)
-				}
-			}
-			return nil
-		})
-	}))
-	if err != nil {
-		return fmt.Errorf("watch what the API server serves: %w", err)
-	}
-	return nil
+	return watch.AddToManager(mgr, capabilities, controllers)
 }
 
-// kindController watches the kinds of one watch, each as soon as the API server serves it.
-type kindController struct {
-	mgr           manager.Manager
-	log           logr.Logger
-	watch         config.Watch
-	reconciler    *Reconciler
-	controller    controller.Controller // nil until the custom resource's kind is served
-	started       bool                  // the manager runs the controller
-	watched       map[string]bool       // by purpose and kind
-	refresh       chan event.GenericEvent
-	waitingLogged bool // the log says that the kind is not served
-
-	mu       sync.Mutex
-	rendered []schema.GroupVersionKind // kinds of rendered objects that are watched
-}
-
-func newKindController(mgr manager.Manager, w config.Watch, shared *objects, caps *discovery.Capabilities, sourceFor SourceFor) (*kindController, error) {
-	chart, err := loadChart(w)
+func newReconciler(mgr manager.Manager, c *watch.Controller, caps *discovery.Capabilities) (*Reconciler, error) {
+	chart, err := loadChart(c.Watch)
 	if err != nil {
 		return nil, err
 	}
-	overrides, err := config.ParseOverrides(w.OverrideValues, nil)
-	if err != nil {
-		return nil, err
+	overrides, err := config.ParseOverrides(c.Watch.OverrideValues, nil)
+	var conditionTypes []string
+	if c.Hooks.Reporter != nil {
+		conditionTypes = c.Hooks.Reporter.ConditionTypes()
 	}
-	var from values.Source = values.None{}
-	if sourceFor != nil {
-		found, err := sourceFor(w)
-		if err != nil {
-			return nil, err
-		}
-		if found != nil {
-			from = found
-		}
-	}
-	k := &kindController{
-		mgr: mgr, log: mgr.GetLogger(), watch: w, watched: map[string]bool{}, refresh: make(chan event.GenericEvent, 1),
-	}
-	k.reconciler = &Reconciler{
-		client: mgr.GetClient(), watch: w, chart: chart, overrides: overrides, source: from, discovery: caps, objects: shared,
-		live: mgr.GetAPIReader(), recorder: mgr.GetEventRecorder("datapower-helm-operator"),
-		clock: clock.RealClock{}, metrics: metrics.Kind(w.Kind), memory: memory{all: map[client.ObjectKey]*known{}},
-		store: storeOf(from), kinds: k.renderedKinds, read: &readKinds{kinds: map[schema.GroupKind]readKind{}},
-		statusWriter: status.NewWriter(mgr.GetClient(), conditionTypes(from)...), stager: stagerOf(from),
-	}
-	return k, nil
+	return &Reconciler{
+		client: mgr.GetClient(), cache: mgr.GetCache(), live: mgr.GetAPIReader(), discovery: caps,
+		controller: c, watch: &c.Watch, hooks: c.Hooks, chart: chart, overrides: overrides,
+		recorder: mgr.GetEventRecorder("datapower-helm-operator"), metrics: metrics.Kind(c.Watch.Kind),
+		statusWriter: status.NewWriter(mgr.GetClient(), conditionTypes...),
+	}, err
 }
 
 func loadChart(w config.Watch) (*render.Chart, error) {
@@ -131,102 +89,4 @@ func loadChart(w config.Watch) (*render.Chart, error) {
 		return render.LoadFiles(w.ChartFiles)
 	}
 	return render.Load(w.ChartPath)
-}
-
-func (k *kindController) renderedKinds() []schema.GroupVersionKind {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.rendered
-}
-
-// update starts the controller once its kind is served, watches kinds that are served since, and reconciles all custom
-// resources of the kind.
-func (k *kindController) update(ctx context.Context) error {
-	gvk, served, err := k.reconciler.discovery.Served(k.watch.GroupVersionKind, k.watch.FallbackVersions...)
-	if err != nil {
-		return err
-	}
-	if !served {
-		if k.controller == nil && !k.waitingLogged {
-			k.waitingLogged = true
-			k.log.Info("waiting for the CustomResourceDefinition of a kind", "kind", gvk.GroupKind().String(), "version", gvk.Version)
-			if f, ok := k.reconciler.source.(values.ChangeObserver); ok {
-				f.OnSynced()
-			}
-		}
-		return nil
-	}
-	if k.started {
-		if err := k.watchObjects(ctx); err != nil {
-			return err
-		}
-		select {
-		case k.refresh <- event.GenericEvent{Object: &metav1.PartialObjectMetadata{}}:
-		default: // a refresh is due already
-		}
-		return nil
-	}
-	if k.controller == nil {
-		k.watch.GroupVersionKind, k.reconciler.watch.GroupVersionKind = gvk, gvk
-		if k.controller, err = k.newController(); err != nil {
-			return err
-		}
-	}
-	return k.start(ctx)
-}
-
-func (k *kindController) newController() (controller.Controller, error) {
-	workers := k.watch.MaxConcurrentReconciles
-	if workers == 0 {
-		workers = workersPerCore * runtime.GOMAXPROCS(0)
-	}
-	opts := controller.Options{
-		Reconciler: k.reconciler, MaxConcurrentReconciles: workers,
-		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](5*time.Millisecond, slowestRetry),
-	}
-	opts.DefaultFromConfig(k.mgr.GetControllerOptions())
-	return controller.NewUnmanaged(controllerName(k.watch), opts)
-}
-
-// start watches all kinds and then runs the controller. After an error, the next call goes on where this one failed.
-func (k *kindController) start(ctx context.Context) error {
-	if err := k.once("resources", func() error { return k.watchResources(ctx) }); err != nil {
-		return err
-	}
-	if err := k.watchObjects(ctx); err != nil {
-		return err
-	}
-	if err := k.mgr.Add(k.controller); err != nil {
-		return err
-	}
-	k.started = true
-	k.log.Info("watching a kind", "kind", k.watch.GroupKind().String(), "version", k.watch.Version)
-	return nil
-}
-
-// once runs a step unless it has succeeded before.
-func (k *kindController) once(name string, step func() error) error {
-	if k.watched[name] {
-		return nil
-	}
-	err := step()
-	k.watched[name] = err == nil
-	return err
-}
-
-// controllerName returns a unique name, also for kinds that differ only in their group or in case.
-func controllerName(w config.Watch) string {
-	name := strings.ToLower(w.GroupKind().String())
-	if w.Kind == strings.ToLower(w.Kind) {
-		name = "lowercase-" + name
-	}
-	return name
-}
-
-// conditionTypes are the conditions that a kind adds.
-func conditionTypes(source values.Source) []string {
-	if reporter, ok := source.(values.Reporter); ok {
-		return reporter.ConditionTypes()
-	}
-	return nil
 }

@@ -2,212 +2,165 @@ package reconciler
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/render"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
-// enforceAnnotation on a rendered object exempts its rendered fields from the watch's ignoreDrift rules. The rules still
-// protect fields that users added.
-const enforceAnnotation = "helm.sdk.operatorframework.io/enforce"
+// errDeleted ends a reconcile whose custom resource was deleted in the meantime.
+var errDeleted = errors.New("the resource was deleted")
 
-// scope selects the objects that a write may change.
-type scope bool
-
-const (
-	// all includes objects that are no longer rendered; they are pruned.
-	all scope = false
-	// drifted objects changed or went missing since the last write.
-	drifted scope = true
-)
-
-func (q *request) writer() apply.Writer {
-	return apply.Writer{
-		Client: q.client, Owner: apply.OwnerOf(q.cr), PrunedManagers: q.watch.DriftManagers,
-		Ignored: slices.Concat(q.watch.IgnoreDrift, q.options.ignored),
-	}
+// writer writes the objects of one custom resource during one reconcile.
+type writer struct {
+	client     client.Client
+	live       client.Reader
+	controller *watch.Controller
+	cr         *unstructured.Unstructured
+	inventory  *inventory.Inventory
+	// ignored are the rules of the annotation ignore-drift.
+	ignored []config.IgnoreRule
+	// refused are the objects that the API server has refused.
+	refused []apply.Ref
+	// hasWritten is true once a write was sent, even if that write has failed.
+	hasWritten bool
 }
 
-// write checks all objects that may need a change before it changes the first one. Then it prunes objects that are no
-// longer rendered.
-func (q *request) write(ctx context.Context, now current, result render.Result, which scope) ([]apply.Change, error) {
-	w := q.writer()
-	staged, commit, err := q.stager.Stage(ctx, q.staging(ctx), result.Objects, which == drifted)
-	if err != nil {
-		return nil, err
+// batch is what one call of [writer.write] writes.
+type batch struct {
+	objects []*unstructured.Unstructured
+	scope   scope
+	current inventory.Current
+	// isFirstInstall is true if the custom resource has neither objects nor a deployed release.
+	isFirstInstall bool
+	// hasCheckedTemplate is true for a step of a rollout whose pods were checked before: see [apply.Writer.Staging].
+	hasCheckedTemplate bool
+	// store and record may be nil.
+	store  values.Store
+	record func(context.Context) error
+}
+
+// scope selects the objects of a batch that may be written.
+type scope int
+
+const (
+	allObjects     scope = iota // Objects that differ are written, and objects that the batch lacks are pruned.
+	driftedObjects              // Only objects that have changed or vanished since the last write are written.
+	givenObjects                // Each object of the batch is written.
+)
+
+// write is the only path on which a rendered object reaches the API server. For a workload, the order is always: check,
+// record, write. So the record never names a workload that the API server has refused, and no pod starts before the
+// record names its template.
+func (w *writer) write(ctx context.Context, b batch) ([]apply.Change, error) {
+	applier := apply.Writer{
+		Client: w.client, Owner: apply.OwnerOf(w.cr), PrunedManagers: w.controller.Watch.DriftManagers,
+		Ignored: slices.Concat(w.controller.Watch.IgnoreDrift, w.ignored), Staging: b.hasCheckedTemplate,
 	}
-	result.Objects = staged
-	c, err := q.check(ctx, w, now, result, which)
+	c, err := w.check(ctx, applier, b)
 	if err != nil {
 		return nil, err
 	}
 	// A new resource has no objects that could have been orphaned.
-	if !q.isFirstInstall(now) || slices.ContainsFunc(c.plans, apply.Plan.Exists) {
-		if err := q.stillExists(ctx); err != nil {
+	if !b.isFirstInstall || slices.ContainsFunc(slices.Concat(c.supporting, c.workloads), apply.Plan.Exists) {
+		if err := w.stillExists(ctx); err != nil {
 			return nil, err
 		}
 	}
-	changes, err := q.writeBlank(ctx, w, c)
-	if err != nil {
-		return changes, err
+	if err := w.writeSupporting(ctx, applier, b, c); err != nil {
+		return c.changes, err
 	}
-	if which == all {
-		if err := q.store.Write(ctx, q.cr, func() error { return nil }); err != nil { // its existence was just checked
-			return changes, err
+	// The check of a new pod can end only now if that pod needs a ServiceAccount among the supporting objects.
+	for i, plan := range c.workloads {
+		if c.workloads[i], err = applier.FinishCheck(ctx, plan); err != nil {
+			return c.changes, w.noteRefusal(plan.Ref, err)
 		}
 	}
-	if which == all && len(c.plans) > 0 {
-		q.known.inputs = "" // until all objects are written
+	if err := record(ctx, b.record); err != nil {
+		return c.changes, err
 	}
-	applied, err := q.applyPlans(ctx, w, c.plans, c.digests, commit)
-	if changes = append(changes, applied...); err != nil {
-		return changes, err
+	if err := w.applyAll(ctx, applier, c, c.workloads); err != nil || b.scope != allObjects {
+		return c.changes, err
 	}
-	if which == all {
-		keep := func(ref apply.Ref) bool { return c.digests[ref] != "" || ref.Kind == secretGVK.Kind }
-		pruned, err := q.prune(ctx, w, now, keep)
-		changes = append(changes, pruned...)
-		if err != nil {
-			return changes, err
-		}
-	}
-	return slices.DeleteFunc(changes, func(c apply.Change) bool { return c.Verb == apply.Unchanged }), nil
+	keep := func(ref apply.Ref) bool { return c.digests[ref] != "" || ref.Kind == secretKind }
+	pruned, err := w.prune(ctx, b.current, keep)
+	return append(c.changes, pruned...), err
 }
 
-// applyPlans applies checked objects. It calls commit after all objects except the workloads have been written, so that
-// a rollout never begins without the objects that its pods need.
-func (q *request) applyPlans(
-	ctx context.Context, w apply.Writer, plans []apply.Plan, rendered map[apply.Ref]string,
-	commit func(context.Context) error,
-) ([]apply.Change, error) {
-	commitOnce := sync.OnceValue(func() error { return commit(ctx) })
-	var changes []apply.Change
+// writeSupporting writes everything that pods need before they start. Blank objects come first. So if a quota or a
+// policy refuses a blank object, only other blank objects can have been created.
+func (w *writer) writeSupporting(ctx context.Context, applier apply.Writer, b batch, c *checked) error {
+	for _, u := range c.blank {
+		change, err := applier.Write(ctx, u, false)
+		if err := w.remember(c, apply.RefOf(u), change, err); err != nil {
+			return err
+		}
+	}
+	if b.store != nil { // The existence of the resource was checked just now.
+		if err := b.store.Write(ctx, w.cr, func() error { return nil }); err != nil {
+			return err
+		}
+	}
+	return w.applyAll(ctx, applier, c, c.supporting)
+}
+
+func (w *writer) applyAll(ctx context.Context, applier apply.Writer, c *checked, plans []apply.Plan) error {
 	for _, plan := range plans {
-		if isWorkload(plan.Ref.Group) && commitOnce() != nil {
-			break
+		change, err := applier.Apply(ctx, plan)
+		if err := w.remember(c, plan.Ref, change, err); err != nil {
+			return err
 		}
-		change, err := w.Apply(ctx, plan)
-		if err != nil {
-			return changes, err
-		}
-		q.known.written = q.clock.Now()
-		q.known.remember(plan.Ref, rendered[plan.Ref], change.Metadata)
-		changes = append(changes, change)
 	}
-	return changes, commitOnce()
+	return nil
 }
 
-// isFirstInstall reports whether the custom resource has neither objects nor a deployed release.
-func (q *request) isFirstInstall(now current) bool {
-	return len(now.cached) == 0 && q.status.DeployedRelease == nil
-}
-
-// checked is the result of the dry runs.
-type checked struct {
-	// plans are for the objects that may differ from the rendered ones. The workloads come last, so that no pod starts
-	// before the objects that it needs.
-	plans []apply.Plan
-	// blank are the objects that needed no dry run: see [isBlank].
-	blank []*unstructured.Unstructured
-	// digests has the digests of all rendered objects.
-	digests map[apply.Ref]string
-}
-
-// check tries each necessary change as a dry run, and returns all refusals.
-func (q *request) check(
-	ctx context.Context, w apply.Writer, now current, result render.Result, which scope,
-) (checked, error) {
-	c := checked{digests: map[apply.Ref]string{}}
-	var errs []error
-	for _, u := range workloadsLast(result.Objects) {
-		ref := apply.RefOf(u)
-		if !slices.ContainsFunc(q.watch.Kinds, func(k schema.GroupVersionKind) bool { return k.GroupKind() == ref.GroupKind }) {
-			errs = append(errs, fmt.Errorf("%w: it renders %s, and the kinds in watches.yaml lack %s", render.ErrUnsupported, ref, ref.GroupKind))
-			continue
-		}
-		digest, err := digestOf(u)
-		if err != nil {
-			return c, err
-		}
-		if c.digests[ref] = digest; !q.mayDiffer(ref, digest, now, which) {
-			continue
-		}
-		isInNamespace := u.GetNamespace() == "" || u.GetNamespace() == q.cr.GetNamespace()
-		if q.isFirstInstall(now) && isBlank(u) && isInNamespace {
-			c.blank = append(c.blank, u)
-			continue
-		}
-		checker := w
-		if isTrue(u.GetAnnotations()[enforceAnnotation]) {
-			checker.IgnoredIfRendered = new(apply.Ignored(q.options.ignored))
-		}
-		plan, err := checker.Check(ctx, u, now.cached[ref] != nil)
-		if err != nil {
-			errs = append(errs, err)
-			q.refusedObjects[ref] = true
-		}
-		c.plans = append(c.plans, plan)
-	}
-	return c, errors.Join(errs...)
-}
-
-// mayDiffer reports whether an object with this rendered digest is in the scope, and may need a write.
-func (q *request) mayDiffer(ref apply.Ref, digest string, now current, which scope) bool {
-	before := q.known.objects[ref]
-	hasDrifted := before.fingerprint == "" || now.fingerprints[ref] != before.fingerprint
-	if which == drifted {
-		// The user may be deleting a refused object, so that it can be created again.
-		return hasDrifted && !q.refusedObjects[ref]
-	}
-	return hasDrifted || before.rendered != digest
-}
-
-// workloadsLast moves the objects that create pods to the end.
-func workloadsLast(objects []*unstructured.Unstructured) []*unstructured.Unstructured {
-	objects = slices.Clone(objects)
-	slices.SortStableFunc(objects, func(a, b *unstructured.Unstructured) int { return workload(a) - workload(b) })
-	return objects
-}
-
-func isWorkload(group string) bool { return group == "apps" || group == "batch" }
-
-func workload(u *unstructured.Unstructured) int {
-	if isWorkload(u.GroupVersionKind().Group) {
-		return 1
-	}
-	return 0
-}
-
-func digestOf(u *unstructured.Unstructured) (string, error) {
-	data, err := json.Marshal(u.Object)
+// remember notes the response to a write, and returns its error.
+func (w *writer) remember(c *checked, ref apply.Ref, change apply.Change, err error) error {
+	w.hasWritten = true
 	if err != nil {
-		return "", fmt.Errorf("encode %s: %w", apply.RefOf(u), err)
+		return w.noteRefusal(ref, err)
 	}
-	sum := sha256.Sum256(data)
-	return hex.EncodeToString(sum[:8]), nil
+	w.inventory.Wrote(ref, c.digests[ref], change.Metadata, time.Now())
+	if change.Verb != apply.Unchanged {
+		c.changes = append(c.changes, change)
+	}
+	return nil
+}
+
+// record saves the record of a rollout. save is nil for a kind without a record.
+func record(ctx context.Context, save func(context.Context) error) error {
+	if save == nil {
+		return nil
+	}
+	return save(ctx)
 }
 
 // stillExists reads the custom resource from the API server, and returns errDeleted when it is being deleted. Call it
 // before an object gets its owner reference back: `kubectl delete --cascade=orphan` removes these references, and the
 // garbage collector would delete an object that has one again.
-func (q *request) stillExists(ctx context.Context) error {
-	live := metadataFor(q.cr.GroupVersionKind())
-	if err := q.Reconciler.live.Get(ctx, client.ObjectKeyFromObject(q.cr), live); client.IgnoreNotFound(err) != nil {
+func (w *writer) stillExists(ctx context.Context) error {
+	live := &metav1.PartialObjectMetadata{}
+	live.SetGroupVersionKind(w.cr.GroupVersionKind())
+	if err := w.live.Get(ctx, client.ObjectKeyFromObject(w.cr), live); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the resource again: %w", err)
 	}
-	if live.GetUID() != q.cr.GetUID() || !live.GetDeletionTimestamp().IsZero() {
+	if live.GetUID() != w.cr.GetUID() || !live.GetDeletionTimestamp().IsZero() {
 		return errDeleted
 	}
 	return nil
+}
+
+func (w *writer) existenceCheck(ctx context.Context) values.ExistenceCheck {
+	return sync.OnceValue(func() error { return w.stillExists(ctx) })
 }

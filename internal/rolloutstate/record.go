@@ -80,6 +80,9 @@ func (r Revision) PodTemplate() (*corev1.PodTemplateSpec, error) {
 type Record struct {
 	// Namespace is the namespace that the templates were rendered for. It differs after a restore elsewhere.
 	Namespace string `json:"namespace"`
+	// Inputs is the digest of the inputs that Desired and StatefulSet were rendered from. The status of the service
+	// names the same digest once the StatefulSet is written. Inputs is empty in the records of earlier versions.
+	Inputs string `json:"inputs,omitempty"`
 	// Desired is the revision of the last valid spec and inputs. It is the candidate while it differs from Stable.
 	Desired Revision `json:"desired"`
 	// Stable is the newest revision that was promoted. It is nil until a first gateway has become ready.
@@ -98,6 +101,18 @@ type Record struct {
 
 // HasCandidate reports whether the desired revision differs from an existing stable revision.
 func (r Record) HasCandidate() bool { return r.Stable != nil && !r.Stable.same(r.Desired) }
+
+// Contradicts reports whether the record was made from other inputs than the deployed ones. An unknown digest
+// contradicts nothing.
+func (r Record) Contradicts(deployed string) bool {
+	return r.Inputs != "" && deployed != "" && r.Inputs != deployed
+}
+
+// Knows reports whether the record has a revision of this name.
+func (r Record) Knows(name string) bool {
+	hasName := func(known *Revision) bool { return known != nil && known.Name == name }
+	return hasName(&r.Desired) || hasName(r.Stable) || hasName(r.Previous)
+}
 
 // Encode returns the record as it is stored under [RecordKey].
 func (r Record) Encode() ([]byte, error) {

@@ -59,6 +59,11 @@ var (
 // ConditionTypes implements [values.Reporter].
 func (r *Reporter) ConditionTypes() []string { return conditionTypes }
 
+// ForeignCRDs returns the names of the CRDs that another installation has replaced.
+func (r *Reporter) ForeignCRDs(ctx context.Context) ([]string, error) {
+	return r.definitions.Foreign(ctx, r.Cached, r.Live)
+}
+
 // Report implements [values.Reporter].
 func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, objects values.Objects) (values.Report, error) {
 	service, err := r.decode(cr)
@@ -70,7 +75,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if err != nil {
 		return values.Report{}, err
 	}
-	if in.ForeignDefinitions, err = r.definitions.Foreign(ctx, r.Cached, r.Live); err != nil {
+	if in.ForeignDefinitions, err = r.ForeignCRDs(ctx); err != nil {
 		return values.Report{}, err
 	}
 	if _, served := objects.Listed(rolloutKind); served {
@@ -90,8 +95,8 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 		return values.Report{}, err
 	}
 	in.Warnings = slices.Concat(sizes.Warnings, ingress)
-	if inputs, ok := objects.(interface{ Warnings() []string }); ok {
-		in.Warnings = append(in.Warnings, inputs.Warnings()...)
+	if problems, ok := objects.(values.Problems); ok {
+		in.Warnings = append(in.Warnings, problems.Warnings()...)
 	}
 	computed := Compute(in)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&computed)

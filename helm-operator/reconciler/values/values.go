@@ -13,13 +13,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 )
 
 // Key is the chart value with the result of a Source: templates read .Values.operator.
 const Key = "operator"
 
-// Source adds values from the cluster to the chart values of one kind. Templates then need no lookup, and `helm
-// template` prints exactly what the operator applies.
+// Source adds values from the cluster to the chart values of one kind. Templates then need no lookup. With these
+// values, `helm template` prints the objects as they are after a finished rollout: see [Stager].
 type Source interface {
 	// ReferencedKinds are the kinds of all objects that References may return.
 	ReferencedKinds() []schema.GroupVersionKind
@@ -83,8 +85,8 @@ type Watch struct {
 
 // Preparer is a Source of a kind with objects that outlive the rendered ones, such as volumes.
 type Preparer interface {
-	// BeforeApply runs at the start of every reconcile, before any rendered object is written. An error stops the
-	// reconcile, as it does in Values.
+	// BeforeApply runs before the inputs are read, unless the resource is paused or hibernates. An error stops the
+	// deployment, as it does in Values.
 	BeforeApply(ctx context.Context, cr *unstructured.Unstructured) error
 	// BeforeDelete runs before the rendered objects of a hibernating custom resource are deleted. Nothing is deleted until
 	// it returns true; it is called again after a second.
@@ -170,6 +172,14 @@ type Objects interface {
 	UID(kind schema.GroupKind, name string) types.UID
 	// Listed reports whether the cache has all objects of a kind of a [Watcher], and returns the watched version.
 	Listed(kind schema.GroupKind) (schema.GroupVersionKind, bool)
+}
+
+// Problems is implemented by the [Objects] that the reconciler gives to a [Reporter].
+type Problems interface {
+	// Warnings are those of the [Store].
+	Warnings() []string
+	// Refused returns the objects that the API server has refused, while the condition ReleaseFailed is True.
+	Refused() []apply.Ref
 }
 
 // Report is the kind's part of a status.

@@ -50,7 +50,7 @@ func (s *Stager) observe(
 	ctx context.Context, in values.Staging, set *appsv1.StatefulSet,
 ) (rolloutstate.Record, rolloutstate.Observation, error) {
 	cr := in.Resource
-	record, annotations := s.recordFor(cr, set), cr.GetAnnotations()
+	record, annotations := s.recordFor(in, set), cr.GetAnnotations()
 	o := rolloutstate.Observation{
 		Paused:   annotations[datapower.PauseRolloutAnnotation] == "true",
 		Accepted: annotations[datapower.AcceptRevisionAnnotation],

@@ -1,0 +1,67 @@
+// Package guard blocks the services that the admission webhook would reject, with the webhook's own functions. The
+// webhook may not be registered, and a service may be older than a rule.
+package guard
+
+import (
+	"maps"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
+	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
+)
+
+// Guard validates services.
+type Guard struct {
+	defaults defaults.Defaults
+	config   *config.Service
+}
+
+// New returns a guard with the defaults and the catalogue of DataPowerService.
+func New(service *config.Service) (*Guard, error) {
+	defaults, err := defaults.FromValues(service.Values)
+	return &Guard{defaults: defaults, config: service}, err
+}
+
+// Validate is the hook of that name in [values.Hooks]. Messages contain field paths, never values.
+func (g *Guard) Validate(cr *unstructured.Unstructured) error {
+	if problems := g.problems(cr); len(problems) > 0 {
+		return &values.BlockedError{Reason: datapower.ReasonInvalid, Message: strings.Join(problems, "; ")}
+	}
+	return nil
+}
+
+// problems returns the validation errors of the effective spec. The hook Values reports decoding errors.
+func (g *Guard) problems(cr *unstructured.Unstructured) []string {
+	stored, _ := cr.Object["spec"].(map[string]any)
+	spec, err := g.config.EffectiveSpec(stored)
+	if err != nil {
+		return nil
+	}
+	// The chart values may have an empty map for a field whose content the API requires, such as "odTracing: {}".
+	maps.DeleteFunc(spec, func(name string, value any) bool {
+		fields, isMap := value.(map[string]any)
+		return isMap && len(fields) == 0 && stored[name] == nil
+	})
+	filled := cr.DeepCopy()
+	filled.Object["spec"] = runtime.DeepCopyJSON(spec)
+	if err := defaults.Object(filled.Object, g.defaults); err != nil {
+		return nil
+	}
+	svc := &v1beta3.DataPowerService{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(filled.Object, svc); err != nil {
+		return nil
+	}
+	found, _ := validation.Stored(svc, g.config.Catalogue)
+	var problems []string
+	for _, problem := range found {
+		problems = append(problems, problem.Error())
+	}
+	return problems
+}

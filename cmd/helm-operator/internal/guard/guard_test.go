@@ -1,0 +1,100 @@
+package guard
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/render"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+)
+
+func testGuard(t *testing.T) *Guard {
+	t.Helper()
+	source, err := render.Load("../../../../helm-charts/datapowerservice")
+	require.NoError(t, err)
+	service, err := config.NewService(source.Values(), map[string]any{"catalogue.channels.my-channel": `{version: "10.6.0.1"}`}, nil)
+	require.NoError(t, err)
+	g, err := New(service)
+	require.NoError(t, err)
+	return g
+}
+
+func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
+	g := testGuard(t)
+	for name, tc := range map[string]struct {
+		spec string
+		want string // part of the message; empty means that it is not blocked
+	}{
+		"a good one":                    {spec: "version: 10.6-lts"},
+		"a channel of the overrides":    {spec: "version: my-channel"},
+		"a limit below default request": {spec: "version: 10.6-lts, resources: {limits: {memory: 3Gi}}"},
+		"an unknown channel":            {spec: "version: hunter2", want: `spec.version: Invalid value: must be an exact version`},
+		"two problems":                  {spec: "version: hunter2, hostAliases: [{ip: x}]", want: `; spec.hostAliases[0].ip: Invalid value: must be`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cr := &unstructured.Unstructured{}
+			require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService, metadata: {name: gw},
+  spec: {license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC},
+  users: [{name: admin, passwordSecret: s, accessLevel: privileged}], `+tc.spec+`}}`), &cr.Object))
+			before := cr.DeepCopy()
+			err := g.Validate(cr)
+			assert.Equal(t, before, cr, "it is only read")
+			if tc.want == "" {
+				require.NoError(t, err)
+				return
+			}
+			var block *values.BlockedError
+			require.ErrorAs(t, err, &block)
+			assert.Equal(t, "Invalid", block.Reason)
+			assert.Contains(t, block.Message, tc.want)
+			assert.NotContains(t, block.Message, "hunter2")
+		})
+	}
+}
+
+func TestTheEffectiveSpecIsValidated(t *testing.T) {
+	source, err := render.Load("../../../../helm-charts/datapowerservice")
+	require.NoError(t, err)
+	problems := func(storedVersion, override string) []string {
+		service, err := config.NewService(source.Values(), map[string]any{"version": override}, nil)
+		require.NoError(t, err)
+		g, err := New(service)
+		require.NoError(t, err)
+		return g.problems(minimalService(t, storedVersion))
+	}
+	assert.Empty(t, problems("unknown", "10.6-lts"))
+	assert.NotEmpty(t, problems("10.6-lts", "unknown"))
+}
+
+// The chart treats most empty maps as absent. So an accepted empty map must not stop the deployment of all services.
+func TestAnEmptyMapInTheChartValuesBlocksNoService(t *testing.T) {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[v1beta3.DataPowerServiceSpec]()) {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		given := config.ChartValues{config.ServiceValuesKey: name + ": {}"}
+		loaded, err := config.LoadWith("../../../../watches.yaml", nil, given)
+		if err != nil {
+			require.ErrorIs(t, err, config.ErrMalformed)
+			continue
+		}
+		g, err := New(loaded.Service)
+		require.NoError(t, err)
+		assert.Empty(t, g.problems(minimalService(t, "10.6-lts")), name)
+	}
+}
+
+func minimalService(t *testing.T, version string) *unstructured.Unstructured {
+	t.Helper()
+	cr := &unstructured.Unstructured{}
+	require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService,
+  metadata: {name: gw},
+  spec: {license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC}, version: `+version+`}}`), &cr.Object))
+	return cr
+}

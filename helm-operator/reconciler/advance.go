@@ -1,0 +1,86 @@
+package reconciler
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+)
+
+// advance takes the next step of a rollout, and returns the new requeue time. After a refusal, the chart is deployed
+// again, so that the conditions report the refusal. While the inputs are invalid, only an event reports it.
+func (q *request) advance(ctx context.Context, requeue time.Duration, busy bool) (time.Duration, error) {
+	if q.hooks.Rollout == nil || q.controller.Read.Missing() != "" {
+		return requeue, nil
+	}
+	staging := q.staging(ctx)
+	staging.Busy = busy
+	step, err := q.hooks.Rollout.NextStep(ctx, staging)
+	switch err = errors.Join(err, q.takeStep(ctx, step)); {
+	case errors.Is(err, apply.ErrFormerOwner):
+		return requeue, nil
+	case !errors.Is(err, values.ErrNotStaged) && !apply.Refused(err):
+		return requeue, err
+	}
+	if !q.known.mustDeploy {
+		q.known.mustDeploy, requeue = true, conflictRetry
+	}
+	if apply.Refused(err) {
+		requeue = cmp.Or(requeue, watch.SlowestRetry)
+		q.reporter.warn(datapower.ReasonRolloutStepRefused,
+			"the API server refused the next step of the rollout: "+err.Error())
+	}
+	return requeue, nil
+}
+
+func (q *request) takeStep(ctx context.Context, step values.Step) error {
+	if step.Workload == nil {
+		return record(ctx, step.Record)
+	}
+	now, err := q.readObjects(ctx)
+	if err != nil {
+		return err
+	}
+	var recordErr error
+	before := q.known.inventory.Digest()
+	_, err = q.writer.write(ctx, batch{
+		objects: []*unstructured.Unstructured{step.Workload}, scope: givenObjects, current: now,
+		hasCheckedTemplate: !step.HasNewTemplate,
+		record: func(ctx context.Context) error {
+			if recordErr = record(ctx, step.Record); step.NeedsRecord {
+				return recordErr
+			}
+			return nil
+		},
+	})
+	if digest := q.reporter.deployedDigest(); digest.Objects == before {
+		// The status describes the new state of the objects, so that they stay up to date.
+		digest.Objects = q.known.inventory.Digest()
+		q.reporter.status.DeployedRelease.InventoryDigest = digest.String()
+	}
+	return cmp.Or(err, recordErr)
+}
+
+// staging returns what the hook Rollout may know about this reconcile.
+func (q *request) staging(ctx context.Context) values.Staging {
+	return values.Staging{
+		Resource: q.cr, Cluster: q.known.references, Objects: q.view(ctx), Exists: q.writer.existenceCheck(ctx),
+		DeployedInputs: q.reporter.deployedDigest().Inputs,
+		Deployed:       meta.IsStatusConditionTrue(q.reporter.status.Conditions, status.Deployed),
+		Unedited: func(kind schema.GroupKind, object metav1.Object) bool {
+			last := q.known.inventory.Objects[apply.Ref{GroupKind: kind, Name: object.GetName()}]
+			return last.UID == object.GetUID() && last.Generation == object.GetGeneration()
+		},
+	}
+}

@@ -1,0 +1,28 @@
+package reconciler
+
+import (
+	"context"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+)
+
+// confirm is the action of the state UpToDate. It renders nothing, and only restores deleted objects of the store.
+func (q *request) confirm(ctx context.Context, o observation) (result, error) {
+	q.metrics.CountSkip()
+	for ref := range o.objects.Cached {
+		q.known.inventory.Adopt(ref, o.objects)
+	}
+	q.known.failure, q.known.refused = failure{}, nil // A spec that was refused is tried at once when it returns.
+	err := q.rememberValues(o.desired)
+	if err == nil && q.hooks.Store != nil {
+		err = q.hooks.Store.Write(ctx, q.cr, q.writer.existenceCheck(ctx))
+	}
+	switch {
+	case apply.Refused(err):
+		return result{outcome: refused, refusal: err, requeue: watch.SlowestRetry}, nil
+	case err != nil:
+		return result{outcome: unchanged}, err
+	}
+	return result{outcome: applied, requeue: o.objects.Lag}, nil
+}

@@ -1,0 +1,183 @@
+package reconciler
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"helm.sh/helm/v3/pkg/chartutil"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/helmrelease"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/secrets"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/render"
+)
+
+// observe reads the annotations, the inputs and the objects. It sends no request while nothing changes. It writes only
+// what must exist before the chart can be rendered: the expiration of a pause, and what the Preparer and Generated
+// hooks ask for.
+func (q *request) observe(ctx context.Context) observation {
+	o := observation{paused: q.options.paused, hibernates: q.options.hibernate}
+	for _, problem := range q.options.invalid {
+		q.reporter.warn(datapower.ReasonInvalidAnnotation, problem)
+	}
+	if refs, err := q.hooks.References(q.cr); err == nil { // Otherwise the hook Generated returns the error.
+		q.known.references.Keep(refs)
+	}
+	if o.failure = q.annotate(ctx); o.failure == nil && !o.paused && q.hooks.Rollout != nil {
+		o.failure = q.hooks.Rollout.Load(ctx, q.staging(ctx))
+	}
+	if o.failure != nil || o.paused || o.hibernates {
+		return o
+	}
+	if o.unprepared = q.prepare(ctx); o.unprepared != nil {
+		return o
+	}
+	if o.desired, o.missingKinds, o.unusable = q.readInputs(ctx); o.unusable != nil {
+		return o
+	}
+	if o.present.Inputs, o.failure = q.chart.DigestOf(o.desired); o.failure != nil {
+		return o
+	}
+	o.objects, o.failure = q.readObjects(ctx)
+	o.present.Objects = o.objects.Digest()
+	o.deployed, o.hasRelease = q.reporter.deployedDigest(), q.reporter.status.DeployedRelease != nil
+	isRecorded := q.hooks.Rollout == nil || q.hooks.Rollout.IsRecorded(q.staging(ctx))
+	o.mustDeploy, o.backoff = q.known.mustDeploy || !isRecorded, q.known.failure.wait(o.present, time.Now())
+	return o
+}
+
+// annotate writes the expiration of a pause, and removes it when the pause has ended.
+func (q *request) annotate(ctx context.Context) error {
+	if len(q.options.set)+len(q.options.remove) == 0 {
+		return nil
+	}
+	patch := client.MergeFromWithOptions(q.cr.DeepCopy(), client.MergeFromWithOptimisticLock{})
+	annotations := q.cr.GetAnnotations()
+	maps.Copy(annotations, q.options.set)
+	for _, key := range q.options.remove {
+		delete(annotations, key)
+	}
+	q.cr.SetAnnotations(annotations)
+	if err := q.client.Patch(ctx, q.cr, patch); err != nil {
+		return fmt.Errorf("write the expiration of the pause: %w", err)
+	}
+	return nil
+}
+
+// prepare returns the reason why no object may be written yet.
+func (q *request) prepare(ctx context.Context) error {
+	if kind := q.controller.Read.WaitUntilListed(ctx); kind != "" {
+		return &values.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
+			"the API server does not list %s: check the operator's list and watch permissions, "+
+				"and the CRD's conversion webhook", kind)}
+	}
+	if q.hooks.Preparer == nil {
+		return nil
+	}
+	return q.hooks.Preparer.BeforeApply(ctx, q.cr)
+}
+
+// readInputs collects everything that the chart depends on. missing describes the kinds that the API server does not
+// serve.
+func (q *request) readInputs(ctx context.Context) (desired render.Request, missing string, err error) {
+	generated, err := q.hooks.Generated(q.cr)
+	if err != nil {
+		return desired, "", err
+	}
+	keeper := secrets.Keeper{
+		Client: q.client, Resource: q.cr, References: q.known.references, Restorer: q.hooks.Restorer,
+		Exists: q.writer.existenceCheck(ctx), Event: q.reporter.event,
+	}
+	if err := keeper.Ensure(ctx, generated); err != nil {
+		return desired, "", err
+	}
+	if err := q.validate(); err != nil {
+		return desired, "", err
+	}
+	fromCluster, err := q.hooks.Values(ctx, q.cr, q.known.references)
+	if err != nil {
+		return desired, "", err
+	}
+	spec, _, err := unstructured.NestedMap(q.cr.Object, "spec")
+	if err != nil {
+		return desired, "", fmt.Errorf("read spec: %w", err)
+	}
+	if fromCluster != nil {
+		fromCluster = map[string]any{values.Key: fromCluster}
+		delete(spec, values.Key) // A CRD without a schema would let users supply the operator's values.
+	}
+	desired = render.Request{Name: q.cr.GetName(), Namespace: q.cr.GetNamespace()}
+	if desired.Values, err = q.overrides.Merge(spec, fromCluster); err != nil {
+		return desired, "", &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
+	}
+	if desired.Capabilities, err = q.discovery.Get(); err != nil || q.hooks.KindRequirer == nil {
+		return desired, "", err
+	}
+	required, err := q.hooks.KindRequirer.RequiredKinds(q.cr)
+	return desired, missingKinds(required, desired.Capabilities.APIVersions), err
+}
+
+// validate skips a resource that was valid before, because one change causes several reconciles.
+func (q *request) validate() error {
+	if q.hooks.Validate == nil {
+		return nil
+	}
+	text, err := json.Marshal([]any{q.cr.GetAnnotations(), q.cr.Object["spec"]})
+	if digest := sha256.Sum256(text); err == nil && digest != q.known.validated {
+		if err = q.hooks.Validate(q.cr); err == nil {
+			q.known.validated = digest
+		}
+	}
+	return err
+}
+
+// missingKinds describes the required kinds that the API server does not serve, "" when it serves all.
+func missingKinds(required []values.RequiredKind, served chartutil.VersionSet) string {
+	var missing []string
+	for _, n := range required {
+		if !slices.ContainsFunc(n.Versions, func(v string) bool { return served.Has(path.Join(n.Group, v, n.Kind)) }) {
+			missing = append(missing, fmt.Sprintf("%s (CustomResourceDefinition %s, version %s)",
+				n.Kind, n.CRD, strings.Join(n.Versions, " or ")))
+		}
+	}
+	if len(missing) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("the API server does not serve %s: install the CRD; all other objects are deployed",
+		strings.Join(missing, ", "))
+}
+
+// readObjects returns the state of the rendered objects and the Helm release. It fails only if the cache has stopped.
+func (q *request) readObjects(ctx context.Context) (inventory.Current, error) {
+	cached, isListed, err := q.controller.Owned(ctx, q.cr)
+	if err != nil {
+		return inventory.Current{}, err
+	}
+	cached = slices.DeleteFunc(cached, func(m *metav1.PartialObjectMetadata) bool {
+		if m.Kind == secretKind { // All other Secrets are generated or stored.
+			return !helmrelease.IsRelease(m)
+		}
+		return q.hooks.Store != nil && q.hooks.Store.Has(q.cr, m)
+	})
+	return q.known.inventory.Compare(cached, isListed, time.Now()), nil
+}
+
+// releaseInputs frees the memory and the lane that the inputs occupy.
+func (q *request) releaseInputs() {
+	q.known.references.Release()
+	if q.hooks.Store != nil {
+		q.reporter.storeWarnings = q.hooks.Store.Finish(q.cr)
+	}
+}

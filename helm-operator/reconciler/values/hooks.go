@@ -1,0 +1,73 @@
+package values
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// Hooks is everything that a kind adds to the reconciler. It is filled once at setup.
+type Hooks struct {
+	// These fields are required. The methods of [Source] with the same names explain them.
+	ReferencedKinds []schema.GroupVersionKind
+	References      func(cr *unstructured.Unstructured) ([]Reference, error)
+	Generated       func(cr *unstructured.Unstructured) ([]GeneratedSecret, error)
+	Values          func(ctx context.Context, cr *unstructured.Unstructured, cluster Cluster) (map[string]any, error)
+
+	// All other fields may be nil. Validate returns a *BlockedError for an invalid resource. It runs before Values, and
+	// only after a change of the spec or the annotations.
+	Validate       func(cr *unstructured.Unstructured) error
+	KindRequirer   KindRequirer
+	Notifier       Notifier
+	ChangeObserver ChangeObserver
+	Watcher        Watcher
+	Preparer       Preparer
+	Store          Store
+	Restorer       Restorer
+	EventSource    EventSource
+	Rollout        Rollout
+	Reviser        Reviser
+	Hibernator     Hibernator
+	Reporter       Reporter
+}
+
+// HooksOf returns the hooks of a source that offers them as optional interfaces. A nil source adds nothing to its chart.
+func HooksOf(source Source) Hooks {
+	if source == nil {
+		source = None{}
+	}
+	h := Hooks{
+		ReferencedKinds: source.ReferencedKinds(), References: source.References,
+		Generated: source.Generated, Values: source.Values,
+	}
+	h.KindRequirer, _ = source.(KindRequirer)
+	h.Notifier, _ = source.(Notifier)
+	h.ChangeObserver, _ = source.(ChangeObserver)
+	h.Watcher, _ = source.(Watcher)
+	h.Preparer, _ = source.(Preparer)
+	h.Reviser, _ = source.(Reviser)
+	h.Hibernator, _ = source.(Hibernator)
+	h.Reporter, _ = source.(Reporter)
+	if storer, ok := source.(Storer); ok {
+		h.Store = storer.Store()
+		h.Restorer, _ = h.Store.(Restorer)
+		h.EventSource, _ = h.Store.(EventSource)
+	}
+	if staged, ok := source.(Staged); ok && staged.Stager() != nil {
+		if h.Rollout, ok = staged.Stager().(Rollout); !ok {
+			h.Rollout = unrecorded{staged.Stager()}
+		}
+	}
+	return h
+}
+
+// unrecorded is the [Rollout] of a stager that keeps no record of its inputs.
+type unrecorded struct{ Stager }
+
+func (unrecorded) IsRecorded(Staging) bool { return true }
+
+func (u unrecorded) NextStep(ctx context.Context, in Staging) (Step, error) {
+	workload, err := u.Advance(ctx, in)
+	return Step{Workload: workload}, err
+}

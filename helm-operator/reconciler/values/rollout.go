@@ -1,0 +1,72 @@
+package values
+
+import (
+	"context"
+	"errors"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// ErrNotStaged is returned by [Stager.Advance] when the stager needs the rendered objects again.
+var ErrNotStaged = errors.New("the rendered workload is not known")
+
+// Staged is a Source whose workload reaches its rendered state in several stages.
+type Staged interface {
+	// Stager returns nil when the workload is applied as it is rendered.
+	Stager() Stager
+}
+
+// Stager decides in which form the workload of a custom resource is applied.
+type Stager interface {
+	// Load reads what the stager has stored. It runs first in each reconcile, also for a hibernating resource.
+	Load(ctx context.Context, in Staging) error
+	// Stage returns the objects to apply instead of the rendered ones. The reconciler calls commit just before it
+	// applies the workload. isRepair is true if the objects were rendered from earlier values.
+	Stage(ctx context.Context, in Staging, rendered []*unstructured.Unstructured, isRepair bool) (
+		staged []*unstructured.Unstructured, commit func(context.Context) error, err error)
+	// Advance returns the workload if it must be applied again, and nil otherwise. It needs no rendering, so it also
+	// runs while the custom resource or its references are invalid.
+	Advance(ctx context.Context, in Staging) (*unstructured.Unstructured, error)
+	// Forget drops the state of a custom resource that is gone.
+	Forget(name types.NamespacedName)
+}
+
+// Rollout is a [Stager] that keeps a record of what it deploys. The reconciler calls NextStep instead of Advance.
+type Rollout interface {
+	Stager
+	// IsRecorded reports whether the record was made from the deployed inputs. Otherwise the chart is deployed again.
+	IsRecorded(in Staging) bool
+	// NextStep returns the next stage of the workload. It writes nothing.
+	NextStep(ctx context.Context, in Staging) (Step, error)
+}
+
+// Step takes a workload to its next stage. The reconciler checks the workload, calls Record, and writes the workload.
+type Step struct {
+	// Workload is nil if only the record may have changed.
+	Workload *unstructured.Unstructured
+	// Record, which may be nil, saves the record. If it fails, the workload is still written unless NeedsRecord is true.
+	Record      func(context.Context) error
+	NeedsRecord bool
+	// HasNewTemplate is true if the API server has not checked the pods of the workload yet.
+	HasNewTemplate bool
+}
+
+// Staging gives a [Stager] access to one reconcile.
+type Staging struct {
+	Resource *unstructured.Unstructured
+	Cluster  Cluster
+	Objects  Objects
+	Exists   ExistenceCheck
+	// Inputs is the digest of the inputs that [Stager.Stage] got the objects of. DeployedInputs is the digest of the
+	// inputs that the status names, and is empty before the first deployment.
+	Inputs, DeployedInputs string
+	// Deployed is true if the chart is deployed. The reconciler then repairs drift by itself.
+	Deployed bool
+	// Busy is true if the deployment of this reconcile has ended with [ErrBusy], so that drift was not checked.
+	Busy bool
+	// Unedited reports whether an object still has the spec that the reconciler wrote or checked last.
+	Unedited func(kind schema.GroupKind, object metav1.Object) bool
+}

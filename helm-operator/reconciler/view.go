@@ -1,0 +1,61 @@
+package reconciler
+
+import (
+	"context"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+)
+
+// view shows a reconcile to the hooks. It implements [values.Objects] and [values.Problems].
+type view struct {
+	q *request
+	// objects reads the cache at its first call.
+	objects func() (inventory.Current, error)
+}
+
+var _ values.Problems = view{}
+
+func (q *request) view(ctx context.Context) view {
+	return view{q: q, objects: sync.OnceValues(func() (inventory.Current, error) { return q.readObjects(ctx) })}
+}
+
+func (v view) Conditions() []metav1.Condition { return v.q.reporter.status.Conditions }
+
+func (v view) Warnings() []string { return v.q.reporter.storeWarnings }
+
+func (v view) Refused() []apply.Ref {
+	if !meta.IsStatusConditionTrue(v.Conditions(), status.ReleaseFailed) {
+		return nil
+	}
+	return v.q.known.refused
+}
+
+func (v view) Outdated(kind schema.GroupKind, object metav1.Object) bool {
+	return v.q.known.inventory.Objects[apply.Ref{GroupKind: kind, Name: object.GetName()}].Newer(object)
+}
+
+func (v view) UID(kind schema.GroupKind, name string) types.UID {
+	now, _ := v.objects()
+	ref := apply.Ref{GroupKind: kind, Name: name}
+	written, cached := v.q.known.inventory.Objects[ref], now.Cached[ref]
+	switch {
+	case now.Fingerprints[ref] == "":
+		return ""
+	case cached == nil || written.Newer(cached):
+		return written.UID
+	}
+	return cached.UID
+}
+
+func (v view) Listed(kind schema.GroupKind) (schema.GroupVersionKind, bool) {
+	return v.q.controller.Read.Listed(kind)
+}
