@@ -8,15 +8,15 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // revisionNames is the chart's value operator.revision.
@@ -152,7 +152,7 @@ func lackingKeys(in gatewayconfig.Input) (problems []string) {
 }
 
 // withFields describes findings, each with the field of the spec that names its object.
-func withFields(findings gatewayconfig.Findings, spec *v1beta3.DataPowerServiceSpec) []string {
+func withFields(findings finding.List, spec *v1beta3.DataPowerServiceSpec) []string {
 	fields := map[revision.Ref]string{}
 	for _, ref := range v1beta3.References(&v1beta3.DataPowerService{Spec: *spec}) {
 		fields[revision.Ref{Kind: ref.Kind, Name: ref.Name}] = " (" + ref.Path + ")"

@@ -14,7 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -27,9 +27,9 @@ type neighbour struct {
 
 // neighbour returns a service whose local files are an archive of so many zeros.
 func (n *namespace) neighbour(name string, zeros int) neighbour {
-	archive, err := gatewayconfig.WriteArchive([]gatewayconfig.File{{Path: "zeros", Data: make([]byte, zeros)}})
+	packed, err := archive.Write([]archive.File{{Path: "zeros", Data: make([]byte, zeros)}})
 	require.NoError(n, err)
-	n.put(&corev1.ConfigMap{ObjectMeta: named(name), BinaryData: map[string][]byte{"a.tgz": archive}})
+	n.put(&corev1.ConfigMap{ObjectMeta: named(name), BinaryData: map[string][]byte{"a.tgz": packed}})
 	n.put(&corev1.Secret{ObjectMeta: named(name + "-hash-key"), Data: map[string][]byte{"key": []byte(name)}})
 	cr := n.cr.DeepCopy()
 	cr.SetName(name)

@@ -11,7 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -62,12 +62,12 @@ func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (str
 
 // mistakesOf returns the findings that lint reports as errors although the gateway starts. It adds exposed ports
 // without a listener, because the gate cannot compare the ports of a single gateway.
-func mistakesOf(findings gatewayconfig.Findings) []rolloutstate.Mistake {
+func mistakesOf(findings finding.List) []rolloutstate.Mistake {
 	var mistakes []rolloutstate.Mistake
-	for _, finding := range findings {
-		if finding.Certain || finding.Rule == gatewayconfig.RuleUnservedPort {
-			id := datapower.ShortHash(fmt.Sprint(finding.Rule, finding.Message))
-			mistakes = append(mistakes, rolloutstate.Mistake{ID: id, Message: finding.String()})
+	for _, f := range findings {
+		if f.Certain || f.Rule == finding.UnservedPort {
+			id := datapower.ShortHash(fmt.Sprint(f.Rule, f.Message))
+			mistakes = append(mistakes, rolloutstate.Mistake{ID: id, Message: f.String()})
 		}
 	}
 	return mistakes

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 // Value is the place of a secret value in a line.
@@ -106,12 +106,13 @@ type Scanner struct {
 func (s *Scanner) Line(line string) []Value {
 	var found []Value
 	end := 0
-	for command := range gatewayconfig.Commands(line) {
-		found = append(found, s.command(line, command)...)
-		end = command.Words[len(command.Words)-1].End
-		at := slices.IndexFunc(command.Words, func(w gatewayconfig.Word) bool { return !w.Quoted && w.Text == "#" })
-		if at > 0 && (len(found) == 0 || found[len(found)-1].End <= command.Words[at].Start) && !strings.Contains(line[end:], ";") {
-			end = command.Words[at].Start // meant as a comment
+	for c := range command.All(line) {
+		found = append(found, s.command(line, c)...)
+		end = c.Words[len(c.Words)-1].End
+		at := slices.IndexFunc(c.Words, func(w command.Word) bool { return !w.Quoted && w.Text == "#" })
+		if at > 0 && (len(found) == 0 || found[len(found)-1].End <= c.Words[at].Start) &&
+			!strings.Contains(line[end:], ";") {
+			end = c.Words[at].Start // meant as a comment
 		}
 	}
 	if at := strings.IndexByte(line[end:], '#'); at >= 0 {
@@ -128,9 +129,9 @@ func (s *Scanner) Line(line string) []Value {
 // inComment finds values in a command that is commented out, or in a sentence that states one.
 func inComment(text string) []Value {
 	var found []Value
-	for command := range gatewayconfig.Commands(text) {
-		isSentence := len(command.Words) > 2 && !slices.ContainsFunc(command.Words, func(w gatewayconfig.Word) bool { return w.Quoted })
-		found = append(found, slices.DeleteFunc(new(Scanner).command(text, command), func(v Value) bool {
+	for c := range command.All(text) {
+		isSentence := len(c.Words) > 2 && !slices.ContainsFunc(c.Words, func(w command.Word) bool { return w.Quoted })
+		found = append(found, slices.DeleteFunc(new(Scanner).command(text, c), func(v Value) bool {
 			return v.Argument && isSentence
 		})...)
 	}
@@ -143,7 +144,7 @@ func inComment(text string) []Value {
 	return found
 }
 
-func (s *Scanner) command(line string, c gatewayconfig.Command) []Value {
+func (s *Scanner) command(line string, c command.Command) []Value {
 	name := strings.ToLower(c.Word(0))
 	s.track(name, c)
 	positions, setting := s.layoutOf(name, c)
@@ -180,7 +181,7 @@ func valuesInURL(text string, start int) []Value {
 }
 
 // track remembers what gives later commands their meaning.
-func (s *Scanner) track(name string, c gatewayconfig.Command) {
+func (s *Scanner) track(name string, c command.Command) {
 	switch {
 	case modes[name] != nil && (!c.Indented || len(c.Words) == 1):
 		s.mode = name
@@ -199,7 +200,7 @@ func (s *Scanner) track(name string, c gatewayconfig.Command) {
 }
 
 // layoutOf returns where a command has secrets and aliases, and what to call the secrets.
-func (s *Scanner) layoutOf(name string, c gatewayconfig.Command) (l layout, setting string) {
+func (s *Scanner) layoutOf(name string, c command.Command) (l layout, setting string) {
 	last := len(c.Words) - 1
 	if l, known := modes[s.mode][name]; known {
 		return l, name
@@ -236,7 +237,7 @@ func (s *Scanner) layoutOf(name string, c gatewayconfig.Command) (l layout, sett
 
 // namedSecret returns the position of the value if a command sets a secret header, parameter, variable or property.
 // Otherwise it returns 0.
-func (s *Scanner) namedSecret(name string, c gatewayconfig.Command) int {
+func (s *Scanner) namedSecret(name string, c command.Command) int {
 	at, secret := len(c.Words)-1, false
 	switch nameAt := pairs[name]; {
 	case name == "header-rewrite": // header-rewrite NAME PATTERN VALUE NORMALIZE

@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 // keyTexts are the forms of keys in text: PEM, OpenPGP, JSON web keys, PuTTY and LTPA. The literal spares most files the pattern.
@@ -35,7 +35,7 @@ var (
 
 // IsPrivateKey reports whether a file is or contains a private key.
 func IsPrivateKey(name string, data []byte) bool {
-	if gatewayconfig.HasKeyExtension(name) {
+	if command.HasKeyExtension(name) {
 		return true
 	}
 	if bytes.HasPrefix(data, []byte{0x30}) { // a DER sequence

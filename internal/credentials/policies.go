@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -22,7 +22,7 @@ var (
 type policyRule struct{ match, property, value string }
 
 // ruleOfCommand reads "modify MATCH TYPE [PROPERTY] [VALUE]".
-func ruleOfCommand(c gatewayconfig.Command) policyRule {
+func ruleOfCommand(c command.Command) policyRule {
 	if len(c.Words) > 4 {
 		return policyRule{c.Word(1), c.Word(3), c.Word(len(c.Words) - 1)}
 	}

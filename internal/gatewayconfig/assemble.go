@@ -3,12 +3,19 @@
 package gatewayconfig
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/expose"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // Objects holds the content of ConfigMaps or Secrets, by name and key.
@@ -38,7 +45,7 @@ type Input struct {
 type Result struct {
 	// Parts is nil if a finding is an error.
 	Parts    []Part
-	Findings Findings
+	Findings finding.List
 	// Passwords has the clear-text passwords of the users that have one, by name. No part contains them.
 	Passwords map[string]string
 }
@@ -48,19 +55,12 @@ type assembler struct {
 	Input
 	*tree
 	// service is the origin of what the spec states.
-	service origin
+	service finding.Place
 	// accounts are the users whose password the spec decides.
 	accounts map[string]bool
 	// unsignalled are the domains that users' commands keep from signalling that they have loaded.
 	unsignalled map[string]bool
-	// unknown are the folders of the tree that lack the files of an absent or invalid input.
-	unknown map[string]bool
-	// listeners has the listeners of all domains.
-	listeners Listeners
-	// packageBytes counts the XML of the packages that were inspected.
-	packageBytes int
-	// ports collects further signs that an exposed port is open.
-	ports *portSearch
+	linter      *lint.Linter
 }
 
 // Assemble checks the inputs and returns the revision. The same input gives the same bytes, and the input is not
@@ -79,20 +79,42 @@ func AssembleContext(ctx context.Context, in Input) (Result, error) {
 }
 
 func newAssembler(ctx context.Context, in Input, share int) *assembler {
-	return &assembler{
-		Input: in, service: origin{kind: "DataPowerService", name: in.Name},
-		tree:     &tree{work: newWork(ctx, share), entries: map[string]entry{}, folders: map[string]origin{}},
-		accounts: map[string]bool{adminUser: true}, unsignalled: map[string]bool{}, unknown: map[string]bool{},
-		ports: newPortSearch(expose.TargetPorts(in.Spec)),
+	a := &assembler{
+		Input: in, service: finding.Place{Kind: "DataPowerService", Name: in.Name},
+		tree:     &tree{work: newWork(ctx, share), Tree: filetree.New()},
+		accounts: map[string]bool{adminUser: true}, unsignalled: map[string]bool{},
 	}
+	a.linter = lint.New(lint.Options{
+		Spec: in.Spec, Service: a.service, Files: a.Tree, Report: a.Report, Strict: in.Strict,
+		HasOtherSources: a.mayHaveOtherSources(), MaxPackageBytes: importpackage.MaxBytes / a.share,
+	})
+	return a
+}
+
+// mayHaveOtherSources reports whether a custom image, initCmds or a volume may add files or commands.
+func (a *assembler) mayHaveOtherSources() bool {
+	return a.Spec.Image != "" || len(a.Spec.InitCmds) > 0 || len(persistentFolders(a.Spec.Storage)) > 0
+}
+
+// builtInPorts returns the ports that the spec opens without the user's commands.
+func (a *assembler) builtInPorts() []int32 {
+	ports := []int32{a.healthPort()}
+	if exporter := deref(deref(a.Spec.SNMP).Exporter); exporter.Enabled {
+		ports = append(ports, cmp.Or(deref(exporter.Port), a.Settings.Defaults.SNMP.ExporterPort))
+	}
+	for _, peering := range a.Spec.Peering {
+		port, monitorPort := peering.Ports()
+		ports = append(ports, port, monitorPort)
+	}
+	return ports
 }
 
 // assemble reads and counts the input first. So input past a limit is refused before commands are checked and passwords
 // are hashed, which takes most of the time.
 func (a *assembler) assemble() Result {
 	domains := a.domains()
-	if a.failed() {
-		return Result{Findings: a.findings}
+	if a.Failed() {
+		return Result{Findings: a.Findings}
 	}
 	accounts := a.readAccounts()
 	// All files come before the commands, because commands may refer to the files of other domains.
@@ -111,20 +133,20 @@ func (a *assembler) assemble() Result {
 		sources[i] = nil // The text of a large domain is not needed twice.
 	}
 	if a.stopped() {
-		return Result{Findings: a.findings}
+		return Result{Findings: a.Findings}
 	}
-	a.checkPorts()
+	a.linter.CheckPorts(a.builtInPorts())
 	a.addScriptInput()
 	a.addInventories(persistentFolders(a.Spec.Storage), a.service)
-	if a.failed() {
-		return Result{Findings: a.findings}
+	if a.Failed() {
+		return Result{Findings: a.Findings}
 	}
 	parts, err := a.pack(scripts())
 	if err != nil {
 		a.refuse(a.service, err)
-		return Result{Findings: a.findings}
+		return Result{Findings: a.Findings}
 	}
-	return Result{Parts: append(parts, extra...), Findings: a.findings, Passwords: passwords}
+	return Result{Parts: append(parts, extra...), Findings: a.Findings, Passwords: passwords}
 }
 
 // plainName matches what is safe in a path and, without quotes, in a command. With ".cfg" it still fits a file name.
@@ -133,9 +155,9 @@ var plainName = regexp.MustCompile(`^[a-zA-Z0-9_.-]{1,251}$`)
 // domains returns the default domain and then the application domains. It checks their names, because overrides and
 // offline files have not passed the API server's validation.
 func (a *assembler) domains() []v1beta3.Domain {
-	domains := []v1beta3.Domain{{Name: defaultDomain}}
+	domains := []v1beta3.Domain{{Name: command.DefaultDomain}}
 	for _, domain := range a.Spec.Domains {
-		if a.plain("spec.domains[].name", domain.Name) == defaultDomain {
+		if a.plain("spec.domains[].name", domain.Name) == command.DefaultDomain {
 			domains[0] = domain
 		} else {
 			domains = append(domains, domain)
@@ -144,7 +166,8 @@ func (a *assembler) domains() []v1beta3.Domain {
 	for _, p := range a.Spec.Peering {
 		a.plain("spec.peering[].name", p.Name)
 		if !slices.ContainsFunc(domains, func(d v1beta3.Domain) bool { return d.Name == p.Domain }) {
-			a.errorf(a.service, RuleInvalidValue, "spec.peering names the domain %q: add it to spec.domains", p.Domain)
+			a.Errorf(a.service, finding.InvalidValue,
+				"spec.peering names the domain %q: add it to spec.domains", p.Domain)
 		}
 	}
 	return domains
@@ -153,25 +176,26 @@ func (a *assembler) domains() []v1beta3.Domain {
 // plain returns the value of a field for use without quotes.
 func (a *assembler) plain(field, value string) string {
 	if !plainName.MatchString(value) || value == "." || value == ".." {
-		a.errorf(a.service, RuleInvalidValue, "%s is %q: use 1 to 251 letters, digits, '_', '-' and '.'", field, value)
+		a.Errorf(a.service, finding.InvalidValue,
+			"%s is %q: use 1 to 251 letters, digits, '_', '-' and '.'", field, value)
 	}
 	return value
 }
 
 // quoted returns the value of a field as one argument.
 func (a *assembler) quoted(field, value string) string {
-	if hasControl(value) {
-		a.errorf(a.service, RuleInvalidValue, "%s %v", field, errControl)
+	if textfile.HasControl(value) {
+		a.Errorf(a.service, finding.InvalidValue, "%s %v", field, textfile.ErrControl)
 	}
-	return Quote(value)
+	return command.Quote(value)
 }
 
 // addPublic adds a generated file that contains nothing of a Secret.
 func (a *assembler) addPublic(name, content string) {
-	a.put(entry{File: File{Path: name, Data: []byte(content)}, from: a.service})
+	a.put(filetree.Entry{File: archive.File{Path: name, Data: []byte(content)}, From: a.service})
 }
 
 // addSecret adds a generated file that may contain values of Secrets.
 func (a *assembler) addSecret(name, content string) {
-	a.put(entry{File: File{Path: name, Data: []byte(content)}, from: a.service, secret: true})
+	a.put(filetree.Entry{File: archive.File{Path: name, Data: []byte(content)}, From: a.service, Secret: true})
 }

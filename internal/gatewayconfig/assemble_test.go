@@ -13,7 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 func TestTheSimulatorAcceptsEveryCommand(t *testing.T) {
@@ -65,18 +67,18 @@ func TestConfigMapsDoNotDependOnSecrets(t *testing.T) {
 func TestBadValuesAreNamedWithoutTheirContent(t *testing.T) {
 	good := fullKeys(t)
 	for _, c := range []struct{ key, value, rule string }{
-		{"secret/s/password", "", RuleInvalidValue},
-		{"secret/s/password", "\ufeff\r\n", RuleInvalidValue},
-		{"secret/s/password", "TOPSECRET\nexit", RuleInvalidValue},
-		{"secret/s/password", strings.Repeat("TOPSECRET", 200), RuleLimit},
-		{"secret/s/password-hashed", `$1$"TOPSECRET`, RuleInvalidValue},
-		{"secret/s/method", "TOPSECRET", RuleInvalidValue},
-		{"secret/s/salt", "$TOPSECRET", RuleInvalidValue},
-		{"secret/s/passphrase", "", RuleInvalidValue},
-		{"secret/peers/password", strings.Repeat("TOPSECRET", 15), RuleValueLength},
-		{"secret/peers/tls.key", fullKeys(t)["secret/peers/tls.key"], RuleInvalidValue},
-		{"secret/peers/ca.crt", "TOPSECRET", RuleInvalidValue},
-		{"configmap/shop/x.zip", zipOf(t, "a"), RuleInvalidFile},
+		{"secret/s/password", "", finding.InvalidValue},
+		{"secret/s/password", "\ufeff\r\n", finding.InvalidValue},
+		{"secret/s/password", "TOPSECRET\nexit", finding.InvalidValue},
+		{"secret/s/password", strings.Repeat("TOPSECRET", 200), finding.Limit},
+		{"secret/s/password-hashed", `$1$"TOPSECRET`, finding.InvalidValue},
+		{"secret/s/method", "TOPSECRET", finding.InvalidValue},
+		{"secret/s/salt", "$TOPSECRET", finding.InvalidValue},
+		{"secret/s/passphrase", "", finding.InvalidValue},
+		{"secret/peers/password", strings.Repeat("TOPSECRET", 15), finding.ValueLength},
+		{"secret/peers/tls.key", fullKeys(t)["secret/peers/tls.key"], finding.InvalidValue},
+		{"secret/peers/ca.crt", "TOPSECRET", finding.InvalidValue},
+		{"configmap/shop/x.zip", shapes.ZIP(t, "a"), finding.InvalidFile},
 	} {
 		content := maps.Clone(good)
 		content[c.key] = c.value

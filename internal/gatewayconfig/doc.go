@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package gatewayconfig reads users' files and assembles a revision: everything that a gateway starts from.
+// Package gatewayconfig assembles a revision from users' files: everything that a gateway starts from.
 //
 // [Assemble] is a pure function. It returns the content of the Secrets that a pod mounts, or findings that
 // name object, key and line. The pod's init.sh unpacks all archives of the revision into one tree:
@@ -14,6 +14,9 @@
 //	startup/DOMAIN/4-last.cfg        users that need groups of these files, and the signal that the domain has loaded
 //	startup/DOMAIN/saved.sed         removes the peerings of an earlier pod from the saved commands
 //	settings, initcmd/N              variables of the scripts, and spec.initCmds
+//
+// The packages textfile, command, archive, importpackage and listener read the inputs. Package lint checks the
+// commands against the files in filetree. Package finding describes the problems that the checks find.
 //
 // docs/configuration.md describes the accepted files, the findings and the limits.
 package gatewayconfig

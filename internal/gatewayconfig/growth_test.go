@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/shapes"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 // probeVariable makes the test program assemble one shape and exit. The value is the shape's index and the size.
@@ -37,7 +37,7 @@ func inputOf(t testing.TB, s *shapes.Service) Input {
 
 // cost is the work of one call of Assemble.
 type cost struct {
-	// statements counts the executed statements of this package.
+	// statements counts the executed statements of this package and of those below it.
 	statements int
 	// allocations and allocatedBytes include those of libraries.
 	allocations, allocatedBytes int
@@ -51,7 +51,8 @@ func TestWorkIsProportionalToTheInput(t *testing.T) {
 		return
 	}
 	program := filepath.Join(t.TempDir(), "probe")
-	out, err := exec.Command("go", "test", "-c", "-vet=off", "-covermode=atomic", "-o", program).CombinedOutput()
+	build := exec.Command("go", "test", "-c", "-vet=off", "-covermode=atomic", "-coverpkg=./...", "-o", program)
+	out, err := build.CombinedOutput()
 	require.NoError(t, err, string(out))
 	const allowedGrowth = 15 // Slices and maps grow in steps.
 	for index, shape := range growthShapes() {

@@ -3,15 +3,12 @@
 package gatewayconfig
 
 import (
-	"archive/tar"
-	"archive/zip"
-	"compress/gzip"
 	"encoding/binary"
 	"fmt"
-	"io"
 	"maps"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -22,19 +19,13 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/certs"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/crypt"
 )
 
 // keys are the inputs of a test, as "secret/NAME/KEY" or "configmap/NAME/KEY".
 type keys map[string]string
-
-// awkward are texts that break code which quotes badly.
-var awkward = []string{
-	"with space", " leading and trailing ", `quote"s`, "apostrophe's", "$(touch ran)", "`touch ran`", "${HOME}", "%s%n%d%%",
-	";exit", "&& x", "> ran", "*", "[a-z]", "-n", `back\slash`, `\n\t\0`, `\\`, "# @PEERS@", "Müller", "密码", "🔑",
-	"%if% available", "<no value>", "{{ .Values }}", "@PORT@", "\u00a0",
-}
 
 // input has the chart's settings, and the password helloworld for its default user.
 func input(t testing.TB, spec string, content keys) Input {
@@ -75,7 +66,7 @@ func mounted(t testing.TB, r Result) map[string][]byte {
 
 func unpacked(t testing.TB, r Result) map[string]string {
 	t.Helper()
-	files, err := Unpack(mounted(t, r))
+	files, err := unpack(mounted(t, r))
 	require.NoError(t, err)
 	texts := map[string]string{}
 	for name, data := range files {
@@ -113,48 +104,6 @@ func places(r Result) (all []string) {
 		all = append(all, fmt.Sprintf("%s %s %s/%s:%d", f.Severity, f.Rule, f.Name, f.Key, f.Line))
 	}
 	return all
-}
-
-// tarOf packs members whose content is their name.
-func tarOf(t testing.TB, headers ...tar.Header) string {
-	t.Helper()
-	var out strings.Builder
-	writer := tar.NewWriter(&out)
-	for _, header := range headers {
-		if header.Typeflag == 0 {
-			header.Size = int64(len(header.Name))
-		}
-		require.NoError(t, writer.WriteHeader(&header))
-		_, err := io.WriteString(writer, header.Name[:header.Size])
-		require.NoError(t, err)
-	}
-	require.NoError(t, writer.Close())
-	return out.String()
-}
-
-func gzipOf(t testing.TB, text string) string {
-	t.Helper()
-	var out strings.Builder
-	writer := gzip.NewWriter(&out)
-	_, err := io.WriteString(writer, text)
-	require.NoError(t, err)
-	require.NoError(t, writer.Close())
-	return out.String()
-}
-
-// zipOf packs members whose content is "zipped", without compression.
-func zipOf(t testing.TB, names ...string) string {
-	t.Helper()
-	var out strings.Builder
-	writer := zip.NewWriter(&out)
-	for _, name := range names {
-		member, err := writer.CreateHeader(&zip.FileHeader{Name: name})
-		require.NoError(t, err)
-		_, err = io.WriteString(member, "zipped")
-		require.NoError(t, err)
-	}
-	require.NoError(t, writer.Close())
-	return out.String()
 }
 
 func utf16Of(order binary.AppendByteOrder, text string) string {
@@ -205,4 +154,27 @@ func fullKeys(t testing.TB) keys {
 		"configmap/default/groups.cfg": "usergroup readers\n  access-policy */*/*?Access=r\nexit\n",
 		"configmap/shop/shop.cfg":      config.WebService("web", 8080), "configmap/files/a.js": "a",
 	}
+}
+
+// unpack returns the files of the tree that init.sh unpacks from the keys at RevisionPath.
+func unpack(mounted map[string][]byte) (map[string][]byte, error) {
+	archives := map[string][]byte{}
+	for _, key := range slices.Sorted(maps.Keys(mounted)) {
+		if name, _, found := strings.Cut(key, pieceInfix); found {
+			archives[name] = append(archives[name], mounted[key]...)
+		}
+	}
+	// A revision has generated files and folders in addition to its inputs.
+	budget := &archive.Budget{Bytes: 2 * archive.MaxBytes, Files: 3 * archive.MaxFiles}
+	unpacked := map[string][]byte{}
+	for _, name := range slices.Sorted(maps.Keys(archives)) {
+		files, _, err := archive.Read(archives[name], budget)
+		if err != nil {
+			return nil, fmt.Errorf("archive %s of the revision %w", name, err)
+		}
+		for _, file := range files {
+			unpacked[file.Path] = file.Data
+		}
+	}
+	return unpacked, nil
 }

@@ -16,7 +16,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 const started = "started 0 0022 unset inherited typed\n"
@@ -24,7 +26,7 @@ const started = "started 0 0022 unset inherited typed\n"
 func TestInitInstallsTheRevision(t *testing.T) {
 	eachShell(t, func(t *testing.T, shell string) {
 		content := fullKeys(t)
-		content["configmap/files/x.tar"] = tarOf(t,
+		content["configmap/files/x.tar"] = shapes.Tar(t,
 			tar.Header{Name: "empty/", Typeflag: tar.TypeDir}, tar.Header{Name: "x", Mode: 0o555})
 		r := Assemble(input(t, fullSpec, content))
 		p := newPod(t, shell, r)
@@ -100,19 +102,20 @@ func TestTextStaysText(t *testing.T) {
 	eachShell(t, func(t *testing.T, shell string) {
 		in := input(t, localSpec+volumes, nil)
 		var members []tar.Header
-		for _, text := range awkward {
+		for _, text := range shapes.Awkward {
 			in.Secrets[text] = map[string][]byte{"password": []byte(text)}
 			in.Spec.Domains[0].PasswordMap = append(in.Spec.Domains[0].PasswordMap, v1beta3.PasswordMapEntry{Alias: text, Secret: text})
 			in.Spec.Users = append(in.Spec.Users, v1beta3.User{Name: text, PasswordSecret: text, AccessLevel: "privileged"})
 			members = append(members, tar.Header{Name: text})
 		}
-		in.ConfigMaps["c"] = map[string][]byte{"x.tar": []byte(tarOf(t, members...))}
+		in.ConfigMaps["c"] = map[string][]byte{"x.tar": []byte(shapes.Tar(t, members...))}
 		p := newPod(t, shell, Assemble(in))
 		p.write("drouter/local/shop/m", "mine")
 		p.mustStart()
-		for _, text := range awkward {
-			assert.Contains(t, p.read("drouter/config/shop/shop.cfg"), "password-alias "+Quote(text)+"\n  password "+Quote(text)+"\n")
-			assert.Contains(t, p.read("drouter/config/auto-user.cfg"), "\nuser "+Quote(text)+"\n")
+		for _, text := range shapes.Awkward {
+			assert.Contains(t, p.read("drouter/config/shop/shop.cfg"),
+				"password-alias "+command.Quote(text)+"\n  password "+command.Quote(text)+"\n")
+			assert.Contains(t, p.read("drouter/config/auto-user.cfg"), "\nuser "+command.Quote(text)+"\n")
 			assert.Equal(t, text, p.read("drouter/local/shop/"+text))
 		}
 		p.mount(Assemble(input(t, volumes, nil)))
@@ -172,7 +175,7 @@ func TestAVolumeHasTheSameFilesAfterAnyHistory(t *testing.T) {
 				[]string{"default", "shop", "-x", ".y"}[i], i)
 			content[fmt.Sprintf("secret/s%d/%s", i, pick("a", "b"))] = fmt.Sprint(step)
 			content[fmt.Sprintf("configmap/c%d/a", i)] = pick("one", "# END datapower-operator\ntwo")
-			content[fmt.Sprintf("configmap/l%d/a.zip", i)] = zipOf(t, pick("a", "a/b", "a/b/c"), pick("d", "e"))
+			content[fmt.Sprintf("configmap/l%d/a.zip", i)] = shapes.ZIP(t, pick("a", "a/b", "a/b/c"), pick("d", "e"))
 		}
 		r := Assemble(input(t, spec, content))
 		require.Equal(t, r, Assemble(input(t, spec, content)))

@@ -9,11 +9,14 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // object is a ConfigMap or Secret. One that is absent has no keys.
 type object struct {
-	origin
+	finding.Place
 	data   map[string][]byte
 	absent bool
 }
@@ -29,12 +32,12 @@ func (a *assembler) configMap(name string) object {
 // object returns an input. Once the assembly has stopped, every object is absent, which ends all loops over keys.
 func (a *assembler) object(kind, name string, all Objects) object {
 	data, found := all[name]
-	o := object{origin: origin{kind: kind, name: name}, data: data, absent: !found}
-	if isCounted := len(data) > 0 || a.chargeFile(o.origin, 0); !isCounted || a.stopped() {
-		return object{origin: o.origin, absent: true}
+	o := object{Place: finding.Place{Kind: kind, Name: name}, data: data, absent: !found}
+	if isCounted := len(data) > 0 || a.chargeFile(o.Place, 0); !isCounted || a.stopped() {
+		return object{Place: o.Place, absent: true}
 	}
 	if o.absent && !a.Offline {
-		a.errorf(o.origin, RuleMissingObject, "not found: create it in the namespace of the service")
+		a.Errorf(o.Place, finding.MissingObject, "not found: create it in the namespace of the service")
 	}
 	return o
 }
@@ -59,10 +62,10 @@ func (a *assembler) read(o object, key string) ([]byte, bool) {
 	}
 	data, found := o.data[key]
 	if !found {
-		a.errorf(o.withKey(key), RuleInvalidValue, "is missing: add the key")
+		a.Errorf(o.WithKey(key), finding.InvalidValue, "is missing: add the key")
 		return nil, false
 	}
-	if !a.chargeFile(o.withKey(key), len(data)) {
+	if !a.chargeFile(o.WithKey(key), len(data)) {
 		return nil, false
 	}
 	return data, true
@@ -71,12 +74,12 @@ func (a *assembler) read(o object, key string) ([]byte, bool) {
 // value returns the one line of a Secret's key, or unknownValue and false.
 func (a *assembler) value(o object, key string) (string, bool) {
 	data, ok := a.read(o, key)
-	if !ok || !a.charge(o.withKey(key), valueBytesLimit, len(data)) {
+	if !ok || !a.charge(o.WithKey(key), valueBytesLimit, len(data)) {
 		return unknownValue, false
 	}
-	value, err := SecretValue(data)
+	value, err := textfile.SecretValue(data)
 	if err != nil {
-		a.errorf(o.withKey(key), RuleInvalidValue, "%v", err)
+		a.Errorf(o.WithKey(key), finding.InvalidValue, "%v", err)
 		return unknownValue, false
 	}
 	return value, true
@@ -85,25 +88,25 @@ func (a *assembler) value(o object, key string) (string, bool) {
 // optionalValue returns "" for a key that is missing, empty or invalid. Only the last is an error.
 func (a *assembler) optionalValue(o object, key string) string {
 	value, err := a.peekValue(o, key)
-	if err != nil && !errors.Is(err, errEmpty) {
-		a.errorf(o.withKey(key), RuleInvalidValue, "%v", err)
+	if err != nil && !errors.Is(err, textfile.ErrEmpty) {
+		a.Errorf(o.WithKey(key), finding.InvalidValue, "%v", err)
 	}
 	return value
 }
 
-// peekValue is [SecretValue] for a key that may be missing. It reports no finding except for an exceeded limit.
+// peekValue is [textfile.SecretValue] for a key that may be missing. It reports only an exceeded limit.
 func (a *assembler) peekValue(o object, key string) (string, error) {
-	if !a.charge(o.withKey(key), valueBytesLimit, len(o.data[key])) {
-		return "", errEmpty
+	if !a.charge(o.WithKey(key), valueBytesLimit, len(o.data[key])) {
+		return "", textfile.ErrEmpty
 	}
-	return SecretValue(o.data[key])
+	return textfile.SecretValue(o.data[key])
 }
 
 // refuse reports a file that cannot be read.
-func (r *report) refuse(at origin, err error) {
-	rule := RuleInvalidFile
-	if errors.Is(err, ErrLimit) {
-		rule = RuleLimit
+func (w *work) refuse(at finding.Place, err error) {
+	rule := finding.InvalidFile
+	if errors.Is(err, archive.ErrLimit) {
+		rule = finding.Limit
 	}
-	r.errorf(at, rule, "%v", err)
+	w.Errorf(at, rule, "%v", err)
 }

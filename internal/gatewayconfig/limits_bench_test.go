@@ -14,7 +14,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/shapes"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 // BenchmarkLimits assembles each shape just within the limits, and refuses the shape at a size past the limits.
@@ -29,7 +30,7 @@ func BenchmarkLimits(b *testing.B) {
 		b.Run("refuse/"+shape.Name, func(b *testing.B) {
 			errors := measureAssembly(b, inputOf(b, shape.Build(2*shape.Largest))).Findings.Errors()
 			require.NotEmpty(b, errors)
-			require.Equal(b, RuleLimit, errors[0].Rule, errors[0])
+			require.Equal(b, finding.Limit, errors[0].Rule, errors[0])
 		})
 	}
 }

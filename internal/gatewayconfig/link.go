@@ -9,6 +9,11 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 )
 
 // isOwnLine recognises the lines that a copy of a pod's start-up file has for the scripts. The scripts would act on
@@ -35,32 +40,32 @@ func withoutOwnLines(text []byte) []byte {
 type linker struct {
 	*assembler
 	domain v1beta3.Domain
-	linter *linter
+	checks *lint.Domain
 	// index finds a file by ConfigMap and key, and the last one of a key by the key alone.
-	index map[origin]*source
+	index map[finding.Place]*source
 }
 
 // link returns the commands of the domain's files, and checks them in the order in which they run. generated are the
 // commands that precede them.
 func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated string) []byte {
-	a.listeners.addText(domain.Name, generated, a.service)
+	checks := a.linter.StartDomain(domain.Name, generated)
 	if len(sources) == 0 {
 		return nil
 	}
-	l := &linker{assembler: a, domain: domain, linter: newLinter(a, domain.Name, generated), index: map[origin]*source{}}
+	l := &linker{assembler: a, domain: domain, checks: checks, index: map[finding.Place]*source{}}
 	size := 0
 	for _, file := range sources {
 		size += len(file.text) + 2*len(enter)
 		for _, p := range file.pieces {
-			l.index[p.origin], l.index[origin{key: p.key}] = file, file
+			l.index[p.Place], l.index[finding.Place{Key: p.Key}] = file, file
 		}
 	}
 	for _, file := range sources {
 		if !strings.Contains(file.text, "config:") {
 			continue
 		}
-		for s := range statements(file.text) {
-			if target := l.find(file, includedURL(s)); target != nil && target != file {
+		for s := range command.Statements(file.text) {
+			if target := l.find(file, command.IncludedURL(s)); target != nil && target != file {
 				target.included = true
 			}
 		}
@@ -78,17 +83,6 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 	return withoutOwnLines(out.Bytes())
 }
 
-// includedURL returns the URL of the file that s runs at the start, or "".
-func includedURL(s statement) string {
-	switch {
-	case s.Word(0) == "exec":
-		return s.Word(1)
-	case s.is("include-config") && !s.disabled() && s.value("auto-execute") != "off":
-		return s.value("config-url")
-	}
-	return ""
-}
-
 // find returns the file of the domain that a URL names, or nil. A key of the same ConfigMap has priority.
 func (l *linker) find(from *source, url string) *source {
 	name, found := strings.CutPrefix(url, "config:")
@@ -96,22 +90,15 @@ func (l *linker) find(from *source, url string) *source {
 		return nil
 	}
 	name = strings.TrimLeft(name, "/")
-	return cmp.Or(l.index[from.withKey(name)], l.index[origin{key: name}])
-}
-
-// testedURL returns the URL of "%if% isfile URL", or "".
-func testedURL(c Command) string {
-	if c.Word(0) == "%if%" && c.Word(1) == "isfile" {
-		return c.Word(2)
-	}
-	return ""
+	return cmp.Or(l.index[from.WithKey(name)], l.index[finding.Place{Key: name}])
 }
 
 // addPlaceholder makes a file exist without commands. So they run once, whether or not the gateway reads the file.
 func (l *linker) addPlaceholder(file *source) {
-	name, startup := configArea.path(l.domain.Name, "")+"/"+file.key, startupName(l.domain.Name)
-	if file.key != startup && !l.has(name) {
-		l.put(entry{File: File{Path: name, Data: []byte("# The commands of this file are in " + startup + ".\n")}, from: file.origin})
+	name, startup := filetree.Config.Path(l.domain.Name, "")+"/"+file.Key, filetree.StartupName(l.domain.Name)
+	if file.Key != startup && !l.Has(name) {
+		note := []byte("# The commands of this file are in " + startup + ".\n")
+		l.put(filetree.Entry{File: archive.File{Path: name, Data: note}, From: file.Place})
 	}
 }
 
@@ -122,17 +109,18 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 		return
 	}
 	file.written = true
-	if depth >= maxDepth {
-		l.errorf(file.origin, RuleLimit, "exceeds the limit of %d files that execute one another: execute it from the first", maxDepth)
+	if depth >= maxExecDepth {
+		l.Errorf(file.Place, finding.Limit,
+			"exceeds the limit of %d files that execute one another: execute it from the first", maxExecDepth)
 		return
 	}
 	out.WriteString("\n" + enter)
 	copied, conditions := 0, 0
-	remove := func(c Command) {
-		out.WriteString(strings.TrimRight(file.text[copied:c.start()], " \t"))
-		copied = len(file.text) - len(strings.TrimLeft(file.text[c.end():], " \t;"))
+	remove := func(c command.Command) {
+		out.WriteString(strings.TrimRight(file.text[copied:c.Start()], " \t"))
+		copied = len(file.text) - len(strings.TrimLeft(file.text[c.End():], " \t;"))
 	}
-	for s := range statements(file.text) {
+	for s := range command.Statements(file.text) {
 		if l.stopped() {
 			return
 		}
@@ -140,22 +128,22 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 			remove(s.Command) // it would end a condition of the outer file
 		}
 		conditions = openConditions(conditions, s)
-		if tested := l.find(file, testedURL(s.Command)); tested != nil {
+		if tested := l.find(file, command.TestedURL(s.Command)); tested != nil {
 			l.addPlaceholder(tested)
 		}
-		if s.is("include-config") {
-			if named := l.find(file, s.value("config-url")); named != nil {
+		if s.Is("include-config") {
+			if named := l.find(file, s.Value("config-url")); named != nil {
 				l.addPlaceholder(named) // also if it is not executed at the start
 			}
 		}
-		switch target := l.find(file, includedURL(s)); {
-		case target != nil && !s.object:
+		switch target := l.find(file, command.IncludedURL(s)); {
+		case target != nil && !s.IsObject:
 			remove(s.Command)
 			l.write(out, target, depth+1)
 			out.WriteString("\n" + enter)
 		case target != nil:
-			out.WriteString(file.text[copied:s.start()])
-			copied = s.start()
+			out.WriteString(file.text[copied:s.Start()])
+			copied = s.Start()
 			l.write(out, target, depth+1)
 			out.WriteString("\n" + enter)
 		default:
@@ -164,21 +152,28 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 				remove(c)
 			}
 			if len(overridden) == 0 {
-				l.linter.check(file, s)
+				l.check(file, s)
 			}
 			l.noteUnsignalled(s)
-			l.ports.add(l.domain.Name, s)
+			l.checks.NotePorts(s)
 		}
 	}
 	out.WriteString(strings.TrimSuffix(file.text[copied:], "\n") + "\n")
-	l.listeners.endFile()
+	l.checks.EndFile()
 	// Gateways save files that leave a condition open. It must not extend to what follows.
 	out.WriteString(strings.Repeat("%endif%\n", conditions))
 }
 
+func (l *linker) check(file *source, s command.Statement) {
+	l.checks.Check(s, file.at)
+	if l.share > 1 && l.linter.HasSkippedPackages() {
+		l.overLimit = true // The caller then tries again with the whole limit.
+	}
+}
+
 // openConditions returns the number of open %if% after s.
-func openConditions(open int, s statement) int {
-	for _, c := range s.commands {
+func openConditions(open int, s command.Statement) int {
+	for _, c := range s.Commands {
 		switch c.Word(0) {
 		case "%if%":
 			open++
@@ -190,14 +185,14 @@ func openConditions(open int, s statement) int {
 }
 
 // noteUnsignalled records an application domain that does not run its start-up file, or may not create a folder.
-func (l *linker) noteUnsignalled(s statement) {
+func (l *linker) noteUnsignalled(s command.Statement) {
 	name := s.Word(1)
-	if !s.is("domain") || l.domain.Name != defaultDomain || name == defaultDomain {
+	if !s.Is("domain") || l.domain.Name != command.DefaultDomain || name == command.DefaultDomain {
 		return
 	}
-	if s.disabled() || s.value("config-mode") == "import" ||
-		path.Base(cmp.Or(s.value("config-file"), startupName(name))) != startupName(name) ||
-		!strings.Contains(cmp.Or(s.value("file-permissions"), "Subdir"), "Subdir") {
+	if s.Disabled() || s.Value("config-mode") == "import" ||
+		path.Base(cmp.Or(s.Value("config-file"), filetree.StartupName(name))) != filetree.StartupName(name) ||
+		!strings.Contains(cmp.Or(s.Value("file-permissions"), "Subdir"), "Subdir") {
 		l.unsignalled[name] = true
 	}
 }

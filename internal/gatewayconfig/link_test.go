@@ -8,12 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/shapes"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 const configSpec = "domains: [{name: shop, dpApp: {config: [c]}}]\n"
@@ -21,7 +22,7 @@ const configSpec = "domains: [{name: shop, dpApp: {config: [c]}}]\n"
 // commandNames returns the first word of each command, without those that enter the configuration mode.
 func commandNames(text string) string {
 	var names []string
-	for c := range Commands(strings.ReplaceAll(text, enter, "")) {
+	for c := range command.All(strings.ReplaceAll(text, enter, "")) {
 		names = append(names, c.Word(0))
 	}
 	return strings.Join(names, " ")
@@ -115,7 +116,7 @@ func TestOnlySettingsContinueAnObject(t *testing.T) {
 
 func TestNestingIsLimited(t *testing.T) {
 	content := keys{}
-	for i := range maxDepth + 1 {
+	for i := range maxExecDepth + 1 {
 		content[fmt.Sprint("configmap/c/", i)] = fmt.Sprint("exec config:///", i+1)
 	}
 	assert.Equal(t, []string{"error limit c/64:0"}, places(Assemble(input(t, configSpec, content))))
@@ -184,9 +185,9 @@ func FuzzAssemble(f *testing.F) {
 	f.Fuzz(func(t *testing.T, a, b string) {
 		in.ConfigMaps["c"] = map[string][]byte{"a": []byte(a), "b": []byte(b)}
 		var r Result
-		requireBoundedMemory(t, len(a)+len(b), func() { r = Assemble(in) })
-		_, errA := DecodeText([]byte(a))
-		_, errB := DecodeText([]byte(b))
+		shapes.RequireBoundedMemory(t, len(a)+len(b), func() { r = Assemble(in) })
+		_, errA := textfile.Decode([]byte(a))
+		_, errB := textfile.Decode([]byte(b))
 		require.Equal(t, errA == nil && errB == nil, r.Parts != nil, "any text is accepted")
 		if r.Parts != nil {
 			require.NotRegexp(t, ownLine, unpacked(t, r)["startup/default/3-files.cfg"])

@@ -14,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 // addNode puts this machine's Node.js where IBM's image has its own.
@@ -43,11 +45,11 @@ func TestNodeUnpacksTheSameFilesAsTar(t *testing.T) {
 		{Name: "empty/", Typeflag: tar.TypeDir}, {Name: "program", Mode: 0o555},
 		{Name: strings.Repeat("long/", 50) + "name"}, {Name: strings.Repeat("n", 100-len("local/shop/"))},
 	}
-	for _, text := range awkward {
+	for _, text := range shapes.Awkward {
 		members = append(members, tar.Header{Name: text})
 	}
 	revision := Assemble(input(t, "domains: [{name: shop, dpApp: {local: [a, b, c]}}]"+volumes, keys{
-		"configmap/a/x.tar": tarOf(t, members...), "configmap/a/nothing": "",
+		"configmap/a/x.tar": shapes.Tar(t, members...), "configmap/a/nothing": "",
 		"configmap/b/large": noise(1, pieceBytes), "configmap/c/block": noise(2, 512),
 	}))
 	withTar := newPod(t, "bash", revision)

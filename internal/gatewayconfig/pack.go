@@ -3,18 +3,12 @@
 package gatewayconfig
 
 import (
-	"archive/tar"
-	"bytes"
-	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
-	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gzippool"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 )
 
 // The folders at which a pod mounts the parts.
@@ -43,66 +37,23 @@ type Part struct {
 	Digest [sha256.Size]byte
 }
 
-// WriteArchive returns a tar.gz archive that depends only on paths and content. A path that ends in a slash is a folder.
-func WriteArchive(files []File) ([]byte, error) {
-	return writeArchive(context.Background(), files, io.Discard, maxPackedBytes)
-}
-
-// writeArchive also copies the uncompressed archive to plain. It fails if the result would exceed room bytes.
-func writeArchive(ctx context.Context, files []File, plain io.Writer, room int) ([]byte, error) {
-	var packed bytes.Buffer
-	zipped := gzippool.Get(&packed)
-	defer gzippool.Put(zipped)
-	writer := tar.NewWriter(io.MultiWriter(zipped, plain))
-	byPath := func(a, b File) int { return strings.Compare(a.Path, b.Path) }
-	for _, file := range slices.SortedStableFunc(slices.Values(files), byPath) {
-		// Unlike PAX, the GNU format holds names as bytes, whatever the locale of tar.
-		header := &tar.Header{Name: file.Path, Size: int64(len(file.Data)), Mode: 0o660, Format: tar.FormatGNU}
-		if file.Executable || strings.HasSuffix(file.Path, "/") {
-			header.Mode = 0o770
-		}
-		if err := writer.WriteHeader(header); err != nil {
-			return nil, fmt.Errorf("pack %q: %w", file.Path, err)
-		}
-		for chunk := range slices.Chunk(file.Data, pieceBytes) {
-			_, err := writer.Write(chunk)
-			if err := errors.Join(err, ctx.Err()); err != nil {
-				return nil, fmt.Errorf("pack %q: %w", file.Path, err)
-			}
-			if packed.Len() > room {
-				return nil, errPackedSize
-			}
-		}
-	}
-	if err := errors.Join(writer.Close(), zipped.Close()); err != nil {
-		return nil, fmt.Errorf("pack files: %w", err)
-	}
-	if packed.Len() > room {
-		return nil, errPackedSize
-	}
-	return packed.Bytes(), nil
-}
-
-var errPackedSize = fmt.Errorf("%w of %d MiB of compressed files for one service: remove files, or put them into a custom image",
-	ErrLimit, maxPackedBytes>>20)
-
 const commonArchive, secretArchive = "common", "secret"
 
 // archives distributes the entries over archives, by their names.
-func (t *tree) archives() map[string][]File {
+func (t *tree) archives() map[string][]archive.File {
 	sizes := map[string]int{}
-	for _, e := range t.entries {
-		if !e.secret {
-			sizes[e.domain] += len(e.Data)
+	for _, e := range t.Entries {
+		if !e.Secret {
+			sizes[e.Domain] += len(e.Data)
 		}
 	}
-	archives := map[string][]File{}
-	for _, e := range t.entries {
+	archives := map[string][]archive.File{}
+	for _, e := range t.Entries {
 		name := commonArchive
-		if e.secret {
+		if e.Secret {
 			name = secretArchive
-		} else if e.domain != "" && sizes[e.domain] >= largeDomainBytes {
-			name = fmt.Sprintf("domain-%.8x", sha256.Sum256([]byte(e.domain)))
+		} else if e.Domain != "" && sizes[e.Domain] >= largeDomainBytes {
+			name = fmt.Sprintf("domain-%.8x", sha256.Sum256([]byte(e.Domain)))
 		}
 		archives[name] = append(archives[name], e.File)
 	}
@@ -115,7 +66,7 @@ func (t *tree) pack(scripts map[string][]byte) ([]Part, error) {
 	archives, total := t.archives(), 0
 	for _, name := range slices.Sorted(maps.Keys(archives)) {
 		plain := sha256.New()
-		packed, err := writeArchive(t.ctx, archives[name], plain, maxPackedBytes-total)
+		packed, err := archive.WriteContext(t.ctx, archives[name], plain, archive.MaxPackedBytes-total)
 		if err != nil {
 			return nil, err
 		}
@@ -142,27 +93,4 @@ func digest(data map[string][]byte) [sha256.Size]byte {
 		fmt.Fprintf(hash, "%q %x\n", key, sha256.Sum256(data[key]))
 	}
 	return [sha256.Size]byte(hash.Sum(nil))
-}
-
-// Unpack returns the files of the tree that init.sh unpacks from the keys at RevisionPath.
-func Unpack(mounted map[string][]byte) (map[string][]byte, error) {
-	archives := map[string][]byte{}
-	for _, key := range slices.Sorted(maps.Keys(mounted)) {
-		if name, _, found := strings.Cut(key, pieceInfix); found {
-			archives[name] = append(archives[name], mounted[key]...)
-		}
-	}
-	// A revision has generated files and folders in addition to its inputs.
-	budget := &Budget{Bytes: 2 * maxBytes, Files: 3 * maxFiles}
-	unpacked := map[string][]byte{}
-	for _, name := range slices.Sorted(maps.Keys(archives)) {
-		files, _, err := ReadArchive(archives[name], budget)
-		if err != nil {
-			return nil, fmt.Errorf("archive %s of the revision %w", name, err)
-		}
-		for _, file := range files {
-			unpacked[file.Path] = file.Data
-		}
-	}
-	return unpacked, nil
 }

@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 // The lengths that the firmware's schema allows.
@@ -47,28 +49,30 @@ func (a *assembler) passphraseCommands(domain v1beta3.Domain, sources []*source)
 	case generated && length == legacyPassphrase && !a.mayHaveSavedCommands(domain.Name) && !slices.ContainsFunc(sources, encrypted):
 		value = string([]rune(value)[:maxPassphrase])
 	case length < minPassphrase || length > maxPassphrase:
-		a.warnf(secret.withKey(v1beta3.PassphraseKey), RuleValueLength, "gateways accept only %d to %d characters: "+
-			"set such a passphrase, then enter the encrypted passwords of domain %s again", minPassphrase, maxPassphrase, domain.Name)
+		a.Warnf(secret.WithKey(v1beta3.PassphraseKey), finding.ValueLength, "gateways accept only %d to %d "+
+			"characters: set such a passphrase, then enter the encrypted passwords of domain %s again",
+			minPassphrase, maxPassphrase, domain.Name)
 	}
-	return ifAvailable("domain-settings",
-		block("domain-settings", "admin-state enabled", "password-treatment masked", "passphrase "+Quote(value)))
+	return ifAvailable("domain-settings", command.Block("domain-settings",
+		"admin-state enabled", "password-treatment masked", "passphrase "+command.Quote(value)))
 }
 
 func (a *assembler) aliasCommands(domain v1beta3.Domain) string {
 	var commands strings.Builder
 	for _, alias := range domain.PasswordMap {
 		name := cmp.Or(alias.Secret, v1beta3.GeneratedSecretName(a.Name, domain.Name, alias.Alias))
-		commands.WriteString(a.passwordAlias(alias.Alias, a.secret(name), Warning))
+		commands.WriteString(a.passwordAlias(alias.Alias, a.secret(name), finding.Warning))
 	}
 	return commands.String()
 }
 
 // passwordAlias returns the commands of one alias. tooLong is the severity of a password that the gateway would refuse.
-func (a *assembler) passwordAlias(alias string, secret object, tooLong Severity) string {
+func (a *assembler) passwordAlias(alias string, secret object, tooLong finding.Severity) string {
 	value, _ := a.value(secret, v1beta3.PasswordKey)
 	if utf8.RuneCountInString(value) > maxAliasPassword {
-		a.addf(tooLong, secret.withKey(v1beta3.PasswordKey), RuleValueLength,
+		a.Addf(tooLong, secret.WithKey(v1beta3.PasswordKey), finding.ValueLength,
 			"gateways accept at most %d characters for a password alias: shorten it", maxAliasPassword)
 	}
-	return block("password-alias "+a.quoted("spec.domains[].passwordMap[].alias", alias), "password "+Quote(value))
+	return command.Block("password-alias "+a.quoted("spec.domains[].passwordMap[].alias", alias),
+		"password "+command.Quote(value))
 }

@@ -13,6 +13,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 const (
@@ -56,10 +61,10 @@ func (a *assembler) addPeerings(domain string) string {
 		}
 		name := peeringPrefix + p.Name
 		port, monitorPort := p.Ports()
-		commands.WriteString(a.passwordAlias(name, a.secret(p.PasswordSecret), Error))
+		commands.WriteString(a.passwordAlias(name, a.secret(p.PasswordSecret), finding.Error))
 		commands.WriteString(a.addPeeringCredentials(p))
 		commands.WriteString(ifAvailable("gateway-peering",
-			fmt.Sprintf(peeringCommands, Quote(p.Name), Quote(name), port, monitorPort)))
+			fmt.Sprintf(peeringCommands, command.Quote(p.Name), command.Quote(name), port, monitorPort)))
 		// A saved configuration has the peers and the credentials of an earlier pod.
 		fmt.Fprintf(&filter, "/^gateway-peering \"%s\"/,/^exit/d\n", regexp.QuoteMeta(p.Name))
 		fmt.Fprintf(&filter, "/^password-alias \"%[1]s\"/,/^exit/d\n/^  valcred \"%[1]s\"/,/^  exit/d\n", regexp.QuoteMeta(name))
@@ -74,45 +79,47 @@ func (a *assembler) addPeerings(domain string) string {
 func (a *assembler) addPeeringCredentials(p v1beta3.Peering) string {
 	secret, name := a.secret(p.TLSSecret), peeringPrefix+p.Name
 	add := func(class, object, extension string, data []byte) string {
-		a.put(entry{File: File{Path: certArea.path(p.Domain, object+extension), Data: data}, from: secret.origin, secret: true})
-		return class + " " + Quote(object) + " " + Quote("cert:///"+object+extension)
+		a.addCertificate(filetree.Certs.Path(p.Domain, object+extension), data, secret.Place)
+		return class + " " + command.Quote(object) + " " + command.Quote("cert:///"+object+extension)
 	}
 	key, hasKey := a.read(secret, corev1.TLSPrivateKeyKey)
-	key = decodePEM(key)
+	key = textfile.DecodePEM(key)
 	chain := a.certificates(secret, corev1.TLSCertKey)
 	var leaf []byte
 	if hasKey && len(chain) > 0 {
 		leaf, chain = chain[0], chain[1:]
 		if isOversizedKey(key) {
-			a.errorf(secret.withKey(corev1.TLSPrivateKeyKey), RuleLimit,
-				"%v of %d bits for a key: use a shorter key", ErrLimit, maxKeyBits)
+			a.Errorf(secret.WithKey(corev1.TLSPrivateKeyKey), finding.Limit,
+				"%v of %d bits for a key: use a shorter key", archive.ErrLimit, maxKeyBits)
 		} else if _, err := tls.X509KeyPair(leaf, key); err != nil { // its text may quote the file
-			a.errorf(secret.withKey(corev1.TLSPrivateKeyKey), RuleInvalidValue,
+			a.Errorf(secret.WithKey(corev1.TLSPrivateKeyKey), finding.InvalidValue,
 				"is not the private key of tls.crt: store the matching key as PEM, without a password")
 		}
 	}
 	objects := []string{add("key", name, ".key", key), add("certificate", name, ".crt", leaf)}
-	credentials := []string{fmt.Sprintf("idcred %[1]s %[1]s %[1]s", Quote(name)), "valcred " + Quote(name), "  reset"}
+	credentials := []string{
+		fmt.Sprintf("idcred %[1]s %[1]s %[1]s", command.Quote(name)), "valcred " + command.Quote(name), "  reset",
+	}
 	// An object holds one certificate. Members present only their leaf, so they must also know the intermediate CAs.
 	for i, certificate := range append(a.certificates(secret, caKey), chain...) {
 		ca := fmt.Sprintf("%s-ca-%d", name, i)
 		objects = append(objects, add("certificate", ca, ".crt", certificate))
-		credentials = append(credentials, "  certificate "+Quote(ca))
+		credentials = append(credentials, "  certificate "+command.Quote(ca))
 	}
-	return block("crypto", append(append(objects, credentials...), "exit")...)
+	return command.Block("crypto", append(append(objects, credentials...), "exit")...)
 }
 
 // certificates returns each certificate of a key as a PEM file.
 func (a *assembler) certificates(secret object, key string) [][]byte {
 	data, ok := a.read(secret, key)
 	var files [][]byte
-	for block, rest := pem.Decode(decodePEM(data)); block != nil; block, rest = pem.Decode(rest) {
+	for block, rest := pem.Decode(textfile.DecodePEM(data)); block != nil; block, rest = pem.Decode(rest) {
 		if _, err := x509.ParseCertificate(block.Bytes); err == nil {
 			files = append(files, pem.EncodeToMemory(block))
 		}
 	}
 	if ok && len(files) == 0 {
-		a.errorf(secret.withKey(key), RuleInvalidValue, "has no certificate: store one as PEM")
+		a.Errorf(secret.WithKey(key), finding.InvalidValue, "has no certificate: store one as PEM")
 	}
 	return files
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 // stated is what a field of the spec decides about an object.
@@ -48,7 +50,7 @@ func (l *linker) statedFor(class, name string) stated {
 		}
 	}
 	switch method := deref(l.Spec.RBM).PasswordHashAlgorithm; {
-	case l.domain.Name != defaultDomain:
+	case l.domain.Name != command.DefaultDomain:
 	case class == "user" && l.accounts[name]:
 		return exclusive("spec.users", "summary", "password", "password-hashed", "access-level", "group", "suppress-password-change")
 	case class == "rbm" && method != "":
@@ -71,7 +73,7 @@ func (l *linker) hasPeering(prefix, name string) bool {
 	})
 }
 
-func (s stated) contradictedBy(c Command) bool {
+func (s stated) contradictedBy(c command.Command) bool {
 	name, value := c.Word(0), c.Word(1)
 	if name == "no" {
 		name, value = value, "off"
@@ -81,7 +83,7 @@ func (s stated) contradictedBy(c Command) bool {
 }
 
 // overridden reports and returns the commands of s that contradict the spec, in their order.
-func (l *linker) overridden(file *source, s statement) []Command {
+func (l *linker) overridden(file *source, s command.Statement) []command.Command {
 	class, name := s.Word(0), s.Word(1)
 	deletes := class == "no" && !s.Indented
 	if deletes {
@@ -91,9 +93,9 @@ func (l *linker) overridden(file *source, s statement) []Command {
 	if spec.field == "" {
 		return nil
 	}
-	var commands []Command
+	var commands []command.Command
 	var names []string
-	for _, c := range s.commands {
+	for _, c := range s.Commands {
 		if deletes || spec.contradictedBy(c) {
 			commands, names = append(commands, c), append(names, c.Word(0))
 			if c.Word(0) == "no" {
@@ -107,10 +109,11 @@ func (l *linker) overridden(file *source, s statement) []Command {
 	if name != "" {
 		class += fmt.Sprintf(" %q", name)
 	}
-	l.warnf(file.at(commands[0].Line), RuleOverridden, "%s overrides %s: remove the ignored commands %q",
+	l.Warnf(file.at(commands[0].Line), finding.Overridden, "%s overrides %s: remove the ignored commands %q",
 		spec.field, class, slices.Compact(names))
-	if s.exit != nil && len(commands) == len(s.settings) {
-		return slices.Concat([]Command{s.Command}, s.settings, []Command{*s.exit}) // nothing is left of the object
+	if s.Exit != nil && len(commands) == len(s.Settings) {
+		// Nothing is left of the object.
+		return slices.Concat([]command.Command{s.Command}, s.Settings, []command.Command{*s.Exit})
 	}
 	return commands
 }

@@ -10,6 +10,9 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // A change of these files changes every revision, and so replaces all gateways when the operator is upgraded.
@@ -57,8 +60,8 @@ func (a *assembler) addScriptInput() {
 	a.addPublic("settings", fmt.Sprintf(
 		"dp_debug=%t\ndp_health_port=%d\ndp_health_listener=%t\ndp_soft_timeout=%d\ndp_monitor_ports='%s'\n",
 		deref(a.Spec.Debug), a.healthPort(), a.Settings.HealthCheckListener, softTimeout, strings.Join(ports, " ")))
-	for i, command := range a.Spec.InitCmds {
-		a.addPublic(fmt.Sprintf("initcmd/%d", i), command)
+	for i, line := range a.Spec.InitCmds {
+		a.addPublic(fmt.Sprintf("initcmd/%d", i), line)
 	}
 }
 
@@ -70,15 +73,16 @@ func (a *assembler) extraParts() []Part {
 		o, data, size := a.configMap(name), map[string][]byte{}, 0
 		for _, key := range o.keys() {
 			content, _ := a.read(o, key)
-			data[key] = decodeScript(content)
+			data[key] = textfile.DecodeScript(content)
 			size += len(data[key])
 			if other := owners[key]; other != "" && other != name {
-				a.warnf(o.withKey(key), RuleDuplicatePath, "replaces the same key of ConfigMap %s: to keep both, rename one", other)
+				a.Warnf(o.WithKey(key), finding.DuplicatePath,
+					"replaces the same key of ConfigMap %s: to keep both, rename one", other)
 			}
 			owners[key] = name
 		}
 		if size > corev1.MaxSecretSize {
-			a.errorf(o.origin, RuleLimit, "exceeds 1 MiB in UTF-8: split it into several ConfigMaps")
+			a.Errorf(o.Place, finding.Limit, "exceeds 1 MiB in UTF-8: split it into several ConfigMaps")
 		}
 		parts = append(parts, Part{MountPath: ExtraPath, Data: data, Digest: digest(data)})
 	}

@@ -8,10 +8,12 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 )
 
 const (
-	defaultDomain = "default"
 	// enter returns to the global configuration mode from any other.
 	enter = "top; configure terminal;\n"
 	// The gateway creates these folders in local: as it reads its start-up files. await-domains.sh waits for them.
@@ -21,25 +23,12 @@ const (
 	healthCheckName = "datapower-operator-health-check"
 )
 
-// block returns the commands that configure one object.
-func block(opener string, settings ...string) string {
-	return "\n" + opener + "\n  " + strings.Join(settings, "\n  ") + "\nexit\n"
-}
-
 // ifAvailable guards commands as the gateway does in the files that it saves.
 func ifAvailable(class, commands string) string {
-	return "\n%if% available " + Quote(class) + commands + "%endif%\n"
+	return "\n%if% available " + command.Quote(class) + commands + "%endif%\n"
 }
 
-func execFile(name string) string { return "exec " + Quote("config:///"+name) + "\n" }
-
-// startupName is the file in the domain's config: that the gateway reads at its start.
-func startupName(domain string) string {
-	if domain == defaultDomain {
-		return "auto-startup.cfg"
-	}
-	return domain + ".cfg"
-}
+func execFile(name string) string { return "exec " + command.Quote("config:///"+name) + "\n" }
 
 // addStartup adds the sections of a domain's start-up file.
 func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
@@ -47,8 +36,8 @@ func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
 		return
 	}
 	folder := "startup/" + domain.Name + "/"
-	if domain.Name != defaultDomain {
-		a.addPublic(configArea.path(domain.Name, "")+"/", "")
+	if domain.Name != command.DefaultDomain {
+		a.addPublic(filetree.Config.Path(domain.Name, "")+"/", "")
 	}
 	passphrase := a.passphraseCommands(domain, sources)
 	signals := a.Settings.HealthCheckListener && !a.unsignalled[domain.Name]
@@ -64,21 +53,22 @@ func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
 	if a.mayHaveSavedCommands(domain.Name) {
 		spec += passphrase // they may have set another
 	}
-	if domain.Name == defaultDomain {
-		spec += execFile(usersFile) + a.gatewayCommands() + a.addHealthCheck() + a.domainCommands()
+	if domain.Name == command.DefaultDomain {
+		spec += execFile(filetree.UsersFile) + a.gatewayCommands() + a.addHealthCheck() + a.domainCommands()
 	}
 	spec += a.aliasCommands(domain)
 	a.addSecret(folder+"2-spec.cfg", spec)
 
 	if files := a.link(domain, sources, first+spec); len(files) > 0 {
-		a.put(entry{File: File{Path: folder + "3-files.cfg", Data: files}, from: a.service, domain: domain.Name})
+		file := archive.File{Path: folder + "3-files.cfg", Data: files}
+		a.put(filetree.Entry{File: file, From: a.service, Domain: domain.Name})
 	}
 
 	last := enter
-	if domain.Name == defaultDomain && len(sources) > 0 {
-		last += execFile(usersFile) // also overrides files that only the gateway reads
+	if domain.Name == command.DefaultDomain && len(sources) > 0 {
+		last += execFile(filetree.UsersFile) // also overrides files that only the gateway reads
 	}
-	if domain.Name == defaultDomain && a.has(configArea.path(defaultDomain, groupUsersFile)) {
+	if domain.Name == command.DefaultDomain && a.Has(filetree.Config.Path(command.DefaultDomain, groupUsersFile)) {
 		last += execFile(groupUsersFile)
 	}
 	if signals {
@@ -90,7 +80,7 @@ func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
 // mayHaveSavedCommands reports whether a volume or a custom image may bring a start-up file for the domain.
 func (a *assembler) mayHaveSavedCommands(domain string) bool {
 	for _, folder := range persistentFolders(a.Spec.Storage) {
-		if within(configArea.path(domain, ""), folder) {
+		if within(filetree.Config.Path(domain, ""), folder) {
 			return true
 		}
 	}
@@ -102,20 +92,20 @@ func (a *assembler) gatewayCommands() string {
 	var commands string
 	if method := deref(a.Spec.RBM).PasswordHashAlgorithm; method != "" {
 		algorithm := a.plain("spec.rbm.passwordHashAlgorithm", method) + "crypt"
-		commands += ifAvailable("rbm", block("rbm", "password-hash-algorithm "+algorithm))
+		commands += ifAvailable("rbm", command.Block("rbm", "password-hash-algorithm "+algorithm))
 	}
 	if a.Spec.CryptoMode != "" {
-		commands += block("crypto", "crypto-mode-set "+a.plain("spec.cryptoMode", a.Spec.CryptoMode))
+		commands += command.Block("crypto", "crypto-mode-set "+a.plain("spec.cryptoMode", a.Spec.CryptoMode))
 	}
 	if port := a.snmpPort(); port != 0 {
 		agent := a.Settings.SNMPAgent
-		commands += ifAvailable("snmp", block("snmp", "admin-state enabled", "version 2c", "ip-address 0.0.0.0",
+		commands += ifAvailable("snmp", command.Block("snmp", "admin-state enabled", "version 2c", "ip-address 0.0.0.0",
 			fmt.Sprint("port ", port),
 			fmt.Sprintf(`community %s "default" "read-only" %s`,
 				a.quoted("snmpAgent.community", agent.Community), a.quoted("snmpAgent.allowedHosts", agent.AllowedHosts))))
 	}
 	if len(a.Spec.Peering) > 0 {
-		commands += block("rest-mgmt", "admin-state enabled", "local-address 0.0.0.0 5554")
+		commands += command.Block("rest-mgmt", "admin-state enabled", "local-address 0.0.0.0 5554")
 	}
 	return commands
 }
@@ -151,9 +141,10 @@ func (a *assembler) addHealthCheck() string {
 func (a *assembler) domainCommands() string {
 	var commands strings.Builder
 	for _, domain := range a.Spec.Domains {
-		if name := domain.Name; name != defaultDomain {
-			commands.WriteString(block("domain "+Quote(name), `base-dir "local:"`, "base-dir "+Quote(name+":"),
-				"config-file "+Quote(startupName(name)), `visible-domain "default"`))
+		if name := domain.Name; name != command.DefaultDomain {
+			commands.WriteString(command.Block("domain "+command.Quote(name), `base-dir "local:"`,
+				"base-dir "+command.Quote(name+":"), "config-file "+command.Quote(filetree.StartupName(name)),
+				`visible-domain "default"`))
 		}
 	}
 	return commands.String()

@@ -12,6 +12,7 @@ import (
 )
 
 func TestEveryEncodingGivesTheSameRevision(t *testing.T) {
+	const bom = "\ufeff"
 	content := fullKeys(t)
 	content["secret/s/salt"], content["secret/s/method"], content["secret/s/password"] = "NaCl", "md5", "Grüße 🔑 \n  "
 	content["configmap/tools/tool"] = "#!/bin/sh\necho\n"
@@ -32,21 +33,11 @@ func TestEveryEncodingGivesTheSameRevision(t *testing.T) {
 		"CRLF":               crlf,
 		"CRLF twice":         func(s string) string { return crlf(crlf(s)) },
 		"CR":                 strings.NewReplacer("\n", "\r").Replace,
-		"BOM":                func(s string) string { return byteOrderMark + s },
-		"UTF-16LE":           func(s string) string { return utf16Of(binary.LittleEndian, byteOrderMark+crlf(s)) },
-		"UTF-16BE":           func(s string) string { return utf16Of(binary.BigEndian, byteOrderMark+s) },
+		"BOM":                func(s string) string { return bom + s },
+		"UTF-16LE":           func(s string) string { return utf16Of(binary.LittleEndian, bom+crlf(s)) },
+		"UTF-16BE":           func(s string) string { return utf16Of(binary.BigEndian, bom+s) },
 		"UTF-16 without BOM": func(s string) string { return utf16Of(binary.LittleEndian, s) },
 	} {
 		assert.Equal(t, expected, assemble(encode), name)
-	}
-}
-
-func TestOtherBytesStay(t *testing.T) {
-	text, err := DecodeText([]byte("M\xfcller\r\n"))
-	require.NoError(t, err)
-	assert.Equal(t, "M\xfcller\n", text)
-	for _, data := range []string{"\xff\xferaw\r\nkey", "\x7fELF\x00\r\n", "#!/bin/sh\ncat <<E\nHTTP/1.0\r\nE\n"} {
-		assert.Equal(t, data, string(decodePEM([]byte(data))))
-		assert.Equal(t, data, string(decodeScript([]byte(data))))
 	}
 }

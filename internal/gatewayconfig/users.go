@@ -16,11 +16,13 @@ import (
 	"github.com/GehirnInc/crypt/sha256_crypt"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 const (
 	adminUser = "admin"
-	usersFile = "auto-user.cfg"
 	// groupUsersFile runs after the users' files, which define the groups.
 	groupUsersFile = "datapower-operator-users.cfg"
 	hashedKey      = "password-hashed"
@@ -67,7 +69,7 @@ func (a *assembler) readAccounts() (accounts []account) {
 		case validHash.MatchString(one.hash):
 			one.password, _ = a.peekValue(one.secret, v1beta3.PasswordKey) // The gateway does not need it.
 		default:
-			a.errorf(one.secret.withKey(hashedKey), RuleInvalidValue,
+			a.Errorf(one.secret.WithKey(hashedKey), finding.InvalidValue,
 				"is not a crypt(3) hash: make one with openssl passwd -5")
 		}
 		accounts = append(accounts, one)
@@ -81,14 +83,14 @@ func (a *assembler) readPassword(one *account) {
 	password, ok := a.value(secret, v1beta3.PasswordKey)
 	method, known := hashMethods[cmp.Or(a.optionalValue(secret, "method"), a.defaultMethod())]
 	salt := cmp.Or(a.optionalValue(secret, "salt"), a.salt(one.Name))
-	switch at := secret.withKey(v1beta3.PasswordKey); {
+	switch at := secret.WithKey(v1beta3.PasswordKey); {
 	case !known:
-		a.errorf(secret.withKey("method"), RuleInvalidValue, "is not a known method: use md5 or sha256")
+		a.Errorf(secret.WithKey("method"), finding.InvalidValue, "is not a known method: use md5 or sha256")
 	case !validSalt.MatchString(salt):
-		a.errorf(secret.withKey("salt"), RuleInvalidValue,
+		a.Errorf(secret.WithKey("salt"), finding.InvalidValue,
 			"is not a valid salt: use letters, digits, '.' and '/', or remove the key")
 	case len(password) > maxPasswordBytes:
-		a.errorf(at, RuleLimit, "has more than %d bytes: shorten it", maxPasswordBytes)
+		a.Errorf(at, finding.Limit, "has more than %d bytes: shorten it", maxPasswordBytes)
 	case ok && a.charge(at, hashedBytesLimit, max(len(password), minHashedBytes)):
 		one.password, one.method, one.salt = password, method, salt[:min(len(salt), method.saltLength)]
 	}
@@ -115,9 +117,10 @@ func (a *assembler) addUsers(accounts []account) map[string]string {
 		privileged.WriteString(a.userCommands(admin, a.lockedHash()))
 	}
 	const header = "# Written by datapower-operator from spec.users at every start.\n" + enter
-	a.addSecret(configArea.path(defaultDomain, usersFile), header+ifAvailable("user", privileged.String()))
+	folder := filetree.Config.Folder + "/"
+	a.addSecret(folder+filetree.UsersFile, header+ifAvailable("user", privileged.String()))
 	if grouped.Len() > 0 {
-		a.addSecret(configArea.path(defaultDomain, groupUsersFile), header+ifAvailable("user", grouped.String()))
+		a.addSecret(folder+groupUsersFile, header+ifAvailable("user", grouped.String()))
 	}
 	return passwords
 }
@@ -125,13 +128,14 @@ func (a *assembler) addUsers(accounts []account) map[string]string {
 func (a *assembler) userCommands(user v1beta3.User, hash string) string {
 	settings := []string{
 		`summary "Managed by datapower-operator"`,
-		"password-hashed " + Quote(hash),
+		"password-hashed " + command.Quote(hash),
 		"access-level " + a.plain("spec.users[].accessLevel", string(user.AccessLevel)),
 	}
 	if user.AccessLevel == v1beta3.AccessLevelGroupDefined {
 		settings = append(settings, "group "+a.quoted("spec.users[].group", user.Group))
 	}
-	return block("user "+a.quoted("spec.users[].name", user.Name), append(settings, "suppress-password-change on")...)
+	return command.Block("user "+a.quoted("spec.users[].name", user.Name),
+		append(settings, "suppress-password-change on")...)
 }
 
 // defaultMethod is for Secrets that name none. FIPS mode does not support md5.
@@ -154,12 +158,12 @@ func (a *assembler) passwordHash(user account) string {
 	if user.hash != "" {
 		return user.hash
 	}
-	if user.password == "" || a.failed() || a.stopped() {
+	if user.password == "" || a.Failed() || a.stopped() {
 		return a.lockedHash()
 	}
 	hash, err := user.method.crypter().Generate([]byte(user.password), []byte(user.method.prefix+user.salt))
 	if err != nil {
-		a.errorf(user.secret.withKey(v1beta3.PasswordKey), RuleInvalidValue,
+		a.Errorf(user.secret.WithKey(v1beta3.PasswordKey), finding.InvalidValue,
 			"cannot be hashed (%v): set %s instead", err, hashedKey)
 	}
 	return hash

@@ -9,10 +9,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 func TestHashesEqualThoseOfOpenSSL(t *testing.T) {
-	passwords := append([]string{"x", strings.Repeat("p", 32), strings.Repeat("p", 64), strings.Repeat("p", 255)}, awkward...)
+	passwords := append([]string{"x", strings.Repeat("p", 32), strings.Repeat("p", 64), strings.Repeat("p", 255)},
+		shapes.Awkward...)
 	for method, flag := range map[string]string{"md5": "-1", "sha256": "-5"} {
 		for _, salt := range []string{"a", "longer./than16characters"} {
 			openssl := exec.Command("openssl", "passwd", flag, "-salt", salt, "-stdin")
@@ -87,7 +91,7 @@ func TestPassphraseOfWrongLength(t *testing.T) {
 		"short":                               {own, "", "1234567", "1234567", warning},
 	} {
 		r := Assemble(input(t, c.spec, keys{"secret/gw-shop-passphrase/passphrase": c.stored, "configmap/c/a": enter + c.file}))
-		assert.Contains(t, unpacked(t, r)["startup/shop/1-first.cfg"], "passphrase "+Quote(c.used), name)
+		assert.Contains(t, unpacked(t, r)["startup/shop/1-first.cfg"], "passphrase "+command.Quote(c.used), name)
 		assert.Equal(t, c.findings, places(r), name)
 	}
 }

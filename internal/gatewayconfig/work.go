@@ -5,7 +5,9 @@ package gatewayconfig
 import (
 	"context"
 	"errors"
-	"io"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 // ErrShareExceeded is returned for input that needs more than [Input.Share] allows. The input may still be valid.
@@ -14,9 +16,9 @@ var ErrShareExceeded = errors.New("the input needs a larger share of the limits"
 // work counts what one call of Assemble has used of each limit. The assembly stops at the first exceeded limit, and
 // when its context is cancelled.
 type work struct {
-	*report
+	*finding.Report
 	ctx    context.Context
-	budget *Budget
+	budget *archive.Budget
 	// share divides all limits.
 	share int
 	used  map[*limit]int
@@ -27,12 +29,12 @@ type work struct {
 func newWork(ctx context.Context, share int) *work {
 	share = max(share, 1)
 	return &work{
-		report: newReport(), ctx: ctx, share: share, used: map[*limit]int{},
-		budget: &Budget{Bytes: int64(maxBytes / share), Files: maxFiles / share},
+		Report: finding.NewReport(), ctx: ctx, share: share, used: map[*limit]int{},
+		budget: &archive.Budget{Bytes: int64(archive.MaxBytes / share), Files: archive.MaxFiles / share},
 	}
 }
 
-func (w *work) exceeded() bool { return w.overLimit || w.budget.exhausted() }
+func (w *work) exceeded() bool { return w.overLimit || w.budget.Exhausted() }
 
 // stopped reports whether the result is already decided. Every loop over input checks it.
 func (w *work) stopped() bool { return w.exceeded() || w.ctx.Err() != nil }
@@ -46,39 +48,26 @@ func (w *work) err() error {
 }
 
 // charge counts work before it is done. It returns false if the work must not be done.
-func (w *work) charge(at origin, l *limit, amount int) bool {
+func (w *work) charge(at finding.Place, l *limit, amount int) bool {
 	if w.stopped() {
 		return false
 	}
 	w.used[l] += amount
 	if w.used[l] > l.max/w.share {
 		w.overLimit = true
-		w.errorf(at, RuleLimit, "%v of %s for one service: %s", ErrLimit, l, l.remedy)
+		w.Errorf(at, finding.Limit, "%v of %s for one service: %s", archive.ErrLimit, l, l.remedy)
 	}
 	return !w.overLimit
 }
 
 // chargeFile counts one file that is read or generated, and returns false if the budget has no room for the file.
-func (w *work) chargeFile(at origin, size int) bool {
+func (w *work) chargeFile(at finding.Place, size int) bool {
 	if w.stopped() {
 		return false
 	}
-	if err := w.budget.take(int64(size)); err != nil {
+	if err := w.budget.Take(int64(size)); err != nil {
 		w.refuse(at, err)
 		return false
 	}
 	return true
-}
-
-// cancellable is the data of an archive. Reads fail once the context is cancelled.
-type cancellable struct {
-	ctx  context.Context
-	data io.ReaderAt
-}
-
-func (c cancellable) ReadAt(buffer []byte, offset int64) (int, error) {
-	if err := c.ctx.Err(); err != nil {
-		return 0, err
-	}
-	return c.data.ReadAt(buffer, offset)
 }

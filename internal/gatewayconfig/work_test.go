@@ -8,7 +8,6 @@ import (
 	"encoding/pem"
 	"fmt"
 	"math/big"
-	"runtime/metrics"
 	"slices"
 	"strings"
 	"testing"
@@ -17,22 +16,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/shapes"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
-
-// requireBoundedMemory fails if read allocates much more than the size of its input. The constant part is for the
-// compressor and for the buffers of the archive readers.
-func requireBoundedMemory(t *testing.T, inputBytes int, read func()) {
-	t.Helper()
-	allocated := func() int {
-		sample := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
-		metrics.Read(sample)
-		return int(sample[0].Value.Uint64())
-	}
-	before := allocated()
-	read()
-	require.Less(t, allocated()-before, 8<<20+500*inputBytes, "allocated bytes")
-}
 
 func shapeNamed(t *testing.T, name string) shapes.Shape {
 	t.Helper()
@@ -53,13 +41,13 @@ func TestEachLimitIsRefusedOnceWithItsPlaceAndARemedy(t *testing.T) {
 		shape := shapeNamed(t, name)
 		errors := Assemble(inputOf(t, shape.Build(shape.Largest*11/10))).Findings.Errors()
 		require.Len(t, errors, 1, name)
-		assert.Equal(t, RuleLimit, errors[0].Rule)
+		assert.Equal(t, finding.Limit, errors[0].Rule)
 		assert.Regexp(t, want, errors[0].String())
 	}
 }
 
 func TestAnObjectWithoutEndIsRefused(t *testing.T) {
-	piece := "%endif%\nmpgw shop\n%if% available mpgw\n" + strings.Repeat("a\n", maxObjectWords/2)
+	piece := "%endif%\nmpgw shop\n%if% available mpgw\n" + strings.Repeat("a\n", command.MaxObjectWords/2)
 	r := Assemble(input(t, "domains: [{name: shop, dpApp: {config: [c, c, c]}}]", keys{"configmap/c/a": piece}))
 	assert.EqualError(t, r.Findings.Err(), "ConfigMap c, key a, line 2: exceeds the limit of 250000 words for one "+
 		"object or command: check that exit closes the object, or remove settings")
@@ -76,7 +64,7 @@ func TestLongPathsAndEmptyObjectsCount(t *testing.T) {
 	require.ErrorContains(t, r.Findings.Err(), "exceeds the limit of 16 MiB of paths")
 
 	in := input(t, "", nil)
-	in.ConfigMaps["empty"], in.Spec.ExtraExe = nil, slices.Repeat([]string{"empty"}, maxFiles+1)
+	in.ConfigMaps["empty"], in.Spec.ExtraExe = nil, slices.Repeat([]string{"empty"}, archive.MaxFiles+1)
 	assert.ErrorContains(t, Assemble(in).Findings.Err(), "exceeds the limit of 100000 files")
 }
 

@@ -19,7 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -142,7 +142,7 @@ func (i *Inspector) login(ctx context.Context, service *v1beta3.DataPowerService
 	for _, user := range users {
 		secret := &corev1.Secret{}
 		err := i.Live.Get(ctx, client.ObjectKey{Namespace: service.Namespace, Name: user.PasswordSecret}, secret)
-		password, unusable := gatewayconfig.SecretValue(secret.Data["password"])
+		password, unusable := textfile.SecretValue(secret.Data["password"])
 		switch {
 		case err != nil:
 			failures = append(failures, fmt.Sprintf("Secret %s of user %q: %v", user.PasswordSecret, user.Name, err))

@@ -19,7 +19,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -48,7 +50,7 @@ func (r *Redactor) LearnService(ctx context.Context, objects client.Reader, serv
 			}
 		}
 	}, client.InNamespace(service.Namespace), client.MatchingLabels{datapower.ServiceLabel: service.Name})
-	budget := &gatewayconfig.Budget{Bytes: revision.MaxInputSize, Files: maxValues}
+	budget := &archive.Budget{Bytes: revision.MaxInputSize, Files: maxValues}
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		secret := &corev1.Secret{}
 		err := objects.Get(ctx, client.ObjectKey{Namespace: service.Namespace, Name: name}, secret)
@@ -60,7 +62,7 @@ func (r *Redactor) LearnService(ctx context.Context, objects client.Reader, serv
 	return failed
 }
 
-func (r *Redactor) learnSecret(secret *corev1.Secret, users []v1beta3.User, budget *gatewayconfig.Budget) {
+func (r *Redactor) learnSecret(secret *corev1.Secret, users []v1beta3.User, budget *archive.Budget) {
 	if secret.Labels[revision.RoleLabel] == revision.RolePublic {
 		return // Its content comes from ConfigMaps. Large domains would use up the budget for the real secrets.
 	}
@@ -68,14 +70,14 @@ func (r *Redactor) learnSecret(secret *corev1.Secret, users []v1beta3.User, budg
 		switch {
 		case secret.Labels[revision.Label] != "" && !utf8.Valid(value):
 			// An archive that is split over several Secrets cannot be read. Its keys and commands are still removed by their form.
-			files, _, _ := gatewayconfig.ReadArchive(value, budget)
+			files, _, _ := archive.Read(value, budget)
 			r.learnRevision(files)
 		case !slices.Contains(publicKeys, key):
-			decoded, _ := gatewayconfig.DecodeText(value) // as the gateway gets it
+			decoded, _ := textfile.Decode(value) // as the gateway gets it
 			r.Learn(string(value), decoded)
 		}
 	}
-	password, err := gatewayconfig.SecretValue(secret.Data["password"])
+	password, err := textfile.SecretValue(secret.Data["password"])
 	if err != nil {
 		return
 	}
@@ -90,7 +92,7 @@ func (r *Redactor) learnSecret(secret *corev1.Secret, users []v1beta3.User, budg
 }
 
 // learnRevision remembers the secret values in the commands of a revision, and its files of cert: and sharedcert:.
-func (r *Redactor) learnRevision(files []gatewayconfig.File) {
+func (r *Redactor) learnRevision(files []archive.File) {
 	for _, file := range files {
 		if strings.HasPrefix(file.Path, "usrcerts/") || strings.HasPrefix(file.Path, "sharedcerts/") {
 			r.Learn(string(file.Data))
@@ -99,9 +101,9 @@ func (r *Redactor) learnRevision(files []gatewayconfig.File) {
 		var scanner credentials.Scanner
 		for line := range strings.SplitSeq(string(file.Data), "\n") {
 			for _, value := range scanner.Line(line) {
-				for command := range gatewayconfig.Commands(line[value.Start:value.End]) {
+				for c := range command.All(line[value.Start:value.End]) {
 					if value.Setting != "community" { // a chart value, usually the word public
-						r.Learn(command.Word(0))
+						r.Learn(c.Word(0))
 					}
 				}
 			}

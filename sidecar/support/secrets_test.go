@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -17,7 +17,7 @@ func TestTheCopyOfAConfigMapIsNoSecret(t *testing.T) {
 		redactor.learnSecret(&corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{revision.Label: "true", revision.RoleLabel: role}},
 			Data:       map[string][]byte{"region": []byte("eu-central")},
-		}, nil, gatewayconfig.NewBudget())
+		}, nil, archive.NewBudget())
 		assert.Equal(t, want, redactor.Text("in eu-central"))
 	}
 }

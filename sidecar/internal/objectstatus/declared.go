@@ -10,11 +10,15 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // classes maps commands to the classes that they create: services and what no other object has to refer to.
-// [gatewayconfig.Listeners] adds the objects with a port. The loss of any other object shows in the one that uses it.
+// [listener.Listeners] adds the objects with a port. The loss of any other object shows in the one that uses it.
 var classes = map[string]string{
 	"mpgw": "MultiProtocolGateway", "wsgw": "WSGateway", "xmlfirewall": "XMLFirewallService", "apigw": "APIGateway",
 	"b2bgw": "B2BGateway", "httpserv": "HTTPService", "tcpproxy": "TCPProxyService", "gateway-peering": "GatewayPeering",
@@ -36,14 +40,14 @@ const (
 func Declared(domains []v1beta3.Domain, configMaps map[string]map[string][]byte) map[Key]bool {
 	d := declarations{
 		objects: map[Key]bool{}, configMaps: configMaps,
-		archives: gatewayconfig.Budget{Bytes: maxBytes, Files: maxDeclared},
+		archives: archive.Budget{Bytes: maxBytes, Files: maxDeclared},
 	}
 	for _, domain := range domains {
 		d.addDomain(domain.Name, ptr.Deref(domain.DPApp, v1beta3.DPApp{}))
 	}
-	for _, listener := range d.listeners.All() {
-		if listener.Name != "" && listener.Use != gatewayconfig.Outgoing {
-			d.objects[Key{listener.Domain, listener.Class, listener.Name}] = true
+	for _, l := range d.listeners.All() {
+		if l.Name != "" && l.Use != listener.Outgoing {
+			d.objects[Key{l.Domain, l.Class, l.Name}] = true
 		}
 	}
 	return d.objects
@@ -51,11 +55,11 @@ func Declared(domains []v1beta3.Domain, configMaps map[string]map[string][]byte)
 
 type declarations struct {
 	objects    map[Key]bool
-	listeners  gatewayconfig.Listeners
+	listeners  listener.Listeners
 	configMaps map[string]map[string][]byte
 	// bytes and packageBytes count what was read. archives is what may still be unpacked.
 	bytes, packageBytes int
-	archives            gatewayconfig.Budget
+	archives            archive.Budget
 }
 
 // files yields the values of ConfigMaps until a limit is reached.
@@ -78,19 +82,19 @@ func (d *declarations) files(configMaps []string) iter.Seq[[]byte] {
 func (d *declarations) full() bool { return d.bytes > maxBytes || len(d.objects) > maxDeclared }
 
 func (d *declarations) addDomain(domain string, app v1beta3.DPApp) {
-	var packages gatewayconfig.Packages
+	var packages importpackage.Packages
 	exports := sync.OnceValue(func() map[string][]byte { return d.exports(app.Local) })
 	for file := range d.files(app.Config) {
-		text, _ := gatewayconfig.DecodeText(file) // what is not text declares nothing
+		text, _ := textfile.Decode(file) // what is not text declares nothing
 		d.listeners.AddCommands(domain, text)
-		for command := range gatewayconfig.Commands(text) {
-			if class, creates := classes[command.Word(0)]; creates {
-				d.objects[Key{domain, class, strings.Clone(command.Word(1))}] = true
-			} else if command.Word(0) == "no" {
-				delete(d.objects, Key{domain, classes[command.Word(1)], command.Word(2)})
+		for c := range command.All(text) {
+			if class, creates := classes[c.Word(0)]; creates {
+				d.objects[Key{domain, class, strings.Clone(c.Word(1))}] = true
+			} else if c.Word(0) == "no" {
+				delete(d.objects, Key{domain, classes[c.Word(1)], c.Word(2)})
 			}
 			// A deployment policy may drop objects on purpose.
-			if p, executed := packages.Read(command); executed && p.Prepared() && p.Policy == "" {
+			if p, executed := packages.Read(c); executed && p.Prepared() && p.Policy == "" {
 				d.addPackage(domain, exports()[p.Path])
 			}
 		}
@@ -100,10 +104,10 @@ func (d *declarations) addDomain(domain string, app v1beta3.DPApp) {
 // exports returns the prepared packages in the archives of dpApp.local, by path.
 func (d *declarations) exports(configMaps []string) map[string][]byte {
 	found := map[string][]byte{}
-	for archive := range d.files(configMaps) {
-		files, _, _ := gatewayconfig.ReadArchive(archive, &d.archives) // Another kind of file has no package.
+	for data := range d.files(configMaps) {
+		files, _, _ := archive.Read(data, &d.archives) // Another kind of file has no package.
 		for _, file := range files {
-			if (gatewayconfig.Package{Path: file.Path}).Prepared() {
+			if (importpackage.Package{Path: file.Path}).Prepared() {
 				found[file.Path] = file.Data
 			}
 		}
@@ -112,13 +116,13 @@ func (d *declarations) exports(configMaps []string) map[string][]byte {
 }
 
 func (d *declarations) addPackage(domain string, data []byte) {
-	if d.packageBytes <= gatewayconfig.MaxPackageBytes { // Measuring a package also takes time.
-		d.packageBytes += gatewayconfig.PackageBytes(data)
+	if d.packageBytes <= importpackage.MaxBytes { // Measuring a package also takes time.
+		d.packageBytes += importpackage.Bytes(data)
 	}
-	if d.packageBytes > gatewayconfig.MaxPackageBytes {
+	if d.packageBytes > importpackage.MaxBytes {
 		return
 	}
-	export, err := gatewayconfig.ParseExport(data)
+	export, err := importpackage.ParseExport(data)
 	if err != nil {
 		return // The linter reports a damaged package.
 	}

@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 )
 
 func TestOneFileInManyDomainsDoesNotFillTheMemory(t *testing.T) {
@@ -29,15 +30,15 @@ func TestOneFileInManyDomainsDoesNotFillTheMemory(t *testing.T) {
 }
 
 func TestListenersAndTheObjectsOfPackagesAreDeclared(t *testing.T) {
-	p := gatewayconfig.Package{Name: "a", Path: gatewayconfig.PackageFolder + "/a.xml"}
-	archive, err := gatewayconfig.WriteArchive([]gatewayconfig.File{{Path: p.Path, Data: []byte(
+	p := importpackage.Package{Name: "a", Path: importpackage.Folder + "/a.xml"}
+	packed, err := archive.Write([]archive.File{{Path: p.Path, Data: []byte(
 		`<datapower-configuration><configuration><WSGateway name="w"/><AS2SourceProtocolHandler name="h"/>` +
 			`</configuration></datapower-configuration>`)}})
 	require.NoError(t, err)
 	domains := []v1beta3.Domain{{Name: "d", DPApp: &v1beta3.DPApp{Config: []string{"c"}, Local: []string{"l"}}}}
 	declared := func() map[Key]bool {
 		commands := "source-ftp-server f\nexit\n" + p.Commands()
-		return Declared(domains, map[string]map[string][]byte{"c": {"a": []byte(commands)}, "l": {"a.tgz": archive}})
+		return Declared(domains, map[string]map[string][]byte{"c": {"a": []byte(commands)}, "l": {"a.tgz": packed}})
 	}
 	ftp := Key{"d", "FTPServerSourceProtocolHandler", "f"}
 	assert.Equal(t,

@@ -9,6 +9,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // LacksDependency reports whether the object refers to an object that does not exist. The gateway does not name the
@@ -41,29 +44,29 @@ func WithReferences(findings []Finding, domains []v1beta3.Domain, configMaps gat
 }
 
 // undefinedReferences lints only the configuration files of one domain, so that no archive is unpacked.
-func undefinedReferences(domain v1beta3.Domain, configMaps gatewayconfig.Objects) gatewayconfig.Findings {
+func undefinedReferences(domain v1beta3.Domain, configMaps gatewayconfig.Objects) finding.List {
 	filesOnly := v1beta3.Domain{Name: domain.Name, DPApp: &v1beta3.DPApp{Config: domain.DPApp.Config}}
 	result := gatewayconfig.Assemble(gatewayconfig.Input{
 		Spec: &v1beta3.DataPowerServiceSpec{Domains: []v1beta3.Domain{filesOnly}}, ConfigMaps: configMaps,
 		Offline: true,
 	})
-	return slices.DeleteFunc(result.Findings, func(f gatewayconfig.Finding) bool {
-		return f.Rule != gatewayconfig.RuleUndefinedObject
+	return slices.DeleteFunc(result.Findings, func(f finding.Finding) bool {
+		return f.Rule != finding.UndefinedObject
 	})
 }
 
 // blockNames returns the first argument of each command between the last "exit" and a line. One of these arguments is
 // the name of the object that the line configures.
 func blockNames(file []byte, line int) (names []string) {
-	text, _ := gatewayconfig.DecodeText(file) // Lint has decoded the file already.
-	for command := range gatewayconfig.Commands(text) {
+	text, _ := textfile.Decode(file) // Lint has decoded the file already.
+	for c := range command.All(text) {
 		switch {
-		case command.Line >= line:
+		case c.Line >= line:
 			return names
-		case command.Word(0) == "exit":
+		case c.Word(0) == "exit":
 			names = nil
 		default:
-			names = append(names, command.Word(1))
+			names = append(names, c.Word(1))
 		}
 	}
 	return names

@@ -10,7 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 )
 
 // packageFormat has the form of the packages that kubectl datapower import writes: details, objects and no files.
@@ -44,28 +45,28 @@ const packagedService = `<Matching name=%[1]q><MatchRules><Type>url</Type><Url>*
 const packagedResponse = `{"hello": "orders"}`
 
 // packagedDomain returns the commands and the files of a domain whose objects are all in packages.
-func packagedDomain() (commands string, files []gatewayconfig.File) {
+func packagedDomain() (commands string, files []archive.File) {
 	for _, export := range []struct{ name, policy, objects string }{
 		{"plain", "", fmt.Sprintf(packagedService, "plain", 8081)},
 		{"policies", "", packagedPolicy},
 		{"moved", "ports", fmt.Sprintf(packagedService, "moved", 8082)},
 	} {
-		path := gatewayconfig.PackageFolder + "/" + export.name + ".xml"
-		commands += gatewayconfig.Package{Name: export.name, Path: path, Policy: export.policy}.Commands()
-		files = append(files, gatewayconfig.File{Path: path, Data: fmt.Appendf(nil, packageFormat, export.objects)})
+		path := importpackage.Folder + "/" + export.name + ".xml"
+		commands += importpackage.Package{Name: export.name, Path: path, Policy: export.policy}.Commands()
+		files = append(files, archive.File{Path: path, Data: fmt.Appendf(nil, packageFormat, export.objects)})
 	}
 	script := "session.output.write(" + packagedResponse + ");\n"
-	return commands, append(files, gatewayconfig.File{Path: "orders.js", Data: []byte(script)})
+	return commands, append(files, archive.File{Path: "orders.js", Data: []byte(script)})
 }
 
 func packages(r *Run) {
 	const pod = "shop-0"
 	const configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\nbinaryData: {%s: %q}\n"
 	commands, files := packagedDomain()
-	archive, err := gatewayconfig.WriteArchive(files)
+	packed, err := archive.Write(files)
 	require.NoError(r, err)
 	r.Apply(fmt.Sprintf(configMap, "orders", "orders.cfg", base64.StdEncoding.EncodeToString([]byte(commands))))
-	r.Apply(fmt.Sprintf(configMap, "packages", "local.tar.gz", base64.StdEncoding.EncodeToString(archive)))
+	r.Apply(fmt.Sprintf(configMap, "packages", "local.tar.gz", base64.StdEncoding.EncodeToString(packed)))
 	r.createShop("replicas: 1", noDrain, `domains:
 - {name: default, dpApp: {config: [management]}}
 - {name: orders, dpApp: {config: [orders], local: [packages]}}`)

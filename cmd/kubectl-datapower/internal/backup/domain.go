@@ -12,7 +12,8 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -112,7 +113,7 @@ func (d *Domain) addExport(e Export, top Tree) error {
 	if err != nil {
 		return err
 	}
-	if e.Document, err = gatewayconfig.ParseExport(data); err != nil {
+	if e.Document, err = importpackage.ParseExport(data); err != nil {
 		return fmt.Errorf("%s: %w", indexFile, err)
 	}
 	d.Exports = append(d.Exports, e)
@@ -146,7 +147,7 @@ func isFirmwareDefault(config Tree, name string) bool {
 	if name != "default.cfg" || config[name].size > objectexport.HeadBytes {
 		return false
 	}
-	for c := range gatewayconfig.Commands(string(config.head(name))) {
+	for c := range command.All(string(config.head(name))) {
 		last := c.Word(len(c.Words) - 1)
 		if !slices.Contains([]string{"top", "terminal", "suppress-warnings", "config:///" + usersFile}, last) {
 			return false

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 )
 
 var (
@@ -112,7 +112,7 @@ func (b *Backup) openXML(folder Tree, name string) (Tree, error) {
 	if err != nil {
 		return nil, err
 	}
-	export, err := gatewayconfig.ParseExport(data)
+	export, err := importpackage.ParseExport(data)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 const cfgFiles = "*.[cC][fF][gG]"
@@ -205,7 +205,7 @@ func (b *Backup) guessDomain(all folders, name string, alone bool) string {
 func hasSystemCommands(config Tree, name string) bool {
 	text, _, _ := script.Inline(name, nil, config.read) // Read reports the error
 	opener := ""
-	for c := range gatewayconfig.Commands(text) {
+	for c := range command.All(text) {
 		if !c.Indented {
 			opener = c.Word(0)
 		}

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -136,11 +136,11 @@ func (x *index) unsaved(commands string) (found []string) {
 	for _, o := range x.objects {
 		missing[o.name] = o.name != "default"
 	}
-	for command := range gatewayconfig.Commands(commands) {
+	for c := range command.All(commands) {
 		if len(missing) == 0 {
 			break
 		}
-		for _, word := range command.Words {
+		for _, word := range c.Words {
 			delete(missing, word.Text)
 		}
 	}

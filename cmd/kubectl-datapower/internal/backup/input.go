@@ -14,7 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -78,7 +78,7 @@ func readExported(name string) (Tree, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	t, budget := Tree{}, gatewayconfig.NewBudget()
+	t, budget := Tree{}, archive.NewBudget()
 	domain, parts := "", []string{}
 	for _, object := range objects {
 		data, err := manifest.Data(object.Unstructured)
@@ -97,7 +97,7 @@ func readExported(name string) (Tree, string, error) {
 			t.Add("config/"+domain+".cfg", []byte(strings.Join(parts, "")))
 			continue
 		}
-		files, _, err := gatewayconfig.ReadArchive(data[key], budget)
+		files, _, err := archive.Read(data[key], budget)
 		if err != nil {
 			return nil, "", fmt.Errorf("ConfigMap %s: %w", object.GetName(), err)
 		}

@@ -12,7 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // Content compares two versions of a ConfigMap, file by file, also inside archives. It hides secret values.
@@ -42,9 +43,9 @@ func Content(from, to string, before, after map[string][]byte) (string, error) {
 
 // Unpacked returns the keys of a ConfigMap, with each archive replaced by its files.
 func Unpacked(data map[string][]byte) map[string][]byte {
-	all, budget := map[string][]byte{}, gatewayconfig.NewBudget()
+	all, budget := map[string][]byte{}, archive.NewBudget()
 	for key, value := range data {
-		files, _, err := gatewayconfig.ReadArchive(value, budget)
+		files, _, err := archive.Read(value, budget)
 		if err != nil {
 			all[key] = value
 		}
@@ -57,7 +58,7 @@ func Unpacked(data map[string][]byte) map[string][]byte {
 
 func readable(name string, data []byte) string {
 	const hidden = "<removed>"
-	text, err := gatewayconfig.DecodeText(credentials.WithoutAAAPasswords(data, hidden))
+	text, err := textfile.Decode(credentials.WithoutAAAPasswords(data, hidden))
 	if err != nil || credentials.IsPrivateKey(name, []byte(text)) {
 		return fmt.Sprintf("(%d bytes)", len(data))
 	}

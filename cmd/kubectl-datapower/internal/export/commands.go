@@ -9,7 +9,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 const (
@@ -47,7 +47,7 @@ func clean(text string) commands {
 	c.aliases, c.certificates = slices.Compact(c.aliases), slices.Compact(c.certificates)
 	head := []string{script.Enter}
 	for _, alias := range c.aliases {
-		head = append(head, aliasMarker+gatewayconfig.Quote(alias))
+		head = append(head, aliasMarker+command.Quote(alias))
 	}
 	if c.passphrase {
 		head = append(head, passphraseMarker)
@@ -84,13 +84,13 @@ func (c *commands) withoutManaged(text string) string {
 
 // managed reports whether command i begins something that the operator writes, and where that ends.
 func (c *commands) managed(s *script.Script, i int) (last int, managed bool) {
-	command := s.Commands[i]
-	ours := strings.HasPrefix(strings.TrimPrefix(command.Word(1), "local:///"), operatorPrefix)
-	switch command.Word(0) {
+	cmd := s.Commands[i]
+	ours := strings.HasPrefix(strings.TrimPrefix(cmd.Word(1), "local:///"), operatorPrefix)
+	switch cmd.Word(0) {
 	case "mkdir":
 		return i, ours
 	case "key", "certificate", "idcred":
-		return i, ours && len(command.Words) > 2
+		return i, ours && len(cmd.Words) > 2
 	case "valcred":
 		return s.Exit(i), ours && (s.Name(i+1) == "reset" || s.Name(i+1) == "certificate" || s.Name(i-1) == "crypto")
 	case "gateway-peering":
@@ -98,7 +98,7 @@ func (c *commands) managed(s *script.Script, i int) (last int, managed bool) {
 		return last, strings.HasPrefix(s.Setting(i, last, "password-alias"), operatorPrefix)
 	case "password-alias":
 		if last, managed = s.Object(i); managed && !ours {
-			c.aliases = append(c.aliases, command.Word(1))
+			c.aliases = append(c.aliases, cmd.Word(1))
 		}
 		return last, managed
 	case "domain-settings":
@@ -123,9 +123,9 @@ func (c *commands) movePassphrase(s *script.Script, first, last int) bool {
 	return found && !others
 }
 
-func (c *commands) addCertificates(command gatewayconfig.Command) {
-	if command.Word(0) != "summary" {
-		for _, word := range command.Words[1:] {
+func (c *commands) addCertificates(cmd command.Command) {
+	if cmd.Word(0) != "summary" {
+		for _, word := range cmd.Words[1:] {
 			c.addCertificate(word.Text)
 		}
 	}
@@ -166,8 +166,8 @@ func (c *commands) blank(text string) string {
 
 // title names an object by the line that begins it.
 func title(line string) string {
-	for command := range gatewayconfig.Commands(line) {
-		return strings.TrimSpace(command.Word(0) + " " + command.Word(1))
+	for cmd := range command.All(line) {
+		return strings.TrimSpace(cmd.Word(0) + " " + cmd.Word(1))
 	}
 	return "between objects"
 }
@@ -179,8 +179,8 @@ func (c *commands) tidy(text string) string {
 		line = strings.TrimRight(line, " \t\n") // with trailing spaces, YAML would quote the whole file
 		switch alias, isAlias := strings.CutPrefix(line, aliasMarker); {
 		case isAlias:
-			for command := range gatewayconfig.Commands(alias) {
-				c.aliases = append(c.aliases, command.Word(0))
+			for quoted := range command.All(alias) {
+				c.aliases = append(c.aliases, quoted.Word(0))
 			}
 		case line == passphraseMarker:
 			c.passphrase = true

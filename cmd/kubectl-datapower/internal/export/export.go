@@ -17,7 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // ErrTooLarge is returned when the configuration does not fit into a ConfigMap.
@@ -94,7 +94,7 @@ func (n Notes) Add(remedy, what string) {
 
 // Make makes the ConfigMaps of a domain.
 func Make(from Source) (Result, error) {
-	text, err := gatewayconfig.DecodeText(from.Config)
+	text, err := textfile.Decode(from.Config)
 	if err != nil {
 		return Result{}, fmt.Errorf("read the configuration of domain %s: %w", from.Domain, err)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
@@ -260,9 +261,9 @@ func TestAConfigurationThatDoesNotFitIsRefused(t *testing.T) {
 func TestCopiesOfCommandsAndArchivesKeepNoSecret(t *testing.T) {
 	const saved = "# before the update\r\ntop; configure terminal;\r\nsql-source a\r\n  password \"hush\"\r\nexit\r\n"
 	pack := func(name string, data []byte) []byte {
-		archive, err := gatewayconfig.WriteArchive([]gatewayconfig.File{{Path: name, Data: data}})
+		packed, err := archive.Write([]archive.File{{Path: name, Data: data}})
 		require.NoError(t, err)
-		return archive
+		return packed
 	}
 	kept := map[string][]byte{
 		"schemas.tgz": pack("a.xsd", []byte("<schema/>")), "scripts.tgz": pack("a.js", []byte("password = 'x'")),

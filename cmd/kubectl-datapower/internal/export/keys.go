@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 // keyMover points objects from keys in local: to cert:, because a Secret can supply only the files of cert:.
@@ -19,13 +19,13 @@ type keyMover struct {
 
 // move returns the URL that a command or an object of a class has to use in place of a value.
 func (k *keyMover) move(class, value string) string {
-	name := gatewayconfig.LocalPath(value)
+	name := command.LocalPath(value)
 	if name == "" {
 		return value
 	}
 	// One PEM file may hold a certificate and its key.
 	readsPEM := slices.Contains([]string{"certificate", "CryptoCertificate", "file-name"}, class)
-	isKey := gatewayconfig.IsKeyClass(class) || gatewayconfig.HasKeyExtension(name)
+	isKey := command.IsKeyClass(class) || command.HasKeyExtension(name)
 	if !isKey && (!readsPEM || !credentials.IsPrivateKey(name, k.files[name])) {
 		return value
 	}
@@ -40,21 +40,21 @@ func (k *keyMover) inCommands(text string) string {
 	}
 	var out strings.Builder
 	done, object := 0, ""
-	for c := range gatewayconfig.Commands(text) {
+	for c := range command.All(text) {
 		class := c.Word(0)
 		switch {
 		case class == "summary", class == "copy", class == "move", class == "delete":
 			continue
 		case class == "exit":
 			object = ""
-		case len(c.Words) == 2 && gatewayconfig.IsKeyClass(class):
+		case len(c.Words) == 2 && command.IsKeyClass(class):
 			object = class
 		case object != "" && (class == "file-name" || class == "filename"):
 			class = object
 		}
 		for _, word := range c.Words[1:] {
 			if url := k.move(class, word.Text); url != word.Text {
-				out.WriteString(text[done:word.Start] + gatewayconfig.Quote(url))
+				out.WriteString(text[done:word.Start] + command.Quote(url))
 				done = word.End
 			}
 		}

@@ -11,7 +11,9 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -39,16 +41,16 @@ func (c *commands) adoptExecuted(files map[string][]byte, keys *keyMover) map[st
 	files = maps.Clone(files)
 	seen, variables := map[string]bool{}, secretVariablesOf(files)
 	for texts := []string{c.text}; len(texts) > 0; texts = texts[1:] {
-		for command := range gatewayconfig.Commands(texts[0]) {
-			name := gatewayconfig.LocalPath(command.Word(1))
+		for cmd := range command.All(texts[0]) {
+			name := command.LocalPath(cmd.Word(1))
 			if name == "" || seen[name] || files[name] == nil {
 				continue
 			}
-			switch command.Word(0) {
+			switch cmd.Word(0) {
 			case "source-url":
 				seen[name], files[name] = true, c.adoptPackage(name, files[name], keys, variables)
 			case "exec", "config-url":
-				text, _ := gatewayconfig.DecodeText(files[name]) // empty for a binary file
+				text, _ := textfile.Decode(files[name]) // empty for a binary file
 				if cleaned := c.adoptCommands(name, text, keys); cleaned != text {
 					files[name] = []byte(cleaned)
 				}
@@ -81,7 +83,7 @@ func (c *commands) adoptCommands(name, text string, keys *keyMover) string {
 
 // cleanFiles returns the files of local: without private keys, and without the passwords of known formats.
 func cleanFiles(files map[string][]byte, notes Notes) map[string][]byte {
-	kept, budget := map[string][]byte{}, gatewayconfig.NewBudget()
+	kept, budget := map[string][]byte{}, archive.NewBudget()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if operatorFile.MatchString(name) {
 			continue
@@ -125,10 +127,10 @@ type cleanedFile struct {
 	lines []int
 }
 
-func cleanFile(name string, data []byte, budget *gatewayconfig.Budget) cleanedFile {
+func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 	text := data
-	if gatewayconfig.IsUTF16(data) {
-		if decoded, err := gatewayconfig.DecodeText(data); err == nil {
+	if textfile.IsUTF16(data) {
+		if decoded, err := textfile.Decode(data); err == nil {
 			text = []byte(decoded)
 		}
 	}
@@ -157,9 +159,9 @@ func cleanFile(name string, data []byte, budget *gatewayconfig.Budget) cleanedFi
 
 // inspectArchive returns the headings for a file that is an archive, such as an earlier backup. It is not changed, because a
 // signature or checksum may cover it.
-func inspectArchive(data []byte, budget *gatewayconfig.Budget) (remedies []string) {
+func inspectArchive(data []byte, budget *archive.Budget) (remedies []string) {
 	for pending := [][]byte{data}; len(pending) > 0; pending = pending[1:] {
-		files, _, err := gatewayconfig.ReadArchive(pending[0], budget) // the budget also ends archives that contain themselves
+		files, _, err := archive.Read(pending[0], budget) // the budget also ends archives that contain themselves
 		if err != nil && isCompressed(pending[0]) {
 			remedies = []string{check}
 		}

@@ -9,7 +9,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 )
 
 // Pack puts files into reproducible archives that each fit into a ConfigMap.
@@ -22,7 +22,7 @@ func Pack(files map[string][]byte) (archives [][]byte, tooLarge []string, err er
 		return nil, nil, err
 	}
 	const header = 150
-	var groups, alone [][]gatewayconfig.File
+	var groups, alone [][]archive.File
 	size := 0
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		compressed = counter(header + len(name))
@@ -31,9 +31,9 @@ func Pack(files map[string][]byte) (archives [][]byte, tooLarge []string, err er
 		if err := errors.Join(err, estimator.Close()); err != nil {
 			return nil, nil, fmt.Errorf("pack local:///%s: %w", name, err)
 		}
-		file := gatewayconfig.File{Path: name, Data: files[name]}
+		file := archive.File{Path: name, Data: files[name]}
 		if compressed > maxData {
-			alone = append(alone, []gatewayconfig.File{file})
+			alone = append(alone, []archive.File{file})
 			continue
 		}
 		if size += int(compressed); len(groups) == 0 || size > maxData {
@@ -44,11 +44,11 @@ func Pack(files map[string][]byte) (archives [][]byte, tooLarge []string, err er
 	groups = append(groups, alone...)
 	for i := 0; i < len(groups); i++ {
 		group := groups[i]
-		switch archive, err := gatewayconfig.WriteArchive(group); {
+		switch packed, err := archive.Write(group); {
 		case err != nil:
 			return nil, nil, fmt.Errorf("pack the files of local:///: %w", err)
-		case len(archive) <= maxData:
-			archives = append(archives, archive)
+		case len(packed) <= maxData:
+			archives = append(archives, packed)
 		case len(group) == 1:
 			tooLarge = append(tooLarge, group[0].Path)
 		default:

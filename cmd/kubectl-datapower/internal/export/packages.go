@@ -9,7 +9,9 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -20,11 +22,11 @@ const RemovedInXML = "<?value-removed "
 // packages.
 func secretVariablesOf(files map[string][]byte) (variables credentials.SecretVariables) {
 	for _, data := range files {
-		mayHaveVariables := bytes.Contains(data, []byte("${")) || gatewayconfig.IsUTF16(data)
+		mayHaveVariables := bytes.Contains(data, []byte("${")) || textfile.IsUTF16(data)
 		if !mayHaveVariables || !objectexport.IsExport(data) {
 			continue
 		}
-		if export, err := gatewayconfig.ParseExport(data); err == nil { // cleanFiles reports a damaged export.
+		if export, err := importpackage.ParseExport(data); err == nil { // cleanFiles reports a damaged export.
 			variables.AddPolicies(export)
 		}
 	}
@@ -36,7 +38,7 @@ func secretVariablesOf(files map[string][]byte) (variables credentials.SecretVar
 func (c *commands) adoptPackage(
 	name string, data []byte, keys *keyMover, variables credentials.SecretVariables,
 ) []byte {
-	export, err := gatewayconfig.ParseExport(data)
+	export, err := importpackage.ParseExport(data)
 	if err != nil {
 		return data // cleanFiles inspects archives and other files.
 	}
@@ -94,8 +96,8 @@ func blankObject(
 
 // cleanExport returns an export without secret values, and without the embedded files that have any. doubtful is true
 // if a person has to check the export.
-func cleanExport(data []byte, budget *gatewayconfig.Budget) (cleaned []byte, doubtful bool) {
-	export, err := gatewayconfig.ParseExport(data)
+func cleanExport(data []byte, budget *archive.Budget) (cleaned []byte, doubtful bool) {
+	export, err := importpackage.ParseExport(data)
 	if err != nil {
 		return data, true
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 const (
@@ -180,7 +180,7 @@ var plainDomain = map[string]string{
 	"file-permissions": "CopyFrom+CopyTo+Delete+Display+Exec+Subdir", "file-monitoring": "",
 }
 
-func differsFromSpec(c gatewayconfig.Command) bool {
+func differsFromSpec(c command.Command) bool {
 	plain, known := plainDomain[c.Word(0)]
 	return known && c.Word(1) != plain
 }

@@ -22,7 +22,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
 )
 
 // clientSideLimit is the size from which a ConfigMap may not fit into the annotation of kubectl apply, which has 256 KiB.
@@ -56,7 +56,7 @@ type importer struct {
 	names      export.Names
 	// shared are the files of sharedcert: that an earlier domain has a Secret for.
 	shared    map[string]bool
-	listeners gatewayconfig.Listeners
+	listeners listener.Listeners
 	// applied are the deployment policies and variables that packages use.
 	applied []string
 	report  report

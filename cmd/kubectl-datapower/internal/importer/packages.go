@@ -12,7 +12,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -40,16 +43,16 @@ var properties = map[string]string{
 type packager struct {
 	*adapter
 	files     map[string][]byte
-	listeners *gatewayconfig.Listeners
+	listeners *listener.Listeners
 	// inCommands has the names that the domain's commands may define.
 	inCommands map[string]bool
 	// loaded has the objects of the packages so far, by their title.
 	loaded   map[string]*objectexport.Element
-	packages []gatewayconfig.Package
+	packages []importpackage.Package
 }
 
 // addPackages adds the exports to the files of the domain, and returns their packages in the order of loading.
-func (im *importer) addPackages(a *adapter, domain backup.Domain) ([]gatewayconfig.Package, error) {
+func (im *importer) addPackages(a *adapter, domain backup.Domain) ([]importpackage.Package, error) {
 	p := packager{
 		adapter: a, files: domain.Files, listeners: &im.listeners,
 		inCommands: map[string]bool{}, loaded: map[string]*objectexport.Element{},
@@ -71,7 +74,7 @@ func (im *importer) addPackages(a *adapter, domain backup.Domain) ([]gatewayconf
 	}
 	// A policy must exist before the import that uses it, so policies get packages of their own.
 	for _, e := range domain.Exports {
-		p.add(e, "-policies", isPolicy, gatewayconfig.Package{})
+		p.add(e, "-policies", isPolicy, importpackage.Package{})
 	}
 	for _, e := range domain.Exports {
 		p.add(e, "", func(o *objectexport.Element) bool { return !isPolicy(o) }, settings)
@@ -81,13 +84,13 @@ func (im *importer) addPackages(a *adapter, domain backup.Domain) ([]gatewayconf
 
 // loadExisting records the objects of the packages that the domain's own commands import.
 func (p *packager) loadExisting() {
-	var packages gatewayconfig.Packages
+	var packages importpackage.Packages
 	for _, c := range p.Commands {
 		existing, executed := packages.Read(c)
 		if !executed {
 			continue
 		}
-		document, err := gatewayconfig.ParseExport(p.files[existing.Path])
+		document, err := importpackage.ParseExport(p.files[existing.Path])
 		if err != nil {
 			p.notes.Add(noteOtherPackage, existing.Name)
 			continue
@@ -101,7 +104,7 @@ func (p *packager) loadExisting() {
 
 // add makes a package of the selected objects, unless there are none. made has the settings of the package.
 func (p *packager) add(
-	from backup.Export, suffix string, selected func(*objectexport.Element) bool, made gatewayconfig.Package,
+	from backup.Export, suffix string, selected func(*objectexport.Element) bool, made importpackage.Package,
 ) {
 	document, name := from.Clone(), from.Name
 	var kept []*objectexport.Element
@@ -127,7 +130,7 @@ func (p *packager) add(
 	name = cmp.Or(export.Name(name[:min(len(name), maxName)]), "export") + suffix
 	for i := 0; made.Name == "" || p.files[made.Path] != nil; i++ {
 		made.Name = export.Numbered(name, i)
-		made.Path = path.Join(gatewayconfig.PackageFolder, made.Name+".xml")
+		made.Path = path.Join(importpackage.Folder, made.Name+".xml")
 	}
 	p.files[made.Path], p.packages = document.Bytes(), append(p.packages, made)
 	p.notes.Add(notePackage, "local:///"+made.Path)
@@ -175,9 +178,9 @@ func (p *packager) noteMissing(o *objectexport.Element) {
 	if o.Disabled() {
 		return
 	}
-	for _, url := range gatewayconfig.FilesOf(o) {
-		name := gatewayconfig.LocalPath(url)
-		isKey := gatewayconfig.IsKeyClass(o.Tag) || gatewayconfig.HasKeyExtension(name) // A Secret supplies keys.
+	for _, url := range filetree.FilesOf(o) {
+		name := command.LocalPath(url)
+		isKey := command.IsKeyClass(o.Tag) || command.HasKeyExtension(name) // A Secret supplies keys.
 		if _, exists := p.files[name]; name != "" && !exists && !isKey {
 			p.notes.Add(noteFiles, url)
 		}
@@ -193,7 +196,7 @@ func (p *packager) noteMissing(o *objectexport.Element) {
 }
 
 // leftOutError says why a package cannot be among the files of its domain.
-func leftOutError(p gatewayconfig.Package, data []byte) error {
+func leftOutError(p importpackage.Package, data []byte) error {
 	if credentials.IsPrivateKey(p.Path, data) {
 		return fmt.Errorf("an object of the export %s has a private key as a value: remove that value", p.Name)
 	}

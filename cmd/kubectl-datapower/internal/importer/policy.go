@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
@@ -22,7 +22,7 @@ const (
 func isPolicy(o *objectexport.Element) bool { return o.Tag == classPolicy || o.Tag == classVariables }
 
 // choosePolicy returns the deployment policy and its variables for the exports of a domain.
-func (im *importer) choosePolicy(exports []backup.Export) (settings gatewayconfig.Package, err error) {
+func (im *importer) choosePolicy(exports []backup.Export) (settings importpackage.Package, err error) {
 	names, hasOthers := map[string][]string{}, false
 	for _, e := range exports {
 		for _, o := range e.Objects() {

@@ -8,7 +8,7 @@ import (
 	"regexp"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
 )
 
 // podAlias matches the host aliases that a gateway in a pod has by itself.
@@ -24,33 +24,33 @@ func (im *importer) noteListeners() {
 	for i, l := range listeners {
 		noteListener(notes[l.Domain], l)
 		if !isLoopback(l.Address) {
-			listeners[i].Address = gatewayconfig.AnyAddress // as after the user has followed the report
+			listeners[i].Address = listener.AnyAddress // as after the user has followed the report
 		}
 	}
-	for _, c := range gatewayconfig.Clashes(listeners) {
+	for _, c := range listener.Clashes(listeners) {
 		notes[c.Later.Domain].Add(noteClash, fmt.Sprintf("%s, and %s of domain %s: %d",
 			c.Later.Title(), c.Earlier.Title(), c.Earlier.Domain, c.Later.Port))
 	}
 }
 
-func noteListener(notes export.Notes, l gatewayconfig.Listener) {
+func noteListener(notes export.Notes, l listener.Listener) {
 	const firstUnprivileged = 1024
-	if l.Address != gatewayconfig.AnyAddress && !isLoopback(l.Address) && !podAlias.MatchString(l.Address) {
+	if l.Address != listener.AnyAddress && !isLoopback(l.Address) && !podAlias.MatchString(l.Address) {
 		place := l.Title() + ": " + l.Address
 		if l.Alias != "" {
 			place += " (host-alias " + l.Alias + ")"
 		}
 		switch l.Use {
-		case gatewayconfig.Outgoing:
+		case listener.Outgoing:
 			notes.Add(noteSource, place)
-		case gatewayconfig.ForPeers: // A peering cannot listen on 0.0.0.0.
+		case listener.ForPeers: // A peering cannot listen on 0.0.0.0.
 			notes.Add(notePeering, l.Title())
 		default:
 			notes.Add(noteAddress, place)
 		}
 	}
 	port := fmt.Sprintf("%s: %d", l.Title(), l.Port)
-	if l.Use == gatewayconfig.ForClients && !isLoopback(l.Address) {
+	if l.Use == listener.ForClients && !isLoopback(l.Address) {
 		notes.Add(notePorts, port)
 	}
 	if l.Port > 0 && l.Port < firstUnprivileged {

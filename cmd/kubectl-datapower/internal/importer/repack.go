@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 )
 
 func archiveName(index int) string { return export.Numbered(localFolder, index) + ".tar.gz" }
@@ -34,13 +34,13 @@ func Outdated(folder string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		packed, budget := map[string][]byte{}, gatewayconfig.NewBudget()
-		for _, archive := range archivesOf(local) {
-			data, err := os.ReadFile(archive)
+		packed, budget := map[string][]byte{}, archive.NewBudget()
+		for _, key := range archivesOf(local) {
+			data, err := os.ReadFile(key)
 			if err != nil {
 				return nil, err
 			}
-			content, _, _ := gatewayconfig.ReadArchive(data, budget) // a damaged archive is outdated
+			content, _, _ := archive.Read(data, budget) // a damaged archive is outdated
 			for _, file := range content {
 				packed[file.Path] = file.Data
 			}
@@ -61,8 +61,8 @@ func Unlisted(folder string) ([]string, error) {
 	generated := manifest.GeneratedFrom(folder)
 	var unlisted []string
 	for _, name := range names {
-		if archive := filepath.Join(folder, name); manifest.IsKustomization(folder) && !slices.Contains(generated, archive) {
-			unlisted = append(unlisted, archive)
+		if file := filepath.Join(folder, name); manifest.IsKustomization(folder) && !slices.Contains(generated, file) {
+			unlisted = append(unlisted, file)
 		}
 	}
 	return unlisted, nil
@@ -94,15 +94,15 @@ func Repack(local string) (added []string, err error) {
 	}
 	existing := len(archivesOf(local))
 	for len(archives) < existing { // the kustomization names them
-		empty, err := gatewayconfig.WriteArchive(nil)
+		empty, err := archive.Write(nil)
 		if err != nil {
 			return nil, err
 		}
 		archives = append(archives, empty)
 	}
-	for i, archive := range archives {
+	for i, data := range archives {
 		name := filepath.Join(filepath.Dir(local), archiveName(i))
-		if err = errors.Join(err, os.WriteFile(name, archive, 0o644)); i >= existing {
+		if err = errors.Join(err, os.WriteFile(name, data, 0o644)); i >= existing {
 			added = append(added, name)
 		}
 	}

@@ -21,7 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
@@ -70,7 +70,7 @@ func (l *Linter) admit(object manifest.Object) (*unstructured.Unstructured, *v1b
 		problems, warnings = validation.OlderService(written, nil, l.chart.Catalogue)
 	}
 	l.report(object, problems, warnings)
-	if slices.ContainsFunc(l.findings[first:], func(f Finding) bool { return f.Severity == gatewayconfig.Error }) {
+	if slices.ContainsFunc(l.findings[first:], func(f Finding) bool { return f.Severity == finding.Error }) {
 		return nil, service
 	}
 	return current, service

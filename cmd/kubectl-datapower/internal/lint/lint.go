@@ -20,6 +20,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
@@ -35,9 +39,9 @@ const (
 // Finding is a problem at a place in a file. It contains no secret value.
 type Finding struct {
 	manifest.Position
-	Severity gatewayconfig.Severity `json:"severity"`
-	Rule     string                 `json:"rule"`
-	Message  string                 `json:"message"`
+	Severity finding.Severity `json:"severity"`
+	Rule     string           `json:"rule"`
+	Message  string           `json:"message"`
 }
 
 // String has the form that editors and CI systems link.
@@ -63,11 +67,11 @@ func New(c *chart.Chart) (*Linter, error) {
 
 // Error adds an error.
 func (l *Linter) Error(at manifest.Position, rule, message string) {
-	l.findings = append(l.findings, Finding{at, gatewayconfig.Error, rule, message})
+	l.findings = append(l.findings, Finding{at, finding.Error, rule, message})
 }
 
 func (l *Linter) warn(at manifest.Position, rule, message string) {
-	l.findings = append(l.findings, Finding{at, gatewayconfig.Warning, rule, message})
+	l.findings = append(l.findings, Finding{at, finding.Warning, rule, message})
 }
 
 // Findings returns each finding once, by file and line.
@@ -95,7 +99,7 @@ func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 func (l *Linter) Spec(object manifest.Object) *unstructured.Unstructured {
 	stored := l.check(object, nil)
 	l.findings = slices.DeleteFunc(l.findings, func(f Finding) bool {
-		return f.Rule == gatewayconfig.RuleMissingObject
+		return f.Rule == finding.MissingObject
 	})
 	return stored
 }
@@ -125,13 +129,13 @@ func (l *Linter) check(object manifest.Object, all []manifest.Object) (stored *u
 // inputs checks the ConfigMaps and Secrets of a service. Secrets are rarely in a repository, so an absent one is no finding.
 func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerService, all []manifest.Object) {
 	content := map[string]gatewayconfig.Objects{v1beta3.KindConfigMap: {}, v1beta3.KindSecret: {}}
-	sources, budget := map[revision.Ref]manifest.Object{}, gatewayconfig.NewBudget()
+	sources, budget := map[revision.Ref]manifest.Object{}, archive.NewBudget()
 	total := revision.InputSize{Objects: len(v1beta3.References(service)) + len(v1beta3.GeneratedSecrets(service))}
 	for _, ref := range v1beta3.References(service) {
 		source, found := manifest.Find(all, ref.Kind, service.Namespace, ref.Name)
 		if !found {
 			if ref.Kind == v1beta3.KindConfigMap && !ref.Optional {
-				l.warn(object.Field(ref.Path), gatewayconfig.RuleMissingObject,
+				l.warn(object.Field(ref.Path), finding.MissingObject,
 					fmt.Sprintf("ConfigMap %s is in none of the files, so it was not checked: name its file too, or correct the name", ref.Name))
 			}
 			continue
@@ -141,14 +145,14 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 		}
 		data, err := manifest.Data(source.Unstructured)
 		if err != nil {
-			l.Error(source.Field("data"), gatewayconfig.RuleInvalidValue, err.Error())
+			l.Error(source.Field("data"), finding.InvalidValue, err.Error())
 			continue
 		}
 		content[ref.Kind][ref.Name], sources[revision.Ref{Kind: ref.Kind, Name: ref.Name}] = data, source
 		total.Add(revision.InputSize{Keys: len(data), Bytes: l.object(source, data, budget)})
 	}
 	if err := total.Check(); err != nil {
-		l.Error(object.Field("spec.domains"), gatewayconfig.RuleLimit, err.Error())
+		l.Error(object.Field("spec.domains"), finding.Limit, err.Error())
 	}
 	for i := range service.Spec.Peering {
 		p := &service.Spec.Peering[i]
@@ -171,28 +175,29 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 }
 
 // object checks one ConfigMap or Secret, and returns its size.
-func (l *Linter) object(source manifest.Object, data map[string][]byte, budget *gatewayconfig.Budget) (size int) {
+func (l *Linter) object(source manifest.Object, data map[string][]byte, budget *archive.Budget) (size int) {
 	for _, key := range slices.Sorted(maps.Keys(data)) {
 		size += len(data[key])
 		l.removedValues(data[key], func(line int) manifest.Position { return source.Key(key, line) })
-		files, _, _ := gatewayconfig.ReadArchive(data[key], budget) // Assemble reports what is wrong with an archive
+		files, _, _ := archive.Read(data[key], budget) // Assemble reports what is wrong with an archive
 		for _, file := range files {
 			l.removedInFile(source.Key(key, 0), file)
 		}
 	}
 	if size > corev1.MaxSecretSize {
-		l.Error(source.Field(""), gatewayconfig.RuleLimit, source.GetKind()+" "+source.GetName()+" is larger than 1 MiB: split it")
+		l.Error(source.Field(""), finding.Limit,
+			source.GetKind()+" "+source.GetName()+" is larger than 1 MiB: split it")
 	}
 	return size
 }
 
-func (l *Linter) removedInFile(at manifest.Position, file gatewayconfig.File) {
+func (l *Linter) removedInFile(at manifest.Position, file archive.File) {
 	has := func(marker string) bool { return bytes.Contains(file.Data, []byte(marker)) }
 	if !has(export.RemovedMarker) && !has(export.RemovedInXML) {
 		return
 	}
 	remedy := "use password aliases, or a Secret of certs for the whole file"
-	if (gatewayconfig.Package{Path: file.Path}).Prepared() {
+	if (importpackage.Package{Path: file.Path}).Prepared() {
 		remedy = "use password aliases"
 	}
 	l.warn(at, RuleRemovedValue,
@@ -200,7 +205,7 @@ func (l *Linter) removedInFile(at manifest.Position, file gatewayconfig.File) {
 }
 
 func (l *Linter) removedValues(data []byte, at func(line int) manifest.Position) {
-	text, _ := gatewayconfig.DecodeText(data) // empty for an archive
+	text, _ := textfile.Decode(data) // empty for an archive
 	for i, line := range strings.Split(text, "\n") {
 		if strings.HasPrefix(line, export.RemovedMarker) {
 			l.warn(at(i+1), RuleRemovedValue,

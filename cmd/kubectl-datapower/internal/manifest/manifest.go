@@ -18,7 +18,7 @@ import (
 	"k8s.io/cli-runtime/pkg/resource"
 	"sigs.k8s.io/kustomize/api/konfig"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // Sources say what to read.
@@ -47,7 +47,7 @@ func Read(from Sources) ([]Object, error) {
 		switch {
 		case file == "-":
 			data, err := io.ReadAll(from.Stdin)
-			text, undecodable := gatewayconfig.DecodeText(data)
+			text, undecodable := textfile.Decode(data)
 			if err := errors.Join(err, undecodable); err != nil {
 				return nil, fmt.Errorf("read standard input: %w", err)
 			}

@@ -15,7 +15,7 @@ import (
 	"gopkg.in/yaml.v3"
 	"sigs.k8s.io/kustomize/api/types"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // Position is a place in a user's file. Line is 0 if it is unknown.
@@ -117,7 +117,7 @@ func (o *origin) parse(file string) {
 	if data == nil {
 		data, _ = os.ReadFile(file)
 	}
-	text, _ := gatewayconfig.DecodeText(data)
+	text, _ := textfile.Decode(data)
 	for decoder := yaml.NewDecoder(strings.NewReader(text)); ; {
 		var document yaml.Node
 		if err := decoder.Decode(&document); err != nil {

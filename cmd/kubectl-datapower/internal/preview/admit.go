@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 // admit validates the resources of the files, and returns the services and APIs as the API server would store them.
@@ -40,11 +40,11 @@ func (p Previewer) admit(ctx context.Context) (changes []Change, err error) {
 			changes = append(changes, c)
 		}
 	}
-	for _, finding := range linter.Findings() {
-		if finding.Severity == gatewayconfig.Error {
-			err = errors.Join(err, errors.New(finding.String()))
+	for _, f := range linter.Findings() {
+		if f.Severity == finding.Error {
+			err = errors.Join(err, errors.New(f.String()))
 		} else {
-			fmt.Fprintln(p.Warnings, finding)
+			fmt.Fprintln(p.Warnings, f)
 		}
 	}
 	return changes, err

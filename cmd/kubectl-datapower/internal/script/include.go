@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // Inline returns a start-up file with the commands of the files of config: that it executes, each once. It also returns the URLs
@@ -65,7 +65,7 @@ func (in inliner) file(name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	text, err := gatewayconfig.DecodeText(data)
+	text, err := textfile.Decode(data)
 	if err != nil {
 		return "", fmt.Errorf("config:///%s: %w", name, err)
 	}

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
 // Script is a text with pending edits. Commands are addressed by their index.
 type Script struct {
-	Commands []gatewayconfig.Command
+	Commands []command.Command
 
 	text  string
 	edits []edit
@@ -27,8 +27,8 @@ type edit struct {
 // Parse reads a text whose lines end with LF.
 func Parse(text string) *Script {
 	const maxGuess = 1 << 16
-	commands := make([]gatewayconfig.Command, 0, min(strings.Count(text, "\n")+1, maxGuess))
-	return &Script{text: text, Commands: slices.AppendSeq(commands, gatewayconfig.Commands(text))}
+	commands := make([]command.Command, 0, min(strings.Count(text, "\n")+1, maxGuess))
+	return &Script{text: text, Commands: slices.AppendSeq(commands, command.All(text))}
 }
 
 // Name returns the first word of a command, "" if there is no such command.

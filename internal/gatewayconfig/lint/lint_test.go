@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+package lint_test
 
 import (
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 )
 
 func TestLint(t *testing.T) {
@@ -34,9 +37,10 @@ func TestLint(t *testing.T) {
 	} {
 		in.ConfigMaps["c"] = map[string][]byte{"a": []byte(c.file)}
 		in.Strict = true
-		assert.Equal(t, c.findings, strings.Join(places(Assemble(in)), ", "), c.file)
+		assert.Equal(t, c.findings, strings.Join(places(gatewayconfig.Assemble(in)), ", "), c.file)
 		in.Strict = false
-		assert.Equal(t, strings.ReplaceAll(c.findings, "error", "warning"), strings.Join(places(Assemble(in)), ", "), c.file)
+		assert.Equal(t, strings.ReplaceAll(c.findings, "error", "warning"),
+			strings.Join(places(gatewayconfig.Assemble(in)), ", "), c.file)
 	}
 }
 
@@ -44,28 +48,21 @@ func TestMissingFilesMayComeFromElsewhere(t *testing.T) {
 	for _, spec := range []string{"image: own", "initCmds: [fetch]", volumes} {
 		in := input(t, configSpec+spec, keys{"configmap/c/a": "x local:///a.js"})
 		in.Strict = true
-		assert.Equal(t, []string{"warning missing-file c/a:1"}, places(Assemble(in)), spec)
+		assert.Equal(t, []string{"warning missing-file c/a:1"}, places(gatewayconfig.Assemble(in)), spec)
 	}
 }
 
-func TestInputsWithoutKeysAreNamed(t *testing.T) {
-	in := input(t, "domains: [{name: shop, certs: [{certType: usrcerts, secret: s}], dpApp: {config: [c], local: [l]}}]", nil)
-	in.Secrets["s"], in.ConfigMaps["c"], in.ConfigMaps["l"] = nil, nil, nil
-	assert.Equal(t, []string{"warning invalid-value s/:0", "warning invalid-file l/:0", "warning invalid-file c/:0"}, places(Assemble(in)))
-}
-
-func TestAbsentObjectsAreUnknownOffline(t *testing.T) {
-	in := input(t, fullSpec, keys{"configmap/shop/a": "x local:///a.js cert:///a.pem sharedcert:///a.pem"})
-	assert.Equal(t, []string{
-		"error missing-object s/:0", "error missing-object files/:0",
-		"error missing-object default/:0", "error missing-object peers/:0",
-	}, places(Assemble(in)))
-	in.Offline, in.Strict = true, true
-	assert.Empty(t, Assemble(in).Findings)
-}
-
-func TestWarningsDoNotCrowdOutErrors(t *testing.T) {
-	r := Assemble(input(t, configSpec+"extraExe: [gone]", keys{"configmap/c/a": strings.Repeat("\"\n", 2*maxFindings)}))
-	assert.Len(t, r.Findings.Warnings(), maxFindings+1)
-	assert.EqualError(t, r.Findings.Err(), "ConfigMap gone: not found: create it in the namespace of the service")
+func TestSpecificAdviceKeepsTheMessageThatRolloutsRecord(t *testing.T) {
+	for commands, advice := range map[string]string{
+		"key k local:///a.pem": "put it into a Secret", "x local:///a.keytab": "put it into a Secret",
+		"exec config:///shop/shop.cfg": "dpApp.config of domain shop",
+		"x local:///large.bin":         "too large for a ConfigMap, put it into your own image",
+	} {
+		const spec = "domains: [{name: default, dpApp: {config: [c]}}, {name: shop}]"
+		findings := gatewayconfig.Assemble(input(t, spec, keys{"configmap/c/a": commands})).Findings
+		require.Len(t, findings, 1)
+		assert.Contains(t, findings[0].String(), advice)
+		assert.Regexp(t, `^no input has the file "\S+": add it to dpApp.\w+ of domain default, or correct the URL$`,
+			findings[0].Message)
+	}
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+// Package archive reads users' tar and ZIP archives within a budget, and writes reproducible archives.
+package archive
 
 import (
 	"archive/tar"
@@ -16,6 +17,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 const tarBlock = 512
@@ -31,34 +34,36 @@ type File struct {
 	Executable bool
 }
 
-// archive is the content of a tar or ZIP file.
-type archive struct {
-	files            []File
-	folders, skipped []string
+// Content is what is in a tar or ZIP file.
+type Content struct {
+	Files            []File
+	Folders, Skipped []string
 	budget           *Budget
 	// byPath finds the targets of hard links.
 	byPath map[string][]byte
 }
 
-// ReadArchive returns the regular files of a tar, tar.gz or ZIP archive in their order. It skips and names symbolic links,
+// Read returns the regular files of a tar, tar.gz or ZIP archive in their order. It skips and names symbolic links,
 // devices and names with control characters. A path that leads outside is an error. Nested archives stay files.
-func ReadArchive(data []byte, budget *Budget) (files []File, skipped []string, err error) {
-	a, err := readArchive(context.Background(), data, budget)
+func Read(data []byte, budget *Budget) (files []File, skipped []string, err error) {
+	a, err := ReadContext(context.Background(), data, budget)
 	if err != nil {
 		return nil, nil, err
 	}
-	return a.files, a.skipped, nil
+	return a.Files, a.Skipped, nil
 }
 
-func isZIP(data []byte) bool {
+// IsZIP reports whether data begins like a ZIP archive.
+func IsZIP(data []byte) bool {
 	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("PK\x05\x06"))
 }
 
-func readArchive(ctx context.Context, data []byte, budget *Budget) (*archive, error) {
-	a := &archive{budget: budget, byPath: map[string][]byte{}}
+// ReadContext is [Read] with cancellation. It also returns the folders.
+func ReadContext(ctx context.Context, data []byte, budget *Budget) (*Content, error) {
+	a := &Content{budget: budget, byPath: map[string][]byte{}}
 	content := io.NewSectionReader(cancellable{ctx, bytes.NewReader(data)}, 0, int64(len(data)))
 	switch {
-	case isZIP(data):
+	case IsZIP(data):
 		return a, a.readZIP(content)
 	case bytes.HasPrefix(data, []byte{0x1f, 0x8b}):
 		return a, a.readGzip(content)
@@ -81,7 +86,7 @@ func (p paddedGzip) Read(buffer []byte) (int, error) {
 	return n, err
 }
 
-func (a *archive) readGzip(data io.Reader) error {
+func (a *Content) readGzip(data io.Reader) error {
 	// BSD tar pads its output with zeros. With enough of them, any padding ends the stream with gzip.ErrHeader.
 	const gzipHeader = 10
 	unzipped, err := gzip.NewReader(io.MultiReader(data, bytes.NewReader(make([]byte, gzipHeader))))
@@ -98,15 +103,15 @@ func (a *archive) readGzip(data io.Reader) error {
 			err = damaged(rest)
 		}
 	}
-	if excess := room() + 1 - stream.N; excess > 0 && !a.budget.exhausted() {
-		if err := a.budget.take(excess); err != nil {
+	if excess := room() + 1 - stream.N; excess > 0 && !a.budget.Exhausted() {
+		if err := a.budget.Take(excess); err != nil {
 			return err
 		}
 	}
 	return err
 }
 
-func (a *archive) readTar(stream io.Reader) error {
+func (a *Content) readTar(stream io.Reader) error {
 	buffered := bufio.NewReader(stream)
 	first, err := buffered.Peek(tarBlock)
 	if errors.Is(err, io.EOF) {
@@ -143,7 +148,7 @@ func (a *archive) readTar(stream io.Reader) error {
 	}
 }
 
-func (a *archive) readZIP(data *io.SectionReader) error {
+func (a *Content) readZIP(data *io.SectionReader) error {
 	reader, err := zip.NewReader(data, data.Size())
 	if err != nil {
 		return damaged(err)
@@ -185,11 +190,11 @@ func overlap(members []*zip.File, archiveSize uint64) bool {
 	return false
 }
 
-func (a *archive) add(name string, mode fs.FileMode, size int64, content io.Reader) error {
-	if err := checkPath(name); err != nil {
+func (a *Content) add(name string, mode fs.FileMode, size int64, content io.Reader) error {
+	if err := CheckPath(name); err != nil {
 		return err
 	}
-	if err := a.budget.take(size); err != nil {
+	if err := a.budget.Take(size); err != nil {
 		return err
 	}
 	// The clone releases the rest of an extended header.
@@ -197,10 +202,10 @@ func (a *archive) add(name string, mode fs.FileMode, size int64, content io.Read
 	a.budget.Bytes = max(0, a.budget.Bytes-int64(len(name)))
 	switch {
 	case name == ".":
-	case hasControl(name), !mode.IsDir() && !mode.IsRegular():
-		a.skipped = append(a.skipped, name)
+	case textfile.HasControl(name), !mode.IsDir() && !mode.IsRegular():
+		a.Skipped = append(a.Skipped, name)
 	case mode.IsDir():
-		a.folders = append(a.folders, name)
+		a.Folders = append(a.Folders, name)
 	default:
 		data := make([]byte, size)
 		if _, err := io.ReadFull(content, data); err != nil {
@@ -210,13 +215,13 @@ func (a *archive) add(name string, mode fs.FileMode, size int64, content io.Read
 			return damaged(err)
 		}
 		a.byPath[name] = data
-		a.files = append(a.files, File{Path: name, Data: data, Executable: mode&0o100 != 0})
+		a.Files = append(a.Files, File{Path: name, Data: data, Executable: mode&0o100 != 0})
 	}
 	return nil
 }
 
-// checkPath refuses paths that leave their folder or that a file system cannot hold.
-func checkPath(name string) error {
+// CheckPath refuses paths that leave their folder or that a file system cannot hold.
+func CheckPath(name string) error {
 	elements := strings.SplitN(name, "/", maxDepth+1)
 	switch {
 	case path.IsAbs(name), slices.Contains(elements, ".."):
@@ -227,4 +232,17 @@ func checkPath(name string) error {
 			name, ErrLimit, maxDepth, maxPathBytes, maxNameBytes)
 	}
 	return nil
+}
+
+// cancellable is the data of an archive. Reads fail once the context is cancelled.
+type cancellable struct {
+	ctx  context.Context
+	data io.ReaderAt
+}
+
+func (c cancellable) ReadAt(buffer []byte, offset int64) (int, error) {
+	if err := c.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return c.data.ReadAt(buffer, offset)
 }

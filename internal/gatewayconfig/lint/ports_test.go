@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+package lint_test
 
 import (
 	"fmt"
@@ -8,15 +8,18 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 func exposing(port int) string {
 	return fmt.Sprintf("expose: {ports: [{name: a, port: 1, targetPort: %d}, {name: b, port: %[1]d}]}\n", port)
 }
 
-func unservedPorts(r Result) (messages []string) {
+func unservedPorts(r gatewayconfig.Result) (messages []string) {
 	for _, f := range r.Findings {
-		if f.Rule == RuleUnservedPort {
+		if f.Rule == finding.UnservedPort {
 			messages = append(messages, string(f.Severity)+" "+f.String())
 		}
 	}
@@ -65,7 +68,7 @@ func TestAnExposedPortNeedsAListener(t *testing.T) {
 			want = []string{fmt.Sprintf("warning DataPowerService gw: spec.expose sends clients to port %d, but no "+
 				"command opens that port: add a handler with this port, or correct targetPort", c.port)}
 		}
-		assert.Equal(t, want, unservedPorts(Assemble(in)), "port %d with %q", c.port, c.file)
+		assert.Equal(t, want, unservedPorts(gatewayconfig.Assemble(in)), "port %d with %q", c.port, c.file)
 	}
 }
 
@@ -84,16 +87,41 @@ func TestAListenerMayComeFromElsewhere(t *testing.T) {
 			"configmap/off/a": "source-http a; admin-state disabled; exit",
 		})
 		in.Offline = true
-		assert.Empty(t, unservedPorts(Assemble(in)), spec)
+		assert.Empty(t, unservedPorts(gatewayconfig.Assemble(in)), spec)
 	}
-	assert.Len(t, unservedPorts(Assemble(input(t, exposing(8080), nil))), 1, "a service without domains")
+	assert.Len(t, unservedPorts(gatewayconfig.Assemble(input(t, exposing(8080), nil))), 1, "a service without domains")
 }
 
 func TestExposedPortsDoNotChangeTheRevision(t *testing.T) {
 	files := keys{"configmap/c/a": "source-http a; port 8080; exit"}
-	plain := Assemble(input(t, configSpec, files))
+	plain := gatewayconfig.Assemble(input(t, configSpec, files))
 	require.NotEmpty(t, plain.Parts)
 	for _, port := range []int{8080, 8008} {
-		assert.Equal(t, plain.Parts, Assemble(input(t, configSpec+exposing(port), files)).Parts)
+		assert.Equal(t, plain.Parts, gatewayconfig.Assemble(input(t, configSpec+exposing(port), files)).Parts)
+	}
+}
+
+func TestDomainsShareThePortsOfTheGateway(t *testing.T) {
+	const spec = "domains: [{name: default, dpApp: {config: [a]}}, {name: shop, dpApp: {config: [b]}}]"
+	for _, c := range []struct {
+		home, shop string
+		clash      bool
+	}{
+		{"source-http h; port 81; exit", "source-http h; port 81; exit", true},
+		{"web-mgmt 0 9090", "xmlfirewall f; local-address a 9090; exit", true},
+		{"statistics", "source-http probes; port 7879; exit", true},
+		{"host-alias a; ip-address 0.0.0.0; exit; ssh a 80", "source-http h; local-address b; exit", true},
+		{"snmp; admin-state enabled; port 80; exit", "source-http h; exit", false},
+		{"ssh 0 80", "source-http h; exit; source-http h; port 81; exit", false},
+		{"statistics", "apic-gw-service; exit; source-https h; port 9443; exit", false},
+	} {
+		in := input(t, spec, keys{"configmap/a/a": c.home, "configmap/b/b": c.shop})
+		in.Strict = true
+		result := gatewayconfig.Assemble(in)
+		if !c.clash {
+			assert.Empty(t, result.Findings, c)
+		} else if assert.Equal(t, []string{"warning duplicate-port b/b:1"}, places(result), c) {
+			assert.False(t, result.Findings[0].Certain, "a certain mistake would block the rollout of one gateway")
+		}
 	}
 }

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+package lint
 
 import (
-	"cmp"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/expose"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
 )
 
 // managementPorts are the default ports of SSH, XML management, REST management and the web interface. Commands need
@@ -19,7 +23,7 @@ var managementPorts = []int32{22, 5550, 5554, 9090}
 // maxWellKnownPort is the highest port that a protocol such as FTP has by default.
 const maxWellKnownPort = 1023
 
-// portSearch finds signs that a target port of spec.expose is open although [Listeners] does not have it. Commands may
+// portSearch finds signs that a target port of spec.expose is open although no known listener has it. Commands may
 // be abbreviated or of later firmware, so every argument that equals a port counts. A finding can block a rollout, so
 // the search rather misses a mistake than invents one.
 type portSearch struct {
@@ -62,15 +66,17 @@ func newPortSearch(targets []int32) *portSearch {
 	return p
 }
 
-// add records a statement of a domain. The caller leaves out statements that run another file of dpApp.config.
-func (p *portSearch) add(domain string, s statement) {
+// NotePorts records the ports of a statement. The caller leaves out statements that run another file of dpApp.config.
+func (d *Domain) NotePorts(s command.Statement) { d.ports.add(d.domain, s) }
+
+func (p *portSearch) add(domain string, s command.Statement) {
 	switch {
 	case len(p.targets) == 0:
-	case s.Word(0) == "import-package" && len(p.unreadPackages) < maxPackages:
+	case s.Word(0) == "import-package" && len(p.unreadPackages) < importpackage.MaxCount:
 		p.unreadPackages[[2]string{domain, s.Word(1)}] = true
-	case s.is("source-http"), s.is("source-https"):
+	case s.Is("source-http"), s.Is("source-https"):
 		p.addHandler(handlerName{domain, objectName{s.Word(0), s.Word(1)}}, s)
-	case !s.disabled():
+	case !s.Disabled():
 		for _, port := range p.namedBy(s) {
 			p.opened[port] = true
 		}
@@ -80,26 +86,26 @@ func (p *portSearch) add(domain string, s statement) {
 	}
 }
 
-func (p *portSearch) addHandler(name handlerName, s statement) {
+func (p *portSearch) addHandler(name handlerName, s command.Statement) {
 	handler, exists := p.handlers[name]
-	if !exists && s.value("port") == "" {
-		handler.ports = []string{classByCommand[name.class].sockets[0].defaultPort}
+	if !exists && s.Value("port") == "" {
+		handler.ports = []string{listener.DefaultPort(name.class)}
 	}
 	for _, port := range p.namedBy(s) {
 		if !slices.Contains(handler.ports, port) {
 			handler.ports = append(handler.ports, port)
 		}
 	}
-	if s.value("admin-state") != "" {
-		handler.disabled = s.disabled()
+	if s.Value("admin-state") != "" {
+		handler.disabled = s.Disabled()
 	}
 	p.handlers[name] = handler
 }
 
 // namedBy returns the target ports among the arguments of a statement, except for those of back ends.
-func (p *portSearch) namedBy(s statement) []string {
+func (p *portSearch) namedBy(s command.Statement) []string {
 	var ports []string
-	for _, c := range s.commands {
+	for _, c := range s.Commands {
 		for _, word := range c.Words[1:] {
 			if p.targets[word.Text] && !strings.HasPrefix(c.Word(0), "remote-") {
 				ports = append(ports, word.Text)
@@ -110,24 +116,24 @@ func (p *portSearch) namedBy(s statement) []string {
 }
 
 // followAPIConnect counts the objects apic-gw-service, whose settings arrive as single commands.
-func (p *portSearch) followAPIConnect(c Command) {
+func (p *portSearch) followAPIConnect(c command.Command) {
 	switch {
 	case c.Word(0) == "apic-gw-service":
 		p.apiConnect, p.inAPIConnect = p.apiConnect+1, true
 	case p.inAPIConnect && c.Word(0) == "admin-state" && c.Word(1) == "disabled":
 		p.apiConnect, p.inAPIConnect = p.apiConnect-1, false
-	case isBoundary(c):
+	case command.IsBoundary(c):
 		p.inAPIConnect = false
 	}
 }
 
 // runsHiddenCommands reports whether a statement includes or imports a configuration.
-func runsHiddenCommands(s statement) bool {
-	if url := includedURL(s); url != "" {
-		return path.Base(url) != usersFile
+func runsHiddenCommands(s command.Statement) bool {
+	if url := command.IncludedURL(s); url != "" {
+		return path.Base(url) != filetree.UsersFile
 	}
-	if s.object {
-		return s.value("config-mode") == "import"
+	if s.IsObject {
+		return s.Value("config-mode") == "import"
 	}
 	return s.Word(0) == "import-package" || s.Word(0) == "include-config"
 }
@@ -144,58 +150,46 @@ func (p *portSearch) mayListen(port int32) bool {
 	return p.opened[name] || unknownObjects || (p.otherProtocols && port <= maxWellKnownPort)
 }
 
-// checkPorts runs after all domains, because the domains share the gateway's ports.
-func (a *assembler) checkPorts() {
-	listeners := a.listeners.All()
-	for _, clash := range Clashes(listeners) {
-		if clash.Later.at == a.service { // Point to the object that the user wrote.
+// CheckPorts runs after all domains, because the domains share the gateway's ports. builtIn are the ports that the
+// spec opens without commands.
+func (l *Linter) CheckPorts(builtIn []int32) {
+	listeners := l.listeners.All()
+	for _, clash := range listener.Clashes(listeners) {
+		if clash.Later.At == l.Service { // Point to the object that the user wrote.
 			clash.Earlier, clash.Later = clash.Later, clash.Earlier
 		}
-		a.warnf(clash.Later.at, RuleDuplicatePort,
+		l.Report.Warnf(clash.Later.At, finding.DuplicatePort,
 			"%q of domain %s and %q of domain %s both use port %d: change or disable one",
 			clash.Earlier.Title(), clash.Earlier.Domain, clash.Later.Title(), clash.Later.Domain, clash.Later.Port)
 	}
-	if max(len(a.listeners.objects), len(listeners)) < maxListeners {
-		a.checkExposedPorts(listeners)
+	if l.listeners.IsComplete(listeners) {
+		l.checkExposedPorts(listeners, builtIn)
 	}
 }
 
 // checkExposedPorts warns of each target port of spec.expose on which nothing listens.
-func (a *assembler) checkExposedPorts(listeners []Listener) {
-	if a.mayHaveOtherSources() || len(a.Spec.ExtraExe) > 0 || a.lacksCommands() {
+func (l *Linter) checkExposedPorts(listeners []listener.Listener, builtIn []int32) {
+	if l.HasOtherSources || len(l.Spec.ExtraExe) > 0 || l.lacksCommands() {
 		return
 	}
-	open := a.builtInPorts()
-	for _, listener := range listeners {
-		open = append(open, int32(listener.Port))
+	open := slices.Concat(managementPorts, builtIn)
+	for _, one := range listeners {
+		open = append(open, int32(one.Port))
 	}
-	for _, port := range expose.TargetPorts(a.Spec) {
-		if !slices.Contains(open, port) && !a.ports.mayListen(port) {
-			a.warnf(a.service, RuleUnservedPort, "spec.expose sends clients to port %d, but no command opens that "+
-				"port: add a handler with this port, or correct targetPort", port)
+	for _, port := range expose.TargetPorts(l.Spec) {
+		if !slices.Contains(open, port) && !l.ports.mayListen(port) {
+			l.Report.Warnf(l.Service, finding.UnservedPort, "spec.expose sends clients to port %d, but no "+
+				"command opens that port: add a handler with this port, or correct targetPort", port)
 		}
 	}
 }
 
 // lacksCommands reports whether a ConfigMap with commands is absent or invalid.
-func (a *assembler) lacksCommands() bool {
-	for _, domain := range a.Spec.Domains {
-		if a.unknown[configArea.path(domain.Name, "")] {
+func (l *Linter) lacksCommands() bool {
+	for _, domain := range l.Spec.Domains {
+		if l.Files.Unknown[filetree.Config.Path(domain.Name, "")] {
 			return true
 		}
 	}
 	return false
-}
-
-// builtInPorts returns the ports on which a pod may listen although the user's commands do not name them.
-func (a *assembler) builtInPorts() []int32 {
-	ports := append(slices.Clone(managementPorts), a.healthPort())
-	if exporter := deref(deref(a.Spec.SNMP).Exporter); exporter.Enabled {
-		ports = append(ports, cmp.Or(deref(exporter.Port), a.Settings.Defaults.SNMP.ExporterPort))
-	}
-	for _, peering := range a.Spec.Peering {
-		port, monitorPort := peering.Ports()
-		ports = append(ports, port, monitorPort)
-	}
-	return ports
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+package command
 
 import (
 	"slices"
@@ -8,6 +8,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
+	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
 func TestCommands(t *testing.T) {
@@ -16,16 +19,16 @@ func TestCommands(t *testing.T) {
 		{Line: 1, Words: []Word{{"co", 5, 7, false}}},
 		{Line: 3, Indented: true, Words: []Word{{"a", 17, 18, false}, {`;"\d`, 19, 26, true}, {"", 27, 29, true}}},
 		{Line: 4, Unclosed: true, Words: []Word{{"b", 30, 31, false}, {`c\`, 32, 35, true}}},
-	}, slices.Collect(Commands("top; co;\n# \"x;y\n\t"+`a ";\"\d" ""`+"\nb \"c\\")))
+	}, slices.Collect(All("top; co;\n# \"x;y\n\t"+`a ";\"\d" ""`+"\nb \"c\\")))
 }
 
 func FuzzCommands(f *testing.F) {
-	for _, text := range awkward {
+	for _, text := range shapes.Awkward {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		end := 0
-		for c := range Commands(text) {
+		for c := range All(text) {
 			for _, word := range c.Words {
 				require.LessOrEqual(t, end, word.Start)
 				require.Less(t, word.Start, word.End)
@@ -33,8 +36,8 @@ func FuzzCommands(f *testing.F) {
 				end = word.End
 			}
 		}
-		if value, err := SecretValue([]byte(text)); err == nil {
-			commands := slices.Collect(Commands("password " + Quote(value)))
+		if value, err := textfile.SecretValue([]byte(text)); err == nil {
+			commands := slices.Collect(All("password " + Quote(value)))
 			require.Len(t, commands, 1)
 			require.Len(t, commands[0].Words, 2)
 			require.Equal(t, value, commands[0].Word(1))

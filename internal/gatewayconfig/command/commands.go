@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+// Package command reads and writes the command language of a gateway.
+package command
 
 import (
 	"iter"
 	"slices"
 	"strings"
 )
+
+// DefaultDomain is the domain that every gateway has.
+const DefaultDomain = "default"
 
 // Word is the name or an argument of a command.
 type Word struct {
@@ -37,8 +41,11 @@ func (c Command) Word(i int) string {
 	return c.Words[i].Text
 }
 
-func (c Command) start() int { return c.Words[0].Start }
-func (c Command) end() int   { return c.Words[len(c.Words)-1].End }
+// Start returns the byte offset of the command in the input.
+func (c Command) Start() int { return c.Words[0].Start }
+
+// End returns the byte offset after the command.
+func (c Command) End() int { return c.Words[len(c.Words)-1].End }
 
 var (
 	escaper   = strings.NewReplacer(`\`, `\\`, `"`, `\"`)
@@ -48,9 +55,9 @@ var (
 // Quote returns text as one argument. The language has no escape for control characters: callers must refuse them.
 func Quote(text string) string { return `"` + escaper.Replace(text) + `"` }
 
-// Commands returns the commands of a decoded text. A line end or a semicolon ends a command. A # in place of a command
+// All returns the commands of a decoded text. A line end or a semicolon ends a command. A # in place of a command
 // begins a comment.
-func Commands(text string) iter.Seq[Command] {
+func All(text string) iter.Seq[Command] {
 	return func(yield func(Command) bool) {
 		offset, number := 0, 0
 		// Commands share blocks of words, because an allocation for each command would take most of the time.
@@ -100,7 +107,7 @@ func readCommand(text string, at int, free []Word) (c Command, next int) {
 			}
 			c.Words = append(c.Words, Word{Text: text[at:end], Start: at, End: end})
 		}
-		at = c.end()
+		at = c.End()
 	}
 	return c, at
 }
@@ -121,3 +128,8 @@ func readQuoted(text string, start int) (word Word, closed bool) {
 }
 
 func isBlank(b byte) bool { return b == ' ' || b == '\t' }
+
+// Block returns the commands that configure one object.
+func Block(opener string, settings ...string) string {
+	return "\n" + opener + "\n  " + strings.Join(settings, "\n  ") + "\nexit\n"
+}

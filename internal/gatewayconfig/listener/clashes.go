@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+package listener
 
 import "cmp"
 
@@ -32,7 +32,7 @@ func Clashes(listeners []Listener) []Clash {
 // mayShare reports whether two objects may describe the same socket. API Connect creates a handler for the port of its
 // service, and the rules of web service proxies can differ in their paths.
 func mayShare(a, b Listener) bool {
-	apiConnect := a.Class == classAPIConnect && b.Command == "source-https"
+	apiConnect := a.Class == ClassAPIConnect && b.Command == "source-https"
 	proxies := a.Class == classEndpointRewrite && b.Class == classEndpointRewrite
 	return a.Domain == b.Domain && (apiConnect || proxies)
 }

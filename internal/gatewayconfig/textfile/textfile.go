@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+// Package textfile decodes text files in the encodings and with the line ends that editors save.
+package textfile
 
 import (
 	"bytes"
@@ -12,15 +13,16 @@ import (
 
 const byteOrderMark = "\ufeff"
 
+// The errors read after the name of a file or a key.
 var (
 	errNotText = errors.New("is not text in UTF-8 or UTF-16: save it as UTF-8")
-	errEmpty   = errors.New("is empty: set a value")
-	errControl = errors.New("has a line break or another control character: keep the value on one line")
+	ErrEmpty   = errors.New("is empty: set a value")
+	ErrControl = errors.New("has a line break or another control character: keep the value on one line")
 )
 
-// DecodeText returns a text in UTF-8 or UTF-16 as UTF-8, with Unix line ends and without byte order marks. Bytes of 8-bit
-// encodings such as Latin-1 stay as they are, because the encoding cannot be detected. Errors read after a file's name.
-func DecodeText(data []byte) (string, error) {
+// Decode returns a text in UTF-8 or UTF-16 as UTF-8, with Unix line ends and without byte order marks. Bytes of 8-bit
+// encodings such as Latin-1 stay as they are, because the encoding cannot be detected.
+func Decode(data []byte) (string, error) {
 	text := string(data)
 	if order := utf16Order(data); order != nil {
 		if len(data)%2 != 0 {
@@ -75,7 +77,7 @@ func utf16Order(data []byte) binary.ByteOrder {
 // SecretValue returns the one line of a Secret's key, such as a password. Spaces are part of it; final blank lines are not.
 // Errors never contain the value.
 func SecretValue(data []byte) (string, error) {
-	text, err := DecodeText(data)
+	text, err := Decode(data)
 	if err != nil {
 		return "", err
 	}
@@ -84,28 +86,29 @@ func SecretValue(data []byte) (string, error) {
 	}
 	switch {
 	case text == "":
-		return "", errEmpty
-	case hasControl(text):
-		return "", errControl
+		return "", ErrEmpty
+	case HasControl(text):
+		return "", ErrControl
 	}
 	return text, nil
 }
 
-func hasControl(text string) bool {
+// HasControl reports whether a text has a line break or another control character.
+func HasControl(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r == 0x7f })
 }
 
-// decodePEM decodes PEM files as text. Other files, such as DER and raw keys, stay as they are.
-func decodePEM(data []byte) []byte {
-	if text, err := DecodeText(data); err == nil && strings.Contains(text, "-----BEGIN ") {
+// DecodePEM decodes PEM files as text. Other files, such as DER and raw keys, stay as they are.
+func DecodePEM(data []byte) []byte {
+	if text, err := Decode(data); err == nil && strings.Contains(text, "-----BEGIN ") {
 		return []byte(text)
 	}
 	return data
 }
 
-// decodeScript decodes a script whose first line would not name its interpreter otherwise. Other files stay as they are.
-func decodeScript(data []byte) []byte {
-	text, err := DecodeText(data)
+// DecodeScript decodes a script whose first line would not name its interpreter otherwise. It keeps other files.
+func DecodeScript(data []byte) []byte {
+	text, err := Decode(data)
 	first, _, _ := strings.Cut(text, "\n")
 	if err == nil && strings.HasPrefix(first, "#!") && !bytes.HasPrefix(data, []byte(first+"\n")) {
 		return []byte(text)

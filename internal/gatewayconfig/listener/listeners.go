@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+// Package listener finds the addresses and ports that commands and exported objects bind.
+package listener
 
 import (
 	"cmp"
@@ -9,11 +10,15 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
 // AnyAddress stands for all addresses of a gateway.
 const AnyAddress = "0.0.0.0"
+
+const maxWordBytes = 255
 
 // maxListeners bounds the memory of [Listeners], which ignores further objects and listeners.
 const maxListeners = 20_000
@@ -27,8 +32,8 @@ type Listener struct {
 	// Port is 0 if Use is [Outgoing].
 	Port int
 	Use  PortUse
-
-	at origin
+	// At is where the object is defined, if the caller has given a place.
+	At finding.Place
 }
 
 // Title returns the command and the name of the listener's object.
@@ -56,7 +61,7 @@ type binder struct {
 	values map[string]string
 	// listed has the endpoints of a class with a list of them.
 	listed []endpoint
-	at     origin
+	at     finding.Place
 }
 
 type endpoint struct {
@@ -65,32 +70,35 @@ type endpoint struct {
 }
 
 // AddCommands reads a file of a domain.
-func (l *Listeners) AddCommands(domain, text string) { l.addText(domain, text, origin{}) }
+func (l *Listeners) AddCommands(domain, text string) { l.AddCommandsAt(domain, text, finding.Place{}) }
 
-func (l *Listeners) addText(domain, text string, at origin) {
-	for c := range Commands(text) {
+// AddCommandsAt is [Listeners.AddCommands] with a place for the listeners.
+func (l *Listeners) AddCommandsAt(domain, text string, at finding.Place) {
+	for c := range command.All(text) {
 		if object := l.addCommand(domain, c); object != nil {
 			object.at = at
 		}
 	}
-	l.endFile()
+	l.EndFile()
 }
 
-func (l *Listeners) endFile() { l.open, l.skipped = nil, 0 }
+// EndFile closes the object and the conditions that a file has left open.
+func (l *Listeners) EndFile() { l.open, l.skipped = nil, 0 }
 
-func (l *Listeners) addStatement(domain string, file *source, s statement) {
-	for _, c := range s.commands {
+// AddStatement reads the next statement of a file. at returns the place of a line.
+func (l *Listeners) AddStatement(domain string, s command.Statement, at func(line int) finding.Place) {
+	for _, c := range s.Commands {
 		if object := l.addCommand(domain, c); object != nil {
-			object.at = file.at(c.Line)
+			object.at = at(c.Line)
 		}
 	}
-	if s.object {
+	if s.IsObject {
 		l.open = nil
 	}
 }
 
 // addCommand returns the object whose definition the command begins, or nil.
-func (l *Listeners) addCommand(domain string, c Command) *binder {
+func (l *Listeners) addCommand(domain string, c command.Command) *binder {
 	switch name := c.Word(0); {
 	case name == "%if%" && (l.skipped > 0 || c.Word(1) == "false"):
 		l.skipped++
@@ -102,7 +110,7 @@ func (l *Listeners) addCommand(domain string, c Command) *binder {
 	case l.open != nil:
 		l.open.apply(c)
 	case name == "no":
-		if class, name, _ := splitDefinition(Command{Words: c.Words[1:]}); class != nil {
+		if class, name, _ := splitDefinition(command.Command{Words: c.Words[1:]}); class != nil {
 			l.object(domain, class, name).values = nil
 		}
 	default:
@@ -112,21 +120,21 @@ func (l *Listeners) addCommand(domain string, c Command) *binder {
 }
 
 // splitDefinition returns the class and the name that a command begins with, and the remaining arguments.
-func splitDefinition(c Command) (class *listenerClass, name string, rest Command) {
-	command, words := c.Word(0), 1
-	if command == "cli" || command == "logging" {
-		command, words = command+" "+c.Word(1), 2
+func splitDefinition(c command.Command) (class *listenerClass, name string, rest command.Command) {
+	opener, words := c.Word(0), 1
+	if opener == "cli" || opener == "logging" {
+		opener, words = opener+" "+c.Word(1), 2
 	}
-	if class = classByCommand[command]; class != nil && !class.singleton {
+	if class = classByCommand[opener]; class != nil && !class.singleton {
 		name, words = c.Word(words), words+1
 	}
 	if class == nil || words > len(c.Words) {
-		return nil, "", Command{}
+		return nil, "", command.Command{}
 	}
-	return class, name, Command{Words: c.Words[words:]}
+	return class, name, command.Command{Words: c.Words[words:]}
 }
 
-func (l *Listeners) define(domain string, c Command) *binder {
+func (l *Listeners) define(domain string, c command.Command) *binder {
 	class, name, rest := splitDefinition(c)
 	if class == nil {
 		return nil
@@ -170,7 +178,7 @@ func (l *Listeners) object(domain string, class *listenerClass, name string) *bi
 }
 
 // shortened copies a word, so that its file need not stay in memory. No valid name, address or port is cut.
-func shortened(word string) string { return strings.Clone(word[:min(len(word), maxNameBytes)]) }
+func shortened(word string) string { return strings.Clone(word[:min(len(word), maxWordBytes)]) }
 
 func (b *binder) set(property, value string) {
 	if property != "" && value != "" {
@@ -188,7 +196,7 @@ func (b *binder) list(address, port string) {
 	}
 }
 
-func (b *binder) apply(setting Command) {
+func (b *binder) apply(setting command.Command) {
 	switch name := setting.Word(0); {
 	case name == "reset":
 		b.reset()
@@ -212,10 +220,11 @@ func (b *binder) apply(setting Command) {
 
 // AddObject reads an object of an export, which replaces an earlier object of its class and name.
 func (l *Listeners) AddObject(domain string, e *objectexport.Element) {
-	l.addObject(domain, e, origin{})
+	l.AddObjectAt(domain, e, finding.Place{})
 }
 
-func (l *Listeners) addObject(domain string, e *objectexport.Element, at origin) {
+// AddObjectAt is [Listeners.AddObject] with a place for the listeners.
+func (l *Listeners) AddObjectAt(domain string, e *objectexport.Element, at finding.Place) {
 	class := classByName[e.Tag]
 	if class == nil {
 		if e.Value(localPort) == "" {
@@ -272,6 +281,11 @@ func (b *binder) endpoints() []endpoint {
 	return found
 }
 
+// IsComplete reports whether all, which is the result of [Listeners.All], is within the limit of listeners.
+func (l *Listeners) IsComplete(all []Listener) bool {
+	return max(len(l.objects), len(all)) < maxListeners
+}
+
 // All returns the listeners in the order in which their objects were first defined.
 func (l *Listeners) All() []Listener {
 	var all []Listener
@@ -283,7 +297,7 @@ func (l *Listeners) All() []Listener {
 			address, alias := l.resolve(e.address)
 			all = append(all, Listener{
 				Domain: b.domain, Command: b.class.command, Class: b.class.name, Name: b.name,
-				Address: address, Alias: alias, Port: e.port, Use: b.class.use, at: b.at,
+				Address: address, Alias: alias, Port: e.port, Use: b.class.use, At: b.at,
 			})
 		}
 	}
@@ -293,7 +307,7 @@ func (l *Listeners) All() []Listener {
 // resolve follows a host alias, and returns [AnyAddress] for each of its spellings.
 func (l *Listeners) resolve(written string) (address, alias string) {
 	address = written
-	if b := l.byKey[binderKey{defaultDomain, classHostAlias, written}]; b != nil && b.enabled() {
+	if b := l.byKey[binderKey{command.DefaultDomain, classHostAlias, written}]; b != nil && b.enabled() {
 		address, alias = b.values[localAddress], written
 	}
 	if parsed, _ := netip.ParseAddr(address); address == "" || address == "0" || parsed.IsUnspecified() {

@@ -1,31 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+// Package importpackage reads and writes the commands with which a gateway loads an export of objects.
+package importpackage
 
 import (
 	"bytes"
 	"path"
-	"strings"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
-// PackageFolder is the folder of local: for the exports of objects that kubectl datapower import has prepared.
-const PackageFolder = "imported-objects"
+// Folder is the folder of local: for the exports of objects that kubectl datapower import has prepared.
+const Folder = "imported-objects"
 
-// MaxPackageBytes bounds the sum of [PackageBytes] for one service. The objects of further packages count as unknown.
-const MaxPackageBytes = 16 << 20
+// MaxBytes bounds the sum of [Bytes] for one service. The objects of further packages count as unknown.
+const MaxBytes = 16 << 20
 
-// PackageBytes returns the size with which a package counts towards [MaxPackageBytes]. Each element and attribute
+// Bytes returns the size with which a package counts towards [MaxBytes]. Each element and attribute
 // counts with a minimum size, because a short one needs far more memory than its text.
-func PackageBytes(data []byte) int {
+func Bytes(data []byte) int {
 	const minPerPackage, minPerNode = 1 << 10, 64
 	nodes := bytes.Count(data, []byte("<")) - bytes.Count(data, []byte("</")) + bytes.Count(data, []byte("="))
 	return max(len(data), nodes*minPerNode, minPerPackage)
 }
 
-// maxPackages bounds the memory of [Packages].
-const maxPackages = 1000
+// MaxCount bounds the memory of [Packages].
+const MaxCount = 1000
 
 // Package is an import-package object, which makes a gateway load an export of objects.
 type Package struct {
@@ -42,21 +44,22 @@ type Package struct {
 // saves import-execute after each package with auto-execute, as dp-aux/clixform.xsl in its exports shows. No public
 // record shows a source-url in local: at the start, so the conformance step "packages" tests that.
 func (p Package) Commands() string {
-	settings := []string{"source-url " + Quote("local:///"+p.Path), "import-format XML", "overwrite-objects"}
+	settings := []string{"source-url " + command.Quote("local:///"+p.Path), "import-format XML", "overwrite-objects"}
 	if p.Policy != "" {
-		settings = append(settings, "deployment-policy "+Quote(p.Policy))
+		settings = append(settings, "deployment-policy "+command.Quote(p.Policy))
 	}
 	if p.Variables != "" {
-		settings = append(settings, "deployment-policy-variables "+Quote(p.Variables))
+		settings = append(settings, "deployment-policy-variables "+command.Quote(p.Variables))
 	}
 	settings = append(settings, "no local-ip-rewrite", "auto-execute")
-	return block("import-package "+Quote(p.Name), settings...) + "import-execute " + Quote(p.Name) + "\n"
+	name := command.Quote(p.Name)
+	return command.Block("import-package "+name, settings...) + "import-execute " + name + "\n"
 }
 
-// Prepared reports whether the package is in [PackageFolder]. The operator inspects only such packages, so that a
+// Prepared reports whether the package is in [Folder]. The operator inspects only such packages, so that a
 // finding cannot block the rollout of a service with packages of its own.
 func (p Package) Prepared() bool {
-	return path.Dir(p.Path) == PackageFolder && path.Ext(p.Path) == ".xml"
+	return path.Dir(p.Path) == Folder && path.Ext(p.Path) == ".xml"
 }
 
 // Packages follows the import-package objects of one domain. The zero value is ready.
@@ -66,14 +69,14 @@ type Packages struct {
 }
 
 // Read takes the next command. For import-execute it returns the package, which has only a name if it is unknown.
-func (p *Packages) Read(c Command) (_ Package, executed bool) {
+func (p *Packages) Read(c command.Command) (_ Package, executed bool) {
 	switch name, value := c.Word(0), c.Word(1); {
 	case name == "import-execute":
 		if known := p.byName[value]; known != nil {
 			return *known, true
 		}
 		return Package{Name: value}, true
-	case name == "import-package" && len(p.byName) < maxPackages:
+	case name == "import-package" && len(p.byName) < MaxCount:
 		if p.byName == nil {
 			p.byName = map[string]*Package{}
 		}
@@ -87,7 +90,7 @@ func (p *Packages) Read(c Command) (_ Package, executed bool) {
 	case name == "admin-state" && value == "disabled":
 		delete(p.byName, p.open.Name)
 	case name == "source-url":
-		p.open.Path = LocalPath(value)
+		p.open.Path = command.LocalPath(value)
 	case name == "deployment-policy":
 		p.open.Policy = value
 	case name == "deployment-policy-variables":
@@ -96,17 +99,9 @@ func (p *Packages) Read(c Command) (_ Package, executed bool) {
 	return Package{}, false
 }
 
-// LocalPath returns the path that a URL names in local:, or "" for another URL.
-func LocalPath(url string) string {
-	if name, isLocal := strings.CutPrefix(url, "local:"); isLocal {
-		return strings.TrimLeft(name, "/")
-	}
-	return ""
-}
-
-// ParseExport reads an export of objects in any encoding that [DecodeText] accepts.
+// ParseExport reads an export of objects in any encoding that [textfile.Decode] accepts.
 func ParseExport(data []byte) (*objectexport.Document, error) {
-	text, err := DecodeText(data)
+	text, err := textfile.Decode(data)
 	if err != nil {
 		return nil, err
 	}

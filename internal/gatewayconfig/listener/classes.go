@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package gatewayconfig
+package listener
 
 // listenerClass describes objects that bind a local address.
 type listenerClass struct {
@@ -36,7 +36,8 @@ const (
 )
 
 const (
-	classAPIConnect      = "APIConnectGatewayService"
+	// ClassAPIConnect is the class of the API Connect gateway service, which adds listeners at run time.
+	ClassAPIConnect      = "APIConnectGatewayService"
 	classHostAlias       = "HostAlias"
 	classEndpointRewrite = "WSEndpointRewritePolicy"
 )
@@ -73,7 +74,7 @@ var listenerClasses = []listenerClass{
 	{command: "cloud-gateway", name: "CloudGatewayService", sockets: onPort("")},
 	{command: "isam-reverseproxy", name: "ISAMReverseProxy", sockets: onPort("7234")},
 	{command: "cli telnet", name: "TelnetService", sockets: onPort("2300")},
-	{command: "apic-gw-service", name: classAPIConnect, singleton: true,
+	{command: "apic-gw-service", name: ClassAPIConnect, singleton: true,
 		sockets: onPort("3000", socket{address: "APIGatewayAddress", port: "APIGatewayPort", defaultPort: "9443"})},
 	{command: "gateway-peering", name: "GatewayPeering", use: ForPeers,
 		sockets: onPort("16380", socket{address: localAddress, port: "MonitorPort", toggle: "EnablePeerGroup"})},
@@ -121,3 +122,6 @@ var classByCommand, classByName = func() (byCommand, byName map[string]*listener
 	}
 	return byCommand, byName
 }()
+
+// DefaultPort returns the port on which a handler listens unless it sets one. opener is a command such as source-http.
+func DefaultPort(opener string) string { return classByCommand[opener].sockets[0].defaultPort }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package shapes generates inputs that are expensive to assemble, in any size. Only tests and benchmarks use it.
+// Package shapes generates inputs for the tests and benchmarks of internal/gatewayconfig: services that are expensive
+// to assemble, in any size, and small archives.
 package shapes
 
 import (

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package finding describes the problems that the assembly and the linter find in the inputs of a service.
+package finding
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/internal/text"
+)
+
+// Severity says whether a finding prevents a revision.
+type Severity string
+
+// The severities.
+const (
+	Error   Severity = "error"
+	Warning Severity = "warning"
+)
+
+// The rules, which docs/configuration.md explains.
+const (
+	MissingObject   = "missing-object"
+	InvalidValue    = "invalid-value"
+	InvalidFile     = "invalid-file"
+	Limit           = "limit"
+	PathConflict    = "path-conflict"
+	DuplicatePath   = "duplicate-path"
+	SkippedFile     = "skipped-file"
+	TopFolder       = "top-folder"
+	ValueLength     = "value-length"
+	Overridden      = "overridden"
+	UnclosedQuote   = "unclosed-quote"
+	MissingFile     = "missing-file"
+	UndefinedObject = "undefined-object"
+	DuplicatePort   = "duplicate-port"
+	PeeringAddress  = "peering-address"
+	UnservedPort    = "unserved-port"
+)
+
+// Finding is a problem of an input. It never contains a value of a Secret.
+type Finding struct {
+	Severity Severity
+	Rule     string
+	Place
+	// Message says what is wrong and what to do. Rollout records identify a certain mistake by this text, so a changed
+	// text would count as a new mistake and block the rollout of a single gateway.
+	Message string
+	// Wording, unless it is empty, has more specific advice. Users see it in place of Message.
+	Wording string
+	// Certain marks a mistake that takes an object down although the gateway starts. lint reports it as an error.
+	Certain bool
+}
+
+// String returns the location and the message.
+func (f Finding) String() string {
+	return f.Place.String() + ": " + f.Text()
+}
+
+// Text returns the message for users.
+func (f Finding) Text() string { return cmp.Or(f.Wording, f.Message) }
+
+// List has findings in the order in which they were found, which is the same for the same input.
+type List []Finding
+
+// Errors returns the findings that prevent a revision.
+func (f List) Errors() List { return f.only(Error) }
+
+// Warnings returns the findings with which a gateway still starts.
+func (f List) Warnings() List { return f.only(Warning) }
+
+func (f List) only(severity Severity) List {
+	return slices.DeleteFunc(slices.Clone(f), func(one Finding) bool { return one.Severity != severity })
+}
+
+// Strings returns each finding as one line.
+func (f List) Strings() []string {
+	var lines []string
+	for _, one := range f {
+		lines = append(lines, one.String())
+	}
+	return lines
+}
+
+// Err returns the first errors as one error that fits a condition, or nil.
+func (f List) Err() error {
+	const shown = 5
+	if lines := f.Errors().Strings(); len(lines) > 0 {
+		return errors.New(text.Join(lines, shown, text.MaxNote))
+	}
+	return nil
+}
+
+// Place is a place in the inputs.
+type Place struct {
+	// Kind is ConfigMap, Secret or DataPowerService.
+	Kind, Name, Key string
+	Line            int
+}
+
+// WithKey returns the place of a key in the same object.
+func (p Place) WithKey(key string) Place { p.Key = key; return p }
+
+// WithLine returns the place of a line in the same key.
+func (p Place) WithLine(line int) Place { p.Line = line; return p }
+
+func (p Place) String() string {
+	s := p.Kind + " " + p.Name
+	if p.Key != "" {
+		s += ", key " + p.Key
+	}
+	if p.Line > 0 {
+		s += fmt.Sprintf(", line %d", p.Line)
+	}
+	return s
+}
+
+// MaxListed limits the findings of each severity.
+const MaxListed = 1000
+
+// Report collects findings, each once.
+type Report struct {
+	Findings List
+	seen     map[Finding]bool
+	count    map[Severity]int
+}
+
+// NewReport returns an empty report.
+func NewReport() *Report { return &Report{seen: map[Finding]bool{}, count: map[Severity]int{}} }
+
+// Failed reports whether a finding is an error.
+func (r *Report) Failed() bool { return r.count[Error] > 0 }
+
+// Errorf adds an error.
+func (r *Report) Errorf(at Place, rule, format string, args ...any) {
+	r.Addf(Error, at, rule, format, args...)
+}
+
+// Warnf adds a warning.
+func (r *Report) Warnf(at Place, rule, format string, args ...any) {
+	r.Addf(Warning, at, rule, format, args...)
+}
+
+// Addf adds a finding.
+func (r *Report) Addf(severity Severity, at Place, rule, format string, args ...any) {
+	if r.count[severity] > MaxListed {
+		return
+	}
+	message := text.Cut(fmt.Sprintf(format, args...), text.MaxNote)
+	if r.count[severity] == MaxListed {
+		rule = Limit
+		message = fmt.Sprintf("only the first %d %ss are listed: correct them to see the rest", MaxListed, severity)
+	}
+	f := Finding{Severity: severity, Rule: rule, Place: at, Message: message}
+	if !r.seen[f] {
+		r.seen[f] = true
+		r.count[severity]++
+		r.Findings = append(r.Findings, f)
+	}
+}

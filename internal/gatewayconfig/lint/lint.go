@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package lint finds mistakes with which a gateway still starts. It has only rules that files saved by gateways pass.
+package lint
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
+)
+
+// references has the settings that name another object, with the term for it in messages. Except for handlers, the
+// command that defines the object has the name of the setting.
+var references = map[string]string{
+	"front-protocol": "handler", "stylepolicy": "processing policy", "xml-manager": "XML manager",
+	"ssl-client": "TLS client profile", "ssl-server": "TLS server profile",
+	"idcred": "identification credentials", "valcred": "validation credentials",
+}
+
+type objectName struct{ class, name string }
+
+// Options are the inputs and the output of a [Linter].
+type Options struct {
+	Spec *v1beta3.DataPowerServiceSpec
+	// Service is the place of the spec.
+	Service finding.Place
+	Files   *filetree.Tree
+	Report  *finding.Report
+	// Strict makes errors of certain mistakes.
+	Strict bool
+	// HasOtherSources is true if the gateway may get files or commands that no input shows.
+	HasOtherSources bool
+	// MaxPackageBytes bounds the XML that is inspected. The objects of further packages count as unknown.
+	MaxPackageBytes int
+}
+
+// Linter checks one service. Give each [Domain] its commands in the order in which they run, then check the ports.
+type Linter struct {
+	Options
+	// listeners has the listeners of all domains.
+	listeners listener.Listeners
+	// packageBytes counts the XML of the packages that were inspected.
+	packageBytes int
+	// ports collects further signs that an exposed port is open.
+	ports *portSearch
+}
+
+// New returns the linter of a service.
+func New(o Options) *Linter {
+	return &Linter{Options: o, ports: newPortSearch(expose.TargetPorts(o.Spec))}
+}
+
+// Domain checks the commands of one domain.
+type Domain struct {
+	*Linter
+	domain   string
+	defined  map[objectName]bool
+	packages importpackage.Packages
+	// optional are the URLs whose existence the commands test.
+	optional map[string]bool
+	// incomplete is true if the gateway may have files or objects that no input shows.
+	incomplete bool
+}
+
+// StartDomain begins the checks of a domain. generated are the operator's commands, which precede the user's files.
+func (l *Linter) StartDomain(name, generated string) *Domain {
+	l.listeners.AddCommandsAt(name, generated, l.Service)
+	d := &Domain{
+		Linter: l, domain: name, optional: map[string]bool{}, defined: map[objectName]bool{},
+		incomplete: l.HasOtherSources,
+	}
+	for s := range command.Statements(generated) {
+		d.define(s)
+	}
+	return d
+}
+
+// EndFile must follow the last statement of each file.
+func (d *Domain) EndFile() { d.listeners.EndFile() }
+
+// Remembers reports whether the linter keeps a name of the statement in memory.
+func Remembers(s command.Statement) bool {
+	return definedClass(s) != "" || command.TestedURL(s.Command) != ""
+}
+
+// mistakef reports a mistake with which the gateway still starts. certain is false if the inputs cannot prove it.
+func (d *Domain) mistakef(certain bool, at finding.Place, rule, format string, args ...any) {
+	severity, first := finding.Warning, len(d.Report.Findings)
+	if d.Strict && certain {
+		severity = finding.Error
+	}
+	d.Report.Addf(severity, at, rule, format, args...)
+	if len(d.Report.Findings) > first && d.Report.Findings[first].Rule == rule {
+		d.Report.Findings[first].Certain = certain
+	}
+}
+
+// Check checks the next statement. placeOf returns the place of a line.
+func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place) {
+	if url := command.IncludedURL(s); url != "" && path.Base(url) != filetree.UsersFile {
+		d.incomplete = true
+	}
+	if url := command.TestedURL(s.Command); url != "" {
+		d.optional[url] = true
+	}
+	disabled := s.Disabled()
+	for i, c := range s.Commands {
+		at := placeOf(c.Line)
+		if c.Unclosed {
+			d.mistakef(true, at, finding.UnclosedQuote,
+				`a quote is not closed: add it, or write \" for a quote within a value`)
+			continue
+		}
+		if disabled {
+			continue
+		}
+		d.checkFiles(at, c)
+		if i > 0 {
+			d.checkReference(at, c)
+		}
+	}
+	d.listeners.AddStatement(d.domain, s, placeOf)
+	if p, executed := d.packages.Read(s.Command); executed {
+		d.checkPackage(placeOf(s.Line), p)
+	}
+	if s.Is("gateway-peering") && !disabled && !d.defined[objectName{"gateway-peering", s.Word(1)}] &&
+		s.Value("local-address") == "" && s.Value("peer-group") == "" && !d.incomplete {
+		d.Report.Warnf(placeOf(s.Line), finding.PeeringAddress,
+			"gateway-peering %q has no local-address: add one, or use spec.peering, which also sets the peers",
+			s.Word(1))
+	}
+	d.define(s)
+}
+
+// define records the object that s may define.
+func (d *Domain) define(s command.Statement) {
+	if class := definedClass(s); class != "" {
+		d.defined[objectName{class, s.Word(1)}] = true
+	}
+}
+
+// definedClass returns the class of the object that s may define, or "" if the linter does not check that class. A
+// setting of an unknown class counts too, which can only hide a finding.
+func definedClass(s command.Statement) string {
+	switch class := strings.TrimPrefix(s.Word(0), "wsm-"); {
+	case strings.HasPrefix(class, "source-"):
+		return "front-protocol"
+	case references[class] != "", class == "gateway-peering":
+		return class
+	}
+	return ""
+}
+
+func (d *Domain) checkReference(at finding.Place, c command.Command) {
+	term, name := references[c.Word(0)], c.Word(1)
+	builtIn := name == "default" || strings.HasPrefix(name, "default-")
+	if term == "" || name == "" || builtIn || d.defined[objectName{c.Word(0), name}] ||
+		d.Files.Unknown[filetree.Config.Path(d.domain, "")] {
+		return
+	}
+	d.mistakef(!d.incomplete, at, finding.UndefinedObject,
+		"no earlier command of domain %s defines the %s %q: define it first, or correct the name", d.domain, term, name)
+}
+
+// areaFields has the field of the domain that provides the files of each area.
+var areaFields = map[filetree.Area]string{
+	filetree.Config: "dpApp.config", filetree.Local: "dpApp.local",
+	filetree.Certs: "certs", filetree.SharedCerts: "certs",
+}
+
+// nonReaders are commands whose URL need not exist.
+var nonReaders = []string{
+	"summary", "value", "mkdir", "rmdir", "delete", "copy", "move", "local-file", "local-directory", "no",
+}
+
+func (d *Domain) checkFiles(at finding.Place, c command.Command) {
+	for _, word := range c.Words[1:] {
+		in, _, isFile := filetree.FileOf(word.Text)
+		if !isFile || slices.Contains(nonReaders, c.Word(0)) {
+			continue
+		}
+		if in != filetree.Config || c.Word(0) == "exec" || c.Word(0) == "config-url" {
+			d.checkFile(at, word.Text, command.IsKeyClass(c.Word(0)), !d.incomplete)
+		}
+	}
+}
+
+// checkFile reports a file that is missing or empty. isKey is true if a key object reads the file.
+func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
+	in, name, _ := filetree.FileOf(url)
+	own := in.Path(d.domain, name)
+	if file := d.Files.Entries[own]; file.Secret && len(file.Data) == 0 {
+		d.mistakef(true, file.From, finding.InvalidValue, "is empty, but %s uses it: set a value", at)
+	}
+	if d.Files.Has(own) || d.optional[url] || d.Files.Unknown[in.Path(d.domain, "")] {
+		return
+	}
+	first := len(d.Report.Findings)
+	d.mistakef(certain, at, finding.MissingFile,
+		"no input has the file %q: add it to %s of domain %s, or correct the URL", url, areaFields[in], d.domain)
+	if len(d.Report.Findings) == first || d.Report.Findings[first].Rule != finding.MissingFile {
+		return
+	}
+	switch folder := path.Base(path.Dir(own)); {
+	case in == filetree.Local && (isKey || command.HasKeyExtension(name)):
+		d.Report.Findings[first].Wording = fmt.Sprintf("no input has the key file %.200q: put it into a Secret "+
+			"in certs of domain %s, and use a URL of cert:", url, d.domain)
+	case d.domain == command.DefaultDomain && own == in.Path(folder, filetree.StartupName(folder)) &&
+		d.Files.Has(filetree.Local.Path(folder, "")):
+		d.Report.Findings[first].Wording = fmt.Sprintf("%.200q is the start-up file of another domain: remove this "+
+			"reference, and add the commands to dpApp.config of domain %.200s", url, folder)
+	case in == filetree.Local:
+		d.Report.Findings[first].Wording = d.Report.Findings[first].Message +
+			"; if the file is too large for a ConfigMap, put it into your own image (spec.image) or on a volume"
+	}
+}

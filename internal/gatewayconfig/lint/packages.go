@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package lint
+
+import (
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
+	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+)
+
+// referencedClasses has the key of [references] for the classes of an export, except for handlers.
+var referencedClasses = map[string]string{
+	"StylePolicy": "stylepolicy", "WSStylePolicy": "stylepolicy", "XMLManager": "xml-manager",
+	"SSLClientProfile": "ssl-client", "SSLServerProfile": "ssl-server",
+	"CryptoIdentCred": "idcred", "CryptoValCred": "valcred", "GatewayPeering": "gateway-peering",
+}
+
+// checkPackage checks the objects that import-execute loads, and records them for later checks.
+func (d *Domain) checkPackage(at finding.Place, p importpackage.Package) {
+	export := d.readPackage(at, p)
+	if export == nil || p.Policy != "" { // A deployment policy can drop or change any object.
+		d.incomplete, d.ports.hiddenCommands = true, true
+		return
+	}
+	delete(d.ports.unreadPackages, [2]string{d.domain, p.Name})
+	for _, object := range export.Objects() {
+		d.listeners.AddObjectAt(d.domain, object, at)
+		if strings.HasSuffix(object.Tag, "ProtocolHandler") {
+			d.defined[objectName{"front-protocol", object.Name()}] = true
+		} else if class := referencedClasses[object.Tag]; class != "" {
+			d.defined[objectName{class, object.Name()}] = true
+		}
+		if object.Disabled() {
+			continue
+		}
+		if object.Tag == "ImportPackage" || object.Tag == "IncludeConfig" || object.Tag == listener.ClassAPIConnect {
+			d.incomplete, d.ports.hiddenCommands = true, true
+		}
+		for _, url := range filetree.FilesOf(object) {
+			d.checkFile(at, url, command.IsKeyClass(object.Tag), false)
+		}
+	}
+}
+
+// HasSkippedPackages reports whether the packages have exceeded [Options.MaxPackageBytes].
+func (l *Linter) HasSkippedPackages() bool { return l.packageBytes > l.MaxPackageBytes }
+
+// readPackage returns nil if the objects of the package are unknown.
+func (d *Domain) readPackage(at finding.Place, p importpackage.Package) *objectexport.Document {
+	file, exists := d.Files.Entries[filetree.Local.Path(d.domain, p.Path)]
+	if !p.Prepared() || !exists || d.HasSkippedPackages() {
+		return nil
+	}
+	if d.packageBytes += importpackage.Bytes(file.Data); d.HasSkippedPackages() {
+		return nil
+	}
+	export, err := importpackage.ParseExport(file.Data)
+	if err != nil {
+		d.mistakef(true, at, finding.InvalidFile, "the package %q cannot be read: %v", "local:///"+p.Path, err)
+	}
+	return export
+}
