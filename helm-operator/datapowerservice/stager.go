@@ -3,15 +3,12 @@ package datapowerservice
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -58,17 +55,4 @@ func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (str
 		return "", err
 	}
 	return content.Hash, nil
-}
-
-// mistakesOf returns the findings that lint reports as errors although the gateway starts. It adds exposed ports
-// without a listener, because the gate cannot compare the ports of a single gateway.
-func mistakesOf(findings finding.List) []rolloutstate.Mistake {
-	var mistakes []rolloutstate.Mistake
-	for _, f := range findings {
-		if f.Certain || f.Rule == finding.UnservedPort {
-			id := datapower.ShortHash(fmt.Sprint(f.Rule, f.Message))
-			mistakes = append(mistakes, rolloutstate.Mistake{ID: id, Message: f.String()})
-		}
-	}
-	return mistakes
 }

@@ -166,7 +166,7 @@ func (a *assembler) domains() []v1beta3.Domain {
 	for _, p := range a.Spec.Peering {
 		a.plain("spec.peering[].name", p.Name)
 		if !slices.ContainsFunc(domains, func(d v1beta3.Domain) bool { return d.Name == p.Domain }) {
-			a.Errorf(a.service, finding.InvalidValue,
+			a.Errorf(a.service.WithField("spec.peering"), finding.InvalidValue,
 				"spec.peering names the domain %q: add it to spec.domains", p.Domain)
 		}
 	}
@@ -176,7 +176,7 @@ func (a *assembler) domains() []v1beta3.Domain {
 // plain returns the value of a field for use without quotes.
 func (a *assembler) plain(field, value string) string {
 	if !plainName.MatchString(value) || value == "." || value == ".." {
-		a.Errorf(a.service, finding.InvalidValue,
+		a.Errorf(a.service.WithField(field), finding.InvalidValue,
 			"%s is %q: use 1 to 251 letters, digits, '_', '-' and '.'", field, value)
 	}
 	return value
@@ -185,7 +185,7 @@ func (a *assembler) plain(field, value string) string {
 // quoted returns the value of a field as one argument.
 func (a *assembler) quoted(field, value string) string {
 	if textfile.HasControl(value) {
-		a.Errorf(a.service, finding.InvalidValue, "%s %v", field, textfile.ErrControl)
+		a.Errorf(a.service.WithField(field), finding.InvalidValue, "%s %v", field, textfile.ErrControl)
 	}
 	return command.Quote(value)
 }

@@ -70,7 +70,8 @@ func (a *assembler) aliasCommands(domain v1beta3.Domain) string {
 func (a *assembler) passwordAlias(alias string, secret object, tooLong finding.Severity) string {
 	value, _ := a.value(secret, v1beta3.PasswordKey)
 	if utf8.RuneCountInString(value) > maxAliasPassword {
-		a.Addf(tooLong, secret.WithKey(v1beta3.PasswordKey), finding.ValueLength,
+		at := secret.WithKey(v1beta3.PasswordKey)
+		a.Addf(finding.Finding{Severity: tooLong, Rule: finding.ValueLength, Place: at},
 			"gateways accept at most %d characters for a password alias: shorten it", maxAliasPassword)
 	}
 	return command.Block("password-alias "+a.quoted("spec.domains[].passwordMap[].alias", alias),

@@ -54,20 +54,38 @@ func addedMistake(r Record) string {
 	if r.Stable == nil || len(r.Stable.Spec) == 0 {
 		return "" // The mistakes of a revision that was recovered from running pods are unknown.
 	}
+	known := map[string]bool{}
+	for _, mistake := range r.Stable.Mistakes {
+		known[mistake.ID] = true
+	}
+	unmatched := slices.Clone(r.Stable.Mistakes)
 	for _, mistake := range r.Desired.Mistakes {
-		if !slices.ContainsFunc(r.Stable.Mistakes, func(other Mistake) bool { return other.ID == mistake.ID }) {
-			return causeFirst(mistake.Message)
+		if known[mistake.ID] {
+			continue
 		}
+		at := slices.IndexFunc(unmatched, mistake.wasStoredAs)
+		if at < 0 {
+			return mistake.causeFirst()
+		}
+		// Different mistakes can share a legacy ID, so each stored entry stands for only one mistake.
+		known[mistake.ID], unmatched = true, slices.Delete(unmatched, at, at+1)
 	}
 	return ""
 }
 
-// causeFirst turns a lint finding of the form "place: cause" into "cause (place)".
-func causeFirst(finding string) string {
-	if place, cause, found := strings.Cut(finding, ": "); found {
-		return cause + " (" + place + ")"
+// wasStoredAs reports whether old is the entry that release 88d292a stored for the mistake.
+func (m Mistake) wasStoredAs(old Mistake) bool {
+	if m.LegacyText != "" {
+		return old.Place == "" && strings.Contains(old.Message, m.LegacyText)
 	}
-	return finding
+	return old.ID == m.LegacyID
+}
+
+func (m Mistake) causeFirst() string {
+	if m.Place == "" {
+		return m.Message
+	}
+	return m.Message + " (" + m.Place + ")"
 }
 
 func stageOf(r Record, o Observation, state State) Stage {

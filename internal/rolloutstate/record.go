@@ -47,10 +47,16 @@ type Revision struct {
 
 // Mistake is a lint finding that takes an object of a gateway down.
 type Mistake struct {
-	// ID identifies the finding. It does not change when the command moves to another line.
+	// ID identifies the finding by its rule and its subject. It depends neither on the line nor on the message.
 	ID string `json:"id"`
-	// Message names the file and the line, and says what is wrong.
+	// Place names the file and the line. It is empty in records of release 88d292a, where Message begins with it.
+	Place string `json:"place,omitempty"`
+	// Message says what is wrong and what to do.
 	Message string `json:"message"`
+	// LegacyID is the ID that release 88d292a stored for this mistake. If that ID depended on more than the subject,
+	// LegacyText has a part of the stored message instead.
+	LegacyID   string `json:"legacyID,omitempty"`
+	LegacyText string `json:"legacyText,omitempty"`
 }
 
 // NewRevision returns the revision of a pod template, which is given as JSON.

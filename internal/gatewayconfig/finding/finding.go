@@ -4,7 +4,6 @@
 package finding
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -46,22 +45,33 @@ type Finding struct {
 	Severity Severity
 	Rule     string
 	Place
-	// Message says what is wrong and what to do. Rollout records identify a certain mistake by this text, so a changed
-	// text would count as a new mistake and block the rollout of a single gateway.
-	Message string
-	// Wording, unless it is empty, has more specific advice. Users see it in place of Message.
-	Wording string
+	// Subject and Rule identify a certain mistake and an unserved port. Other findings need no subject.
+	Subject Subject
+	// Message says what is wrong. It also says what to do, unless Remedy does.
+	Message, Remedy string
 	// Certain marks a mistake that takes an object down although the gateway starts. lint reports it as an error.
 	Certain bool
 }
 
-// String returns the location and the message.
-func (f Finding) String() string {
-	return f.Place.String() + ": " + f.Text()
+// Subject is what a finding is about. It depends neither on a line nor on the wording of a message. Rollout records
+// store a hash of the subject, so the subjects of a released rule must not change.
+type Subject struct {
+	// Domain is empty unless the subject belongs to one domain. Class is the command that names the subject, if any.
+	Domain, Class string
+	// Name is for example the name of an object, the URL of a file, or a port.
+	Name string
 }
 
-// Text returns the message for users.
-func (f Finding) Text() string { return cmp.Or(f.Wording, f.Message) }
+// String returns the location and the message.
+func (f Finding) String() string { return f.Place.String() + ": " + f.Text() }
+
+// Text returns the message and the remedy.
+func (f Finding) Text() string {
+	if f.Remedy == "" {
+		return f.Message
+	}
+	return text.Cut(f.Message+": "+f.Remedy, text.MaxNote)
+}
 
 // List has findings in the order in which they were found, which is the same for the same input.
 type List []Finding
@@ -99,6 +109,8 @@ type Place struct {
 	// Kind is ConfigMap, Secret or DataPowerService.
 	Kind, Name, Key string
 	Line            int
+	// Field is the path of a field of the spec, if the finding is about one.
+	Field string
 }
 
 // WithKey returns the place of a key in the same object.
@@ -106,6 +118,9 @@ func (p Place) WithKey(key string) Place { p.Key = key; return p }
 
 // WithLine returns the place of a line in the same key.
 func (p Place) WithLine(line int) Place { p.Line = line; return p }
+
+// WithField returns the place of a field of the spec.
+func (p Place) WithField(path string) Place { p.Field = path; return p }
 
 func (p Place) String() string {
 	s := p.Kind + " " + p.Name
@@ -136,28 +151,30 @@ func (r *Report) Failed() bool { return r.count[Error] > 0 }
 
 // Errorf adds an error.
 func (r *Report) Errorf(at Place, rule, format string, args ...any) {
-	r.Addf(Error, at, rule, format, args...)
+	r.Addf(Finding{Severity: Error, Rule: rule, Place: at}, format, args...)
 }
 
 // Warnf adds a warning.
 func (r *Report) Warnf(at Place, rule, format string, args ...any) {
-	r.Addf(Warning, at, rule, format, args...)
+	r.Addf(Finding{Severity: Warning, Rule: rule, Place: at}, format, args...)
 }
 
-// Addf adds a finding.
-func (r *Report) Addf(severity Severity, at Place, rule, format string, args ...any) {
-	if r.count[severity] > MaxListed {
+// Addf adds a finding with a formatted message.
+func (r *Report) Addf(f Finding, format string, args ...any) {
+	if r.count[f.Severity] > MaxListed {
 		return
 	}
-	message := text.Cut(fmt.Sprintf(format, args...), text.MaxNote)
-	if r.count[severity] == MaxListed {
-		rule = Limit
-		message = fmt.Sprintf("only the first %d %ss are listed: correct them to see the rest", MaxListed, severity)
+	f.Message = text.Cut(fmt.Sprintf(format, args...), text.MaxNote)
+	if r.count[f.Severity] == MaxListed {
+		message := fmt.Sprintf("only the first %d %ss are listed: correct them to see the rest", MaxListed, f.Severity)
+		f = Finding{Severity: f.Severity, Rule: Limit, Place: f.Place, Message: message}
 	}
-	f := Finding{Severity: severity, Rule: rule, Place: at, Message: message}
-	if !r.seen[f] {
-		r.seen[f] = true
-		r.count[severity]++
+	// A file that several domains run would otherwise give the user the same line several times.
+	shown := f
+	shown.Subject, shown.Certain = Subject{}, false
+	if !r.seen[shown] {
+		r.seen[shown] = true
+		r.count[f.Severity]++
 		r.Findings = append(r.Findings, f)
 	}
 }

@@ -4,7 +4,6 @@
 package lint
 
 import (
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -92,16 +91,13 @@ func Remembers(s command.Statement) bool {
 	return definedClass(s) != "" || command.TestedURL(s.Command) != ""
 }
 
-// mistakef reports a mistake with which the gateway still starts. certain is false if the inputs cannot prove it.
-func (d *Domain) mistakef(certain bool, at finding.Place, rule, format string, args ...any) {
-	severity, first := finding.Warning, len(d.Report.Findings)
-	if d.Strict && certain {
-		severity = finding.Error
+// mistakef reports a mistake with which the gateway still starts. f.Certain is false if the inputs cannot prove it.
+func (l *Linter) mistakef(f finding.Finding, format string, args ...any) {
+	f.Severity = finding.Warning
+	if l.Strict && f.Certain {
+		f.Severity = finding.Error
 	}
-	d.Report.Addf(severity, at, rule, format, args...)
-	if len(d.Report.Findings) > first && d.Report.Findings[first].Rule == rule {
-		d.Report.Findings[first].Certain = certain
-	}
+	l.Report.Addf(f, format, args...)
 }
 
 // Check checks the next statement. placeOf returns the place of a line.
@@ -116,8 +112,10 @@ func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place
 	for i, c := range s.Commands {
 		at := placeOf(c.Line)
 		if c.Unclosed {
-			d.mistakef(true, at, finding.UnclosedQuote,
-				`a quote is not closed: add it, or write \" for a quote within a value`)
+			d.mistakef(finding.Finding{
+				Rule: finding.UnclosedQuote, Place: at, Certain: true,
+				Subject: finding.Subject{Class: c.Word(0), Name: c.Word(len(c.Words) - 1)},
+			}, `a quote is not closed: add it, or write \" for a quote within a value`)
 			continue
 		}
 		if disabled {
@@ -167,8 +165,11 @@ func (d *Domain) checkReference(at finding.Place, c command.Command) {
 		d.Files.Unknown[filetree.Config.Path(d.domain, "")] {
 		return
 	}
-	d.mistakef(!d.incomplete, at, finding.UndefinedObject,
-		"no earlier command of domain %s defines the %s %q: define it first, or correct the name", d.domain, term, name)
+	d.mistakef(finding.Finding{
+		Rule: finding.UndefinedObject, Place: at, Certain: !d.incomplete,
+		Subject: finding.Subject{Domain: d.domain, Class: c.Word(0), Name: name},
+		Remedy:  "define it first, or correct the name",
+	}, "no earlier command of domain %s defines the %s %q", d.domain, term, name)
 }
 
 // areaFields has the field of the domain that provides the files of each area.
@@ -199,27 +200,30 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 	in, name, _ := filetree.FileOf(url)
 	own := in.Path(d.domain, name)
 	if file := d.Files.Entries[own]; file.Secret && len(file.Data) == 0 {
-		d.mistakef(true, file.From, finding.InvalidValue, "is empty, but %s uses it: set a value", at)
+		d.mistakef(finding.Finding{
+			Rule: finding.InvalidValue, Place: file.From, Certain: true,
+			Subject: finding.Subject{Name: file.From.Name + "/" + file.From.Key},
+		}, "is empty, but %s uses it: set a value", at)
 	}
 	if d.Files.Has(own) || d.optional[url] || d.Files.Unknown[in.Path(d.domain, "")] {
 		return
 	}
-	first := len(d.Report.Findings)
-	d.mistakef(certain, at, finding.MissingFile,
-		"no input has the file %q: add it to %s of domain %s, or correct the URL", url, areaFields[in], d.domain)
-	if len(d.Report.Findings) == first || d.Report.Findings[first].Rule != finding.MissingFile {
-		return
+	f := finding.Finding{
+		Rule: finding.MissingFile, Place: at, Certain: certain, Subject: finding.Subject{Domain: d.domain, Name: url},
 	}
+	const missing = "no input has the file %q: add it to %s of domain %s, or correct the URL"
 	switch folder := path.Base(path.Dir(own)); {
 	case in == filetree.Local && (isKey || command.HasKeyExtension(name)):
-		d.Report.Findings[first].Wording = fmt.Sprintf("no input has the key file %.200q: put it into a Secret "+
-			"in certs of domain %s, and use a URL of cert:", url, d.domain)
+		d.mistakef(f, "no input has the key file %.200q: put it into a Secret in certs of domain %s, "+
+			"and use a URL of cert:", url, d.domain)
 	case d.domain == command.DefaultDomain && own == in.Path(folder, filetree.StartupName(folder)) &&
 		d.Files.Has(filetree.Local.Path(folder, "")):
-		d.Report.Findings[first].Wording = fmt.Sprintf("%.200q is the start-up file of another domain: remove this "+
-			"reference, and add the commands to dpApp.config of domain %.200s", url, folder)
+		d.mistakef(f, "%.200q is the start-up file of another domain: remove this reference, "+
+			"and add the commands to dpApp.config of domain %.200s", url, folder)
 	case in == filetree.Local:
-		d.Report.Findings[first].Wording = d.Report.Findings[first].Message +
-			"; if the file is too large for a ConfigMap, put it into your own image (spec.image) or on a volume"
+		d.mistakef(f, missing+"; if the file is too large for a ConfigMap, put it into your own image (spec.image) "+
+			"or on a volume", url, areaFields[in], d.domain)
+	default:
+		d.mistakef(f, missing, url, areaFields[in], d.domain)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 func TestLint(t *testing.T) {
@@ -52,7 +53,7 @@ func TestMissingFilesMayComeFromElsewhere(t *testing.T) {
 	}
 }
 
-func TestSpecificAdviceKeepsTheMessageThatRolloutsRecord(t *testing.T) {
+func TestSpecificAdviceKeepsTheRuleAndTheSubject(t *testing.T) {
 	for commands, advice := range map[string]string{
 		"key k local:///a.pem": "put it into a Secret", "x local:///a.keytab": "put it into a Secret",
 		"exec config:///shop/shop.cfg": "dpApp.config of domain shop",
@@ -62,7 +63,8 @@ func TestSpecificAdviceKeepsTheMessageThatRolloutsRecord(t *testing.T) {
 		findings := gatewayconfig.Assemble(input(t, spec, keys{"configmap/c/a": commands})).Findings
 		require.Len(t, findings, 1)
 		assert.Contains(t, findings[0].String(), advice)
-		assert.Regexp(t, `^no input has the file "\S+": add it to dpApp.\w+ of domain default, or correct the URL$`,
-			findings[0].Message)
+		assert.Equal(t, finding.MissingFile, findings[0].Rule)
+		url := commands[strings.LastIndex(commands, " ")+1:]
+		assert.Equal(t, finding.Subject{Domain: "default", Name: url}, findings[0].Subject)
 	}
 }

@@ -61,7 +61,9 @@ func (d *Domain) readPackage(at finding.Place, p importpackage.Package) *objecte
 	}
 	export, err := importpackage.ParseExport(file.Data)
 	if err != nil {
-		d.mistakef(true, at, finding.InvalidFile, "the package %q cannot be read: %v", "local:///"+p.Path, err)
+		subject := finding.Subject{Domain: d.domain, Name: "local:///" + p.Path}
+		d.mistakef(finding.Finding{Rule: finding.InvalidFile, Place: at, Certain: true, Subject: subject},
+			"the package %q cannot be read: %v", subject.Name, err)
 	}
 	return export
 }

@@ -178,8 +178,11 @@ func (l *Linter) checkExposedPorts(listeners []listener.Listener, builtIn []int3
 	}
 	for _, port := range expose.TargetPorts(l.Spec) {
 		if !slices.Contains(open, port) && !l.ports.mayListen(port) {
-			l.Report.Warnf(l.Service, finding.UnservedPort, "spec.expose sends clients to port %d, but no "+
-				"command opens that port: add a handler with this port, or correct targetPort", port)
+			l.mistakef(finding.Finding{
+				Rule: finding.UnservedPort, Place: l.Service.WithField("spec.expose"),
+				Subject: finding.Subject{Name: strconv.Itoa(int(port))},
+			}, "spec.expose sends clients to port %d, but no command opens that port: "+
+				"add a handler with this port, or correct targetPort", port)
 		}
 	}
 }

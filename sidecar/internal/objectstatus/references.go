@@ -5,7 +5,6 @@ package objectstatus
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
@@ -34,9 +33,8 @@ func WithReferences(findings []Finding, domains []v1beta3.Domain, configMaps gat
 				return needsName(f) && slices.Contains(names, f.Name)
 			})
 			if at >= 0 {
-				cause, _, _ := strings.Cut(mistake.Message, ": ") // The remedy follows the colon.
 				findings[at].Error = fmt.Sprintf("%s, which ConfigMap %s uses in key %s, line %d",
-					cause, mistake.Name, mistake.Key, mistake.Line)
+					mistake.Message, mistake.Name, mistake.Key, mistake.Line)
 			}
 		}
 	}

@@ -162,7 +162,7 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 		Name: service.Name, Spec: &service.Spec, Settings: l.settings, Offline: true, Strict: true,
 		ConfigMaps: content[v1beta3.KindConfigMap], Secrets: content[v1beta3.KindSecret],
 	}).Findings {
-		at := object.Field(pathIn(f.Message))
+		at := object.Field(f.Field)
 		if source, known := sources[revision.Ref{Kind: f.Kind, Name: f.Name}]; known {
 			at = source.Key(f.Key, f.Line)
 		}

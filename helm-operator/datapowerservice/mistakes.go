@@ -1,0 +1,32 @@
+package datapowerservice
+
+import (
+	"crypto/sha256"
+	"fmt"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// mistakesOf returns the findings that lint reports as errors although the gateway starts. It adds exposed ports
+// without a listener, because the gate cannot compare the ports of a single gateway.
+func mistakesOf(findings finding.List) []rolloutstate.Mistake {
+	var mistakes []rolloutstate.Mistake
+	quotes := map[finding.Subject]int{}
+	for _, f := range findings {
+		if !f.Certain && f.Rule != finding.UnservedPort {
+			continue
+		}
+		identity := fmt.Sprintf("%q %q %q %q", f.Rule, f.Subject.Domain, f.Subject.Class, f.Subject.Name)
+		if f.Rule == finding.UnclosedQuote { // Equal commands in different objects are different mistakes.
+			quotes[f.Subject]++
+			identity += fmt.Sprint(" ", quotes[f.Subject])
+		}
+		mistake := rolloutstate.Mistake{
+			ID: fmt.Sprintf("%.8x", sha256.Sum256([]byte(identity))), Place: f.Place.String(), Message: f.Text(),
+		}
+		mistake.LegacyID, mistake.LegacyText = legacyIdentity(f)
+		mistakes = append(mistakes, mistake)
+	}
+	return mistakes
+}
