@@ -38,7 +38,7 @@ func Statements(text string) iter.Seq[Statement] {
 		var open Statement
 		boundary, line := true, 0
 		for c := range All(text) {
-			opens := modes[c.Word(0)] == len(c.Words) && (boundary || c.Line != line && indentsNext(text, c))
+			opens := opensObject(text, c, boundary, c.Line != line)
 			boundary, line = IsBoundary(c), c.Line
 			if open.IsObject {
 				if c.Word(0) == "exit" {
@@ -61,6 +61,10 @@ func Statements(text string) iter.Seq[Statement] {
 			yield(open)
 		}
 	}
+}
+
+func opensObject(text string, c Command, followsBoundary, beginsLine bool) bool {
+	return modes[c.Word(0)] == len(c.Words) && (followsBoundary || (beginsLine && indentsNext(text, c)))
 }
 
 // indentsNext reports whether the next line that is not blank begins to the right of c.
