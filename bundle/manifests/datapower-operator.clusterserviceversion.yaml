@@ -2450,6 +2450,17 @@ spec:
           field was called nodes.
         displayName: Pods
         path: pods
+      - description: RefusedObjects are the rendered objects that the API server refused
+          in the last attempt. The list is present only while the condition ReleaseFailed
+          is True.
+        displayName: Refused Objects
+        path: refusedObjects
+      - description: Kind of the object.
+        displayName: Kind
+        path: refusedObjects[0].kind
+      - description: Name of the object.
+        displayName: Name
+        path: refusedObjects[0].name
       - description: Replicas is the number of pods. The scale subresource shows it.
         displayName: Replicas
         path: replicas

@@ -17,6 +17,7 @@ import (
 var ownFields = map[string][]string{
 	"datapowerservices": {
 		"spec.expose", "status.observedGeneration", "status.deployedRelease", "status.summary", "status.rolloutState",
+		"status.refusedObjects",
 	},
 	"datapowermonitors": {"spec.restManagement", "spec.metrics", "status.observedGeneration", "status.lastWork", "status.gateways"},
 	"datapowerrollouts": {"status.observedGeneration", "status.gateways"},

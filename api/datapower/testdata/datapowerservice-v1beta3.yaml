@@ -140,6 +140,9 @@ spec:
 status:
   summary: "StatefulSet replicas ready: 3/3"
   rolloutState: Stable
+  refusedObjects:
+    - kind: Ingress
+      name: gateway-web
   observedGeneration: 7
   phase: Running
   conditions:

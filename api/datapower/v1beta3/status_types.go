@@ -89,6 +89,24 @@ type DataPowerServiceStatus struct {
 	// DeployedRelease is the Helm release that is deployed.
 	// +optional
 	DeployedRelease *DeployedRelease `json:"deployedRelease,omitempty"`
+
+	// RefusedObjects are the rendered objects that the API server refused in the last attempt.
+	// The list is present only while the condition ReleaseFailed is True.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	RefusedObjects []RefusedObject `json:"refusedObjects,omitempty"`
+}
+
+// RefusedObject is a rendered object that the API server refused.
+type RefusedObject struct {
+	// Kind of the object.
+	// +required
+	Kind string `json:"kind"`
+
+	// Name of the object.
+	// +required
+	Name string `json:"name"`
 }
 
 // Versions are the DataPower version in use and the available versions.

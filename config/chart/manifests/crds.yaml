@@ -7907,6 +7907,27 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
+              refusedObjects:
+                description: |-
+                  RefusedObjects are the rendered objects that the API server refused in the last attempt.
+                  The list is present only while the condition ReleaseFailed is True.
+                items:
+                  description: RefusedObject is a rendered object that the API server
+                    refused.
+                  properties:
+                    kind:
+                      description: Kind of the object.
+                      type: string
+                    name:
+                      description: Name of the object.
+                      type: string
+                  required:
+                  - kind
+                  - name
+                  type: object
+                maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
               replicas:
                 description: |-
                   Replicas is the number of pods.
