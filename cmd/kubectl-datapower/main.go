@@ -15,6 +15,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/utils/clock"
 
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/plugin"
 )
 
@@ -28,16 +29,16 @@ func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	flags := genericclioptions.NewConfigFlags(true)
-	cmd := plugin.New(plugin.Options{
+	cmd := plugin.New(cli.Options{
 		IOStreams: genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
 		Clock:     clock.RealClock{},
-		Connect:   func() (plugin.Clients, error) { return plugin.ConnectWith(flags) },
+		Connect:   func() (cli.Clients, error) { return cli.ConnectWith(flags) },
 		Version:   version,
 	})
 	flags.AddFlags(cmd.PersistentFlags())
 	if err := cmd.ExecuteContext(ctx); err != nil {
 		fmt.Fprintln(os.Stderr, "Error:", err)
-		if errors.Is(err, plugin.ErrUsage) {
+		if errors.Is(err, cli.ErrUsage) {
 			return 2
 		}
 		return 1

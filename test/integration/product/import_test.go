@@ -22,7 +22,8 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	s, folder := shared.In(t, "appliance"), t.TempDir()
 	path := strings.Join([]string{env.NeedPrograms(t), filepath.Dir(s.KubectlPath()), os.Getenv("PATH")}, ":")
 	try := func(script string) (string, error) {
-		cmd := exec.CommandContext(t.Context(), "sh", "-ec", script, "sh", env.File(t, "cmd/kubectl-datapower/internal/plugin/testdata/backup"))
+		cmd := exec.CommandContext(t.Context(), "sh", "-ec", script, "sh",
+			env.File(t, "cmd/kubectl-datapower/internal/importer/testdata/backup"))
 		cmd.Dir = folder
 		cmd.Env = []string{"PATH=" + path, "HOME=" + folder, "KUBECONFIG=" + s.Kubeconfig, env.CoverageVariable()}
 		out, err := cmd.CombinedOutput()

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 )
 
 // Versions is the output of version as JSON.
@@ -21,7 +22,7 @@ type Versions struct {
 }
 
 // versionOf returns the version of a release, else that of the module, which go install records.
-func versionOf(o Options) string {
+func versionOf(o cli.Options) string {
 	module := ""
 	if info, ok := debug.ReadBuildInfo(); ok {
 		module = info.Main.Version
@@ -29,12 +30,12 @@ func versionOf(o Options) string {
 	return cmp.Or(o.Version, module, "(devel)")
 }
 
-func newVersion(o Options) *cobra.Command {
-	var output format
+func newVersion(o cli.Options) *cobra.Command {
+	var output cli.Format
 	cmd := &cobra.Command{
 		Use: "version", Short: "Print the version of the plugin and of its built-in chart", Args: cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
-			if err := output.check(); err != nil {
+			if err := output.Check(); err != nil {
 				return err
 			}
 			loaded, err := chart.Load("", chart.Site{})
@@ -43,12 +44,12 @@ func newVersion(o Options) *cobra.Command {
 			}
 			v := Versions{Plugin: versionOf(o), Chart: loaded.Version(), Go: runtime.Version()}
 			if output == "json" {
-				return writeJSON(o.Out, v)
+				return cli.WriteJSON(o.Out, v)
 			}
 			fmt.Fprintf(o.Out, "Plugin  %s\nChart   %s\nGo      %s\n", v.Plugin, v.Chart, v.Go)
 			return nil
 		},
 	}
-	output.bind(cmd)
+	output.Bind(cmd)
 	return cmd
 }

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package backup_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+)
+
+func backupOf(t *testing.T, domain string) string {
+	inner := Files{"config/" + domain + ".cfg": "statistics"}
+	return Files{"export.xml": "<x/>", domain + ".zip": inner.Zip(t)}.Zip(t)
+}
+
+func TestNoDomainIsGuessedSilently(t *testing.T) {
+	const s = "statistics"
+	for name, c := range map[string]struct {
+		input            Files
+		args, want, said string
+	}{
+		"a fragment beside a domain": {
+			Files{"config/shop/shop.cfg": s, "local/shop/a": "", "config/web.cfg": s},
+			"in", "default/default.cfg shop/shop.cfg shop/local/a", "web.cfg has commands of domain default",
+		},
+		"system commands": {Files{"web.cfg": "web-mgmt 0 9090"}, "in/web.cfg", "default/default.cfg", "domain default"},
+		"a single file":   {Files{"shop.CFG": s}, "in", "shop/shop.cfg", "shop.CFG has commands of domain shop"},
+		"files beside their folders": {
+			Files{"config/a.cfg": s, "config/b.cfg": s, "local/a/x": "", "local/b/y": "", "local/z": ""},
+			"in", "a/a.cfg a/local/x b/b.cfg b/local/y default/default.cfg default/local/z", "domain b",
+		},
+		"shell variables above a tree": {
+			Files{"env.cfg": "# a\nHOST=a", "src/config/auto-startup.cfg": s}, "in", "default/default.cfg", "in/src",
+		},
+		"a folder of backups": {
+			Files{"a.zip": backupOf(t, "a"), "b.zip": backupOf(t, "b"), "c.zip": Files{"x": ""}.Zip(t)},
+			"in", "a/a.cfg b/b.cfg", "in/b.zip",
+		},
+		"a backup beside a tree": {
+			Files{"config/auto-startup.cfg": s, "old/a.zip": backupOf(t, "a")},
+			"in", "default/default.cfg", "in/old/a.zip",
+		},
+		"both of them": {
+			Files{"config/auto-startup.cfg": s, "a.zip": backupOf(t, "a")},
+			"in in/a.zip", "default/default.cfg a/a.cfg", "",
+		},
+		"a stated folder": {Files{"1.cfg": s, "2.cfg": s, "local/x": ""}, "a=in", "a/a.cfg a/local/x", ""},
+		"stated files":    {Files{"1.cfg": s, "2.cfg": s}, "a=in/1.cfg b=in/2.cfg", "a/a.cfg b/b.cfg", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := offline(t, c.input.Below("in/"))
+			require.NoError(t, u.Run(strings.Fields("import "+c.args)...))
+			var written []string
+			for name := range FilesOf(t, "gateway/domains") {
+				if path.Ext(name) != ".gz" {
+					written = append(written, name)
+				}
+			}
+			assert.ElementsMatch(t, strings.Fields(c.want), written)
+			assert.Contains(t, u.Problem.String(), c.said)
+			assert.Contains(t, FilesOf(t, "gateway")["REPORT.md"], c.said)
+			assert.Equal(t, c.said == "", strings.HasPrefix(u.Problem.String(), "[1/"), u.Problem.String())
+		})
+	}
+}
+
+func TestAmbiguousInputsAreNamed(t *testing.T) {
+	for want, input := range map[string]Files{
+		"1.cfg.*2.cfg.*DOMAIN=FOLDER":     {"1.cfg": "statistics", "2.cfg": "statistics"},
+		"in/a.*in/b.*DOMAIN=FOLDER":       {"a/1.cfg": "statistics", "b/2.cfg": "statistics"},
+		"in/1.zip and in/2.zip both have": {"1.zip": backupOf(t, "a"), "2.zip": backupOf(t, "a")},
+		"in/2.zip: .*download":            {"1.zip": backupOf(t, "a"), "2.zip": backupOf(t, "b")[:99]},
+	} {
+		assert.Regexp(t, want, offline(t, input.Below("in/")).Run("import", "in"))
+		assert.NoDirExists(t, "gateway")
+	}
+}
+
+func TestTheTotalLimitIsCheckedBeforeAnyDomainIsRead(t *testing.T) {
+	var large bytes.Buffer
+	archive := zip.NewWriter(&large)
+	_, err := archive.CreateRaw(&zip.FileHeader{Name: "local/log", Method: zip.Deflate, UncompressedSize64: 230 << 20})
+	require.NoError(t, err)
+	require.NoError(t, archive.Close())
+	top := Files{"export.xml": "<x/>"}
+	for i := range 9 {
+		top[fmt.Sprint(i, ".zip")] = large.String()
+	}
+	u := offline(t, Files{"large.zip": top.Zip(t), "a.zip": backupOf(t, "a")})
+	assert.ErrorContains(t, u.Run("import", "large.zip", "a.zip"), "2048 MiB for all")
+	assert.Empty(t, u.Problem.String())
+	assert.NoError(t, u.Run("import", "large.zip", "a.zip", "--domain", "a"))
+}

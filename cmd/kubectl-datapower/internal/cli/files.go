@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
+)
+
+// ErrNoService is returned for files without a DataPowerService.
+var ErrNoService = errors.New("no DataPowerService")
+
+// FileFlags are the flags of commands that read manifests.
+type FileFlags struct {
+	Files, kustomizations    []string
+	Recursive                bool
+	chart, Values, apiValues string
+}
+
+func (f *FileFlags) Bind(cmd *cobra.Command) {
+	cmd.Flags().StringArrayVarP(&f.Files, "filename", "f", nil,
+		"file, folder or URL with manifests, - for standard input")
+	cmd.Flags().StringArrayVarP(&f.kustomizations, "kustomize", "k", nil, "folder with a kustomization")
+	cmd.Flags().BoolVarP(&f.Recursive, "recursive", "R", false, "also read subfolders")
+	cmd.Flags().StringVar(&f.chart, "chart", "", "folder or archive to use instead of the built-in chart of DataPowerService")
+	cmd.Flags().StringVar(&f.Values, "values", "", "file with the chart values of your installation")
+	cmd.Flags().StringVar(&f.apiValues, "api-values", "", "file with your installation's chart values for ExposedAPIs")
+}
+
+func (f *FileFlags) Paths() []string { return slices.Concat(f.Files, f.kustomizations) }
+
+// LoadChart loads the charts for a site. The files of --values and --api-values replace the site's values.
+func (f *FileFlags) LoadChart(site chart.Site) (loaded *chart.Chart, err error) {
+	if f.Values == "" && f.apiValues == "" {
+		return chart.Load(f.chart, site)
+	}
+	if site.Values == nil {
+		site.Values = config.ChartValues{}
+	}
+	// The files are added one at a time, so that an error names the right file.
+	for _, file := range []valuesFile{
+		{"--values", f.Values, config.ServiceValuesKey}, {"--api-values", f.apiValues, config.APIValuesKey},
+	} {
+		if file.path == "" {
+			continue
+		}
+		if site.Values[file.key], err = file.read(); err != nil {
+			return nil, err
+		}
+		if loaded, err = chart.Load(f.chart, site); err == nil {
+			err = defaults.Validate(loaded.Service)
+		}
+		if errors.Is(err, config.ErrMalformed) || errors.Is(err, defaults.ErrMalformed) {
+			// The message names the user's file in place of the key in the operator's ConfigMap.
+			cause := strings.Replace(err.Error(), " in "+file.key, "", 1)
+			return nil, fmt.Errorf("%s %s: %s", file.flag, file.path, cause)
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return loaded, nil
+}
+
+// valuesFile is a file that stands for one key of the operator's ConfigMap of chart values.
+type valuesFile struct{ flag, path, key string }
+
+func (f valuesFile) read() (string, error) {
+	data, err := os.ReadFile(f.path)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", f.flag, err)
+	}
+	text, err := gatewayconfig.DecodeText(data)
+	if err != nil {
+		return "", fmt.Errorf("%s %w", f.path, err)
+	}
+	return text, nil
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/datapower-operator/datapower-operator/internal/text"
+)
+
+// Format is the flag -o.
+type Format string
+
+func (f *Format) Bind(cmd *cobra.Command) {
+	cmd.Flags().StringVarP((*string)(f), "output", "o", "", "output format: json (default: text)")
+}
+
+func (f *Format) Check() error {
+	if *f != "" && *f != "json" {
+		return fmt.Errorf("%w: --output %q: the only supported format is json", ErrUsage, string(*f))
+	}
+	return nil
+}
+
+func WriteJSON(w io.Writer, v any) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetIndent("", "  ")
+	if err := encoder.Encode(v); err != nil {
+		return fmt.Errorf("write JSON: %w", err)
+	}
+	return nil
+}
+
+// Table prints an empty line, a header and rows in columns.
+func Table(w io.Writer, header string, rows func(row func(...any))) {
+	fmt.Fprintln(w)
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(t, header)
+	rows(func(cells ...any) {
+		texts := make([]string, 0, len(cells))
+		for _, c := range cells {
+			texts = append(texts, fmt.Sprint(c))
+		}
+		fmt.Fprintln(t, strings.Join(texts, "\t"))
+	})
+	_ = t.Flush() // a closed terminal is no error
+}
+
+func Age(t metav1.Time, now time.Time) string {
+	if t.IsZero() {
+		return "-"
+	}
+	return duration.HumanDuration(now.Sub(t.Time))
+}
+
+func Dash(s string) string { return cmp.Or(s, "-") }
+
+// OneLine removes line breaks and control sequences from messages.
+func OneLine(s string) string { return text.ForTerminal(s) }

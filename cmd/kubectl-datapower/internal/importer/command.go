@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+)
+
+// AddArchive says how to apply an archive that no ConfigMap contains.
+const AddArchive = "add a ConfigMap for it to kustomization.yaml, and that to dpApp.local of the domain"
+
+var licenseUses = []string{"production", "nonproduction", "developers", "developers-limited"}
+
+func NewCommand(o cli.Options) *cobra.Command {
+	options := Options{Progress: o.ErrOut}
+	var repack bool
+	cmd := &cobra.Command{
+		Use:   "import [DOMAIN=]PATH...",
+		Short: "Turn backups and exports of a gateway into a kustomize folder, without a cluster",
+		Long: `Turn backups and exports of a gateway into a kustomize folder, without a cluster.
+
+Each PATH is a backup, an export of objects, a .cfg file, or a folder with these. All inputs become one service.
+Write DOMAIN=PATH to state the domain of an export or of .cfg files.
+
+The folder has a DataPowerService, the files of its domains, a script that creates the Secrets, and a report of what
+you have to check. Passwords and private keys are left out.`,
+		Example: "  kubectl datapower import backup.zip --name shop\n" +
+			"  kubectl datapower import backup.zip shop=orders.xml default=web-mgmt.cfg",
+		Args: cobra.MinimumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			options.Namespace, _ = cmd.Flags().GetString("namespace") // the caller of New may not have added it
+			switch earlier := slices.IndexFunc(args, IsImport); {
+			case repack && len(args) > 1:
+				return fmt.Errorf("%w: --repack takes one folder", cli.ErrUsage)
+			case repack:
+				return runRepack(o, args[0])
+			case len(validation.IsDNS1035Label(options.Name)) > 0:
+				return fmt.Errorf("%w: --name must begin with a letter, "+
+					"and have only lower-case letters, digits and '-'", cli.ErrUsage)
+			case len(options.Name) > datapower.MaxServiceNameLength:
+				return fmt.Errorf("%w: --name may have at most %d characters", cli.ErrUsage,
+					datapower.MaxServiceNameLength)
+			case options.Namespace != "" && len(validation.IsDNS1123Label(options.Namespace)) > 0:
+				return fmt.Errorf("%w: --namespace may have only lower-case letters, digits and '-'", cli.ErrUsage)
+			case !slices.Contains(licenseUses, options.Use):
+				return fmt.Errorf("%w: --use must be one of %s", cli.ErrUsage, strings.Join(licenseUses, ", "))
+			case earlier >= 0:
+				return fmt.Errorf("%w: %s is the result of an import: add --repack to update its archives",
+					cli.ErrUsage, args[earlier])
+			}
+			options.Folder = cmp.Or(options.Folder, options.Name)
+			if err := runImport(cmd.Context(), args, options); err != nil {
+				return fmt.Errorf("import: %w", err)
+			}
+			fmt.Fprintf(o.Out, "Wrote %s. The next steps are in %s.\n", options.Folder,
+				filepath.Join(options.Folder, ReportFile))
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&options.Name, "name", "gateway", "name of the DataPowerService")
+	cmd.Flags().StringVarP(&options.Folder, "output-dir", "o", "", "folder to write, absent or empty; the default is the name")
+	cmd.Flags().StringSliceVar(&options.Domains, "domain", nil, "import only these domains")
+	cmd.Flags().StringSliceVar(&options.Policies, "deployment-policy", nil,
+		"deployment policy and variables to apply to exports of objects, or none; the default is the only one")
+	cmd.Flags().StringVar(&options.Version, "version", "",
+		"spec.version; the default is 10.6-lts, or the newest channel for later firmware")
+	cmd.Flags().StringVar(&options.Use, "use", "nonproduction", "spec.license.use")
+	cmd.Flags().BoolVar(&repack, "repack", false, "PATH is an earlier import: pack its edited files of local: again")
+	return cmd
+}
+
+func runImport(ctx context.Context, inputs []string, options Options) error {
+	loaded, err := chart.Load("", chart.Site{})
+	if err != nil {
+		return err
+	}
+	options.Catalogue = loaded.Catalogue
+	return Import(ctx, inputs, options)
+}
+
+func runRepack(o cli.Options, folder string) error {
+	if !IsImport(folder) {
+		return fmt.Errorf("%w: --repack needs a folder that import wrote, with datapowerservice.yaml and domains",
+			cli.ErrUsage)
+	}
+	outdated, err := Outdated(folder)
+	if err == nil && len(outdated) == 0 {
+		fmt.Fprintln(o.Out, "The archives are up to date.")
+	}
+	for _, local := range outdated {
+		added, err := Repack(local)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(o.Out, "Packed %s.\n", local)
+		for _, name := range added {
+			fmt.Fprintf(o.Out, "%s is new: %s.\n", name, AddArchive)
+		}
+	}
+	return err
+}

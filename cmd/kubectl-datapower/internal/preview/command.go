@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package preview
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
+	"github.com/datapower-operator/datapower-operator/sidecar/support"
+)
+
+type renderFlags struct {
+	cli.FileFlags
+	local, diff bool
+	output      cli.Format
+	// namespace is that of -n, operator that of the operator.
+	namespace, operator string
+}
+
+func NewCommand(o cli.Options) *cobra.Command {
+	var flags renderFlags
+	cmd := &cobra.Command{
+		Use:   "render -f FILE",
+		Short: "Print what the operator would apply for DataPowerServices and ExposedAPIs",
+		Long: `Print what the operator would apply for DataPowerServices and ExposedAPIs.
+
+The API server validates each resource and fills in defaults (a dry run). The Secrets, ConfigMaps, Services and
+DataPowerMonitors in the files take priority over those in the cluster.
+With --local, no cluster is needed, and each spec is checked as "lint" checks it.`,
+		Args: cobra.NoArgs,
+	}
+	flags.Bind(cmd)
+	flags.output.Bind(cmd)
+	cmd.Flags().BoolVar(&flags.local, "local", false, "render without a cluster")
+	cmd.Flags().BoolVar(&flags.diff, "diff", false, "print how the live objects would change")
+	cmd.Flags().StringVar(&flags.operator, "operator-namespace", datapower.DefaultOperatorNamespace,
+		"namespace to read the operator's chart values from")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		switch {
+		case flags.output.Check() != nil:
+			return flags.output.Check()
+		case len(flags.Paths()) == 0:
+			return fmt.Errorf("%w: specify a file with -f", cli.ErrUsage)
+		case flags.local && flags.diff:
+			return fmt.Errorf("%w: --diff compares with the cluster, so it cannot be used with --local", cli.ErrUsage)
+		case flags.diff && flags.output != "":
+			return fmt.Errorf("%w: --diff cannot be used with --output", cli.ErrUsage)
+		}
+		flags.namespace, _ = cmd.Flags().GetString("namespace") // the caller of New may not have added it
+		return runRender(cmd.Context(), o, flags)
+	}
+	return cmd
+}
+
+func runRender(ctx context.Context, o cli.Options, flags renderFlags) error {
+	files, err := manifest.Read(manifest.Sources{Files: flags.Paths(), Recursive: flags.Recursive, Stdin: o.In})
+	if err != nil {
+		return err
+	}
+	p, err := newPreviewer(ctx, o, flags)
+	if err != nil {
+		return err
+	}
+	p.Files = files
+	changes, err := p.Changes(ctx)
+	if err != nil {
+		return err
+	}
+	if len(changes) == 0 {
+		return fmt.Errorf("%w to render in %s, and no ExposedAPI", cli.ErrNoService, strings.Join(flags.Paths(), ", "))
+	}
+	objects := []*unstructured.Unstructured{}
+	var diff strings.Builder
+	for _, change := range changes {
+		if !flags.diff {
+			objects = append(objects, change.Objects...)
+		} else if err := p.WriteDiffs(ctx, change, &diff); err != nil {
+			return err
+		}
+	}
+	if !flags.diff {
+		return writeObjects(o.Out, objects, flags.output)
+	}
+	if diff.Len() == 0 {
+		diff.WriteString("No differences.\n")
+	}
+	fmt.Fprint(o.Out, diff.String())
+	return nil
+}
+
+// newPreviewer connects to the cluster unless the preview is local, and loads the charts.
+func newPreviewer(ctx context.Context, o cli.Options, flags renderFlags) (p Previewer, err error) {
+	p.Namespace, p.Warnings = flags.namespace, o.ErrOut
+	if flags.local {
+		p.Chart, err = flags.LoadChart(chart.Site{})
+		return p, err
+	}
+	clients, err := o.Connect()
+	if err != nil {
+		return p, err
+	}
+	p.Client, p.Namespace = clients.Objects, clients.Namespace
+	if p.Capabilities, err = discovery.NewCapabilities(clients.Discovery).Get(); err != nil {
+		return p, fmt.Errorf("discover the APIs of the cluster: %w", err)
+	}
+	site, err := chart.ReadSite(ctx, p.Client, flags.operator)
+	if err != nil && flags.Values == "" {
+		fmt.Fprintf(o.ErrOut,
+			"Warning: using the chart's defaults; name your installation's values with --values: %v\n",
+			err)
+	}
+	p.Chart, err = flags.LoadChart(site)
+	return p, err
+}
+
+func writeObjects(w io.Writer, objects []*unstructured.Unstructured, output cli.Format) error {
+	for _, u := range objects {
+		if u.GetKind() == "Secret" {
+			support.HideData(u)
+		}
+	}
+	if output == "json" {
+		return cli.WriteJSON(w, map[string]any{"apiVersion": "v1", "kind": "List", "items": objects})
+	}
+	for _, u := range objects {
+		text, err := yaml.Marshal(u.Object)
+		if err != nil {
+			return fmt.Errorf("write %s %s: %w", u.GetKind(), u.GetName(), err)
+		}
+		fmt.Fprintf(w, "---\n%s", text)
+	}
+	return nil
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// superseded is the state of an earlier revision that is neither stable nor rejected.
+const superseded rolloutstate.State = "Superseded"
+
+// whenRecorded says why a service has no DataPowerRollouts.
+const whenRecorded = "The operator numbers revisions only with spec.rolloutGate or monitored peering"
+
+func newHistory(o cli.Options) *cobra.Command {
+	const short = "List the revisions, and show which are stable or rejected"
+	return o.Command("history NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
+		r, err := revisions.Read(ctx, c, name)
+		if err != nil {
+			return err
+		}
+		if len(r.Rollouts) == 0 {
+			fmt.Fprintf(o.Out, "No revisions. %s. rollout undo still takes back the last change.\n", whenRecorded)
+			return nil
+		}
+		cli.Table(o.Out, "REVISION\tNAME\tCOMPLETE\tAGE\tSTATE\tREASON", func(row func(...any)) {
+			for _, rollout := range slices.Backward(r.Rollouts) {
+				state, reason := stateOf(r, &rollout)
+				row(rolloutstate.Number(&rollout), rollout.Name, rollout.Status.WorkComplete,
+					cli.Age(rollout.CreationTimestamp, o.Clock.Now()), state, cli.Dash(cli.OneLine(reason)))
+			}
+		})
+		return nil
+	})
+}
+
+// stateOf returns the state of one revision. The reason says why it was rejected, or what its rollout waits for.
+func stateOf(r revisions.Revisions, rollout *v1beta1.DataPowerRollout) (state rolloutstate.State, reason string) {
+	plan, verdict := rolloutstate.PlanOf(r.Set), rolloutstate.VerdictOf(rollout)
+	stable, desired := plan.Stable, plan.Desired
+	if plan.State == "" { // Kubernetes replaces the pods, or an earlier operator version has written no plan.
+		stable, desired = r.Set.Status.CurrentRevision, r.Set.Status.UpdateRevision
+	}
+	switch {
+	case rollout.Name == stable && rollout.Name == desired:
+		return rolloutstate.Stable, waitsFor(rollout)
+	case rollout.Name == stable:
+		return rolloutstate.Stable, ""
+	case rollout.Name == desired && plan.Verdict.Rejected():
+		return plan.State, plan.Verdict.Reason + ": " + plan.Verdict.Message
+	case rollout.Name == desired && plan.State != "":
+		return plan.State, waitsFor(rollout)
+	case verdict.Rejected() && !rollout.Status.WorkComplete: // The rollout of an accepted revision can complete.
+		return rolloutstate.Rejected, verdict.Reason + ": " + verdict.Message
+	case rollout.Name == desired:
+		return rolloutstate.Progressing, waitsFor(rollout)
+	case desired == "" && stable == "": // There is no StatefulSet, for example during hibernation.
+		return "Unknown", ""
+	}
+	return superseded, ""
+}
+
+// waitsFor returns what an incomplete rollout waits for. It returns an empty text for a complete rollout.
+func waitsFor(rollout *v1beta1.DataPowerRollout) string {
+	c := progressing(rollout)
+	if rollout.Status.WorkComplete || c == nil || c.Reason == "" {
+		return ""
+	}
+	return c.Reason + ": " + c.Message
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+)
+
+func TestTheHistoryShowsWhichRevisionsAreStableOrRejected(t *testing.T) {
+	rejected := func(r *v1beta1.DataPowerRollout) *v1beta1.DataPowerRollout {
+		r.Annotations[datapower.VerdictAnnotation] = `{"reason":"ObjectsDown","message":"shop/partner\nis down"}`
+		return r
+	}
+	const earlier = "Rejected ObjectsDown: shop/partner is down"
+	lint := rolloutstate.Verdict{Reason: "LintFailed", Message: "a file is missing"}
+	for name, c := range map[string]struct {
+		plan rolloutstate.Plan
+		want []string // State and reason of the revisions 1 to 4.
+	}{
+		"a candidate is blocked": {
+			rolloutstate.Plan{State: rolloutstate.Blocked, Stable: "gw-2", Desired: "gw-4", Verdict: lint},
+			[]string{"Superseded -", "Stable -", earlier, "Blocked LintFailed: a file is missing"},
+		},
+		"a candidate is being verified": {
+			rolloutstate.Plan{State: rolloutstate.Verifying, Stable: "gw-2", Desired: "gw-4"},
+			[]string{"Superseded -", "Stable -", earlier, "Verifying GatewayStarting: gw-1 is starting"},
+		},
+		"a candidate was promoted": {
+			rolloutstate.Plan{State: rolloutstate.Progressing, Stable: "gw-4", Desired: "gw-4"},
+			[]string{"Superseded -", "Superseded -", earlier, "Stable GatewayStarting: gw-1 is starting"},
+		},
+		"a rejected revision was accepted": {
+			rolloutstate.Plan{State: rolloutstate.Progressing, Stable: "gw-3", Desired: "gw-3"},
+			[]string{"Superseded -", "Superseded -", "Stable -", "Superseded -"},
+		},
+		"Kubernetes replaces the pods": {
+			rolloutstate.Plan{},
+			[]string{"Stable -", "Superseded -", earlier, "Progressing GatewayStarting: gw-1 is starting"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.plan.Hash = "any"
+			plan, err := json.Marshal(c.plan)
+			require.NoError(t, err)
+			set := StatefulSet("gw-4", appsv1.OnDeleteStatefulSetStrategyType)
+			set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(plan)}
+			set.Status.CurrentRevision = "gw-1"
+			u := newTerminal(t, Service(), set, rejected(Rollout(1, true)), Rollout(2, true),
+				rejected(Rollout(3, false)),
+				ProgressingAs(Rollout(4, false), "True", "GatewayStarting", "gw-1 is starting"))
+
+			require.NoError(t, u.Run("rollout", "history", "gw"))
+			var got []string
+			for _, line := range strings.Split(strings.TrimSpace(u.Out.String()), "\n")[1:] {
+				got = append(got, strings.Join(strings.Fields(line)[4:], " "))
+			}
+			assert.Equal(t, c.want, got)
+		})
+	}
+}
+
+func TestTheHistoryListsTheRolloutsOfTheService(t *testing.T) {
+	u := newTerminal(t, Service(), Rollout(10, false), Rollout(9, true), Forged())
+	require.NoError(t, u.Run("rollout", "history", "gw"))
+	Golden(t, "rollout-history.txt", u.Out.String())
+	u = newTerminal(t, Service())
+	require.NoError(t, u.Run("rollout", "history", "gw"))
+	assert.Contains(t, u.Out.String(), whenRecorded)
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"encoding/json"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+)
+
+func TestRolloutStatusWaitsForAnEditedConfigMap(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		require.NoError(t, TwoRevisions(t, newTerminal, 2).Run("rollout", "status", "gw", "--timeout", "9s"))
+		start := time.Now()
+		err := TwoRevisions(t, newTerminal, 3).Run("rollout", "status", "gw", "--timeout", "9s")
+		require.ErrorIs(t, err, ErrTimeout)
+		assert.ErrorContains(t, err, notApplied)
+		assert.Equal(t, 9*time.Second, time.Since(start))
+	})
+}
+
+func TestRolloutStatusFailsUntilAChangeIsCorrected(t *testing.T) {
+	for _, condition := range []string{
+		datapower.ConditionIrreconcilable, datapower.ConditionReleaseFailed, datapower.ConditionError,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s := Running(2, "False")
+			s.Status.Conditions = append(s.Status.Conditions,
+				metav1.Condition{Type: condition, Status: "True", Reason: "Bad", Message: "why"})
+			u := newTerminal(t, s, StatefulSet("gw-2", appsv1.RollingUpdateStatefulSetStrategyType))
+			assert.EqualError(t, u.Run("rollout", "status", "gw"), "the rollout is stopped: Bad: why")
+			assert.ErrorIs(t, u.Run("rollout", "status", "gw", "--watch"), ErrStopped)
+			time.AfterFunc(5*time.Second, func() {
+				s.Status = Running(2, "True").Status
+				assert.NoError(t, u.Objects.Update(t.Context(), s))
+			})
+			assert.NoError(t, u.Run("rollout", "status", "gw", "--watch"))
+		})
+	}
+}
+
+// failedGateway returns a gated service whose updated pod cannot be scheduled, before or after the gate's verdict.
+func failedGateway(t *testing.T, rejected bool) *Terminal {
+	s, r := Running(2, "False"), ProgressingAs(Rollout(2, false), "False", "GatewayFailed", "why")
+	s.Spec.RolloutGate = &v1beta3.RolloutGate{}
+	s.Status.Conditions = append(s.Status.Conditions,
+		metav1.Condition{Type: "Pending", Status: "True", Reason: "Unschedulable"})
+	if rejected {
+		verdict, err := json.Marshal(rolloutstate.Reject(s.Spec.RolloutGate, "GatewayFailed", "why"))
+		require.NoError(t, err)
+		r.Annotations[datapower.VerdictAnnotation] = string(verdict)
+	}
+	return newTerminal(t, s, StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType), r)
+}
+
+func TestRolloutStatusWaitsForANodeUntilTheGateRejects(t *testing.T) {
+	assert.NoError(t, failedGateway(t, false).Run("rollout", "status", "gw"))
+	assert.ErrorIs(t, failedGateway(t, true).Run("rollout", "status", "gw"), ErrStopped)
+}
+
+// The operator writes the record before the StatefulSet, and it may write both between two requests of the plugin.
+func TestARolloutIsNotCompleteWhileOnlyTheRecordHasAnEditedConfigMap(t *testing.T) {
+	for state, shop := range map[string]*RecordedShop{stateComplete: NewShop(t), stateInProgress: NewShop(t).Deploy()} {
+		u := shop.Terminal(newTerminal)
+		require.NoError(t, u.Run("rollout", "status", "gw"))
+		assert.Contains(t, u.Out.String(), "prod/gw: "+state+"\n")
+	}
+}

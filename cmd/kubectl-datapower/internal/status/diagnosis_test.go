@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
+	holds := func(kind, reason string) metav1.Condition {
+		return metav1.Condition{Type: kind, Status: "True", Reason: reason, Message: "the cause"}
+	}
+	warning := holds("Warning", "ReconcileWarning")
+	type conditions = []metav1.Condition
+	for name, c := range map[string]struct {
+		conditions conditions
+		peering    string // The reason of PeeringHealthy=Unknown.
+		want       []string
+		nextStep   string
+	}{
+		"a healthy service":  {conditions: conditions{{Type: "Error", Status: "False"}}, peering: "NotMonitored"},
+		"a starting service": {conditions: conditions{holds("Pending", "StatefulSetNotReady")}, peering: "PodNotReady"},
+		"a missing Secret": {
+			conditions: conditions{holds("Pending", "ReferenceNotFound")},
+			want:       []string{"ReferenceNotFound"}, nextStep: "kubectl edit dp gw -n prod",
+		},
+		"a rejected change": {
+			conditions: conditions{warning, holds("Error", "Unschedulable"), holds("Stalled", "GatewayFailed")},
+			want:       []string{"GatewayFailed"}, nextStep: "kubectl datapower rollout undo gw -n prod",
+		},
+		"a pod that is not ready": {
+			conditions: conditions{holds("Error", "PodNotReady")}, peering: "PodNotReady",
+			want: []string{"PodNotReady"}, nextStep: "kubectl datapower logs gw -n prod",
+		},
+		"a pod that does not start": {
+			conditions: conditions{holds("Error", "PodNotStarting")}, want: []string{"PodNotStarting"},
+			nextStep: "kubectl describe pods -l datapower.ibm.com/service=gw -n prod",
+		},
+		"a reason of a newer operator": {
+			conditions: conditions{holds("Error", "New")}, want: []string{"New"}, nextStep: "kubectl describe dp gw",
+		},
+		"a pause, and peering without access": {
+			conditions: conditions{warning, holds("Reconciling", "Paused")}, peering: "CredentialsRefused",
+			want: []string{"Paused", "CredentialsRefused"}, nextStep: "kubectl datapower rollout resume gw -n prod",
+		},
+		"a pause, and a lost revision": {
+			conditions: conditions{
+				{Type: "Warning", Status: "True", Message: "a revision in use has lost"},
+				holds("Reconciling", "Paused"),
+			},
+			want: []string{"Paused", "Warning"},
+		},
+		"a volume without a StorageClass": {
+			conditions: conditions{{
+				Type: "Error", Status: "True", Reason: "Unschedulable",
+				Message: "pod has unbound immediate PersistentVolumeClaims",
+			}},
+			want: []string{"Unschedulable"}, nextStep: "describe pvc -l datapower.ibm.com/service=gw -n prod",
+		},
+		"paused reconciliation": {
+			conditions: conditions{{Type: "Warning", Status: "True", Message: "Reconciliation is paused indefinitely"}},
+			want:       []string{"Warning"}, nextStep: "kubectl annotate dp gw -n prod datapower.ibm.com/pause-",
+		},
+		"only a warning": {conditions: conditions{warning}, want: []string{"Warning"}, nextStep: "kubectl describe dp"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := Screen{Service: ServiceView{Namespace: "prod", Name: "gw", Conditions: c.conditions}}
+			if c.peering != "" {
+				s.Peering.Conditions = conditions{{Type: "PeeringHealthy", Status: "Unknown", Reason: c.peering}}
+			}
+			var reasons []string
+			for i, problem := range diagnose(s) {
+				if reasons = append(reasons, problem.Reason); i == 0 {
+					assert.Contains(t, problem.NextStep, c.nextStep)
+				}
+			}
+			assert.Equal(t, c.want, reasons)
+		})
+	}
+}

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package undo
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+)
+
+const (
+	exposed     = "expose: {ports: [{name: web, port: 8080}]}"
+	withIngress = "expose: {ports: [{name: web, port: 8080, ingress: {host: shop.example}}]}"
+	badImage    = "image: bad"
+)
+
+// assertUndone runs rollout undo, and checks that the spec is shopSpec with these edits afterwards.
+func assertUndone(t *testing.T, u *Terminal, edits ...string) {
+	t.Helper()
+	require.NoError(t, u.Run("rollout", "undo", "gw", "--yes"))
+	assert.JSONEq(t, string(MustJSON(t, SpecWith(t, edits...))), string(MustJSON(t, ServiceOf(t, u).Spec)))
+}
+
+func TestUndoRefusesARecordThatTheOperatorDidNotSeal(t *testing.T) {
+	key := &corev1.Secret{ObjectMeta: OwnedByService("gw-hash-key"), Data: map[string][]byte{"key": []byte("secret")}}
+	u := NewShop(t).EditConfigMap().Terminal(newTerminal, key)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), rolloutstate.ErrNotSealed)
+}
+
+func TestUndoChoosesTheRevisionAndSaysWhetherGatewaysAreReplaced(t *testing.T) {
+	const two, three = "image: two", "image: three"
+	second := func() *RecordedShop { return NewShop(t).Deploy(two).Promote() }
+	for name, c := range map[string]struct {
+		shop        *RecordedShop
+		port        int
+		edit        string
+		consequence string
+	}{
+		"promoted":         {second(), 1, "", replacesGateways},
+		"rolling out":      {second().Deploy(three), 2, two, mayReplace},
+		"rejected":         {second().Deploy(three).Reject(), 2, two, replacesNone},
+		"edited ConfigMap": {second().EditConfigMap(), 2, two, replacesNone},
+		"refused":          {second().Refuse("UpgradeError", "no", three), 2, two, replacesNone},
+		"refused after a rejection": {
+			second().Deploy(three).Reject().Refuse("UpgradeError", "no", badImage), 2, two, replacesNone,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := c.shop.Terminal(newTerminal)
+			require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+			assert.Contains(t, u.Problem.String(), ", and "+c.consequence+". Continue?")
+			assertUndone(t, u, c.edit)
+			assert.Equal(t, ShopCommands(c.port), shopOf(t, u))
+		})
+	}
+	assert.ErrorIs(t, NewShop(t).Terminal(newTerminal).Run("rollout", "undo", "gw", "--yes"), ErrNoRevision)
+}
+
+func TestUndoKeepsSettingsThatRestartNoGateway(t *testing.T) {
+	const missing = "extraExe: [missing]"
+	settings := strings.Join([]string{
+		withIngress, "replicas: 5", "rolloutGate: {timeoutSeconds: 30}", "readinessTimeoutSeconds: 99",
+		"podAutoScaling: {method: HPA, hpa: {minReplicas: 2, maxReplicas: 4}}",
+		"updateStrategy: {mode: manual, partition: 1}", "storage: [{type: persistent, path: /data, size: 5Gi}]",
+	}, "\n")
+	for when, shop := range map[string]*RecordedShop{
+		"before":           NewShop(t, settings).Deploy(settings, badImage).Reject(),
+		"after":            NewShop(t).Deploy(badImage, settings).Reject(),
+		"after promotion":  NewShop(t).Deploy(badImage, settings).Promote(),
+		"input is missing": NewShop(t).Refuse(datapower.ReasonReferenceNotFound, "no", missing, settings),
+		"pods are refused": NewShop(t).Refuse("UpgradeError", "apply StatefulSet gw: no", badImage, settings),
+	} {
+		t.Run(when, func(t *testing.T) {
+			u := shop.Terminal(newTerminal, &corev1.Service{ObjectMeta: OwnedByService("gw")})
+			assertUndone(t, u, settings)
+			assert.NotContains(t, u.Problem.String(), "will delete")
+		})
+	}
+}
+
+func TestUndoSendsClientsBackToThePortOfTheEarlierRevision(t *testing.T) {
+	const moved = "expose: {ports: [{name: web, port: 8080, targetPort: 8008}]}"
+	assertUndone(t, NewShop(t, exposed).Deploy(moved, badImage).Reject().Terminal(newTerminal), exposed)
+}
+
+func TestUndoTakesBackEverySettingThatReachesTheGateway(t *testing.T) {
+	const peering = "peering: [{name: a, domain: shop, port: 16380, monitorPort: 26380"
+	for _, c := range [][2]string{
+		{"", "version: 10.5.0.1"}, {"", "license: {accept: true, use: nonproduction, license: L-B}"},
+		{"", "initCmds: [top]"}, {"", "debug: true"}, {"", "cryptoMode: fips-140-2-l1"}, {"", "extraExe: [more]"},
+		{"", "env: [{name: A, value: b}]"}, {"", "labels: {a: b}"}, {"", "rolloutGate: null"}, {"", "domains: null"},
+		{"", "users: [{name: eve, accessLevel: privileged, passwordSecret: eve}]"}, {"", "runAsRoot: true"},
+		{"", "resources: {limits: {memory: 9Gi}}"}, {"", peering + "}]"},
+		{"", "rbm: {passwordHashAlgorithm: sha256crypt}"}, {"", "healthCheck: {logLevel: debug}"},
+		{"", "snmp: {config: {port: 1161}}"},
+		{peering + ", passwordSecret: a}]", peering + ", passwordSecret: b}]"},
+		{"storage: [{type: ephemeral, path: /t, size: 1Gi}]", "storage: [{type: ephemeral, path: /t, size: 2Gi}]"},
+	} {
+		t.Run(c[1], func(t *testing.T) {
+			assertUndone(t, NewShop(t, c[0]).Deploy(c[1], exposed).Terminal(newTerminal), c[0], exposed)
+		})
+	}
+}
+
+func TestUndoTakesBackOnlyTheSettingThatWasRefused(t *testing.T) {
+	const scaled, invalidScaling = "replicas: 5", "podAutoScaling: {method: HPA, hpa: {minReplicas: 3, maxReplicas: 2}}"
+	const noIngress = "apply Ingress gw-web: denied"
+	for name, c := range map[string]struct {
+		shop *RecordedShop
+		want []string
+	}{
+		"by the API server": {
+			NewShop(t, exposed).Refuse("UpgradeError", noIngress, withIngress, scaled), []string{exposed, scaled},
+		},
+		"by the chart": {
+			NewShop(t).Refuse("ReconcileError", "no", invalidScaling, exposed), []string{exposed},
+		},
+		"without a name in the message": {NewShop(t).Refuse("UpgradeError", "no", exposed), nil},
+		"on top of a rejected change": {
+			NewShop(t).Deploy(badImage, exposed).Reject().Refuse("UpgradeError", noIngress, badImage, withIngress),
+			[]string{exposed},
+		},
+	} {
+		t.Run(name, func(t *testing.T) { assertUndone(t, c.shop.Terminal(newTerminal), c.want...) })
+	}
+}
+
+// refusingExpose makes the API server answer with an error to a spec that has expose, but not the bad image.
+func refusingExpose(u *Terminal, answer error) *Terminal {
+	objects, ok := u.Objects.(client.WithWatch)
+	require.True(u.T, ok)
+	u.Objects = interceptor.NewClient(objects, interceptor.Funcs{Patch: func(
+		ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption,
+	) error {
+		if s, ok := o.(*v1beta3.DataPowerService); ok && s.Spec.Expose != nil && s.Spec.Image == "" {
+			return answer
+		}
+		return c.Patch(ctx, o, patch, options...)
+	}})
+	return u
+}
+
+func TestUndoNamesTheObjectsThatWillBeDeleted(t *testing.T) {
+	const want = "The operator will delete these objects: Ingress gw-web, Service gw.\n"
+	invalid := apierrors.NewInvalid(v1beta3.GroupVersion.WithKind("DataPowerService").GroupKind(), "gw", nil)
+	for flags, err := range map[string]error{"": cli.ErrNotConfirmed, "--yes": nil, "--yes --to-revision 1": nil} {
+		u := refusingExpose(NewShop(t).Deploy(badImage, withIngress, "replicas: 5").Terminal(newTerminal,
+			Rollout(1, true),
+			&corev1.Service{ObjectMeta: OwnedByService("gw")},
+			&networkingv1.Ingress{ObjectMeta: OwnedByService("gw-web")}), invalid)
+		require.ErrorIs(t, u.Run(strings.Fields("rollout undo gw "+flags)...), err)
+		untilQuestion, _, _ := strings.Cut(u.Problem.String(), "Continue?")
+		assert.Contains(t, untilQuestion, want, flags)
+		assert.EqualValues(t, 5, *ServiceOf(t, u).Spec.Replicas)
+	}
+}
+
+func TestUndoNamesNoObjectThatWasNeverCreated(t *testing.T) {
+	u := NewShop(t).Refuse("UpgradeError", "apply Ingress gw-web: denied", withIngress).
+		Terminal(newTerminal, &corev1.Service{ObjectMeta: OwnedByService("gw")})
+	assertUndone(t, u)
+	assert.Contains(t, u.Problem.String(), "The operator will delete these objects: Service gw.\n")
+}
+
+func TestUndoDropsNoSettingBecauseARequestFailed(t *testing.T) {
+	u := refusingExpose(NewShop(t).Deploy(badImage, exposed).Terminal(newTerminal), assert.AnError)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), assert.AnError)
+	assert.Equal(t, SpecWith(t, badImage, exposed), ServiceOf(t, u).Spec)
+}
+
+func TestUndoToARevisionPrefersTheSpecOfTheRecord(t *testing.T) {
+	u := NewShop(t, "image: recorded").Deploy(badImage, exposed).Promote().Terminal(newTerminal, Rollout(1, true))
+	require.NoError(t, u.Run("rollout", "undo", "gw", "--yes", "--to-revision", "1"))
+	assert.Equal(t, SpecWith(t, "image: recorded", exposed), ServiceOf(t, u).Spec)
+	assert.Equal(t, ShopCommands(1), shopOf(t, u))
+	assert.Contains(t, u.Problem.String(), "These settings stay, because they restart no gateway: expose.")
+}
+
+func TestUndoRestoresConfigMapsOfARevisionWithoutASpec(t *testing.T) {
+	shop := NewShop(t).Deploy(badImage).Reject()
+	shop.Record.Stable.Spec = nil
+	u := shop.Terminal(newTerminal)
+	u.Input = "y"
+	require.NoError(t, u.Run("rollout", "undo", "gw"))
+	assert.Equal(t, ShopCommands(1), shopOf(t, u))
+	assert.Equal(t, "bad", ServiceOf(t, u).Spec.Image)
+	assert.Contains(t, u.Problem.String(), "The spec stays as it is")
+	assert.Contains(t, u.Problem.String(), mayReplace)
+}

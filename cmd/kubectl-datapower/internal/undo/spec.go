@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package undo
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"reflect"
+	"regexp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+)
+
+// specFields is a spec as its top-level fields. An undo keeps a field or takes it back as a whole.
+type specFields map[string]json.RawMessage
+
+func fieldsOf(spec v1beta3.DataPowerServiceSpec) (specFields, error) {
+	var fields specFields
+	text, err := json.Marshal(spec)
+	if err == nil {
+		err = json.Unmarshal(text, &fields)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("write the spec: %w", err)
+	}
+	return fields, nil
+}
+
+// recordedFields decodes a recorded spec. Its persistent volumes get the size and deleteClaim of the live spec: a
+// volume cannot shrink, and an undo must not decide that data is deleted.
+func recordedFields(recorded []byte, live v1beta3.DataPowerServiceSpec) (specFields, error) {
+	var spec v1beta3.DataPowerServiceSpec
+	if err := json.Unmarshal(recorded, &spec); err != nil {
+		return nil, fmt.Errorf("read the recorded spec: %w", err)
+	}
+	for i, earlier := range spec.Storage {
+		for _, volume := range live.Storage {
+			if volume.Path == earlier.Path && volume.Type == v1beta3.StorageTypePersistent {
+				spec.Storage[i].Size, spec.Storage[i].DeleteClaim = volume.Size, volume.DeleteClaim
+			}
+		}
+	}
+	return fieldsOf(spec)
+}
+
+// applyTo returns a copy of the service with this spec.
+func (s specFields) applyTo(service *v1beta3.DataPowerService) (*v1beta3.DataPowerService, error) {
+	out := service.DeepCopy()
+	out.Spec = v1beta3.DataPowerServiceSpec{}
+	text, err := json.Marshal(s)
+	if err == nil {
+		err = json.Unmarshal(text, &out.Spec)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the spec: %w", err)
+	}
+	return out, nil
+}
+
+// with returns a copy in which one field is as in the source.
+func (s specFields) with(field string, source specFields) specFields {
+	out := maps.Clone(s)
+	if out[field] = source[field]; source[field] == nil {
+		delete(out, field)
+	}
+	return out
+}
+
+// differences returns the sorted names of the fields that differ in another spec.
+func (s specFields) differences(other specFields) []string {
+	return slices.DeleteFunc(sets.List(sets.KeySet(s).Union(sets.KeySet(other))), func(field string) bool {
+		return bytes.Equal(s[field], other[field])
+	})
+}
+
+// movesTargetPortOf reports whether a port that an earlier spec exposes has another target port now. Such an edit goes
+// together with a change of the gateway's listener, and the earlier revision listens on the earlier port.
+func (s specFields) movesTargetPortOf(earlier specFields) bool {
+	var before, after v1beta3.Expose
+	if json.Unmarshal(earlier["expose"], &before) != nil || json.Unmarshal(s["expose"], &after) != nil {
+		return false // One of the specs exposes nothing.
+	}
+	targets := map[string]int32{}
+	for _, port := range before.Ports {
+		targets[port.Name] = ptr.Deref(port.TargetPort, port.Port)
+	}
+	for _, port := range after.Ports {
+		if target, found := targets[port.Name]; found && target != ptr.Deref(port.TargetPort, port.Port) {
+			return true
+		}
+	}
+	return false
+}
+
+// specUndo decides which fields of the spec an undo takes back.
+type specUndo struct {
+	// live is the stored spec, deployed the last spec that the operator applied, and target the spec to go back to.
+	live, deployed, target specFields
+	// refused are the fields of the live spec for which the operator refuses the last change.
+	refused   []string
+	effectsOf func(specFields) (effects, error)
+}
+
+// result returns the target with every newer setting that restarts no gateway and leaves the spec valid. Such a
+// setting keeps its live value. If the live value is the mistake, the setting gets its deployed value.
+func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
+	wanted, err := u.effectsOf(u.target)
+	if err != nil {
+		return nil, err
+	}
+	result := u.target
+	for _, field := range sets.List(sets.New(u.target.differences(u.live)...).Insert(u.refused...)) {
+		sources := []specFields{u.live, u.deployed}
+		if slices.Contains(u.refused, field) {
+			sources = sources[1:]
+		}
+		for _, source := range sources {
+			trial := result.with(field, source)
+			e, err := u.effectsOf(trial)
+			if err == nil && e.gateway == wanted.gateway && !trial.movesTargetPortOf(u.target) && valid(trial) {
+				result = trial
+				break
+			}
+		}
+	}
+	return result, nil
+}
+
+// blame returns the undeployed fields that caused a failure. These are the fields that change an object which the
+// Failure names. If there are none, and no edit for the gateways can explain the failure, all undeployed fields count.
+func (u specUndo) blame(failure *metav1.Condition, inputsEdited bool) []string {
+	notTheSpec := []string{
+		datapower.ReasonReferenceNotFound, datapower.ReasonReferenceUnusable, datapower.ReasonGeneratedSecretLost,
+		datapower.ReasonClusterError,
+	}
+	if failure == nil || slices.Contains(notTheSpec, failure.Reason) {
+		return nil
+	}
+	before, err := u.effectsOf(u.deployed)
+	if err != nil {
+		return nil
+	}
+	undeployed, explained := u.deployed.differences(u.live), inputsEdited
+	var named []string
+	for _, field := range undeployed {
+		switch after, err := u.effectsOf(u.deployed.with(field, u.live)); {
+		case err != nil || after.gateway != before.gateway: // The undo takes this field back in any case.
+			explained = true
+		case namesChange(failure.Message, before, after):
+			named = append(named, field)
+		}
+	}
+	if len(named) > 0 || explained {
+		return named
+	}
+	return undeployed
+}
+
+// namesChange reports whether a message names an object that is new or different afterwards.
+func namesChange(message string, before, after effects) bool {
+	for name, object := range after.objects {
+		wholeName := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `([^-\w]|$)`)
+		if wholeName.MatchString(message) && !reflect.DeepEqual(object, before.objects[name]) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package undo
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// undoTarget is the revision that rollout undo goes back to. Its Template is empty if only a DataPowerRollout is known.
+type undoTarget struct {
+	rolloutstate.Revision
+	title string
+}
+
+// findTarget returns the revision with a number of rollout history, or for 0 the revision before the last change.
+func (u *undo) findTarget(number int64) (undoTarget, error) {
+	if number == 0 && u.Record != nil && !u.predatesRecord() {
+		return u.targetInRecord()
+	}
+	for i := range u.Rollouts {
+		if rollout := &u.Rollouts[i]; u.selects(number, rollout) {
+			return u.complete(rolloutstate.Revision{Name: rollout.Name}), nil
+		}
+	}
+	if number != 0 {
+		return undoTarget{}, fmt.Errorf("%w: there is no revision %d, see kubectl datapower rollout history",
+			ErrNoRevision, number)
+	}
+	return undoTarget{}, fmt.Errorf("%w: no earlier revision is complete, and ConfigMap %s is missing or you may not "+
+		"read it. Choose a revision of kubectl datapower rollout history with --to-revision, or edit the "+
+		"DataPowerService", ErrNoRevision, rolloutstate.RecordName(u.Service.Name))
+}
+
+// selects reports whether a rollout has the number. The number 0 selects complete rollouts before the last change.
+func (u *undo) selects(number int64, rollout *v1beta1.DataPowerRollout) bool {
+	if number != 0 {
+		return rolloutstate.Number(rollout) == number
+	}
+	return rollout.Status.WorkComplete && (rollout != u.Current() || u.Undeployed())
+}
+
+// predatesRecord reports whether the last change was complete before the operator kept a record. The DataPowerRollouts
+// then know better which revision came before.
+func (u *undo) predatesRecord() bool {
+	isRecovered := u.Record.Previous == nil || len(u.Record.Previous.Spec) == 0
+	hasEarlier := slices.ContainsFunc(u.Rollouts, func(rollout v1beta1.DataPowerRollout) bool {
+		return rollout.Status.WorkComplete && rollout.Name != u.Record.Desired.Name
+	})
+	return isRecovered && hasEarlier && !u.Record.HasCandidate() && !u.Undeployed()
+}
+
+func (u *undo) targetInRecord() (undoTarget, error) {
+	earlier := u.Record.Previous
+	if u.Record.HasCandidate() || u.Undeployed() {
+		earlier = cmp.Or(u.Record.Stable, &u.Record.Desired) // Stable is nil until a first gateway has become ready.
+	}
+	if earlier == nil {
+		return undoTarget{}, fmt.Errorf("%w: there is no earlier revision", ErrNoRevision)
+	}
+	return u.complete(*earlier), nil
+}
+
+// complete adds what the record and the rollouts know about a revision. The record wins, because a rollout has only
+// the spec from its beginning.
+func (u *undo) complete(known rolloutstate.Revision) undoTarget {
+	t := undoTarget{Revision: known, title: "the earlier revision"}
+	if known.Name == "" {
+		return t
+	}
+	t.title = "revision " + known.Name
+	if u.Record != nil && known.Template == nil {
+		for _, recorded := range []*rolloutstate.Revision{u.Record.Previous, u.Record.Stable, &u.Record.Desired} {
+			if recorded != nil && recorded.Name == known.Name {
+				t.Revision = *recorded
+			}
+		}
+	}
+	for _, rollout := range u.Rollouts {
+		if rollout.Name != known.Name {
+			continue
+		}
+		t.title = fmt.Sprintf("revision %d", rolloutstate.Number(&rollout))
+		if len(t.Spec) == 0 {
+			t.Spec = json.RawMessage(rollout.Annotations[datapower.ServiceSpecAnnotation])
+		}
+	}
+	return t
+}
+
+// The consequences of an undo for the gateways. Each one completes the sentence "This changes the spec, and ...".
+const (
+	replacesGateways = "replaces gateways"
+	replacesNone     = "replaces no gateway"
+	mayReplace       = "may replace gateways"
+)
+
+// consequence says whether gateways are replaced. exact is true if the undo restores all inputs of the target.
+func (u *undo) consequence(t undoTarget, exact bool) string {
+	noGateways := u.Set.Spec.Replicas != nil && *u.Set.Spec.Replicas == 0
+	switch {
+	case noGateways:
+		return replacesNone
+	case u.Record == nil || u.Record.Stable == nil:
+		return mayReplace
+	}
+	accepted := rolloutstate.Accepted(u.Service, u.Record.Desired.Name)
+	rejected := u.Record.Rejection.Rejected() && !accepted
+	allRunStable := !u.Record.HasCandidate() || rejected
+	switch {
+	case t.Hash != u.Record.Stable.Hash && t.Hash != u.Record.Desired.Hash:
+		return replacesGateways
+	case t.Hash == u.Record.Stable.Hash && allRunStable && exact:
+		return replacesNone
+	}
+	return mayReplace
+}

@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package undo implements the command rollout undo, which restores the spec and the ConfigMaps of an earlier revision.
+package undo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+)
+
+// ErrNoRevision is returned when there is no revision to go back to.
+var ErrNoRevision = errors.New("nothing to undo")
+
+func NewCommand(o cli.Options) *cobra.Command {
+	var yes bool
+	var number int64
+	const short = "Restore the spec and the ConfigMaps of an earlier revision"
+	cmd := o.Command("undo NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
+		u, err := planUndo(ctx, c, name, number)
+		if err != nil {
+			return err
+		}
+		if len(u.changed) == 0 {
+			return fmt.Errorf("%w: %s", ErrNoRevision,
+				strings.Join(append([]string{"found no change since " + u.target.title + "."}, u.notes...), " "))
+		}
+		fmt.Fprint(o.Out, u.diff)
+		for _, note := range u.notes {
+			fmt.Fprintln(o.ErrOut, note)
+		}
+		if err := u.write(ctx, client.NewDryRunClient(c.Objects)); err != nil {
+			return fmt.Errorf("nothing was changed: %w", err)
+		}
+		if len(u.deleted) > 0 {
+			fmt.Fprintf(o.ErrOut, "The operator will delete these objects: %s.\n", strings.Join(u.deleted, ", "))
+		}
+		what := strings.Join(u.changed, " and ")
+		question := fmt.Sprintf("This changes %s of %s/%s, and %s.", what, c.Namespace, name,
+			u.consequence(u.target, !u.partial))
+		if !yes && !o.Confirmed(question) {
+			return cli.ErrNotConfirmed
+		}
+		if err := u.write(ctx, c.Objects); err != nil {
+			return err
+		}
+		fmt.Fprintf(o.Out, "%s/%s has %s of %s. %s\n", c.Namespace, name, what, u.target.title,
+			revisions.NextStep(u.Service))
+		return nil
+	})
+	cmd.Long = short + `, by default of the one before the last change.
+
+Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. Secrets
+that differ are named, not restored. The command shows the difference, names the objects that will be deleted, and
+asks first.`
+	cmd.Flags().Int64Var(&number, "to-revision", 0, "a revision of rollout history; 0 for the last complete one")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
+	return cmd
+}
+
+// undo is the way back to a revision.
+type undo struct {
+	revisions.History
+	target undoTarget
+	// after is the service after the undo. It is the same pointer as service if the spec stays.
+	after    *v1beta3.DataPowerService
+	restores []revisions.Restore
+	// partial is true if the spec, a ConfigMap or a Secret may still differ from the target after the undo.
+	partial bool
+
+	diff                    string
+	changed, deleted, notes []string
+}
+
+func planUndo(ctx context.Context, c cli.Clients, name string, number int64) (*undo, error) {
+	r, err := revisions.Read(ctx, c, name)
+	if err != nil {
+		return nil, err
+	}
+	u := &undo{after: r.Service}
+	sealKey, err := datapowerservice.SealKey(ctx, r.Service, references.NewReader(c.Objects, c.Objects))
+	if apierrors.IsForbidden(err) {
+		u.notes = append(u.notes, "You may not read the service's hash key, so the earlier spec was not verified. "+
+			"Read the difference carefully.")
+	} else if err != nil {
+		return nil, err
+	}
+	if u.History, err = revisions.ReadHistory(ctx, c, r, sealKey); err != nil {
+		return nil, err
+	}
+	if u.target, err = u.findTarget(number); err != nil {
+		return nil, err
+	}
+	if failure := r.Failure(); failure != nil { // A Secret that was refused is in no revision.
+		u.notes = append(u.notes, "The operator refused the last change: "+cli.OneLine(failure.Message)+".")
+	}
+	if len(u.target.Spec) == 0 {
+		u.leaveOut("The spec stays as it is, because the operator has no record of the earlier spec.")
+	} else if err := u.addSpec(ctx, c); err != nil {
+		return nil, fmt.Errorf("compare the spec with %s: %w: edit the DataPowerService instead", u.target.title, err)
+	}
+	return u, u.addInputs(ctx, c)
+}
+
+// leaveOut adds a note about a part of the target that the undo does not restore.
+func (u *undo) leaveOut(note string) {
+	u.notes, u.partial = append(u.notes, note), true
+}
+
+// addSpec plans the change of the spec, and finds the objects that the change deletes.
+func (u *undo) addSpec(ctx context.Context, c cli.Clients) error {
+	p, err := newPredictor(ctx, c, u.Service)
+	if err != nil {
+		return err
+	}
+	specs, err := u.specs(p)
+	if err != nil {
+		return err
+	}
+	result, err := u.admittedResult(ctx, c, specs)
+	if err != nil {
+		return err
+	}
+	kept := slices.DeleteFunc(result.differences(specs.target), func(field string) bool {
+		return slices.Contains(result.differences(specs.live), field)
+	})
+	if len(kept) > 0 {
+		u.notes = append(u.notes, "These settings stay, because they restart no gateway: "+strings.Join(kept, ", ")+".")
+	}
+	if len(result.differences(specs.live)) == 0 {
+		return nil
+	}
+	if u.after, err = result.applyTo(u.Service); err != nil {
+		return err
+	}
+	if u.deleted, err = p.deletions(ctx, c, result, specs.live, specs.deployed); err != nil {
+		return err
+	}
+	u.changed = []string{"the spec"}
+	u.diff, err = diffSpecs(u.Service.Spec, u.after.Spec, u.target.title)
+	return err
+}
+
+// specs collects the specs that the undo chooses from.
+func (u *undo) specs(p predictor) (specs specUndo, err error) {
+	specs.effectsOf = p.effectsOf
+	if specs.live, err = fieldsOf(u.Service.Spec); err != nil {
+		return specs, err
+	}
+	if specs.target, err = recordedFields(u.target.Spec, u.Service.Spec); err != nil {
+		return specs, err
+	}
+	specs.deployed = specs.target.with("replicas", specs.live) // Without a record, this is the best guess.
+	if u.Record != nil && len(u.Record.Desired.Spec) > 0 {
+		if specs.deployed, err = recordedFields(u.Record.Desired.Spec, u.Service.Spec); err != nil {
+			return specs, err
+		}
+	}
+	specs.refused = specs.blame(u.Failure(), u.InputsEdited)
+	return specs, nil
+}
+
+// admittedResult returns the spec after the undo. If the API server refuses the newer settings together with the
+// target, the API server is asked about each setting.
+func (u *undo) admittedResult(ctx context.Context, c cli.Clients, specs specUndo) (specFields, error) {
+	var failure error
+	admitted := func(spec specFields) bool {
+		after, err := spec.applyTo(u.Service)
+		if err == nil {
+			err = c.Objects.Patch(ctx, after, client.MergeFrom(u.Service), client.DryRunAll)
+		}
+		if refused := apierrors.IsInvalid(err) || apierrors.IsForbidden(err); !refused && err != nil {
+			failure = err // A lost connection is no reason to take a setting back.
+		}
+		return err == nil
+	}
+	result, err := specs.result(func(specFields) bool { return true })
+	if err == nil && !admitted(result) {
+		result, err = specs.result(admitted)
+	}
+	return result, errors.Join(err, failure)
+}
+
+func diffSpecs(live, after v1beta3.DataPowerServiceSpec, title string) (string, error) {
+	texts := make([]string, 2)
+	for i, spec := range []v1beta3.DataPowerServiceSpec{live, after} {
+		data, err := yaml.Marshal(spec)
+		if err != nil {
+			return "", fmt.Errorf("write the spec: %w", err)
+		}
+		texts[i] = string(data)
+	}
+	return diff.Texts("live", title, texts[0], texts[1])
+}
+
+// addInputs compares ConfigMaps and Secrets with those of the target.
+func (u *undo) addInputs(ctx context.Context, c cli.Clients) error {
+	snapshot, err := u.SnapshotOf(ctx, c, u.target.Revision)
+	if revisions.Unavailable(err) {
+		u.leaveOut(fmt.Sprintf("ConfigMaps stay as they are: %v.", err))
+		return nil
+	} else if err != nil {
+		return fmt.Errorf("read %s: %w", u.target.title, err)
+	}
+	if u.restores, err = revisions.RestoresOf(ctx, c, u.after, snapshot); err != nil {
+		return err
+	}
+	for _, one := range u.restores {
+		path := "/ConfigMap/" + one.Live.Name
+		text, err := diff.Content("live"+path, u.target.title+path, revision.DataOf(one.Live), one.Data)
+		if err != nil {
+			return err
+		}
+		u.diff, u.changed = u.diff+text, append(u.changed, "ConfigMap "+one.Live.Name)
+	}
+	newest, err := u.DesiredSnapshot(ctx, c)
+	if err != nil {
+		u.leaveOut(fmt.Sprintf("Secrets were not compared: %v.", err))
+	} else if names := differingSecrets(snapshot, newest); len(names) > 0 {
+		u.leaveOut("These Secrets differ, restore them yourself: " + cli.OneLine(strings.Join(names, ", ")) + ".")
+	}
+	return nil
+}
+
+// write changes the ConfigMaps first, because the spec may name one that was deleted.
+func (u *undo) write(ctx context.Context, objects client.Client) error {
+	for _, one := range u.restores {
+		if err := one.Write(ctx, objects); err != nil {
+			return fmt.Errorf("restore ConfigMap %s: %w", one.Live.Name, err)
+		}
+	}
+	if u.after == u.Service {
+		return nil
+	}
+	// The patch has only the differences that the user saw.
+	if err := objects.Patch(ctx, u.after.DeepCopy(), client.MergeFrom(u.Service)); err != nil {
+		return fmt.Errorf("change DataPowerService %s/%s: %w", u.Service.Namespace, u.Service.Name, err)
+	}
+	return nil
+}
+
+// differingSecrets names the Secrets that both revisions use, with different content.
+func differingSecrets(a, b *revision.Snapshot) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.Secrets)), func(name string) bool {
+		return b.Secrets[name] == "" || b.Secrets[name] == a.Secrets[name]
+	})
+}
