@@ -23,7 +23,7 @@ var namingFields = fieldSet(`
 	secretName serverName serviceAccount serviceAccountName serviceName sessionAffinity sideEffects size sizeLimit source
 	stalePeers startedAt startTime state status storageClassName storedVersions subdomain targetPort terminationMessagePolicy
 	tlsSecret topologyKey type unhealthyPodEvictionPolicy updateRevision use version volumeMode volumeName whenDeleted
-	whenScaled whenUnsatisfiable
+	whenScaled whenUnsatisfiable rolloutState
 `)
 
 // quantityFields are maps from resources to quantities.
@@ -39,7 +39,7 @@ var freeFields = fieldSet("data stringData binaryData options volumeAttributes u
 var pathParents = fieldSet("httpGet paths")
 
 // messageFields have sentences. They are kept without what looks like a secret.
-var messageFields = fieldSet("message note")
+var messageFields = fieldSet("message note summary")
 
 func fieldSet(names string) map[string]bool {
 	set := map[string]bool{}

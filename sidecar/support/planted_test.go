@@ -153,8 +153,8 @@ func harvest(t *testing.T, tenant, log string, text func(int) string) (planted, 
 	return g.planted, unpack(t, &out)
 }
 
-// The list of the fields that keep their text is for people to read: none of them may be a place for credentials.
-func TestASecretInAnyFieldOfAnyKindStaysOnlyWhereNamesAre(t *testing.T) {
+// keptFields returns the fields whose planted text is in the archive.
+func keptFields(t *testing.T) map[string]bool {
 	planted, files := harvest(t, "", "", func(n int) string { return fmt.Sprintf("hush-%d-", n) })
 	assert.NotContains(t, files, "datapower-must-gather/errors.txt")
 	archived := strings.Join(slices.Collect(maps.Values(files)), "\n")
@@ -164,6 +164,12 @@ func TestASecretInAnyFieldOfAnyKindStaysOnlyWhereNamesAre(t *testing.T) {
 			kept[field] = true
 		}
 	}
+	return kept
+}
+
+// The list of the fields that keep their text is for people to read: none of them may be a place for credentials.
+func TestASecretInAnyFieldOfAnyKindStaysOnlyWhereNamesAre(t *testing.T) {
+	kept := keptFields(t)
 	list := strings.Join(slices.Sorted(maps.Keys(kept)), "\n") + "\n"
 	const golden = "testdata/kept.txt"
 	if *update {
