@@ -25,3 +25,6 @@ const RolloutPlanAnnotation = "datapower.ibm.com/rollout-plan"
 // ReasonLintFailed is a reason of a DataPowerRollout's condition Progressing. The change adds a lint error, and the
 // service has only one gateway, so the gateway is not replaced.
 const ReasonLintFailed = "LintFailed"
+
+// ReasonRolloutStarting is the reason that the plugin shows until a DataPowerRollout has the condition Progressing.
+const ReasonRolloutStarting = "Starting"

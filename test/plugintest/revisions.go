@@ -154,6 +154,13 @@ func (s *RecordedShop) Refuse(reason, message string, edits ...string) *Recorded
 	return s
 }
 
+// RefusedObject adds an object to those that the API server has refused.
+func (s *RecordedShop) RefusedObject(kind, name string) *RecordedShop {
+	status := &s.service.Status
+	status.RefusedObjects = append(status.RefusedObjects, v1beta3.RefusedObject{Kind: kind, Name: name})
+	return s
+}
+
 func (s *RecordedShop) EditConfigMap() *RecordedShop {
 	s.port += 100
 	return s

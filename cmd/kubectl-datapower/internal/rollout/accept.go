@@ -22,7 +22,10 @@ var ErrNotAcceptable = errors.New("nothing to accept")
 
 // overridable are the reasons for a stop that accepting overrides, besides every rejection by the rollout gate. Nothing
 // overrides the wait for a pod that cannot start.
-var overridable = []string{"ObjectsDown", "PortClosed", "ManagementLost", "GatewaysNotInspected"}
+var overridable = []string{
+	datapower.ReasonObjectsDown, datapower.ReasonPortClosed, datapower.ReasonManagementLost,
+	datapower.ReasonGatewaysNotInspected,
+}
 
 func newAccept(o cli.Options) *cobra.Command {
 	var yes bool

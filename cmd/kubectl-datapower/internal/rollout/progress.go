@@ -22,7 +22,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
-	servicestatus "github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -50,7 +49,7 @@ func newStatus(o cli.Options) *cobra.Command {
 			watch = watch || timeout > 0
 			p, err := followRollout(ctx, o.Out, c, name, watch)
 			switch {
-			case p.state == stateStopped && (watch || !strings.HasPrefix(p.reason, "Paused:")):
+			case p.state == stateStopped, p.state == statePaused && watch:
 				return fmt.Errorf("%w: %s", ErrStopped, cli.OneLine(p.reason))
 			case err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded):
 				return fmt.Errorf("%w after %s: %s", ErrTimeout, timeout, cmp.Or(cli.OneLine(p.reason), err.Error()))
@@ -84,7 +83,7 @@ func followRollout(ctx context.Context, w io.Writer, c cli.Clients, name string,
 			shown = text.String()
 			fmt.Fprint(w, shown)
 		}
-		if stopped++; p.state != stateStopped {
+		if stopped++; p.state != stateStopped && p.state != statePaused {
 			stopped = 0
 		}
 		return !watch || p.state == stateComplete || stopped == stoppedReadings, nil
@@ -92,16 +91,24 @@ func followRollout(ctx context.Context, w io.Writer, c cli.Clients, name string,
 	return p, err
 }
 
+type state int
+
 // States of a rollout.
 const (
-	stateInProgress = "in progress"
-	stateStopped    = "stopped"
-	stateComplete   = "complete"
+	stateInProgress state = iota
+	statePaused
+	stateStopped
+	stateComplete
 )
+
+// String calls a paused rollout stopped too. Only the reason and the exit code differ.
+func (s state) String() string {
+	return [...]string{"in progress", "stopped", "stopped", "complete"}[s]
+}
 
 // progress says how far a rollout is.
 type progress struct {
-	state    string
+	state    state
 	reason   string
 	gateways []v1beta1.RolloutGateway // none while Kubernetes replaces them
 }
@@ -124,11 +131,8 @@ func progressOf(r revisions.Revisions) progress {
 	if current != nil && !r.ByKubernetes() {
 		p.gateways = current.Status.Gateways[:min(len(current.Status.Gateways), int(ptr.Deref(r.Set.Spec.Replicas, 1)))]
 		if !current.Status.WorkComplete {
-			c := ptr.Deref(progressing(current), metav1.Condition{Reason: "Starting"})
-			p.reason = c.Reason + ": " + c.Message
-			if c.Status == metav1.ConditionFalse && (c.Reason != "GatewayFailed" || !awaitsNode(r)) {
-				p.state = stateStopped
-			}
+			c := ptr.Deref(progressing(current), metav1.Condition{Reason: datapower.ReasonRolloutStarting})
+			p.state, p.reason = stateWhile(r, c), c.Reason+": "+c.Message
 			return p
 		}
 	}
@@ -136,7 +140,7 @@ func progressOf(r revisions.Revisions) progress {
 	outdated := r.Set.Status.UpdatedReplicas < r.Set.Status.Replicas && !r.Manual()
 	switch problem := r.Holds(datapower.ConditionError); {
 	case outdated && rolloutstate.PauseRequested(r.Service):
-		p.state, p.reason = stateStopped, "Paused: to continue, run kubectl datapower rollout resume"
+		p.state, p.reason = statePaused, "Paused: to continue, run kubectl datapower rollout resume"
 	case ready.Status == metav1.ConditionTrue && !outdated:
 		p.state = stateComplete
 	case problem != nil && !awaitsNode(r):
@@ -145,10 +149,21 @@ func progressOf(r revisions.Revisions) progress {
 	return p
 }
 
+// stateWhile returns the state of an incomplete rollout that has this condition Progressing.
+func stateWhile(r revisions.Revisions, c metav1.Condition) state {
+	switch {
+	case c.Status != metav1.ConditionFalse, c.Reason == datapower.ReasonGatewayFailed && awaitsNode(r):
+		return stateInProgress
+	case c.Reason == datapower.ReasonRolloutPausedByUser:
+		return statePaused
+	}
+	return stateStopped
+}
+
 // awaitsNode reports whether the only problem is a pod without a node. An autoscaler may add one.
 func awaitsNode(r revisions.Revisions) bool {
 	problem := cmp.Or(r.Holds(datapower.ConditionError), r.Holds(datapower.ConditionPending))
-	return problem != nil && problem.Reason == servicestatus.ReasonUnschedulable && !r.Rejected()
+	return problem != nil && problem.Reason == datapower.ReasonUnschedulable && !r.Rejected()
 }
 
 func writeProgress(w io.Writer, r revisions.Revisions, p progress) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -71,9 +72,39 @@ func TestRolloutStatusWaitsForANodeUntilTheGateRejects(t *testing.T) {
 
 // The operator writes the record before the StatefulSet, and it may write both between two requests of the plugin.
 func TestARolloutIsNotCompleteWhileOnlyTheRecordHasAnEditedConfigMap(t *testing.T) {
-	for state, shop := range map[string]*RecordedShop{stateComplete: NewShop(t), stateInProgress: NewShop(t).Deploy()} {
+	for state, shop := range map[string]*RecordedShop{"complete": NewShop(t), "in progress": NewShop(t).Deploy()} {
 		u := shop.Terminal(newTerminal)
 		require.NoError(t, u.Run("rollout", "status", "gw"))
 		assert.Contains(t, u.Out.String(), "prod/gw: "+state+"\n")
+	}
+}
+
+func TestAPauseFailsOnlyAWatchWhateverTheMessageSays(t *testing.T) {
+	byCondition := func(reason, message string) []client.Object {
+		return []client.Object{
+			Running(2, "False"), StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType),
+			ProgressingAs(Rollout(2, false), "False", reason, message),
+		}
+	}
+	annotated, outdated := Running(2, "True"), StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType)
+	annotated.Annotations = map[string]string{datapower.PauseRolloutAnnotation: "true"}
+	outdated.Status.Replicas = 2
+	for name, c := range map[string]struct {
+		objects []client.Object
+		want    error
+	}{
+		"a pause":                     {byCondition("Paused", "paused by the user before pod gw-1"), nil},
+		"a pause in other words":      {byCondition("Paused", "on hold"), nil},
+		"a pause without a rollout":   {[]client.Object{annotated, outdated}, nil},
+		"a stop that reads as paused": {byCondition("ObjectsDown", "Paused: by the gate"), ErrStopped},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				u := newTerminal(t, c.objects...)
+				assert.ErrorIs(t, u.Run("rollout", "status", "gw"), c.want)
+				assert.Contains(t, u.Out.String(), "prod/gw: stopped\n")
+				assert.ErrorIs(t, u.Run("rollout", "status", "gw", "--watch"), ErrStopped)
+			})
+		})
 	}
 }

@@ -67,17 +67,10 @@ var nextSteps = map[string]string{
 		"kubectl edit dpm NAME",
 }
 
-// stepsByMessage has the next steps for causes that share their reason with others.
-var stepsByMessage = []struct{ text, step string }{
-	{"unbound immediate PersistentVolumeClaims", "Read why the volumes are not bound: kubectl describe PVCS"},
-	{"Reconciliation is paused", "End the pause: kubectl annotate dp NAME " + datapower.PauseAnnotation + "-"},
-}
-
 func stepFor(reason, message, otherwise string) string {
-	for _, known := range stepsByMessage {
-		if strings.Contains(message, known.text) {
-			return known.step
-		}
+	// The scheduler gives this cause no reason of its own.
+	if strings.Contains(message, "unbound immediate PersistentVolumeClaims") {
+		return "Read why the volumes are not bound: kubectl describe PVCS"
 	}
 	return cmp.Or(nextSteps[reason], otherwise)
 }
@@ -117,7 +110,11 @@ func diagnose(s Screen) []ProblemView {
 		return p.Reason != datapower.ReasonRolloutPausedByUser || p.Message == cli.OneLine(warning.Message)
 	}
 	if warning != nil && warning.Status == metav1.ConditionTrue && !slices.ContainsFunc(problems, hidesWarning) {
-		add(warning.Type, warning.Message, followMessage)
+		step := followMessage
+		if datapower.PauseOf(s.Object.Annotations).Active() {
+			step = "End the pause: kubectl annotate dp NAME " + datapower.PauseAnnotation + "-"
+		}
+		add(warning.Type, warning.Message, step)
 	}
 	return problems
 }

@@ -3,10 +3,14 @@
 package status
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
 func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
@@ -18,6 +22,7 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 	for name, c := range map[string]struct {
 		conditions conditions
 		peering    string // The reason of PeeringHealthy=Unknown.
+		pause      string // The value of the annotation that pauses reconciliation.
 		want       []string
 		nextStep   string
 	}{
@@ -62,12 +67,23 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 		},
 		"paused reconciliation": {
 			conditions: conditions{{Type: "Warning", Status: "True", Message: "Reconciliation is paused indefinitely"}},
+			pause:      "true",
 			want:       []string{"Warning"}, nextStep: "kubectl annotate dp gw -n prod datapower.ibm.com/pause-",
+		},
+		"paused reconciliation in other words": {
+			conditions: conditions{warning}, pause: "true",
+			want: []string{"Warning"}, nextStep: "kubectl annotate dp gw -n prod datapower.ibm.com/pause-",
+		},
+		"the words of a pause without the annotation": {
+			conditions: conditions{{Type: "Warning", Status: "True", Message: "Reconciliation is paused indefinitely"}},
+			want:       []string{"Warning"}, nextStep: "kubectl describe dp",
 		},
 		"only a warning": {conditions: conditions{warning}, want: []string{"Warning"}, nextStep: "kubectl describe dp"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := Screen{Service: ServiceView{Namespace: "prod", Name: "gw", Conditions: c.conditions}}
+			s.Object = Service()
+			s.Object.Annotations = map[string]string{datapower.PauseAnnotation: cmp.Or(c.pause, "false")}
 			if c.peering != "" {
 				s.Peering.Conditions = conditions{{Type: "PeeringHealthy", Status: "Unknown", Reason: c.peering}}
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 )
@@ -130,7 +131,7 @@ func writePeering(w io.Writer, p PeeringScreen, now time.Time) {
 					}
 					state := "Healthy"
 					if peering.Message != "" { // without a reason, the monitor leaves it alone
-						state = "NotManaged"
+						state = datapower.ReasonNotManaged
 					}
 					row(g.Name, peering.Domain+"/"+peering.Name, role, cmp.Or(peering.Reason, state),
 						cli.Dash(problemOf(peering)))

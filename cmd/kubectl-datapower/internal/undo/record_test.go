@@ -82,7 +82,8 @@ func TestUndoKeepsSettingsThatRestartNoGateway(t *testing.T) {
 		"after":            NewShop(t).Deploy(badImage, settings).Reject(),
 		"after promotion":  NewShop(t).Deploy(badImage, settings).Promote(),
 		"input is missing": NewShop(t).Refuse(datapower.ReasonReferenceNotFound, "no", missing, settings),
-		"pods are refused": NewShop(t).Refuse("UpgradeError", "apply StatefulSet gw: no", badImage, settings),
+		"pods are refused": NewShop(t).Refuse("UpgradeError", "apply StatefulSet gw: no", badImage, settings).
+			RefusedObject("StatefulSet", "gw"),
 	} {
 		t.Run(when, func(t *testing.T) {
 			u := shop.Terminal(newTerminal, &corev1.Service{ObjectMeta: OwnedByService("gw")})
@@ -124,18 +125,36 @@ func TestUndoTakesBackOnlyTheSettingThatWasRefused(t *testing.T) {
 		want []string
 	}{
 		"by the API server": {
-			NewShop(t, exposed).Refuse("UpgradeError", noIngress, withIngress, scaled), []string{exposed, scaled},
+			NewShop(t, exposed).Refuse("UpgradeError", noIngress, withIngress, scaled).
+				RefusedObject("Ingress", "gw-web"),
+			[]string{exposed, scaled},
 		},
 		"by the chart": {
 			NewShop(t).Refuse("ReconcileError", "no", invalidScaling, exposed), []string{exposed},
 		},
-		"without a name in the message": {NewShop(t).Refuse("UpgradeError", "no", exposed), nil},
+		"without a refused object": {NewShop(t).Refuse("UpgradeError", "no", exposed), nil},
 		"on top of a rejected change": {
-			NewShop(t).Deploy(badImage, exposed).Reject().Refuse("UpgradeError", noIngress, badImage, withIngress),
+			NewShop(t).Deploy(badImage, exposed).Reject().Refuse("UpgradeError", noIngress, badImage, withIngress).
+				RefusedObject("Ingress", "gw-web"),
 			[]string{exposed},
 		},
 	} {
 		t.Run(name, func(t *testing.T) { assertUndone(t, c.shop.Terminal(newTerminal), c.want...) })
+	}
+}
+
+func TestUndoIgnoresTheWordingOfARefusal(t *testing.T) {
+	const scaled = "replicas: 5"
+	for _, message := range []string{"apply Ingress gw-web: denied", "the route was denied", "Service gw is fine"} {
+		t.Run(message, func(t *testing.T) {
+			refused := func() *RecordedShop {
+				return NewShop(t, exposed).Refuse("UpgradeError", message, withIngress, scaled)
+			}
+			assertUndone(t, refused().RefusedObject("Ingress", "gw-web").Terminal(newTerminal), exposed, scaled)
+			// Without a known object, the undo takes back every setting that is not deployed.
+			assertUndone(t, refused().Terminal(newTerminal), exposed)
+			assertUndone(t, refused().RefusedObject("Service", "gw-web").Terminal(newTerminal), exposed)
+		})
 	}
 }
 

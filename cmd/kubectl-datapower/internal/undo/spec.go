@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
-	"regexp"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -134,9 +133,9 @@ func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
 	return result, nil
 }
 
-// blame returns the undeployed fields that caused a failure. These are the fields that change an object which the
-// Failure names. If there are none, and no edit for the gateways can explain the failure, all undeployed fields count.
-func (u specUndo) blame(failure *metav1.Condition, inputsEdited bool) []string {
+// blame returns the undeployed fields that caused a failure. These are the fields that change a refused object. If
+// there are none, and no edit for the gateways can explain the failure, all undeployed fields count.
+func (u specUndo) blame(failure *metav1.Condition, refused []v1beta3.RefusedObject, inputsEdited bool) []string {
 	notTheSpec := []string{
 		datapower.ReasonReferenceNotFound, datapower.ReasonReferenceUnusable, datapower.ReasonGeneratedSecretLost,
 		datapower.ReasonClusterError,
@@ -154,7 +153,7 @@ func (u specUndo) blame(failure *metav1.Condition, inputsEdited bool) []string {
 		switch after, err := u.effectsOf(u.deployed.with(field, u.live)); {
 		case err != nil || after.gateway != before.gateway: // The undo takes this field back in any case.
 			explained = true
-		case namesChange(failure.Message, before, after):
+		case failure.Type == datapower.ConditionReleaseFailed && changesAny(refused, before, after):
 			named = append(named, field)
 		}
 	}
@@ -164,13 +163,10 @@ func (u specUndo) blame(failure *metav1.Condition, inputsEdited bool) []string {
 	return undeployed
 }
 
-// namesChange reports whether a message names an object that is new or different afterwards.
-func namesChange(message string, before, after effects) bool {
-	for name, object := range after.objects {
-		wholeName := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `([^-\w]|$)`)
-		if wholeName.MatchString(message) && !reflect.DeepEqual(object, before.objects[name]) {
-			return true
-		}
-	}
-	return false
+// changesAny reports whether one of the objects is new or different afterwards.
+func changesAny(objects []v1beta3.RefusedObject, before, after effects) bool {
+	return slices.ContainsFunc(objects, func(object v1beta3.RefusedObject) bool {
+		key := object.Kind + " " + object.Name
+		return after.objects[key] != nil && !reflect.DeepEqual(after.objects[key], before.objects[key])
+	})
 }

@@ -172,7 +172,7 @@ func (u *undo) specs(p predictor) (specs specUndo, err error) {
 			return specs, err
 		}
 	}
-	specs.refused = specs.blame(u.Failure(), u.InputsEdited)
+	specs.refused = specs.blame(u.Failure(), u.Service.Status.RefusedObjects, u.InputsEdited)
 	return specs, nil
 }
 
