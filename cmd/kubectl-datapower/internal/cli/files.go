@@ -32,7 +32,8 @@ func (f *FileFlags) Bind(cmd *cobra.Command) {
 		"file, folder or URL with manifests, - for standard input")
 	cmd.Flags().StringArrayVarP(&f.kustomizations, "kustomize", "k", nil, "folder with a kustomization")
 	cmd.Flags().BoolVarP(&f.Recursive, "recursive", "R", false, "also read subfolders")
-	cmd.Flags().StringVar(&f.chart, "chart", "", "folder or archive to use instead of the built-in chart of DataPowerService")
+	cmd.Flags().StringVar(&f.chart, "chart", "",
+		"folder or archive to use instead of the built-in chart of DataPowerService")
 	cmd.Flags().StringVar(&f.Values, "values", "", "file with the chart values of your installation")
 	cmd.Flags().StringVar(&f.apiValues, "api-values", "", "file with your installation's chart values for ExposedAPIs")
 }

@@ -70,7 +70,8 @@ you have to check. Passwords and private keys are left out.`,
 		},
 	}
 	cmd.Flags().StringVar(&options.Name, "name", "gateway", "name of the DataPowerService")
-	cmd.Flags().StringVarP(&options.Folder, "output-dir", "o", "", "folder to write, absent or empty; the default is the name")
+	cmd.Flags().StringVarP(&options.Folder, "output-dir", "o", "",
+		"folder to write, absent or empty; the default is the name")
 	cmd.Flags().StringSliceVar(&options.Domains, "domain", nil, "import only these domains")
 	cmd.Flags().StringSliceVar(&options.Policies, "deployment-policy", nil,
 		"deployment policy and variables to apply to exports of objects, or none; the default is the only one")

@@ -52,8 +52,10 @@ text that looks like a secret, and the values of the service's Secrets if you ma
 Review the archive before you share it.`
 	cmd.Flags().StringVar(&file,
 		"file", "", "file to write, or - for standard output (default datapower-NAMESPACE-NAME.tar.gz)")
-	cmd.Flags().StringVar(&operator, "operator-namespace", datapower.DefaultOperatorNamespace, "namespace of the operator")
-	cmd.Flags().BoolVar(&readSecrets, "read-secrets", true, "read the service's Secrets, to remove their values from logs")
+	cmd.Flags().StringVar(&operator, "operator-namespace", datapower.DefaultOperatorNamespace,
+		"namespace of the operator")
+	cmd.Flags().BoolVar(&readSecrets, "read-secrets", true,
+		"read the service's Secrets, to remove their values from logs")
 	cmd.AddCommand(newDownload(o))
 	return cmd
 }
@@ -69,15 +71,16 @@ func collect(
 	var screen strings.Builder
 	status.Write(&screen, s, o.Clock.Now())
 	archive := support.NewArchive(out, o.Clock.Now())
-	collector := &support.Collector{Objects: c.Objects, Logs: c.Logs, OperatorNamespace: operator, Redactor: &support.Redactor{}}
+	redactor := &support.Redactor{}
+	collector := &support.Collector{Objects: c.Objects, Logs: c.Logs, OperatorNamespace: operator, Redactor: redactor}
 	if readSecrets {
-		if err := collector.Redactor.LearnService(ctx, c.Objects, s.Object); err != nil {
+		if err := redactor.LearnService(ctx, c.Objects, s.Object); err != nil {
 			fmt.Fprintf(o.ErrOut, "Warning: "+
 				"the logs may still contain Secret values. Use a DataPowerMustGather to remove them.\n%v\n", err)
 		}
 	}
 	collector.Collect(ctx, s.Object, archive)
 	collector.AddText(archive, "status.txt", screen.String())
-	err = archive.Close(collector.Redactor)
+	err = archive.Close(redactor)
 	return archive.Len(), err
 }
