@@ -1,5 +1,5 @@
-// Package faults_test kills the helm-operator at every moment that matters, and compares what its successor makes of it with an
-// undisturbed run. By default a sample of the slow tests runs; FAULTS=full runs everything.
+// Package faults_test kills the helm-operator at every moment that matters, and lets each of its writes fail. The
+// result must be that of an undisturbed run. By default a sample of the slow tests runs; FAULTS=full runs everything.
 package faults_test
 
 import (

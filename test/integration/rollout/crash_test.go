@@ -4,15 +4,8 @@ package rollout_test
 
 import (
 	"context"
-	"fmt"
-	"io"
-	"log"
 	"net/http"
 	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
-	"os"
-	"path/filepath"
 	"regexp"
 	"sync"
 	"sync/atomic"
@@ -20,8 +13,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/rest"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -40,31 +31,21 @@ type crasher struct {
 
 	e       *env.Env
 	command env.Command
-	proxy   *httputil.ReverseProxy
 	// mutex lets one write pass at a time.
 	mutex   sync.Mutex
 	program *env.Program
 }
 
 func startCrashing(e *env.Env, command env.Command) *crasher {
-	target, err := url.Parse(e.Config.Host)
-	require.NoError(e, err)
-	c := &crasher{e: e, command: command, proxy: httputil.NewSingleHostReverseProxy(target)}
-	c.proxy.Transport, err = rest.TransportFor(e.Config)
-	require.NoError(e, err)
-	c.proxy.ErrorLog = log.New(io.Discard, "", 0)
-	server := httptest.NewServer(c)
-	e.Cleanup(server.Close)
-	c.command.Kubeconfig = filepath.Join(e.TempDir(), "kubeconfig")
-	require.NoError(e, os.WriteFile(c.command.Kubeconfig, fmt.Appendf(nil,
-		"clusters: [{name: c, cluster: {server: %q}}]\ncontexts: [{name: c, context: {cluster: c}}]\ncurrent-context: c", server.URL), 0o600))
+	c := &crasher{e: e, command: command}
+	c.command.Kubeconfig = e.Intercept(c.handle)
 	c.program = env.StartProgram(e, c.command)
 	return c
 }
 
-func (c *crasher) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (c *crasher) handle(w http.ResponseWriter, r *http.Request, apiServer http.Handler) {
 	if r.Method == http.MethodGet || r.URL.Query().Has("dryRun") || !fatal.MatchString(r.URL.Path) || !c.armed.Load() {
-		c.proxy.ServeHTTP(w, r)
+		apiServer.ServeHTTP(w, r)
 		return
 	}
 	run := c.crashes.Load()
@@ -74,7 +55,7 @@ func (c *crasher) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusServiceUnavailable)
 		return
 	}
-	c.proxy.ServeHTTP(httptest.NewRecorder(), r.WithContext(context.WithoutCancel(r.Context())))
+	apiServer.ServeHTTP(httptest.NewRecorder(), r.WithContext(context.WithoutCancel(r.Context())))
 	c.program.Stop(syscall.SIGKILL)
 	c.crashes.Add(1)
 	c.program = env.StartProgram(c.e, c.command)

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestALostPodReturnsWhileTheTemplateOfAGatedServiceIsRefused(t *testing.T) {
+	s := start(t, "refused-template", gated, "replicas: 2")
+	good := s.desired()
+	s.promotes(good)
+	s.Patch("dp/gw", `{"spec":{"serviceAccountName":"typo"}}`)
+	s.Says("dp/gw", "Error", "True", `serviceaccount "typo" not found`)
+	s.Idle(operator)
+	require.Equal(t, "gw-datapower", s.statefulSet().Spec.Template.Spec.ServiceAccountName)
+	assert.Equal(t, good, s.losePod("gw-0"))
+	s.runs(good)
+}
+
+func TestARefusedChangeThatWasRevertedIsNotDeployed(t *testing.T) {
+	s := start(t, "reverted-change", "replicas: 2")
+	good := s.desired()
+	s.promotes(good)
+	s.Patch("dp/gw", `{"spec":{"serviceAccountName":"late","env":[{"name":"REVERTED","value":"x"}]}}`)
+	s.Says("dp/gw", "Error", "True", `serviceaccount "late" not found`)
+	s.Idle(operator)
+	s.Kubectl("create", "serviceaccount", "late")
+	s.Patch("dp/gw", `{"spec":{"serviceAccountName":null,"env":null}}`)
+	s.Says("dp/gw", "Error", "False")
+	s.Idle(operator)
+	s.Ready("gw")
+	variables := s.Kubectl("get", "statefulsets,pods", "--output=jsonpath={..env[*].name}")
+	require.NotContains(t, variables, "REVERTED")
+	s.runs(good)
+}
