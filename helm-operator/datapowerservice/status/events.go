@@ -1,13 +1,10 @@
 package status
 
 import (
-	"regexp"
-	"strconv"
-	"strings"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
@@ -24,8 +21,13 @@ const (
 )
 
 // Transitions returns events for the changes that users need to know: the service became ready or not ready, an error
-// appeared or changed its reason, all errors are resolved. Changed numbers and messages cause no event.
+// appeared or changed its reason, all errors are resolved. Changed numbers and messages cause no event. Conditions
+// do not show whether a pod was lost, so Transitions assumes a loss. The [Reporter] compares the numbers of pods.
 func Transitions(before, after []metav1.Condition) []values.Event {
+	return transitions(before, after, true)
+}
+
+func transitions(before, after []metav1.Condition, hasLostPod bool) []values.Event {
 	var events []values.Event
 	wasReady, ready := meta.IsStatusConditionTrue(before, datapower.ConditionReady), meta.IsStatusConditionTrue(after, datapower.ConditionReady)
 	switch {
@@ -33,7 +35,7 @@ func Transitions(before, after []metav1.Condition) []values.Event {
 		events = append(events, newEvent(corev1.EventTypeNormal, EventReady, find(after, datapower.ConditionReady).Message))
 	case wasReady && !ready:
 		eventType := corev1.EventTypeNormal
-		if lostPod(before, after) {
+		if hasLostPod && find(after, datapower.ConditionPending).Reason != ReasonStatefulSetChanging {
 			eventType = corev1.EventTypeWarning
 		}
 		events = append(events, newEvent(eventType, EventNotReady, find(after, datapower.ConditionReady).Message))
@@ -50,24 +52,14 @@ func Transitions(before, after []metav1.Condition) []values.Event {
 	return events
 }
 
-// lostPod reports whether fewer pods are ready than before, although the user has asked for no change. The new pods of
-// a scale-up are not ready either, but they are merely starting.
-func lostPod(before, after []metav1.Condition) bool {
-	hibernates := strings.HasSuffix(find(after, datapower.ConditionReady).Message, hibernatesText)
-	if hibernates || find(after, datapower.ConditionPending).Reason == ReasonStatefulSetChanging {
-		return false
+// lostPod reports whether fewer pods are ready than when the service was last ready. At that time all of its pods were
+// ready. The new pods of a scale-up are not ready either, but they are merely starting.
+func lostPod(in Input) bool {
+	var ready int32
+	if in.StatefulSet != nil {
+		ready = in.StatefulSet.Status.ReadyReplicas
 	}
-	return readyPods(after) < readyPods(before)
-}
-
-// readyCount matches the number of ready pods in the message of Ready.
-var readyCount = regexp.MustCompile(`(\d+)/\d`)
-
-func readyPods(conditions []metav1.Condition) (count int) {
-	if match := readyCount.FindStringSubmatch(find(conditions, datapower.ConditionReady).Message); match != nil {
-		count, _ = strconv.Atoi(match[1]) // A number that is too large gives the largest int.
-	}
-	return count
+	return !hibernated(in) && ready < ptr.Deref(in.Service.Status.Replicas, 0)
 }
 
 // find returns the condition of a type, or the zero condition.

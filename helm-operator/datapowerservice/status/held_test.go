@@ -44,7 +44,7 @@ func TestOrphanedGatewaysAreCountedButNotReady(t *testing.T) {
 }
 
 func TestOnlyALostPodMakesNotReadyAWarning(t *testing.T) {
-	before := Compute(healthy(t)).Conditions
+	before := Compute(healthy(t))
 	for name, test := range map[string]struct {
 		in        Input
 		eventType string
@@ -52,8 +52,13 @@ func TestOnlyALostPodMakesNotReadyAWarning(t *testing.T) {
 		"a pod fails": {healthy(t, set("status: {readyReplicas: 2}")), "Warning"},
 		"a scale-up":  {healthy(t, set("spec: {replicas: 5}")), "Normal"},
 		"hibernation": {healthy(t, withoutSet, reports("Deployed", "False", "Hibernated", "")), "Normal"},
+		"a pod fails during a scale-up": {
+			healthy(t, set("{spec: {replicas: 5}, status: {readyReplicas: 2}}")), "Warning",
+		},
+		"the StatefulSet is deleted": {healthy(t, withoutSet), "Warning"},
 	} {
-		events := Transitions(before, Compute(test.in).Conditions)
+		test.in.Service.Status.Replicas = &before.Replicas
+		events := transitions(before.Conditions, Compute(test.in).Conditions, lostPod(test.in))
 		require.Len(t, events, 1, name)
 		assert.Equal(t, test.eventType, events[0].Type, name)
 	}

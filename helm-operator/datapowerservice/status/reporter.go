@@ -101,7 +101,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	shareAvailable(fields)
 	report := values.Report{
 		Fields: fields, Conditions: computed.Conditions, RequeueAfter: sooner(computed.RequeueAfter, sizes.RequeueAfter),
-		Events: Transitions(service.Status.Conditions, computed.Conditions),
+		Events: transitions(service.Status.Conditions, computed.Conditions, lostPod(in)),
 	}
 	if sizes.RequeueAfter > 0 {
 		report.AfterWrite = func(ctx context.Context) error { return r.Claims.Expand(ctx, sizes) }
