@@ -2,6 +2,13 @@
 
 package datapower_test
 
+import (
+	"maps"
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/test/specrules"
+)
+
 // accepted are specs at the limits of the rules.
 var accepted = []string{`
 license: {accept: true, use: developers, license: L-ABCD-012345}
@@ -57,9 +64,17 @@ podAutoScaling: {}`, `{}`,
 // refusal is a spec just outside a rule, the path of the field, and a part of the message.
 type refusal struct{ spec, path, message string }
 
-var refused = []refusal{
+// sharedRefusals returns the examples of the rules that the chart repeats.
+func sharedRefusals() (refusals []refusal) {
+	for _, name := range slices.Sorted(maps.Keys(specrules.InCRD)) {
+		rule := specrules.InCRD[name]
+		refusals = append(refusals, refusal{rule.Refused, rule.Path, rule.Message})
+	}
+	return refusals
+}
+
+var refused = append(sharedRefusals(), []refusal{
 	// The licence, the version and the image.
-	{`license: {accept: false, use: production, license: L-RJON-CCCP46}`, "spec.license.accept", "license.accept must be true: accept the licence"},
 	{`license: {accept: true, use: production, license: L-ABCD-01234}`, "spec.license.license", "should match '^L-[A-Z0-9]{4}-[A-Z0-9]{6}$'"},
 	{`license: {accept: true, use: production}`, "spec.license.license", "Required value"},
 	{`license: {accept: true, use: test, license: L-RJON-CCCP46}`, "spec.license.use", `supported values: "production", "nonproduction", "developers", "developers-limited"`},
@@ -68,36 +83,22 @@ var refused = []refusal{
 	{`image: ""`, "spec.image", "should be at least 1 chars long"},
 	{`imagePullPolicy: Sometimes`, "spec.imagePullPolicy", `supported values: "Always", "Never", "IfNotPresent"`},
 	// Users.
-	{`users: [{name: a, passwordSecret: s, accessLevel: privileged}, {name: a, passwordSecret: t, accessLevel: privileged}]`, "spec.users[1]", `Duplicate value: {"name":"a"}`},
 	{`users: [{name: 'a"b', passwordSecret: s, accessLevel: privileged}]`, "spec.users[0].name", "name must not contain control characters, double quotes or backslashes"},
 	{`users: [{name: 'a\b', passwordSecret: s, accessLevel: privileged}]`, "spec.users[0].name", "name must not contain control characters, double quotes or backslashes"},
-	{`users: [{name: "a\nb", passwordSecret: s, accessLevel: privileged}]`, "spec.users[0].name", "name must not contain control characters, double quotes or backslashes"},
 	{`users: [{name: "a\u0085b", passwordSecret: s, accessLevel: privileged}]`, "spec.users[0].name", "name must not contain control characters, double quotes or backslashes"},
 	{`users: [{name: "", passwordSecret: s, accessLevel: privileged}]`, "spec.users[0].name", "should be at least 1 chars long"},
 	{`users: [{name: a, accessLevel: privileged}]`, "spec.users[0].passwordSecret", "Required value"},
 	{`users: [{name: a, passwordSecret: s, accessLevel: user}]`, "spec.users[0].accessLevel", `supported values: "group-defined", "privileged"`},
 	{`users: [{name: a, passwordSecret: s, accessLevel: group-defined, group: ""}]`, "spec.users[0].group", "group is required when accessLevel is group-defined"},
 	// Domains.
-	{`domains: [{name: idp}, {name: idp}]`, "spec.domains[1]", `Duplicate value: {"name":"idp"}`},
-	{`domains: [{name: a/b}]`, "spec.domains[0].name", "should match '^[a-zA-Z0-9_.-]+$'"},
 	{`domains: [{name: "a\n"}]`, "spec.domains[0].name", "should match '^[a-zA-Z0-9_.-]+$'"},
-	{`domains: [{name: ..}]`, "spec.domains[0].name", "name must not be '.' or '..'"},
-	{`domains: [{name: .}]`, "spec.domains[0].name", "name must not be '.' or '..'"},
 	{`domains: [{name: a, certs: [{certType: certs, secret: s}]}]`, "spec.domains[0].certs[0].certType", `supported values: "sharedcerts", "usrcerts"`},
 	{`domains: [{name: a, certs: [{certType: usrcerts, secret: ""}]}]`, "spec.domains[0].certs[0].secret", "should be at least 1 chars long"},
-	{`domains: [{name: a, certs: [{certType: sharedcerts, secret: s, subPath: a}]}]`, "spec.domains[0].certs[0].subPath", "subPath is allowed only with certType usrcerts"},
-	{`domains: [{name: a, certs: [{certType: usrcerts, secret: s, subPath: /a}]}]`, "spec.domains[0].certs[0].subPath", "subPath must be relative and must not contain a '..' segment"},
-	{`domains: [{name: a, certs: [{certType: usrcerts, secret: s, subPath: a/../b}]}]`, "spec.domains[0].certs[0].subPath", "subPath must be relative and must not contain a '..' segment"},
-	{`domains: [{name: a, certs: [{certType: usrcerts, secret: s, subPath: ..}]}]`, "spec.domains[0].certs[0].subPath", "subPath must be relative and must not contain a '..' segment"},
 	{`domains: [{name: a, dpApp: {config: [""]}}]`, "spec.domains[0].dpApp.config[0]", "should be at least 1 chars long"},
-	{`domains: [{name: a, settings: {passphrase: {secret: s, generate: true}}}]`, "spec.domains[0].settings.passphrase", "set exactly one of secret and 'generate: true' for the passphrase"},
 	{`domains: [{name: a, settings: {passphrase: {generate: false}}}]`, "spec.domains[0].settings.passphrase", "set exactly one of secret and 'generate: true' for the passphrase"},
 	{`domains: [{name: a, passphraseSecret: s, settings: {passphrase: {generate: true}}}]`, "spec.domains[0].passphraseSecret", "passphraseSecret and settings.passphrase exclude each other"},
-	{`domains: [{name: a, passwordMap: [{alias: x, secret: s, generate: true}]}]`, "spec.domains[0].passwordMap[0]", "set exactly one of secret and 'generate: true' for the password alias"},
-	{`domains: [{name: a, passwordMap: [{alias: x}]}]`, "spec.domains[0].passwordMap[0]", "set exactly one of secret and 'generate: true' for the password alias"},
 	{`domains: [{name: a, passwordMap: [{alias: 'x"y', secret: s}]}]`, "spec.domains[0].passwordMap[0].alias", "alias must not contain control characters, double quotes or backslashes"},
 	{`domains: [{name: a, passwordMap: [{alias: "", secret: s}]}]`, "spec.domains[0].passwordMap[0].alias", "should be at least 1 chars long"},
-	{`domains: [{name: a, passwordMap: [{alias: x, secret: s}, {alias: x, secret: t}]}]`, "spec.domains[0].passwordMap[1]", `Duplicate value: {"alias":"x"}`},
 	// Resources and autoscaling.
 	{`resources: {requests: {cpu: 99m}}`, "spec.resources.requests.cpu", "requests.cpu must be at least 100m"},
 	{`resources: {limits: {cpu: 499m}}`, "spec.resources.limits.cpu", "limits.cpu must be at least 500m"},
@@ -114,9 +115,7 @@ var refused = []refusal{
 	{`podAutoScaling: {hpa: {maxReplicas: 2, minReplicas: 0}}`, "spec.podAutoScaling.hpa.minReplicas", "should be greater than or equal to 1"},
 	{`podAutoScaling: {hpa: {maxReplicas: 2, targetMemoryUtilizationPercentage: -1}}`, "spec.podAutoScaling.hpa.targetMemoryUtilizationPercentage", "should be greater than or equal to 0"},
 	// Storage.
-	{`storage: [{type: persistent, path: /a}]`, "spec.storage[0].size", "size is required when type is persistent"},
 	{`storage: [{type: shared, path: /a, size: 5Gi}]`, "spec.storage[0].type", `supported values: "ephemeral", "persistent"`},
-	{`storage: [{type: ephemeral, path: /a}, {type: persistent, path: /a, size: 5Gi}]`, "spec.storage[1]", `Duplicate value: {"path":"/a"}`},
 	{`storage: [{type: ephemeral, path: a/b}]`, "spec.storage[0].path", "path must be absolute"},
 	{`storage: [{type: ephemeral, path: "/a:b"}]`, "spec.storage[0].path", "path must not contain ':'"},
 	{`storage: [{type: ephemeral, path: ""}]`, "spec.storage[0].path", "should be at least 1 chars long"},
@@ -137,7 +136,6 @@ var refused = []refusal{
 	{`expose: {ports: [{name: a, port: 443}, {name: b, port: 443}]}`, "spec.expose.ports", "ports must not contain a port twice"},
 	{`expose: {ports: [{name: a, port: 443, ingress: {host: "https://a"}}]}`, "spec.expose.ports[0].ingress.host", "should match"},
 	{`podManagementPolicy: Ordered`, "spec.podManagementPolicy", `supported values: "Parallel", "OrderedReady"`},
-	{`updateStrategy: {mode: manual}`, "spec.updateStrategy.partition", "partition is required when mode is manual"},
 	{`updateStrategy: {mode: canary}`, "spec.updateStrategy.mode", `supported values: "manual", "automatic"`},
 	{`cryptoMode: fips-140-2-l1`, "spec.cryptoMode", `supported values: "permissive", "fips-140-3-l1"`},
 	{`rbm: {passwordHashAlgorithm: sha1}`, "spec.rbm.passwordHashAlgorithm", `supported values: "md5", "sha256"`},
@@ -148,7 +146,7 @@ var refused = []refusal{
 	{`jaegerTracing: {samplingType: always}`, "spec.jaegerTracing.samplingType", `supported values: "remote", "const", "ratelimiting", "probabilistic"`},
 	{`affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]}}`, "spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference", "Required value"},
 	{`env: [{value: "1"}]`, "spec.env[0].name", "Required value"},
-}
+}...)
 
 // olderRefused holds in v1beta1 and v1beta2 alike.
 var olderRefused = []refusal{

@@ -23,15 +23,16 @@ type Policy struct {
 	Partition int32 `json:"partition,omitempty"`
 }
 
-// PolicyOf returns the policy of a service with its effective spec. monitored is true if its peering is monitored.
-func PolicyOf(service *v1beta3.DataPowerService, monitored bool) Policy {
+// PolicyOf returns the policy of a service with its effective spec. operated says who replaces the pods if there is
+// neither a gate nor manual mode: the chart renders OnDelete for the sidecar exactly if the peering is monitored.
+func PolicyOf(service *v1beta3.DataPowerService, operated bool) Policy {
 	if Manual(service) {
 		return Policy{Manual: true, Partition: ptr.Deref(service.Spec.UpdateStrategy.Partition, 0)}
 	}
 	if gate := service.Spec.RolloutGate; gate != nil {
 		return Policy{Gate: gate, Ports: expose.TargetPorts(&service.Spec), Operated: true}
 	}
-	return Policy{Operated: monitored}
+	return Policy{Operated: operated}
 }
 
 // Manual reports whether the user sets the partition. Then the operator neither gates nor pauses a rollout.

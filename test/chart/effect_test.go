@@ -24,7 +24,7 @@ var ignored = map[string]bool{
 // operators are the fields whose effect is not in what the chart renders but in what the operator does beside it; its tests
 // show it.
 var operators = map[string]bool{
-	"storage[].deleteClaim":   true, // helm-operator/claims
+	"storage[].deleteClaim":   true, // helm-operator/datapowerservice/claims
 	"readinessTimeoutSeconds": true, // sidecar/monitor
 	// sidecar/rollout
 	"rolloutGate.timeoutSeconds": true, "rolloutGate.ignore[].domain": true, "rolloutGate.ignore[].class": true,

@@ -122,23 +122,6 @@ func TestValuesThatDecideTogether(t *testing.T) {
 	assert.Len(t, probed.at("Service|spec|ports"), 2, "a Service with one port twice would be refused")
 }
 
-// The sidecar replaces the pods while it monitors peering. A pod template that depended on it would restart all gateways.
-func TestMonitoredPeeringChangesOnlyTheUpdateStrategy(t *testing.T) {
-	for strategy, want := range map[string]any{
-		`null`:                         map[string]any{"type": "OnDelete"},
-		`{mode: automatic}`:            map[string]any{"type": "OnDelete"},
-		`{mode: manual, partition: 1}`: map[string]any{"type": "RollingUpdate", "rollingUpdate": map[string]any{"partition": int64(1)}},
-	} {
-		t.Run(strategy, func(t *testing.T) {
-			spec := "updateStrategy: " + strategy
-			plain := render(t, values(t, minimal, spec))
-			monitored := render(t, values(t, minimal, spec, "operator: {monitor: {peering: true}}"))
-			assert.Equal(t, want, monitored.at("StatefulSet|spec|updateStrategy"))
-			assert.Equal(t, plain.at("StatefulSet|spec|template"), monitored.at("StatefulSet|spec|template"))
-		})
-	}
-}
-
 func TestClaimTemplatesHaveTheNamesByWhichTheOperatorFindsTheirClaims(t *testing.T) {
 	seen := map[string]string{}
 	for _, path := range []string{

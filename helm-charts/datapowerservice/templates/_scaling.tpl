@@ -90,9 +90,9 @@ maximum is not scaled. The user's maximum is for the limit, which the autoscaler
 
 {{/*
 Update strategy of the StatefulSet. With OnDelete the operator deletes the pods one by one, after it moved the primaries
-of their gateway peerings away, and as far as the rollout gate allows. On hold the partition is above all ordinals, so
-deleted pods return with the previous revision. The partition 0 is explicit: without rollingUpdate, Kubernetes creates a
-deleted pod from the previous revision until the update reaches its ordinal, so a broken pod would never get its fix.
+of their gateway peerings away, and as far as the rollout gate allows. operator.hold is deprecated: the operator stages
+the rendered StatefulSet instead. The partition 0 is explicit: without rollingUpdate, Kubernetes creates a deleted pod
+from the previous revision until the update reaches its ordinal, so a broken pod would never get its fix.
 */}}
 {{- define "datapowerservice.updateStrategy" -}}
 {{- if eq (.Values.updateStrategy).mode "manual" -}}

@@ -5,7 +5,6 @@ package status
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,12 +15,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayversion"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
-
-// exactVersion matches exact versions, for example 10.6.0.1 or 10.0.4.0sr1. Other names are channels, and the chart
-// refuses unknown ones.
-var exactVersion = regexp.MustCompile(`^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+(sr[0-9]+|\.[0-9]+)?$`)
 
 // warningsOf lists settings that work differently from what the user may expect.
 func warningsOf(in Input, rollout rollout) []string {
@@ -188,7 +184,7 @@ func ignoredFields(in Input) []string {
 func versionWarnings(in Input) []string {
 	version := in.Service.Spec.Version
 	_, known := in.Catalogue.Resolve(version)
-	if known || !exactVersion.MatchString(version) {
+	if known || !gatewayversion.Exact.MatchString(version) {
 		return nil
 	}
 	return []string{fmt.Sprintf("spec.version %q is not in the catalogue", version)}

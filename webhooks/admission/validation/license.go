@@ -7,16 +7,12 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayversion"
 )
 
-var (
-	// exactVersion matches exact versions. They are accepted even if the catalogue lacks them, because DataPower is
-	// released more often than this operator.
-	exactVersion = regexp.MustCompile(`^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+(sr[0-9]+|\.[0-9]+)?$`)
-	// specialBuild matches builds that IBM's support made for one customer, such as 10.6.0.6em5. The first group is the
-	// version that the build is based on.
-	specialBuild = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+){3})[a-z0-9.]*[a-z0-9]$`)
-)
+// specialBuild matches builds that IBM's support made for one customer, such as 10.6.0.6em5. The first group is the
+// version that the build is based on.
+var specialBuild = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+){3})[a-z0-9.]*[a-z0-9]$`)
 
 // missingLicense is how to treat a licence without ID.
 type missingLicense int
@@ -65,12 +61,12 @@ func (f *findings) knownLicense(spec *v1beta3.DataPowerServiceSpec, catalogue Ca
 func (f *findings) version(spec *v1beta3.DataPowerServiceSpec, catalogue Catalogue) {
 	path := specPath.Child("version")
 	_, known := catalogue.Resolve(spec.Version)
-	isExact := exactVersion.MatchString(spec.Version)
+	isExact := gatewayversion.Exact.MatchString(spec.Version)
 	channels := catalogue.Channels()
 	switch {
 	case spec.Version == "":
 		f.required(path, "name an exact version such as 10.6.0.1 or one of the channels "+strings.Join(channels, ", "))
-	case isExact && !known:
+	case isExact && !known: // DataPower is released more often than this operator.
 		f.warn(path, "is not in the catalogue: check that the version exists")
 	case !known && specialBuild.MatchString(spec.Version) && spec.Image != "":
 		f.warn(path, "is a special build: the gateways run the image in spec.image")

@@ -28,22 +28,11 @@ func TestARuleAcceptsAndRefuses(t *testing.T) {
 	}
 }
 
+// rules are those that only the webhook has. Package specrules has the rules that the chart repeats.
 var rules = map[string]rule{
-	"the channel must be known": {
-		`version: 10.5-lts`, `version: 10.7-lts`,
-		[]string{`spec.version: Invalid value: must be an exact version such as 10.6.0.1 or one of the channels 10.5-lts, 10.6-lts`},
-	},
-	"an exact version may be unknown but must have its form": {
-		`version: 11.0.0.1sr1`, `version: 11.0.0`,
-		[]string{`spec.version: Invalid value: must be an exact version such as 10.6.0.1 or one of the channels 10.5-lts, 10.6-lts`},
-	},
 	"a password Secret has the name of a Secret": {
 		`users: [{name: a, passwordSecret: a.b-c, accessLevel: privileged}]`, `users: [{name: a, passwordSecret: A_B, accessLevel: privileged}]`,
 		[]string{`spec.users[0].passwordSecret: Invalid value: must be the name of a Secret: lower-case letters, digits, '-' and '.', at most 253 characters`},
-	},
-	"a group is one line": {
-		`users: [{name: a, passwordSecret: s, accessLevel: group-defined, group: g}]`, `users: [{name: a, passwordSecret: s, accessLevel: group-defined, group: "g\nreboot"}]`,
-		[]string{`spec.users[0].group: Invalid value: must not contain control characters: name a user group of the default domain`},
 	},
 	"configuration comes from ConfigMaps": {
 		`domains: [{name: a, dpApp: {config: [c], local: [l]}}]`, `domains: [{name: a, dpApp: {config: [""], local: [L]}}]`,
@@ -220,11 +209,6 @@ readinessProbe: {tcpSocket: {port: "no port"}}`,
 			`spec.expose.ports[0].ingress.annotations[a b]: Invalid value: must have a valid annotation key: ` +
 				`an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'`,
 		},
-	},
-	"something counts": {
-		`podAutoScaling: {method: HPA, hpa: {maxReplicas: 2}}`, `podAutoScaling: {method: HPA, hpa: {maxReplicas: 2, targetCPUUtilizationPercentage: 0}}`,
-		[]string{`spec.podAutoScaling.hpa: Invalid value: must have a target above 0 for CPU or memory: ` +
-			`0 disables a target`},
 	},
 	"an upper bound is above the lower one": {
 		`podAutoScaling: {method: VPA, vpa: {maxAllowedCPU: 4, maxAllowedMemory: 8Gi}}

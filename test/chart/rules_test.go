@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package chart_test
+
+import (
+	"maps"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"helm.sh/helm/v3/pkg/chartutil"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/test/specrules"
+	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
+)
+
+// The tests of this file cover the rules that stand in both Go and a template.
+
+// resourceWith returns a DataPowerService with fields over the minimal spec.
+func resourceWith(t *testing.T, spec string) *unstructured.Unstructured {
+	t.Helper()
+	cr := &unstructured.Unstructured{Object: map[string]any{"spec": values(t, minimal, spec)}}
+	cr.SetName(releaseName)
+	return cr
+}
+
+// configWith returns the operator's configuration for an administrator's chart values.
+func configWith(t *testing.T, chartValues string) *config.Service {
+	t.Helper()
+	defaults, err := chartutil.CoalesceValues(loadChart(t), values(t, chartValues))
+	require.NoError(t, err)
+	service, err := config.NewService(defaults, nil, nil)
+	require.NoError(t, err)
+	return service
+}
+
+// refusalsInGo checks both examples of a rule against the chart, and the accepted one against the validation in Go. It
+// returns the errors of that validation for the refused example.
+func refusalsInGo(t *testing.T, rule specrules.Rule, catalogue *config.Catalogue) field.ErrorList {
+	t.Helper()
+	validate := func(spec string) field.ErrorList {
+		errs, _ := validation.Stored(new(decode[v1beta3.DataPowerService](t, resourceWith(t, spec))), catalogue)
+		return errs
+	}
+	assert.NotNil(t, render(t, values(t, minimal, rule.Accepted)).find("StatefulSet"))
+	assert.Empty(t, validate(rule.Accepted))
+	assert.Contains(t, renderError(t, values(t, minimal, rule.Refused)), rule.ChartMessage)
+	return validate(rule.Refused)
+}
+
+func TestTheChartAndTheOperatorRefuseTheSameSpecs(t *testing.T) {
+	catalogue := configWith(t, "").Catalogue
+	for name, rule := range specrules.InCRD { // The tests of the API check the messages of these rules.
+		t.Run(name, func(t *testing.T) {
+			errs := refusalsInGo(t, rule, catalogue)
+			require.Len(t, errs, 1)
+			assert.Equal(t, rule.Path, errs[0].Field)
+		})
+	}
+	for name, rule := range specrules.InWebhook {
+		t.Run(name, func(t *testing.T) {
+			assert.EqualError(t, refusalsInGo(t, rule, catalogue).ToAggregate(), rule.Path+": "+rule.Message)
+		})
+	}
+}
+
+func TestEveryRefusalOfTheValidationTemplateHasASharedExample(t *testing.T) {
+	var messages strings.Builder
+	for _, rules := range []map[string]specrules.Rule{specrules.InCRD, specrules.InWebhook} {
+		for _, rule := range rules {
+			messages.WriteString(rule.ChartMessage + "\n")
+		}
+	}
+	template, err := os.ReadFile(chartFolder + "/templates/_validate.tpl")
+	require.NoError(t, err)
+	formats := regexp.MustCompile(`\bfail (?:\(printf )?"([^"]+)"`).FindAllStringSubmatch(string(template), -1)
+	require.Len(t, formats, strings.Count(string(template), " fail "))
+	for _, format := range formats {
+		pattern := regexp.MustCompile(`%[sdq]`).ReplaceAllString(regexp.QuoteMeta(format[1]), ".+")
+		assert.True(t, regexp.MustCompile(pattern).MatchString(messages.String()),
+			"add an example for %q to test/specrules", format[1])
+	}
+}
+
+// The chart is rendered without the operator's values, as helm template does, and with them.
+func TestTheChartAndTheOperatorAgreeOnWhoReplacesThePods(t *testing.T) {
+	const (
+		monitorDefault = "defaults: {monitor: {monitorGatewayPeering: true}}"
+		monitorOff     = "defaults: {monitor: {monitorGatewayPeering: false}}"
+		peering        = "peering: [{name: a, domain: default}]\n"
+		gate           = "rolloutGate: {}\n"
+		manual         = "updateStrategy: {mode: manual, partition: 1}"
+	)
+	bySidecar := map[string]any{"type": "OnDelete"}
+	byKubernetes := func(partition int64) map[string]any {
+		return map[string]any{"type": "RollingUpdate", "rollingUpdate": map[string]any{"partition": partition}}
+	}
+	for name, c := range map[string]struct {
+		chartValues, spec string
+		// monitored is whether the new default monitor watches peering.
+		monitored bool
+		strategy  map[string]any
+	}{
+		"a plain service":                 {"", "", false, byKubernetes(0)},
+		"an empty list of peerings":       {"", "peering: []", false, byKubernetes(0)},
+		"monitoring is off":               {monitorOff, "", false, byKubernetes(0)},
+		"monitoring is the default":       {monitorDefault, "", true, bySidecar},
+		"a peering":                       {"", peering, true, bySidecar},
+		"a peering in the chart values":   {peering, "", true, bySidecar},
+		"a peering although it is off":    {monitorOff, peering, true, bySidecar},
+		"a peering and automatic updates": {"", peering + "updateStrategy: {mode: automatic}", true, bySidecar},
+		"a peering and manual updates":    {"", peering + manual, true, byKubernetes(1)},
+		"a gate":                          {"", gate, false, bySidecar},
+		"a gate in the chart values":      {gate, "", false, bySidecar},
+		"a gate and manual updates":       {"", gate + manual, false, byKubernetes(1)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cr, configuration := resourceWith(t, c.spec), configWith(t, c.chartValues)
+			added, err := datapowerservice.NewValues(configuration).WithoutInputs(t.Context(), cr, anyInputs{})
+			require.NoError(t, err)
+			assert.Equal(t, map[string]any{"external": false, "peering": c.monitored}, added["monitor"])
+
+			alone := values(t, minimal, c.chartValues, c.spec)
+			withOperator := maps.Clone(alone)
+			withOperator["operator"] = map[string]any{"monitor": added["monitor"]}
+			for _, m := range []*manifest{render(t, alone), render(t, withOperator)} {
+				assert.Equal(t, c.monitored, m.at("DataPowerMonitor|spec|monitorGatewayPeering") == true)
+				assert.Equal(t, c.strategy, m.at("StatefulSet|spec|updateStrategy"))
+			}
+
+			service, err := configuration.Decode(cr)
+			require.NoError(t, err)
+			onDelete := c.strategy["type"] == bySidecar["type"]
+			policy := rolloutstate.PolicyOf(service, c.monitored)
+			assert.Equal(t, onDelete, policy.Operated)
+			if !onDelete {
+				assert.Equal(t, c.strategy, byKubernetes(int64(policy.Partition)))
+			}
+			assert.Equal(t, policy, rolloutstate.PolicyOf(service, onDelete), "the helm-operator passes the strategy")
+		})
+	}
+}
+
+// A pod template that depended on the monitor would restart all gateways when the user switches monitoring on.
+func TestMonitoredPeeringDoesNotChangeThePodTemplate(t *testing.T) {
+	for strategy, want := range map[string]string{
+		`null`: "OnDelete", `{mode: automatic}`: "OnDelete", `{mode: manual, partition: 1}`: "RollingUpdate",
+	} {
+		spec := "updateStrategy: " + strategy
+		plain := render(t, values(t, minimal, spec))
+		monitored := render(t, values(t, minimal, spec, "operator: {monitor: {peering: true}}"))
+		assert.Equal(t, want, monitored.at("StatefulSet|spec|updateStrategy|type"), strategy)
+		assert.Equal(t, plain.at("StatefulSet|spec|template"), monitored.at("StatefulSet|spec|template"), strategy)
+	}
+}
