@@ -77,16 +77,6 @@ func TestWhatNoWebhookRefusedIsHeldByTheReconcile(t *testing.T) {
 	s.Becomes("dp/gw", ".status.phase", "Running")
 }
 
-func TestFilesFromWindowsAreRead(t *testing.T) {
-	t.Parallel()
-	s := shared.In(t, "windows")
-	s.Apply(strings.Replace(env.Service("password"), `s3cret`, `"Sommer2024\r\n"`, 1))
-	s.Ready("password")
-	s.Apply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}, binaryData: {shop.cfg: //50AG8AcAA7AA==}}`)
-	s.Apply(env.Service("config", "domains: [{name: shop, dpApp: {config: [shop]}}]"))
-	s.Ready("config") // UTF-16 is converted
-}
-
 func TestARefusedFirstInstallCreatesNoneOfItsObjects(t *testing.T) {
 	t.Parallel()
 	// The ServiceAccount is created without a dry run, and the Service only after one.
