@@ -1,4 +1,4 @@
-package reconciler
+package datapower_test
 
 import (
 	"fmt"
@@ -24,20 +24,33 @@ var (
 	camelCase = regexp.MustCompile(`^"[A-Z][a-z]+([A-Z]\w*)?"$`)
 )
 
+// eventActionIndex is the position of the action among the arguments of an event. The action follows the reason.
+const eventActionIndex = 4
+
+// kubeletReason is a reason that the operator only reads, so the API does not declare it.
+const kubeletReason = `"ReadinessGatesNotReady"`
+
+// productFolders have all Go code of the product, except the API itself.
+var productFolders = []string{"cmd", "helm-operator", "internal", "sidecar", "webhooks"}
+
 func TestReasonsAndConditionTypesAreDeclaredInTheAPI(t *testing.T) {
-	require.NoError(t, filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
+	inspect := func(path string, _ fs.DirEntry, err error) error {
 		isProduct := strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go")
 		if err == nil && isProduct {
 			assert.Empty(t, literalReasons(t, path, nil), "declare these names in api/")
 		}
 		return err
-	}))
+	}
+	for _, folder := range productFolders {
+		require.NoError(t, filepath.WalkDir(filepath.Join("..", "..", folder), inspect))
+	}
 }
 
 func TestALiteralReasonIsFound(t *testing.T) {
 	assert.Len(t, literalReasons(t, "example.go", `package example
 		const ReasonA, kind = "Aa", "Secret"
-		func f() { q.warn("Bb", "a text"); _ = T{Reason: "Cc"}; _ = c.Reason == "Dd"; c.Reason = "Ee" }`), 5)
+		func f() { q.warn("Bb", "a text"); _ = T{Reason: "Cc"}; _ = c.Reason == "Dd"; c.Reason = "Ee" }
+		func g() { r.Eventf(a, nil, b, "Ff", "Action", "a text"); r.Header.Set("Accept", c) }`), 6)
 }
 
 // literalReasons returns the string literals of a file that are used as a reason or as a condition type.
@@ -48,7 +61,8 @@ func literalReasons(t *testing.T, path string, source any) (found []string) {
 	require.NoError(t, err)
 	for node := range ast.Preorder(file) {
 		for _, expression := range reasonsIn(node) {
-			if literal, ok := expression.(*ast.BasicLit); ok && camelCase.MatchString(literal.Value) {
+			literal, ok := expression.(*ast.BasicLit)
+			if ok && camelCase.MatchString(literal.Value) && literal.Value != kubeletReason {
 				found = append(found, fmt.Sprint(files.Position(literal.Pos()), ": ", literal.Value))
 			}
 		}
@@ -61,9 +75,7 @@ func reasonsIn(node ast.Node) []ast.Expr {
 	var names, values []ast.Expr
 	switch n := node.(type) {
 	case *ast.CallExpr:
-		if reporterName.MatchString(nameOf(n.Fun)) {
-			return n.Args
-		}
+		return reasonArguments(n)
 	case *ast.KeyValueExpr:
 		names, values = []ast.Expr{n.Key}, []ast.Expr{n.Value}
 	case *ast.BinaryExpr:
@@ -85,12 +97,30 @@ func reasonsIn(node ast.Node) []ast.Expr {
 	return reasons
 }
 
+// reasonArguments returns the arguments of a call that may be a reason or a condition type.
+func reasonArguments(call *ast.CallExpr) []ast.Expr {
+	name := nameOf(call.Fun)
+	method, isMethod := call.Fun.(*ast.SelectorExpr)
+	isEvent := name == "Eventf" || name == "event"
+	switch {
+	case isMethod && nameOf(method.X) == "Header": // An HTTP header has a method Set too.
+		return nil
+	case isEvent && len(call.Args) > eventActionIndex:
+		return call.Args[:eventActionIndex]
+	case reporterName.MatchString(name):
+		return call.Args
+	}
+	return nil
+}
+
 func nameOf(expression ast.Expr) string {
 	switch e := expression.(type) {
 	case *ast.Ident:
 		return e.Name
 	case *ast.SelectorExpr:
 		return e.Sel.Name
+	case *ast.CallExpr:
+		return nameOf(e.Fun)
 	}
 	return ""
 }
