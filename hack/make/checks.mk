@@ -116,7 +116,7 @@ vulncheck: ## Known vulnerabilities that the programs can reach; asks Go's vulne
 .PHONY: update-golden
 update-golden: cluster-build ## Rewrite the golden files; read the diff before committing it
 	KUBEBUILDER_ASSETS=$(CLUSTER_BIN) $(GO) test ./test/chart/... -update
-	$(GO) test ./test/exposedapichart ./test/gitops -update
+	$(GO) test ./test/exposedapichart ./test/gitops ./sidecar/support -update
 
 ##@ Long runs and benchmarks
 
@@ -124,7 +124,7 @@ LONG_RUN = $(TEST_ENV) $(BIN)/testrun e2e
 LONG     = -tags=$(TEST_TAGS) -timeout=120m
 
 .PHONY: test-faults
-test-faults: test-programs ## Every crash point and 20 rounds of kill -9 (make test-slow runs a sample); FAULTS_SEED=n
+test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9 (make test-slow runs a sample); FAULTS_SEED=n
 	FAULTS=full $(LONG_RUN) ./test/faults $(LONG)
 	FAULTS=full $(LONG_RUN) ./test/integration/monitor $(LONG) -run TestKilling
 
