@@ -37,6 +37,7 @@ func Compute(in Input) Status {
 		CustomImages:   in.Service.Spec.Image != "",
 		Generated:      generated(in),
 		RolloutHistory: historyOf(in),
+		RefusedObjects: in.RefusedObjects[:min(len(in.RefusedObjects), maxRefusedObjects)],
 		RequeueAfter:   sooner(waits.end(in.Now), stuckRequeue(in)),
 	}
 	if lacksPods(in.StatefulSet) && (status.RequeueAfter == 0 || status.RequeueAfter > missingPodsDelay) {

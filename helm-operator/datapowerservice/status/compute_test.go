@@ -68,6 +68,15 @@ func rollsOut(name, revision string, progressing metav1.ConditionStatus, message
 	}
 }
 
+func TestTheRefusedObjectsFitTheCRD(t *testing.T) {
+	in := healthy(t)
+	assert.Nil(t, Compute(in).RefusedObjects, "without a refusal the field is absent")
+	for i := range 25 {
+		in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: "Ingress", Name: fmt.Sprint("gw-", i)})
+	}
+	assert.Equal(t, in.RefusedObjects[:20], Compute(in).RefusedObjects)
+}
+
 func TestTheHistoryNamesTheNewestRolloutFirst(t *testing.T) {
 	got := Compute(healthy(t, rollsOut("gw-b", "9", "True", ""), rollsOut("gw-c", "10", "True", ""),
 		rollsOut("gw-edited", "ten", "True", ""), rollsOut("gw-a", "8", "True", "")))

@@ -30,6 +30,8 @@ type Input struct {
 	Rollouts []v1beta1.DataPowerRollout
 	// Refusal is the reason why Kubernetes cannot create the missing pods; empty when it can.
 	Refusal string
+	// RefusedObjects are the rendered objects that the API server has refused in the last deployment.
+	RefusedObjects []v1beta3.RefusedObject
 	// PodEvents has the last message of the kubelet about pods that do not start.
 	PodEvents map[types.UID]string
 	// Warnings are about the service's inputs, PVCs and Ingresses.

@@ -97,6 +97,9 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	in.Warnings = slices.Concat(sizes.Warnings, ingress)
 	if problems, ok := objects.(values.Problems); ok {
 		in.Warnings = append(in.Warnings, problems.Warnings()...)
+		for _, ref := range problems.Refused() {
+			in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: ref.Kind, Name: ref.Name})
+		}
 	}
 	computed := Compute(in)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&computed)

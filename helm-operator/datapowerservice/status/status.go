@@ -34,6 +34,9 @@ const (
 	ReasonContainerWaiting = datapower.ReasonContainerWaiting
 )
 
+// maxRefusedObjects is the limit of status.refusedObjects in the CRD.
+const maxRefusedObjects = 20
+
 // conditionTypes are the conditions of this package.
 var conditionTypes = []string{
 	datapower.ConditionReady, datapower.ConditionPending, datapower.ConditionError, datapower.ConditionWarning,
@@ -69,6 +72,8 @@ type Status struct {
 	Generated []v1beta3.Generated `json:"generated"`
 	// RolloutHistory names the DataPowerRollouts of the service.
 	RolloutHistory *v1beta3.RolloutHistory `json:"rolloutHistory"`
+	// RefusedObjects are the first objects that the API server has refused in the last deployment.
+	RefusedObjects []v1beta3.RefusedObject `json:"refusedObjects"`
 	// RequeueAfter is the time until the status must be computed again without an event; 0 when it need not.
 	RequeueAfter time.Duration `json:"-"`
 }

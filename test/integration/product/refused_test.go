@@ -88,6 +88,7 @@ func TestARefusedFirstInstallCreatesNoneOfItsObjects(t *testing.T) {
 		s.Kubectl(foreign...)
 		s.Apply(env.Service("gw"))
 		s.Says("dp/gw", "ReleaseFailed", "True", name)
+		assert.Equal(t, name, s.Field("dp/gw", ".status.refusedObjects[*].name"))
 		assert.Empty(t, s.Kubectl("get", "serviceaccounts,services,statefulsets,datapowermonitors,secrets,configmaps",
 			"--selector=datapower.ibm.com/service=gw", "--output=name"))
 	}

@@ -213,7 +213,9 @@ func TestARefusedSpecThatReturnsIsTriedAtOnce(t *testing.T) {
 		s.Patch("dp/gw", exposed)
 		s.Says("dp/gw", "Initialized", "True")
 		require.Contains(t, env.Condition(s.Get("dp/gw"), "ReleaseFailed"), "True", "by the first reconcile of this generation")
+		assert.NotEmpty(t, s.Field("dp/gw", ".status.refusedObjects"))
 		s.Patch("dp/gw", `{"spec":{"expose":null}}`)
 		s.Says("dp/gw", "ReleaseFailed", "False")
+		assert.Empty(t, s.Field("dp/gw", ".status.refusedObjects"))
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 )
 
@@ -80,7 +80,7 @@ func (f valuesFile) read() (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", f.flag, err)
 	}
-	text, err := gatewayconfig.DecodeText(data)
+	text, err := textfile.Decode(data)
 	if err != nil {
 		return "", fmt.Errorf("%s %w", f.path, err)
 	}

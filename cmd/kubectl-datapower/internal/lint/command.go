@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
 // ErrFindings is returned when lint fails.
@@ -67,7 +67,7 @@ The exit code is 1 if there is an error.`,
 func writeFindings(o cli.Options, findings []Finding, output cli.Format) (Report, error) {
 	report := Report{Findings: findings}
 	for _, f := range findings {
-		if f.Severity == gatewayconfig.Error {
+		if f.Severity == finding.Error {
 			report.Errors++
 		} else {
 			report.Warnings++
@@ -109,7 +109,7 @@ func runLint(o cli.Options, flags cli.FileFlags) ([]Finding, error) {
 			err = errors.Join(err, lintArchives(linter, folder))
 		}
 		if err != nil {
-			linter.Error(manifest.Locate(path, err), gatewayconfig.RuleInvalidFile, err.Error())
+			linter.Error(manifest.Locate(path, err), finding.InvalidFile, err.Error())
 			checked++
 		}
 		if manifest.IsKustomization(path) { // two overlays have objects of the same names

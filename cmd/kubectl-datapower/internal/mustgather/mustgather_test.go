@@ -21,7 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
@@ -31,7 +31,7 @@ func TestTheArchiveHoldsNoSecrets(t *testing.T) {
 	objects := append(Fleet(),
 		Event("e4", "Pod", "gw-0", "login with hush-secret, hush-variable, hush-alias and hush-key", 0))
 	const copied = "gw-rev-0123456789abcdef"
-	part, err := gatewayconfig.WriteArchive([]gatewayconfig.File{
+	part, err := archive.Write([]archive.File{
 		{Path: "startup/shop/2-spec.cfg", Data: []byte("password-alias db\n  password \"hush-alias\"\nexit\n")},
 		{Path: "usrcerts/shop/session", Data: []byte("hush-key")},
 	})
