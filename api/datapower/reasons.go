@@ -85,3 +85,15 @@ const (
 	// ReasonReleaseNotRecorded says that helm list does not show the resource.
 	ReasonReleaseNotRecorded = "ReleaseNotRecorded"
 )
+
+// Reasons of events about the operator's own objects.
+const (
+	// ReasonChartValuesAccepted says that the ConfigMap of chart values is in force.
+	ReasonChartValuesAccepted = "ChartValuesAccepted"
+	// ReasonChartValuesRejected says that the ConfigMap of chart values is invalid.
+	ReasonChartValuesRejected = "ChartValuesRejected"
+	// ReasonCertificateProblem says that the webhooks' certificates cannot be renewed.
+	ReasonCertificateProblem = "CertificateProblem"
+	// ReasonForbidden says that the operator may not replace an object of another operator.
+	ReasonForbidden = "Forbidden"
+)

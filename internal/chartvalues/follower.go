@@ -22,6 +22,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 )
@@ -31,8 +32,8 @@ const Variable = "CHART_VALUES_CONFIGMAP"
 
 // Reasons of the events on the ConfigMap.
 const (
-	ReasonAccepted = "ChartValuesAccepted"
-	ReasonRejected = "ChartValuesRejected"
+	ReasonAccepted = datapower.ReasonChartValuesAccepted
+	ReasonRejected = datapower.ReasonChartValuesRejected
 )
 
 const (

@@ -32,9 +32,6 @@ const (
 	admissionUse = "webhooks"
 )
 
-// reasonCertificateProblem is the event reason for certificates that cannot be renewed.
-const reasonCertificateProblem = "CertificateProblem"
-
 // retryInterval is the time between attempts while a server does not respond yet.
 const retryInterval = 2 * time.Second
 
@@ -169,7 +166,7 @@ func (a *Admission) install(ctx context.Context, _ ctrl.Request) (ctrl.Result, e
 	trusted, requeueAfter, err := a.Certificates.Rotate(ctx, published)
 	if err != nil {
 		secret := &corev1.ObjectReference{APIVersion: "v1", Kind: "Secret", Namespace: a.Scope.Namespace, Name: servingSecret}
-		a.Recorder.Eventf(secret, nil, corev1.EventTypeWarning, reasonCertificateProblem, "RotateCertificates",
+		a.Recorder.Eventf(secret, nil, corev1.EventTypeWarning, datapower.ReasonCertificateProblem, "RotateCertificates",
 			"The certificate of the webhooks cannot be renewed: %s", err)
 		return ctrl.Result{}, err
 	}

@@ -14,6 +14,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 // forbiddenRetry is the time between attempts at operations that RBAC forbids.
@@ -69,7 +71,7 @@ func (c *Conversion) reportForbidden(err error, object client.Object) bool {
 	}
 	about := &corev1.ObjectReference{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment", Namespace: c.Namespace, Name: ConversionName}
 	// Events that differ only in their note are merged; the related object makes them distinct.
-	c.Recorder.Eventf(about, object, corev1.EventTypeWarning, "Forbidden", "Delete",
+	c.Recorder.Eventf(about, object, corev1.EventTypeWarning, datapower.ReasonForbidden, "Delete",
 		"The operator in namespace %s may not replace %s, which belongs to another operator. Delete it: %s",
 		c.Namespace, describe(object), deleteCommand(object))
 	return true
