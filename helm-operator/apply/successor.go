@@ -8,9 +8,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/internal/successor"
 )
@@ -26,10 +28,27 @@ func (w Writer) checkSuccessors(ctx context.Context, live, result *unstructured.
 	if err := errors.Join(decode(live.Object, &before), decode(result.Object, &after)); err != nil {
 		return fmt.Errorf("decode %s: %w", RefOf(live), err)
 	}
-	if !replacesPods(&before, &after) {
-		return nil
+	if err := w.countNewPods(ctx, &before); err != nil || !replacesPods(&before, &after) {
+		return err
 	}
 	return successor.Check(ctx, w.Client, w.Client, &after, &before.Spec.Template.Spec)
+}
+
+// countNewPods corrects a status without pods, because Kubernetes counts the pods that it has just created only later.
+func (w Writer) countNewPods(ctx context.Context, set *appsv1.StatefulSet) error {
+	if set.Status.Replicas > 0 || set.Status.ObservedGeneration == 0 || ptr.Deref(set.Spec.Replicas, 1) == 0 {
+		return nil
+	}
+	pods := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "PodList"}}
+	err := w.Client.List(ctx, pods, client.InNamespace(set.Namespace), client.Limit(1),
+		client.MatchingLabels(set.Spec.Selector.MatchLabels))
+	if err != nil && !apierrors.IsForbidden(err) { // The permissions for pods are optional.
+		return fmt.Errorf("list the pods of StatefulSet %s: %w", set.Name, err)
+	}
+	if len(pods.Items) > 0 {
+		set.Status.Replicas = 1
+	}
+	return nil
 }
 
 // replacesPods reports whether a change brings a new template, or lowers the partition that kept pods from the present one.

@@ -18,8 +18,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
-// advance takes the next step of a rollout, and returns the new requeue time. After a refusal, the chart is deployed
-// again, so that the conditions report the refusal. While the inputs are invalid, only an event reports it.
+// advance takes the next step of a rollout, and returns the new requeue time. A refused step causes an event and a
+// new deployment, which reports the refusal in the conditions.
 func (q *request) advance(ctx context.Context, requeue time.Duration, busy bool) (time.Duration, error) {
 	if q.hooks.Rollout == nil || q.controller.Read.Missing() != "" {
 		return requeue, nil
@@ -56,7 +56,7 @@ func (q *request) takeStep(ctx context.Context, step values.Step) error {
 	before := q.known.inventory.Digest()
 	_, err = q.writer.write(ctx, batch{
 		objects: []*unstructured.Unstructured{step.Workload}, scope: givenObjects, current: now,
-		hasCheckedTemplate: !step.HasNewTemplate,
+		hasCheckedTemplate: !step.HasUncheckedPods,
 		record: func(ctx context.Context) error {
 			if recordErr = record(ctx, step.Record); step.NeedsRecord {
 				return recordErr

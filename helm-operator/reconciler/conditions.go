@@ -7,6 +7,7 @@ import (
 	"maps"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/events"
@@ -87,7 +88,10 @@ func (r *reporter) setConditions(ctx context.Context, s state, res result, missi
 		r.warn(datapower.ReasonReleaseFailed, message)
 		log.FromContext(ctx).Info("release failed", "action", s, "attempt", r.known.failure.attempts, "error", message)
 	case blocked:
-		r.known.failure = failure{} // The conditions no longer show that failure.
+		r.known.failure = failure{} // An earlier refusal was about other inputs, and would hide the present problem.
+		if meta.IsStatusConditionTrue(r.status.Conditions, status.ReleaseFailed) {
+			r.set(status.ReleaseFailed, metav1.ConditionFalse, res.block.Reason, "")
+		}
 		irreconcilable := metav1.ConditionFalse
 		if !res.block.Waits {
 			irreconcilable = metav1.ConditionTrue

@@ -31,8 +31,8 @@ func (q *request) rememberValues(deployed render.Request) error {
 	return nil
 }
 
-// repairDeployed repairs the deployed objects while the custom resource cannot be rendered. A new process does not know
-// the deployed values, and repairs nothing until the resource is valid again.
+// repairDeployed repairs the deployed objects while a change is invalid or refused. A new process does not know the
+// deployed values, and repairs nothing until a deployment succeeds.
 func (q *request) repairDeployed(ctx context.Context) error {
 	now, err := q.readObjects(ctx)
 	if err != nil || len(q.known.values) == 0 || now.Digest() == q.known.inventory.Digest() {

@@ -2,7 +2,7 @@
 // [values.Hooks] has what a kind adds.
 //
 // Start to read at request.reconcile in this file. state.go names the states, each action has a file of its own, and
-// write.go is the only path on which a rendered object reaches the API server.
+// write.go is the only path on which the reconciler applies a rendered object.
 package reconciler
 
 import (

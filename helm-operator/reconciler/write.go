@@ -60,9 +60,9 @@ const (
 	givenObjects                // Each object of the batch is written.
 )
 
-// write is the only path on which a rendered object reaches the API server. For a workload, the order is always: check,
-// record, write. So the record never names a workload that the API server has refused, and no pod starts before the
-// record names its template.
+// write is the only path on which the reconciler applies a rendered object. For a workload, the order is always: check,
+// record, write. So a workload that fails its check is not recorded, and no pod starts before the record names its
+// template.
 func (w *writer) write(ctx context.Context, b batch) ([]apply.Change, error) {
 	applier := apply.Writer{
 		Client: w.client, Owner: apply.OwnerOf(w.cr), PrunedManagers: w.controller.Watch.DriftManagers,

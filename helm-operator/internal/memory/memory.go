@@ -1,5 +1,5 @@
-// Package memory keeps state about each custom resource between reconciles. All such state of the helm-operator is in a
-// [Map]. The state only saves requests and work: a new process finds all of it again in the API server.
+// Package memory keeps state about each custom resource between reconciles. A restart loses that state, so everything
+// that a deployment or a rollback needs must also be in the API server.
 package memory
 
 import (

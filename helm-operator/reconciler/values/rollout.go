@@ -50,8 +50,8 @@ type Step struct {
 	// Record, which may be nil, saves the record. If it fails, the workload is still written unless NeedsRecord is true.
 	Record      func(context.Context) error
 	NeedsRecord bool
-	// HasNewTemplate is true if the API server has not checked the pods of the workload yet.
-	HasNewTemplate bool
+	// HasUncheckedPods is true if the API server must check the pods of the workload before the step.
+	HasUncheckedPods bool
 }
 
 // Staging gives a [Stager] access to one reconcile.

@@ -93,3 +93,15 @@ func TestARefusedFirstInstallCreatesNoneOfItsObjects(t *testing.T) {
 			"--selector=datapower.ibm.com/service=gw", "--output=name"))
 	}
 }
+
+func TestAnOldRefusalDoesNotHideAMissingInput(t *testing.T) {
+	t.Parallel()
+	s := running(t, "old-refusal")
+	s.Kubectl("create", "service", "clusterip", "gw", "--tcp=80")
+	s.Patch("dp/gw", `{"spec":{"expose":{"ports":[{"name":"http","port":80}]}}}`)
+	s.Says("dp/gw", "ReleaseFailed", "True")
+	s.Patch("dp/gw", `{"spec":{"expose":null,"domains":[{"name":"shop","dpApp":{"config":["absent"]}}]}}`)
+	s.Says("dp/gw", "Deployed", "False", `ConfigMap "absent" not found`)
+	s.Says("dp/gw", "ReleaseFailed", "False")
+	assert.Empty(t, s.Field("dp/gw", ".status.refusedObjects"))
+}

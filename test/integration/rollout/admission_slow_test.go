@@ -23,6 +23,22 @@ func TestALostPodReturnsWhileTheTemplateOfAGatedServiceIsRefused(t *testing.T) {
 	s.runs(good)
 }
 
+func TestATemplateThatArrivesWithoutPodsIsCheckedBeforeAPodStartsFromIt(t *testing.T) {
+	s := start(t, "refused-start", gated, "replicas: 2")
+	good := s.desired()
+	s.promotes(good)
+	s.Patch("dp/gw", `{"spec":{"replicas":0}}`)
+	s.Becomes("statefulset/gw", ".status.replicas", "0")
+	s.Patch("dp/gw", `{"spec":{"replicas":2,"serviceAccountName":"typo"}}`)
+	s.Says("dp/gw", "ReleaseFailed", "True", `serviceaccount "typo" not found`)
+	s.runs(good)
+	assert.Equal(t, good, s.losePod("gw-0"))
+
+	s.Patch("dp/gw", `{"spec":{"serviceAccountName":"default"}}`)
+	s.Ready("gw")
+	assert.Equal(t, "default", s.Field("pod/gw-0", ".spec.serviceAccountName"))
+}
+
 func TestARefusedChangeThatWasRevertedIsNotDeployed(t *testing.T) {
 	s := start(t, "reverted-change", "replicas: 2")
 	good := s.desired()

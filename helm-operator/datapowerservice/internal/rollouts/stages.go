@@ -132,7 +132,7 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 	if in.Deployed && !in.Busy && !in.Unedited(statefulSetKind, set) {
 		return step, nil // The next reconcile sees the drift, and repairs it.
 	}
-	// Only a deployment may finish a write that has failed after its record, because the user may have reverted it.
+	// If a change was recorded but not written, only a deployment may write it. The user may have reverted the change.
 	record, written := s.recordFor(in, set), rolloutstate.PlanOf(set)
 	isUnwritten := record.Contradicts(in.DeployedInputs) && written.Hash != record.Desired.Hash
 	if record.StatefulSet == nil || isUnwritten {
@@ -146,7 +146,10 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 	step.Record = func(ctx context.Context) error { return s.save(ctx, in, record) }
 	// Only a promotion needs the record. Otherwise a quota could keep the pods from going back.
 	step.NeedsRecord = plan.Stable != written.Stable && plan.Stage == rolloutstate.UseDesired
-	step.HasNewTemplate = plan.Hash != written.Hash && !plan.Stage.HasStableTemplate() && record.HasCandidate()
+	// A candidate that arrived while there were no pods was not checked, so each release of a candidate is checked.
+	isReleased := plan.Stage == rolloutstate.UseDesired && written.Stage != rolloutstate.UseDesired
+	step.HasUncheckedPods = record.HasCandidate() && !plan.Stage.HasStableTemplate() &&
+		(isReleased || plan.Hash != written.Hash)
 	needsRepair := observed.Set.MaybeEdited && !in.Busy
 	if !needsRepair && equality.Semantic.DeepEqual(plan, written) {
 		return step, nil
