@@ -171,7 +171,7 @@ func newCase(b *testbed, o operation, w write, variation int) *faultCase {
 
 func (c *faultCase) title() string {
 	return fmt.Sprintf("%s/%s/%d,revert=%t,restart=%t", c.operation,
-		strings.ReplaceAll(c.fault.write.String(), "/", " "), c.fault.code, c.reverts, c.restarts)
+		strings.ReplaceAll(c.fault.String(), "/", " "), c.fault.code, c.reverts, c.restarts)
 }
 
 // deploy sets the spec, and makes it the goal of the next phase.

@@ -271,8 +271,8 @@ var InWebhook = map[string]Rule{
 		ChartMessage: "spec.users[0].group: must not be empty or contain control characters",
 	},
 	"horizontal scaling has a target": {
-		Accepted:     `podAutoScaling: {method: HPA, hpa: {minReplicas: 1, maxReplicas: 2}}`,
-		Refused:      `podAutoScaling: {method: HPA,
+		Accepted: `podAutoScaling: {method: HPA, hpa: {minReplicas: 1, maxReplicas: 2}}`,
+		Refused: `podAutoScaling: {method: HPA,
   hpa: {minReplicas: 1, maxReplicas: 2, targetCPUUtilizationPercentage: 0}}`,
 		Path:         "spec.podAutoScaling.hpa",
 		Message:      "Invalid value: must have a target above 0 for CPU or memory: 0 disables a target",
