@@ -34,7 +34,8 @@ func TestAChangeEndsTheWaitAfterAFailure(t *testing.T) {
 	f.count(digest("inputs", "state"), noon)
 	f.count(digest("inputs", "state"), noon)
 	assert.Zero(t, f.wait(digest("other inputs", "state"), noon), "the user changed the resource")
-	assert.Zero(t, f.wait(digest("inputs", "other state"), noon), "the user deleted an object that could not be changed")
+	assert.Zero(t, f.wait(digest("inputs", "other state"), noon),
+		"the user deleted an object that could not be changed")
 	f.count(digest("other inputs", "state"), noon)
 	assert.Equal(t, 10*time.Second, f.wait(digest("other inputs", "state"), noon), "other inputs reset the count")
 }

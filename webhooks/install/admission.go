@@ -166,8 +166,8 @@ func (a *Admission) install(ctx context.Context, _ ctrl.Request) (ctrl.Result, e
 	trusted, requeueAfter, err := a.Certificates.Rotate(ctx, published)
 	if err != nil {
 		secret := &corev1.ObjectReference{APIVersion: "v1", Kind: "Secret", Namespace: a.Scope.Namespace, Name: servingSecret}
-		a.Recorder.Eventf(secret, nil, corev1.EventTypeWarning, datapower.ReasonCertificateProblem, "RotateCertificates",
-			"The certificate of the webhooks cannot be renewed: %s", err)
+		a.Recorder.Eventf(secret, nil, corev1.EventTypeWarning, datapower.ReasonCertificateProblem,
+			"RotateCertificates", "The certificate of the webhooks cannot be renewed: %s", err)
 		return ctrl.Result{}, err
 	}
 	if trusted == nil {

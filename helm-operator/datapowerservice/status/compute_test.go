@@ -72,7 +72,8 @@ func TestTheRefusedObjectsFitTheCRD(t *testing.T) {
 	in := healthy(t)
 	assert.Nil(t, Compute(in).RefusedObjects, "without a refusal the field is absent")
 	for i := range 25 {
-		in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: "Ingress", Name: fmt.Sprint("gw-", i)})
+		refused := v1beta3.RefusedObject{Kind: "Ingress", Name: fmt.Sprint("gw-", i)}
+		in.RefusedObjects = append(in.RefusedObjects, refused)
 	}
 	assert.Equal(t, in.RefusedObjects[:20], Compute(in).RefusedObjects)
 }

@@ -32,7 +32,7 @@ type Hooks struct {
 	Reporter       Reporter
 }
 
-// HooksOf returns the hooks of a source that offers them as optional interfaces. A nil source adds nothing to its chart.
+// HooksOf returns the hooks of a source that offers them as optional interfaces. The source may be nil.
 func HooksOf(source Source) Hooks {
 	if source == nil {
 		source = None{}

@@ -47,7 +47,7 @@ type Rollout interface {
 type Step struct {
 	// Workload is nil if only the record may have changed.
 	Workload *unstructured.Unstructured
-	// Record, which may be nil, saves the record. If it fails, the workload is still written unless NeedsRecord is true.
+	// Record, which may be nil, saves the record. Its failure stops the step only if NeedsRecord is true.
 	Record      func(context.Context) error
 	NeedsRecord bool
 	// HasUncheckedPods is true if the API server must check the pods of the workload before the step.

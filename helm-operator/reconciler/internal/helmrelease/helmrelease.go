@@ -107,7 +107,9 @@ func Of(cr *unstructured.Unstructured, c *render.Chart, result render.Result, no
 			FirstDeployed: deployed, LastDeployed: deployed, Status: release.StatusDeployed, Notes: result.Notes,
 			Description: fmt.Sprintf("Managed by datapower-operator: edit the %s", cr.GetKind()),
 		},
-		Chart:  &chart.Chart{Metadata: &chart.Metadata{APIVersion: chart.APIVersionV2, Name: c.Name(), Version: c.Version()}},
+		Chart: &chart.Chart{
+			Metadata: &chart.Metadata{APIVersion: chart.APIVersionV2, Name: c.Name(), Version: c.Version()},
+		},
 		Config: result.Values, Manifest: manifest,
 	}, nil
 }
@@ -151,7 +153,8 @@ func secretOf(rel *release.Release) (*unstructured.Unstructured, error) {
 	u.SetNamespace(rel.Namespace)
 	u.SetName(RefOf(rel.Name, int64(rel.Version)).Name)
 	u.SetLabels(map[string]string{
-		releaseOwnerLabel: releaseOwner, "name": rel.Name, "status": rel.Info.Status.String(), "version": strconv.Itoa(rel.Version),
+		releaseOwnerLabel: releaseOwner, "name": rel.Name, "status": rel.Info.Status.String(),
+		"version": strconv.Itoa(rel.Version),
 	})
 	return u, nil
 }

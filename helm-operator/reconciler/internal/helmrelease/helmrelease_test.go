@@ -37,7 +37,8 @@ func recorded(t *testing.T, manifest string) *release.Release {
 	objects, err := render.Parse(manifest)
 	require.NoError(t, err)
 
-	rel, err := Of(cr, chart, render.Result{Objects: objects, Notes: "Call us.", Values: map[string]any{"replicas": int64(3)}}, noon)
+	rendered := render.Result{Objects: objects, Notes: "Call us.", Values: map[string]any{"replicas": int64(3)}}
+	rel, err := Of(cr, chart, rendered, noon)
 	require.NoError(t, err)
 	record, err := secretOf(rel)
 	require.NoError(t, err)

@@ -1,5 +1,5 @@
-// Package inventory remembers the objects of a custom resource as the operator wrote them. It distinguishes drift from a
-// cache that lags behind those writes.
+// Package inventory remembers the objects of a custom resource as the operator wrote them. It distinguishes drift from
+// a cache that lags behind those writes.
 package inventory
 
 import (

@@ -16,13 +16,18 @@ var noon = time.Date(2026, 1, 2, 12, 0, 0, 0, time.UTC)
 
 // configMap is the metadata of ConfigMap a with a label that stands for its content.
 func configMap(uid types.UID, version, content string) *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: metav1.ObjectMeta{
-		Namespace: "prod", Name: "a", UID: uid, ResourceVersion: version, Generation: 1, Labels: map[string]string{"content": content},
-	}}
+	return &metav1.PartialObjectMetadata{
+		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: "prod", Name: "a", UID: uid, ResourceVersion: version, Generation: 1,
+			Labels: map[string]string{"content": content},
+		},
+	}
 }
 
 func TestTheStateOfAnObjectIsItsNewestOne(t *testing.T) {
 	written := configMap("one", "100", "written")
+	edited, other := configMap("one", "101", "edited"), configMap("two", "102", "written")
 	ref := apply.RefOf(written)
 	tests := map[string]struct {
 		cached   *metav1.PartialObjectMetadata // nil when the cache does not show the object
@@ -32,11 +37,13 @@ func TestTheStateOfAnObjectIsItsNewestOne(t *testing.T) {
 		want     *metav1.PartialObjectMetadata // nil when the object does not exist
 		lag      time.Duration
 	}{
-		"the cache is up to date":                       {cached: written, want: written},
-		"the cache shows the state before the write":    {cached: configMap("one", "99", "before"), want: written},
-		"another writer changed the object since":       {cached: configMap("one", "101", "edited"), want: configMap("one", "101", "edited")},
-		"another object took its place":                 {cached: configMap("two", "102", "written"), want: configMap("two", "102", "written")},
-		"the cache does not show a new object yet":      {after: time.Second, want: written, lag: cacheLag - time.Second},
+		"the cache is up to date":                    {cached: written, want: written},
+		"the cache shows the state before the write": {cached: configMap("one", "99", "before"), want: written},
+		"another writer changed the object since":    {cached: edited, want: edited},
+		"another object took its place":              {cached: other, want: other},
+		"the cache does not show a new object yet": {
+			after: time.Second, want: written, lag: cacheLag - time.Second,
+		},
 		"a new object was deleted before it was cached": {after: cacheLag},
 		"an object that was cached is deleted":          {observed: true, after: time.Millisecond},
 		"an object of a kind that is not listed":        {hidden: true, after: time.Hour, want: written},

@@ -100,7 +100,8 @@ func (k *Controller) update(ctx context.Context) error {
 	if !served {
 		if k.controller == nil && !k.waitingLogged {
 			k.waitingLogged = true
-			k.log.Info("waiting for the CustomResourceDefinition of a kind", "kind", gvk.GroupKind().String(), "version", gvk.Version)
+			k.log.Info("waiting for the CustomResourceDefinition of a kind",
+				"kind", gvk.GroupKind().String(), "version", gvk.Version)
 			if k.Hooks.ChangeObserver != nil {
 				k.Hooks.ChangeObserver.OnSynced()
 			}
@@ -133,7 +134,8 @@ func (k *Controller) newController() (controller.Controller, error) {
 	}
 	opts := controller.Options{
 		Reconciler: k.Reconciler, MaxConcurrentReconciles: workers,
-		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](5*time.Millisecond, SlowestRetry),
+		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](
+			5*time.Millisecond, SlowestRetry),
 	}
 	opts.DefaultFromConfig(k.mgr.GetControllerOptions())
 	return controller.NewUnmanaged(controllerName(k.Watch), opts)

@@ -134,16 +134,7 @@ func (k *Controller) watchRead(ctx context.Context, watches []values.Watch) erro
 				u.SetGroupVersionKind(gvk)
 				object = u
 			}
-			listed, err := k.watchKind(ctx, gvk, object, beforeAndAfter(func(before, after client.Object) (all []reconcile.Request) {
-				for _, request := range w.Requests(before, after) {
-					if request.Name != "" {
-						all = append(all, request)
-					} else {
-						all = append(all, k.requests(ctx, client.InNamespace(request.Namespace))...)
-					}
-				}
-				return all
-			}))
+			listed, err := k.watchKind(ctx, gvk, object, k.handlerOf(ctx, w))
 			if err == nil {
 				k.Read.add(readKind{GroupVersionKind: gvk, listed: listed, required: w.Required})
 			}
@@ -156,8 +147,24 @@ func (k *Controller) watchRead(ctx context.Context, watches []values.Watch) erro
 	return nil
 }
 
+// handlerOf returns the event handler of a watch. A request without a name stands for all resources of its namespace.
+func (k *Controller) handlerOf(ctx context.Context, w values.Watch) handler.EventHandler {
+	return beforeAndAfter(func(before, after client.Object) (all []reconcile.Request) {
+		for _, request := range w.Requests(before, after) {
+			if request.Name != "" {
+				all = append(all, request)
+			} else {
+				all = append(all, k.requests(ctx, client.InNamespace(request.Namespace))...)
+			}
+		}
+		return all
+	})
+}
+
 // watchOnce calls watch if the API server serves the kind and the kind is not watched for this purpose yet.
-func (k *Controller) watchOnce(purpose string, gvk schema.GroupVersionKind, watch func(schema.GroupVersionKind) error) error {
+func (k *Controller) watchOnce(
+	purpose string, gvk schema.GroupVersionKind, watch func(schema.GroupVersionKind) error,
+) error {
 	key := purpose + " " + gvk.GroupKind().String()
 	if k.watched[key] {
 		return nil
@@ -173,7 +180,9 @@ func (k *Controller) watchOnce(purpose string, gvk schema.GroupVersionKind, watc
 	return nil
 }
 
-func (k *Controller) watchMetadata(ctx context.Context, gvk schema.GroupVersionKind, h handler.EventHandler, predicates ...predicate.Predicate) error {
+func (k *Controller) watchMetadata(
+	ctx context.Context, gvk schema.GroupVersionKind, h handler.EventHandler, predicates ...predicate.Predicate,
+) error {
 	_, err := k.watchKind(ctx, gvk, metadataFor(gvk), h, predicates...)
 	return err
 }
