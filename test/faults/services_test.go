@@ -66,7 +66,11 @@ type testbed struct {
 }
 
 func newTestbed(t *testing.T) *testbed {
-	e := env.New(t, cluster.Options{Nodes: 8})
+	nodes := 8
+	if full {
+		nodes = 32 // A node has room for 64 gateways, and the full run starts about 800.
+	}
+	e := env.New(t, cluster.Options{Nodes: nodes})
 	b := &testbed{Env: e, injector: &injector{namespaces: map[string]*traffic{}}}
 	b.fleet = fleettest.Start(t, e.Config, gateway.FleetOptions{})
 	b.helmOperator = env.Command{Program: "helm-operator", Kubeconfig: e.Intercept(b.injector.handle)}
