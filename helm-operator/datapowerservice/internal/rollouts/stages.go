@@ -146,10 +146,11 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 	step.Record = func(ctx context.Context) error { return s.save(ctx, in, record) }
 	// Only a promotion needs the record. Otherwise a quota could keep the pods from going back.
 	step.NeedsRecord = plan.Stable != written.Stable && plan.Stage == rolloutstate.UseDesired
-	// A candidate that arrived while there were no pods was not checked, so each release of a candidate is checked.
-	isReleased := plan.Stage == rolloutstate.UseDesired && written.Stage != rolloutstate.UseDesired
+	// The pods of a candidate were not checked if the service had no pods at that time. So they are checked again
+	// before Kubernetes may create pods from the candidate.
+	entersUseDesired := plan.Stage == rolloutstate.UseDesired && written.Stage != rolloutstate.UseDesired
 	step.HasUncheckedPods = record.HasCandidate() && !plan.Stage.HasStableTemplate() &&
-		(isReleased || plan.Hash != written.Hash)
+		(entersUseDesired || plan.Hash != written.Hash)
 	needsRepair := observed.Set.MaybeEdited && !in.Busy
 	if !needsRepair && equality.Semantic.DeepEqual(plan, written) {
 		return step, nil
