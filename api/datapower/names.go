@@ -75,6 +75,10 @@ const (
 	ServiceSpecAnnotation = "datapower.ibm.com/service-spec"
 )
 
+// PeeringStartAnnotation on a gateway's pod tells the pod whether it may found the group of its peerings. The pod
+// reads the annotation through the downward API. Only the operator writes it.
+const PeeringStartAnnotation = "datapower.ibm.com/peering-start"
+
 // GatewayAnnotation is on a gateway's pod and has the observed state of the gateway as JSON. Only the operator writes
 // it.
 const GatewayAnnotation = "datapower.ibm.com/gateway"

@@ -56,6 +56,8 @@ const (
 	ReasonPodNotTerminating = "PodNotTerminating"
 	// ReasonWaitingForRestore says that a restored pod waits for the data of its volumes, so no rollout runs.
 	ReasonWaitingForRestore = "WaitingForRestore"
+	// ReasonWaitingForPeering says that a starting pod waits for a member or for the founder of its peering.
+	ReasonWaitingForPeering = "WaitingForPeering"
 	// ReasonNodeLost says that a pod's node does not report.
 	ReasonNodeLost = "NodeLost"
 )

@@ -30,5 +30,16 @@ const RolloutPlanAnnotation = "datapower.ibm.com/rollout-plan"
 // canary cannot show, or that would take the only gateway down. So no gateway is replaced.
 const ReasonLintFailed = "LintFailed"
 
+// Further reasons of a DataPowerRollout's condition Progressing.
+const (
+	// ReasonRequestFailed says that the canary has not passed a request of spec.rolloutGate.requests.
+	ReasonRequestFailed = "RequestFailed"
+	// ReasonPeeringIncompatible says that the new gateways could not join the running group of a peering, so no
+	// gateway is replaced.
+	ReasonPeeringIncompatible = "PeeringIncompatible"
+	// ReasonPeeringNotJoined says that a new gateway has not joined the running group of a peering.
+	ReasonPeeringNotJoined = "PeeringNotJoined"
+)
+
 // ReasonRolloutStarting is the reason that the plugin shows until a DataPowerRollout has the condition Progressing.
 const ReasonRolloutStarting = "Starting"

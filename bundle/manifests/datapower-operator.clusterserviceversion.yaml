@@ -2145,8 +2145,107 @@ spec:
         path: rolloutGate.ignore[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: TimeoutSeconds is how long objects of the updated gateway may
-          be down before the change is rejected.
+      - description: Requests are sent to the updated gateway, which gets traffic
+          only after every request has passed.
+        displayName: Requests
+        path: rolloutGate.requests
+      - description: Body is the body of the request.
+        displayName: Body
+        path: rolloutGate.requests[0].body
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'Expect describes a correct response. Default: any status from
+          200 to 299.'
+        displayName: Expect
+        path: rolloutGate.requests[0].expect
+      - description: BodyContains is a text that the first MiB of the response's body
+          must contain.
+        displayName: Body Contains
+        path: rolloutGate.requests[0].expect.bodyContains
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'Status is the HTTP status code. Redirects are not followed.
+          Default: any status from 200 to 299.'
+        displayName: Status
+        path: rolloutGate.requests[0].expect.status
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
+      - description: Headers are further headers of the request.
+        displayName: Headers
+        path: rolloutGate.requests[0].headers
+      - description: Name is the name of the header.
+        displayName: Name
+        path: rolloutGate.requests[0].headers[0].name
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: Value is the value of the header. Use valueFrom for credentials.
+        displayName: Value
+        path: rolloutGate.requests[0].headers[0].value
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: ValueFrom names the Secret that has the value.
+        displayName: Value From
+        path: rolloutGate.requests[0].headers[0].valueFrom
+      - description: 'Host is the value of the header Host. With TLS, it is also the
+          server name, and the gateway''s certificate must be valid for it. The request
+          always goes to the pod''s address. Default: the pod''s address and the port.'
+        displayName: Host
+        path: rolloutGate.requests[0].host
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'Method is the HTTP method. The request may be sent many times,
+          so it must be safe to repeat. Default: GET.'
+        displayName: Method
+        path: rolloutGate.requests[0].method
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:select:GET
+        - urn:alm:descriptor:com.tectonic.ui:select:HEAD
+        - urn:alm:descriptor:com.tectonic.ui:select:POST
+        - urn:alm:descriptor:com.tectonic.ui:select:PUT
+        - urn:alm:descriptor:com.tectonic.ui:select:PATCH
+        - urn:alm:descriptor:com.tectonic.ui:select:DELETE
+        - urn:alm:descriptor:com.tectonic.ui:select:OPTIONS
+      - description: Name identifies the request in messages.
+        displayName: Name
+        path: rolloutGate.requests[0].name
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'Path is the path of the URL, with an optional query. It begins
+          with a slash. Default: /.'
+        displayName: Path
+        path: rolloutGate.requests[0].path
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: Port is the port on which the gateway listens. For an entry of
+          spec.expose, that is the target port.
+        displayName: Port
+        path: rolloutGate.requests[0].port
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
+      - description: 'TimeoutSeconds is how long the gateway has to respond. Default:
+          5.'
+        displayName: Timeout Seconds
+        path: rolloutGate.requests[0].timeoutSeconds
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
+      - description: TLS sends the request with HTTPS. An empty object is enough.
+        displayName: Tls
+        path: rolloutGate.requests[0].tls
+      - description: 'CASecret names a Secret with the key ca.crt. The gateway''s
+          certificate must be issued by one of these CAs. Default: the issuer is not
+          checked.'
+        displayName: Ca Secret
+        path: rolloutGate.requests[0].tls.caSecret
+        x-descriptors:
+        - urn:alm:descriptor:io.kubernetes:Secret
+      - description: ClientSecret names a Secret with the keys tls.crt and tls.key,
+          which the request uses as its client certificate.
+        displayName: Client Secret
+        path: rolloutGate.requests[0].tls.clientSecret
+        x-descriptors:
+        - urn:alm:descriptor:io.kubernetes:Secret
+      - description: TimeoutSeconds is how long the updated gateway may fail a check
+          before the change is rejected.
         displayName: Timeout Seconds
         path: rolloutGate.timeoutSeconds
         x-descriptors:

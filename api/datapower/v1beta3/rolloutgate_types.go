@@ -2,9 +2,10 @@
 
 package v1beta3
 
-// RolloutGate keeps traffic from the first updated gateway until its objects are as healthy as those of an old gateway.
+// RolloutGate keeps traffic from the first updated gateway until its objects are as healthy as those of an old gateway,
+// and until it has passed the requests.
 type RolloutGate struct {
-	// TimeoutSeconds is how long objects of the updated gateway may be down before the change is rejected.
+	// TimeoutSeconds is how long the updated gateway may fail a check before the change is rejected.
 	// +optional
 	// +kubebuilder:default=120
 	// +kubebuilder:validation:Minimum=1
@@ -16,6 +17,13 @@ type RolloutGate struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Ignore []IgnoredObject `json:"ignore,omitempty"`
+
+	// Requests are sent to the updated gateway, which gets traffic only after every request has passed.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=10
+	Requests []GateRequest `json:"requests,omitempty"`
 }
 
 // IgnoredObject selects objects of a gateway.

@@ -6059,10 +6059,163 @@ spec:
                     maxItems: 100
                     type: array
                     x-kubernetes-list-type: atomic
+                  requests:
+                    description: Requests are sent to the updated gateway, which gets
+                      traffic only after every request has passed.
+                    items:
+                      description: GateRequest is an HTTP request that the rollout
+                        gate sends to the pod of the first updated gateway.
+                      properties:
+                        body:
+                          description: Body is the body of the request.
+                          maxLength: 8192
+                          type: string
+                        expect:
+                          description: |-
+                            Expect describes a correct response.
+                            Default: any status from 200 to 299.
+                          properties:
+                            bodyContains:
+                              description: BodyContains is a text that the first MiB
+                                of the response's body must contain.
+                              maxLength: 1024
+                              type: string
+                            status:
+                              description: |-
+                                Status is the HTTP status code. Redirects are not followed.
+                                Default: any status from 200 to 299.
+                              format: int32
+                              maximum: 599
+                              minimum: 200
+                              type: integer
+                          type: object
+                        headers:
+                          description: Headers are further headers of the request.
+                          items:
+                            description: RequestHeader is a header of a request. Its
+                              value is either written in the spec or read from a Secret.
+                            properties:
+                              name:
+                                description: Name is the name of the header.
+                                maxLength: 128
+                                minLength: 1
+                                pattern: ^[a-zA-Z0-9_.-]+$
+                                type: string
+                              value:
+                                description: Value is the value of the header. Use
+                                  valueFrom for credentials.
+                                maxLength: 1024
+                                type: string
+                              valueFrom:
+                                description: ValueFrom names the Secret that has the
+                                  value.
+                                properties:
+                                  secretKeyRef:
+                                    description: SecretKeyRef selects a key of a Secret
+                                      in the namespace of the service.
+                                    properties:
+                                      key:
+                                        description: Key is the key in the Secret.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        description: Name is the name of the Secret.
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                required:
+                                - secretKeyRef
+                                type: object
+                            required:
+                            - name
+                            type: object
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        host:
+                          description: |-
+                            Host is the value of the header Host. With TLS, it is also the server name, and the gateway's certificate must be
+                            valid for it. The request always goes to the pod's address.
+                            Default: the pod's address and the port.
+                          maxLength: 259
+                          pattern: ^[a-zA-Z0-9_.-]+(:[0-9]{1,5})?$
+                          type: string
+                        method:
+                          description: |-
+                            Method is the HTTP method. The request may be sent many times, so it must be safe to repeat.
+                            Default: GET.
+                          enum:
+                          - GET
+                          - HEAD
+                          - POST
+                          - PUT
+                          - PATCH
+                          - DELETE
+                          - OPTIONS
+                          type: string
+                        name:
+                          description: Name identifies the request in messages.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: ^[a-zA-Z0-9_.-]+$
+                          type: string
+                        path:
+                          description: |-
+                            Path is the path of the URL, with an optional query. It begins with a slash.
+                            Default: /.
+                          maxLength: 2048
+                          pattern: ^/[!-~]*$
+                          type: string
+                        port:
+                          description: Port is the port on which the gateway listens.
+                            For an entry of spec.expose, that is the target port.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        timeoutSeconds:
+                          description: |-
+                            TimeoutSeconds is how long the gateway has to respond.
+                            Default: 5.
+                          format: int32
+                          maximum: 10
+                          minimum: 1
+                          type: integer
+                        tls:
+                          description: TLS sends the request with HTTPS. An empty
+                            object is enough.
+                          properties:
+                            caSecret:
+                              description: |-
+                                CASecret names a Secret with the key ca.crt. The gateway's certificate must be issued by one of these CAs.
+                                Default: the issuer is not checked.
+                              maxLength: 253
+                              type: string
+                            clientSecret:
+                              description: ClientSecret names a Secret with the keys
+                                tls.crt and tls.key, which the request uses as its
+                                client certificate.
+                              maxLength: 253
+                              type: string
+                          type: object
+                      required:
+                      - name
+                      - port
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   timeoutSeconds:
                     default: 120
-                    description: TimeoutSeconds is how long objects of the updated
-                      gateway may be down before the change is rejected.
+                    description: TimeoutSeconds is how long the updated gateway may
+                      fail a check before the change is rejected.
                     format: int32
                     maximum: 3600
                     minimum: 1
