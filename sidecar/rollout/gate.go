@@ -36,6 +36,8 @@ type Gateways struct {
 	Pods    []*corev1.Pod
 	// Connect returns a client for the gateway of a pod, or why there is none.
 	Connect func(context.Context, *corev1.Pod) (*gateway.Client, peering.Problem)
+	// Unjoined returns why a started gateway is not in the running group of a peering, or "". It may be nil.
+	Unjoined func(context.Context, *corev1.Pod) string
 }
 
 // GateMemory is what [Roller.Gate] keeps between reconciles. Verdicts and timeouts are in the API server, so a new process
@@ -89,23 +91,6 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 	return retrySuccessor(current, wait), err
 }
 
-// open opens the readiness gates of the admitted pods, even before their containers are ready.
-func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, memory *GateMemory) error {
-	for _, pod := range g.Pods {
-		if !gatewaypod.GateClosed(pod) || !plan.Admits(podRevision(pod), rolloutstate.NextRevision(g.Set)) {
-			continue
-		}
-		memory.changed = true
-		condition := corev1.PodCondition{
-			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionTrue, Reason: datapower.ReasonAdmitted,
-		}
-		if err := r.setCondition(ctx, pod, condition); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // verify checks the canary, and records the verdict once there is one.
 func (r *Roller) verify(
 	ctx context.Context, g Gateways, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout, memory *GateMemory,
@@ -123,6 +108,9 @@ func (r *Roller) verify(
 		}
 		t.reading = r.read(ctx, g, pod, nil)
 		t.reading.lost = t.reading.lost || t.reading.problem.Reason != "" && current.Annotations[manageableAnnotation] == "true"
+		if g.Unjoined != nil {
+			t.reading.unjoined = g.Unjoined(ctx, pod)
+		}
 		if memory.next = r.Clock.Now().Add(readingPause); t.reading.problem.Passing {
 			return readingPause, nil
 		}

@@ -42,6 +42,8 @@ type reading struct {
 	lost    bool
 	// uncompared means that the old gateways have no REST management, so the objects may be down on them too.
 	uncompared bool
+	// unjoined is why the updated gateway is not in the running group of a peering.
+	unjoined string
 }
 
 // countsAgainstRevision reports whether the rollout gate rejects the revision if the reading stays the same.

@@ -26,6 +26,11 @@ const (
 	readingPause = 2 * time.Second
 )
 
+// failedChecks are the reasons of a canary that runs, but has failed a check.
+var failedChecks = []string{
+	ReasonObjectsDown, ReasonManagementLost, ReasonPortClosed, datapower.ReasonPeeringNotJoined,
+}
+
 // trial is what the rollout gate knows of the first updated gateway.
 type trial struct {
 	pod *corev1.Pod
@@ -77,11 +82,13 @@ func (t trial) decide() outcome {
 		result.reason, result.message = ReasonPortClosed, describeClosedPorts(t.reading.closedPorts)
 	case len(t.reading.down) > 0 && !t.reading.uncompared:
 		result.reason, result.message = ReasonObjectsDown, objectstatus.Describe(t.reading.down)
+	case t.reading.unjoined != "":
+		result.reason, result.message = datapower.ReasonPeeringNotJoined, t.reading.unjoined
 	default:
 		result.clean = gatewaypod.Run(t.pod)
 		result.passed = t.clean == result.clean
 		result.reason, result.message = ReasonGatewayStarting, "the rollout gate is checking the objects"
-		if slices.Contains([]string{ReasonObjectsDown, ReasonManagementLost, ReasonPortClosed}, before.Reason) {
+		if slices.Contains(failedChecks, before.Reason) {
 			result.reason, result.message = before.Reason, before.Message // an object that flaps does not restart the timeout
 		}
 		return result
