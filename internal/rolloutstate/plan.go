@@ -44,8 +44,8 @@ const (
 // HasStableTemplate reports whether the StatefulSet gets the stable template instead of the desired one.
 func (s Stage) HasStableTemplate() bool { return s == UseStable || s == AdvanceCurrent }
 
-// Plan is the result of [Decide]. While Kubernetes updates the pods by itself, only Policy, Selected and Hash
-// are set.
+// Plan is the result of [Decide]. While Kubernetes updates the pods by itself, only Policy, Selected, Splits and
+// Hash are set.
 type Plan struct {
 	State State `json:"state,omitempty"`
 	Stage Stage `json:"stage,omitempty"`
@@ -59,6 +59,8 @@ type Plan struct {
 	Policy  Policy  `json:"policy,omitzero"`
 	// Selected is a revision whose last pod must stay, because the client Service does not select the new pods yet.
 	Selected string `json:"selected,omitempty"`
+	// Splits are the pairs of revisions in use that cannot peer. See [Plan.SameGroup].
+	Splits []Split `json:"splits,omitempty"`
 	// Hash identifies the template in the StatefulSet.
 	Hash string `json:"hash,omitempty"`
 }

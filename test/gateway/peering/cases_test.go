@@ -173,6 +173,18 @@ var behaviours = []behaviour{
 		g.keepsShowing("4*", 4)
 		g.has("", 4)
 	}},
+	{"a new member waits for a slow peer", Variant{}, func(g *group) {
+		g.members[2].Slow(true)
+		require.False(g, g.start(4, 2).IsPrimary(), "the new member founded a second group")
+		g.has("old", 4)
+	}},
+	{"wait=short founds an empty group instead", Variant{WaitShort: true}, func(g *group) {
+		g.members[2].Slow(true)
+		g.start(4, 2)
+		g.members[2].Slow(false)
+		g.keepsShowing("4*", 4)
+		g.shows("1* 2 3", 1)
+	}},
 	{"a primary that returns at once erases the replicas", Variant{}, func(g *group) {
 		g.kill(1)
 		g.start(1, 2)

@@ -63,6 +63,7 @@ type node interface {
 	write(entry string) error
 	entries() []string
 	isolate(bool)
+	slow(bool)
 	stop()
 }
 
@@ -195,5 +196,13 @@ func (m *Member) Entries() []string {
 func (m *Member) Isolate(isolated bool) {
 	if n := m.running(); n != nil {
 		n.isolate(isolated)
+	}
+}
+
+// Slow makes the member respond late to new members, as on an overloaded node, or ends that. Its group does not take
+// it for dead. With [Redis], the effect ends by itself after three quarters of Sentinel's down period.
+func (m *Member) Slow(isSlow bool) {
+	if n := m.running(); n != nil {
+		n.slow(isSlow)
 	}
 }

@@ -43,6 +43,7 @@ type modelNode struct {
 	*Model
 	options           Options
 	isolated, stopped bool
+	isSlow            bool
 
 	// The store: source is what it replicates, its own address on a primary.
 	source string
@@ -96,7 +97,11 @@ func (m *Model) start(options Options) (node, error) {
 	defer m.change()()
 	n := &modelNode{Model: m, options: options, primary: options.Address}
 	for _, address := range options.Peers {
-		if peer := n.reach(address); peer != nil && (!options.Variant.JoinAlive || n.reach(peer.primary) != nil) {
+		peer := n.reach(address)
+		if peer == nil || (peer.isSlow && options.Variant.WaitShort) {
+			continue
+		}
+		if !options.Variant.JoinAlive || n.reach(peer.primary) != nil {
 			n.primary = peer.primary
 			break
 		}
@@ -283,6 +288,11 @@ func (n *modelNode) entries() []string {
 func (n *modelNode) isolate(isolated bool) {
 	defer n.change()()
 	n.isolated = isolated
+}
+
+func (n *modelNode) slow(isSlow bool) {
+	defer n.enter()()
+	n.isSlow = isSlow
 }
 
 func (n *modelNode) stop() {

@@ -28,6 +28,9 @@ const (
 	failoverTimeout = 15_000
 )
 
+// shortWait is how long a new member waits for each peer with [Variant.WaitShort].
+const shortWait = time.Second
+
 // Redis runs a real redis-server and a Sentinel, version 7 or later, on each member's own address.
 type Redis struct {
 	// Program is the path of redis-server. Empty means the one in the PATH.
@@ -117,16 +120,31 @@ func (n *redisNode) findPrimary() string {
 	for {
 		timedOut := false
 		for _, peer := range n.options.Peers {
-			primary, err := n.primaryOf(peer)
+			primary, err := n.askPeer(peer)
 			if err == nil && (!n.options.Variant.JoinAlive || n.store(primary).Ping(n.ctx).Err() == nil) {
 				return primary
 			}
 			timedOut = timedOut || os.IsTimeout(err)
 		}
-		if !timedOut || time.Now().After(deadline) {
+		if !timedOut || n.options.Variant.WaitShort || time.Now().After(deadline) {
 			return n.options.Address
 		}
 	}
+}
+
+// askPeer returns the primary that a peer names to a new member.
+func (n *redisNode) askPeer(address string) (string, error) {
+	if !n.options.Variant.WaitShort {
+		return n.primaryOf(address)
+	}
+	ctx, cancel := context.WithTimeout(n.ctx, shortWait)
+	defer cancel()
+	sentinel := n.client(address, n.options.MonitorPort)
+	endpoint, err := sentinel.Do(ctx, "sentinel", "get-master-addr-by-name", n.options.Name).StringSlice()
+	if err != nil {
+		return "", err
+	}
+	return endpoint[0], nil
 }
 
 // run starts a process and waits until it responds.
@@ -170,6 +188,7 @@ func (n *redisNode) client(address string, port int) *redis.Client {
 		n.clients[endpoint] = redis.NewClient(&redis.Options{
 			Addr: endpoint, Password: n.options.Password, TLSConfig: n.tls, Protocol: 2, DisableIdentity: true,
 			DialTimeout: 2 * time.Second, MaxRetries: 1, // a failover closes the connections of all clients
+			ContextTimeoutEnabled: true,
 		})
 	}
 	return n.clients[endpoint]
@@ -184,6 +203,12 @@ func (n *redisNode) isolate(isolated bool) {
 	}
 	for _, process := range n.processes {
 		_ = process.Process.Signal(signal) // it may have exited
+	}
+}
+
+func (n *redisNode) slow(isSlow bool) {
+	if n.isolate(isSlow); isSlow {
+		time.AfterFunc(downAfter*time.Millisecond*3/4, func() { n.isolate(false) })
 	}
 }
 

@@ -32,7 +32,9 @@ type Variant struct {
 	UnknownPeers bool
 	// UnknownAll reports the role "unknown" in every row whose link is down, the own row and the primary's too.
 	UnknownAll bool
-	Switch     Switch
+	// WaitShort makes a new member found a group rather than wait for a slow peer. See [Member.Slow].
+	WaitShort bool
+	Switch    Switch
 }
 
 // ParseVariant reads a list such as "own=always,switch=pause".
@@ -46,6 +48,8 @@ func ParseVariant(text string) (v Variant, err error) {
 			v.LinkEager = true
 		case "join=alive":
 			v.JoinAlive = true
+		case "wait=short":
+			v.WaitShort = true
 		case "unknown=peers":
 			v.UnknownPeers = true
 		case "unknown=all":
@@ -58,7 +62,7 @@ func ParseVariant(text string) (v Variant, err error) {
 			v.Switch = SwitchPause
 		default:
 			return v, fmt.Errorf("unknown peering option %q: use own=always, link=eager, join=alive, "+
-				"unknown=peers|all, switch=sentinel|direct|pause", option)
+				"wait=short, unknown=peers|all, switch=sentinel|direct|pause", option)
 		}
 	}
 	return v, nil
