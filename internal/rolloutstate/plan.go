@@ -76,18 +76,6 @@ func (p Plan) HoldsChange() bool {
 	return !p.FirstInstallation && slices.Contains([]State{Verifying, Paused, Rejected, Blocked}, p.State)
 }
 
-// Admits reports whether the pods of a revision may get traffic. next is the revision that Kubernetes creates pods
-// from.
-func (p Plan) Admits(revision, next string) bool {
-	switch {
-	case p.Policy.Manual: // The user decides which pods run which revision.
-		return true
-	case p.FirstInstallation:
-		return p.State != Rejected && revision == next
-	}
-	return revision != "" && revision == p.Stable
-}
-
 // MayReplace reports whether the sidecar may delete an outdated pod, so that the pod returns with the revision target.
 func (p Plan) MayReplace(target string, pods []Pod) bool {
 	if p.Stage != UseDesired || isRestoring(pods) {

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutstate
+
+// Admits reports whether the pods of a revision may get traffic. next is the revision that Kubernetes creates pods
+// from.
+func (p Plan) Admits(revision, next string) bool {
+	switch {
+	case p.Policy.Manual: // The user decides which pods run which revision.
+		return true
+	case p.FirstInstallation:
+		return p.State != Rejected && revision == next
+	}
+	return revision != "" && revision == p.Stable
+}
