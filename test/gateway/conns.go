@@ -31,7 +31,7 @@ func (i *Instance) listeners() []listeningObject {
 		found = append(found, listeningObject{config.DefaultDomain, rest})
 	}
 	for _, domain := range running.Domains {
-		for handler := range domain.All(config.ClassHTTPHandler) {
+		for _, handler := range domain.Handlers() {
 			if i.serves(domain.Name, handler) {
 				found = append(found, listeningObject{domain.Name, handler})
 			}
@@ -70,20 +70,30 @@ func (i *Instance) Route(port int) (func(net.Conn), error) {
 		if _, loading := i.loading.Load(domain.Name); loading {
 			continue
 		}
-		for handler := range domain.All(config.ClassHTTPHandler) {
+		for _, handler := range domain.Handlers() {
 			if handler.Number(config.LocalPort) == port && i.serves(domain.Name, handler) {
-				return func(conn net.Conn) { i.acceptHTTP(conn, domain.Name, handler.Name) }, nil
+				return func(conn net.Conn) { i.acceptHTTP(conn, domain.Name, handler) }, nil
 			}
 		}
 	}
 	return nil, proxy.ErrRefused
 }
 
-// acceptHTTP serves a connection to an HTTP handler.
-func (i *Instance) acceptHTTP(conn net.Conn, domain, handler string) {
-	if t := i.keep(conn, &service{domain, handler}); t != nil {
-		i.host.incoming.push(t)
+// acceptHTTP serves a connection to an HTTP or HTTPS handler.
+func (i *Instance) acceptHTTP(conn net.Conn, domain string, handler *config.Object) {
+	t := i.keep(conn, &service{domain, handler.Name})
+	if t == nil {
+		return
 	}
+	if handler.Class.Name != config.ClassHTTPSHandler {
+		i.host.incoming.push(t)
+		return
+	}
+	// The profile is read for each handshake, so a handler costs nothing until a client comes.
+	i.host.incoming.push(tls.Server(t, &tls.Config{
+		MinVersion:         tls.VersionTLS12,
+		GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return i.Config().TLS(domain, handler) },
+	}))
 }
 
 func (i *Instance) acceptREST(conn net.Conn) {

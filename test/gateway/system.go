@@ -159,7 +159,7 @@ func (c *call) ofHandlers(domain string, value func(count int, mean, span time.D
 		return nil
 	}
 	var rows []fields
-	for handler := range c.config.Domain(domain).All(config.ClassHTTPHandler) {
+	for _, handler := range c.config.Domain(domain).Handlers() {
 		row := fields{{"serviceClass", "MultiProtocolGateway"}, {"proxy", handler.Name}}
 		for _, span := range spans {
 			count, mean := c.since(service{domain, handler.Name}, span.time)
@@ -179,7 +179,7 @@ func (c *call) connectionsAccepted(domain string) []fields {
 	for _, span := range spans {
 		count := 0
 		for _, any := range c.config.Domains {
-			for handler := range any.All(config.ClassHTTPHandler) {
+			for _, handler := range any.Handlers() {
 				served, _ := c.since(service{any.Name, handler.Name}, span.time)
 				count += served
 			}

@@ -76,7 +76,9 @@ var cryptoClasses = []*Class{
 	)},
 	{Name: ClassTLSServer, Command: "ssl-server", Crypto: true, Attributes: common(Enabled,
 		Attribute{Name: "Protocols", Command: "protocols", Kind: Flags, Choices: "SSLv3 TLSv1d0 TLSv1d1 TLSv1d2 TLSv1d3"},
-		idcred.required(always), valcred, ciphers,
+		idcred.required(always), valcred.required(validatesClients), ciphers,
+		toggle(requestClientAuth, "request-client-auth", "off"), toggle(requireClientAuth, "require-client-auth", "on"),
+		toggle(validateClientCert, "validate-client-cert", "on"),
 	)},
 }
 

@@ -29,6 +29,9 @@ func (d *Domain) Commands(saved time.Time) []byte {
 			if alias := object.Text("Alias"); alias != "" {
 				text.WriteString(" password-alias " + quote(alias))
 			}
+			for _, intermediate := range object.Texts("CA") {
+				text.WriteString(" ca " + quote(intermediate))
+			}
 			text.WriteString("\nexit\n")
 		case object.Class.Crypto:
 			fmt.Fprintf(&text, "\ncrypto\n%s %s\n%sexit\nexit\n", object.Class.Command, quote(object.Name), object.settings())
