@@ -22,6 +22,9 @@ const (
 	Label = "datapower.ibm.com/revision-object"
 	// LoginAnnotation on a pod names the Secret with credentials that its gateway accepts.
 	LoginAnnotation = "datapower.ibm.com/login"
+	// PeeringsAnnotation on a pod lists the peerings of its revision as "domain/name", separated by spaces. Only pods
+	// with this annotation wait for a sign of the sidecar before they start their gateway.
+	PeeringsAnnotation = "datapower.ibm.com/peerings"
 	// SealAnnotation on an object of a revision has the result of [Packer.Seal].
 	SealAnnotation = "datapower.ibm.com/revision-seal"
 	// Volume is the name of the projected volume with a pod's files.
