@@ -12,6 +12,9 @@ nameReference:
       - {kind: DataPowerService, path: spec/users/passwordSecret}
       - {kind: DataPowerService, path: spec/peering/passwordSecret}
       - {kind: DataPowerService, path: spec/peering/tlsSecret}
+      - {kind: DataPowerService, path: spec/rolloutGate/requests/headers/valueFrom/secretKeyRef/name}
+      - {kind: DataPowerService, path: spec/rolloutGate/requests/tls/caSecret}
+      - {kind: DataPowerService, path: spec/rolloutGate/requests/tls/clientSecret}
       - {kind: DataPowerMonitor, path: spec/restManagement/tls/secretName}
   - kind: ConfigMap
     version: v1

@@ -142,7 +142,13 @@ spec:
     license: L-EYGU-PVGRBC
   version: 10.6-lts
   replicas: 3
-  rolloutGate: {}
+  rolloutGate:
+    # An updated gateway gets traffic only after it has passed this request. Try it with: kubectl datapower test orders
+    requests:
+      - name: greeting
+        port: 8080
+        expect:
+          bodyContains: hello
   imagePullPolicy: IfNotPresent
   imagePullSecrets:
     - ibm-entitlement-key

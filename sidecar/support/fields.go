@@ -23,7 +23,7 @@ var namingFields = fieldSet(`
 	secretName serverName serviceAccount serviceAccountName serviceName sessionAffinity sideEffects size sizeLimit source
 	stalePeers startedAt startTime state status storageClassName storedVersions subdomain targetPort terminationMessagePolicy
 	tlsSecret topologyKey type unhealthyPodEvictionPolicy updateRevision use version volumeMode volumeName whenDeleted
-	whenScaled whenUnsatisfiable rolloutState
+	whenScaled whenUnsatisfiable rolloutState caSecret clientSecret
 `)
 
 // quantityFields are maps from resources to quantities.
@@ -36,7 +36,10 @@ var labelFields = fieldSet("labels matchLabels nodeSelector selector")
 var freeFields = fieldSet("data stringData binaryData options volumeAttributes userAnnotations")
 
 // pathParents contain paths of addresses, some of which are secret.
-var pathParents = fieldSet("httpGet paths")
+var pathParents = fieldSet("httpGet paths " + gateRequests)
+
+// gateRequests stands for the list spec.rolloutGate.requests, whose name is also that of a map of quantities.
+const gateRequests = "requests[]"
 
 // messageFields have sentences. They are kept without what looks like a secret.
 var messageFields = fieldSet("message note summary")

@@ -20,6 +20,7 @@ var redactedFields = []string{
 	// Users can write anything into these fields.
 	"DataPowerServiceSpec.Annotations", "DataPowerServiceSpec.InitCmds", "Expose.Annotations",
 	"ExposedIngress.Annotations", "TracingEnvVar.Value",
+	"GateRequest.Path", "GateRequest.Body", "RequestHeader.Value", "ExpectedResponse.BodyContains",
 	// These fields are derived from Secrets, or can contain Secrets.
 	"DeployedRelease.InventoryDigest", "DeployedRelease.Manifest",
 	// These fields describe passwords and keys.

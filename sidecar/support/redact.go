@@ -69,6 +69,9 @@ func (r *Redactor) tree(field string, node any) any {
 			node[key] = r.tree(key, value)
 		}
 	case []any:
+		if field == "requests" {
+			field = gateRequests
+		}
 		for i := range node {
 			node[i] = r.tree(field, node[i])
 		}

@@ -42,6 +42,24 @@ spec:
 	assert.Contains(t, u.GetAnnotations()["datapower.ibm.com/v1beta1-datapower-monitor"], `"lifecycleDebounceMs":5`)
 }
 
+func TestARequestOfTheGateKeepsOnlyItsNames(t *testing.T) {
+	u := &unstructured.Unstructured{}
+	require.NoError(t, yaml.Unmarshal([]byte(`
+kind: DataPowerService
+spec:
+  resources: {requests: {memory: 4Gi}}
+  rolloutGate:
+    requests:
+      - {name: order, path: /4711, body: "4711", expect: {bodyContains: "4711"}, headers: [{name: Pin, value: "4711"}]}
+`), &u.Object))
+	(&Redactor{}).Object(u)
+	out, err := yaml.Marshal(u.Object)
+	require.NoError(t, err)
+	assert.NotContains(t, string(out), "4711")
+	assert.Contains(t, string(out), "name: order")
+	assert.Contains(t, string(out), "memory: 4Gi")
+}
+
 func TestWhatLooksLikeASecretIsRemovedFromText(t *testing.T) {
 	for in, want := range map[string]string{
 		"login password=hush now":                                         "login password=<removed> now",

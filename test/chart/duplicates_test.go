@@ -39,8 +39,12 @@ var duplicated = map[string]string{
 	"initCmds":                `initCmds: ["true", "true"]`,
 	"peering":                 `peering: [{name: a, domain: default}, {name: a, domain: default}]`,
 	"rolloutGate.ignore":      `rolloutGate: {ignore: [{name: a}, {name: a}]}`,
+	"rolloutGate.requests":    `rolloutGate: {requests: [{name: a, port: 1}, {name: a, port: 1}]}`,
 	"storage":                 `storage: [{type: ephemeral, path: /a}, {type: ephemeral, path: /a}]`,
 	"tolerations":             `tolerations: [{key: a, operator: Exists}, {key: a, operator: Exists}]`,
+
+	"rolloutGate.requests[].headers": `rolloutGate: {requests: [{name: a, port: 1,
+  headers: [{name: a, value: a}, {name: a, value: a}]}]}`,
 }
 
 // passedOnLists begin the paths of the lists that duplicated leaves out.

@@ -29,6 +29,7 @@ var operators = map[string]bool{
 	// sidecar/rollout
 	"rolloutGate.timeoutSeconds": true, "rolloutGate.ignore[].domain": true, "rolloutGate.ignore[].class": true,
 	"rolloutGate.ignore[].name": true, "updateStrategy.rolloutHistoryLimit": true,
+	"rolloutGate.requests": true, // internal/gaterequest
 }
 
 // passedOn are fields of Kubernetes types, which reach the pod as they are. One effect stands for all fields within.
@@ -108,7 +109,9 @@ func TestEveryFieldOfTheSpecHasAnEffect(t *testing.T) {
 		})
 	}
 	for _, path := range leaves("", specSchema(t)) {
-		assert.True(t, effective[path] || ignored[path] || operators[path], "%s changes nothing: set it in a file of testdata/values", path)
+		list, _, _ := strings.Cut(path, "[]") // A list in operators stands for the fields of its entries.
+		assert.True(t, effective[path] || ignored[path] || operators[path] || operators[list],
+			"%s changes nothing: set it in a file of testdata/values", path)
 	}
 }
 

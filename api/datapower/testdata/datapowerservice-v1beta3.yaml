@@ -10,6 +10,19 @@ spec:
   rolloutGate:
     timeoutSeconds: 60
     ignore: [{domain: default, class: MQManager, name: "*"}]
+    requests:
+      - name: order
+        port: 8443
+        method: POST
+        path: /orders?dryRun=true
+        host: api.example.com
+        headers:
+          - {name: Content-Type, value: application/json}
+          - {name: Authorization, valueFrom: {secretKeyRef: {name: test-client, key: token}}}
+        body: "{}"
+        timeoutSeconds: 3
+        tls: {caSecret: test-ca, clientSecret: test-client-tls}
+        expect: {status: 201, bodyContains: accepted}
   license:
     accept: true
     license: L-EYGU-PVGRBC

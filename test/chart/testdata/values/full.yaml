@@ -67,6 +67,19 @@ peering:
     passwordSecret: peers
 rolloutGate:
   timeoutSeconds: 60
+  requests:
+    - name: order
+      port: 8443
+      method: POST
+      path: /orders?dryRun=true
+      host: api.example.com
+      headers:
+        - {name: Content-Type, value: application/json}
+        - {name: Authorization, valueFrom: {secretKeyRef: {name: test-client, key: token}}}
+      body: "{}"
+      timeoutSeconds: 3
+      tls: {caSecret: test-ca, clientSecret: test-client-tls}
+      expect: {status: 201, bodyContains: accepted}
 env:
   - name: DATAPOWER_LOG_LEVEL
     value: "3"
