@@ -136,8 +136,8 @@ podManagementPolicy: Parallel
 # `rolloutHistoryLimit` (automatic only) is the number of DataPowerRollouts to keep. 0 keeps all.
 updateStrategy: null
 
-# -- (object) Keeps traffic from the first updated gateway until its objects are as healthy as an old gateway's:
-# `timeoutSeconds`, `ignore`.
+# -- (object) Keeps traffic from the first updated gateway until its objects are as healthy as an old gateway's, and
+# until it has passed the requests: `timeoutSeconds`, `ignore`, `requests`.
 rolloutGate: null
 
 # -- (object) `method`: None, HPA (with `hpa`: `minReplicas`, `maxReplicas`, `targetCPUUtilizationPercentage`,
@@ -556,8 +556,8 @@ networkPolicy:
   enabled: true
   # -- `None` creates no NetworkPolicy, so that only those of the namespace apply. `AllowAll` allows all traffic and
   # thus overrides them, also a default that denies. `Restricted` allows ingress from the pods of the service, from the
-  # operator (to `rest-mgmt`), from anywhere to the ports of `expose`, and as `ingress` says. It allows egress to DNS, to
-  # the pods of the service, and as `egress` says.
+  # operator (to `rest-mgmt` and the ports of `rolloutGate.requests`), from anywhere to the ports of `expose`, and as
+  # `ingress` says. It allows egress to DNS, to the pods of the service, and as `egress` says.
   mode: None
   # -- Further ingress rules of mode `Restricted`, as in a NetworkPolicy.
   ingress: []
@@ -604,6 +604,9 @@ operator:
   # -- True if a PodDisruptionBudget of another owner selects the pods. The chart then renders none, because Kubernetes
   # evicts no pod with two.
   budgeted: false
+  # -- (string) Namespace of the operator. The NetworkPolicy admits `rolloutGate.requests` only from this namespace.
+  # When absent, it admits them from the operator's pods in any namespace.
+  namespace: null
   # -- True scales the StatefulSet to zero and keeps `replicas` for later.
   stopped: false
   # -- True if a PVC of the service has the label `datapower.ibm.com/volume-user: "101"`. The pods then run as user 101

@@ -47,6 +47,8 @@ type Service struct {
 	// ChartFiles are those of the kind's [Watch].
 	ChartFiles []*loader.BufferedFile
 
+	// OperatorNamespace is the namespace of the operator's pods. It is empty if the operator runs outside of a cluster.
+	OperatorNamespace string
 	// specDefaults are the chart's values for the fields of the spec, without the overrides.
 	specDefaults map[string]any
 	latest       func() *Service
@@ -166,6 +168,9 @@ func (c *Config) add(w Watch, defaults map[string]any, getenv func(string) strin
 	return err
 }
 
+// PodNamespaceVariable is the environment variable with the namespace of the operator's pod.
+const PodNamespaceVariable = "POD_NAMESPACE"
+
 // NewService returns the configuration of DataPowerService for the default values of its chart and overrideValues.
 func NewService(chartValues, overrideValues map[string]any, getenv func(string) string) (*Service, error) {
 	overrides, err := ParseOverrides(overrideValues, getenv)
@@ -177,6 +182,9 @@ func NewService(chartValues, overrideValues map[string]any, getenv func(string) 
 		return nil, err
 	}
 	s := &Service{Overrides: overrides, specDefaults: specFieldsOf(chartValues)}
+	if getenv != nil {
+		s.OperatorNamespace = getenv(PodNamespaceVariable)
+	}
 	// This decoder preserves integers. encoding/json would convert them to floating-point numbers.
 	if err := utiljson.Unmarshal(text, &s.Values); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrMalformed, err)

@@ -10,6 +10,34 @@ the node. Ports are numbers, because OVN-Kubernetes takes a named port as all po
       {{- include "datapowerservice.selectorLabels" . | nindent 6 }}
 {{- end -}}
 
+{{/*
+Rule for the requests of the rollout gate. It names the operator's namespace, because any tenant can give a pod the
+operator's label, and a handler may ask for no password.
+*/}}
+{{- define "datapowerservice.networkPolicy.requests" -}}
+{{- $ports := list -}}
+{{- range (.Values.rolloutGate | default dict).requests -}}
+{{- $ports = append $ports (int .port) -}}
+{{- end -}}
+{{- if $ports -}}
+- from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/name: datapower-operator
+      {{- with .Values.operator.namespace }}
+      namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: {{ quote . }}
+      {{- else }}
+      namespaceSelector: {}
+      {{- end }}
+  ports:
+    {{- range uniq $ports }}
+    - port: {{ . }}
+    {{- end }}
+{{- end -}}
+{{- end -}}
+
 {{- define "datapowerservice.networkPolicy.ingress" -}}
 {{- $numbers := dict -}}
 {{- range (include "datapowerservice.ports" . | fromJson).ports -}}
@@ -36,6 +64,9 @@ the node. Ports are numbers, because OVN-Kubernetes takes a named port as all po
 {{- with include "datapowerservice.snmp.exporterPort" . }}
 - ports:
     - port: {{ . }}
+{{- end }}
+{{- with include "datapowerservice.networkPolicy.requests" . }}
+{{ . }}
 {{- end }}
 {{- with .Values.networkPolicy.ingress }}
 {{ toYaml . }}

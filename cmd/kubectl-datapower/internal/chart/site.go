@@ -37,5 +37,6 @@ func ReadSite(ctx context.Context, objects client.Reader, namespace string) (Sit
 		return texts
 	}
 	site := Site{Values: read(config.AcceptedValuesConfigMap), Settings: read(settingsConfigMap)}
+	site.Settings[config.PodNamespaceVariable] = namespace
 	return site, failure
 }
