@@ -98,6 +98,24 @@ func TestUndoSendsClientsBackToThePortOfTheEarlierRevision(t *testing.T) {
 	assertUndone(t, NewShop(t, exposed).Deploy(moved, badImage).Reject().Terminal(newTerminal), exposed)
 }
 
+func TestUndoTakesTheRequestsBackWithTheRevisionAndShowsNoHeaderValue(t *testing.T) {
+	const (
+		old   = "requests: [{name: a, port: 8080, path: /old, headers: [{name: X-Key, value: hush1}]}]"
+		moved = "requests: [{name: a, port: 8080, path: /new, headers: [{name: X-Key, value: hush2}]}]"
+	)
+	gate := func(seconds, requests string) string {
+		return "rolloutGate: {timeoutSeconds: " + seconds + ", " + requests + "}"
+	}
+	for name, earlier := range map[string]string{"edited requests": old, "new requests": ""} {
+		t.Run(name, func(t *testing.T) {
+			u := NewShop(t, gate("120", earlier)).Deploy(gate("30", moved), badImage).Promote().Terminal(newTerminal)
+			assertUndone(t, u, gate("30", earlier))
+			assert.Contains(t, u.Out.String(), "/new")
+			assert.NotContains(t, u.Out.String(), "hush")
+		})
+	}
+}
+
 func TestUndoTakesBackEverySettingThatReachesTheGateway(t *testing.T) {
 	const peering = "peering: [{name: a, domain: shop, port: 16380, monitorPort: 26380"
 	for _, c := range [][2]string{

@@ -99,6 +99,26 @@ func (s specFields) movesTargetPortOf(earlier specFields) bool {
 	return false
 }
 
+// withRequestsOf returns a copy whose rollout gate has the requests of an earlier spec. Requests describe the responses
+// of one revision, so with the newer requests, the gate could reject the revision that the user goes back to.
+func (s specFields) withRequestsOf(earlier specFields) (specFields, error) {
+	const field = "rolloutGate"
+	if s[field] == nil {
+		return s, nil
+	}
+	var gate, before v1beta3.RolloutGate
+	err := json.Unmarshal(s[field], &gate)
+	if err == nil && earlier[field] != nil {
+		err = json.Unmarshal(earlier[field], &before)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read spec.rolloutGate: %w", err)
+	}
+	gate.Requests = before.Requests
+	text, err := json.Marshal(gate)
+	return s.with(field, specFields{field: text}), err
+}
+
 // specUndo decides which fields of the spec an undo takes back.
 type specUndo struct {
 	// live is the stored spec, deployed the last spec that the operator applied, and target the spec to go back to.
@@ -122,7 +142,10 @@ func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
 			sources = sources[1:]
 		}
 		for _, source := range sources {
-			trial := result.with(field, source)
+			trial, err := result.with(field, source).withRequestsOf(u.target)
+			if err != nil {
+				return nil, err
+			}
 			e, err := u.effectsOf(trial)
 			if err == nil && e.gateway == wanted.gateway && !trial.movesTargetPortOf(u.target) && valid(trial) {
 				result = trial

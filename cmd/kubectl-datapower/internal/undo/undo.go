@@ -66,9 +66,9 @@ func NewCommand(o cli.Options) *cobra.Command {
 	})
 	cmd.Long = short + `, by default of the one before the last change.
 
-Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. Secrets
-that differ are named, not restored. The command shows the difference, names the objects that will be deleted, and
-asks first.`
+Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. The
+requests of the rollout gate go back with the revision. Secrets that differ are named, not restored. The command shows
+the difference, names the objects that will be deleted, and asks first.`
 	cmd.Flags().Int64Var(&number, "to-revision", 0, "a revision of rollout history; 0 for the last complete one")
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
 	return cmd
@@ -200,13 +200,28 @@ func (u *undo) admittedResult(ctx context.Context, c cli.Clients, specs specUndo
 func diffSpecs(live, after v1beta3.DataPowerServiceSpec, title string) (string, error) {
 	texts := make([]string, 2)
 	for i, spec := range []v1beta3.DataPowerServiceSpec{live, after} {
-		data, err := yaml.Marshal(spec)
+		data, err := yaml.Marshal(withoutHeaderValues(spec))
 		if err != nil {
 			return "", fmt.Errorf("write the spec: %w", err)
 		}
 		texts[i] = string(data)
 	}
 	return diff.Texts("live", title, texts[0], texts[1])
+}
+
+// withoutHeaderValues returns a copy of a spec without the values of the requests' headers, which may be credentials.
+func withoutHeaderValues(spec v1beta3.DataPowerServiceSpec) v1beta3.DataPowerServiceSpec {
+	if spec.RolloutGate = spec.RolloutGate.DeepCopy(); spec.RolloutGate == nil {
+		return spec
+	}
+	for _, request := range spec.RolloutGate.Requests {
+		for i := range request.Headers {
+			if request.Headers[i].Value != "" {
+				request.Headers[i].Value = "<hidden>"
+			}
+		}
+	}
+	return spec
 }
 
 // addInputs compares ConfigMaps and Secrets with those of the target.
