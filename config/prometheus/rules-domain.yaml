@@ -131,7 +131,7 @@ spec:
           expr: |
             max by (namespace, service, reason, exported_namespace, exported_service) (
               max_over_time(datapower_operator_rollout{reason="GatewayFailed"}[10m])
-              or datapower_operator_rollout{reason=~"PeeringNotHealthy|ObjectsDown|PortClosed|LintFailed|ManagementLost|GatewaysNotInspected|SuccessorRefused"}
+              or datapower_operator_rollout{reason=~"PeeringNotHealthy|ObjectsDown|PortClosed|LintFailed|ManagementLost|GatewaysNotInspected|SuccessorRefused|RequestFailed|PeeringNotJoined|PeeringIncompatible"}
             ) == 1
           for: 15m
           labels:

@@ -273,10 +273,13 @@ tests:
       - {series: 'datapower_operator_rollout{namespace="prod",service="b",reason="ManagementLost"}', values: '1x30'}
       - {series: 'datapower_operator_rollout{namespace="prod",service="c",reason="GatewaysNotInspected"}', values: '1x30'}
       - {series: 'datapower_operator_rollout{namespace="prod",service="d",reason="SuccessorRefused"}', values: '1x30'}
+      - {series: 'datapower_operator_rollout{namespace="prod",service="e",reason="RequestFailed"}', values: '1x30'}
+      - {series: 'datapower_operator_rollout{namespace="prod",service="f",reason="PeeringNotJoined"}', values: '1x30'}
+      - {series: 'datapower_operator_rollout{namespace="prod",service="g",reason="PeeringIncompatible"}', values: '1x30'}
     promql_expr_test:
       - expr: count(ALERTS{alertname="DataPowerRolloutStopped", alertstate="firing"})
         eval_time: 20m
-        exp_samples: [{labels: '{}', value: 4}]
+        exp_samples: [{labels: '{}', value: 7}]
   - name: DataPowerRolloutStopped fires
     interval: 1m
     input_series:

@@ -24,7 +24,7 @@ var ErrNotAcceptable = errors.New("nothing to accept")
 // overrides the wait for a pod that cannot start.
 var overridable = []string{
 	datapower.ReasonObjectsDown, datapower.ReasonPortClosed, datapower.ReasonManagementLost,
-	datapower.ReasonGatewaysNotInspected,
+	datapower.ReasonGatewaysNotInspected, datapower.ReasonPeeringNotJoined, datapower.ReasonPeeringIncompatible,
 }
 
 func newAccept(o cli.Options) *cobra.Command {

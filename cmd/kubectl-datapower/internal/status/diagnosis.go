@@ -61,6 +61,10 @@ var nextSteps = map[string]string{
 	datapower.ReasonGatewayFailed:    correctOrUndo,
 	datapower.ReasonLintFailed:       correctOrUndo,
 	datapower.ReasonSuccessorRefused: correctOrUndo,
+	datapower.ReasonRequestFailed:    correctOrUndo,
+	datapower.ReasonPeeringNotJoined: correctOrUndo,
+	datapower.ReasonPeeringIncompatible: "Follow the message, or take the change back with: " +
+		"kubectl datapower rollout undo NAME",
 	datapower.ReasonGatewaysNotInspected: "Restore access to REST management, or continue without the check: " +
 		"kubectl datapower rollout accept NAME",
 	datapower.ReasonRolloutPausedByUser: "Resume the rollout: kubectl datapower rollout resume NAME",

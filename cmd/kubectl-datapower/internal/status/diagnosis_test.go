@@ -36,6 +36,18 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			conditions: conditions{warning, holds("Error", "Unschedulable"), holds("Stalled", "GatewayFailed")},
 			want:       []string{"GatewayFailed"}, nextStep: "kubectl datapower rollout undo gw -n prod",
 		},
+		"a failed request": {
+			conditions: conditions{holds("Stalled", "RequestFailed")},
+			want:       []string{"RequestFailed"}, nextStep: "kubectl datapower rollout undo gw -n prod",
+		},
+		"a canary outside of its peering": {
+			conditions: conditions{holds("Stalled", "PeeringNotJoined")},
+			want:       []string{"PeeringNotJoined"}, nextStep: "kubectl datapower rollout undo gw -n prod",
+		},
+		"an incompatible peering": {
+			conditions: conditions{holds("Stalled", "PeeringIncompatible")},
+			want:       []string{"PeeringIncompatible"}, nextStep: "kubectl datapower rollout undo gw -n prod",
+		},
 		"a pod that is not ready": {
 			conditions: conditions{holds("Error", "PodNotReady")}, peering: "PodNotReady",
 			want: []string{"PodNotReady"}, nextStep: "kubectl datapower logs gw -n prod",
