@@ -27,7 +27,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/proxy"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	// The library for port forwarding keeps a goroutine for ten minutes if the other side has closed the session first.
+	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/moby/spdystream.(*Connection).shutdown"))
+}
 
 // The accounts of the gateways of tests: a privileged one and one that may read the domain apiconnect only.
 const (

@@ -15,8 +15,8 @@ import (
 // one a line. It stands for what a gateway shares with its peers, such as the counts of rate limits.
 const EntriesPath = "/gateway-peering/"
 
-// serveHTTP answers for a handler: with the output of its service's script, else "ok" in place of a backend. The parameter
-// "take" says how long a transaction takes, such as 50ms.
+// serveHTTP answers for a handler: with the output of its service's script, else "ok" in place of a backend.
+// The parameter "take" says how long a transaction takes, such as 50ms.
 func (i *Instance) serveHTTP(w http.ResponseWriter, r *http.Request, handler service) {
 	running := i.Config()
 	if object := running.Domain(handler.domain).Handler(handler.name); object != nil && !object.Allows(r.Method) {

@@ -106,7 +106,7 @@ func runFleet(ctx context.Context, o options) (err error) {
 		return fmt.Errorf("making a client of the cluster: %w", err)
 	}
 	fleet, err := gateway.StartFleet(ctx, gateway.FleetOptions{
-		Client: client, BootTime: o.bootTime, StopTime: o.stopTime, Settings: o.settings,
+		Client: client, BootTime: o.bootTime, StopTime: o.stopTime, Settings: o.settings, Kubelet: true,
 	})
 	if err != nil {
 		return err

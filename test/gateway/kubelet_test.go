@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gateway
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/portforward"
+	"k8s.io/client-go/transport/spdy"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+)
+
+func TestTheKubeletOfSimulatedNodesForwardsPorts(t *testing.T) {
+	c := newCluster(t, func(o *FleetOptions) {
+		o.Kubelet = true
+		for _, meta := range []metav1.ObjectMeta{
+			{Name: "real"}, {Name: "simulated", Annotations: map[string]string{simulatedNodeAnnotation: "fake"}},
+		} {
+			node := &corev1.Node{ObjectMeta: meta}
+			_, err := o.Client.CoreV1().Nodes().Create(t.Context(), node, metav1.CreateOptions{})
+			require.NoError(t, err)
+		}
+	})
+	kubeletPort := func(name string) int32 {
+		node, err := c.client.CoreV1().Nodes().Get(t.Context(), name, metav1.GetOptions{})
+		require.NoError(t, err)
+		return node.Status.DaemonEndpoints.KubeletEndpoint.Port
+	}
+	assert.Zero(t, kubeletPort("real"))
+	c.configure("gw", config.WebService("web", 8080))
+	c.run("gw", "gw-0", "10.0.0.1")
+	hasStarted := func() bool { return c.fleet.Instance(namespace, "gw-0") != nil }
+	require.Eventually(t, hasStarted, time.Minute, time.Millisecond)
+
+	trustsAll := &rest.Config{TLSClientConfig: rest.TLSClientConfig{Insecure: true}}
+	transport, upgrader, err := spdy.RoundTripperFor(trustsAll)
+	require.NoError(t, err)
+	dialer := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, &url.URL{
+		Scheme: "https", Host: fmt.Sprint("127.0.0.1:", kubeletPort("simulated")),
+		Path: "/portForward/" + namespace + "/gw-0",
+	})
+	ready, ended := make(chan struct{}), make(chan error, 1)
+	forwarder, err := portforward.NewOnAddresses(dialer, []string{"127.0.0.1"}, []string{"0:8080", "0:8081"},
+		t.Context().Done(), ready, io.Discard, io.Discard)
+	require.NoError(t, err)
+	go func() { ended <- forwarder.ForwardPorts() }()
+	select {
+	case <-ready:
+	case err := <-ended:
+		require.FailNow(t, "the session did not begin", err)
+	}
+	ports, err := forwarder.GetPorts()
+	require.NoError(t, err)
+	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	_, body := fetch(t, client, http.MethodGet, fmt.Sprint("http://127.0.0.1:", ports[0].Local), "")
+	assert.Equal(t, "ok", body)
+
+	closedPort := fmt.Sprint("http://127.0.0.1:", ports[1].Local)
+	closed, err := http.NewRequestWithContext(t.Context(), http.MethodGet, closedPort, nil)
+	require.NoError(t, err)
+	_, err = client.Do(closed) //nolint:bodyclose // There is no response.
+	require.Error(t, err)
+	assert.ErrorIs(t, <-ended, portforward.ErrLostConnectionToPod, "kubectl ends when the node reports an error")
+}
