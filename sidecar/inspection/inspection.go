@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
@@ -59,6 +60,7 @@ type Inspection struct {
 	Problems map[types.UID]peering.Problem
 
 	clients map[types.UID]*gateway.Client
+	plan    rolloutstate.Plan
 }
 
 // Client returns the client of a gateway, nil when there is no connection.
@@ -84,6 +86,7 @@ func Pods(ctx context.Context, reader client.Reader, set *appsv1.StatefulSet) ([
 // Of returns what the pods of a StatefulSet say about their gateways, without asking the gateways.
 func Of(set *appsv1.StatefulSet, pods []*corev1.Pod) *Inspection {
 	result := &Inspection{Pods: pods, Problems: map[types.UID]peering.Problem{}, clients: map[types.UID]*gateway.Client{}}
+	result.plan = rolloutstate.PlanOf(set)
 	for _, pod := range pods {
 		result.Gateways = append(result.Gateways, gatewayOf(pod, set))
 	}
@@ -124,6 +127,7 @@ func (i *Inspector) Inspect(
 			result.add(at, read, logins)
 		}
 	}
+	result.addRollout(service)
 }
 
 // reading is the outcome of inspecting one gateway.
@@ -185,6 +189,7 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 		Alive:   gatewaypod.Container(pod).State.Running != nil && !gatewaypod.Lost(pod),
 		Running: pod.Status.Phase == corev1.PodRunning, Terminating: pod.DeletionTimestamp != nil,
 		Outdated: Outdated(set, pod), Resets: FactsOf(pod).Resets, Started: started, Stopped: stopped(pod),
+		NeverReady: gatewaypod.NeverReady(pod),
 	}
 }
 

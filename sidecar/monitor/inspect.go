@@ -4,12 +4,14 @@ package monitor
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -21,19 +23,33 @@ import (
 func (s *subject) inspectionDue(found *inspection.Inspection, updating bool, now time.Time) bool {
 	requested := s.inspected != requestOf(s.monitor, s.service.UID) || !now.Before(s.next) || s.passive && s.mayChangePeerings()
 	urgent := len(s.draining(found)) > 0 || s.primaryMissing(found)
-	return requested || urgent || s.status.WorkInProgress || updating && s.debouncing == 0
+	return s.found != nil || requested || urgent || s.status.WorkInProgress || updating && s.debouncing == 0
 }
 
-// inspect reads the peerings of all gateways and plans what to do. It changes no gateway.
-func (r *Reconciler) inspect(ctx context.Context, s *subject, found *inspection.Inspection) peering.Plan {
+// inspect reads the peerings of all gateways and plans what to do. It changes no gateway. All actions of a
+// reconcile share one inspection, and the status shows it.
+func (r *Reconciler) inspect(ctx context.Context, s *subject) (*inspection.Inspection, peering.Plan) {
+	if s.found != nil {
+		return s.found, s.plan
+	}
+	found := inspection.Of(s.set, s.pods)
 	r.Inspector.Inspect(ctx, found, s.service, s.monitor, s.logins)
-	plan := peering.Decide(found.Gateways, s.patience.Timers().Overdue)
+	plan := s.limitReplacements(peering.Decide(found.Gateways, s.patience.Timers().Overdue))
 	if !s.mayChangePeerings() {
 		plan = plan.Passive()
 	}
 	s.patience.Start(plan.Waits...)
 	s.rememberPrimaries(found, plan)
-	return plan
+	s.found, s.plan = found, plan
+	return found, plan
+}
+
+// show puts an inspection into the status.
+func (s *subject) show(found *inspection.Inspection, plan peering.Plan) {
+	shown := *found
+	shown.Problems = maps.Clone(found.Problems) // A missing peering must not delay the rollout that brings it.
+	addMissing(&shown, plan, s.service.Spec.Peering)
+	s.status.Gateways, s.result = gatewaysOf(&shown, plan), resultOf(&shown, plan)
 }
 
 // conclude reports the result of an inspection after which nothing more can be done, and plans the next one.
@@ -42,9 +58,8 @@ func (r *Reconciler) conclude(ctx context.Context, s *subject, found *inspection
 	if err := r.dropFailedResets(ctx, found, plan); err != nil {
 		return 0, err
 	}
-	before := s.monitor.Status
-	addMissing(found, plan, s.service.Spec.Peering)
-	s.status.Gateways, s.result = gatewaysOf(found, plan), resultOf(found, plan)
+	before := ptr.Deref(s.concluded, s.monitor.Status)
+	s.show(found, plan)
 	word := s.result.word(s.work.resets) // before end forgets them
 	if s.status.WorkInProgress {
 		r.end(s, word)
@@ -56,13 +71,14 @@ func (r *Reconciler) conclude(ctx context.Context, s *subject, found *inspection
 		return 0, err
 	}
 	r.reportChanges(s, before)
+	s.concluded = nil
 	// After a reset, a connection that returns late can bring a stale peer back.
 	if s.unhealthy++; word == resultClean && !plan.Outlived {
 		s.unhealthy = 0
 	}
 	pause := wait.Jitter(r.Policy.pause(s.unhealthy), 0.2)
 	s.inspected, s.next, s.passive = requestOf(s.monitor, s.service.UID), now.Add(pause), !s.mayChangePeerings()
-	return pause, nil
+	return pause, r.renewReplacements(ctx, s, found)
 }
 
 // addMissing gives a problem to each inspected gateway that lacks a peering of spec.peering. An update may still bring it.

@@ -34,6 +34,9 @@ type memory struct {
 	// inspected identifies the last complete inspection, and next is when the next one is due.
 	inspected request
 	next      time.Time
+	// concluded is the status from before the interim results since the last complete inspection. It is nil if there
+	// were none.
+	concluded *v1beta2.DataPowerMonitorStatus
 	// passive means that no change was allowed at that inspection, as during a pause.
 	passive bool
 	// unhealthy counts the inspections in a row that found something.

@@ -32,7 +32,8 @@ func (s *subject) progress(health metav1.Condition, now time.Time) progress.Stat
 
 // healthIsOutdated reports whether the monitor's spec has changed since the last complete inspection.
 func (s *subject) healthIsOutdated() bool {
-	if s.result != nil || s.set == nil || !s.monitoringEnabled() {
+	isConcluded := s.result != nil && !s.result.interim
+	if isConcluded || s.set == nil || !s.monitoringEnabled() {
 		return false
 	}
 	observed := s.status.ObservedGeneration // It is 0 if the CRD of another operator lacks the field.

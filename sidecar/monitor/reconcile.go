@@ -46,7 +46,12 @@ type subject struct {
 	debouncing time.Duration
 	// repairing means that a drain, a failover or a repair needs the next reconcile soon.
 	repairing bool
-	// result is that of a complete inspection, nil without one.
+	// admitting means that a readiness gate stays closed for a limited time.
+	admitting bool
+	// found is the inspection of this reconcile, and plan follows from it. found is nil without an inspection.
+	found *inspection.Inspection
+	plan  peering.Plan
+	// result is what the status shows of that inspection.
 	result *result
 }
 
@@ -64,6 +69,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	s, err := r.find(ctx, monitor)
 	if err == nil {
 		next, err = r.runActions(ctx, s)
+		err = errors.Join(err, r.reportInterim(ctx, s))
 	}
 	recheck, reportErr := r.reportError(ctx, s, err)
 	next, err = soonest(next, recheck), errors.Join(err, reportErr)
@@ -114,12 +120,14 @@ func (r *Reconciler) runActions(ctx context.Context, s *subject) (time.Duration,
 // reconcilePeered inspects the gateways when that is due, and runs the actions that depend on their peerings. update is the
 // rollout in progress, or nil.
 func (r *Reconciler) reconcilePeered(ctx context.Context, s *subject, update *v1beta1.DataPowerRollout) (time.Duration, error) {
-	found := inspection.Of(s.set, s.pods)
-	if !s.inspectionDue(found, update != nil, r.Clock.Now()) {
+	if found := inspection.Of(s.set, s.pods); !s.inspectionDue(found, update != nil, r.Clock.Now()) {
 		_, err := r.rollOut(ctx, s, update, found, peering.Plan{})
 		return max(s.next.Sub(r.Clock.Now()), time.Nanosecond), err
 	}
-	plan := r.inspect(ctx, s, found)
+	found, plan := r.inspect(ctx, s)
+	if s.debouncing == 0 || plan.Leaderless {
+		s.next = time.Time{} // Inspections are due until one of them is concluded.
+	}
 	if err := r.failOver(ctx, s, found, plan); err != nil {
 		return 0, err
 	}
@@ -127,12 +135,12 @@ func (r *Reconciler) reconcilePeered(ctx context.Context, s *subject, update *v1
 	if err := r.repair(ctx, s, found, plan); err != nil {
 		return 0, err
 	}
+	if err := r.replaceOutsiders(ctx, s, found, plan); err != nil {
+		return 0, err
+	}
 	s.repairing = draining || plan.Busy
 	rolling, rolloutErr := r.rollOut(ctx, s, update, found, plan)
 	s.patience.Forget()
-	if s.repairing || rolling || s.debouncing > 0 { // The full result has to wait.
-		rolloutErr = errors.Join(rolloutErr, r.reportMissingPrimary(ctx, s, found, plan))
-	}
 	switch {
 	case draining, plan.Busy && plan.Leaderless:
 		return urgentPause, rolloutErr

@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -22,8 +21,7 @@ func (r *Reconciler) restartUnready(ctx context.Context, s *subject) (restarted 
 		if !s.monitored() {
 			return true
 		}
-		found := inspection.Of(s.set, s.pods)
-		r.Inspector.Inspect(ctx, found, s.service, s.monitor, s.logins)
+		found, _ := r.inspect(ctx, s)
 		return peering.MayEnd(found.Gateways, pod.UID) == ""
 	})
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -31,7 +32,15 @@ func (r *Reconciler) gate(ctx context.Context, s *subject) (time.Duration, error
 	connect := func(ctx context.Context, pod *corev1.Pod) (*gateway.Client, peering.Problem) {
 		return r.Inspector.Login(ctx, pod, s.service, s.monitor, s.logins)
 	}
-	return r.Rollout.Gate(ctx, rollout.Gateways{Service: s.service, Set: s.set, Pods: s.pods, Connect: connect}, &s.gate)
+	gateways := rollout.Gateways{Service: s.service, Set: s.set, Pods: s.pods, Connect: connect}
+	if s.monitoringEnabled() && !rolloutstate.PlanOf(s.set).FirstInstallation {
+		gateways.Unjoined = func(ctx context.Context, pod *corev1.Pod) string { return r.unjoined(ctx, s, pod) }
+	}
+	next, err := r.Rollout.Gate(ctx, gateways, &s.gate)
+	if s.admitting {
+		next = soonest(next, urgentPause)
+	}
+	return next, err
 }
 
 // planRollout returns the DataPowerRollout that has something to do, or nil. It creates one for a new revision. When Kubernetes

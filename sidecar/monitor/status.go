@@ -49,6 +49,9 @@ func gatewaysOf(found *inspection.Inspection, plan peering.Plan) []v1beta2.Monit
 			if !enabled {
 				continue
 			}
+			if finding.Bystander {
+				finding.Problem = peering.Problem{}
+			}
 			one := v1beta2.MonitoredPeering{
 				Domain: key.Domain, Name: key.Name, Primary: finding.Primary, Reason: string(finding.Reason), Message: text.OneLine(finding.Message, maxMessage),
 			}
@@ -125,7 +128,7 @@ func (s *subject) health() metav1.Condition {
 		return healthOf(s.result)
 	case s.set == nil:
 		condition.Reason = datapower.ReasonNoPods
-	case last != nil && last.Reason != datapower.ReasonServiceNotFound && last.Reason != datapower.ReasonNotMonitored:
+	case last != nil && s.stillHolds(last.Reason):
 		return *last
 	default:
 		condition.Reason, condition.Message = datapower.ReasonNotInspectedYet, messageNotInspected
@@ -133,8 +136,18 @@ func (s *subject) health() metav1.Condition {
 	return condition
 }
 
-// result is what a complete inspection found.
+// stillHolds reports whether the last reason of PeeringHealthy may stay until the next inspection.
+func (s *subject) stillHolds(reason string) bool {
+	if reason == datapower.ReasonNoPods {
+		return len(s.pods) == 0
+	}
+	return reason != datapower.ReasonServiceNotFound && reason != datapower.ReasonNotMonitored
+}
+
+// result is what an inspection found.
 type result struct {
+	// interim means that the operator still works or waits.
+	interim  bool
 	gateways int
 	troubles []trouble
 	// clusters are the peerings in cluster mode; managed means that there are others.
@@ -170,7 +183,7 @@ func resultOf(found *inspection.Inspection, plan peering.Plan) *result {
 			if finding.Unmanaged && !slices.Contains(all.clusters, key.String()) {
 				all.clusters = append(all.clusters, key.String())
 			}
-			if finding.Reason != "" {
+			if finding.Reason != "" && !finding.Bystander {
 				all.troubles = append(all.troubles, trouble{found.Pods[at], key, finding.Problem})
 			}
 		}

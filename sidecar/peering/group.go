@@ -49,7 +49,7 @@ func groupsOf(gateways []*Gateway) []*group {
 	var groups []*group
 	for key, cluster := range clusters {
 		if !cluster {
-			groups = append(groups, groupOf(gateways, key))
+			groups = append(groups, groupOf(withoutGivenUp(gateways, key), key))
 		}
 	}
 	slices.SortFunc(groups, func(a, b *group) int { return a.key.Compare(b.key) })
@@ -133,10 +133,18 @@ func (g *group) findPrimary(gateways []*Gateway) {
 		if !g.claimed[gw.UID] || gw.Stopped { // rows show a dead member as up for 10 s
 			continue
 		}
-		if active := g.connectedTo(gw); len(active) > len(g.active) {
+		if active := g.connectedTo(gw); g.outranks(active, g.active) {
 			g.active, g.primary = active, gw
 		}
 	}
+}
+
+// outranks compares the members of two primaries. A group that has had traffic comes first, and then the larger group.
+func (g *group) outranks(a, b map[types.UID]bool) bool {
+	isUsed := func(connected map[types.UID]bool) bool {
+		return slices.ContainsFunc(g.members, func(gw *Gateway) bool { return connected[gw.UID] && !gw.NeverReady })
+	}
+	return cmp.Or(falseFirst(isUsed(a), isUsed(b)), cmp.Compare(len(a), len(b))) > 0
 }
 
 // connectedTo returns the members that are connected to a primary, itself included. A gateway that was not inspected

@@ -46,6 +46,7 @@ const (
 	electWait   = "elect "
 	repeatWait  = "repeat "
 	connectWait = "connect "
+	mergeWait   = "merge "
 )
 
 // Long returns the wait for something that a gateway may need minutes for.
@@ -53,6 +54,9 @@ func Long(what string, uid types.UID) Wait { return Wait(longWait + what + " " +
 
 // Boot returns the wait for a gateway that is not ready.
 func Boot(uid types.UID) Wait { return Wait(bootWait + uid) }
+
+// Admission returns the wait for a new gateway that is not known to have joined its peerings. It covers a failover.
+func Admission(uid types.UID) Wait { return waitFor("connect", uid, "admission") }
 
 // NewPatience returns a Patience without waits.
 func NewPatience(c clock.PassiveClock) *Patience {
@@ -79,7 +83,7 @@ func (p *Patience) limit(wait Wait) time.Duration {
 		return longPatience
 	case strings.HasPrefix(name, connectWait):
 		return connectPatience
-	case strings.HasPrefix(name, electWait), strings.HasPrefix(name, repeatWait):
+	case strings.HasPrefix(name, electWait), strings.HasPrefix(name, repeatWait), strings.HasPrefix(name, mergeWait):
 		return shortPatience
 	}
 	return patience

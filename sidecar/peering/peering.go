@@ -24,6 +24,12 @@
 //   - Peerings in cluster mode are left alone.
 //   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
 //     unless the unknown value is the own role of a member that is disconnected from a primary with a quorum.
+//
+// # New members
+//
+// A new member has joined when it follows the live primary that the ready members follow. A member that fails to join
+// is replaced only if it cannot have data of its own: it is a replica that never reached its primary, or no pod of its
+// group has ever been ready.
 package peering
 
 import (
@@ -70,6 +76,12 @@ type Gateway struct {
 	Booting bool
 	// Outdated means that the pod has a former revision of the StatefulSet.
 	Outdated bool
+	// NeverReady means that the pod has not been ready since the gateway started, so the gateway never had traffic.
+	NeverReady bool
+	// Accepted means that the user has accepted the pod's revision, so the gateway need not join outdated gateways.
+	Accepted bool
+	// GivenUp is true for the peerings in which the gateway's revision cannot be in the group that the service keeps.
+	GivenUp map[Key]bool
 	// Peerings are the peerings with a peer group. Nil means that the gateway was not inspected.
 	Peerings map[Key]Member
 	// Unanswered means that the inspection failed, and that another attempt may succeed.

@@ -55,6 +55,8 @@ type Finding struct {
 	Stale, Disconnected []netip.Addr
 	// Unmanaged means cluster mode. The finding then has a message, but no reason.
 	Unmanaged bool
+	// Bystander means that the problem is the fault of another member, which has a problem of its own.
+	Bystander bool
 	// Problem has no reason when the peering is healthy.
 	Problem
 }
@@ -80,6 +82,8 @@ type Plan struct {
 	Promote []Promotion
 	// Rejoin are members of one peering that cannot find its primary. They are disabled together and enabled again.
 	Rejoin []Target
+	// Replace are new members that have failed to join, and whose pods are deleted together.
+	Replace []*Gateway
 	// Primaries are the gateways that are the live primary of a peering. Leaderless means that a peering has none.
 	Primaries  []types.UID
 	Leaderless bool
@@ -99,7 +103,7 @@ type Plan struct {
 
 // Passive returns the plan for an operator that may begin no change. It still finishes those that were begun.
 func (p Plan) Passive() Plan {
-	p.Begin, p.Next, p.Promote, p.Rejoin, p.Busy = nil, "", nil, nil, p.waiting
+	p.Begin, p.Next, p.Promote, p.Rejoin, p.Replace, p.Busy = nil, "", nil, nil, nil, p.waiting
 	return p
 }
 
@@ -149,8 +153,13 @@ func Decide(gateways []*Gateway, overdue func(Wait) bool) Plan {
 		}
 	}
 	p.schedule()
+	p.replace()
+	for _, g := range p.groups {
+		p.findBystanders(g)
+	}
+	p.reportGivenUp()
 	p.waiting = p.waiting || len(p.Ended) > 0
-	p.Busy = p.waiting || len(p.Begin)+len(p.Rejoin) > 0
+	p.Busy = p.waiting || len(p.Begin)+len(p.Rejoin)+len(p.Replace) > 0
 	return p.Plan
 }
 

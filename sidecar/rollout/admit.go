@@ -4,6 +4,7 @@ package rollout
 
 import (
 	"context"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -12,8 +13,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// open opens the readiness gates of the admitted pods, even before their containers are ready.
+// open opens the readiness gates of the admitted pods, even before their containers are ready. But while another
+// gateway serves, a new member of a peering has to start and to join that gateway's group first.
 func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, memory *GateMemory) error {
+	mustJoin := g.Unjoined != nil && slices.ContainsFunc(g.Pods, serves)
 	for _, pod := range g.Pods {
 		if !gatewaypod.GateClosed(pod) || !plan.Admits(podRevision(pod), rolloutstate.NextRevision(g.Set)) {
 			continue
@@ -22,9 +25,23 @@ func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, m
 		condition := corev1.PodCondition{
 			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionTrue, Reason: datapower.ReasonAdmitted,
 		}
+		if mustJoin {
+			if !containersReady(pod) {
+				continue
+			}
+			if condition.Message = g.Unjoined(ctx, pod); condition.Message != "" {
+				condition.Status, condition.Reason = corev1.ConditionFalse, datapower.ReasonPeeringNotJoined
+			}
+		}
 		if err := r.setCondition(ctx, pod, condition); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// serves reports whether a pod gets traffic.
+func serves(pod *corev1.Pod) bool {
+	ready, _ := gatewaypod.Ready(pod)
+	return ready && pod.DeletionTimestamp == nil
 }
