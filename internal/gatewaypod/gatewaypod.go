@@ -117,10 +117,13 @@ func Run(pod *corev1.Pod) string {
 	return fmt.Sprintf("%s/%d", pod.UID, container.RestartCount)
 }
 
-// Annotations returns the annotations that describe a gateway and name its credentials. Caches keep no others.
+// Annotations returns the annotations that describe a gateway, its peerings and its login. Caches keep no others.
 func Annotations(pod *corev1.Pod) map[string]string {
 	var kept map[string]string
-	for _, key := range []string{datapower.GatewayAnnotation, revision.LoginAnnotation} {
+	for _, key := range []string{
+		datapower.GatewayAnnotation, revision.LoginAnnotation,
+		datapower.PeeringStartAnnotation, revision.PeeringsAnnotation,
+	} {
 		if text, found := pod.Annotations[key]; found && len(text) <= maxAnnotation {
 			if kept == nil {
 				kept = map[string]string{}
