@@ -19,6 +19,8 @@ func TestDefaultsThatAdmissionWouldRejectAreRejected(t *testing.T) {
 		"defaults: {resources: {developers: {requests: {memory: 4Mi}}}}":                        "license.use developers",
 		"defaults: {resources: {production: {requests: {cpu: 4m}}}}":                            "spec.resources.requests.cpu",
 		"defaults: {healthCheck: {logLevel: inof}}":                                             "logLevel",
+		"rolloutGate: {requests: [{name: a, port: 80}]}":                                        "",
+		"rolloutGate: {requests: [{name: a, port: 80, path: /%}]}":                              "requests[0].path",
 		"nodeSelector: {'node role': gateway}":                                                  "spec.nodeSelector",
 	} {
 		loaded, err := config.LoadWith("../../../watches.yaml", func(string) string { return "" },

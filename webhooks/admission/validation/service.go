@@ -82,6 +82,7 @@ func (f *findings) spec(spec *v1beta3.DataPowerServiceSpec, catalogue Catalogue)
 	f.storage(spec.Storage, specPath.Child("storage"))
 	f.expose(spec.Expose, specPath.Child("expose"))
 	f.scaling(spec)
+	f.gateRequests(spec)
 	f.gateway(spec)
 	f.tracing(spec)
 }
