@@ -19,6 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
@@ -40,6 +41,12 @@ func (r *Redactor) LearnService(ctx context.Context, objects client.Reader, serv
 	for _, generated := range v1beta3.GeneratedSecrets(service) {
 		names[generated.Name] = true
 	}
+	if gate := service.Spec.RolloutGate; gate != nil {
+		r.learnHeaders(gate.Requests)
+		for _, name := range gaterequest.SecretNames(gate.Requests) {
+			names[name] = true
+		}
+	}
 	collector := Collector{Objects: objects}
 	failed := collector.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), func(u *unstructured.Unstructured) {
 		var pod corev1.Pod
@@ -60,6 +67,17 @@ func (r *Redactor) LearnService(ctx context.Context, objects client.Reader, serv
 		r.learnSecret(secret, service.Spec.Users, budget)
 	}
 	return failed
+}
+
+// learnHeaders remembers the credentials that are written in the headers of requests, because a gateway may log them.
+func (r *Redactor) learnHeaders(requests []v1beta3.GateRequest) {
+	for _, request := range requests {
+		for _, header := range request.Headers {
+			if credentials.IsSecretHeader(header.Name, header.Value) {
+				r.Learn(header.Value)
+			}
+		}
+	}
 }
 
 func (r *Redactor) learnSecret(secret *corev1.Secret, users []v1beta3.User, budget *archive.Budget) {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 )
 
 const root = "../.."
@@ -67,7 +68,13 @@ func TestKustomizeRenamesEveryReferenceOfAServiceAndItsMonitor(t *testing.T) {
 	for _, ref := range references {
 		names[ref.Kind] = append(names[ref.Kind], ref.Name)
 	}
+	ofRequests := gaterequest.SecretNames(before.Spec.RolloutGate.Requests)
+	require.Len(t, ofRequests, 3)
+	names["Secret"] = append(names["Secret"], ofRequests...)
 	after, monitor := build(t, manifests, names)
+	for _, name := range gaterequest.SecretNames(after.Spec.RolloutGate.Requests) {
+		assert.NotContains(t, ofRequests, name)
+	}
 	renamed := v1beta3.References(after)
 	require.Len(t, renamed, len(references))
 	for i, ref := range references {

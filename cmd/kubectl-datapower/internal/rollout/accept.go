@@ -25,6 +25,7 @@ var ErrNotAcceptable = errors.New("nothing to accept")
 var overridable = []string{
 	datapower.ReasonObjectsDown, datapower.ReasonPortClosed, datapower.ReasonManagementLost,
 	datapower.ReasonGatewaysNotInspected, datapower.ReasonPeeringNotJoined, datapower.ReasonPeeringIncompatible,
+	datapower.ReasonRequestFailed,
 }
 
 func newAccept(o cli.Options) *cobra.Command {

@@ -106,7 +106,8 @@ func TestOnlyAStopThatCanBeOverriddenIsAccepted(t *testing.T) {
 	for _, c := range []struct {
 		reason, input, want string
 		err                 error
-	}{{"ObjectsDown", "y", "gw-2", nil},
+	}{{"ObjectsDown", "y", "gw-2", nil}, {"PeeringIncompatible", "y", "gw-2", nil},
+		{"PeeringNotJoined", "y", "gw-2", nil}, {"RequestFailed", "y", "gw-2", nil},
 		{"ObjectsDown", "n", "", cli.ErrNotConfirmed}, {"SuccessorRefused", "y", "", ErrNotAcceptable}} {
 		u := newTerminal(t, Running(2, "False"), StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType),
 			ProgressingAs(Rollout(2, false), "False", c.reason, "why"))
