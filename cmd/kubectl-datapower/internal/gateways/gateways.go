@@ -62,18 +62,8 @@ func Find(ctx context.Context, c cli.Clients, name string) (*Gateways, error) {
 	if err := c.Objects.Get(ctx, key, monitor); err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read DataPowerMonitor %s: %w", key, err)
 	}
-	set := &appsv1.StatefulSet{}
-	err = c.Objects.Get(ctx, key, set)
-	if client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("read the StatefulSet of %s, which has its gateways: %w", key, err)
-	}
-	if err == nil {
-		if found.Pods, err = inspection.Pods(ctx, c.Objects, set); err != nil {
-			return nil, err
-		}
-	}
-	if len(found.Pods) == 0 {
-		return nil, fmt.Errorf("%w: %s: see kubectl datapower status %s", ErrNoPods, key, name)
+	if found.Pods, err = Pods(ctx, c, key); err != nil {
+		return nil, err
 	}
 	found.inspector = &inspection.Inspector{
 		Live: c.Objects, Options: gateway.Options{Timeout: callTime, ActionTimeout: gatewayTime, MaxAnswerBytes: maxAnswer},
@@ -84,6 +74,24 @@ func Find(ctx context.Context, c cli.Clients, name string) (*Gateways, error) {
 	}
 	found.access = access
 	return found, nil
+}
+
+// Pods returns the pods of a service's StatefulSet, or [ErrNoPods]. It leaves out other pods with the service's label.
+func Pods(ctx context.Context, c cli.Clients, service client.ObjectKey) (pods []*corev1.Pod, err error) {
+	set := &appsv1.StatefulSet{}
+	err = c.Objects.Get(ctx, service, set)
+	if client.IgnoreNotFound(err) != nil {
+		return nil, fmt.Errorf("read the StatefulSet of %s, which has its gateways: %w", service, err)
+	}
+	if err == nil {
+		if pods, err = inspection.Pods(ctx, c.Objects, set); err != nil {
+			return nil, err
+		}
+	}
+	if len(pods) == 0 {
+		return nil, fmt.Errorf("%w: %s: see kubectl datapower status %s", ErrNoPods, service, service.Name)
+	}
+	return pods, nil
 }
 
 // connect returns a client for the gateway of a pod at a local address. The client sends the password only to a

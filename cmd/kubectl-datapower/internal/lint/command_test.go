@@ -19,6 +19,8 @@ import (
 func TestLintNamesFileAndLine(t *testing.T) {
 	const missingFile = "action a\n  transform \"local:///a.xsl\"\nexit\n"
 	const secret = "---\n{apiVersion: v1, kind: Secret, metadata: {name: gw-admin},\n"
+	const request = "  rolloutGate:\n    requests:\n" +
+		"      - {name: a, port: 80, headers: [{name: A, valueFrom: {secretKeyRef: {name: gw-admin, key: token}}}]}\n"
 	for name, c := range map[string]struct {
 		files      Files
 		path, want string
@@ -60,6 +62,14 @@ func TestLintNamesFileAndLine(t *testing.T) {
 		"a password of two lines": {
 			Files{"a.yaml": PlainService + secret + ` stringData: {password: "hush\nhush"}}`}, ".",
 			"a.yaml:11 error invalid-value",
+		},
+		"a request whose Secret is absent": {Files{"a.yaml": PlainService + request}, ".", ""},
+		"a request whose Secret lacks the key": {
+			Files{"a.yaml": PlainService + request + secret + ` stringData: {password: hush}}`}, ".",
+			"a.yaml:11 error invalid-value",
+		},
+		"a request whose Secret is encrypted": {
+			Files{"a.yaml": PlainService + request + secret + ` data: {token: "ENC[x]"}, sops: {}}`}, ".", "",
 		},
 		"an encrypted Secret": {
 			Files{"a.yaml": PlainService + secret + ` data: {password: "ENC[x]"}, sops: {}}`}, ".", "",

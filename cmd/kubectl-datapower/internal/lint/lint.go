@@ -111,6 +111,7 @@ func (l *Linter) check(object manifest.Object, all []manifest.Object) (stored *u
 		var service *v1beta3.DataPowerService
 		if stored, service = l.admit(object); service != nil {
 			l.inputs(object, service, all)
+			l.requestSecrets(object, service, all)
 		}
 	case l.chart.Renders(object.Unstructured):
 		stored = l.admitAPI(object)

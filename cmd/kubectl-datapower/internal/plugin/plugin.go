@@ -16,6 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/mustgather"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/preview"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/requests"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/resetpeering"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/rollout"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/status"
@@ -26,7 +27,8 @@ func New(o cli.Options) *cobra.Command {
 	root := cli.Group("kubectl-datapower", "Inspect and operate DataPower gateways",
 		status.NewCommand(o), status.NewPeering(o), resetpeering.NewCommand(o), rollout.NewCommand(o),
 		gateways.NewLogs(o), gateways.NewTop(o), gateways.NewCerts(o), mustgather.NewCommand(o),
-		preview.NewCommand(o), lint.NewCommand(o), export.NewCommand(o), importer.NewCommand(o), newVersion(o))
+		preview.NewCommand(o), lint.NewCommand(o), export.NewCommand(o), importer.NewCommand(o), newVersion(o),
+		requests.NewCommand(o))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"}
 	root.Version, root.SilenceUsage, root.SilenceErrors = versionOf(o), true, true
 	root.SetIn(o.In)

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package requests implements the command test, which sends the requests of the rollout gate to the running gateways.
+package requests
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/gateways"
+	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+)
+
+// Errors of the command.
+var (
+	// ErrNotPassed is returned when a request has failed or could not be sent.
+	ErrNotPassed = errors.New("not all requests have passed")
+	// ErrNoRequests is returned for a service without requests.
+	ErrNoRequests = errors.New("there is no request to send")
+	// ErrNotRunning is returned when the service has pods, but none of them runs a gateway.
+	ErrNotRunning = errors.New("no gateway is running")
+)
+
+// Report is the output of the command as JSON.
+type Report struct {
+	Results []ResultView `json:"results"`
+}
+
+// ResultView is the result of one request on one gateway.
+type ResultView struct {
+	Gateway string `json:"gateway"`
+	Request string `json:"request"`
+	// Status is the HTTP status code, or 0 if there was no response.
+	Status  int                 `json:"status,omitempty"`
+	Result  gaterequest.Outcome `json:"result"`
+	Message string              `json:"message,omitempty"`
+}
+
+// NewCommand returns the command test.
+func NewCommand(o cli.Options) *cobra.Command {
+	var from source
+	var output cli.Format
+	const short = "Send the requests of the rollout gate to the running gateways"
+	cmd := o.Command("test NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
+		if err := output.Check(); err != nil {
+			return err
+		}
+		requests, err := from.requests(ctx, o, c, name)
+		if err != nil {
+			return err
+		}
+		pods, err := runningPods(ctx, o.ErrOut, c, name)
+		if err != nil {
+			return err
+		}
+		report := Report{Results: sendAll(ctx, c.Forward, pods, requests)}
+		if output == "json" {
+			err = cli.WriteJSON(o.Out, report)
+		} else {
+			report.writeTable(o.Out)
+		}
+		return errors.Join(err, report.failure())
+	})
+	cmd.Long = short + `, and check the responses.
+
+The requests are those of spec.rolloutGate.requests. With -f, they come from a manifest that is not applied yet, and
+Secrets in the files take priority over those in the cluster. The exit code is 1 if a request fails or cannot be sent.`
+	cmd.Flags().StringArrayVarP(&from.Files, "filename", "f", nil,
+		"file, folder or URL with the service's manifest, - for standard input")
+	cmd.Flags().StringVar(&from.Values, "values", "", "file with the chart values of your installation")
+	cmd.Flags().StringVar(&from.operatorNamespace, "operator-namespace", datapower.DefaultOperatorNamespace,
+		"namespace to read the operator's chart values from")
+	output.Bind(cmd)
+	return cmd
+}
+
+// runningPods returns the pods whose gateways run, including those that are not ready. It warns of the other pods.
+func runningPods(ctx context.Context, warnings io.Writer, c cli.Clients, name string) ([]*corev1.Pod, error) {
+	all, err := gateways.Pods(ctx, c, client.ObjectKey{Namespace: c.Namespace, Name: name})
+	if err != nil {
+		return nil, err
+	}
+	var running []*corev1.Pod
+	var skipped []string
+	for _, pod := range all {
+		if pod.DeletionTimestamp == nil && gatewaypod.Container(pod).State.Running != nil {
+			running = append(running, pod)
+		} else {
+			skipped = append(skipped, pod.Name)
+		}
+	}
+	if len(running) == 0 {
+		return nil, fmt.Errorf("%w: see kubectl datapower status %s -n %s", ErrNotRunning, name, c.Namespace)
+	}
+	if len(skipped) > 0 {
+		fmt.Fprintf(warnings, "Warning: skipping the gateways that are not running: %s\n", strings.Join(skipped, ", "))
+	}
+	return running, nil
+}
+
+func (r Report) writeTable(w io.Writer) {
+	var table strings.Builder
+	cli.Table(&table, "GATEWAY\tREQUEST\tSTATUS\tRESULT", func(row func(...any)) {
+		for _, one := range r.Results {
+			status, result := "-", string(one.Result)
+			if one.Status != 0 {
+				status = strconv.Itoa(one.Status)
+			}
+			if one.Message != "" {
+				result += ": " + one.Message
+			}
+			row(one.Gateway, cli.OneLine(one.Request), status, result)
+		}
+	})
+	fmt.Fprint(w, strings.TrimPrefix(table.String(), "\n"))
+}
+
+func (r Report) failure() error {
+	hasPassed := func(one ResultView) bool { return one.Result == gaterequest.Passed }
+	if failed := slices.DeleteFunc(slices.Clone(r.Results), hasPassed); len(failed) > 0 {
+		return fmt.Errorf("%w: %d of %d failed or were not sent", ErrNotPassed, len(failed), len(r.Results))
+	}
+	return nil
+}
