@@ -16,6 +16,9 @@ import "time"
 const (
 	// MaxRequests is the number of requests.
 	MaxRequests = 10
+	// MaxSize is the size in bytes of all requests as JSON. Each DataPowerRollout has the spec in an annotation, and
+	// the rollout record has three specs in one ConfigMap.
+	MaxSize = 100 << 10
 	// MaxSecrets is the number of different Secrets that the requests may name together.
 	MaxSecrets = 20
 	// MaxTimeout is the longest time that one request may take, from the connection to the end of the body.

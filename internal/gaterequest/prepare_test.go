@@ -5,6 +5,7 @@ package gaterequest
 import (
 	"context"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -33,6 +34,7 @@ func TestAnInvalidRequestIsNamedAndNotSent(t *testing.T) {
 		"the request's field host":                  withHeaders(v1beta3.RequestHeader{Name: "HOST"}),
 		"secretKeyRef.name":                         withHeaders(fromSecret("A", "other/s", "k")),
 		"[0].tls.caSecret":                          {TLS: &v1beta3.RequestTLS{CASecret: "../s"}},
+		"more than 100 KiB":                         {Body: strings.Repeat("a", MaxSize)},
 		"name 21 Secrets":                           many,
 		"[0].expect.bodyContains": {
 			Method: "HEAD", Expect: &v1beta3.ExpectedResponse{BodyContains: "hello"},

@@ -5,6 +5,7 @@ package gaterequest
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"fmt"
 	"io"
@@ -19,6 +20,9 @@ import (
 // maxFramedBody bounds a body together with the sizes of its chunks and with its trailer.
 const maxFramedBody = 8 * MaxBody
 
+// windowSize is how many bytes of a body are searched at a time.
+const windowSize = 16 << 10
+
 // receive reads the response to a request, and checks it.
 func (r Request) receive(stream io.Reader, request *http.Request) Result {
 	source := &countingReader{source: stream, left: maxHeaders}
@@ -27,9 +31,11 @@ func (r Request) receive(stream io.Reader, request *http.Request) Result {
 		return r.readFailure(source)
 	}
 	source.left = maxFramedBody
-	// The body is read even if nothing is expected of it, because gateways log an error when a client leaves early.
-	body, err := io.ReadAll(io.LimitReader(response.Body, MaxBody))
 	expect, status := ptr.Deref(r.spec.Expect, v1beta3.ExpectedResponse{}), response.StatusCode
+	body := &countingReader{source: response.Body, left: MaxBody}
+	hasText := expect.BodyContains == "" || contains(decode(response.Header, body), expect.BodyContains)
+	// The rest is read too, because gateways log an error when a client leaves early.
+	_, err = io.Copy(io.Discard, body)
 	result := Result{Outcome: Passed, Status: status}
 	switch {
 	case expect.Status != 0 && status != int(expect.Status):
@@ -37,9 +43,9 @@ func (r Request) receive(stream io.Reader, request *http.Request) Result {
 		result.Problem = fmt.Sprintf("the status is %d instead of %d", status, expect.Status)
 	case expect.Status == 0 && status/100 != 2:
 		result.Outcome, result.Problem = WrongStatus, fmt.Sprintf("the status is %d instead of 2xx", status)
-	case err != nil:
+	case err != nil && body.left > 0:
 		result.Outcome, result.Problem = NoResponse, fmt.Sprintf("the status is %d, but the body is incomplete", status)
-	case expect.BodyContains != "" && !bytes.Contains(decode(response.Header, body), []byte(expect.BodyContains)):
+	case !hasText:
 		result.Outcome = WrongBody
 		result.Problem = fmt.Sprintf("the status is %d, but the body lacks the text of expect.bodyContains", status)
 	}
@@ -60,16 +66,28 @@ func finalResponse(reader *bufio.Reader, request *http.Request) (*http.Response,
 }
 
 // decode returns the first [MaxBody] bytes of a body that may be compressed with gzip.
-func decode(header http.Header, body []byte) []byte {
+func decode(header http.Header, body io.Reader) io.Reader {
 	if !strings.EqualFold(header.Get("Content-Encoding"), "gzip") {
 		return body
 	}
-	reader, err := gzip.NewReader(bytes.NewReader(body))
+	reader, err := gzip.NewReader(body)
 	if err != nil {
-		return nil
+		return http.NoBody
 	}
-	decoded, _ := io.ReadAll(io.LimitReader(reader, MaxBody)) // The body may have been cut, and its start counts.
-	return decoded
+	return io.LimitReader(reader, MaxBody)
+}
+
+// contains searches a stream without keeping it in memory. An error ends the search.
+func contains(stream io.Reader, text string) bool {
+	window, kept := make([]byte, len(text)+windowSize), 0
+	for {
+		n, err := stream.Read(window[kept:])
+		filled := window[:kept+n]
+		if found := bytes.Contains(filled, []byte(text)); found || err != nil {
+			return found
+		}
+		kept = copy(window, filled[max(0, len(filled)-len(text)):])
+	}
 }
 
 // readFailure explains why no response could be read.
@@ -92,7 +110,7 @@ func (r Request) readFailure(source *countingReader) Result {
 	return result
 }
 
-// countingReader reads at most left bytes, and remembers the error of its source.
+// countingReader reads at most left bytes, and keeps returning the first error of its source.
 type countingReader struct {
 	source io.Reader
 	left   int
@@ -101,8 +119,8 @@ type countingReader struct {
 
 // Read implements [io.Reader].
 func (c *countingReader) Read(buffer []byte) (n int, err error) {
-	if c.left == 0 {
-		return 0, io.ErrUnexpectedEOF
+	if c.left == 0 || c.err != nil {
+		return 0, cmp.Or(c.err, io.ErrUnexpectedEOF)
 	}
 	n, c.err = c.source.Read(buffer[:min(len(buffer), c.left)])
 	c.left -= n

@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/iotest"
 	"testing/synctest"
 	"time"
 
@@ -63,6 +64,15 @@ func TestAResponseIsComparedWithTheExpectation(t *testing.T) {
 		assert.Equal(t, c.outcome, result.Outcome, name)
 		assert.Contains(t, result.Message(), c.message, name)
 	}
+}
+
+func TestATextIsFoundWhereverTheReadsSplitIt(t *testing.T) {
+	for offset := windowSize - 5; offset < windowSize+10; offset++ {
+		body := strings.Repeat("h", offset) + "hello"
+		assert.True(t, contains(strings.NewReader(body), "hello"), offset)
+		assert.False(t, contains(strings.NewReader(body), "hellos"), offset)
+	}
+	assert.True(t, contains(iotest.OneByteReader(strings.NewReader("oh hello")), "hello"))
 }
 
 func TestTheRequestArrivesAsWritten(t *testing.T) {

@@ -3,6 +3,7 @@
 package gaterequest
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -53,6 +54,10 @@ func SecretNames(requests []v1beta3.GateRequest) []string {
 func validateList(requests []v1beta3.GateRequest, path *field.Path) field.ErrorList {
 	if len(requests) > MaxRequests {
 		return field.ErrorList{field.TooMany(path, len(requests), MaxRequests)}
+	}
+	if encoded, err := json.Marshal(requests); err == nil && len(encoded) > MaxSize {
+		return field.ErrorList{field.Forbidden(path, fmt.Sprintf(
+			"the requests have more than %d KiB as JSON: shorten their bodies or headers", MaxSize>>10))}
 	}
 	if count := len(SecretNames(requests)); count > MaxSecrets {
 		return field.ErrorList{field.Forbidden(path, fmt.Sprintf(

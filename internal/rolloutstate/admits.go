@@ -9,7 +9,16 @@ func (p Plan) Admits(revision, next string) bool {
 	case p.Policy.Manual: // The user decides which pods run which revision.
 		return true
 	case p.FirstInstallation:
-		return p.State != Rejected && revision == next
+		return p.Policy.Requests == "" && p.State != Rejected && revision == next
 	}
 	return revision != "" && revision == p.Stable
+}
+
+// AwaitsVerdict reports whether the rollout gate checks the desired revision. It checks a first installation only if
+// there are requests, because there is no old gateway to compare objects with.
+func (p Plan) AwaitsVerdict() bool {
+	if p.FirstInstallation {
+		return p.Policy.Requests != "" && !p.Verdict.Rejected()
+	}
+	return p.State == Verifying
 }

@@ -1,6 +1,10 @@
 package rolloutstate
 
 import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/internal/expose"
@@ -11,8 +15,11 @@ import (
 
 // Policy says how the revisions of a service are rolled out. It follows from the effective spec.
 type Policy struct {
-	// Gate is set if the rollout gate verifies each candidate. It is nil in manual mode.
+	// Gate is set if the rollout gate verifies each candidate. It is nil in manual mode. It has no requests.
 	Gate *v1beta3.RolloutGate `json:"gate,omitempty"`
+	// Requests is the [RequestsDigest] of the gate's requests. The requests themselves do not belong into the plan's
+	// annotation, because they are large and may contain credentials.
+	Requests string `json:"requests,omitempty"`
 	// Ports are the target ports of spec.expose, which the gate protects.
 	Ports []int32 `json:"ports,omitempty"`
 	// Retry identifies the last retry that the helm-operator has begun. It is not part of the spec: see [Record.Retry].
@@ -31,10 +38,22 @@ func PolicyOf(service *v1beta3.DataPowerService, operated bool) Policy {
 	if Manual(service) {
 		return Policy{Manual: true, Partition: ptr.Deref(service.Spec.UpdateStrategy.Partition, 0)}
 	}
-	if gate := service.Spec.RolloutGate; gate != nil {
-		return Policy{Gate: gate, Ports: expose.TargetPorts(&service.Spec), Operated: true}
+	if service.Spec.RolloutGate != nil {
+		gate := *service.Spec.RolloutGate
+		digest := RequestsDigest(gate.Requests)
+		gate.Requests = nil
+		return Policy{Gate: &gate, Requests: digest, Ports: expose.TargetPorts(&service.Spec), Operated: true}
 	}
 	return Policy{Operated: operated}
+}
+
+// RequestsDigest identifies the requests of a rollout gate. It is empty if there are none.
+func RequestsDigest(requests []v1beta3.GateRequest) string {
+	if len(requests) == 0 {
+		return ""
+	}
+	encoded, _ := json.Marshal(requests) //nolint:errchkjson // The type has only strings and numbers.
+	return fmt.Sprintf("%.16x", sha256.Sum256(encoded))
 }
 
 // Manual reports whether the user sets the partition. Then the operator neither gates nor pauses a rollout.

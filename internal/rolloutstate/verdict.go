@@ -24,6 +24,8 @@ type Verdict struct {
 	Settings string `json:"settings,omitempty"`
 	// Retry is the [Policy.Retry] under which the revision was rejected.
 	Retry string `json:"retry,omitempty"`
+	// Requests is the [Policy.Requests] under which the revision passed or was rejected.
+	Requests string `json:"requests,omitempty"`
 }
 
 // Rejected reports whether the revision must get no traffic.
@@ -32,8 +34,8 @@ func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 // Advice returns the message of a rejection, followed by what the user can do about it.
 func (v Verdict) Advice(service string) string {
 	others := "retry, or accept"
-	if v.Reason == datapower.ReasonLintFailed { // The same files always give the same lint error.
-		others = "accept"
+	if v.Reason == datapower.ReasonLintFailed || v.Reason == datapower.ReasonPeeringIncompatible {
+		others = "accept" // The same inputs always give the same result.
 	}
 	return v.Message + ": correct the change, or run kubectl datapower rollout undo (or " + others + ") " + service
 }
@@ -53,10 +55,11 @@ func Reject(gate *v1beta3.RolloutGate, reason, message string) Verdict {
 }
 
 // Under returns the verdict as it applies under a policy. A rejection ends with a retry, when the settings of the gate
-// change, or when the closed port is no longer exposed. The revision is then verified again.
+// change, or when the closed port is no longer exposed. The revision is then verified again. A verdict holds only for
+// the requests that it was made with, even if the revision has passed.
 func (v Verdict) Under(policy Policy) Verdict {
 	switch {
-	case policy.Gate == nil:
+	case policy.Gate == nil, v.Requests != policy.Requests:
 		return Verdict{}
 	case v.Passed:
 		return v

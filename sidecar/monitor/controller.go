@@ -6,7 +6,8 @@
 // Nothing depends on having seen an event. After a start, after a change of the monitor, and at regular
 // intervals each monitored service is inspected. This reads only, unless a gateway lists stale peers.
 //
-// A second controller quiesces the gateway of each terminating pod, whether or not peering is monitored.
+// A second controller quiesces the gateway of each terminating pod, whether or not peering is monitored. A third one
+// sends the requests of the rollout gate.
 //
 // What was begun on a gateway is recorded on its pod first, so another process can finish it.
 package monitor
@@ -101,7 +102,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	verdicts := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		was, before := e.ObjectOld.(*v1beta1.DataPowerRollout)
 		is, after := e.ObjectNew.(*v1beta1.DataPowerRollout)
-		return !before || !after || rollout.Actionable(was, is)
+		return !before || !after || rollout.Actionable(was, is) || rollout.RequestsProgressed(was, is)
 	}}
 	ofService := handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1beta3.DataPowerService{})
 	err := ctrl.NewControllerManagedBy(mgr).
@@ -118,6 +119,9 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("add controller %s: %w", ControllerName, err)
+	}
+	if err := r.Rollout.SetUpRequests(mgr, revisions, verdicts); err != nil {
+		return err
 	}
 	return r.setUpQuiescing(mgr)
 }

@@ -76,32 +76,59 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 	if err != nil {
 		return 0, err
 	}
-	var current *v1beta1.DataPowerRollout
-	if len(history) > 0 && history[0].Name == status.UpdateRevision {
-		current = &history[0]
-	}
+	current := rolloutOf(g.Set, history)
 	var wait time.Duration
-	hasVerdict := rolloutstate.VerdictOf(current).Under(plan.Policy) != rolloutstate.Verdict{}
 	switch {
-	case plan.State != rolloutstate.Verifying:
+	case !plan.AwaitsVerdict():
 		wait, err = r.warn(ctx, g, memory)
-	case current != nil && current.Name == plan.Desired && !hasVerdict:
+	case !needsVerdict(plan, current):
+	case plan.FirstInstallation:
+		wait, err = r.verifyFirst(ctx, g, plan.Policy, current)
+	default:
 		wait, err = r.verify(ctx, g, plan.Policy, current, memory)
 	}
 	return retrySuccessor(current, wait), err
+}
+
+// rolloutOf returns the rollout of a StatefulSet's update revision, or nil. history has the newest rollout first.
+func rolloutOf(set *appsv1.StatefulSet, history []v1beta1.DataPowerRollout) *v1beta1.DataPowerRollout {
+	if len(history) > 0 && history[0].Name == set.Status.UpdateRevision {
+		return &history[0]
+	}
+	return nil
+}
+
+// needsVerdict reports whether a rollout is that of the desired revision, and has no verdict. current may be nil.
+func needsVerdict(plan rolloutstate.Plan, current *v1beta1.DataPowerRollout) bool {
+	return current != nil && current.Name == plan.Desired &&
+		rolloutstate.VerdictOf(current).Under(plan.Policy) == rolloutstate.Verdict{}
+}
+
+// verifyFirst holds a first installation until its requests have passed. Nothing else can reject it: there is no
+// revision to go back to, and the pod may still start.
+func (r *Roller) verifyFirst(
+	ctx context.Context, g Gateways, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout,
+) (time.Duration, error) {
+	pod := candidate(g)
+	if pod == nil || !containersReady(pod) {
+		return 0, nil
+	}
+	started := outcome{passed: true, clean: gatewaypod.Run(pod)}
+	return r.conclude(ctx, pod, policy, current, requestCheckOf(current, policy, pod).restrict(started))
 }
 
 // verify checks the canary, and records the verdict once there is one.
 func (r *Roller) verify(
 	ctx context.Context, g Gateways, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout, memory *GateMemory,
 ) (time.Duration, error) {
-	pod, gate := candidate(g), policy.Gate
+	pod := candidate(g)
 	if pod == nil {
 		return 0, nil
 	}
-	t := trial{pod: pod, timeout: time.Duration(ptr.Deref(gate.TimeoutSeconds, defaultTimeout)) * time.Second}
+	t := trial{pod: pod, timeout: gateTimeout(policy.Gate)}
 	t.readiness = time.Duration(max(0, min(ptr.Deref(g.Service.Spec.ReadinessTimeoutSeconds, 0), math.MaxInt32))) * time.Second
 	t.start = r.StartTimeout
+	requests := requestCheckOf(current, policy, pod)
 	if containersReady(pod) {
 		if wait := memory.next.Sub(r.Clock.Now()); wait > 0 {
 			return wait, nil
@@ -111,22 +138,45 @@ func (r *Roller) verify(
 		if g.Unjoined != nil {
 			t.reading.unjoined = g.Unjoined(ctx, pod)
 		}
-		if memory.next = r.Clock.Now().Add(readingPause); t.reading.problem.Passing {
+		memory.next = r.Clock.Now().Add(readingPause)
+		switch {
+		case requests.State == requestsFailed: // The rejection does not wait for a usable reading.
+		case t.reading.problem.Passing:
 			return readingPause, nil
-		}
-		if t.reading.countsAgainstRevision() && memory.grace.covers(pod, t.reading, r.Clock.Now()) {
+		case t.reading.countsAgainstRevision() && memory.grace.covers(pod, t.reading, r.Clock.Now()):
 			memory.clean = ""
 			return readingPause, nil
 		}
 	}
 	t.now, t.clean = r.Clock.Now(), memory.clean
-	result := t.decide()
+	result := requests.restrict(t.decide())
 	memory.clean = result.clean
 	switch {
 	case result.passed:
 		memory.verified = t.reading.problem.Reason == "" && len(t.reading.down) == 0
-		return 0, r.record(ctx, current, rolloutstate.Verdict{Passed: true})
-	case result.clean != "" && !gatewaypod.GateClosed(pod):
+	case result.wait > 0:
+	case result.reason == ReasonObjectsDown:
+		result.message = objectstatus.Describe(r.withReferences(ctx, g, pod, t.reading.down))
+	case result.reason == ReasonPortClosed:
+		result.port = t.reading.closedPorts[0]
+	}
+	return r.conclude(ctx, pod, policy, current, result)
+}
+
+// gateTimeout returns how long the canary may fail a check.
+func gateTimeout(gate *v1beta3.RolloutGate) time.Duration {
+	return time.Duration(ptr.Deref(gate.TimeoutSeconds, defaultTimeout)) * time.Second
+}
+
+// conclude records the verdict of an outcome. Until there is a verdict, it shows the outcome on the canary.
+func (r *Roller) conclude(
+	ctx context.Context, pod *corev1.Pod, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout, result outcome,
+) (time.Duration, error) {
+	isHealthy := result.clean != "" && result.reason != datapower.ReasonRequestFailed
+	switch {
+	case result.passed:
+		return 0, r.record(ctx, current, rolloutstate.Verdict{Passed: true, Requests: policy.Requests})
+	case isHealthy && !gatewaypod.GateClosed(pod):
 		// A gateway that already serves keeps its traffic while it is healthy.
 		return result.wait, nil
 	case result.wait > 0:
@@ -134,14 +184,12 @@ func (r *Roller) verify(
 			Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionFalse, Reason: result.reason, Message: result.message,
 		})
 	}
-	if result.reason == ReasonObjectsDown {
-		result.message = objectstatus.Describe(r.withReferences(ctx, g, pod, t.reading.down))
+	message := result.message + "; the rollout gate found this in pod " + pod.Name
+	if result.comparison != "" {
+		message += "; " + result.comparison
 	}
-	verdict := rolloutstate.Reject(gate, result.reason, result.message+"; the rollout gate found this in pod "+pod.Name)
-	verdict.Retry = policy.Retry
-	if result.reason == ReasonPortClosed {
-		verdict.Port = t.reading.closedPorts[0]
-	}
+	verdict := rolloutstate.Reject(policy.Gate, result.reason, message)
+	verdict.Retry, verdict.Requests, verdict.Port = policy.Retry, policy.Requests, result.port
 	return 0, r.record(ctx, current, verdict)
 }
 

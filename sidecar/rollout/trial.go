@@ -53,6 +53,10 @@ type outcome struct {
 	reason, message string
 	// clean is the run of the container if its reading found nothing.
 	clean string
+	// port is the closed port that rejects the revision, or 0.
+	port int32
+	// comparison says how an old gateway responds to the request that rejects the revision. It may be empty.
+	comparison string
 }
 
 // decide passes a gateway after two clean readings in a row, and rejects it when one reason has lasted for the timeout.
