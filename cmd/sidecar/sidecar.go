@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 	"github.com/datapower-operator/datapower-operator/internal/manager/leader"
+	"github.com/datapower-operator/datapower-operator/sidecar/founder"
 	"github.com/datapower-operator/datapower-operator/sidecar/monitor"
 	"github.com/datapower-operator/datapower-operator/sidecar/resourcemetrics"
 	"github.com/datapower-operator/datapower-operator/webhooks"
@@ -87,6 +88,9 @@ func (o *options) serve(ctx context.Context, service *config.Service) error {
 		return err
 	}
 	if err := addMonitor(mgr, o.monitor, &o.gateways, service); err != nil {
+		return err
+	}
+	if err := founder.Add(mgr); err != nil {
 		return err
 	}
 	if err := addMustGather(mgr, o.archives, o.shared, &o.gateways, service); err != nil {

@@ -155,7 +155,7 @@ func (a *assembler) assemble() Result {
 	if a.Failed() {
 		return Result{Findings: a.Findings}
 	}
-	parts, err := a.pack(scripts())
+	parts, err := a.pack(a.scripts())
 	if err != nil {
 		a.refuse(a.service, err)
 		return Result{Findings: a.Findings}

@@ -4,142 +4,134 @@ package gatewayconfig
 
 import (
 	"fmt"
-	"maps"
-	"math/rand/v2"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/test/gateway/startscript"
 )
 
-// never is a second that no situation reaches.
-const never = 100_000
+const (
+	// never is a second that no situation reaches, and lastSecond the second at which a waiting script is ended.
+	never, lastSecond = 100_000, 600
+	// podUID and containerStart identify the container in which the scripts run.
+	podUID, containerStart = "own-uid", 1_700_000_000
+)
 
-// neighbour is a pod as the other pods see it. From the given seconds on, DNS lists the pod, its health check responds
-// and its monitor port responds.
-type neighbour struct {
-	address                 string
-	listed, running, member int
-	// waits is true if the pod runs peers.sh. The script begins delay seconds after DNS lists the pod.
-	waits bool
-	delay int
+// signFor returns a sign for the container in which the scripts run. A renewed sign has another issued.
+func signFor(word peeringstart.Word, issued int64) string {
+	return peeringstart.Sign{Word: word, Pod: podUID, Container: containerStart, Issued: issued}.String()
 }
 
-// situation has the pods of a service by their ordinals.
+// mountSign gives the pod its downward API volume, and the termination log that the kubelet creates for a container.
+func (p *pod) mountSign(sign string) {
+	p.write("downward/uid", podUID)
+	p.write("downward/sign", sign)
+	p.write("termination-log", "")
+	created := time.Unix(containerStart, 5e8)
+	require.NoError(p.t, os.Chtimes(p.path("termination-log"), created, created))
+}
+
+// situation is what a pod observes over time.
 type situation struct {
-	pods []neighbour
-	mesh bool
-	// epoch is the wall-clock time of second 0.
-	epoch int
+	ordinal int
+	// signs has the content of the downward API volume, by the second from which the pod sees it.
+	signs map[int]string
+	// member is the second from which another pod responds.
+	member int
 }
 
-// network replaces DNS and the connections of peers.sh. It takes the epoch, the second at which the script begins,
-// the rows of the pods, and the response to a request for a closed port.
-const network = `
-epoch=%d begin=%d pods=(%s)
-date() { echo $((epoch + begin + SECONDS)); }
-getent() { for row in "${pods[@]}"; do set -- $row; ((begin + SECONDS < $2)) || echo "$1"; done; }
-timeout() {
-  local peer=$5 port=$6
-  for row in "${pods[@]}"; do set -- $row; [[ $1 != "$peer" ]] || break; done
-  if ((port == 1 && begin + SECONDS >= $3)); then echo 'HTTP/1.1 200'
-  elif ((port == 2 && begin + SECONDS >= $4)); then printf '\x16'
-  else %s; fi
-}`
-
-// release runs peers.sh as one of the pods. It returns the second at which that pod may start its gateway.
-func (s situation) release(p *pod, ordinal int) int {
-	var rows []string
-	for _, n := range s.pods {
-		rows = append(rows, fmt.Sprintf("'%s %d %d %d'", n.address, n.listed, n.running, n.member))
+// script runs peers.sh, and returns the second at which it ends, or never.
+func (s situation) script(p *pod) int {
+	p.mountSign(s.signs[0])
+	signs := ""
+	for second, sign := range s.signs {
+		signs += fmt.Sprintf("[%d]='%s' ", second, sign)
 	}
-	own, closed := s.pods[ordinal], "false"
-	if s.mesh {
-		closed = "echo 'HTTP/1.1 503'"
-	}
-	p.fakeClock(fmt.Sprintf(network, s.epoch, own.listed+own.delay, strings.Join(rows, " "), closed))
+	p.fakeClock(fmt.Sprintf(`signs=(%s)
+getent() { echo 127.0.0.1; echo 127.0.0.2; }
+timeout() { ((SECONDS >= %d)) && printf '\x16'; }
+sleep() {
+  SECONDS=$((SECONDS + 15))
+  ((SECONDS <= %d)) || { SECONDS=%d && exit; }
+  [[ ! ${signs[SECONDS]+set} ]] || printf %%s "${signs[SECONDS]}" >downward/sign
+}`, signs, s.member, lastSecond, never))
 	command := p.command("peers.sh", "1", "2")
-	command.Env = append(slices.Clone(p.env),
-		fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=gw-", ordinal), "DATAPOWER_OPERATOR_POD_IP="+own.address)
+	command.Env = append(slices.Clone(p.env), fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=gw-", s.ordinal))
 	output, err := command.CombinedOutput()
 	require.NoError(p.t, err, "%s", output)
-	waited, err := strconv.Atoi(strings.TrimSpace(p.read("clock")))
+	second, err := strconv.Atoi(strings.TrimSpace(p.read("clock")))
 	require.NoError(p.t, err)
-	return own.listed + own.delay + waited
+	return second
 }
 
-// founders returns the pods that start without a member. The first of them needs 105 seconds to become a member.
-func (s situation) founders(p *pod) []int {
-	releases := map[int]int{}
-	for ordinal, n := range s.pods {
-		if n.waits {
-			releases[ordinal] = s.release(p, ordinal)
+// model returns what script returns, according to the model that simulated pods follow.
+func (s situation) model() int {
+	var held peeringstart.Sign
+	signedAt := 0
+	for second := 0; second <= lastSecond; second += 15 {
+		sign := peeringstart.Parse(s.signs[second]).For(podUID, containerStart)
+		if sign.Word != peeringstart.Unsigned && sign != held {
+			held, signedAt = sign, second
+		}
+		if startscript.Real.MayStart(startscript.Situation{
+			Ordinal: s.ordinal, Word: held.Word, Silence: time.Duration(second-signedAt) * time.Second,
+			MemberResponds: second >= s.member,
+		}) {
+			return second
 		}
 	}
-	ordinals := slices.SortedFunc(maps.Keys(releases), func(a, b int) int { return releases[a] - releases[b] })
-	founders, first := []int{ordinals[0]}, &s.pods[ordinals[0]]
-	first.running, first.member = releases[ordinals[0]]+60, releases[ordinals[0]]+105
-	for _, ordinal := range ordinals[1:] {
-		if s.release(p, ordinal) < first.member {
-			founders = append(founders, ordinal)
+	return never
+}
+
+func TestTheScriptAndItsModelFollowTheSigns(t *testing.T) {
+	found, next := signFor(peeringstart.Found, 1), signFor(peeringstart.Next, 1)
+	join, wait := signFor(peeringstart.Join, 1), signFor(peeringstart.Wait, 1)
+	ofEarlierContainer := strings.Replace(found, fmt.Sprint(containerStart), fmt.Sprint(containerStart-1), 1)
+	// The ends are for pod 0 and pod 1 without a member, and then for both with a member that responds from the start.
+	for name, c := range map[string]struct {
+		signs map[int]string
+		ends  [4]int
+	}{
+		"no sign":               {nil, [4]int{240, never, 30, 30}},
+		"found":                 {map[int]string{0: found}, [4]int{0, 0, 0, 0}},
+		"next":                  {map[int]string{15: next}, [4]int{45, 45, 15, 15}},
+		"join":                  {map[int]string{15: join}, [4]int{255, never, 15, 15}},
+		"the sidecar dies":      {map[int]string{15: wait}, [4]int{255, never, 255, 255}},
+		"a renewed sign":        {map[int]string{0: wait, 90: signFor(peeringstart.Wait, 2)}, [4]int{330, never, 330, 330}},
+		"the turn comes":        {map[int]string{0: wait, 90: found}, [4]int{90, 90, 90, 90}},
+		"a late sign":           {map[int]string{60: found}, [4]int{60, 60, 30, 30}},
+		"the sign is removed":   {map[int]string{0: wait, 15: ""}, [4]int{240, never, 240, 240}},
+		"a restarted container": {map[int]string{0: ofEarlierContainer}, [4]int{240, never, 30, 30}},
+		"a restored pod":        {map[int]string{0: strings.Replace(found, podUID, "other", 1)}, [4]int{240, never, 30, 30}},
+		"a damaged sign":        {map[int]string{0: "found " + podUID + " created"}, [4]int{240, never, 30, 30}},
+	} {
+		p := newPod(t, "bash", peeredRevision(t))
+		for i, end := range c.ends {
+			s := situation{ordinal: i % 2, signs: c.signs, member: []int{never, 0}[i/2]}
+			assert.Equal(t, end, s.script(p), "the script: %s, column %d", name, i)
+			assert.Equal(t, end, s.model(), "the model: %s, column %d", name, i)
 		}
-	}
-	return founders
-}
-
-// newSituation reads one word for each pod. "old" runs without the peering, "broken" never starts, "absent" has no
-// address, and a number is the second at which DNS lists a pod with the peering. "0+120" is such a pod
-// whose script begins 120 seconds later, as after a restart of its container.
-func newSituation(random *rand.Rand, pods string) situation {
-	words := strings.Fields(pods)
-	s := situation{mesh: random.IntN(2) == 0, epoch: 15 * random.IntN(100)}
-	for ordinal, host := range random.Perm(20)[:len(words)] {
-		n := neighbour{address: fmt.Sprint("10.0.0.", host), running: never, member: never}
-		listed, delay, _ := strings.Cut(words[ordinal], "+")
-		n.delay, _ = strconv.Atoi(delay)
-		switch second, err := strconv.Atoi(listed); {
-		case err == nil:
-			n.listed, n.waits = second, true
-		case words[ordinal] == "old":
-			n.running = 0
-		case words[ordinal] == "absent":
-			n.listed = never
-		}
-		s.pods = append(s.pods, n)
-	}
-	return s
-}
-
-func TestOnlyOnePodFoundsAGroup(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
-	situations := []string{
-		"0 0 0", "90 0 0", // cold starts
-		"broken 0 0", "absent 0 0", "absent 120 0", "absent 0 120",
-		"old 0 0", "old 15 0", "old 120 0", "old 195 0",
-		"old old old old old 0 0", // the peering comes together with more replicas
-		"0 0 old", "30 old 0",     // the user deletes several old pods
-		"old 0+120 0", "old 0 0+120", "old 0+120 0+240", "absent 0+45 0", "absent 0 0+45", // containers restart
-	}
-	waiting := func() string { return fmt.Sprintf("%d+%d", 15*random.IntN(20), 60*random.IntN(4)) }
-	for range 12 {
-		words := []string{"old", waiting(), waiting()}
-		words = append(words, []string{"old", "broken", "absent", "0"}[random.IntN(4)])
-		random.Shuffle(len(words), func(a, b int) { words[a], words[b] = words[b], words[a] })
-		situations = append(situations, strings.Join(words, " "))
-	}
-	for _, pods := range situations {
-		s := newSituation(random, pods)
-		assert.Len(t, s.founders(newPod(t, "bash", Assemble(input(t, "", nil)))), 1, "%s: %+v", pods, s)
+		late := situation{ordinal: 1, signs: c.signs, member: 300}
+		assert.Equal(t, late.model(), late.script(p), "%s, and a late member", name)
 	}
 }
 
-func TestEachBrokenPodDelaysAStartByAtMostOneTurn(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
-	for broken := range 5 {
-		s := newSituation(random, "absent 0"+strings.Repeat(" broken", broken))
-		assert.LessOrEqual(t, s.release(newPod(t, "bash", Assemble(input(t, "", nil))), 1), (2+broken)*120, broken)
-	}
+func TestAWaitingPodLogsOnceWhatItWaitsFor(t *testing.T) {
+	p := newPod(t, "bash", peeredRevision(t))
+	p.mountSign(signFor(peeringstart.Wait, 1))
+	p.fakeClock("")
+	log, err := p.run("peers.sh", "1", closedPort(t))
+	require.NoError(t, err)
+	assert.Equal(t, 1, strings.Count(log, "waiting until another gateway has started"), log)
+	assert.Contains(t, log, "no sign for 240 seconds")
 }
+
+func peeredRevision(t *testing.T) Result { return Assemble(input(t, fullSpec, fullKeys(t))) }

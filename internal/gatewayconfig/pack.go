@@ -61,7 +61,7 @@ func (t *tree) archives() map[string][]archive.File {
 }
 
 // pack compresses and splits the tree. The first part also has the scripts.
-func (t *tree) pack(scripts map[string][]byte) ([]Part, error) {
+func (t *tree) pack(scripts scriptSet) ([]Part, error) {
 	var parts []Part
 	archives, total := t.archives(), 0
 	for _, name := range slices.Sorted(maps.Keys(archives)) {
@@ -74,23 +74,37 @@ func (t *tree) pack(scripts map[string][]byte) ([]Part, error) {
 		for i, piece := range slices.Collect(slices.Chunk(packed, pieceBytes)) {
 			key := fmt.Sprintf("%s%s%03d", name, pieceInfix, i)
 			data := map[string][]byte{key: piece}
-			if len(parts) == 0 {
-				maps.Copy(data, scripts)
-			}
-			identity := maps.Clone(data)
+			identity := piece
 			if len(packed) <= pieceBytes {
-				identity[key] = plain.Sum(nil)
+				identity = plain.Sum(nil)
 			}
-			parts = append(parts, Part{Secret: name == secretArchive, MountPath: RevisionPath, Data: data, Digest: digest(identity)})
+			sums := sumsOf(map[string][]byte{key: identity})
+			if len(parts) == 0 {
+				maps.Copy(data, scripts.data)
+				maps.Copy(sums, scripts.sums)
+			}
+			parts = append(parts, Part{
+				Secret: name == secretArchive, MountPath: RevisionPath, Data: data, Digest: digestOfSums(sums),
+			})
 		}
 	}
 	return parts, nil
 }
 
-func digest(data map[string][]byte) [sha256.Size]byte {
+func digest(data map[string][]byte) [sha256.Size]byte { return digestOfSums(sumsOf(data)) }
+
+func sumsOf(data map[string][]byte) map[string]string {
+	sums := make(map[string]string, len(data))
+	for key, content := range data {
+		sums[key] = fmt.Sprintf("%x", sha256.Sum256(content))
+	}
+	return sums
+}
+
+func digestOfSums(sums map[string]string) [sha256.Size]byte {
 	hash := sha256.New()
-	for _, key := range slices.Sorted(maps.Keys(data)) {
-		fmt.Fprintf(hash, "%q %x\n", key, sha256.Sum256(data[key]))
+	for _, key := range slices.Sorted(maps.Keys(sums)) {
+		fmt.Fprintf(hash, "%q %s\n", key, sums[key])
 	}
 	return [sha256.Size]byte(hash.Sum(nil))
 }

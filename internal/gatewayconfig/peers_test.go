@@ -8,13 +8,14 @@ import (
 	"io"
 	"log"
 	"net"
-	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 )
 
 // fakeClock makes each sleep of peers.sh take 15 seconds of its clock, and no real time. The file "clock" has the time
@@ -22,7 +23,6 @@ import (
 func (p *pod) fakeClock(functions string) {
 	p.write("functions", `unset SECONDS BASH_ENV; SECONDS=0
 sleep() { SECONDS=$((SECONDS + 15)); }
-date() { echo $((SECONDS + 120)); }
 trap 'echo $SECONDS >clock' EXIT
 `+functions)
 	p.env = append(p.env, "BASH_ENV="+p.path("functions"))
@@ -42,11 +42,6 @@ func monitorPort(t *testing.T, version uint16) string {
 	return portOf(t, server)
 }
 
-func httpPort(t *testing.T, status int) string {
-	respond := func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }
-	return portOf(t, httptest.NewServer(http.HandlerFunc(respond)))
-}
-
 // proxiedClosedPort accepts connections as a mesh proxy does in front of a closed port. The proxy closes a connection
 // after it has read the given number of bytes, from which it would detect the protocol.
 func proxiedClosedPort(t *testing.T, sniffed int64) string {
@@ -64,27 +59,24 @@ func proxiedClosedPort(t *testing.T, sniffed int64) string {
 }
 
 func TestOnlyAResponseShowsThatAPeerListens(t *testing.T) {
-	closed, member, healthy := closedPort(t), monitorPort(t, tls.VersionTLS12), httpPort(t, http.StatusOK)
-	closing, sniffing := proxiedClosedPort(t, 0), proxiedClosedPort(t, 5)
-	unavailable := httpPort(t, http.StatusServiceUnavailable)
+	closed, member := closedPort(t), monitorPort(t, tls.VersionTLS12)
 	for name, c := range map[string]struct {
-		health, monitors          string
+		monitors                  string
 		ordinal, waited, priority int
 	}{
-		"pod 0 founds the group":            {closed, closed, 0, 0, 1},
-		"a member listens":                  {closed, member, 2, 0, 3},
-		"a member demands TLS 1.3":          {closed, monitorPort(t, tls.VersionTLS13), 2, 0, 3},
-		"priority is bounded":               {closed, member, 300, 0, 255},
-		"a gateway lacks one peering":       {healthy, member + " " + closed, 2, 120, 3},
-		"the peer never starts":             {closed, closed, 1, 240, 2},
-		"a proxy closes at once":            {closing, closing, 1, 240, 2},
-		"a proxy waits for the first bytes": {sniffing, sniffing, 1, 240, 2},
-		"a proxy responds by itself":        {unavailable, closing, 1, 240, 2},
+		"a member listens":                  {member, 2, 0, 3},
+		"a member demands TLS 1.3":          {monitorPort(t, tls.VersionTLS13), 2, 0, 3},
+		"priority is bounded":               {member, 300, 0, 255},
+		"a gateway lacks one peering":       {member + " " + closed, 2, 30, 3},
+		"the peer never starts":             {closed, 0, 30, 1},
+		"a proxy closes at once":            {proxiedClosedPort(t, 0), 1, 30, 2},
+		"a proxy waits for the first bytes": {proxiedClosedPort(t, 5), 1, 30, 2},
 	} {
-		p := newPod(t, "bash", Assemble(input(t, "", nil)))
+		p := newPod(t, "bash", peeredRevision(t))
+		p.mountSign(signFor(peeringstart.Next, 0))
 		p.fakeClock("")
 		p.env = append(p.env, fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=my-gw-", c.ordinal))
-		output, err := p.command("peers.sh", c.health, c.monitors).Output()
+		output, err := p.command("peers.sh", "1", c.monitors).Output()
 		require.NoError(t, err, name)
 		assert.Equal(t, fmt.Sprintf("  priority %d\n  peer 127.0.0.1\n", c.priority), string(output), name)
 		assert.Equal(t, fmt.Sprintln(c.waited), p.read("clock"), name)
@@ -92,20 +84,21 @@ func TestOnlyAResponseShowsThatAPeerListens(t *testing.T) {
 }
 
 func TestAConnectionThatStaysSilentIsNoMember(t *testing.T) {
-	p := newPod(t, "bash", Assemble(input(t, "", nil)))
-	p.fakeClock("sleep() { SECONDS=$((SECONDS + 240)); }")
-	p.env = append(p.env, "DATAPOWER_OPERATOR_POD_NAME=gw-1")
+	p := newPod(t, "bash", peeredRevision(t))
+	p.mountSign(signFor(peeringstart.Next, 0))
+	p.fakeClock("sleep() { SECONDS=$((SECONDS + 30)); }")
 	silent, _ := listen(t) // A proxy waits in this way for a pod whose node is lost.
-	output, err := p.command("peers.sh", closedPort(t), silent).CombinedOutput()
+	output, err := p.command("peers.sh", "1", silent).CombinedOutput()
 	require.NoError(t, err)
-	assert.Contains(t, string(output), "no other member listens")
+	assert.Contains(t, string(output), "no member of the peering responds")
 }
 
 func TestPeersAreResolvedAgainWhileWaiting(t *testing.T) {
-	p := newPod(t, "bash", Assemble(input(t, "", nil)))
+	p := newPod(t, "bash", peeredRevision(t))
+	p.mountSign(signFor(peeringstart.Join, 0))
 	p.fakeClock("getent() { case $SECONDS in 0|30) return 2;; 45) echo 127.0.0.1;; esac; echo 127.0.0.2; }")
 	p.env = append(p.env, "DATAPOWER_OPERATOR_POD_NAME=gw-1")
-	output, err := p.command("peers.sh", closedPort(t), monitorPort(t, tls.VersionTLS12)).Output()
+	output, err := p.command("peers.sh", "1", monitorPort(t, tls.VersionTLS12)).Output()
 	require.NoError(t, err)
 	assert.Equal(t, "  priority 2\n  peer 127.0.0.1\n", string(output))
 	assert.Equal(t, "45\n", p.read("clock"))

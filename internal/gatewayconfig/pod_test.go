@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
@@ -32,7 +33,7 @@ type pod struct {
 	env  []string
 }
 
-// newPod returns pod 0 of two. Its PATH has only the programs that the scripts ask for.
+// newPod returns pod 0 of two, which is the founder. Its PATH has only the programs that the scripts ask for.
 func newPod(t *testing.T, shell string, r Result) *pod {
 	t.Helper()
 	p := &pod{t: t, root: filepath.Join(t.TempDir(), "opt/ibm/datapower")}
@@ -47,10 +48,11 @@ func newPod(t *testing.T, shell string, r Result) *pod {
 	p.env = []string{
 		"PATH=" + p.path("bin"), "TMPDIR=" + p.path("tmp"), "DRROOT=" + p.path("drouter"), "SECUREROOT=" + p.path("root/secure"),
 		"EXTRAROOT=" + p.path(ExtraPath), "TERMINATION_LOG=" + p.path("termination-log"), "name=inherited",
-		"HEALTH_CHECKER=" + p.path("checker"),
+		"HEALTH_CHECKER=" + p.path("checker"), "PEERING_VOLUME=" + p.path("downward"),
 		"DATAPOWER_OPERATOR_PEERS=gw-headless", "DATAPOWER_OPERATOR_POD_NAME=gw-0", "DATAPOWER_OPERATOR_POD_IP=127.0.0.2",
 	}
 	p.mount(r)
+	p.mountSign(signFor(peeringstart.Found, 0))
 	return p
 }
 
@@ -124,11 +126,13 @@ func (p *pod) run(script string, args ...string) (string, error) {
 	return p.read("log"), err
 }
 
+// mustStart returns the output, without the line that each founder of a peering prints.
 func (p *pod) mustStart(args ...string) string {
 	p.t.Helper()
 	output, err := p.run("init.sh", args...)
 	require.NoError(p.t, err, output)
-	return output
+	return strings.Replace(output,
+		"datapower-operator: the operator has named this gateway as the founder of the peering\n", "", 1)
 }
 
 // mustFail returns the termination message.

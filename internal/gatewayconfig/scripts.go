@@ -6,6 +6,7 @@ import (
 	"cmp"
 	_ "embed"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
-// A change of these files changes every revision, and so replaces all gateways when the operator is upgraded.
+// A change of these files changes every revision that has them, and so replaces gateways when the operator is upgraded.
 var (
 	//go:embed files/init.sh
 	initScript string
@@ -35,12 +36,28 @@ var (
 	healthCheckScript string
 )
 
-func scripts() map[string][]byte {
-	return map[string][]byte{
-		"init.sh": []byte(initScript), "peers.sh": []byte(peersScript),
-		"started.sh": []byte(startedScript), "watchdog.sh": []byte(watchdogScript),
+// releasedPeersSum is the SHA-256 of the peers.sh that version 0.0.4 put into every revision.
+const releasedPeersSum = "3be82caa2074a5a691b4579f0dd6aa69e0f5024653b5ddd360786aa30a9db777"
+
+// scriptSet has the scripts of a revision, and the sums that stand for them in the revision's name.
+type scriptSet struct {
+	data map[string][]byte
+	sums map[string]string
+}
+
+// scripts returns the scripts that the service needs. A service without peering gets no peers.sh. Its revisions keep
+// the released script's sum, so that a change of peers.sh restarts only gateways with peering.
+func (a *assembler) scripts() scriptSet {
+	data := map[string][]byte{
+		"init.sh": []byte(initScript), "started.sh": []byte(startedScript), "watchdog.sh": []byte(watchdogScript),
 		"await-domains.sh": []byte(awaitDomainsScript), "unpack.js": []byte(unpackScript),
 	}
+	if len(a.Spec.Peering) > 0 {
+		data["peers.sh"] = []byte(peersScript)
+	}
+	sums := map[string]string{"peers.sh": releasedPeersSum}
+	maps.Copy(sums, sumsOf(data))
+	return scriptSet{data: data, sums: sums}
 }
 
 // addScriptInput adds what init.sh reads. It executes the settings, so they contain no text of users.

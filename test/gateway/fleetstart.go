@@ -12,13 +12,18 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/gateway/startscript"
 )
 
 // launchPause is the pause before another try to start a gateway that boots, waits for a peer, or lacks its files.
 const launchPause = 250 * time.Millisecond
 
-// foundingDelay is how long a pod waits for a member of its peerings, for each pod before it.
+// signGrace replaces the script's waits for a first sign, so that tests without a sidecar stay fast.
+const signGrace = 2 * time.Second
+
+// foundingDelay is how long a pod of version 0.0.4 waits for a member of its peerings, for each pod before it.
 const foundingDelay = 2 * time.Minute
 
 // launchAll starts the gateways of pods that have none yet.
@@ -141,22 +146,48 @@ func (f *Fleet) peersOf(p *pod) (addresses []string) {
 	return addresses
 }
 
-// waits has the outcome of the operator's peers.sh without its delays: while there is no member, only one of the
-// starting pods goes ahead. Here that is the pod with the lowest ordinal, and at a cold start it is pod 0.
+// waits reports whether the operator's peers.sh still keeps a pod's gateway from starting.
 func (f *Fleet) waits(p *pod, ports []int) bool {
+	start, responds := peeringstart.PodOf(f.latest(p)), f.memberResponds(p, ports)
+	if len(start.Peerings) == 0 {
+		return !responds && f.waitsWithoutSigns(p)
+	}
+	limits, since := startscript.Limits{Grace: signGrace, Timeout: signGrace}, p.begun.Add(f.options.BootTime)
+	if start.Sign.Word != peeringstart.Unsigned {
+		limits.Timeout = startscript.Real.Timeout
+	}
+	if issued := time.Unix(start.Sign.Issued, 0); issued.After(since) {
+		since = issued
+	}
+	return !limits.MayStart(startscript.Situation{
+		Ordinal: p.ordinal(), Word: start.Sign.Word, Silence: f.host.clock.Since(since), MemberResponds: responds,
+	})
+}
+
+func (f *Fleet) memberResponds(p *pod, ports []int) bool {
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	for other := range f.byService[p.service] {
+		if other.instance == nil {
+			continue
+		}
+		open := monitorPorts(other.instance.Config())
+		if !slices.ContainsFunc(ports, func(port int) bool { return !slices.Contains(open, port) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// waitsWithoutSigns has the outcome of the peers.sh of version 0.0.4, without its delays: while there is no member,
+// only one of the starting pods goes ahead. Here that is the pod with the lowest ordinal, and at a cold start pod 0.
+func (f *Fleet) waitsWithoutSigns(p *pod) bool {
 	f.mutex.Lock()
 	defer f.mutex.Unlock()
 	coldStart, lowerPodStarts := true, false
 	for other := range f.byService[p.service] {
-		if other.instance == nil {
-			lowerPodStarts = lowerPodStarts || other.ordinal() < p.ordinal()
-			continue
-		}
-		coldStart = false
-		open := monitorPorts(other.instance.Config())
-		if !slices.ContainsFunc(ports, func(port int) bool { return !slices.Contains(open, port) }) {
-			return false
-		}
+		coldStart = coldStart && other.instance == nil
+		lowerPodStarts = lowerPodStarts || (other.instance == nil && other.ordinal() < p.ordinal())
 	}
 	return (coldStart || lowerPodStarts) && f.host.clock.Since(p.begun) < time.Duration(p.ordinal())*foundingDelay
 }

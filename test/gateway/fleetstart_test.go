@@ -10,44 +10,78 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/informers"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )
 
-// primariesAfterStart starts pods 1 and 2 with a peering beside pod 0, which has none. The pods have already waited
-// for the given time.
-func primariesAfterStart(t *testing.T, waited time.Duration) (primaries int) {
+// released stands for a pod of version 0.0.4, which reads no signs.
+const released peeringstart.Word = "released"
+
+// rolesAfterStart starts one pod with a peering for each word, and returns what each pod has become. The pods have
+// already waited for the given time.
+func rolesAfterStart(t *testing.T, waited time.Duration, words ...peeringstart.Word) (roles []string) {
 	host, err := NewHost()
 	require.NoError(t, err)
 	defer func() { assert.NoError(t, host.Close()) }()
 	files := config.Files{config.FolderConfig + "/auto-startup.cfg": []byte(onePeering)}
 	f := &Fleet{host: host, options: FleetOptions{Files: func(*corev1.Pod) (config.Files, error) { return files, nil }}}
 	f.byService = map[types.NamespacedName]map[*pod]struct{}{{}: {}}
+	f.informer = informers.NewSharedInformerFactory(nil, 0)
 	var pods []*pod
-	model := &peering.Model{}
-	for ordinal := range 3 {
-		p := &pod{address: fmt.Sprint("10.244.0.", ordinal+1), begun: time.Now().Add(-waited), peering: model}
-		p.name.Name = fmt.Sprint("gw-", ordinal)
+	model, begun := &peering.Model{}, time.Now().Add(-waited)
+	for ordinal, word := range words {
+		p := &pod{address: fmt.Sprint("10.244.0.", ordinal+1), begun: begun, peering: model}
+		p.name.Name, p.object = fmt.Sprint("gw-", ordinal), signedPod(word, begun)
 		pods, f.byService[p.service][p] = append(pods, p), struct{}{}
 	}
-	pods[0].instance = host.NewInstance(InstanceOptions{})
-
-	f.launchTogether(pods[1:])
-	if pods[2].instance == nil {
-		f.launchTogether(pods[2:])
+	for range 2 {
+		var missing []*pod
+		for _, p := range pods {
+			if p.instance == nil {
+				missing = append(missing, p)
+			}
+		}
+		f.launchTogether(missing)
 	}
-	for _, p := range pods[1:] {
-		require.NotNil(t, p.instance)
-		if p.instance.Member(config.DefaultDomain, "gwd").IsPrimary() {
-			primaries++
+	for _, p := range pods {
+		switch {
+		case p.instance == nil:
+			roles = append(roles, "waits")
+		case p.instance.Member(config.DefaultDomain, "gwd").IsPrimary():
+			roles = append(roles, "founded")
+		default:
+			roles = append(roles, "joined")
 		}
 	}
-	return primaries
+	return roles
+}
+
+func signedPod(word peeringstart.Word, begun time.Time) *corev1.Pod {
+	object := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{UID: "uid"}}
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(begun)}}
+	object.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: datapower.ContainerName, State: running}}
+	if word != released {
+		sign := peeringstart.Sign{Word: word, Pod: object.UID, Container: begun.Unix(), Issued: begun.Unix()}
+		object.Annotations = map[string]string{
+			revision.PeeringsAnnotation: "default/gwd", datapower.PeeringStartAnnotation: sign.String(),
+		}
+	}
+	return object
 }
 
 func TestPodsThatStartTogetherFoundAGroupEachUnlessOneWaits(t *testing.T) {
-	assert.Equal(t, 1, primariesAfterStart(t, 0))
-	assert.Equal(t, 2, primariesAfterStart(t, time.Hour), "both pods have given up waiting")
+	const found, join, wait, none = peeringstart.Found, peeringstart.Join, peeringstart.Wait, peeringstart.Unsigned
+	assert.Equal(t, []string{"waits", "joined", "founded"}, rolesAfterStart(t, time.Minute, wait, join, found))
+	assert.Equal(t, []string{"founded", "founded"}, rolesAfterStart(t, 0, found, found))
+	assert.Equal(t, []string{"founded", "joined"}, rolesAfterStart(t, signGrace, none, none), "there is no sidecar")
+	assert.Equal(t, []string{"founded", "joined"}, rolesAfterStart(t, time.Hour, wait, wait), "the sidecar has died")
+	assert.Equal(t, []string{"founded", "joined"}, rolesAfterStart(t, 0, released, released))
+	assert.Equal(t, []string{"founded", "founded"}, rolesAfterStart(t, time.Hour, released, released))
 }

@@ -23,8 +23,13 @@ func (f *Fleet) followPods(ctx context.Context) error {
 	f.informer = informers.NewSharedInformerFactoryWithOptions(f.options.Client, 0,
 		informers.WithTweakListOptions(func(options *metav1.ListOptions) { options.LabelSelector = datapower.ServiceLabel }))
 	followed, err := f.informer.Core().V1().Pods().Informer().AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc:    func(object any) { f.follow(object.(*corev1.Pod)) },
-		UpdateFunc: func(_, object any) { f.follow(object.(*corev1.Pod)) },
+		AddFunc: func(object any) { f.follow(object.(*corev1.Pod)) },
+		UpdateFunc: func(before, object any) {
+			f.follow(object.(*corev1.Pod))
+			if signOf(before.(*corev1.Pod)) != signOf(object.(*corev1.Pod)) {
+				f.wake()
+			}
+		},
 		DeleteFunc: func(object any) {
 			if name, err := cache.DeletionHandlingObjectToName(object); err == nil {
 				f.remove(types.NamespacedName{Namespace: name.Namespace, Name: name.Name}, f.options.StopTime)
@@ -39,6 +44,20 @@ func (f *Fleet) followPods(ctx context.Context) error {
 		return fmt.Errorf("reading all pods: %w", context.Cause(ctx))
 	}
 	return nil
+}
+
+func signOf(pod *corev1.Pod) string { return pod.Annotations[datapower.PeeringStartAnnotation] }
+
+// latest returns the newest state of a pod that has no gateway yet, as the downward API shows it.
+func (f *Fleet) latest(p *pod) *corev1.Pod {
+	object, err := f.informer.Core().V1().Pods().Lister().Pods(p.name.Namespace).Get(p.name.Name)
+	if err != nil {
+		return p.object
+	}
+	if identity, _ := identityOf(object); identity != p.identity {
+		return p.object
+	}
+	return object
 }
 
 // input collects what a pod mounts as input of the init script.

@@ -43,6 +43,13 @@ app.kubernetes.io/version: {{ include "datapowerservice.version" . | quote }}
 {{- $_ := set $annotations $key $value -}}
 {{- end -}}
 {{- end -}}
+{{- $peerings := list -}}
+{{- range .Values.peering -}}
+{{- $peerings = append $peerings (printf "%s/%s" .domain .name) -}}
+{{- end -}}
+{{- with $peerings -}}
+{{- $_ := set $annotations "datapower.ibm.com/peerings" (sortAlpha . | join " ") -}}
+{{- end -}}
 {{- include "tracking.remove" $annotations -}}
 {{- include "datapowerservice.yaml" $annotations -}}
 {{- end -}}

@@ -49,6 +49,22 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
       {{- toYaml . | nindent 6 }}
     {{- end }}
 {{- end }}
+{{- if .Values.peering }}
+{{- /* peers.sh reads from this volume whether the gateway may start. */}}
+- name: peering-start
+  downwardAPI:
+    {{- /* 0444 */}}
+    defaultMode: 292
+    items:
+      - path: sign
+        fieldRef:
+          apiVersion: v1
+          fieldPath: metadata.annotations['datapower.ibm.com/peering-start']
+      - path: uid
+        fieldRef:
+          apiVersion: v1
+          fieldPath: metadata.uid
+{{- end }}
 {{- range .Values.storage }}
 {{- if eq .type "ephemeral" }}
 - name: {{ include "datapowerservice.volumeName" .path }}
@@ -71,6 +87,11 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
 {{- with .Values.extraExe }}
 - name: extra-exe
   mountPath: /usr/local/extra
+  readOnly: true
+{{- end }}
+{{- if .Values.peering }}
+- name: peering-start
+  mountPath: /etc/datapower-operator-peering
   readOnly: true
 {{- end }}
 {{- range .Values.storage }}

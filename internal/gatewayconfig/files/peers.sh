@@ -3,18 +3,15 @@
 #
 #   peers.sh HEALTH-PORT "MONITOR-PORT..." [NODE-PROGRAM]
 #
-# A member that reaches no peer founds a group, so pods that start together would found one each. Therefore a pod waits
-# until another pod is a member. If no member comes, the waiting pods take turns in the order of their addresses.
-# The wall clock assigns the turns, so the pods agree on them even if their scripts began at different times.
+# A gateway that reaches no peer founds a group, so pods that start together would found one each. Therefore the script
+# ends only when the sidecar's sign permits the start. The Go package internal/peeringstart explains the signs.
 set -eu
 
-health_port=$1
 monitor_ports=$2
 node=${3-}
 ordinal=${DATAPOWER_OPERATOR_POD_NAME##*-}
-dns_seconds=120
-# A turn is the time that a gateway gets to start and to open its monitor ports.
-turn_seconds=120
+downward_api=${PEERING_VOLUME:-/etc/datapower-operator-peering}
+dns_seconds=120 grace_seconds=30 timeout_seconds=240
 
 # A proxy of a service mesh accepts connections to closed ports, too. So only a response shows that a port is open.
 # Every TLS server responds to this ClientHello, either with a handshake record (0x16) or with an alert (0x15).
@@ -45,38 +42,55 @@ resolve() {
   [[ $listed ]] && peers=$others
 }
 
-# Sends a request, which is a format of printf, and prints the first bytes of the response.
-ask() { # PEER PORT REQUEST BYTES
+responds() { # PEER PORT
+  local first
   # shellcheck disable=SC2016
-  timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf "$2" >&3 && read -rn "$3" <&3 && echo "$REPLY"' "$@" 2>/dev/null
+  first=$(timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf "$2" >&3 && read -rn 1 <&3 && echo "$REPLY"' \
+    "$1" "$2" "$client_hello" 2>/dev/null) || :
+  [[ $first == [$'\x15\x16'] ]]
 }
 
-is_member() { # PEER
-  local port
-  for port in $monitor_ports; do
-    [[ $(ask "$1" "$port" "$client_hello" 1) == [$'\x15\x16'] ]] || return 1
-  done
-}
-
-is_running() { # PEER
-  [[ $(ask "$1" "$health_port" "GET / HTTP/1.1\r\nHost: $1:$health_port\r\n\r\n" 12) == HTTP/1.?\ 200 ]]
-}
-
-# Fails if a peer is a member. Otherwise it counts the peers that run without the peering, the peers that are starting,
-# and the starting peers whose turn comes first. A peer that was seen starting keeps that state: it may be the founder.
-survey() {
-  local peer
-  running=0 starting=0 ahead=0
+# Succeeds if one of the peers responds on all monitor ports.
+member_responds() {
+  local peer port
   for peer in $peers; do
-    if is_member "$peer"; then return 1; fi
-    if [[ $seen_starting != *" $peer "* ]] && is_running "$peer"; then
-      running=$((running + 1))
-      continue
-    fi
-    starting=$((starting + 1))
-    [[ $peer > $DATAPOWER_OPERATOR_POD_IP ]] || ahead=$((ahead + 1))
-    [[ $seen_starting == *" $peer "* ]] || seen_starting+="$peer " changed_at=$SECONDS
+    for port in $monitor_ports; do
+      responds "$peer" "$port" || continue 2
+    done
+    return 0
   done
+  return 1
+}
+
+# Sets word from a sign for this container, and signed_at to the time at which that sign arrived. The kubelet creates
+# the termination log just before each container, so the sign of an earlier container names an earlier time.
+read_sign() {
+  local text new_word pod container
+  text=$(cat "$downward_api/sign" 2>/dev/null) || :
+  read -r new_word pod container _ <<<"$text"
+  [[ $text != "$sign" && $new_word =~ ^(wait|join|next|found)$ && $container =~ ^[1-9][0-9]*$ ]] || return 0
+  [[ $pod == "$(cat "$downward_api/uid")" ]] && ((container >= created)) || return 0
+  sign=$text word=$new_word signed_at=$SECONDS
+}
+
+# Succeeds if the gateway may start. Either way, it sets reason.
+may_start() {
+  local silence=$((SECONDS - signed_at)) joins_after=0
+  case $word in
+  found) reason="the operator has named this gateway as the founder of the peering" && return 0 ;;
+  wait) joins_after=$timeout_seconds reason="waiting until another gateway has started, so that the peering has one group" ;;
+  join | next) reason="waiting for a member of the peering to respond" ;;
+  *) joins_after=$grace_seconds reason="waiting for the operator's sidecar to say which gateway of the peering starts first" ;;
+  esac
+  if ((silence >= joins_after)) && member_responds; then
+    reason="a member of the peering responds, so this gateway starts"
+  elif [[ $word == next ]] && ((silence >= grace_seconds)); then
+    reason="no member of the peering responds, and it is this gateway's turn: it may found the group"
+  elif ((ordinal == 0 && silence >= timeout_seconds)); then
+    reason="the operator has given no sign for $timeout_seconds seconds, so this gateway founds the group"
+  else
+    return 1
+  fi
 }
 
 until resolve; do
@@ -84,28 +98,15 @@ until resolve; do
   sleep 1
 done
 
-# Succeeds if a turn has just begun and belongs to this pod.
-own_turn_begins() {
-  local previous=$turn
-  turn=$(($(date +%s) / turn_seconds))
-  ((turn != ${previous:-$turn} && turn % (starting + 1) == ahead))
-}
-
-seen_starting=' ' announced='' turn=''
-while survey; do
-  if ((ordinal == 0 && running == 0)); then break; fi # At a cold start, pod 0 founds the group at once.
-  if [[ "$starting $ahead" != "$announced" ]]; then
-    announced="$starting $ahead" changed_at=$SECONDS
-    say "waiting up to $(((starting > 0 ? starting + 2 : 1) * turn_seconds)) seconds for another member of the peering"
-  fi
-  # After each change, a pod waits for a whole turn, because a founder may have started just before the change.
-  if { own_turn_begins || ((starting == 0)); } && ((SECONDS - changed_at >= turn_seconds)); then
-    say "no other member listens: this gateway may found the group"
-    break
-  fi
+created=$(date -r "${TERMINATION_LOG:-/dev/termination-log}" +%s) || created=0
+sign='' word='' signed_at=$SECONDS announced=''
+until read_sign && may_start; do
+  [[ $reason == "$announced" ]] || say "$reason"
+  announced=$reason
   sleep 1
   resolve || :
 done
+say "$reason"
 
 echo "  priority $((ordinal < 255 ? ordinal + 1 : 255))"
 for peer in $peers; do
