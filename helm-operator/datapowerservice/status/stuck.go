@@ -93,6 +93,9 @@ func sooner(a, b time.Duration) time.Duration { return min(cmp.Or(a, b), cmp.Or(
 
 // stuckProblems reports a pod that neither becomes ready nor terminates, with cause and remedy.
 func stuckProblems(pod *corev1.Pod, in Input) []problem {
+	if waits := peeringWait(pod, in); len(waits) > 0 {
+		return waits
+	}
 	switch {
 	case gateObjection(pod) != "":
 		return nil // it is a Warning

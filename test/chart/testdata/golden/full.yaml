@@ -186,8 +186,9 @@ spec:
         datapower.ibm.com/domains.default.reconciled: 0aca21a686db5325
         datapower.ibm.com/domains.legacy.reconciled: 748d90cf28cc42ee
         datapower.ibm.com/generated-secrets: full-rev-70e3de9d120ba018
-        datapower.ibm.com/init.reconciled: 53b2d4d705aabcc3
+        datapower.ibm.com/init.reconciled: 90cbe05f45ea6c69
         datapower.ibm.com/login: full-rev-3b7224409ee22855
+        datapower.ibm.com/peerings: Orders_EU/sessions default/quotas
         datapower.ibm.com/references.reconciled: ad812d4876fa276b
         datapower.ibm.com/user.6d9a29bd.reconciled: 9fa33f8d8220a2ab
         datapower.ibm.com/user.admin.reconciled: e5dbed3a4de58f14
@@ -336,6 +337,9 @@ spec:
         - mountPath: /usr/local/extra
           name: extra-exe
           readOnly: true
+        - mountPath: /etc/datapower-operator-peering
+          name: peering-start
+          readOnly: true
         - mountPath: /opt/ibm/datapower/drouter/config
           name: storage-opt-ibm-datapower-drouter-config
         - mountPath: /opt/ibm/datapower/drouter/Local-Files/
@@ -432,7 +436,7 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: full-rev-685059dfd9fd0a61
+              name: full-rev-3f7a96199d8c4744
           - secret:
               name: full-rev-b6bb5c639f2bdd39
       - name: revision-inputs
@@ -449,6 +453,18 @@ spec:
               name: full-rev-5a40f19a960414c1
           - secret:
               name: full-rev-f7cdfd86dcb9edfb
+      - downwardAPI:
+          defaultMode: 292
+          items:
+          - fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.annotations['datapower.ibm.com/peering-start']
+            path: sign
+          - fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.uid
+            path: uid
+        name: peering-start
       - emptyDir:
           sizeLimit: 1Gi
         name: storage-opt-ibm-datapower-drouter-temporary

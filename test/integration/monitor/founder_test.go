@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package monitor_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+)
+
+// signs waits until pods have a sign that permits their start, and counts the words.
+func (s *service) signs(pods ...string) map[peeringstart.Word]int {
+	s.Helper()
+	words := map[peeringstart.Word]int{}
+	for _, pod := range pods {
+		var word peeringstart.Word
+		s.Eventually("a permit for "+pod, func() bool {
+			word = peeringstart.Parse(s.Field("pod/"+pod, `.metadata.annotations.datapower\.ibm\.com/peering-start`)).Word
+			return word != peeringstart.Unsigned && word != peeringstart.Wait
+		})
+		words[word]++
+	}
+	return words
+}
+
+func TestAPeeringThatComesWithMoreReplicasHasOneFounder(t *testing.T) {
+	t.Parallel()
+	s := &service{Env: shared.In(t, "founder")}
+	s.Apply(env.Service("gw", "{replicas: 1, domains: [{name: shop}]}"))
+	t.Cleanup(func() { s.Delete("dp/gw") })
+	s.Ready("gw")
+	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":500}}`)
+	// The partition keeps pod 0 without the peering, so no pod can found the group by itself.
+	s.Patch("dp/gw", `{"spec":{"replicas":4,"peering":[{"name":"sessions","domain":"shop"}],`+
+		`"updateStrategy":{"mode":"manual","partition":1}}}`)
+	s.Becomes("statefulset/gw", ".status.replicas", "4")
+	assert.Equal(t, 1, s.signs("gw-1", "gw-2", "gw-3")[peeringstart.Found])
+
+	s.Patch("dp/gw", `{"spec":{"updateStrategy":null}}`)
+	s.Becomes("statefulset/gw", ".status.updatedReplicas", "4")
+	fleettest.WaitHealed(s, fleet, s.Namespace, "gw", 4, s.Patience)
+	assert.Zero(t, s.signs("gw-0")[peeringstart.Found], "members live")
+}
