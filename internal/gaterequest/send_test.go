@@ -85,7 +85,9 @@ func TestTheRequestArrivesAsWritten(t *testing.T) {
 	})
 	result := send(t, v1beta3.GateRequest{
 		Method: "POST", Path: "/a%2Fb?q=1", Host: "shop.example", Body: "<a/>",
-		Headers: []v1beta3.RequestHeader{fromSecret("Authorization", "s", "k"), {Name: "content-type", Value: "text/xml"}},
+		Headers: []v1beta3.RequestHeader{
+			fromSecret("Authorization", "s", "k"), {Name: "content-type", Value: "text/xml"},
+		},
 	}, secretMap{"s": {"k": []byte("Bearer token\n")}}, dial)
 	assert.Equal(t, Passed, result.Outcome)
 }
@@ -207,11 +209,14 @@ func TestNoResultQuotesARequestOrAResponse(t *testing.T) {
 	for range 2000 {
 		spec := v1beta3.GateRequest{
 			Path: pick("/$?key=$", "/$", "/$", "/%$"), Host: pick("$.test", ""), Body: mark,
-			Headers: []v1beta3.RequestHeader{{Name: "A", Value: pick("$", "$", "$", "$\n$")}, fromSecret("B", "s", "k")},
-			Expect:  &v1beta3.ExpectedResponse{BodyContains: pick("", "$!")},
+			Headers: []v1beta3.RequestHeader{
+				{Name: "A", Value: pick("$", "$", "$", "$\n$")}, fromSecret("B", "s", "k"),
+			},
+			Expect: &v1beta3.ExpectedResponse{BodyContains: pick("", "$!")},
 		}
 		secrets := secretMap{"s": {"k": []byte(pick("$\n", "$", "$", "$\x00")), "ca.crt": []byte(mark)}}
-		dial := raw(pick("HTTP/1.1 200 $", "HTTP/1.1 200 $", "HTTP/1.1 302 $", "HTTP/$ 200", "HTTP/1.1 $", "$") + "\r\n" +
+		status := pick("HTTP/1.1 200 $", "HTTP/1.1 200 $", "HTTP/1.1 302 $", "HTTP/$ 200", "HTTP/1.1 $", "$")
+		dial := raw(status + "\r\n" +
 			pick("Location: $", "$", " $: $", "Content-Length: $", "Transfer-Encoding: $", "Transfer-Encoding: chunked",
 				"Content-Encoding: gzip", "Content-Encoding: $") + "\r\n\r\n" + pick("$", "$\r\n$", "0\r\n$\r\n\r\n"))
 		switch random.IntN(30) {

@@ -117,7 +117,8 @@ func (b *bench) verifying(namespace, name string, requests ...v1beta3.GateReques
 		return meta
 	}
 	service := &v1beta3.DataPowerService{ObjectMeta: object(name, nil, "")}
-	service.Spec.RolloutGate = &v1beta3.RolloutGate{TimeoutSeconds: new(int32(benchTimeout.Seconds())), Requests: requests}
+	timeout := int32(benchTimeout.Seconds())
+	service.Spec.RolloutGate = &v1beta3.RolloutGate{TimeoutSeconds: &timeout, Requests: requests}
 	set := &appsv1.StatefulSet{ObjectMeta: object(name, service, "DataPowerService")}
 	set.Status.UpdateRevision = name + "-new"
 	plan, err := json.Marshal(rolloutstate.Plan{

@@ -192,7 +192,8 @@ func TestTheLargestRequestsFitIntoTheSpecOfARollout(t *testing.T) {
 	long := strings.Repeat("a", 253)
 	spec := v1beta3.DataPowerServiceSpec{RolloutGate: &v1beta3.RolloutGate{}}
 	for range 100 {
-		spec.RolloutGate.Ignore = append(spec.RolloutGate.Ignore, v1beta3.IgnoredObject{Domain: long, Class: long, Name: long})
+		ignored := v1beta3.IgnoredObject{Domain: long, Class: long, Name: long}
+		spec.RolloutGate.Ignore = append(spec.RolloutGate.Ignore, ignored)
 	}
 	encoded, err := json.Marshal(spec)
 	require.NoError(t, err)

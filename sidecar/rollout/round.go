@@ -30,6 +30,8 @@ type failedRequest struct {
 	result  gaterequest.Result
 }
 
+func (f failedRequest) wasNotSent() bool { return f.result.Outcome == gaterequest.NotSent }
+
 // round sends the planned requests to the canary, and returns the new state of the check. After the gate's timeout, it
 // also sends the requests that have failed to an old gateway.
 func (s *sender) round(ctx context.Context, j job) (requestCheck, error) {
@@ -47,7 +49,7 @@ func (s *sender) round(ctx context.Context, j job) (requestCheck, error) {
 	}
 	switch {
 	case len(specs) == 0:
-		check.Message = "the requests were not sent, because spec.rolloutGate.requests differs from the deployed requests"
+		check.Message = "no request was sent, because spec.rolloutGate.requests differs from the deployed requests"
 	case len(failed) == 0:
 		check.State, check.Message = requestsPassed, ""
 		return check, nil
@@ -121,7 +123,7 @@ func (s *sender) send(
 // prefers a request that only the canary fails, because that request points to the change.
 func (s *sender) compare(ctx context.Context, j job, failed []failedRequest) (message, comparison string) {
 	first, old := failed[0].result.Message(), oldGateways(j.Gateways)
-	failed = slices.DeleteFunc(failed, func(one failedRequest) bool { return one.result.Outcome == gaterequest.NotSent })
+	failed = slices.DeleteFunc(failed, failedRequest.wasNotSent)
 	if len(old) == 0 || len(failed) == 0 {
 		return first, ""
 	}
@@ -140,7 +142,7 @@ func (s *sender) compare(ctx context.Context, j job, failed []failedRequest) (me
 			return one.result.Message(), gateway + " passes the request"
 		}
 	}
-	if failedOnOld[0].result.Outcome == gaterequest.NotSent {
+	if failedOnOld[0].wasNotSent() {
 		return first, ""
 	}
 	return failed[0].result.Message(), fmt.Sprintf("%s fails the request too (%s), so the cause may be the backend, "+

@@ -57,7 +57,7 @@ type job struct {
 // StatefulSets and DataPowerRollouts that concern [Roller.Gate].
 func (r *Roller) SetUpRequests(mgr ctrl.Manager, sets, rollouts predicate.Predicate) error {
 	ownerOf := func(owner client.Object) handler.EventHandler {
-		return handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), owner, handler.OnlyControllerOwner())
+		return handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), owner)
 	}
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(senderName).
@@ -67,7 +67,8 @@ func (r *Roller) SetUpRequests(mgr ctrl.Manager, sets, rollouts predicate.Predic
 		Watches(&v1beta1.DataPowerRollout{}, ownerOf(&v1beta3.DataPowerService{}), builder.WithPredicates(rollouts)).
 		Watches(&corev1.Pod{}, ownerOf(&appsv1.StatefulSet{})).
 		WithOptions(controller.Options{
-			MaxConcurrentReconciles: maxRounds, ReconciliationTimeout: roundTimeout, RateLimiter: repeated.RateLimiter(),
+			MaxConcurrentReconciles: maxRounds, ReconciliationTimeout: roundTimeout,
+			RateLimiter: repeated.RateLimiter(),
 		}).
 		Complete(&sender{Roller: r, dial: gaterequest.Through(r.Inspector.Options.Proxy)})
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
@@ -18,14 +19,18 @@ func greeting(text string) string {
 		"expect": {"bodyContains": %q}}]}`, text)
 }
 
-func TestOnlyAGatewayThatPassesTheRequestsGetsTraffic(t *testing.T) {
-	t.Parallel()
-	e := shared.In(t, "requests")
-	e.Kubectl("create", "configmap", "script", "--from-literal=greeter.js="+config.Script("hello"))
+// createGreeter creates a service whose script responds with a text on port 8081.
+func createGreeter(e *env.Env, response string, spec ...string) *service {
+	e.Kubectl("create", "configmap", "script", "--from-literal=greeter.js="+config.Script(response))
 	e.Kubectl("create", "configmap", "greeter", "--from-literal=a.cfg="+
 		config.HTTPHandler("web", 8081, "GET")+config.ScriptedService("greeter", "web"))
-	s := create(e, "replicas: 2", "rolloutGate: "+greeting("hello"), "domains: [{name: default, dpApp: {config: "+
-		"[management]}}, {name: shop, dpApp: {config: [greeter], local: [script]}}]")
+	return create(e, append(spec, "domains: [{name: default, dpApp: {config: [management]}}, "+
+		"{name: shop, dpApp: {config: [greeter], local: [script]}}]")...)
+}
+
+func TestOnlyAGatewayThatPassesTheRequestsGetsTraffic(t *testing.T) {
+	t.Parallel()
+	s := createGreeter(shared.In(t, "requests"), "hello", "replicas: 2", "rolloutGate: "+greeting("hello"))
 
 	// The first installation waits for the requests too, and a retry recovers it.
 	s.Says("dp/gw", "Stalled", "True", "request greeting was not sent: Secret token does not exist")
