@@ -17,6 +17,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -150,6 +151,21 @@ func TestTheDeployedRequestsAreSentWhileTheSpecIsRefused(t *testing.T) {
 		verdict, _ := b.decide(key)
 		assert.True(t, verdict.Passed)
 		assert.Equal(t, []string{"/deployed", "/deployed"}, b.received[canaryIP])
+	})
+}
+
+func TestRequestsCanComeFromTheChartValues(t *testing.T) {
+	loaded, err := config.LoadWith("../../watches.yaml", nil, config.ChartValues{
+		config.ServiceValuesKey: "rolloutGate: {requests: [{name: a, port: 8080, path: /a}]}",
+	})
+	require.NoError(t, err)
+	synctest.Test(t, func(t *testing.T) {
+		b := newBench(t, healthy)
+		b.sender.Config = loaded.Service
+		key := b.verifying("shop", "gw", get("/a"))
+		edit(b, "gw", &v1beta3.DataPowerService{}, func(s *v1beta3.DataPowerService) { s.Spec.RolloutGate = nil })
+		verdict, _ := b.decide(key)
+		assert.True(t, verdict.Passed, verdict.Message)
 	})
 }
 
