@@ -18,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 	"github.com/datapower-operator/datapower-operator/internal/manager/leader"
-	"github.com/datapower-operator/datapower-operator/sidecar/founder"
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart/founder"
 	"github.com/datapower-operator/datapower-operator/sidecar/monitor"
 	"github.com/datapower-operator/datapower-operator/sidecar/resourcemetrics"
 	"github.com/datapower-operator/datapower-operator/webhooks"
