@@ -33,7 +33,7 @@ func TestAPeeringThatComesWithMoreReplicasHasOneFounder(t *testing.T) {
 	s.Apply(env.Service("gw", "{replicas: 1, domains: [{name: shop}]}"))
 	t.Cleanup(func() { s.Delete("dp/gw") })
 	s.Ready("gw")
-	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":500}}`)
+	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":1000}}`)
 	// The partition keeps pod 0 without the peering, so no pod can found the group by itself.
 	s.Patch("dp/gw", `{"spec":{"replicas":4,"peering":[{"name":"sessions","domain":"shop"}],`+
 		`"updateStrategy":{"mode":"manual","partition":1}}}`)

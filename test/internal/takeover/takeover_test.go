@@ -66,8 +66,10 @@ type release struct {
 	commit string
 	// hasRevisions is true if the pods start from immutable revisions.
 	hasRevisions bool
-	// keepsPods is true if the release has the pod template of this version, so that the upgrade replaces no pod.
+	// keepsPods is true if the upgrade replaces no pod of a service without spec.peering.
 	keepsPods bool
+	// source is the folder with the release's files and programs.
+	source string
 }
 
 func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
@@ -75,7 +77,13 @@ func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
 		{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true},
 		{commit: "88d292a", hasRevisions: true, keepsPods: true},
 	} {
-		t.Run(r.commit, func(t *testing.T) { takeOver(deployWith(t, r), r) })
+		t.Run(r.commit, func(t *testing.T) {
+			r.build(t)
+			t.Run("objects", func(t *testing.T) { takeOver(deployWith(t, r), r) })
+			if r.keepsPods {
+				t.Run("peering", func(t *testing.T) { restartsOnlyPeeredGateways(t, r) })
+			}
+		})
 	}
 }
 
@@ -180,25 +188,52 @@ func snapshot(e *env.Env, fields map[string]string) func() {
 	return func() { e.Helper(); assert.Equal(e, before, read()) }
 }
 
-// deployWith builds a release from the Git history, and returns a cluster in which it has deployed the service and an API.
-func deployWith(t *testing.T, r release) *env.Env {
-	programs, source := env.NeedPrograms(t), t.TempDir()
-	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(source, "source.tar"), r.commit)
-	run(t, source, "tar", "-xf", "source.tar")
+func (r *release) programs() []env.Command {
 	commands := []env.Command{{Program: "helm-operator"}}
 	if r.hasRevisions {
 		commands = append(commands, env.Command{Program: "sidecar", Args: []string{"--webhooks=false"}})
 	}
-	crds := filepath.Join(source, "config", "crd")
-	e := env.New(t, cluster.Options{Nodes: 2}, filepath.Join(crds, "bases"), filepath.Join(crds, "oda", "bases"), env.IstioCRDs(t)).In(t, "team")
+	return commands
+}
 
-	t.Setenv("DATAPOWER_BIN", filepath.Join(source, "bin"))
-	for _, command := range commands {
-		run(t, source, "go", "build", "-ldflags=-s -w", "-o", "bin/", "./cmd/"+command.Program)
-		command.Args = append(command.Args, "--watches-file="+filepath.Join(source, "watches.yaml"))
-		defer e.Start(command).Stop(syscall.SIGTERM)
+// build builds the release from the Git history.
+func (r *release) build(t *testing.T) {
+	env.NeedPrograms(t)
+	r.source = t.TempDir()
+	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(r.source, "source.tar"), r.commit)
+	run(t, r.source, "tar", "-xf", "source.tar")
+	for _, command := range r.programs() {
+		run(t, r.source, "go", "build", "-ldflags=-s -w", "-o", "bin/", "./cmd/"+command.Program)
 	}
-	t.Setenv("DATAPOWER_BIN", programs)
+}
+
+// cluster returns a cluster with the CRDs of the release.
+func (r *release) cluster(t *testing.T) *env.Env {
+	crds := filepath.Join(r.source, "config", "crd")
+	folders := []string{filepath.Join(crds, "bases"), filepath.Join(crds, "oda", "bases"), env.IstioCRDs(t)}
+	return env.New(t, cluster.Options{Nodes: 2}, folders...).In(t, "team")
+}
+
+// start starts the programs of the release with the given variables.
+func (r *release) start(t *testing.T, e *env.Env, variables ...string) (stop func()) {
+	defer t.Setenv("DATAPOWER_BIN", env.NeedPrograms(t))
+	t.Setenv("DATAPOWER_BIN", filepath.Join(r.source, "bin"))
+	for _, command := range r.programs() {
+		command.Args = append(command.Args, "--watches-file="+filepath.Join(r.source, "watches.yaml"))
+		command.Env = variables
+		e.Start(command)
+	}
+	return func() {
+		for _, command := range r.programs() {
+			e.Program(command.Program).Stop(syscall.SIGTERM)
+		}
+	}
+}
+
+// deployWith returns a cluster in which the release has deployed the service and an API.
+func deployWith(t *testing.T, r release) *env.Env {
+	e := r.cluster(t)
+	defer r.start(t, e)()
 
 	e.Apply(service)
 	e.Apply(env.ExposedAPI("orders", "/orders/v4"))
