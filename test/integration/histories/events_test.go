@@ -28,7 +28,7 @@ func (r *run) act(event histories.Event) {
 	r.note("EVENT %s", event)
 	edit, command := r.edits(number)[event.Kind], r.commands(event)[event.Kind]
 	// Only a rejection at rest certainly belongs to the desired version.
-	retries := event.Kind == histories.Retry && r.idleFor(grace) && !r.invalid() &&
+	retries := r.repeatsCheck(event) && r.idleFor(grace) && !r.invalid() &&
 		r.service().Status.RolloutState == "Rejected"
 	switch {
 	case edit != nil:
@@ -75,6 +75,9 @@ func (r *run) edits(number string) map[histories.Kind]func() {
 		histories.GateValueOn:  func() { r.writeChartValues(r.valuesChange, true) },
 		histories.GateValueOff: func() { r.writeChartValues(r.valuesChange, false) },
 
+		histories.BadResponse: func() { r.writeFile(greeterFile, greeter(number)) },
+		histories.FixResponse: func() { r.writeFile(greeterFile, greeter("")) },
+
 		histories.Move:          move(histories.Move),
 		histories.BadMove:       move(histories.BadMove),
 		histories.MoveFileFirst: move(histories.MoveFileFirst),
@@ -114,6 +117,7 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 		histories.Wake:              annotate(datapower.HibernateAnnotation, nil),
 		histories.Retry:             annotate(datapower.RetryRolloutAnnotation, strconv.Itoa(r.events)),
 		histories.Field:             func() { r.changeField(event.Subject) },
+		histories.EditRequests:      func() { r.editRequests(event.Subject) },
 		histories.OutsideScale:      func() { r.scaleFromOutside(number) },
 		histories.WebhookDown:       func() { r.failWebhook(event.Subject) },
 		histories.WebhookUp:         r.mendWebhook,
@@ -140,6 +144,7 @@ func (r *run) readWishes() {
 	}
 	r.lastActivity = r.world.now()
 	r.checker.Advance(r.lastActivity)
+	r.checker.Requests(requestsIn(service))
 	r.checker.Desire(version)
 	r.checker.Scale(r.wishes.pods(r.setReplicas))
 	r.checker.Pause(service.Annotations[datapower.PauseRolloutAnnotation] == "true")

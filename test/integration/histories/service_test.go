@@ -39,14 +39,14 @@ var gate = map[string]any{"timeoutSeconds": gateTimeout.Seconds()}
 
 // domains is the field of the spec with the domains. See [shopConfigMaps].
 const domains = `{"domains": [{"name": "default", "dpApp": {"config": ["management"]}}, {"name": "shop", ` +
-	`"settings": {"passphrase": {"generate": true}}, "dpApp": {"config": ["shop", "web"]}}]}`
+	`"settings": {"passphrase": {"generate": true}}, "dpApp": {"config": ["shop", "web"], "local": ["scripts"]}}]}`
 
 // install creates the service gw with its inputs.
 func (r *run) install() {
 	shape := r.history.Shape
 	spec := []string{fmt.Sprint("replicas: ", shape.Replicas), domains, "updateStrategy: {mode: automatic}"}
 	for field, wanted := range map[string]bool{
-		"rolloutGate: " + toJSON(gate):                                             shape.Gate,
+		"rolloutGate: " + toJSON(gateWith(shape.FirstRequests())):                  shape.Gate,
 		"peering: [{name: sessions, domain: shop}]":                                shape.Peering,
 		"storage: [{type: persistent, path: /data, size: 1Gi, deleteClaim: true}]": shape.Volumes,
 		exposeWeb:                           shape.Exposed,
@@ -57,7 +57,8 @@ func (r *run) install() {
 			spec = append(spec, field)
 		}
 	}
-	r.files = map[string]string{"shop.cfg": "logging category shop\n"}
+	r.files = map[string]string{"shop.cfg": "logging category shop\n", greeterFile: greeter("")}
+	r.createConfigMap("scripts", scripts)
 	r.createConfigMap("web", listenerOn(firstPort))
 	r.createConfigMap("shop", r.files)
 	r.createConfigMap("management",
@@ -120,6 +121,8 @@ func (c changes) version() histories.Version {
 	add("file", digits.FindString(c.files[goodFile]))
 	add("values", c.values)
 	add("bad", flaw)
+	wrong := wrongResponseIn(c.files[greeterFile])
+	add("wrong", wrong)
 	add("node", c.nodeSelector["missing"])
 	if c.port != firstPort {
 		add("port", fmt.Sprint(c.port))
@@ -128,7 +131,10 @@ func (c changes) version() histories.Version {
 	if c.gated {
 		name += "+gate"
 	}
-	return histories.Version{Name: name, Gated: c.gated, Flaw: flaw, Port: c.port, PullSecret: pullSecretOf(c.fields)}
+	return histories.Version{
+		Name: name, Gated: c.gated, Flaw: flaw, WrongResponse: wrong != "",
+		Port: c.port, PullSecret: pullSecretOf(c.fields),
+	}
 }
 
 // desiredVersion reads the inputs back from the cluster, because an undo changes them as the plugin sees fit.
@@ -156,7 +162,9 @@ func (r *run) versionOf(pod *corev1.Pod) (version histories.Version, known bool)
 			return histories.Version{}, false
 		}
 		shop := inputs.ConfigMaps["shop"]
-		r.filesOfPods[key] = map[string]string{goodFile: string(shop[goodFile]), badFile: string(shop[badFile])}
+		r.filesOfPods[key] = map[string]string{
+			goodFile: string(shop[goodFile]), badFile: string(shop[badFile]), greeterFile: string(shop[greeterFile]),
+		}
 		for _, files := range inputs.ConfigMaps {
 			r.filesOfPods[key][listenerFile] += string(files[listenerFile])
 		}

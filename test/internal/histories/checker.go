@@ -13,7 +13,8 @@ type Property string
 
 // The properties of a service and its rollouts.
 const (
-	// Safe means that no rejected version gets traffic, and that no pod starts from a version that it must not have.
+	// Safe means that no rejected version gets traffic, that no client gets a wrong response which the gate's requests
+	// would notice, and that no pod starts from a version that it must not have.
 	Safe Property = "safe"
 	// Available means that the operator takes at most one gateway out of service at a time.
 	Available Property = "available"
@@ -53,6 +54,8 @@ type Version struct {
 	Gated bool
 	// Flaw names the [BadFile] event whose mistake the version contains. It is empty if there is no such mistake.
 	Flaw string
+	// WrongResponse is true if the version contains the mistake of a [BadResponse] event.
+	WrongResponse bool
 	// Port is the port of the gateway's listener, and PullSecret is the Secret that its pod needs for the image.
 	Port       int
 	PullSecret string
@@ -74,6 +77,7 @@ type Checker struct {
 	operatorSince time.Duration
 
 	versions
+	responses
 	pods map[int]*pod
 	// takenDown has the ordinals of the gateways that are unavailable because the operator deleted them.
 	takenDown map[int]bool
@@ -95,7 +99,7 @@ type Checker struct {
 // The grace is how long a running operator may take to act on a promotion, a pause or a new pod.
 func NewChecker(shape Shape, grace time.Duration) *Checker {
 	return &Checker{
-		shape: shape, grace: grace, replicas: shape.Replicas, versions: newVersions(),
+		shape: shape, grace: grace, replicas: shape.Replicas, versions: newVersions(), responses: newResponses(shape),
 		pods: map[int]*pod{}, takenDown: map[int]bool{}, deletions: map[podOfVersion]int{}, kept: map[string]string{},
 	}
 }
@@ -115,11 +119,18 @@ func (c *Checker) Advance(now time.Duration) {
 func (c *Checker) Desire(version Version) {
 	c.desired, c.lastEvent, c.awaitsCanary = version, c.now, false
 	c.desire(version)
+	c.excuseUnchecked(version)
 	c.newAttempt()
 }
 
 // Accept records that the user has accepted a version.
 func (c *Checker) Accept(version Version) {
+	c.excused[version] = true
+	c.Passed(version)
+}
+
+// Passed records that the rollout gate has passed a version, for a test that can see the verdict.
+func (c *Checker) Passed(version Version) {
 	c.trust(version)
 	c.newAttempt()
 }

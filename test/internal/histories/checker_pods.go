@@ -75,6 +75,7 @@ func (c *Checker) PodReady(ordinal int, ready bool) {
 	p.ready = ready
 	if ready {
 		delete(c.takenDown, ordinal)
+		c.checkResponse(ordinal, p.version)
 		c.checkTraffic(ordinal, p.version)
 	}
 	c.promoteWhatAllPodsRun()

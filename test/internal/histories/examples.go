@@ -24,6 +24,9 @@ const (
 	SpecPullSecret = "mirror"
 )
 
+// GreeterPort is the port of a listener that never moves. The requests of the rollout gate go to that port.
+const GreeterPort = 9000
+
 // Examples has a change for each field of the spec. The event [Field] carries out one of them.
 var Examples = map[string]Example{
 	"affinity": {Value: "{podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: " +
@@ -65,8 +68,9 @@ var Examples = map[string]Example{
 	"replicas":                {Value: "3", KeepsPods: true},
 	"resources":               {Value: "{requests: {cpu: 500m}}"},
 	// In a service without the gate, this example switches the gate on. [Version.Gated] shows that.
-	"rolloutGate": {Value: "{timeoutSeconds: 7}", KeepsPods: true},
-	"runAsRoot":   {Value: "true"},
+	"rolloutGate": {KeepsPods: true, Value: "{timeoutSeconds: 7, requests: " +
+		"[{name: example, port: 9000, method: POST, body: hi, headers: [{name: Accept, value: text/plain}]}]}"},
+	"runAsRoot": {Value: "true"},
 	"serviceAccountName": {
 		Value: "gateways",
 		Needs: "{apiVersion: v1, kind: ServiceAccount, metadata: {name: gateways}, " +

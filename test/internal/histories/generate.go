@@ -30,6 +30,8 @@ var allOdds = []odds{
 	{kind: MoveFileFirst, calm: 4, troubled: 2},
 	{kind: MoveSpecFirst, calm: 4, troubled: 2},
 	{kind: BadFile, calm: 30, troubled: 2},
+	{kind: BadResponse, calm: 20, troubled: 2},
+	{kind: EditRequests, calm: 4, troubled: 7},
 	{kind: BadNode, calm: 12, troubled: 1},
 	{kind: Invalid, calm: 7, troubled: 4},
 	{kind: DeleteInput, calm: 7, troubled: 4},
@@ -52,6 +54,7 @@ var allOdds = []odds{
 	{kind: KillHelmOperator, calm: 1, troubled: 2, operates: true},
 	{kind: KillSidecar, calm: 1, troubled: 2},
 	{kind: FixFile, troubled: 4, ends: BadFile},
+	{kind: FixResponse, troubled: 4, ends: BadResponse},
 	{kind: FixNode, troubled: 4, ends: BadNode},
 	{kind: FixInvalid, troubled: 8, ends: Invalid},
 	{kind: RestoreInput, troubled: 8, ends: DeleteInput},
@@ -77,7 +80,7 @@ func Kinds() []Kind {
 func Generate(seed uint64) History {
 	g := generator{random: rand.New(rand.NewPCG(seed, 0)), inForce: map[Kind]bool{}}
 	h := History{Shape: g.shape()}
-	g.replicas, g.exposed = h.Shape.Replicas, h.Shape.Exposed
+	g.replicas, g.exposed, g.gated = h.Shape.Replicas, h.Shape.Exposed, h.Shape.Gate
 	g.inForce[Expose] = g.exposed
 	for range 4 + g.random.IntN(4) {
 		h.Events = append(h.Events, g.event())
@@ -90,6 +93,7 @@ type generator struct {
 	random   *rand.Rand
 	replicas int
 	exposed  bool
+	gated    bool
 	inForce  map[Kind]bool
 }
 
@@ -101,6 +105,7 @@ func (g *generator) shape() Shape {
 		Gate:     g.chance(70), Peering: g.chance(20), Volumes: g.chance(25), OrderedReady: g.chance(30),
 		Exposed: g.chance(60), Restricted: g.chance(30),
 	}
+	s.Requests = s.Gate && g.chance(70)
 	if s.Replicas > 1 && g.chance(12) {
 		s.Partition = 1 + g.random.IntN(s.Replicas-1)
 	}
@@ -110,7 +115,9 @@ func (g *generator) shape() Shape {
 func (g *generator) event() Event {
 	drawn := g.draw()
 	event := Event{Kind: drawn.kind, Wait: oneOf(g, NoWait, Briefly, Briefly, UntilQuiet, UntilQuiet)}
-	changes := []Kind{GoodSpec, GoodFile, BadFile, BadNode, Values, GateValueOn, Resume, Field, Retry}
+	changes := []Kind{
+		GoodSpec, GoodFile, BadFile, BadResponse, BadNode, EditRequests, Values, GateValueOn, Resume, Field, Retry,
+	}
 	if slices.Contains(changes, drawn.kind) || slices.Contains(moves, drawn.kind) {
 		event.Wait = oneOf(g, NoWait, Briefly, UntilPod, UntilPod, UntilPod, UntilReady, UntilReady, UntilQuiet)
 	}
@@ -172,9 +179,11 @@ func (g *generator) weight(o odds) int {
 		return 0
 	case slices.Contains(moves, o.kind) && !g.exposed:
 		return 0
+	case slices.Contains([]Kind{BadResponse, EditRequests}, o.kind) && !g.gated:
+		return 0
 	case o.operates && g.hindersOperations():
 		return 3 * o.troubled
-	case slices.ContainsFunc([]Kind{BadFile, BadNode, Invalid, DeleteInput}, inForce):
+	case slices.ContainsFunc([]Kind{BadFile, BadResponse, BadNode, Invalid, DeleteInput}, inForce):
 		return o.troubled
 	case inForce(Pause):
 		// A pause matters only together with a change, so changes stay as likely as before.

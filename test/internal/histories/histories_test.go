@@ -35,7 +35,7 @@ func TestASeedAlwaysGivesTheSameHistoryAndItsTextCanBeReplayed(t *testing.T) {
 
 func TestTheGeneratorDrawsEveryEventAndMostlyAddsOneToAMistake(t *testing.T) {
 	troubles := []histories.Kind{
-		histories.BadFile, histories.BadNode, histories.BadMove,
+		histories.BadFile, histories.BadResponse, histories.BadNode, histories.BadMove,
 		histories.Pause, histories.Invalid, histories.DeleteInput,
 	}
 	drawn, shapes, combined := map[histories.Kind]bool{}, map[histories.Shape]bool{}, 0

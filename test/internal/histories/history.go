@@ -30,7 +30,9 @@ const MaxReplicas = 4
 type Shape struct {
 	Replicas int
 	// Gate means that the service's own spec has the rollout gate. See also [GateValueOn].
-	Gate         bool
+	Gate bool
+	// Requests means that this gate has the [StrictRequests] from the start.
+	Requests     bool
 	Peering      bool
 	Volumes      bool
 	OrderedReady bool
@@ -50,7 +52,8 @@ type Event struct {
 	Kind Kind
 	// Number is the number of replicas for [Scale] and [OutsideScale], and the pod's ordinal for [DeletePod].
 	Number int
-	// Subject is a key of [Examples] for [Field], and the requests that fail for [WebhookDown].
+	// Subject is a key of [Examples] for [Field], the requests that fail for [WebhookDown], and the gate's new requests
+	// for [EditRequests].
 	Subject string
 	Wait    Wait
 }
@@ -67,6 +70,11 @@ const (
 	// BadFile makes a configuration file name a missing file. The pod starts, but an object of the gateway is down.
 	BadFile Kind = "bad-file"
 	FixFile Kind = "fix-file"
+	// BadResponse makes a listener run a script with a wrong response. All objects of the gateway stay up.
+	BadResponse Kind = "bad-response"
+	FixResponse Kind = "fix-response"
+	// EditRequests replaces the requests of the rollout gate, if the shape has the gate. It changes no pod.
+	EditRequests Kind = "requests"
 	// BadNode sets a node selector that no node has, so the pod cannot start.
 	BadNode Kind = "bad-node"
 	FixNode Kind = "fix-node"
@@ -131,6 +139,23 @@ const (
 	SetWrites    = "statefulset-writes"
 )
 
+// The subjects of [EditRequests].
+const (
+	// StrictRequests check the body of the response, so they notice a [BadResponse].
+	StrictRequests = "strict"
+	// LenientRequests check only the status, so a [BadResponse] passes them.
+	LenientRequests = "lenient"
+	NoRequests      = "none"
+)
+
+// FirstRequests returns the requests with which the service is installed, as a subject of [EditRequests].
+func (s Shape) FirstRequests() string {
+	if s.Gate && s.Requests {
+		return StrictRequests
+	}
+	return NoRequests
+}
+
 // subjects returns the subjects that an event of this kind can have.
 func (k Kind) subjects() []string {
 	switch k {
@@ -138,6 +163,8 @@ func (k Kind) subjects() []string {
 		return slices.Sorted(maps.Keys(Examples))
 	case WebhookDown:
 		return []string{PodCreations, PodDeletions, SetWrites}
+	case EditRequests:
+		return []string{StrictRequests, LenientRequests, NoRequests}
 	default:
 		return nil
 	}
@@ -182,7 +209,9 @@ const (
 // Recovery returns the events that end every history. They correct all inputs and let the service run.
 func Recovery() []Event {
 	var events []Event
-	for _, kind := range []Kind{WebhookUp, RestoreInput, FixInvalid, FixFile, FixNode, Resume, Wake, Start} {
+	for _, kind := range []Kind{
+		WebhookUp, RestoreInput, FixInvalid, FixFile, FixResponse, FixNode, Resume, Wake, Start,
+	} {
 		events = append(events, Event{Kind: kind, Wait: NoWait})
 	}
 	return events

@@ -18,7 +18,7 @@ type option struct {
 func (s *Shape) options() []option {
 	return []option{
 		{"gate", &s.Gate}, {"peering", &s.Peering}, {"volumes", &s.Volumes}, {"ordered", &s.OrderedReady},
-		{"exposed", &s.Exposed}, {"restricted", &s.Restricted},
+		{"exposed", &s.Exposed}, {"restricted", &s.Restricted}, {"requests", &s.Requests},
 	}
 }
 
@@ -63,7 +63,7 @@ func Parse(text string) (History, error) {
 	for word := range strings.FieldsSeq(shape) {
 		if !h.Shape.set(word) {
 			return History{}, fmt.Errorf("%q is not part of a shape: use replicas=N, partition=N, "+
-				"gate, peering, volumes, ordered, exposed or restricted", word)
+				"gate, peering, volumes, ordered, exposed, restricted or requests", word)
 		}
 	}
 	if h.Shape.Replicas == 0 {

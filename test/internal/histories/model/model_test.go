@@ -45,7 +45,7 @@ type system struct {
 	advancesOnDelete, lintFindsFlaws bool
 
 	// The user controls these fields.
-	namespace, accepted, retry                         string
+	namespace, accepted, retry, requests               string
 	inputs, announced                                  inputs
 	replicas                                           int
 	invalid, inputLost, paused, isStopped, hibernating bool
@@ -118,7 +118,7 @@ func (s *system) rest() histories.Rest {
 func newSystem(t *testing.T, shape histories.Shape, seed uint64) *system {
 	s := &system{
 		t: t, shape: shape, checker: histories.NewChecker(shape, graceTicks), random: rand.New(rand.NewPCG(seed, 1)),
-		namespace: "team", replicas: shape.Replicas, inputs: inputs{gated: shape.Gate},
+		namespace: "team", replicas: shape.Replicas, inputs: inputs{gated: shape.Gate}, requests: shape.FirstRequests(),
 		advancesOnDelete: seed%2 == 0, lintFindsFlaws: seed%4 < 2,
 		revisions: map[string]inputs{}, specs: map[string]inputs{},
 	}

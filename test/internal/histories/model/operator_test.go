@@ -15,16 +15,30 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
+	"github.com/datapower-operator/datapower-operator/test/internal/histories"
 )
 
 // passTicks and rejectTicks are the ages of a canary at which the gate passes or rejects it.
 const passTicks, rejectTicks = startTicks + 2, startTicks + 9
 
-// deployment is what the helm-operator deploys: the inputs, and the number of pods.
+// deployment is what the helm-operator deploys: the inputs, the number of pods, and the requests of the gate.
 type deployment struct {
 	inputs    inputs
 	replicas  int
 	namespace string
+	requests  string
+}
+
+// requests has the requests of the gate for each subject of [histories.EditRequests].
+var requests = map[string][]v1beta3.GateRequest{
+	histories.StrictRequests:  {{Name: "greeting", Expect: &v1beta3.ExpectedResponse{BodyContains: "hello"}}},
+	histories.LenientRequests: {{Name: "greeting"}},
+}
+
+// failsRequests reports whether a gateway with some inputs fails a request of a gate.
+func failsRequests(in inputs, gate *v1beta3.RolloutGate) bool {
+	checksBody := func(request v1beta3.GateRequest) bool { return request.Expect != nil }
+	return in.response != "" && slices.ContainsFunc(gate.Requests, checksBody)
 }
 
 func (s *system) observation() rolloutstate.Observation {
@@ -47,9 +61,10 @@ func (s *system) helmOperator() {
 		s.deleteStatefulSet(true)
 		return
 	}
-	desired := deployment{s.inputs, s.desiredReplicas(), s.namespace}
+	desired := deployment{s.inputs, s.desiredReplicas(), s.namespace, s.requests}
 	if s.invalid || s.inputLost {
-		desired.inputs = s.deployed.inputs // Operations go on with the recorded inputs.
+		// Operations go on with the recorded inputs.
+		desired.inputs, desired.requests = s.deployed.inputs, s.deployed.requests
 	}
 	mustDeploy := s.set == nil || desired != s.deployed
 	if isInSync := s.set != nil && s.set.Status.ObservedGeneration == s.set.Generation; !mustDeploy && !isInSync {
@@ -87,7 +102,7 @@ func (s *system) observe() {
 func (s *system) policy() rolloutstate.Policy {
 	service := &v1beta3.DataPowerService{}
 	if s.deployed.inputs.gated {
-		service.Spec.RolloutGate = &v1beta3.RolloutGate{}
+		service.Spec.RolloutGate = &v1beta3.RolloutGate{Requests: requests[s.deployed.requests]}
 	}
 	if s.shape.Manual() {
 		service.Spec.UpdateStrategy = &v1beta3.UpdateStrategy{Mode: "manual", Partition: new(int32(s.shape.Partition))}
@@ -196,11 +211,15 @@ func (s *system) verify(plan rolloutstate.Plan, revision string) {
 	})
 	isHealthy := canary.started && (canary.inputs.flaw == "" || isOldFlaw)
 	switch age := s.now - canary.created; {
-	case isHealthy && age >= passTicks:
+	case isHealthy && !failsRequests(canary.inputs, plan.Policy.Gate) && age >= passTicks:
 		s.verdict = rolloutstate.Verdict{Passed: true}
-		s.checker.Accept(canary.inputs.version()) // The promotion comes before the canary is ready.
+		s.checker.Passed(canary.inputs.version()) // The promotion comes before the canary is ready.
 	case age >= rejectTicks:
-		s.verdict = rolloutstate.Reject(plan.Policy.Gate, rollout.ReasonObjectsDown, "objects are down")
+		reason := rollout.ReasonObjectsDown
+		if isHealthy {
+			reason = datapower.ReasonRequestFailed
+		}
+		s.verdict = rolloutstate.Reject(plan.Policy.Gate, reason, "the canary has failed")
 		s.verdict.Retry = plan.Policy.Retry
 	default:
 		s.active = s.now

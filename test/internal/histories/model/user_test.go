@@ -13,12 +13,12 @@ import (
 // inputs are everything that the pod template depends on.
 type inputs struct {
 	spec, file, values int
-	flaw               string
+	flaw, response     string
 	badNode, gated     bool
 }
 
 func (in inputs) version() histories.Version {
-	return histories.Version{Name: fmt.Sprint(in), Gated: in.gated, Flaw: in.flaw}
+	return histories.Version{Name: fmt.Sprint(in), Gated: in.gated, Flaw: in.flaw, WrongResponse: in.response != ""}
 }
 
 // render returns the revision of some inputs. Half of all flaws are mistakes that lint finds.
@@ -84,6 +84,15 @@ func (s *system) edit(event histories.Event) {
 		s.inputs.flaw = fmt.Sprint("flaw-", s.now)
 	case histories.FixFile:
 		s.inputs.flaw = ""
+	case histories.BadResponse:
+		s.inputs.response = fmt.Sprint("wrong-", s.now)
+	case histories.FixResponse:
+		s.inputs.response = ""
+	case histories.EditRequests:
+		if s.shape.Gate {
+			s.requests = event.Subject
+			s.checker.Requests(s.requests)
+		}
 	case histories.BadNode, histories.FixNode:
 		s.inputs.badNode = kind == histories.BadNode
 	case histories.Invalid, histories.FixInvalid:

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package histories_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	gatewayconfig "github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/histories"
+)
+
+const (
+	// greeterFile is the key of the ConfigMap shop that defines the listener for the gate's requests.
+	greeterFile = "greeter.cfg"
+	// wrongCategory and the number of an event name a log category in a greeterFile with a wrong response.
+	wrongCategory = "logging category wrong-"
+)
+
+// scripts is the content of the ConfigMap scripts, which never changes.
+var scripts = map[string]string{"hello.js": gatewayconfig.Script("hello"), "wrong.js": gatewayconfig.Script("wrong")}
+
+// requests has the requests of the gate for each subject of [histories.EditRequests].
+var requests = map[string][]v1beta3.GateRequest{
+	histories.StrictRequests: {{
+		Name: histories.StrictRequests, Port: histories.GreeterPort,
+		Expect: &v1beta3.ExpectedResponse{BodyContains: "hello"},
+	}},
+	histories.LenientRequests: {{Name: histories.LenientRequests, Port: histories.GreeterPort}},
+}
+
+// greeter returns the content of greeterFile. With the number of an event, the response is wrong.
+func greeter(number string) string {
+	commands := gatewayconfig.HTTPHandler("greeter", histories.GreeterPort, "GET+POST") +
+		gatewayconfig.ScriptedService("hello", "greeter")
+	if number == "" {
+		return commands
+	}
+	return strings.Replace(commands, "hello.js", "wrong.js", 1) + wrongCategory + number + "\n"
+}
+
+// wrongResponseIn returns the number of the event that made the response of a greeterFile wrong, or "".
+func wrongResponseIn(file string) string {
+	_, rest, _ := strings.Cut(file, wrongCategory)
+	return digits.FindString(rest)
+}
+
+// gateWith returns the field rolloutGate of the spec.
+func gateWith(subject string) map[string]any {
+	field := maps.Clone(gate)
+	if subject != histories.NoRequests {
+		field["requests"] = requests[subject]
+	}
+	return field
+}
+
+// requestsIn reads the requests back from the spec, because an undo may change them.
+func requestsIn(service *v1beta3.DataPowerService) string {
+	for subject := range requests {
+		hasName := func(request v1beta3.GateRequest) bool { return request.Name == subject }
+		if gate := service.Spec.RolloutGate; gate != nil && slices.ContainsFunc(gate.Requests, hasName) {
+			return subject
+		}
+	}
+	return histories.NoRequests
+}
+
+func (r *run) editRequests(subject string) {
+	if r.history.Shape.Gate {
+		r.editService(func(service *v1beta3.DataPowerService) { service.Spec.RolloutGate.Requests = requests[subject] })
+	}
+}
+
+// repeatsCheck reports whether an event, which has not happened yet, makes the gate check a rejected change again.
+func (r *run) repeatsCheck(event histories.Event) bool {
+	if event.Kind == histories.EditRequests {
+		return r.history.Shape.Gate && requestsIn(r.service()) != event.Subject
+	}
+	return event.Kind == histories.Retry
+}
