@@ -36,6 +36,11 @@ show_eventually "$k get pods" '^gateway-'{0,1}' +1/1 +Running'
 repair_drift gateway
 refuse_invalid_spec gateway
 
+step "Delete the service, because the next one needs its memory."
+show "$k delete dp gateway --cascade=foreground" deleted
+
+reject_change
+
 cat <<EOF
 
 The operator and the gateways keep running. To remove them, run:

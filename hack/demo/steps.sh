@@ -65,23 +65,24 @@ repair_peering() {
 }
 
 reject_change() {
-  local uids="$k get pod gated-0 gated-1 -o 'jsonpath={.items[*].metadata.uid}'" before
-  local stable='^gated +Running +True .* 3/3 .*Stable'
-  step "A change names a missing certificate, so the rollout gate rejects it on one gateway and restores that gateway."
+  local uid="$k get pod gated-0 -o 'jsonpath={.metadata.uid}'" before
+  local stable='^gated +Running +True .* 2/2 .*Stable'
+  local script="$k patch configmap gated-scripts -p '{\"data\":{\"hello.js\":\"session.output.write(\\\"TEXT\\\")\"}}'"
+  step "A script gives a wrong response. The rollout gate finds that with your request, and restores the one changed gateway."
   show "$k apply -f hack/demo/gated.yaml >/dev/null"
+  show "grep -A3 rolloutGate: hack/demo/gated.yaml" 'bodyContains: hello'
   eventually "$k get dp gated" "$stable"
-  before=$(eval "$uids")
-  show "$k patch configmap gated \\
-    -p '{\"data\":{\"partner.cfg\":\"crypto\\n certificate partner cert:///missing.pem\\nexit\\n\"}}'" patched
-  eventually "$k get dp gated -o 'jsonpath={.status.conditions[*].message}'" 'ready: 3/3, updated: 0/3.*is stopped'
+  before=$(eval "$uid")
+  show "${script/TEXT/oops}" patched
+  eventually "$k get dp gated -o 'jsonpath={.status.conditions[*].message}'" 'ready: 2/2, updated: 0/2.*is stopped'
   show_eventually "$k get dp gated -o 'jsonpath={.status.rolloutState}'" '^Rejected$'
   show_eventually "$k get events --field-selector reason=RolloutStopped -o 'jsonpath={.items[0].message}'" \
-    'missing.pem.*in pod gated-2'
-  show_eventually "$k get pods -l datapower.ibm.com/service=gated" '^gated-'{0,1,2}' +1/1 +Running'
-  show "$k patch configmap gated -p '{\"data\":{\"partner.cfg\":null}}'  # Revert the change." patched
+    'greeting.*in pod gated-1'
+  show_eventually "kubectl datapower test gated -n $ns" '^gated-'{0,1}' +greeting '
+  show "kubectl datapower rollout undo gated -n $ns" gated-scripts
   eventually "$k get dp gated" "$stable"
-  # The other two gateways must still have their first pods.
-  attempt 0 "$uids" "^$before$" || fail_step
+  # The other gateway must still have its first pod.
+  attempt 0 "$uid" "^$before$" || fail_step
 }
 
 expose_api() {
