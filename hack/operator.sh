@@ -33,10 +33,15 @@ free_port() {
 }
 
 start_gateways() {
-  local log=$state/gateway.log
+  local log=$state/gateway.log node=.cluster/run/node socket=
   if ! running gateway; then
     : >"$log" # it may name the proxy of the last run
-    setsid bin/gateway --fleet --kubeconfig="$KUBECONFIG" >"$log" 2>&1 </dev/null &
+    if [ ! -S $node/containerd.sock ]; then # Without a real node, the simulator serves kubectl port-forward.
+      socket=$node/egress.sock
+      mkdir -p $node
+      rm -f $socket
+    fi
+    setsid bin/gateway --fleet --kubeconfig="$KUBECONFIG" --egress-socket="$socket" >"$log" 2>&1 </dev/null &
     echo $! >"$state/gateway.pid"
   fi
   use_simulator "$log"

@@ -40,8 +40,6 @@ type FleetOptions struct {
 	// BootTime passes from the start of a container until its gateway answers. StopTime is how long a gateway goes on serving
 	// after its pod was deleted; no name leads to it then.
 	BootTime, StopTime time.Duration
-	// Kubelet makes the fleet the kubelet of the simulated nodes, so that kubectl port-forward reaches the gateways.
-	Kubelet bool
 	// Settings are those of all gateways.
 	Settings Settings
 }
@@ -101,11 +99,6 @@ func StartFleet(ctx context.Context, options FleetOptions) (*Fleet, error) {
 	f.running.Go(f.launchAll)
 	if err := f.followPods(ctx); err != nil {
 		return nil, errors.Join(err, f.Stop())
-	}
-	if options.Kubelet {
-		if err := f.startKubelet(ctx); err != nil {
-			return nil, errors.Join(err, f.Stop())
-		}
 	}
 	return f, nil
 }

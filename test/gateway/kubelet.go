@@ -3,10 +3,8 @@
 package gateway
 
 import (
-	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"io"
 	"log"
 	"net"
@@ -16,8 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/portforward"
 	"k8s.io/streaming/pkg/httpstream"
 	"k8s.io/streaming/pkg/httpstream/spdy"
@@ -25,41 +21,31 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/proxy"
 )
 
-// simulatedNodeAnnotation marks the nodes of kwok. The API server looks for their kubelet on localhost.
-const simulatedNodeAnnotation = "kwok.x-k8s.io/node"
+// KubeletAddress is where the API server of a local cluster looks for the kubelet of a simulated node.
+const KubeletAddress = "localhost:1"
 
-// startKubelet serves port forwarding for the simulated nodes until the fleet ends. Real nodes stay as they are.
-func (f *Fleet) startKubelet(ctx context.Context) error {
-	nodes, err := f.options.Client.CoreV1().Nodes().List(ctx, metav1.ListOptions{})
-	if err != nil {
-		return fmt.Errorf("reading the nodes: %w", err)
-	}
-	listener, err := tls.Listen("tcp", "127.0.0.1:0",
-		&tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{f.host.certificate}})
-	if err != nil {
-		return fmt.Errorf("starting the kubelet: %w", err)
-	}
+// ServeKubelet forwards ports to the gateways until the fleet ends, as the kubelet of all simulated nodes. The listener
+// is the egress socket of a local cluster, where the API server asks for connections. All other addresses are refused.
+func (f *Fleet) ServeKubelet(egress net.Listener) {
 	routes := http.NewServeMux()
 	routes.HandleFunc("/portForward/{namespace}/{pod}", f.forwardPorts)
 	routes.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "a simulated pod has no logs and runs no commands", http.StatusNotImplemented)
 	})
 	server := &http.Server{Handler: routes, ReadHeaderTimeout: 10 * time.Second, ErrorLog: log.New(io.Discard, "", 0)}
-	f.running.Go(func() { _ = server.Serve(listener) }) // It ends with ErrServerClosed.
-	context.AfterFunc(f.ended, func() { _ = server.Close() })
-
-	_, port, _ := net.SplitHostPort(listener.Addr().String())
-	patch := []byte(`{"status":{"daemonEndpoints":{"kubeletEndpoint":{"Port":` + port + `}}}}`)
-	for i := range nodes.Items {
-		if node := &nodes.Items[i]; metav1.HasAnnotation(node.ObjectMeta, simulatedNodeAnnotation) {
-			_, err := f.options.Client.CoreV1().Nodes().Patch(ctx, node.Name, types.MergePatchType, patch,
-				metav1.PatchOptions{}, "status")
-			if err != nil {
-				return fmt.Errorf("giving node %s the port of the kubelet: %w", node.Name, err)
-			}
+	secure := &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{f.host.certificate}}
+	incoming := newHandover()
+	tunnels := proxy.Serve(egress, func(address string) (func(net.Conn), error) {
+		if address != KubeletAddress {
+			return nil, proxy.ErrRefused
 		}
-	}
-	return nil
+		return incoming.push, nil
+	})
+	f.running.Go(func() { _ = server.Serve(tls.NewListener(incoming, secure)) }) // It ends with ErrServerClosed.
+	f.running.Go(func() {
+		<-f.ended.Done()
+		_, _ = server.Close(), tunnels.Close()
+	})
 }
 
 // forwardPorts serves one session of port forwarding. For each connection, the client opens a stream for errors and

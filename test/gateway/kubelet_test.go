@@ -5,6 +5,7 @@ package gateway
 import (
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"testing"
@@ -12,44 +13,33 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/portforward"
 	"k8s.io/client-go/transport/spdy"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/gateway/proxy"
 )
 
 func TestTheKubeletOfSimulatedNodesForwardsPorts(t *testing.T) {
-	c := newCluster(t, func(o *FleetOptions) {
-		o.Kubelet = true
-		for _, meta := range []metav1.ObjectMeta{
-			{Name: "real"}, {Name: "simulated", Annotations: map[string]string{simulatedNodeAnnotation: "fake"}},
-		} {
-			node := &corev1.Node{ObjectMeta: meta}
-			_, err := o.Client.CoreV1().Nodes().Create(t.Context(), node, metav1.CreateOptions{})
-			require.NoError(t, err)
-		}
-	})
-	kubeletPort := func(name string) int32 {
-		node, err := c.client.CoreV1().Nodes().Get(t.Context(), name, metav1.GetOptions{})
-		require.NoError(t, err)
-		return node.Status.DaemonEndpoints.KubeletEndpoint.Port
-	}
-	assert.Zero(t, kubeletPort("real"))
+	c := newCluster(t)
+	egress, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	c.fleet.ServeKubelet(egress)
 	c.configure("gw", config.WebService("web", 8080))
 	c.run("gw", "gw-0", "10.0.0.1")
 	hasStarted := func() bool { return c.fleet.Instance(namespace, "gw-0") != nil }
 	require.Eventually(t, hasStarted, time.Minute, time.Millisecond)
 
-	trustsAll := &rest.Config{TLSClientConfig: rest.TLSClientConfig{Insecure: true}}
-	transport, upgrader, err := spdy.RoundTripperFor(trustsAll)
-	require.NoError(t, err)
-	dialer := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, &url.URL{
-		Scheme: "https", Host: fmt.Sprint("127.0.0.1:", kubeletPort("simulated")),
-		Path: "/portForward/" + namespace + "/gw-0",
+	_, err = proxy.Dial(t.Context(), egress.Addr().String(), "10.0.0.1:8080")
+	require.ErrorIs(t, err, proxy.ErrTunnel, "the API server reaches only the kubelet")
+	transport, upgrader, err := spdy.RoundTripperFor(&rest.Config{
+		TLSClientConfig: rest.TLSClientConfig{Insecure: true},
+		Proxy:           http.ProxyURL(&url.URL{Scheme: "http", Host: egress.Addr().String()}),
 	})
+	require.NoError(t, err)
+	dialer := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost,
+		&url.URL{Scheme: "https", Host: KubeletAddress, Path: "/portForward/" + namespace + "/gw-0"})
 	ready, ended := make(chan struct{}), make(chan error, 1)
 	forwarder, err := portforward.NewOnAddresses(dialer, []string{"127.0.0.1"}, []string{"0:8080", "0:8081"},
 		t.Context().Done(), ready, io.Discard, io.Discard)

@@ -45,6 +45,11 @@ func Listen(address string, route Route) (*Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("starting the proxy: %w", err)
 	}
+	return Serve(listener, route), nil
+}
+
+// Serve starts a proxy on a listener.
+func Serve(listener net.Listener, route Route) *Server {
 	s := &Server{listener: listener, route: route}
 	s.http = &http.Server{
 		Handler: http.HandlerFunc(s.connect), ReadHeaderTimeout: 10 * time.Second, ErrorLog: log.New(io.Discard, "", 0),
@@ -58,7 +63,7 @@ func Listen(address string, route Route) (*Server, error) {
 		},
 	}
 	s.running.Go(func() { _ = s.http.Serve(listener) }) // ends with ErrServerClosed
-	return s, nil
+	return s
 }
 
 // Address is where the proxy listens.

@@ -37,7 +37,7 @@ import (
 // options are the program's flags.
 type options struct {
 	fleet                        bool
-	kubeconfig                   string
+	kubeconfig, egressSocket     string
 	root, address, name          string
 	settings                     gateway.Settings
 	tlsCert, tlsKey              string
@@ -75,6 +75,8 @@ func parse(arguments []string) (options, error) {
 	flags := pflag.NewFlagSet("gateway", pflag.ContinueOnError)
 	flags.BoolVar(&o.fleet, "fleet", false, "stand in for the gateways of all pods of a cluster")
 	flags.StringVar(&o.kubeconfig, "kubeconfig", os.Getenv("KUBECONFIG"), "kubeconfig of the fleet's cluster; empty means the pod's service account")
+	flags.StringVar(&o.egressSocket, "egress-socket", "",
+		"the egress socket of a local cluster without a real node; the fleet serves kubectl port-forward there")
 	flags.StringVar(&o.root, "root", "/opt/ibm/datapower", "folder with the gateway's files")
 	flags.StringVar(&o.address, "address", os.Getenv("POD_IP"), "the gateway's own address; empty means the first of this machine that is no loopback address")
 	flags.StringVar(&o.name, "name", cmp.Or(os.Getenv("HOSTNAME"), "gateway"), "the gateway's name in the request log")
@@ -106,10 +108,17 @@ func runFleet(ctx context.Context, o options) (err error) {
 		return fmt.Errorf("making a client of the cluster: %w", err)
 	}
 	fleet, err := gateway.StartFleet(ctx, gateway.FleetOptions{
-		Client: client, BootTime: o.bootTime, StopTime: o.stopTime, Settings: o.settings, Kubelet: true,
+		Client: client, BootTime: o.bootTime, StopTime: o.stopTime, Settings: o.settings,
 	})
 	if err != nil {
 		return err
+	}
+	if o.egressSocket != "" {
+		egress, err := net.Listen("unix", o.egressSocket)
+		if err != nil {
+			return errors.Join(fmt.Errorf("opening the egress socket: %w", err), fleet.Stop())
+		}
+		fleet.ServeKubelet(egress)
 	}
 	fmt.Println("DATAPOWER_GATEWAY_PROXY=" + fleet.ProxyURL().String())
 	<-ctx.Done()
