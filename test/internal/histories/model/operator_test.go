@@ -35,10 +35,9 @@ var requests = map[string][]v1beta3.GateRequest{
 	histories.LenientRequests: {{Name: "greeting"}},
 }
 
-// failsRequests reports whether a gateway with some inputs fails a request of a gate.
-func failsRequests(in inputs, gate *v1beta3.RolloutGate) bool {
-	checksBody := func(request v1beta3.GateRequest) bool { return request.Expect != nil }
-	return in.response != "" && slices.ContainsFunc(gate.Requests, checksBody)
+// failsRequests reports whether a gateway with some inputs fails a request of a policy.
+func failsRequests(in inputs, policy rolloutstate.Policy) bool {
+	return in.response != "" && policy.Requests == rolloutstate.RequestsDigest(requests[histories.StrictRequests])
 }
 
 func (s *system) observation() rolloutstate.Observation {
@@ -202,7 +201,7 @@ func (s *system) verify(plan rolloutstate.Plan, revision string) {
 	at := slices.IndexFunc(s.pods[:], func(p *pod) bool {
 		return p != nil && !p.terminating() && p.revision() == revision
 	})
-	if plan.State != rolloutstate.Verifying || plan.Desired != revision || hasVerdict || at < 0 {
+	if !plan.AwaitsVerdict() || plan.Desired != revision || hasVerdict || at < 0 {
 		return
 	}
 	canary := s.pods[at]
@@ -211,7 +210,7 @@ func (s *system) verify(plan rolloutstate.Plan, revision string) {
 	})
 	isHealthy := canary.started && (canary.inputs.flaw == "" || isOldFlaw)
 	switch age := s.now - canary.created; {
-	case isHealthy && !failsRequests(canary.inputs, plan.Policy.Gate) && age >= passTicks:
+	case isHealthy && !failsRequests(canary.inputs, plan.Policy) && age >= passTicks:
 		s.verdict = rolloutstate.Verdict{Passed: true}
 		s.checker.Passed(canary.inputs.version()) // The promotion comes before the canary is ready.
 	case age >= rejectTicks:
@@ -225,5 +224,6 @@ func (s *system) verify(plan rolloutstate.Plan, revision string) {
 		s.active = s.now
 		return
 	}
+	s.verdict.Requests = plan.Policy.Requests
 	s.wrote("the verdict %+v", s.verdict)
 }
