@@ -68,7 +68,7 @@ reject_change() {
   local uid="$k get pod gated-0 -o 'jsonpath={.metadata.uid}'" before
   local stable='^gated +Running +True .* 2/2 .*Stable'
   local script="$k patch configmap gated-scripts -p '{\"data\":{\"hello.js\":\"session.output.write(\\\"TEXT\\\")\"}}'"
-  step "A script gives a wrong response. The rollout gate finds that with your request, and restores the one changed gateway."
+  step "A changed script gives a wrong response. The rollout gate notices that on one gateway, and restores it."
   show "$k apply -f hack/demo/gated.yaml >/dev/null"
   show "grep -A3 rolloutGate: hack/demo/gated.yaml" 'bodyContains: hello'
   eventually "$k get dp gated" "$stable"
@@ -78,8 +78,8 @@ reject_change() {
   show_eventually "$k get dp gated -o 'jsonpath={.status.rolloutState}'" '^Rejected$'
   show_eventually "$k get events --field-selector reason=RolloutStopped -o 'jsonpath={.items[0].message}'" \
     'greeting.*in pod gated-1'
-  show_eventually "kubectl datapower test gated -n $ns" '^gated-'{0,1}' +greeting '
-  show "kubectl datapower rollout undo gated -n $ns" gated-scripts
+  show_eventually "kubectl datapower test gated -n $ns" '^gated-'{0,1}' +greeting +200 +Passed'
+  show "kubectl datapower rollout undo gated -n $ns --yes" '^\+session.*hello'
   eventually "$k get dp gated" "$stable"
   # The other gateway must still have its first pod.
   attempt 0 "$uid" "^$before$" || fail_step
