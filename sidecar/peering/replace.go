@@ -39,10 +39,16 @@ func (p *planner) replace() {
 
 // joinVerb names the wait before a member is replaced. Nothing ever merges a second group, so that wait is short.
 func (g *group) joinVerb(gw *Gateway) string {
-	if followed, _ := gw.Peerings[g.key].followed(); followed.Up && g.owners[followed.Address] != nil {
+	if g.inLiveGroup(gw) {
 		return "merge"
 	}
 	return "replace"
+}
+
+// inLiveGroup reports whether a member is a primary, or is connected to one.
+func (g *group) inLiveGroup(gw *Gateway) bool {
+	followed, _ := gw.Peerings[g.key].followed()
+	return followed.Up && g.owners[followed.Address] != nil
 }
 
 // spare returns the outsiders that the clients can do without now: all that are not ready, or else one ready outsider
@@ -58,8 +64,12 @@ func (p *planner) spare(outsiders []*Gateway) []*Gateway {
 }
 
 // failedToJoin reports whether a member outside the running group is new: it never had traffic, or it is a replica
-// that never reached its dead primary.
+// that never reached its dead primary. A second group is replaced only as a whole, because a founder that lists a
+// deleted replica cannot show that the replica had no traffic.
 func (g *group) failedToJoin(gw *Gateway) bool {
+	if g.inLiveGroup(gw) {
+		return g.inUnusedGroup(gw)
+	}
 	return gw.NeverReady || (g.blank(gw) && g.lostPrimary(gw))
 }
 
@@ -82,12 +92,12 @@ func (g *group) inUnusedGroup(gw *Gateway) bool {
 	// A group that inherited data lists the members that it came from.
 	listsOthers := slices.ContainsFunc(slices.Concat(gw.Peerings[g.key].Rows, founder.Peerings[g.key].Rows),
 		func(row Row) bool { return g.owners[row.Address] == nil || !g.owners[row.Address].NeverReady })
-	mayHaveClients := slices.ContainsFunc(slices.Concat(g.members, g.terminating), func(other *Gateway) bool {
+	hasClients := slices.ContainsFunc(slices.Concat(g.members, g.terminating), func(other *Gateway) bool {
 		_, listsFounder := g.rowOf(other, founder)
-		isUnaccounted := other.Peerings == nil && !g.active[other.UID]
-		return !other.NeverReady && (listsFounder || isUnaccounted)
+		return listsFounder && !other.NeverReady
 	})
-	return gw.NeverReady && !listsOthers && !mayHaveClients && g.isYoungerThanService(founder)
+	mayHaveMore := slices.ContainsFunc(g.uninspected(), func(other *Gateway) bool { return !g.active[other.UID] })
+	return gw.NeverReady && !listsOthers && !hasClients && !mayHaveMore && g.isYoungerThanService(founder)
 }
 
 // isYoungerThanService reports whether a ready gateway that started before a founder is in the running group, or runs
