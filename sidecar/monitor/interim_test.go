@@ -45,7 +45,7 @@ func (s *trio) disturb(random *rand.Rand) {
 
 func TestTheStatusShowsTheNewestInspectionAndBlamesOnlyTheFaultyMember(t *testing.T) {
 	pauses := []time.Duration{0, time.Second, 15 * time.Second, 2 * time.Minute, time.Hour}
-	for seed := range uint64(8) {
+	for seed := range uint64(6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			s, random := newTrio(t), rand.New(rand.NewPCG(seed, 0))

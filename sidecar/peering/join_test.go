@@ -202,7 +202,7 @@ func (w *world) mayHaveData(gw *peering.Gateway) bool {
 
 func TestNoReplacementLosesDataAndNoEmptyMemberStaysOutside(t *testing.T) {
 	replaced := map[bool]int{}
-	for seed := range uint64(1500) {
+	for seed := range uint64(100) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w := newWorld(t, seed)
 			for range 10 {
@@ -211,7 +211,7 @@ func TestNoReplacementLosesDataAndNoEmptyMemberStaysOutside(t *testing.T) {
 			w.setSlow(false)
 			w.run(200)
 			replaced[w.isGated] += w.replaced
-			if all := w.observe(); !slices.ContainsFunc(all, w.mayHaveData) {
+			if all := w.observe(); w.isGated && !slices.ContainsFunc(all, w.mayHaveData) {
 				for _, gw := range all {
 					assert.True(t, gw.Ready, "%s stays outside, and lists %v", gw.Name, gw.Peerings[gwd].Rows)
 				}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package joining_test checks what the operator does with new gateways that fail to join their peering. The simulated
+// gateways have the variant wait=short, so a new gateway founds a second group if its peers are slow.
+package joining_test
+
+import (
+	"os"
+	"testing"
+
+	"github.com/datapower-operator/datapower-operator/test/cluster"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
+)
+
+var (
+	shared *env.Env
+	fleet  *gateway.Fleet
+)
+
+func TestMain(m *testing.M) {
+	os.Exit(env.Main(m, func(t testing.TB) {
+		shared = env.New(t, cluster.Options{Nodes: 3})
+		settings := gateway.Settings{Variant: peering.Variant{WaitShort: true}}
+		fleet = fleettest.Start(shared, shared.Config, gateway.FleetOptions{Settings: settings})
+		shared.Start(env.Command{Program: "helm-operator"})
+		shared.Start(env.Command{
+			Program: "sidecar", Env: env.GatewayProxy(fleet.ProxyURL().String()),
+			Args: []string{"--webhooks=false", "--monitor-retry-interval=2s"},
+		})
+	}))
+}
