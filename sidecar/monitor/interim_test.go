@@ -85,3 +85,19 @@ func TestALastingFaultIsWrittenOnceEvenIfTheOperatorRestarts(t *testing.T) {
 	}
 	assert.Equal(t, version, s.monitor.ResourceVersion)
 }
+
+func TestTheStatusAdvisesNoDrasticStepWhileAFaultMayStillPass(t *testing.T) {
+	for advice, listed := range map[string]views{
+		"delete the pods":    secondGroup,
+		"kubectl delete pod": {"0* 1 (2)", "0* 1 (2)", "0* 1 (2)"},
+		"--force":            {noResponse, "(0*) (1) (2)", "(0*) (1) (2)"},
+	} {
+		s := newTrio(t)
+		s.views.Store(listed)
+		s.startAll()
+		s.after(time.Minute)
+		assert.NotContains(t, fmt.Sprint(s.monitor.Status), advice)
+		s.after(time.Minute)
+		assert.Contains(t, fmt.Sprint(s.monitor.Status), advice)
+	}
+}

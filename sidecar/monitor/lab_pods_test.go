@@ -120,6 +120,12 @@ func (l *lab) start(ordinal int) {
 		status.Conditions = []corev1.PodCondition{
 			{Type: corev1.PodReady, Status: corev1.ConditionTrue}, {Type: corev1.ContainersReady, Status: corev1.ConditionTrue},
 		}
+		if l.isGateClosed.Load() {
+			status.Conditions[0] = corev1.PodCondition{
+				Type: corev1.PodReady, Status: corev1.ConditionFalse, Reason: "ReadinessGatesNotReady",
+				LastTransitionTime: status.ContainerStatuses[0].State.Running.StartedAt,
+			}
+		}
 	})
 }
 
@@ -191,7 +197,8 @@ func (l *lab) startAll(ordinals ...int) {
 // terminate replaces a pod that the operator deleted.
 func (l *lab) terminate(ordinal int) {
 	if l.sleep(labPreStop) {
-		assert.False(l, l.member(ordinal).IsPrimary(), "gw-%d terminates as the primary", ordinal)
+		isPrimaryWithData := l.member(ordinal).IsPrimary() && len(l.member(ordinal).Entries()) > 0
+		assert.False(l, isPrimaryWithData, "gw-%d terminates as the primary", ordinal)
 		l.crash(ordinal)
 	}
 }

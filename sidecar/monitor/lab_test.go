@@ -75,6 +75,8 @@ type lab struct {
 	tasks   sync.WaitGroup
 	// boot is the time from the start of a container until its gateway runs.
 	boot time.Duration
+	// isGateClosed keeps the gateways that start from becoming ready.
+	isGateClosed atomic.Bool
 	// old are the entries that all members had at the start.
 	old []string
 

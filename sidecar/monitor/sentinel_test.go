@@ -68,6 +68,7 @@ func TestAgainstRealSentinels(t *testing.T) {
 	run("roles stay unknown", 3, rolesStayUnknown, "unknown=all")
 	run("primary is cut off", 3, primaryIsCutOff, "switch=sentinel")
 	run("newcomers found a group", 3, newcomersFoundAGroup, "join=alive")
+	run("a group without traffic is replaced", 3, unusedGroupIsReplaced, "join=alive")
 	run("last copy cannot be promoted", 3, lastCopyCannotBePromoted, "own=always,link=eager")
 	run("crash after a reset", 3, crashAfterReset, variants()...)
 	run("crash after a replacement", 3, crashAfterReplacement, variants()...)
@@ -169,6 +170,16 @@ func newcomersFoundAGroup(l *lab) {
 	assert.Zero(l, l.sent("disabled"))
 	l.crash(0, 1) // as advised
 	l.recovers()
+}
+
+func unusedGroupIsReplaced(l *lab) {
+	l.boot = time.Second
+	l.isGateClosed.Store(true)
+	l.crash(0, 1)
+	l.isGateClosed.Store(false)
+	l.awaitNote(2*time.Minute, "deleted pod gw-0, which has no data of its own")
+	l.recovers()
+	assert.NotContains(l, l.noted(), "deleted pod gw-2")
 }
 
 func rolesStayUnknown(l *lab) {

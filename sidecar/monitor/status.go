@@ -49,7 +49,7 @@ func gatewaysOf(found *inspection.Inspection, plan peering.Plan) []v1beta2.Monit
 			if !enabled {
 				continue
 			}
-			if finding.Bystander {
+			if finding.Problem = finding.Shown(); finding.Bystander {
 				finding.Problem = peering.Problem{}
 			}
 			one := v1beta2.MonitoredPeering{
@@ -184,7 +184,7 @@ func resultOf(found *inspection.Inspection, plan peering.Plan) *result {
 				all.clusters = append(all.clusters, key.String())
 			}
 			if finding.Reason != "" && !finding.Bystander {
-				all.troubles = append(all.troubles, trouble{found.Pods[at], key, finding.Problem})
+				all.troubles = append(all.troubles, trouble{found.Pods[at], key, finding.Shown()})
 			}
 		}
 	}

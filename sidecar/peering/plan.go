@@ -45,6 +45,16 @@ type Problem struct {
 	Message string
 	// Passing means that it is expected to pass by itself, or with the next change of a pod.
 	Passing bool
+	// Brief replaces a Message whose advice could do harm while the problem is still passing. It may be empty.
+	Brief string
+}
+
+// Shown returns the problem as users see it.
+func (p Problem) Shown() Problem {
+	if p.Passing && p.Brief != "" {
+		p.Message = p.Brief
+	}
+	return p
 }
 
 // Finding is the state of one peering of one gateway.
@@ -218,6 +228,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 		connecting := p.wait("connect", gw.UID, g.key)
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: starting || connecting, Message: p.missing(g, gw, finding) +
 			": check the network policies between the gateways and the gateway's log" + p.rejoinAdvice(g, gw)}
+		finding.Brief = p.missing(g, gw, finding)
 	case len(finding.Disconnected) > 0:
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: true, Message: "no connection to " + Join(finding.Disconnected)}
 	}
@@ -252,12 +263,13 @@ func (p *planner) lost(g *group) Problem {
 	if g.primary == nil {
 		followed := slices.ContainsFunc(g.members, func(gw *Gateway) bool { return len(gw.Peerings[g.key].Rows) > 0 })
 		return Problem{Reason: ReasonQuorumLost, Passing: p.wait("connect", g.key, "primary") || starting && !followed,
-			Message: "the peering has no primary: " + g.remedy()}
+			Message: "the peering has no primary: " + g.remedy(),
+			Brief:   "the peering has no primary: wait for the failover"}
 	}
-	return Problem{Reason: ReasonQuorumLost, Passing: p.wait("connect", g.key) || starting, Message: fmt.Sprintf(
-		"only %d of %d members are connected to the primary in pod %s: "+
-			"check the network policies between the gateways%s",
-		len(g.active), len(g.members), g.primary.Name, p.rejoinAdvice(g, g.members...))}
+	brief := fmt.Sprintf("only %d of %d members are connected to the primary in pod %s",
+		len(g.active), len(g.members), g.primary.Name)
+	return Problem{Reason: ReasonQuorumLost, Passing: p.wait("connect", g.key) || starting, Brief: brief,
+		Message: brief + ": check the network policies between the gateways" + p.rejoinAdvice(g, g.members...)}
 }
 
 // split describes a peering with several primaries. Each has accepted writes, so only the user can give one up.
@@ -270,7 +282,8 @@ func (p *planner) split(g *group, primaries []*Gateway) Problem {
 	return Problem{Reason: ReasonSplitBrain, Passing: p.wait("connect", g.key, "split"), Message: fmt.Sprintf(
 		"the groups [%s] each have a primary and their own data, and the first group's primary has run longest: "+
 			"check that the gateways name and reach each other as peers; then choose the data to keep, and delete the pods of the "+
-			"other groups together, which takes them out of service", strings.Join(sides, "] and ["))}
+			"other groups together, which takes them out of service", strings.Join(sides, "] and [")),
+		Brief: "the pods [" + podNames(primaries) + "] each act as the primary, which is normal only during a switchover"}
 }
 
 func podNames(gateways []*Gateway) string {

@@ -70,5 +70,5 @@ func (p *planner) stateUnknown(g *group) Problem {
 	}
 	return Problem{Reason: ReasonStateUnknown, Passing: p.wait("connect", g.key, "unknown"), Message: g.unknown +
 		", so the operator does not repair the peering, and a rollout may wait: " +
-		"run show gateway-peering-status on each gateway; " + advice}
+		"run show gateway-peering-status on each gateway; " + advice, Brief: g.unknown}
 }

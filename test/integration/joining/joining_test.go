@@ -23,7 +23,7 @@ type service struct{ *env.Env }
 func gatedPair(t *testing.T, namespace string) *service {
 	t.Helper()
 	s := &service{Env: shared.In(t, namespace)}
-	s.Apply(env.Monitor("gw", "{lifecycleDebounceMs: 500, monitorGatewayPeering: true}"))
+	s.Apply(env.Monitor("gw", "{lifecycleDebounceMs: 1000, monitorGatewayPeering: true}"))
 	s.Apply(env.Service("gw", "replicas: 2", "domains: [{name: shop}]", "peering: [{name: sessions, domain: shop}]",
 		"rolloutGate: {timeoutSeconds: 3}"))
 	s.healed(2)
