@@ -4,11 +4,13 @@ package monitor
 
 import (
 	"context"
+	"maps"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
 // reportInterim writes the result of an inspection that has not been concluded, because the operator still works or
@@ -20,13 +22,26 @@ func (r *Reconciler) reportInterim(ctx context.Context, s *subject) error {
 	if s.concluded == nil {
 		s.concluded = s.monitor.Status.DeepCopy()
 	}
-	s.show(s.found, s.plan)
+	fault, plan := s.knownFault(), s.plan
+	plan.Findings = maps.Clone(plan.Findings)
+	for target, finding := range plan.Findings { // A new process waits once more, but the advice for a fault stays.
+		finding.Passing = finding.Passing && finding.Reason != fault
+		plan.Findings[target] = finding
+	}
+	s.show(s.found, plan)
 	s.result.interim = true
-	last := meta.FindStatusCondition(s.status.Conditions, datapower.ConditionPeeringHealthy)
 	for at, trouble := range s.result.troubles {
-		isKnownFault := last != nil && last.Status == metav1.ConditionFalse && last.Reason == string(trouble.Reason)
-		s.result.troubles[at].Passing = !isKnownFault
+		s.result.troubles[at].Passing = trouble.Reason != fault
 	}
 	s.describe(r.Clock.Now())
 	return r.write(ctx, s)
+}
+
+// knownFault returns the reason of PeeringHealthy if that condition is False, or else "".
+func (s *subject) knownFault() peering.Reason {
+	last := meta.FindStatusCondition(s.status.Conditions, datapower.ConditionPeeringHealthy)
+	if last == nil || last.Status != metav1.ConditionFalse {
+		return ""
+	}
+	return peering.Reason(last.Reason)
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -122,4 +123,22 @@ func TestAGroupThatIsGivenUpStopsNeitherTheNewMemberNorTheRollout(t *testing.T) 
 	s.after(time.Minute)
 	assert.Nil(t, s.pod(1), "the rollout goes on")
 	assert.Equal(t, "Unknown PeeringIncompatible", s.health())
+}
+
+func TestTheReadinessTimeoutRestartsANewMemberThatHangsButNoCanary(t *testing.T) {
+	for revision, isRestarted := range map[string]bool{"gw-1": true, "gw-2": false} {
+		s, service := newTrio(t), &v1beta3.DataPowerService{}
+		require.NoError(t, s.r.Client.Get(t.Context(), s.key(), service))
+		service.Spec.ReadinessTimeoutSeconds = new(int64(60))
+		require.NoError(t, s.r.Client.Update(t.Context(), service))
+		s.setPlan(rolloutstate.Plan{State: rolloutstate.Verifying, Stable: "gw-1", Desired: "gw-2"})
+		s.views.Store(views{"0* 1", "0* 1", noResponse})
+		s.startAll()
+		s.start(2, revision, true)
+		pod := s.pod(2)
+		pod.Status.ContainerStatuses[0].Ready, pod.Status.Conditions[1].Status = false, corev1.ConditionFalse
+		require.NoError(t, s.r.Client.Status().Update(t.Context(), pod))
+		s.after(time.Hour)
+		assert.Equal(t, isRestarted, s.pod(2) == nil, revision)
+	}
 }

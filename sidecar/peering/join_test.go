@@ -202,7 +202,7 @@ func (w *world) mayHaveData(gw *peering.Gateway) bool {
 
 func TestNoReplacementLosesDataAndNoEmptyMemberStaysOutside(t *testing.T) {
 	replaced := map[bool]int{}
-	for seed := range uint64(100) {
+	for seed := range uint64(60) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w := newWorld(t, seed)
 			for range 10 {

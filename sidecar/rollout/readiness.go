@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
 
@@ -134,8 +135,9 @@ func (r *Roller) RestartUnready(
 	if pod == nil {
 		return false, wait, nil
 	}
-	// The rollout gate rejects such a pod's revision. A restart would begin its timeout again.
-	if gatewaypod.GateClosed(pod) || !mayEnd(pod) {
+	// The rollout gate rejects the revision of such a canary. A restart would begin its timeout again.
+	isAdmitted := rolloutstate.PlanOf(set).Admits(podRevision(pod), rolloutstate.NextRevision(set))
+	if (gatewaypod.GateClosed(pod) && !isAdmitted) || !mayEnd(pod) {
 		return false, keptTime, nil
 	}
 	// When the cache is behind, the events of the changed pods follow.
