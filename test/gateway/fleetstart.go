@@ -20,7 +20,8 @@ import (
 // launchPause is the pause before another try to start a gateway that boots, waits for a peer, or lacks its files.
 const launchPause = 250 * time.Millisecond
 
-// signGrace replaces the script's waits for a first sign, so that tests without a sidecar stay fast.
+// signGrace replaces the script's waits for a first sign, and for a member during the pod's turn. So tests without a
+// sidecar stay fast.
 const signGrace = 2 * time.Second
 
 // foundingDelay is how long a pod of version 0.0.4 waits for a member of its peerings, for each pod before it.
@@ -44,7 +45,23 @@ func (f *Fleet) launchAll() {
 		}
 		f.mutex.Unlock()
 		for _, pods := range missing {
-			f.launchTogether(pods)
+			f.launchService(pods)
+		}
+	}
+}
+
+// launchService starts the gateways of one service that may start. A pod that starts because of [signGrace] starts
+// alone. Otherwise a busy machine could make it found a group that a real pod would have waited for.
+func (f *Fleet) launchService(pods []*pod) {
+	f.launchTogether(pods, startscript.Real)
+	for _, p := range pods {
+		if p.object == nil || f.host.clock.Since(p.begun) < signGrace {
+			continue
+		}
+		switch peeringstart.PodOf(f.latest(p)).Sign.Word {
+		case peeringstart.Unsigned, peeringstart.Next:
+			f.launchTogether([]*pod{p}, startscript.Limits{Grace: signGrace, Timeout: signGrace})
+		default:
 		}
 	}
 }
@@ -59,11 +76,11 @@ func (f *Fleet) wake() {
 
 // launchTogether starts gateways of one service at the same moment. Their members find the members that were there
 // before, but not each other. So two pods that do not wait for each other found a group each.
-func (f *Fleet) launchTogether(pods []*pod) {
+func (f *Fleet) launchTogether(pods []*pod, limits startscript.Limits) {
 	slices.SortFunc(pods, func(a, b *pod) int { return a.ordinal() - b.ordinal() })
 	launched := map[*pod]*Instance{}
 	for _, p := range pods {
-		if instance, discovers := f.launch(p); instance != nil {
+		if instance, discovers := f.launch(p, limits); instance != nil {
 			launched[p] = instance
 			isolate(instance, discovers)
 		}
@@ -85,13 +102,13 @@ func isolate(instance *Instance, isolated bool) {
 
 // launch makes the gateway of a pod, unless the pod lacks its files or has to wait. It also reports whether the pod
 // discovers its peers.
-func (f *Fleet) launch(p *pod) (instance *Instance, discovers bool) {
+func (f *Fleet) launch(p *pod, limits startscript.Limits) (instance *Instance, discovers bool) {
 	files, err := f.filesOf(p.object)
 	if err != nil {
 		return nil, false // an object that the pod mounts is missing
 	}
 	files, discovers = files.WithPeers(p.ordinal(), f.peersOf(p))
-	if discovers && f.waits(p, monitorPorts(config.Load(files))) {
+	if discovers && f.waits(p, monitorPorts(config.Load(files)), limits) {
 		return nil, true
 	}
 	options := InstanceOptions{
@@ -147,15 +164,12 @@ func (f *Fleet) peersOf(p *pod) (addresses []string) {
 }
 
 // waits reports whether the operator's peers.sh still keeps a pod's gateway from starting.
-func (f *Fleet) waits(p *pod, ports []int) bool {
+func (f *Fleet) waits(p *pod, ports []int, limits startscript.Limits) bool {
 	start, responds := peeringstart.PodOf(f.latest(p)), f.memberResponds(p, ports)
 	if len(start.Peerings) == 0 {
 		return !responds && f.waitsWithoutSigns(p)
 	}
-	limits, since := startscript.Limits{Grace: signGrace, Timeout: signGrace}, p.begun.Add(f.options.BootTime)
-	if start.Sign.Word != peeringstart.Unsigned {
-		limits.Timeout = startscript.Real.Timeout
-	}
+	since := p.begun.Add(f.options.BootTime)
 	if issued := time.Unix(start.Sign.Issued, 0); issued.After(since) {
 		since = issued
 	}

@@ -48,7 +48,7 @@ func rolesAfterStart(t *testing.T, waited time.Duration, words ...peeringstart.W
 				missing = append(missing, p)
 			}
 		}
-		f.launchTogether(missing)
+		f.launchService(missing)
 	}
 	for _, p := range pods {
 		switch {
@@ -80,6 +80,8 @@ func TestPodsThatStartTogetherFoundAGroupEachUnlessOneWaits(t *testing.T) {
 	const found, join, wait, none = peeringstart.Found, peeringstart.Join, peeringstart.Wait, peeringstart.Unsigned
 	assert.Equal(t, []string{"waits", "joined", "founded"}, rolesAfterStart(t, time.Minute, wait, join, found))
 	assert.Equal(t, []string{"founded", "founded"}, rolesAfterStart(t, 0, found, found))
+	assert.Equal(t, []string{"joined", "founded", "joined"},
+		rolesAfterStart(t, 2*signGrace, none, found, peeringstart.Next), "the machine is busy")
 	assert.Equal(t, []string{"founded", "joined"}, rolesAfterStart(t, signGrace, none, none), "there is no sidecar")
 	assert.Equal(t, []string{"founded", "joined"}, rolesAfterStart(t, time.Hour, wait, wait), "the sidecar has died")
 	assert.Equal(t, []string{"founded", "joined"}, rolesAfterStart(t, 0, released, released))
