@@ -17,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -53,6 +54,7 @@ type assembled struct {
 	gaps               []finding.Gap
 	// cryptoHash is a keyed hash of the certificate and key files.
 	cryptoHash string
+	peerings   []membership.Settings
 }
 
 // assemble returns the revision for the inputs, and its objects. secretHashes are keyed.
@@ -73,6 +75,9 @@ func assemble(
 	if out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...)); len(out.problems) > 0 {
 		return out, nil, nil
 	}
+	if out.peerings, err = peeringsOf(ctx, in.Spec, result.Parts, string(packer.Key)); err != nil {
+		return out, nil, err
+	}
 	snapshot := snapshotOf(in, secretHashes)
 	out.hashes = map[string]map[string]string{
 		revision.Secret: secretHashes, revision.ConfigMap: hashesOf(string(packer.Key), snapshot.ConfigMaps),
@@ -88,6 +93,22 @@ func assemble(
 	}
 	out.names, out.refs = c.names, c.refs
 	return out, c.objects, nil
+}
+
+// peeringsOf returns the settings of the peerings in the parts of a revision. The result is not nil.
+func peeringsOf(
+	ctx context.Context, spec *v1beta3.DataPowerServiceSpec, parts []gatewayconfig.Part, key string,
+) ([]membership.Settings, error) {
+	if len(spec.Peering) == 0 {
+		return []membership.Settings{}, nil
+	}
+	data := map[string][]byte{}
+	for _, part := range parts {
+		if part.MountPath == gatewayconfig.RevisionPath {
+			maps.Copy(data, part.Data)
+		}
+	}
+	return gatewayconfig.ReadPeerings(ctx, data, services{}.Hasher(key))
 }
 
 // collector gathers the objects of a revision and their names.

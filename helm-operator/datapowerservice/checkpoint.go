@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -42,6 +43,8 @@ type checkpoint struct {
 	Certificates []certificate.Use `json:"certificates,omitempty"`
 	CryptoHash   string            `json:"cryptoHash,omitempty"`
 	Gaps         []finding.Gap     `json:"gaps,omitempty"`
+
+	Peerings []membership.Settings `json:"peerings,omitzero"`
 }
 
 // verifiedObject is an immutable object, so its UID identifies its content.
@@ -64,7 +67,7 @@ func (s *store) checkpointOf(cr metav1.Object) json.RawMessage {
 	c := checkpoint{
 		Program: programDigest(), Versions: state.versions,
 		Names: a.names, Hashes: a.hashes, Warnings: a.warnings, Mistakes: a.mistakes, Ports: a.ports,
-		Certificates: a.certificates, CryptoHash: a.cryptoHash, Gaps: a.gaps,
+		Certificates: a.certificates, CryptoHash: a.cryptoHash, Gaps: a.gaps, Peerings: a.peerings,
 	}
 	for _, ref := range a.refs {
 		uid, isVerified := state.verified[ref]
@@ -95,7 +98,7 @@ func (state *serviceState) resume(encoded json.RawMessage, versions string) {
 	state.versions = versions
 	state.assembled = assembled{
 		names: c.Names, hashes: c.Hashes, warnings: c.Warnings, mistakes: c.Mistakes, ports: c.Ports,
-		certificates: c.Certificates, cryptoHash: c.CryptoHash, gaps: c.Gaps,
+		certificates: c.Certificates, cryptoHash: c.CryptoHash, gaps: c.Gaps, peerings: c.Peerings,
 	}
 	for _, object := range c.Objects {
 		state.assembled.refs = append(state.assembled.refs, object.Ref)

@@ -39,7 +39,7 @@ func (s services) Describe(cr metav1.Object, described rolloutstate.Revision) ro
 
 func (a assembled) describe(described rolloutstate.Revision) rolloutstate.Revision {
 	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.mistakes, a.certificates
-	described.Gaps, described.CryptoHash = a.gaps, a.cryptoHash
+	described.Gaps, described.CryptoHash, described.Peerings = a.gaps, a.cryptoHash, a.peerings
 	if hashes := a.hashes[revision.Secret]; len(hashes) <= maxRecordedSecrets {
 		described.Secrets = hashes
 	}
@@ -59,6 +59,10 @@ func (s services) Checkpoint(cr metav1.Object, stored json.RawMessage, recordCha
 
 func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
 	return SealKey(ctx, cr, cluster)
+}
+
+func (services) Hasher(key string) func(string) string {
+	return func(text string) string { return keyed(key, text) }
 }
 
 // SealKey returns the key with which the operator seals the objects of a service. It is empty until the operator has

@@ -182,6 +182,9 @@ func (v Values) clusterValues(
 		"heldVersion": v.heldVersion(svc),
 		"budgeted":    isBudgeted,
 	}
+	if gate := svc.Spec.RolloutGate; gate != nil && len(gate.Requests) > 0 && v.config.OperatorNamespace != "" {
+		out["namespace"] = v.config.OperatorNamespace
+	}
 	if v.assembler != nil {
 		if out["legacyVolumes"], err = v.hasLegacyVolumes(ctx, svc, cluster); err != nil {
 			return nil, err

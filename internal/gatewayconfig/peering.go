@@ -8,6 +8,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
@@ -85,9 +87,11 @@ func (a *assembler) addPeeringCredentials(p v1beta3.Peering) string {
 	key, hasKey := a.read(secret, corev1.TLSPrivateKeyKey)
 	key = textfile.DecodePEM(key)
 	chain := a.certificates(secret, corev1.TLSCertKey)
+	trusted := slices.Concat(a.certificates(secret, caKey), chain[min(1, len(chain)):])
 	var leaf []byte
+	var issuers []*x509.Certificate
 	if hasKey && len(chain) > 0 {
-		leaf, chain = chain[0], chain[1:]
+		leaf, issuers = encodeCertificate(chain[0]), membership.Issuers(chain[0], trusted)
 		if isOversizedKey(key) {
 			a.Errorf(secret.WithKey(corev1.TLSPrivateKeyKey), finding.Limit,
 				"%v of %d bits for a key: use a shorter key", archive.ErrLimit, maxKeyBits)
@@ -97,29 +101,41 @@ func (a *assembler) addPeeringCredentials(p v1beta3.Peering) string {
 		}
 	}
 	objects := []string{add("key", name, ".key", key), add("certificate", name, ".crt", leaf)}
-	credentials := []string{
-		fmt.Sprintf("idcred %[1]s %[1]s %[1]s", command.Quote(name)), "valcred " + command.Quote(name), "  reset",
+	nameOf := func(at int) string { return fmt.Sprintf("%s-ca-%d", name, at) }
+	// Members present their intermediate CAs, so that a peer needs only the root.
+	idcred := fmt.Sprintf("idcred %[1]s %[1]s %[1]s", command.Quote(name))
+	for _, intermediate := range membership.Intermediates(issuers) {
+		idcred += " ca " + command.Quote(nameOf(slices.Index(trusted, intermediate)))
 	}
-	// An object holds one certificate. Members present only their leaf, so they must also know the intermediate CAs.
-	for i, certificate := range append(a.certificates(secret, caKey), chain...) {
-		ca := fmt.Sprintf("%s-ca-%d", name, i)
-		objects = append(objects, add("certificate", ca, ".crt", certificate))
-		credentials = append(credentials, "  certificate "+command.Quote(ca))
+	credentials := []string{idcred, "valcred " + command.Quote(name), "  reset"}
+	// An object holds one certificate. Members also trust their intermediate CAs, because the members of earlier
+	// releases present only their leaf.
+	for at, certificate := range trusted {
+		objects = append(objects, add("certificate", nameOf(at), ".crt", encodeCertificate(certificate)))
+		credentials = append(credentials, "  certificate "+command.Quote(nameOf(at)))
+	}
+	if len(issuers) > 1 && membership.IsRoot(issuers[len(issuers)-1]) {
+		// The default mode looks only for the peer's certificate or its direct issuer.
+		credentials = append(credentials, "  cert-validation-mode pkix")
 	}
 	return command.Block("crypto", append(append(objects, credentials...), "exit")...)
 }
 
-// certificates returns each certificate of a key as a PEM file.
-func (a *assembler) certificates(secret object, key string) [][]byte {
+// certificates returns the certificates in a key of a Secret.
+func (a *assembler) certificates(secret object, key string) []*x509.Certificate {
 	data, ok := a.read(secret, key)
-	var files [][]byte
+	var found []*x509.Certificate
 	for block, rest := pem.Decode(textfile.DecodePEM(data)); block != nil; block, rest = pem.Decode(rest) {
-		if _, err := x509.ParseCertificate(block.Bytes); err == nil {
-			files = append(files, pem.EncodeToMemory(block))
+		if parsed, err := x509.ParseCertificate(block.Bytes); err == nil {
+			found = append(found, parsed)
 		}
 	}
-	if ok && len(files) == 0 {
+	if ok && len(found) == 0 {
 		a.Errorf(secret.WithKey(key), finding.InvalidValue, "has no certificate: store one as PEM")
 	}
-	return files
+	return found
+}
+
+func encodeCertificate(certificate *x509.Certificate) []byte {
+	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate.Raw})
 }

@@ -12,7 +12,7 @@ import (
 func Decide(r Record, o Observation) Plan {
 	plan := Plan{Policy: r.Policy, Desired: r.Desired.Name, Hash: r.Desired.Hash, FirstInstallation: r.Stable == nil}
 	plan.State, plan.Verdict = stateOf(r, o)
-	plan.Stage = stageOf(r, o, plan.State)
+	plan.Stage, plan.Splits = stageOf(r, o, plan.State), r.splits(o)
 	if r.Stable != nil {
 		plan.Stable = r.Stable.Name
 	}
@@ -27,7 +27,7 @@ func Decide(r Record, o Observation) Plan {
 	}
 	if !r.Policy.Operated && plan.Stage == UseDesired {
 		// Kubernetes updates the pods by itself. The StatefulSet is not written again only to show the progress.
-		return Plan{Policy: plan.Policy, Selected: plan.Selected, Hash: plan.Hash}
+		return Plan{Policy: plan.Policy, Selected: plan.Selected, Splits: plan.Splits, Hash: plan.Hash}
 	}
 	return plan
 }
@@ -37,11 +37,17 @@ func stateOf(r Record, o Observation) (State, Verdict) {
 	upToDate := !r.HasCandidate() && !o.anyOutdated(r.Desired.Name)
 	rejection, added := r.Rejection.Under(r.Policy), r.addedMistakes()
 	obstacle := cmp.Or(obstacleAmong(added, o.Replicas), r.expiryObstacle(o))
+	split := r.peeringObstacle(o)
 	switch {
 	case rejection.Rejected():
 		return Rejected, rejection.because(added)
 	case unverified && anyRuns(o.Pods, r.Desired.Name):
 		return Verifying, Verdict{} // A pause does not interrupt the check of an existing canary.
+	case split != "":
+		if unverified && obstacle != "" { // Accepting overrides both obstacles.
+			split += "; also, " + obstacle
+		}
+		return Blocked, Verdict{Reason: datapower.ReasonPeeringIncompatible, Message: split}
 	case unverified && obstacle != "":
 		return Blocked, Reject(r.Policy.Gate, datapower.ReasonLintFailed, obstacle)
 	case upToDate:

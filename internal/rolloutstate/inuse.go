@@ -6,13 +6,16 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 )
 
 // Use is a revision that pods run, or that pods can still start from.
 type Use struct {
-	// Name and Support are those of the [Revision].
-	Name    string
-	Support json.RawMessage
+	// Name, Support and Peerings are those of the [Revision].
+	Name     string
+	Support  json.RawMessage
+	Peerings []membership.Settings
 	// IsRecorded is false if the record lacks the revision, for example after a restore. Support is then a guess.
 	IsRecorded bool
 	// IsNext is true if a pod that starts now is likely to get traffic with this revision.
@@ -23,24 +26,24 @@ type Use struct {
 
 // InUse returns the desired revision, then the stable revision, and then the other revisions that pods run.
 func (r Record) InUse(pods []Pod) []Use {
-	uses := []Use{{Name: r.Desired.Name, Support: r.Desired.Support, IsRecorded: true, IsNext: true}}
+	uses := []Use{{
+		Name: r.Desired.Name, Support: r.Desired.Support, Peerings: r.Desired.Peerings, IsRecorded: true, IsNext: true,
+	}}
 	guess := r.Desired.Support
 	if r.HasCandidate() {
 		if r.Stable.Support != nil {
 			guess = r.Stable.Support
 		}
 		uses[0].IsNext = r.Policy.Gate == nil
-		uses = append(uses, Use{Name: r.Stable.Name, Support: guess, IsRecorded: true, IsNext: !uses[0].IsNext})
+		uses = append(uses, Use{
+			Name: r.Stable.Name, Support: guess, Peerings: r.Stable.Peerings, IsRecorded: true, IsNext: !uses[0].IsNext,
+		})
 	}
 	known := len(uses)
 	for _, pod := range pods {
 		at := slices.IndexFunc(uses, func(use Use) bool { return use.Name == pod.Revision })
 		if at < 0 {
-			use := Use{Name: pod.Revision, Support: guess}
-			if earlier := r.named(pod.Revision); earlier != nil && earlier.Support != nil {
-				use.Support, use.IsRecorded = earlier.Support, true
-			}
-			at, uses = len(uses), append(uses, use)
+			at, uses = len(uses), append(uses, r.earlierUse(pod.Revision, guess))
 		}
 		switch {
 		case pod.Ready && pod.Terminating:
@@ -53,6 +56,17 @@ func (r Record) InUse(pods []Pod) []Use {
 	return uses
 }
 
+// earlierUse describes a revision that is neither desired nor stable. guess stands in for an unknown support.
+func (r Record) earlierUse(name string, guess json.RawMessage) Use {
+	use := Use{Name: name, Support: guess}
+	if earlier := r.named(name); earlier != nil {
+		if use.Peerings = earlier.Peerings; earlier.Support != nil {
+			use.Support, use.IsRecorded = earlier.Support, true
+		}
+	}
+	return use
+}
+
 // KeepSupport returns the record with the support of each revision that pods still run, and that only the record
 // before knows. It drops the support that no pod needs any more.
 func (r Record) KeepSupport(before Record, pods []Pod) Record {
@@ -60,7 +74,7 @@ func (r Record) KeepSupport(before Record, pods []Pod) Record {
 	for _, use := range before.InUse(pods) {
 		hasPods := slices.ContainsFunc(pods, func(pod Pod) bool { return pod.Revision == use.Name })
 		if hasPods && use.Support != nil && use.IsRecorded && !r.Knows(use.Name) {
-			r.Superseded = append(r.Superseded, Revision{Name: use.Name, Support: use.Support})
+			r.Superseded = append(r.Superseded, Revision{Name: use.Name, Support: use.Support, Peerings: use.Peerings})
 		}
 	}
 	return r

@@ -20,7 +20,7 @@ const (
 	// Rejected means that the rollout gate has rejected the candidate.
 	Rejected State = "Rejected"
 	// Blocked means that the candidate has a new lint error that a canary cannot show, or that would take the only
-	// gateway down. An expired certificate can have the same effect.
+	// gateway down. An expired certificate, or a peering that new gateways could not join, has the same effect.
 	Blocked State = "Blocked"
 )
 

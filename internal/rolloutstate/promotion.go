@@ -22,9 +22,12 @@ func (r Record) Desire(rendered Revision, policy Policy) Record {
 }
 
 // Observe returns the record after an observation. It learns the names that Kubernetes gave to the templates, stores
-// a rejection, and promotes the desired revision once that revision has worked.
+// a rejection, promotes the desired revision once that revision has worked, and notes the groups that are given up.
 func (r Record) Observe(o Observation) Record {
-	r = r.learnNames(o.Set).refreshStable()
+	return r.learnNames(o.Set).refreshStable().promote(o).giveUpGroups(o)
+}
+
+func (r Record) promote(o Observation) Record {
 	isStable := r.Stable != nil && !r.HasCandidate()
 	if isStable || r.Desired.Name == "" {
 		return r

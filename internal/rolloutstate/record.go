@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/gzippool"
 )
 
@@ -58,6 +59,8 @@ type Revision struct {
 	// Support is what the pods need from the objects around them, such as the ports of the Service. It is empty in the
 	// records of earlier versions, and for a revision that was recovered from running pods.
 	Support json.RawMessage `json:"support,omitempty"`
+	// Peerings has the settings of spec.peering. It is nil until they were read, and empty if none were found.
+	Peerings []membership.Settings `json:"peerings,omitzero"`
 }
 
 // Mistake is a lint finding that takes an object of a gateway down.
@@ -119,7 +122,7 @@ type Record struct {
 	Stable *Revision `json:"stable,omitempty"`
 	// Previous is the revision that was stable before Stable, or nil. Its ConfigMaps are kept for rollout undo.
 	Previous *Revision `json:"previous,omitempty"`
-	// Superseded has the name and the support of each other revision that pods still run.
+	// Superseded has the name, the support and the peerings of each other revision that pods still run.
 	Superseded []Revision `json:"superseded,omitempty"`
 	// Arrangement is the digest of what the deployed objects have for other revisions than Desired, or empty.
 	Arrangement string `json:"arrangement,omitempty"`
@@ -129,6 +132,8 @@ type Record struct {
 	Dropped []string `json:"dropped,omitempty"`
 	// Rejection is the verdict against Desired. The record keeps it, because a restore loses the DataPowerRollouts.
 	Rejection Verdict `json:"rejection,omitzero"`
+	// GivenUp are the groups whose data may be lost, although the gateways of Desired cannot join them.
+	GivenUp []Group `json:"givenUp,omitempty"`
 	// Policy is how Desired is rolled out.
 	Policy Policy `json:"policy"`
 	// StatefulSet is the rendered StatefulSet without its pod template. With it, a rollback needs no inputs.

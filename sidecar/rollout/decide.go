@@ -220,7 +220,7 @@ func advance(state State) Step {
 	}
 	next, nextReady := nextOutdated(state)
 	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
-	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.Gateways, next.UID) == "" {
+	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.lastingPeersOf(next), next.UID) == "" {
 		return Step{Delete: next, Ordinal: ordinal(next), Reason: ReasonReplacingGateway,
 			Message: "pod " + next.Name + " is not ready and has a previous revision"}
 	}
@@ -299,10 +299,10 @@ func replace(state State, next *corev1.Pod) Step {
 			state.Set.Name, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)
 		return step
 	}
-	if needed := peering.MayEnd(state.Gateways, next.UID); needed != "" {
+	if needed := peering.MayEnd(state.lastingPeersOf(next), next.UID); needed != "" {
 		return awaitPeering(state, next, needed)
 	}
-	if step.Moves = pending(peering.MovesFrom(state.Gateways, next.UID), state.Overdue); len(step.Moves) > 0 {
+	if step.Moves = pending(peering.MovesFrom(state.peersOf(next), next.UID), state.Overdue); len(step.Moves) > 0 {
 		step.Reason, step.Message = ReasonMovingPrimary, "switching the primaries over from pod "+next.Name
 		return step
 	}
@@ -319,7 +319,7 @@ func awaitPeering(state State, next *corev1.Pod, needed string) Step {
 	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
 	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
 	remedy := "run kubectl describe dpm " + state.Set.Name + " to see how to repair the peering"
-	if cause := peering.BlockingDisconnection(state.Gateways, next.UID); cause != nil {
+	if cause := peering.BlockingDisconnection(state.lastingPeersOf(next), next.UID); cause != nil {
 		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
 		if cause.Deletable {
 			remedy = "run kubectl delete pod " + cause.Member.Name +

@@ -71,7 +71,7 @@ func Managed(service *v1beta3.DataPowerService, set *appsv1.StatefulSet, monitor
 	if plan.Hash == "" {
 		return plan.Policy.Operated && rolloutstate.PolicyOf(service, monitored).Operated
 	}
-	return plan.Policy.Operated
+	return plan.Policy.Operated || plan.State == rolloutstate.Blocked // The user accepts a DataPowerRollout.
 }
 
 // Unblock deletes a pod that keeps Kubernetes from updating the others. It ends the rollouts that Kubernetes took over.
@@ -82,6 +82,11 @@ func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService,
 	}
 	for i := range history {
 		if err := r.end(ctx, &history[i], "Kubernetes updates the gateways now"); err != nil {
+			return err
+		}
+	}
+	if set.Status.ObservedGeneration == set.Generation && set.Status.UpdateRevision != "" {
+		if err := r.expireAcceptance(ctx, service, set.Status.UpdateRevision); err != nil {
 			return err
 		}
 	}

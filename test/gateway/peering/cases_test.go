@@ -21,12 +21,15 @@ type group struct {
 	subnet  string
 	variant Variant
 	members map[int]*Member
+	// secret has the TLS files of the next member. It is nil without TLS.
+	secret map[string]string
 }
 
 func (g *group) start(id int, peers ...int) *Member {
 	options := Options{
 		Name: "sessions", Address: g.subnet + strconv.Itoa(id), Port: 16380, MonitorPort: 26380, Priority: id, Password: "a secret",
 		Variant: g.variant,
+		Key:     []byte(g.secret["tls.key"]), Certificate: []byte(g.secret["tls.crt"]), CA: []byte(g.secret["ca.crt"]),
 	}
 	for _, peer := range peers {
 		options.Peers = append(options.Peers, g.subnet+strconv.Itoa(peer))
@@ -98,7 +101,7 @@ type behaviour struct {
 }
 
 func (b behaviour) run(t *testing.T, backend Backend, period time.Duration, subnet string) {
-	g := &group{t, backend, period, subnet, b.variant, map[int]*Member{}}
+	g := &group{t, backend, period, subnet, b.variant, map[int]*Member{}, nil}
 	require.NoError(t, g.start(1).Write("old"))
 	g.start(2, 1)
 	g.start(3, 9, 2) // a partial list, with a dead address

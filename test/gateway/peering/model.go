@@ -3,7 +3,6 @@
 package peering
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"slices"
@@ -44,6 +43,8 @@ type modelNode struct {
 	options           Options
 	isolated, stopped bool
 	isSlow            bool
+	// connected are the nodes whose settings and certificates fitted when the later one of the two started.
+	connected map[*modelNode]bool
 
 	// The store: source is what it replicates, its own address on a primary.
 	source string
@@ -95,7 +96,12 @@ func (m *Model) tick(now time.Time) {
 
 func (m *Model) start(options Options) (node, error) {
 	defer m.change()()
-	n := &modelNode{Model: m, options: options, primary: options.Address}
+	n := &modelNode{Model: m, options: options, primary: options.Address, connected: map[*modelNode]bool{}}
+	for _, other := range m.nodes {
+		if fits(&options, &other.options, m.now) {
+			n.connected[other], other.connected[n] = true, true
+		}
+	}
 	for _, address := range options.Peers {
 		peer := n.reach(address)
 		if peer == nil || (peer.isSlow && options.Variant.WaitShort) {
@@ -112,10 +118,13 @@ func (m *Model) start(options Options) (node, error) {
 	return n, nil
 }
 
+func fits(a, b *Options, now time.Time) bool {
+	hasSamePorts := a.Port == b.Port && a.MonitorPort == b.MonitorPort
+	return hasSamePorts && a.Name == b.Name && a.Password == b.Password && shakeHands(a, b, now)
+}
+
 func (n *modelNode) reaches(other *modelNode) bool {
-	a, b := &n.options, &other.options
-	return n == other || a.Port == b.Port && a.Name == b.Name && a.Password == b.Password && bytes.Equal(a.CA, b.CA) &&
-		!n.isolated && !other.isolated && !n.stopped
+	return n == other || (n.connected[other] && !n.isolated && !other.isolated && !n.stopped)
 }
 
 // reach returns the member at an address, nil if it does not respond.
@@ -298,5 +307,8 @@ func (n *modelNode) slow(isSlow bool) {
 func (n *modelNode) stop() {
 	defer n.change()()
 	n.stopped = true
+	for other := range n.connected {
+		delete(other.connected, n)
+	}
 	n.nodes = slices.DeleteFunc(n.nodes, func(other *modelNode) bool { return other == n })
 }

@@ -104,10 +104,7 @@ func (n *redisNode) loadTLS() error {
 	}
 	pair, err := tls.X509KeyPair(o.Certificate, o.Key)
 	n.tls = &tls.Config{Certificates: []tls.Certificate{pair}, InsecureSkipVerify: true} //nolint:gosec // Redis verifies both sides
-	if len(o.CA) == 0 {
-		o.CA = o.Certificate
-	}
-	for name, content := range map[string][]byte{"tls.key": o.Key, "tls.crt": o.Certificate, "ca.crt": o.CA} {
+	for name, content := range map[string][]byte{"tls.key": o.Key, "tls.crt": o.Certificate, "ca.crt": o.trusted()} {
 		err = errors.Join(err, os.WriteFile(filepath.Join(n.folder, name), content, 0o600))
 	}
 	return err

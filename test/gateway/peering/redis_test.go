@@ -19,5 +19,11 @@ func TestRedis(t *testing.T) {
 			t.Run(b.name, func(t *testing.T) { b.run(t, Redis{}, downAfter*time.Millisecond, fmt.Sprintf("127.81.%d.", at)) })
 		})
 	}
+	for at, m := range meetings() {
+		cases.Go(func() {
+			subnet := fmt.Sprintf("127.81.%d.", len(behaviours)+at)
+			t.Run("TLS "+m.name, func(t *testing.T) { m.run(t, Redis{}, downAfter*time.Millisecond, subnet) })
+		})
+	}
 	cases.Wait()
 }

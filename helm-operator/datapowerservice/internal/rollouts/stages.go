@@ -40,6 +40,8 @@ type Services interface {
 	Checkpoint(cr metav1.Object, stored json.RawMessage, recordChanges bool) json.RawMessage
 	// SealKey returns the secret key of the service. It is empty while the key is being generated.
 	SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error)
+	// Hasher returns the keyed hash function for such a key.
+	Hasher(key string) func(string) string
 }
 
 // Stager implements [values.Rollout] for DataPowerService.
@@ -99,7 +101,7 @@ func (s *Stager) Stage(
 		if err != nil {
 			return record, fmt.Errorf("encode the rendered pod template: %w", err)
 		}
-		revision := s.Services.Describe(in.Resource, rolloutstate.NewRevision(encoded))
+		revision := withFirmware(s.Services.Describe(in.Resource, rolloutstate.NewRevision(encoded)))
 		if revision.Support, err = s.supportOf(record, in.Resource, rendered, revision.Hash); err != nil {
 			return record, err
 		}
@@ -129,11 +131,15 @@ func (s *Stager) stage(
 		return nil, nil, err
 	}
 	record, err := update(before, at, set == nil)
+	if err == nil {
+		record, err = s.learnPeerings(ctx, in, record)
+	}
 	if err != nil {
 		return nil, nil, err
 	}
 	observed.Replicas = desiredReplicas(record, set, in.Ignored)
-	record = record.Observe(observed).KeepSupport(before, observed.Pods).Retry(in.Resource, observed)
+	record = record.KeepSupport(before, observed.Pods).Observe(observed) // Observe needs the superseded peerings.
+	record = record.KeepSupport(before, observed.Pods).Retry(in.Resource, observed)
 	if set == nil {
 		if record, err = s.withoutUnusableStable(ctx, record); err != nil {
 			return nil, nil, err
@@ -166,6 +172,9 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 		return step, values.ErrNotStaged
 	}
 	record, observed, err := s.observe(ctx, in, set)
+	if err == nil {
+		record, err = s.learnPeerings(ctx, in, record)
+	}
 	if err != nil {
 		return step, err
 	}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollouts
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+const versionLabel = "app.kubernetes.io/version"
+
+// withFirmware marks the passwords that the firmware of a revision ignores.
+func withFirmware(r rolloutstate.Revision) rolloutstate.Revision {
+	if len(r.Peerings) == 0 {
+		return r
+	}
+	if template, err := r.PodTemplate(); err == nil && gatewayconfig.LacksPeeringPassword(template.Labels[versionLabel]) {
+		r.Peerings = slices.Clone(r.Peerings)
+		for i := range r.Peerings {
+			r.Peerings[i].Password.IsDefault = true
+		}
+	}
+	return r
+}
+
+// learnPeerings adds the settings of the peerings to the stable and the previous revision, if an earlier release has
+// recorded these revisions, or if they were recovered from pods. It reads the Secrets of each revision once.
+func (s *Stager) learnPeerings(
+	ctx context.Context, in values.Staging, record rolloutstate.Record,
+) (rolloutstate.Record, error) {
+	if len(record.Desired.Peerings) == 0 {
+		return record, nil
+	}
+	for _, known := range []**rolloutstate.Revision{&record.Stable, &record.Previous} {
+		if *known == nil || (*known).Peerings != nil {
+			continue
+		}
+		key, err := s.Services.SealKey(ctx, in.Resource, in.Cluster)
+		if err != nil || key == "" {
+			return record, err
+		}
+		learned := **known
+		parts, err := s.partsOf(ctx, in.Resource, learned)
+		if err != nil {
+			return record, err
+		}
+		peerings, err := gatewayconfig.ReadPeerings(ctx, parts, s.Services.Hasher(key))
+		if ctx.Err() != nil {
+			return record, ctx.Err()
+		}
+		if err != nil {
+			log.FromContext(ctx).V(1).Info("The peerings of a revision are unknown", "revision", learned.Name)
+		}
+		learned.Peerings = append([]membership.Settings{}, peerings...)
+		*known = new(withFirmware(learned))
+	}
+	return record, nil
+}
+
+// partsOf returns the data of the Secrets that the gateways of a revision start from. It leaves out lost Secrets.
+func (s *Stager) partsOf(ctx context.Context, cr client.Object, r rolloutstate.Revision) (map[string][]byte, error) {
+	template, err := r.PodTemplate()
+	if err != nil {
+		return nil, err
+	}
+	volumes := slices.DeleteFunc(template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name != revision.Volume })
+	parts := map[string][]byte{}
+	for _, ref := range revision.NamedBy(nil, &corev1.PodSpec{Volumes: volumes}) {
+		if ref.Kind != revision.Secret || !revision.IsName(cr.GetName(), ref.Name) {
+			continue
+		}
+		secret := &corev1.Secret{}
+		err := s.Live.Get(ctx, client.ObjectKey{Namespace: cr.GetNamespace(), Name: ref.Name}, secret)
+		if client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("read %s: %w", ref, err)
+		}
+		maps.Copy(parts, secret.Data)
+	}
+	return parts, nil
+}

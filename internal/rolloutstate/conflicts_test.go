@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutstate
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
+)
+
+const sessions = "shop/sessions"
+
+func withPassword(hash string) []membership.Settings {
+	return []membership.Settings{{Peering: sessions, Password: membership.Password{Hash: hash}}}
+}
+
+// newPassword returns a change of the password, and two ready pods that have the old one.
+func newPassword(isGated bool) (Record, Observation) {
+	r := gatedChange()
+	r.Stable.Peerings, r.Desired.Peerings = withPassword("first"), withPassword("second")
+	if !isGated {
+		r.Policy = Policy{}
+	}
+	pod := Pod{Revision: r.Stable.Name, Ready: true}
+	return r, Observation{Replicas: 2, Pods: []Pod{pod, pod}, Now: time.Unix(100, 0)}
+}
+
+func TestAChangeIsBlockedOnlyIfItWouldDiscardTheDataOfAPeering(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit      func(*Record, *Observation)
+		isBlocked bool
+	}{
+		"another password":     {func(*Record, *Observation) {}, true},
+		"the same password":    {func(r *Record, _ *Observation) { r.Desired.Peerings = r.Stable.Peerings }, false},
+		"another hash key":     {func(r *Record, _ *Observation) { r.Desired.Peerings[0].Password.Key = "new" }, false},
+		"a removed peering":    {func(r *Record, _ *Observation) { r.Desired.Peerings = nil }, false},
+		"unknown settings":     {func(r *Record, _ *Observation) { r.Stable.Peerings = nil }, false},
+		"manual mode":          {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true} }, false},
+		"an expired group":     {func(r *Record, _ *Observation) { r.Stable.Peerings[0].Trust.NotAfter = 99 }, false},
+		"an acceptance":        {func(r *Record, o *Observation) { o.Accepted = r.Desired.Name }, false},
+		"another acceptance":   {func(r *Record, o *Observation) { o.Accepted = r.Stable.Name }, true},
+		"no pods":              {func(_ *Record, o *Observation) { o.Pods = nil }, false},
+		"one replica":          {func(_ *Record, o *Observation) { o.Pods, o.Replicas = o.Pods[:1], 1 }, false},
+		"one replica and more": {func(_ *Record, o *Observation) { o.Pods = o.Pods[:1] }, true},
+		"the default password": {func(r *Record, _ *Observation) {
+			r.Desired.Peerings, r.Stable.Peerings[0].Password.IsDefault = withPassword("first"), true
+		}, true},
+		"a superseded revision": {func(r *Record, o *Observation) {
+			r.Superseded = []Revision{{Name: "older", Peerings: r.Stable.Peerings}}
+			r.Stable.Peerings, o.Pods[0].Revision = r.Desired.Peerings, "older"
+		}, true},
+		"a revision that has never started": {func(r *Record, o *Observation) {
+			r.Superseded = []Revision{{Name: "broken", Peerings: r.Desired.Peerings}}
+			r.Desired.Peerings, o.Pods[0] = r.Stable.Peerings, Pod{Revision: "broken"}
+		}, false},
+	} {
+		for _, isGated := range []bool{true, false} {
+			r, o := newPassword(isGated)
+			c.edit(&r, &o)
+			plan := Decide(r.Observe(o), o)
+			assert.Equal(t, c.isBlocked, plan.State == Blocked, "%s, gate: %v", name, isGated)
+			if c.isBlocked {
+				assert.Equal(t, datapower.ReasonPeeringIncompatible, plan.Verdict.Reason, name)
+				assert.Regexp(t, sessions+".*password.*discards", plan.Verdict.Message, name)
+				assert.NotEqual(t, UseDesired, plan.Stage, name)
+			}
+		}
+	}
+}
+
+func TestAGroupStaysGivenUpUntilTheChangeEnds(t *testing.T) {
+	r, o := newPassword(false)
+	accepted, original := o, *r.Stable
+	accepted.Accepted = r.Desired.Name
+	r = r.Observe(accepted)
+	renewal := Revision{Name: "renewal", Hash: "renewal", Peerings: r.Desired.Peerings}
+	r = r.Desire(renewal, r.Policy).Observe(o)
+	plan := Decide(r, o)
+	assert.Equal(t, UseDesired, plan.Stage, "a further change needs no second acceptance")
+	assert.False(t, plan.SameGroup(sessions, "renewal", original.Name))
+	assert.True(t, plan.SameGroup("shop/other", "renewal", original.Name))
+
+	r = r.Desire(original, r.Policy).Observe(o).Desire(renewal, r.Policy).Observe(o)
+	assert.Equal(t, Blocked, Decide(r, o).State, "the change was taken back in between")
+}
+
+func TestAChangeOfAStoppedServiceIsVerifiedAfterTheStart(t *testing.T) {
+	r, o := newPassword(true)
+	r = r.Observe(Observation{}).Observe(o)
+	assert.Equal(t, Verifying, Decide(r, o).State)
+
+	r.Rejection = Reject(r.Policy.Gate, datapower.ReasonObjectsDown, "down")
+	corrected := Revision{Name: "corrected", Hash: "corrected", Peerings: r.Desired.Peerings}
+	r = r.Observe(o).Desire(corrected, r.Policy).Observe(o)
+	assert.Equal(t, Blocked, Decide(r, o).State, "the old group has served since the rejection")
+}

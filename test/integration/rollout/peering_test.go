@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
+	"github.com/datapower-operator/datapower-operator/test/pki"
+)
+
+const secondPassword = `{"stringData":{"password":"second-password"}}`
+
+func stringData(t *testing.T, data map[string]string) string {
+	t.Helper()
+	patch, err := json.Marshal(map[string]any{"stringData": data})
+	require.NoError(t, err)
+	return string(patch)
+}
+
+// startPeered is [start] for a peering that uses the Secret link, and that has the entry "old".
+func startPeered(t *testing.T, namespace string, tls map[string]string, spec ...string) *service {
+	t.Helper()
+	t.Parallel()
+	e := shared.In(t, namespace)
+	e.Kubectl("create", "secret", "generic", "link", "--from-literal=password=first-password")
+	e.Patch("secret/link", stringData(t, tls))
+	s := create(e, append(spec, "peering: [{name: sessions, domain: shop, passwordSecret: link, tlsSecret: link}]")...)
+	t.Cleanup(func() { s.Delete("dp/gw") })
+	s.Ready("gw")
+	s.shares("old")
+	return s
+}
+
+func anyTLS() map[string]string {
+	root := pki.Root()
+	return pki.Secret(pki.Chain(root.Leaf()), root)
+}
+
+func (s *service) members() (members []*peering.Member) {
+	for _, instance := range fleet.ServiceInstances(s.Namespace, "gw") {
+		members = append(members, instance.Member("shop", "sessions"))
+	}
+	return members
+}
+
+// shares writes the last of some entries, and waits until all gateways have exactly these entries.
+func (s *service) shares(entries ...string) {
+	s.Helper()
+	s.Until("the peering accepts a write", func() error { return s.members()[0].Write(entries[len(entries)-1]) })
+	s.Until("all gateways have the entries", func() error {
+		for at, member := range s.members() {
+			if found := member.Entries(); !slices.Equal(found, entries) {
+				return fmt.Errorf("gateway %d has %q instead of %q", at, found, entries)
+			}
+		}
+		return nil
+	})
+}
+
+func (s *service) blocks(revision string, cause ...string) {
+	s.Helper()
+	s.Says("dpr/"+revision, "Progressing", "False PeeringIncompatible", append(cause, "shop/sessions", "discards")...)
+	s.Becomes("dp/gw", ".status.rolloutState", "Blocked")
+	s.Says("dp/gw", "Ready", "False", append(cause, "shop/sessions")...)
+}
+
+func TestAChangeThatCouldNotJoinThePeeringWaitsUntilItIsTakenBack(t *testing.T) {
+	s := startPeered(t, "peering-undo", anyTLS())
+	stable, pods := s.desired(), s.uids("pod/gw-0", "pod/gw-1")
+	s.blocks(s.change("secret/link", secondPassword), "password")
+
+	s.Restart("gw-2")
+	s.Patch("dp/gw", `{"spec":{"replicas":4}}`)
+	s.Becomes("statefulset/gw", ".status.readyReplicas", "4")
+	s.runs(stable)
+	s.Patch("secret/link", `{"stringData":{"password":"first-password"}}`)
+	s.Ready("gw")
+	s.shares("old", "new")
+	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1"))
+}
+
+func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
+	const port = `{"spec":{"peering":[
+		{"name":"sessions","domain":"shop","passwordSecret":"link","tlsSecret":"link","monitorPort":4000}]}}`
+	for name, c := range map[string]struct {
+		spec                   []string
+		object, patch, setting string
+	}{
+		"gated":       {[]string{gated}, "secret/link", secondPassword, "password"},
+		"ungated":     {nil, "secret/link", stringData(t, anyTLS()), "ca.crt"},
+		"unmonitored": {nil, "dp/gw", port, "monitorPort"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startPeered(t, "peering-accept-"+name, anyTLS(), c.spec...)
+			if name == "unmonitored" {
+				s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":false}}`)
+				s.Becomes("statefulset/gw", ".spec.updateStrategy.type", "RollingUpdate")
+			}
+			pods := s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2")
+			revision := s.change(c.object, c.patch)
+			s.blocks(revision, c.setting)
+			assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2"))
+
+			s.accept(revision)
+			s.runs(revision)
+			s.Ready("gw")
+			s.shares("new")
+		})
+	}
+}
+
+func TestRenewalsKeepTheDataOfThePeering(t *testing.T) {
+	root, nextRoot := pki.Root(), pki.Root()
+	issuer, renewed := root.Intermediate(), root.Intermediate()
+	first, moved := pki.Chain(issuer.Leaf(), issuer), pki.Chain(nextRoot.Leaf())
+	for name, secrets := range map[string][]map[string]string{
+		"leaf":         {pki.Secret(first, root), pki.Secret(pki.Chain(issuer.Leaf(), issuer), root)},
+		"intermediate": {pki.Secret(first, root), pki.Secret(pki.Chain(renewed.Leaf(), renewed), root)},
+		"root": {
+			pki.Secret(first, root), pki.Secret(first, root, nextRoot),
+			pki.Secret(moved, root, nextRoot), pki.Secret(moved, nextRoot),
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startPeered(t, "peering-renew-"+name, secrets[0], "replicas: 2")
+			for _, secret := range secrets[1:] {
+				s.runs(s.change("secret/link", stringData(t, secret)))
+				s.Ready("gw")
+			}
+			s.shares("old", "new")
+		})
+	}
+}
