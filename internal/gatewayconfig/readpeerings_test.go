@@ -25,7 +25,7 @@ func peered(t *testing.T, tls map[string]string, password string, port int32) ma
 	in.Spec.Peering = []v1beta3.Peering{
 		{Name: "sessions", Domain: "shop", TLSSecret: "link", PasswordSecret: "link", Port: port},
 	}
-	in.Secrets = Objects{"link": {"password": []byte(password)}}
+	in.Secrets["link"] = map[string][]byte{"password": []byte(password)}
 	for key, value := range tls {
 		in.Secrets["link"][key] = []byte(value)
 	}

@@ -26,6 +26,13 @@ type group struct {
 }
 
 func (g *group) start(id int, peers ...int) *Member {
+	member := g.add(id, peers...)
+	require.NoError(g, member.Enable())
+	return member
+}
+
+// add returns a disabled member.
+func (g *group) add(id int, peers ...int) *Member {
 	options := Options{
 		Name: "sessions", Address: g.subnet + strconv.Itoa(id), Port: 16380, MonitorPort: 26380, Priority: id, Password: "a secret",
 		Variant: g.variant,
@@ -35,7 +42,6 @@ func (g *group) start(id int, peers ...int) *Member {
 		options.Peers = append(options.Peers, g.subnet+strconv.Itoa(peer))
 	}
 	member := New(g.backend, options)
-	require.NoError(g, member.Enable())
 	g.Cleanup(member.Close)
 	g.members[id] = member
 	return member

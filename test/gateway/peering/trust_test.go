@@ -33,10 +33,10 @@ func meetings() []meeting {
 		{"both roots", below(issuer, root, otherRoot), below(otherRoot, root, otherRoot), true},
 		{"only the new member has both roots", below(issuer, root), below(otherRoot, root, otherRoot), false},
 		{"only the running member has both roots", below(issuer, root, otherRoot), below(otherRoot, otherRoot), false},
-		{"an intermediate without its root", below(issuer, issuer), below(issuer, issuer), false},
+		{"an intermediate without its root", below(issuer, root), below(issuer, issuer), false},
 		{"the same self-signed leaf", alone(single), alone(single), true},
 		{"another self-signed leaf", alone(single), alone(pki.SelfSigned()), false},
-		{"an expired leaf", expired, below(issuer, root), false},
+		{"an expired leaf", below(issuer, root), expired, false},
 	}
 }
 
@@ -44,7 +44,9 @@ func (m meeting) run(t *testing.T, backend Backend, period time.Duration, subnet
 	g := &group{T: t, backend: backend, period: period, subnet: subnet, members: map[int]*Member{}, secret: m.running}
 	require.NoError(t, g.start(1).Write("old"))
 	g.secret = m.next
-	require.Equal(t, m.joins, !g.start(2, 1).IsPrimary())
+	next := g.add(2, 1)
+	hasStarted := next.Enable() == nil // Redis does not start with a certificate that it refuses itself.
+	require.Equal(t, m.joins, hasStarted && !next.IsPrimary())
 	if m.joins {
 		g.has("old", 2)
 	}
