@@ -17,7 +17,7 @@
 //
 // The packages textfile, command, archive, importpackage and listener read the inputs. Package lint checks the
 // commands against the files in filetree, and parses those files with the packages syntax and certificate. Package
-// finding describes the problems that the checks find.
+// finding describes the problems that the checks find. Package membership compares the peerings of two revisions.
 //
 // docs/configuration.md describes the accepted files, the findings and the limits.
 package gatewayconfig

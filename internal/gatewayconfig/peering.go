@@ -115,7 +115,8 @@ func (a *assembler) addPeeringCredentials(p v1beta3.Peering) string {
 		credentials = append(credentials, "  certificate "+command.Quote(nameOf(at)))
 	}
 	if len(issuers) > 1 && membership.IsRoot(issuers[len(issuers)-1]) {
-		// The default mode looks only for the peer's certificate or its direct issuer.
+		// The firmware's description of CryptoValCred says that the default mode looks only for the peer's certificate
+		// or its direct issuer, and that pkix follows the chain to a root.
 		credentials = append(credentials, "  cert-validation-mode pkix")
 	}
 	return command.Block("crypto", append(append(objects, credentials...), "exit")...)

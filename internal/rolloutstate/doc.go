@@ -24,7 +24,7 @@
 //     Kubernetes create the next pod from the candidate.
 //  2. The sidecar deletes one pod, because [Plan.MayReplace] allows it. Kubernetes creates the canary.
 //  3. The helm-operator sees the canary. From now on, every other pod starts from the stable revision.
-//  4. The sidecar compares the canary with an old gateway, and writes the verdict.
+//  4. The sidecar compares the canary with an old gateway, sends the gate's requests, and writes the verdict.
 //  5. If the canary passed, [Record.Observe] promotes the candidate. The state is Progressing, [Plan.Admits] opens the
 //     readiness gates, and the sidecar replaces the other pods. Then the state is Stable.
 //  6. If the canary failed, the state is Rejected. The sidecar deletes the pods that [Plan.Discards] returns, and they
@@ -33,6 +33,12 @@
 // A candidate is Blocked, and gets no canary, if it adds a mistake that a canary cannot show, or if it would restart
 // gateways with an expired certificate. Without a gate, a change goes straight to Progressing. With or without a gate,
 // [Record.Refusal] keeps a change from being recorded if the change adds a key that does not match its certificate.
+//
+// # Peerings
+//
+// With or without a gate, a candidate is Blocked if its gateways could not join a group of a peering that has data. The
+// group is given up when the user accepts the candidate, or when no gateway runs: see [Record.GivenUp]. The new gateways
+// then found a second group, and [Plan.SameGroup] tells the sidecar which pods belong together.
 //
 // # The client Service
 //

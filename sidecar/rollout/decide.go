@@ -220,7 +220,7 @@ func advance(state State) Step {
 	}
 	next, nextReady := nextOutdated(state)
 	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
-	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.lastingPeersOf(next), next.UID) == "" {
+	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.Gateways, next.UID) == "" {
 		return Step{Delete: next, Ordinal: ordinal(next), Reason: ReasonReplacingGateway,
 			Message: "pod " + next.Name + " is not ready and has a previous revision"}
 	}
@@ -237,18 +237,34 @@ func advance(state State) Step {
 }
 
 // nextOutdated returns the outdated pod to replace next, or nil. Pods that are not ready come first, and among equals
-// the highest ordinal does.
+// the highest ordinal does. The primary of a group that is given up comes last, because no switchover replaces it.
 func nextOutdated(state State) (next *corev1.Pod, nextReady bool) {
+	nextTurn := 0
 	for at, pod := range state.Pods {
 		if !inspection.Outdated(state.Set, pod) {
 			continue
 		}
-		ready := state.Gateways[at].Ready
-		if next == nil || (nextReady && !ready) || (nextReady == ready && ordinal(pod) > ordinal(next)) {
-			next, nextReady = pod, ready
+		gw := state.Gateways[at]
+		if turn := turnOf(gw); next == nil || turn < nextTurn || (turn == nextTurn && ordinal(pod) > ordinal(next)) {
+			next, nextReady, nextTurn = pod, gw.Ready, turn
 		}
 	}
 	return next, nextReady
+}
+
+// turnOf orders gateways for their replacement. The lowest number comes first.
+func turnOf(gw *peering.Gateway) int {
+	const first, usual, last = 0, 1, 2
+	if !gw.Ready {
+		return first
+	}
+	isOwnPrimary := func(row peering.Row) bool { return row.Primary && row.Address == gw.Address }
+	for key, member := range gw.Peerings {
+		if gw.GivenUp[key] && slices.ContainsFunc(member.Rows, isOwnPrimary) {
+			return last
+		}
+	}
+	return usual
 }
 
 // missingPods counts the pods that Kubernetes has yet to create. A pod that a scale-down will delete replaces none.
@@ -299,10 +315,10 @@ func replace(state State, next *corev1.Pod) Step {
 			state.Set.Name, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)
 		return step
 	}
-	if needed := peering.MayEnd(state.lastingPeersOf(next), next.UID); needed != "" {
+	if needed := peering.MayEnd(state.Gateways, next.UID); needed != "" {
 		return awaitPeering(state, next, needed)
 	}
-	if step.Moves = pending(peering.MovesFrom(state.peersOf(next), next.UID), state.Overdue); len(step.Moves) > 0 {
+	if step.Moves = pending(peering.MovesFrom(state.Gateways, next.UID), state.Overdue); len(step.Moves) > 0 {
 		step.Reason, step.Message = ReasonMovingPrimary, "switching the primaries over from pod "+next.Name
 		return step
 	}
@@ -319,7 +335,7 @@ func awaitPeering(state State, next *corev1.Pod, needed string) Step {
 	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
 	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
 	remedy := "run kubectl describe dpm " + state.Set.Name + " to see how to repair the peering"
-	if cause := peering.BlockingDisconnection(state.lastingPeersOf(next), next.UID); cause != nil {
+	if cause := peering.BlockingDisconnection(state.Gateways, next.UID); cause != nil {
 		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
 		if cause.Deletable {
 			remedy = "run kubectl delete pod " + cause.Member.Name +

@@ -58,7 +58,7 @@ func discard(state State, step Step) Step {
 		if !slices.Contains(names, pod.Name) {
 			continue
 		}
-		needed := peering.MayEnd(state.peersTowards(pod, state.Plan.Stable), pod.UID)
+		needed := peering.MayEnd(state.Gateways, pod.UID)
 		if mayEnd := state.Reason != ReasonWaitingForPods && needed == ""; mayEnd || failure(pod) != "" {
 			if step.Delete, step.Moves = pod, nil; !state.Verdict.Rejected() {
 				step.Stopped, step.Reason = false, ReasonReplacingGateway

@@ -11,28 +11,34 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
 	"github.com/datapower-operator/datapower-operator/test/pki"
 )
 
 const secondPassword = `{"stringData":{"password":"second-password"}}`
 
-func stringData(t *testing.T, data map[string]string) string {
+func stringData(t testing.TB, data map[string]string) string {
 	t.Helper()
 	patch, err := json.Marshal(map[string]any{"stringData": data})
 	require.NoError(t, err)
 	return string(patch)
 }
 
-// startPeered is [start] for a peering that uses the Secret link, and that has the entry "old".
-func startPeered(t *testing.T, namespace string, tls map[string]string, spec ...string) *service {
-	t.Helper()
-	t.Parallel()
-	e := shared.In(t, namespace)
+// peered is a service whose peering shop/sessions uses the Secret link.
+type peered struct {
+	*service
+	fleet *gateway.Fleet
+}
+
+// createPeered returns a ready service whose peering has the entry "old".
+func createPeered(e *env.Env, fleet *gateway.Fleet, tls map[string]string, spec ...string) peered {
+	e.Helper()
 	e.Kubectl("create", "secret", "generic", "link", "--from-literal=password=first-password")
-	e.Patch("secret/link", stringData(t, tls))
-	s := create(e, append(spec, "peering: [{name: sessions, domain: shop, passwordSecret: link, tlsSecret: link}]")...)
-	t.Cleanup(func() { s.Delete("dp/gw") })
+	e.Patch("secret/link", stringData(e, tls))
+	const link = "peering: [{name: sessions, domain: shop, passwordSecret: link, tlsSecret: link}]"
+	s := peered{create(e, append(spec, link)...), fleet}
 	s.Ready("gw")
 	s.shares("old")
 	return s
@@ -43,15 +49,15 @@ func anyTLS() map[string]string {
 	return pki.Secret(pki.Chain(root.Leaf()), root)
 }
 
-func (s *service) members() (members []*peering.Member) {
-	for _, instance := range fleet.ServiceInstances(s.Namespace, "gw") {
+func (s peered) members() (members []*peering.Member) {
+	for _, instance := range s.fleet.ServiceInstances(s.Namespace, "gw") {
 		members = append(members, instance.Member("shop", "sessions"))
 	}
 	return members
 }
 
 // shares writes the last of some entries, and waits until all gateways have exactly these entries.
-func (s *service) shares(entries ...string) {
+func (s peered) shares(entries ...string) {
 	s.Helper()
 	s.Until("the peering accepts a write", func() error { return s.members()[0].Write(entries[len(entries)-1]) })
 	s.Until("all gateways have the entries", func() error {
@@ -64,7 +70,7 @@ func (s *service) shares(entries ...string) {
 	})
 }
 
-func (s *service) blocks(revision string, cause ...string) {
+func (s peered) blocks(revision string, cause ...string) {
 	s.Helper()
 	s.Says("dpr/"+revision, "Progressing", "False PeeringIncompatible", append(cause, "shop/sessions", "discards")...)
 	s.Becomes("dp/gw", ".status.rolloutState", "Blocked")
@@ -72,7 +78,8 @@ func (s *service) blocks(revision string, cause ...string) {
 }
 
 func TestAChangeThatCouldNotJoinThePeeringWaitsUntilItIsTakenBack(t *testing.T) {
-	s := startPeered(t, "peering-undo", anyTLS())
+	t.Parallel()
+	s := createPeered(shared.In(t, "peering-undo"), fleet, anyTLS())
 	stable, pods := s.desired(), s.uids("pod/gw-0", "pod/gw-1")
 	s.blocks(s.change("secret/link", secondPassword), "password")
 
@@ -87,6 +94,7 @@ func TestAChangeThatCouldNotJoinThePeeringWaitsUntilItIsTakenBack(t *testing.T) 
 }
 
 func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
+	t.Parallel()
 	const port = `{"spec":{"peering":[
 		{"name":"sessions","domain":"shop","passwordSecret":"link","tlsSecret":"link","monitorPort":4000}]}}`
 	for name, c := range map[string]struct {
@@ -98,11 +106,13 @@ func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
 		"unmonitored": {nil, "dp/gw", port, "monitorPort"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := startPeered(t, "peering-accept-"+name, anyTLS(), c.spec...)
+			t.Parallel()
+			e := shared.In(t, "peering-accept-"+name)
 			if name == "unmonitored" {
-				s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":false}}`)
-				s.Becomes("statefulset/gw", ".spec.updateStrategy.type", "RollingUpdate")
+				e.Apply(env.Monitor("gw", "monitorGatewayPeering: false"))
 			}
+			s := createPeered(e, fleet, anyTLS(), c.spec...)
+			assert.Equal(t, name != "unmonitored", s.record().Policy.Operated)
 			pods := s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2")
 			revision := s.change(c.object, c.patch)
 			s.blocks(revision, c.setting)
@@ -117,6 +127,7 @@ func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
 }
 
 func TestRenewalsKeepTheDataOfThePeering(t *testing.T) {
+	t.Parallel()
 	root, nextRoot := pki.Root(), pki.Root()
 	issuer, renewed := root.Intermediate(), root.Intermediate()
 	first, moved := pki.Chain(issuer.Leaf(), issuer), pki.Chain(nextRoot.Leaf())
@@ -129,7 +140,8 @@ func TestRenewalsKeepTheDataOfThePeering(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := startPeered(t, "peering-renew-"+name, secrets[0], "replicas: 2")
+			t.Parallel()
+			s := createPeered(shared.In(t, "peering-renew-"+name), fleet, secrets[0], "replicas: 2")
 			for _, secret := range secrets[1:] {
 				s.runs(s.change("secret/link", stringData(t, secret)))
 				s.Ready("gw")
