@@ -59,6 +59,8 @@ func (s peered) members() (members []*peering.Member) {
 // shares writes the last of some entries, and waits until all gateways have exactly these entries.
 func (s peered) shares(entries ...string) {
 	s.Helper()
+	replicas := int(*s.statefulSet().Spec.Replicas)
+	s.Eventually("all gateways run", func() bool { return len(s.members()) == replicas })
 	s.Until("the peering accepts a write", func() error { return s.members()[0].Write(entries[len(entries)-1]) })
 	s.Until("all gateways have the entries", func() error {
 		for at, member := range s.members() {
