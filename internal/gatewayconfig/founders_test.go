@@ -94,6 +94,7 @@ func (s situation) model() int {
 func TestTheScriptAndItsModelFollowTheSigns(t *testing.T) {
 	found, next := signFor(peeringstart.Found, 1), signFor(peeringstart.Next, 1)
 	join, wait := signFor(peeringstart.Join, 1), signFor(peeringstart.Wait, 1)
+	renewed, ofOtherPod := signFor(peeringstart.Wait, 2), strings.Replace(found, podUID, "other", 1)
 	ofEarlierContainer := strings.Replace(found, fmt.Sprint(containerStart), fmt.Sprint(containerStart-1), 1)
 	// The ends are for pod 0 and pod 1 without a member, and then for both with a member that responds from the start.
 	for name, c := range map[string]struct {
@@ -105,12 +106,12 @@ func TestTheScriptAndItsModelFollowTheSigns(t *testing.T) {
 		"next":                  {map[int]string{15: next}, [4]int{45, 45, 15, 15}},
 		"join":                  {map[int]string{15: join}, [4]int{255, never, 15, 15}},
 		"the sidecar dies":      {map[int]string{15: wait}, [4]int{255, never, 255, 255}},
-		"a renewed sign":        {map[int]string{0: wait, 90: signFor(peeringstart.Wait, 2)}, [4]int{330, never, 330, 330}},
+		"a renewed sign":        {map[int]string{0: wait, 90: renewed}, [4]int{330, never, 330, 330}},
 		"the turn comes":        {map[int]string{0: wait, 90: found}, [4]int{90, 90, 90, 90}},
 		"a late sign":           {map[int]string{60: found}, [4]int{60, 60, 30, 30}},
 		"the sign is removed":   {map[int]string{0: wait, 15: ""}, [4]int{240, never, 240, 240}},
 		"a restarted container": {map[int]string{0: ofEarlierContainer}, [4]int{240, never, 30, 30}},
-		"a restored pod":        {map[int]string{0: strings.Replace(found, podUID, "other", 1)}, [4]int{240, never, 30, 30}},
+		"a restored pod":        {map[int]string{0: ofOtherPod}, [4]int{240, never, 30, 30}},
 		"a damaged sign":        {map[int]string{0: "found " + podUID + " created"}, [4]int{240, never, 30, 30}},
 	} {
 		p := newPod(t, "bash", peeredRevision(t))

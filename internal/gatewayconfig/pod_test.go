@@ -135,12 +135,13 @@ func (p *pod) mustStart(args ...string) string {
 		"datapower-operator: the operator has named this gateway as the founder of the peering\n", "", 1)
 }
 
-// mustFail returns the termination message.
+// mustFail returns the termination message. The next container gets a new termination log and a new sign.
 func (p *pod) mustFail() string {
 	p.t.Helper()
 	output, err := p.run("init.sh")
 	require.Error(p.t, err)
 	assert.NotContains(p.t, output, "started")
+	defer p.mountSign(signFor(peeringstart.Found, 0))
 	return p.read("termination-log")
 }
 

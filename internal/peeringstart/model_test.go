@@ -137,7 +137,8 @@ func newHistory(seed uint64, r rules, s scenario) *history {
 	}
 	for ordinal := range 1 + h.IntN(len(h.pods)) {
 		p := h.create(ordinal, s.before)
-		p.phase, p.begun, p.groups, p.stored.Started, p.stored.Container = started, -1000, groups, true, at(-1000).Unix()
+		p.phase, p.begun, p.groups = started, -1000, groups
+		p.stored.Started, p.stored.Container = true, at(p.begun).Unix()
 		p.stored.Sign = peeringstart.Sign{Word: peeringstart.Next, Pod: p.stored.UID, Container: p.stored.Container}
 		p.mounted = p.stored.Sign
 	}

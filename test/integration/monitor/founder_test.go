@@ -12,6 +12,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
+const signField = `.metadata.annotations.datapower\.ibm\.com/peering-start`
+
 // signs waits until pods have a sign that permits their start, and counts the words.
 func (s *service) signs(pods ...string) map[peeringstart.Word]int {
 	s.Helper()
@@ -19,7 +21,7 @@ func (s *service) signs(pods ...string) map[peeringstart.Word]int {
 	for _, pod := range pods {
 		var word peeringstart.Word
 		s.Eventually("a permit for "+pod, func() bool {
-			word = peeringstart.Parse(s.Field("pod/"+pod, `.metadata.annotations.datapower\.ibm\.com/peering-start`)).Word
+			word = peeringstart.Parse(s.Field("pod/"+pod, signField)).Word
 			return word != peeringstart.Unsigned && word != peeringstart.Wait
 		})
 		words[word]++
