@@ -63,14 +63,14 @@ var nextSteps = map[string]string{
 	datapower.ReasonSuccessorRefused: correctOrUndo,
 	datapower.ReasonRequestFailed:    correctOrUndo,
 	datapower.ReasonPeeringNotJoined: correctOrUndo,
-	datapower.ReasonPeeringIncompatible: "Follow the message, or take the change back with: " +
-		"kubectl datapower rollout undo NAME",
+	datapower.ReasonPeeringIncompatible: "Take the change back with: kubectl datapower rollout undo NAME; " +
+		"or discard the peering's data with: kubectl datapower rollout accept NAME",
 	datapower.ReasonGatewaysNotInspected: "Restore access to REST management, or continue without the check: " +
 		"kubectl datapower rollout accept NAME",
 	datapower.ReasonRolloutPausedByUser: "Resume the rollout: kubectl datapower rollout resume NAME",
 
-	datapower.ReasonSplitBrain: "Delete the pods of all groups but one. If you have changed the peering's ports, " +
-		"password or CA, delete all outdated pods together: kubectl datapower rollout status NAME lists them",
+	datapower.ReasonSplitBrain: "Delete the pods of all groups but one. To see the groups, run: " +
+		"kubectl datapower peering NAME",
 	datapower.ReasonRestManagementOff: "Enable rest-mgmt in the default domain, or correct the monitor's port with: " +
 		"kubectl edit dpm NAME",
 }
