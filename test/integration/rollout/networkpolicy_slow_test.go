@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/test/cluster"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+)
+
+func TestRequestsOpenTheNetworkPolicyForTheOperatorAndRestartNoGateway(t *testing.T) {
+	t.Parallel()
+	const (
+		policy    = "networkpolicy/gw"
+		port      = ".spec.ingress[2].ports[0].port"
+		namespace = `.spec.ingress[2].from[0].namespaceSelector.matchLabels.kubernetes\.io/metadata\.name`
+	)
+	e := env.New(t, cluster.Options{Nodes: 2}).In(t, "request-policy")
+	e.Apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {%s: %q}}",
+		config.ChartValuesConfigMap, config.ServiceValuesKey, "networkPolicy: {mode: Restricted}"))
+	for _, command := range commands(t, fleettest.Start(t, e.Config, gateway.FleetOptions{})) {
+		command.Env = append(command.Env,
+			"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
+		e.Start(command)
+	}
+	s := create(e, "replicas: 1", gated)
+	s.Ready("gw")
+	revision, pod := s.Field("statefulset/gw", updateRevision), s.Field("pod/gw-0", ".metadata.uid")
+
+	s.Patch("dp/gw", `{"spec":{"rolloutGate":{"requests":[{"name":"a","port":8080,"tls":{"caSecret":"missing"}}]}}}`)
+	s.Becomes(policy, port, "8080")
+	assert.Equal(t, e.Namespace, s.Field(policy, namespace))
+	s.Ready("gw")
+
+	// The spec now lacks an input, so the operator repairs the policy and scales with a fallback.
+	s.Patch("dp/gw", `{"spec":{"extraExe":["missing"],"replicas":2}}`)
+	s.Becomes("statefulset/gw", ".status.readyReplicas", "2")
+	s.Kubectl("delete", policy)
+	s.There(policy)
+	assert.Equal(t, "8080", s.Field(policy, port))
+	assert.Equal(t, e.Namespace, s.Field(policy, namespace))
+	assert.Equal(t, revision, s.Field("statefulset/gw", updateRevision))
+	assert.Equal(t, pod, s.Field("pod/gw-0", ".metadata.uid"))
+}
