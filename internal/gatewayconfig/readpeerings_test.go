@@ -71,6 +71,7 @@ func TestMembersPeerIfEachTrustsTheChainOfTheOther(t *testing.T) {
 		return revision(pki.Chain(leaf), trusted...)
 	}
 	usual, both := below(issuer, root), below(issuer, root, otherRoot)
+	pair := pki.Chain(single, otherSingle)
 	for name, c := range map[string]struct {
 		running, next map[string][]byte
 		peers         bool
@@ -90,7 +91,7 @@ func TestMembersPeerIfEachTrustsTheChainOfTheOther(t *testing.T) {
 		"the root is removed":               {usual, below(issuer, issuer), false},
 		"a useless ca.crt is corrected":     {alone(root.Leaf(), otherRoot), usual, true},
 		"another self-signed leaf":          {alone(single, single), alone(otherSingle, otherSingle), false},
-		"both self-signed leaves":           {alone(single, single, otherSingle), alone(otherSingle, single, otherSingle), true},
+		"both self-signed leaves":           {alone(single, pair...), alone(otherSingle, pair...), true},
 		"an upgrade":                        {withoutChain(t, usual), usual, true},
 		"an upgrade and a new intermediate": {withoutChain(t, usual), below(renewed, root), false},
 		"an expired leaf":                   {alone(root.LeafUntil(time.Now().Add(-time.Hour)), root), usual, true},

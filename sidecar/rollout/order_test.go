@@ -24,7 +24,8 @@ func TestThePrimaryOfAGroupThatIsGivenUpIsReplacedLast(t *testing.T) {
 				Name: fmt.Sprint("gw-", at), Labels: map[string]string{appsv1.ControllerRevisionHashLabelKey: "old"},
 			}})
 			state.Gateways = append(state.Gateways, &peering.Gateway{
-				Ready: true, Address: netip.AddrFrom4([4]byte{10, 0, 0, at}), GivenUp: map[peering.Key]bool{key: isGivenUp},
+				Ready: true, Address: netip.AddrFrom4([4]byte{10, 0, 0, at}),
+				GivenUp:  map[peering.Key]bool{key: isGivenUp},
 				Peerings: map[peering.Key]peering.Member{key: {Rows: []peering.Row{{Address: primary, Primary: true}}}},
 			})
 		}

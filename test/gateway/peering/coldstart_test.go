@@ -67,10 +67,23 @@ func TestParallelColdStartsFormOneGroupEach(t *testing.T) {
 // discover returns the options of a pod's member, with the priority and the peers that the script prints.
 func (g *group) discover(path string, ordinal int) (Options, error) {
 	options := Options{Name: "sessions", Address: g.subnet + strconv.Itoa(ordinal+1), Port: 17000, MonitorPort: 27000, Password: "secret"}
+	volume, sign := g.TempDir(), "join u 1"
+	if ordinal == 0 {
+		sign = "found u 1"
+	}
+	log := filepath.Join(volume, "termination-log") // Its time tells the script when the container was created.
+	err := errors.Join(
+		os.WriteFile(filepath.Join(volume, "uid"), []byte("u"), 0o600),
+		os.WriteFile(filepath.Join(volume, "sign"), []byte(sign), 0o600),
+		os.WriteFile(log, nil, 0o600), os.Chtimes(log, time.Time{}, time.Unix(1, 0)))
+	if err != nil {
+		return options, err
+	}
 	script := exec.CommandContext(g.Context(), "bash", "../../../internal/gatewayconfig/files/peers.sh", "7879", "27000")
 	script.Env = []string{
 		"PATH=" + path + ":" + os.Getenv("PATH"), "DATAPOWER_OPERATOR_PEERS=" + g.subnet, "DATAPOWER_OPERATOR_POD_IP=" + options.Address,
 		fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=gw-", ordinal),
+		"PEERING_VOLUME=" + volume, "TERMINATION_LOG=" + log,
 	}
 	output, err := script.Output()
 	for line := range strings.Lines(string(output)) {

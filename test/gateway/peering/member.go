@@ -33,7 +33,7 @@ type Options struct {
 	// Peers are the addresses that it asks for the primary when it starts. If none responds, it founds a group.
 	Peers    []string
 	Password string
-	// Key, Certificate and CA are PEM. Certificate is the chain that the member presents. Without a key there is no TLS.
+	// Key, Certificate and CA are PEM. Certificate may be a chain. Without a key there is no TLS.
 	Key, Certificate, CA []byte
 	Variant              Variant
 }

@@ -105,7 +105,9 @@ func (n *redisNode) loadTLS() error {
 	pair, err := tls.X509KeyPair(o.Certificate, o.Key)
 	n.tls = &tls.Config{Certificates: []tls.Certificate{pair}, InsecureSkipVerify: true} //nolint:gosec // Redis verifies both sides
 	// The simulator's own client must not reach a peer that the member's Redis would refuse.
-	n.tls.VerifyConnection = func(state tls.ConnectionState) error { return o.verify(state.PeerCertificates, time.Now()) }
+	n.tls.VerifyConnection = func(state tls.ConnectionState) error {
+		return o.verify(state.PeerCertificates, time.Now())
+	}
 	for name, content := range map[string][]byte{"tls.key": o.Key, "tls.crt": o.Certificate, "ca.crt": o.trusted()} {
 		err = errors.Join(err, os.WriteFile(filepath.Join(n.folder, name), content, 0o600))
 	}

@@ -43,7 +43,10 @@ func TestAChangeOfThePeeringOutlastsALostRecordAndRestarts(t *testing.T) {
 		s.Patch("secret/link", secondPassword)
 	})
 	var revision string
-	s.Eventually("the change has a name", func() bool { revision = s.desired(); return revision != "" && revision != stable })
+	s.Eventually("the change has a name", func() bool {
+		revision = s.desired()
+		return revision != "" && revision != stable
+	})
 	s.blocks(revision, "password")
 	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2"))
 

@@ -26,7 +26,8 @@ func withFirmware(r rolloutstate.Revision) rolloutstate.Revision {
 	if len(r.Peerings) == 0 {
 		return r
 	}
-	if template, err := r.PodTemplate(); err == nil && gatewayconfig.LacksPeeringPassword(template.Labels[versionLabel]) {
+	template, err := r.PodTemplate()
+	if err == nil && gatewayconfig.LacksPeeringPassword(template.Labels[versionLabel]) {
 		r.Peerings = slices.Clone(r.Peerings)
 		for i := range r.Peerings {
 			r.Peerings[i].Password.IsDefault = true
