@@ -10,17 +10,29 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
-const domainsGuide = "docs/guides/domains-and-certificates.md"
+const (
+	domainsGuide = "docs/guides/domains-and-certificates.md"
+	// httpPort and shopResponse are those of the domains guide.
+	httpPort     = 8080
+	shopResponse = `{"hello": "shop"}`
+)
 
 // createShop follows the domains guide. Texts replace fields of the service's spec.
 func (r *Run) createShop(fields ...string) {
-	r.Create(guide.Basics(r.Env)+guide.Inputs(r.Env, domainsGuide)+env.Shown(r, domainsGuide, "shop.yaml"), fields...)
+	r.createShopInputs()
+	r.createShopService(fields...)
+}
+
+func (r *Run) createShopInputs() { r.Create(guide.Basics(r.Env) + guide.Inputs(r.Env, domainsGuide)) }
+
+func (r *Run) createShopService(fields ...string) {
+	r.Create(env.Shown(r, domainsGuide, "shop.yaml"), fields...)
 }
 
 func (r *Run) shopAnswers() {
-	status, body := r.Fetch("shop-0", 8080, "/")
+	status, body := r.Fetch("shop-0", httpPort, "/")
 	assert.Equal(r, http.StatusOK, status)
-	assert.JSONEq(r, `{"hello": "shop"}`, body)
+	assert.JSONEq(r, shopResponse, body)
 }
 
 func domains(r *Run) {

@@ -7,10 +7,10 @@ trap '' PIPE
 exec 2>/dev/null
 service=/dev/tcp/$SHOP_SERVICE_HOST/$SHOP_SERVICE_PORT
 
-# request PATH CONNECTION: sends a request on descriptor 3, and reads the whole response. It sets the variable closing
-# if the gateway announces that it closes the connection.
+# request PATH CONNECTION: sends a request on descriptor 3, and reads the whole response. It fails unless the response
+# greets the shop. It sets the variable closing if the gateway announces that it closes the connection.
 request() {
-  local status line length=0 chunked=''
+  local status line length=0 chunked='' body=''
   closing=''
   printf 'GET %s HTTP/1.1\r\nHost: shop\r\nConnection: %s\r\n\r\n' "$1" "$2" >&3 || return
   read -r -t 10 _ status _ <&3 || return
@@ -27,17 +27,18 @@ request() {
   if [ -n "$chunked" ]; then
     read_chunks || return
   elif ((length > 0)); then
-    read -r -t 10 -N "$length" _ <&3 || return
+    read -r -t 10 -N "$length" body <&3 || return
   fi
-  [ "$status" = 200 ]
+  [[ $status == 200 && $body == *'"shop"'* ]]
 }
 
 read_chunks() {
-  local size=1
+  local size=1 chunk
   while ((size > 0)); do
     read -r -t 10 size <&3 || return
     size=$((16#${size%%[!0-9a-fA-F]*}))
-    read -r -t 10 -N $((size + 2)) _ <&3 || return
+    read -r -t 10 -N $((size + 2)) chunk <&3 || return
+    body+=${chunk:0:size}
   done
 }
 

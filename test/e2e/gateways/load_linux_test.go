@@ -71,11 +71,26 @@ func TestTheLoadKeepsConnectionsUntilTheGatewayAsksToCloseThem(t *testing.T) {
 func TestTheLoadCountsARequestThatBreaksOnAKeptConnection(t *testing.T) {
 	t.Parallel()
 	var clients sync.Map
-	totals := runLoadScript(t, func(_ http.ResponseWriter, r *http.Request) {
+	totals := runLoadScript(t, func(w http.ResponseWriter, r *http.Request) {
 		if _, known := clients.LoadOrStore(r.RemoteAddr, true); known && !r.Close {
 			panic(http.ErrAbortHandler)
 		}
+		_, _ = io.WriteString(w, shopResponse)
 	})
 	assert.Zero(t, totals.fresh.Failed)
 	assert.Positive(t, totals.kept.Failed)
+}
+
+func TestTheLoadCountsAWrongResponse(t *testing.T) {
+	t.Parallel()
+	var started atomic.Bool
+	totals := runLoadScript(t, func(w http.ResponseWriter, _ *http.Request) {
+		body := shopResponse // The script begins to count after the first correct response.
+		if started.Swap(true) {
+			body = `{"hello": "nobody"}`
+		}
+		_, _ = io.WriteString(w, body)
+	})
+	assert.Equal(t, totals.fresh.Sent, totals.fresh.Failed)
+	assert.Equal(t, totals.kept.Sent, totals.kept.Failed)
 }
