@@ -12,7 +12,8 @@ import (
 )
 
 func TestTheAnswerAboutChainsFollowsWhatAServerSends(t *testing.T) {
-	pair, err := tls.X509KeyPair(leafWithIntermediate(t))
+	leaf := leafWithIntermediate(t)
+	pair, err := tls.X509KeyPair([]byte(leaf.chain), []byte(leaf.keyPEM()))
 	require.NoError(t, err)
 	for sent, expected := range map[int]string{1: "only the first", 2: "sends the intermediate"} {
 		server := httptest.NewUnstartedServer(nil)

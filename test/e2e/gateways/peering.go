@@ -14,10 +14,7 @@ func peering(r *Run) {
 	r.Ready("shop")
 	r.checkCommands("shop-1")
 	primary := ""
-	formed := func() {
-		r.Until("the gateways are one group", func() (err error) { primary, err = r.primary(); return err })
-		r.Says("dpm/shop", "PeeringHealthy", "True")
-	}
+	formed := func() { primary = r.oneGroup() }
 	replica := func() string { return peers[(slices.Index(peers, primary)+1)%len(peers)] }
 	r.Check("each of three gateways lists all three, and the same primary", formed)
 	if primary == "" {
@@ -38,6 +35,14 @@ func peering(r *Run) {
 			return err == nil && now == next
 		})
 	})
+}
+
+// oneGroup waits until the three gateways are one healthy group, and returns its primary.
+func (r *Run) oneGroup() (primary string) {
+	r.Helper()
+	r.Until("the gateways are one group", func() (err error) { primary, err = r.primary(); return err })
+	r.Says("dpm/shop", "PeeringHealthy", "True")
+	return primary
 }
 
 // primary returns the pod that all gateways name as the primary, if they are each other's only peers.

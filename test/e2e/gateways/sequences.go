@@ -34,12 +34,26 @@ func (r *Run) serves(pod, revision string) {
 	r.Becomes("pod/"+pod, "{"+podRevision+"} {"+podReady+"}", revision+" True")
 }
 
+// rollsOut makes a change, and waits until all gateways serve its revision.
+func (r *Run) rollsOut(change func()) {
+	r.Helper()
+	before := r.Field("pod/shop-0", podRevision)
+	change()
+	r.Changes("pod/shop-0", podRevision, before)
+	r.Ready("shop")
+}
+
+// plugin runs kubectl datapower, and returns what it prints. An error contains the output too.
+func (r *Run) plugin(args ...string) (string, error) {
+	r.Helper()
+	path := filepath.Join(env.NeedPrograms(r), "kubectl-datapower")
+	return r.Exec(exec.CommandContext(r.Context(), path, append(args, "--namespace", r.Namespace)...), "")
+}
+
 func (r *Run) undo() {
 	r.Helper()
-	plugin := exec.CommandContext(r.Context(), filepath.Join(env.NeedPrograms(r), "kubectl-datapower"),
-		"--kubeconfig", r.Kubeconfig, "--namespace", r.Namespace, "rollout", "undo", "shop", "--yes")
-	output, err := plugin.CombinedOutput()
-	require.NoError(r, err, "%s", output)
+	_, err := r.plugin("rollout", "undo", "shop", "--yes")
+	require.NoError(r, err)
 }
 
 // Sequences lets a second event meet a change while clients send requests. No sequence may cost a request.

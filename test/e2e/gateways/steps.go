@@ -27,16 +27,24 @@ var steps = []step{
 	{"chain", "a gateway starts with a certificate and its intermediate CA in one file", chain},
 	{"mistakes", "a bad change is named and fails no request", mistakes},
 	{"peering", "spec.peering forms a group that heals", peering},
+	{"renewals", "renewed certificates keep the group of a peering", renewals},
 	{"revisions", "a restarted container has the files that it had", revisions},
 	{"update", "an update fails no request, and the gateways report their load", update},
 	{"ports", "a listener moves to another port, and no request fails", ports},
+	{"responses", "the requests of the rollout gate keep wrong responses from clients", responses},
+	{"founder", "a peering that is added together with replicas has one group", founder},
 	{"users", "the spec decides who can log in", users},
 	{"domains", "the domain of the domains guide serves", domains},
 	{"persistence", "what is uploaded and saved survives the pod", persistence},
 	{"packages", "an export of objects in local: is imported at the start", packages},
 }
 
-var fullOnly = []string{"image", "questions", "chain", "persistence", "packages"}
+// simulatorSteps need the simulator or the plugin, so make conformance does not run them.
+var simulatorSteps = slices.Concat(variantSteps, []step{
+	{"rotation", "a new password of a peering waits for the user, and then gives one group", rotation},
+})
+
+var fullOnly = []string{"image", "questions", "chain", "persistence", "packages", "rotation"}
 
 // Options say what is tested.
 type Options struct {
@@ -53,15 +61,17 @@ type Options struct {
 	Report string
 	// Parallel is how many steps run at once. The same limit applies to the variants of the simulator.
 	Parallel int
-	// Short leaves out the steps of fullOnly, and all mistakes but the first.
+	// Short leaves out the steps of fullOnly, and all but the first case of a step that has several.
 	Short bool
 }
+
+func (o Options) simulated() bool { return o.License == "" }
 
 // Test runs all steps, each in a new namespace. One that fails does not stop the others.
 func Test(t *testing.T, cluster *env.Env, options Options) {
 	t.Helper()
 	prefix := "conformance-" + strings.ToLower(rand.Text()[:5]) + "-"
-	runs := make([]*Run, len(steps)+len(variantSteps))
+	runs := make([]*Run, len(steps)+len(simulatorSteps))
 	run := func(i int, s step) {
 		t.Run(s.name, func(t *testing.T) {
 			namespace := cluster.With(t).At(prefix + s.name)
@@ -90,8 +100,8 @@ func Test(t *testing.T, cluster *env.Env, options Options) {
 		running.Wait()
 	}
 	var variants sync.WaitGroup
-	if options.License == "" {
-		variants.Go(func() { runAll(len(steps), variantSteps) })
+	if options.simulated() {
+		variants.Go(func() { runAll(len(steps), simulatorSteps) })
 	}
 	runAll(0, steps)
 	variants.Wait()
