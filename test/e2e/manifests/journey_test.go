@@ -56,7 +56,7 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 	})
 	w.Phase("gateways run", func() { w.startGateways(shown) })
 	if w.then != w.now {
-		if full && w.Get("configmap/gateway-init") != nil { // it has no revisions
+		if full && !w.then.hasRevisions() {
 			w.Phase("the previous version fails on IBM's layout and commands", w.previousFaults)
 		}
 		w.Phase("the operator is upgraded, and no request fails", func() {

@@ -21,6 +21,9 @@ domains:
 - {name: shop, dpApp: {config: [peers-web]}}
 `
 
+// twoPeerings replaces the peering of the sample.
+const twoPeerings = "peering: [{name: sessions, domain: shop}, {name: limits, domain: shop}]"
+
 // handWritten are fields that make peerings without spec.peering. Pods start in order, so that only the first founds a group.
 const handWritten = `
 peering: null
@@ -67,7 +70,11 @@ func (w *journey) startGateways(shown certificate) {
 	noClients := w.fields("lifecycle: {preStop: {sleep: {seconds: 1}}}")
 	w.Apply(w.sample(w.then, "service-minimal.yaml", noClients))
 	w.Apply(w.sample(w.then, "service-persistent.yaml", noClients))
-	w.Apply(w.sample(w.then, "service-peering.yaml", w.fields(serving+handWritten)))
+	peerings := handWritten
+	if w.then.hasRevisions() {
+		peerings = twoPeerings
+	}
+	w.Apply(w.sample(w.then, "service-peering.yaml", w.fields(serving+peerings)))
 	w.Ready("gateway", "editor")
 	w.peered(shown)
 }
@@ -76,7 +83,7 @@ func (w *journey) startGateways(shown certificate) {
 func (w *journey) startPeers(namespace string, shown certificate) {
 	w.Env = w.In(w.TB, namespace)
 	w.applyServing(shown)
-	w.Apply(w.sample(w.now, "service-peering.yaml", w.fields(serving+"peering: [{name: sessions, domain: shop}, {name: limits, domain: shop}]")))
+	w.Apply(w.sample(w.now, "service-peering.yaml", w.fields(serving+twoPeerings)))
 	w.peered(shown)
 }
 

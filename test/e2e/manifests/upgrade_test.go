@@ -2,6 +2,8 @@ package manifests_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/stretchr/testify/assert"
@@ -10,13 +12,16 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-// upgrade installs another version. What the two render differently is rolled out, one gateway after the other; nothing else is
-// restarted, and nothing is lost.
+// upgrade installs another version. The gateways of a service are replaced once if the two versions render different
+// pods. No other gateway restarts, and nothing is lost.
 func (w *journey) upgrade(to tree, services ...string) {
 	const write = "umask 007; cd /opt/ibm/datapower/drouter/local; mkdir -p own; printf . >>own/file; cat own/file"
-	before, revisions, names := w.pods(identity), w.pods(template), w.pods("")
+	before, revisions, starts := w.byPod(identity), w.byPod(template), w.podStarts()
 	written := w.Kubectl("exec", "editor-0", "--", "/bin/sh", "-ec", write)
 	w.install(to)
+	w.Eventually("the replicas of the other version have exited", func() bool {
+		return w.operator().Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.deletionTimestamp}") == ""
+	})
 	for _, service := range services { // Ready is then what this version says
 		w.Patch("dp/"+service, fmt.Sprintf(`{"spec":{"createServiceBinding":%q}}`, map[bool]string{true: "never", false: "automatic"}[to == w.now]))
 		w.Ready(service)
@@ -25,12 +30,48 @@ func (w *journey) upgrade(to tree, services ...string) {
 		}
 	}
 	assert.Equal(w, written+".", w.Kubectl("exec", "editor-0", "--", "/bin/sh", "-ec", write), "a file on the volume")
-	if now := w.pods(template); revisions != now {
-		w.Logf("the versions render other pods, which were rolled out: %v, then %v", revisions, now)
-		assert.Equal(w, names, w.pods(""))
-		return
+
+	after, nowRevisions, nowStarts := w.byPod(identity), w.byPod(template), w.podStarts()
+	assert.Len(w, after, len(before), "pods")
+	for pod := range before {
+		if revisions[pod] == nowRevisions[pod] {
+			assert.Equal(w, before[pod], after[pod], "%s was restarted, although its template is the same", pod)
+			continue
+		}
+		w.Logf("the versions render %s differently, so it was replaced", pod)
+		if w.then.hasRevisions() {
+			assert.Equal(w, 1, nowStarts[pod]-starts[pod], "replacements of %s", pod)
+			assert.Contains(w, pod, "peers-", "only gateways with spec.peering may restart")
+		}
 	}
-	assert.Equal(w, before, w.pods(identity), "gateways whose template is the same were restarted")
+}
+
+// hasRevisions reports whether the version assembles revisions. These versions also have spec.peering.
+func (t tree) hasRevisions() bool {
+	_, err := os.Stat(filepath.Join(t.root, "internal/gatewayconfig"))
+	return err == nil
+}
+
+// byPod returns fields of each pod by the pod's name.
+func (w *journey) byPod(fields string) map[string]string {
+	w.Helper()
+	found := map[string]string{}
+	for line := range strings.Lines(w.pods(fields)) {
+		name, values, _ := strings.Cut(strings.TrimSpace(line), " ")
+		found[name] = values
+	}
+	return found
+}
+
+// podStarts counts how many pods of each name have been scheduled.
+func (w *journey) podStarts() map[string]int {
+	w.Helper()
+	counts := map[string]int{}
+	for name := range strings.FieldsSeq(w.Kubectl("get", "events", "--field-selector=reason=Scheduled",
+		"--output=jsonpath={.items[*].involvedObject.name}")) {
+		counts[name]++
+	}
+	return counts
 }
 
 // previousFaults shows that the simulator notices what an operator without revisions gets wrong.
