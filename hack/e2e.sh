@@ -104,7 +104,7 @@ need_prerequisites() {
 build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 
 # build_previous builds the version from which the test upgrades: the newest tag, or else the commit in test/e2e/previous.
-# That commit is a release with another pod template, so that the upgrade replaces gateways under load.
+# That commit is a release with another pod template for spec.peering, so that the upgrade replaces gateways under load.
 build_previous() {
   local previous
   previous=${E2E_UPGRADE_FROM:-$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)}
@@ -116,7 +116,7 @@ build_previous() {
   mkdir -p "$out/previous"
   git archive "$previous" | tar -x -C "$out/previous"
   build_operator --repository="$out/previous" --output="$out/previous.tar" --version=previous
-  # These are the images that the samples of the previous version select.
+  # These are the images that the samples of a release without revisions select.
   LAYOUT=2018 test/gateway/image/build.sh "$out/simulator-2018.tar" \
     cp.icr.io/cp/datapower/datapower-{nonprod:10.6.0.10sr1,deved:10.6.5.0}
   export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
