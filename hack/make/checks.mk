@@ -72,7 +72,7 @@ test-node: need-node cluster-build-node $(BIN)/testrun ## The real node of the c
 test-all: ## What CI runs, then the tools, Istio, OLM and Kubernetes 1.37; root on Debian
 	.ci/run
 	CI=true $(MAKE) --keep-going test-tools test-versions test-istio
-	CI=true $(MAKE) --keep-going test-node e2e KUBERNETES=source
+	CI=true $(MAKE) --keep-going test-node e2e-full KUBERNETES=source
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.
 generate lint vet check-released check-macos: export GOGC = 400

@@ -58,7 +58,7 @@ func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
 	recipe, err := cmd.Output()
 	require.NoError(t, err)
 	assert.Subset(t, strings.Fields(string(recipe)),
-		[]string{".ci/run", "test-tools", "test-versions", "test-istio", "test-node", "e2e", "KUBERNETES=source"})
+		[]string{".ci/run", "test-tools", "test-versions", "test-istio", "test-node", "e2e-full", "KUBERNETES=source"})
 	assert.NotContains(t, string(recipe), "E2E_ONLY")
 
 	text, err := os.ReadFile(root + "/.github/workflows/test.yaml")
