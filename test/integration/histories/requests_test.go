@@ -5,7 +5,6 @@
 package histories_test
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -49,13 +48,14 @@ func wrongResponseIn(file string) string {
 	return digits.FindString(rest)
 }
 
-// gateWith returns the field rolloutGate of the spec.
-func gateWith(subject string) map[string]any {
-	field := maps.Clone(gate)
-	if subject != histories.NoRequests {
-		field["requests"] = requests[subject]
+// firstGate returns the field rolloutGate of the installation. With requests, it keeps the default timeout until the
+// service has started: a simulated node reports ready containers while the gateways still wait for their peering's
+// founder, so on a busy machine, the first requests can fail for longer than gateTimeout.
+func firstGate(shape histories.Shape) map[string]any {
+	if shape.FirstRequests() == histories.NoRequests {
+		return gate
 	}
-	return field
+	return map[string]any{"requests": requests[shape.FirstRequests()]}
 }
 
 // requestsIn reads the requests back from the spec, because an undo may change them.

@@ -93,6 +93,10 @@ func (r *run) play() {
 	r.startOperator()
 	r.waitFor(func() bool { return r.checker.Converged() || r.idleFor(patience) })
 	require.True(r, r.checker.Converged(), "the service of the history %s did not start: %q", r.history, r.trace)
+	if r.history.Shape.Gate {
+		r.Patch("dp/gw", toJSON(map[string]any{"spec": map[string]any{"rolloutGate": gate}})) // See firstGate.
+		r.readWishes()
+	}
 	r.wait(histories.UntilQuiet)
 	require.Positive(r, r.writes, "the audit log shows no write of the operator, so the test cannot judge the operator")
 	require.Equal(r, r.history.Shape.Restricted, r.sawPolicy, "only a restricted service has a NetworkPolicy")

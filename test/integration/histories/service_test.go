@@ -46,7 +46,7 @@ func (r *run) install() {
 	shape := r.history.Shape
 	spec := []string{fmt.Sprint("replicas: ", shape.Replicas), domains, "updateStrategy: {mode: automatic}"}
 	for field, wanted := range map[string]bool{
-		"rolloutGate: " + toJSON(gateWith(shape.FirstRequests())):                  shape.Gate,
+		"rolloutGate: " + toJSON(firstGate(shape)):                                 shape.Gate,
 		"peering: [{name: sessions, domain: shop}]":                                shape.Peering,
 		"storage: [{type: persistent, path: /data, size: 1Gi, deleteClaim: true}]": shape.Volumes,
 		exposeWeb:                           shape.Exposed,
