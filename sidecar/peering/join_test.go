@@ -253,3 +253,9 @@ func TestWhichMembersOutsideTheRunningGroupAreReplaced(t *testing.T) {
 		assert.Equal(t, test.replaced, replaced, name)
 	}
 }
+
+func TestAFounderIsReplacedEvenIfTheGroupStillListsItsAddress(t *testing.T) {
+	for _, rows := range []string{"1* 2", "1* (2)"} {
+		assert.Len(t, peering.Decide(gateways{listing(1, rows), listing(2, "2*", neverReady)}, always).Replace, 1, rows)
+	}
+}

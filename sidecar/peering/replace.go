@@ -93,8 +93,8 @@ func (g *group) inUnusedGroup(gw *Gateway) bool {
 	listsOthers := slices.ContainsFunc(slices.Concat(gw.Peerings[g.key].Rows, founder.Peerings[g.key].Rows),
 		func(row Row) bool { return g.owners[row.Address] == nil || !g.owners[row.Address].NeverReady })
 	hasClients := slices.ContainsFunc(slices.Concat(g.members, g.terminating), func(other *Gateway) bool {
-		_, listsFounder := g.rowOf(other, founder)
-		return listsFounder && !other.NeverReady
+		row, _ := g.rowOf(other, founder) // A row of a replica is about an earlier pod at the same address.
+		return row.Primary && !other.NeverReady
 	})
 	mayHaveMore := slices.ContainsFunc(g.uninspected(), func(other *Gateway) bool { return !g.active[other.UID] })
 	return gw.NeverReady && !listsOthers && !hasClients && !mayHaveMore && g.isYoungerThanService(founder)
