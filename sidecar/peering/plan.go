@@ -279,7 +279,12 @@ func (p *planner) split(g *group, primaries []*Gateway) Problem {
 		connected := g.connectedTo(primary)
 		sides = append(sides, podNames(slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return !connected[gw.UID] })))
 	}
-	return Problem{Reason: ReasonSplitBrain, Passing: p.wait("connect", g.key, "split"), Message: fmt.Sprintf(
+	isPassing := !p.overdue(waitFor("connect", g.key, "split"))
+	maySwitch := slices.ContainsFunc(primaries, func(gw *Gateway) bool {
+		return gw != g.primary && !g.inUnusedGroup(gw)
+	})
+	p.waiting = p.waiting || (isPassing && maySwitch) // A second group without traffic is no switchover to wait for.
+	return Problem{Reason: ReasonSplitBrain, Passing: isPassing, Message: fmt.Sprintf(
 		"the groups [%s] each have a primary and their own data, and the first group's primary has run longest: "+
 			"check that the gateways name and reach each other as peers; then choose the data to keep, and delete the pods of the "+
 			"other groups together, which takes them out of service", strings.Join(sides, "] and [")),

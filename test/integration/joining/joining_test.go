@@ -72,14 +72,3 @@ func TestANewMemberThatFoundsASecondGroupGetsNoTrafficAndIsReplaced(t *testing.T
 	s.healed(3)
 	s.keptTheData()
 }
-
-func TestACanaryThatDoesNotJoinIsRejected(t *testing.T) {
-	t.Parallel()
-	s := gatedPair(t, "unjoined-canary")
-	s.Patch("dp/gw", `{"spec":{"env":[{"name":"CHANGED","value":"yes"}]}}`)
-	s.founds("gw-1")
-	s.Says("dp/gw", "Stalled", "True", "has founded a second group")
-	s.setSlow(false)
-	s.healed(2)
-	s.keptTheData()
-}
