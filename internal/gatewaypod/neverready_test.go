@@ -15,6 +15,7 @@ import (
 
 func TestAPodWasNeverReadyOnlyIfItHasBeenUnreadySinceItsGatewayStarted(t *testing.T) {
 	const started = 100
+	running := &corev1.ContainerStateRunning{StartedAt: metav1.Unix(started, 0)}
 	for name, test := range map[string]struct {
 		ready    corev1.ConditionStatus
 		since    int64
@@ -34,7 +35,7 @@ func TestAPodWasNeverReadyOnlyIfItHasBeenUnreadySinceItsGatewayStarted(t *testin
 			},
 			ContainerStatuses: []corev1.ContainerStatus{{
 				Name: datapower.ContainerName, RestartCount: test.restarts,
-				State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.Unix(started, 0)}},
+				State: corev1.ContainerState{Running: running},
 			}},
 		}}
 		if test.isGated {

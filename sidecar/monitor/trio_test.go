@@ -113,7 +113,8 @@ func (s *trio) setPlan(plan rolloutstate.Plan) {
 	encoded, err := json.Marshal(plan)
 	require.NoError(s, err)
 	set := s.statefulSet()
-	set.Spec.Replicas, set.Annotations = new(int32(3)), map[string]string{datapower.RolloutPlanAnnotation: string(encoded)}
+	set.Spec.Replicas = new(int32(3))
+	set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(encoded)}
 	require.NoError(s, s.r.Client.Update(s.Context(), set))
 }
 
@@ -143,7 +144,9 @@ func (s *trio) start(ordinal int, revision string, isGated bool) {
 	owner := metav1.NewControllerRef(s.statefulSet(), appsv1.SchemeGroupVersion.WithKind("StatefulSet"))
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
 		Namespace: "ns", Name: fmt.Sprint("gw-", ordinal), UID: types.UID(fmt.Sprint("pod-", s.made)),
-		Labels:          map[string]string{datapower.ServiceLabel: "gw", appsv1.ControllerRevisionHashLabelKey: revision},
+		Labels: map[string]string{
+			datapower.ServiceLabel: "gw", appsv1.ControllerRevisionHashLabelKey: revision,
+		},
 		OwnerReferences: []metav1.OwnerReference{*owner},
 	}}
 	ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: started}

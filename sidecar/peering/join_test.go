@@ -50,7 +50,8 @@ func newWorld(t *testing.T, seed uint64) *world {
 	w := &world{
 		T: t, random: random, clock: clock, model: &backend.Model{Period: 10 * time.Second, Clock: clock},
 		variant:  backend.Variant{OwnAlways: toss(), LinkEager: toss(), JoinAlive: toss(), WaitShort: true},
-		patience: peering.NewPatience(clock), isGated: random.IntN(4) > 0, pods: make([]*simulatedPod, 2+random.IntN(4)),
+		patience: peering.NewPatience(clock), isGated: random.IntN(4) > 0,
+		pods: make([]*simulatedPod, 2+random.IntN(4)),
 	}
 	for ordinal := range w.pods {
 		w.recreate(ordinal)

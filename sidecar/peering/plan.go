@@ -288,7 +288,7 @@ func (p *planner) split(g *group, primaries []*Gateway) Problem {
 		"the groups [%s] each have a primary and their own data, and the first group's primary has run longest: "+
 			"check that the gateways name and reach each other as peers; then choose the data to keep, and delete the pods of the "+
 			"other groups together, which takes them out of service", strings.Join(sides, "] and [")),
-		Brief: "the pods [" + podNames(primaries) + "] each act as the primary, which is normal only during a switchover"}
+		Brief: "the pods [" + podNames(primaries) + "] are all primaries, which is normal only in a switchover"}
 }
 
 func podNames(gateways []*Gateway) string {
