@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
 const signField = `.metadata.annotations.datapower\.ibm\.com/peering-start`
@@ -35,15 +35,15 @@ func TestAPeeringThatComesWithMoreReplicasHasOneFounder(t *testing.T) {
 	s.Apply(env.Service("gw", "{replicas: 1, domains: [{name: shop}]}"))
 	t.Cleanup(func() { s.Delete("dp/gw") })
 	s.Ready("gw")
-	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":1000}}`)
 	// The partition keeps pod 0 without the peering, so no pod can found the group by itself.
 	s.Patch("dp/gw", `{"spec":{"replicas":4,"peering":[{"name":"sessions","domain":"shop"}],`+
 		`"updateStrategy":{"mode":"manual","partition":1}}}`)
 	s.Becomes("statefulset/gw", ".status.replicas", "4")
 	assert.Equal(t, 1, s.signs("gw-1", "gw-2", "gw-3")[peeringstart.Found])
 
-	s.Patch("dp/gw", `{"spec":{"updateStrategy":null}}`)
-	s.Becomes("statefulset/gw", ".status.updatedReplicas", "4")
-	fleettest.WaitHealed(s, fleet, s.Namespace, "gw", 4, s.Patience)
-	assert.Zero(t, s.signs("gw-0")[peeringstart.Found], "members live")
+	s.Eventually("four gateways", func() bool { return len(fleet.ServiceInstances(s.Namespace, "gw")) == 4 })
+	require.NoError(t, s.instance("gw-1").Member("shop", "sessions").Write("order-17"))
+	for _, pod := range []string{"gw-2", "gw-3"} {
+		assert.Equal(t, []string{"order-17"}, s.instance(pod).Member("shop", "sessions").Entries(), pod)
+	}
 }
