@@ -68,14 +68,14 @@ func (p Pod) mayHaveData() bool { return p.Ready || (!p.Started.IsZero() && !p.G
 // giveUpGroups updates [Record.GivenUp]. The groups that the desired revision cannot join are given up if the user
 // accepts that revision, if it serves already, or if no gateway runs.
 func (r Record) giveUpGroups(o Observation) Record {
-	isAccepted := o.Accepted != "" && o.Accepted == r.Desired.Name
-	givesUpAll := isAccepted || o.anyServes(r.Desired.Name) || !slices.ContainsFunc(o.Pods, Pod.mayHaveData)
+	givesUpAll := r.isAccepted(o) || o.anyServes(r.Desired.Name) || !slices.ContainsFunc(o.Pods, Pod.mayHaveData)
+	// While the change waits for the user, the old group goes on and collects new data.
+	waitsForUser := r.Rejection.Rejected() || isPaused(r, o) || (o.Set != nil && o.Set.Plan.State == Blocked)
 	before, uses := r.GivenUp, r.InUse(o.Pods)
 	r.GivenUp = nil
 	for _, older := range uses[1:] {
 		for _, c := range conflictsBetween(older, uses[0], o.Now) {
-			// After a rejection, the old group goes on and collects new data.
-			if givesUpAll || (slices.Contains(before, c.Group) && !r.Rejection.Rejected()) {
+			if givesUpAll || (slices.Contains(before, c.Group) && !waitsForUser) {
 				r.GivenUp = append(r.GivenUp, c.Group)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
@@ -97,4 +98,48 @@ func TestAChangeOfAStoppedServiceIsVerifiedAfterTheStart(t *testing.T) {
 	corrected := Revision{Name: "corrected", Hash: "corrected", Peerings: r.Desired.Peerings}
 	r = r.Observe(o).Desire(corrected, r.Policy).Observe(o)
 	assert.Equal(t, Blocked, Decide(r, o).State, "the old group has served since the rejection")
+}
+
+// Kubernetes names a template only when the StatefulSet has it. While an earlier rollout is unfinished, the StatefulSet
+// keeps the stable template.
+func TestABlockedChangeWithoutANameIsAcceptedByItsHash(t *testing.T) {
+	for _, isGated := range []bool{true, false} {
+		r, o := newPassword(isGated)
+		r.Desired.Name, o.Pods[0].Revision = "", "oldest"
+		o.Set = &Set{Current: "oldest", Update: r.Stable.Name, Replicas: 2, InSync: true}
+		o.Accepted = r.Stable.Name // The acceptance of the earlier rollout does not count.
+		plan := Decide(r.Observe(o), o)
+		require.Equal(t, Blocked, plan.State)
+		require.Equal(t, UseStable, plan.Stage)
+		assert.Contains(t, plan.Verdict.Message, datapower.AcceptRevisionAnnotation+"="+r.Desired.Hash)
+
+		o.Set.Plan, o.Accepted = plan, plan.Withheld
+		r = r.Observe(o)
+		plan = Decide(r, o)
+		require.Equal(t, UseDesired, plan.Stage, "gate: %v", isGated)
+
+		// The sidecar removes the annotation when it sees the name.
+		o.Set.Plan, o.Set.Update, o.Accepted = plan, "new", ""
+		plan = Decide(r.Observe(o), o)
+		assert.True(t, plan.MayReplace("new", o.Pods), "gate: %v", isGated)
+		assert.False(t, plan.SameGroup(sessions, "old", "new"), "gate: %v", isGated)
+		assert.Equal(t, isGated, plan.Admits("new", "new"))
+	}
+}
+
+func TestAGroupThatServesWhileTheChangeWaitsForTheUserIsNotGivenUp(t *testing.T) {
+	r, o := newPassword(false)
+	paused := o
+	paused.Paused = true
+	r = r.Observe(Observation{Paused: true}).Observe(paused).Observe(o)
+	assert.Equal(t, Blocked, Decide(r, o).State, "the service was started during a pause")
+
+	r, o = newPassword(true)
+	r.Desired.Mistakes = []Mistake{{ID: "a", Message: "bad script", Hidden: true}}
+	r = r.Observe(Observation{})
+	o.Set = &Set{Plan: Decide(r, Observation{})}
+	require.Equal(t, datapower.ReasonLintFailed, o.Set.Plan.Verdict.Reason)
+	corrected := Revision{Name: "corrected", Hash: "corrected", Peerings: r.Desired.Peerings}
+	r = r.Observe(o).Desire(corrected, r.Policy).Observe(o)
+	assert.Equal(t, Blocked, Decide(r, o).State, "the service was started while a mistake blocked the change")
 }

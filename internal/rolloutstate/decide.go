@@ -19,6 +19,13 @@ func Decide(r Record, o Observation) Plan {
 	if plan.Stage.HasStableTemplate() {
 		plan.Hash = r.Stable.Hash
 	}
+	if plan.State == Blocked && plan.Stage == UseStable {
+		plan.Withheld = r.Desired.Hash
+		if plan.Verdict.Reason == datapower.ReasonPeeringIncompatible {
+			plan.Verdict.Message += "; the annotation " + datapower.AcceptRevisionAnnotation + "=" + plan.Withheld +
+				" accepts this change"
+		}
+	}
 	isFirstAndSelected := func(pod Pod) bool {
 		return strings.HasSuffix(pod.Name, "-0") && pod.runs(r.Selected) && pod.Ready
 	}

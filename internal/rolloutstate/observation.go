@@ -20,7 +20,7 @@ type Observation struct {
 	Replicas int32
 	// Paused is true if the user has paused the rollout.
 	Paused bool
-	// Accepted is the name of the revision that the user has accepted, or empty.
+	// Accepted is the name or the hash of the revision that the user has accepted, or empty.
 	Accepted string
 	// Verdict is the verdict on the newest DataPowerRollout, and VerdictFor is the name of that rollout's revision.
 	Verdict    Verdict

@@ -52,6 +52,9 @@ type Plan struct {
 	// Stable and Desired are the names of the revisions. A name is empty until Kubernetes has observed the template.
 	Stable  string `json:"stable,omitempty"`
 	Desired string `json:"desired,omitempty"`
+	// Withheld is the hash of a blocked candidate while the StatefulSet must keep the stable template. Such a candidate
+	// gets neither a name nor a DataPowerRollout, so the user accepts it by this hash.
+	Withheld string `json:"withheld,omitempty"`
 	// FirstInstallation is true while there is no stable revision.
 	FirstInstallation bool `json:"firstInstallation,omitempty"`
 	// Verdict explains the states Rejected and Blocked.

@@ -29,7 +29,8 @@ func (r Record) Observe(o Observation) Record {
 
 func (r Record) promote(o Observation) Record {
 	isStable := r.Stable != nil && !r.HasCandidate()
-	if isStable || r.Desired.Name == "" {
+	accepted := r.Policy.Gate != nil && r.isAccepted(o)
+	if isStable || (r.Desired.Name == "" && !accepted) {
 		return r
 	}
 	var verdict Verdict
@@ -39,7 +40,6 @@ func (r Record) promote(o Observation) Record {
 	if verdict.Rejected() {
 		r.Rejection = verdict
 	}
-	accepted := r.Policy.Gate != nil && o.Accepted == r.Desired.Name
 	if verdict.Passed || accepted || r.hasWorked(o) {
 		// kubectl rollout restart renames a template without changing it, and leaves nothing to undo.
 		if r.Stable != nil && r.Stable.Hash != r.Desired.Hash {
@@ -48,6 +48,11 @@ func (r Record) promote(o Observation) Record {
 		r.Stable, r.Rejection = new(r.Desired), Verdict{}
 	}
 	return r
+}
+
+// isAccepted reports whether the user has accepted the desired revision by its name, or by [Plan.Withheld].
+func (r Record) isAccepted(o Observation) bool {
+	return o.Accepted != "" && (o.Accepted == r.Desired.Name || o.Accepted == r.Desired.Hash)
 }
 
 func (r Record) learnNames(set *Set) Record {

@@ -128,6 +128,26 @@ func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
 	}
 }
 
+func TestAChangeOfThePeeringIsAcceptedDuringAnEarlierRollout(t *testing.T) {
+	t.Parallel()
+	s := createPeered(shared.In(t, "peering-accept-withheld"), fleet, anyTLS(), gated)
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout=true")
+	earlier := s.change("dp/gw", newEnv)
+	s.accept(earlier)
+	s.promotes(earlier)
+	s.Patch("secret/link", secondPassword)
+	s.Becomes("dp/gw", ".status.rolloutState", "Blocked")
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")
+	hash := s.record().Desired.Hash
+	s.Says("dp/gw", "Ready", "False", "shop/sessions", "accept-revision="+hash)
+
+	s.accept(hash)
+	s.Eventually("the change has a name", func() bool { return s.desired() != "" })
+	s.runs(s.desired())
+	s.Ready("gw")
+	s.shares("new")
+}
+
 func TestRenewalsKeepTheDataOfThePeering(t *testing.T) {
 	t.Parallel()
 	root, nextRoot := pki.Root(), pki.Root()
