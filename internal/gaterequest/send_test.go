@@ -189,7 +189,7 @@ func TestTLS(t *testing.T) {
 		"expired":               {dial: server(expired, tls.NoClientCert), ca: "expired", problem: "has expired"},
 		"a client certificate":  {dial: mutual, client: "other"},
 		"no client certificate": {dial: mutual, problem: `alert "certificate required"`},
-		"plain HTTP":            {dial: serve(t, nil, nil), problem: "does not respond with TLS"},
+		"plain HTTP":            {dial: serve(t, nil, nil), problem: "if the port expects plain HTTP, remove tls"},
 	} {
 		spec := v1beta3.GateRequest{Host: c.host, TLS: &v1beta3.RequestTLS{CASecret: c.ca, ClientSecret: c.client}}
 		result := send(t, spec, secrets, c.dial)

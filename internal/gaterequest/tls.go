@@ -70,7 +70,7 @@ func handshakeFailure(err error) Result {
 		result.Problem = "the gateway ended the TLS handshake with the alert \"" + alert + "\""
 	}
 	if _, is := errors.AsType[tls.RecordHeaderError](err); is {
-		result.Problem = "the port does not respond with TLS"
+		result.Problem = "the port does not respond with TLS; if the port expects plain HTTP, remove tls"
 	}
 	return result
 }

@@ -26,6 +26,8 @@ type Verdict struct {
 	Retry string `json:"retry,omitempty"`
 	// Requests is the [Policy.Requests] under which the revision passed or was rejected.
 	Requests string `json:"requests,omitempty"`
+	// FirstInstallation is true if the rejected revision has no earlier revision to go back to.
+	FirstInstallation bool `json:"firstInstallation,omitempty"`
 }
 
 // Rejected reports whether the revision must get no traffic.
@@ -33,6 +35,10 @@ func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 
 // Advice returns the message of a rejection, followed by what the user can do about it.
 func (v Verdict) Advice(service string) string {
+	if v.FirstInstallation {
+		return v.Message + ": correct the configuration or the request, or run kubectl datapower rollout retry " +
+			"(or accept) " + service
+	}
 	others := "retry, or accept"
 	if v.Reason == datapower.ReasonLintFailed || v.Reason == datapower.ReasonPeeringIncompatible {
 		others = "accept" // The same inputs always give the same result.

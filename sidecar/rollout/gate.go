@@ -83,9 +83,9 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 		wait, err = r.warn(ctx, g, memory)
 	case !needsVerdict(plan, current):
 	case plan.FirstInstallation:
-		wait, err = r.verifyFirst(ctx, g, plan.Policy, current)
+		wait, err = r.verifyFirst(ctx, g, plan, current)
 	default:
-		wait, err = r.verify(ctx, g, plan.Policy, current, memory)
+		wait, err = r.verify(ctx, g, plan, current, memory)
 	}
 	return retrySuccessor(current, wait), err
 }
@@ -107,28 +107,28 @@ func needsVerdict(plan rolloutstate.Plan, current *v1beta1.DataPowerRollout) boo
 // verifyFirst holds a first installation until its requests have passed. Nothing else can reject it: there is no
 // revision to go back to, and the pod may still start.
 func (r *Roller) verifyFirst(
-	ctx context.Context, g Gateways, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout,
+	ctx context.Context, g Gateways, plan rolloutstate.Plan, current *v1beta1.DataPowerRollout,
 ) (time.Duration, error) {
 	pod := candidate(g)
 	if pod == nil || !containersReady(pod) {
 		return 0, nil
 	}
 	started := outcome{passed: true, clean: gatewaypod.Run(pod)}
-	return r.conclude(ctx, pod, policy, current, requestCheckOf(current, policy, pod).restrict(started))
+	return r.conclude(ctx, pod, plan, current, requestCheckOf(current, plan.Policy, pod).restrict(started))
 }
 
 // verify checks the canary, and records the verdict once there is one.
 func (r *Roller) verify(
-	ctx context.Context, g Gateways, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout, memory *GateMemory,
+	ctx context.Context, g Gateways, plan rolloutstate.Plan, current *v1beta1.DataPowerRollout, memory *GateMemory,
 ) (time.Duration, error) {
 	pod := candidate(g)
 	if pod == nil {
 		return 0, nil
 	}
-	t := trial{pod: pod, timeout: gateTimeout(policy.Gate)}
+	t := trial{pod: pod, timeout: gateTimeout(plan.Policy.Gate)}
 	t.readiness = time.Duration(max(0, min(ptr.Deref(g.Service.Spec.ReadinessTimeoutSeconds, 0), math.MaxInt32))) * time.Second
 	t.start = r.StartTimeout
-	requests := requestCheckOf(current, policy, pod)
+	requests := requestCheckOf(current, plan.Policy, pod)
 	if containersReady(pod) {
 		if wait := memory.next.Sub(r.Clock.Now()); wait > 0 {
 			return wait, nil
@@ -160,7 +160,7 @@ func (r *Roller) verify(
 	case result.reason == ReasonPortClosed:
 		result.port = t.reading.closedPorts[0]
 	}
-	return r.conclude(ctx, pod, policy, current, result)
+	return r.conclude(ctx, pod, plan, current, result)
 }
 
 // gateTimeout returns how long the canary may fail a check.
@@ -170,8 +170,9 @@ func gateTimeout(gate *v1beta3.RolloutGate) time.Duration {
 
 // conclude records the verdict of an outcome. Until there is a verdict, it shows the outcome on the canary.
 func (r *Roller) conclude(
-	ctx context.Context, pod *corev1.Pod, policy rolloutstate.Policy, current *v1beta1.DataPowerRollout, result outcome,
+	ctx context.Context, pod *corev1.Pod, plan rolloutstate.Plan, current *v1beta1.DataPowerRollout, result outcome,
 ) (time.Duration, error) {
+	policy := plan.Policy
 	isHealthy := result.clean != "" && result.reason != datapower.ReasonRequestFailed
 	switch {
 	case result.passed:
@@ -190,6 +191,7 @@ func (r *Roller) conclude(
 	}
 	verdict := rolloutstate.Reject(policy.Gate, result.reason, message)
 	verdict.Retry, verdict.Requests, verdict.Port = policy.Retry, policy.Requests, result.port
+	verdict.FirstInstallation = plan.FirstInstallation
 	return 0, r.record(ctx, current, verdict)
 }
 

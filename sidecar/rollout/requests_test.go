@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -62,6 +63,27 @@ func TestAFailingRequestIsRejectedAtTheTimeout(t *testing.T) {
 			assert.Contains(t, verdict.Message, c.message, name)
 			assert.Equal(t, benchTimeout, took, name)
 			assert.ElementsMatch(t, []string{"/a", "/b"}, b.received[oldIP], "an old gateway gets each request once")
+		})
+	}
+}
+
+func TestOnlyARejectedChangeSuggestsAnUndo(t *testing.T) {
+	for isFirst, advice := range map[bool]string{
+		false: ": correct the change, or run kubectl datapower rollout undo (or retry, or accept) gw",
+		true:  ": correct the configuration or the request, or run kubectl datapower rollout retry (or accept) gw",
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			b := newBench(t, func(string, string, int) int { return 503 })
+			key := b.verifying("shop", "gw", get("/a"))
+			edit(b, "gw", &appsv1.StatefulSet{}, func(set *appsv1.StatefulSet) {
+				plan := rolloutstate.PlanOf(set)
+				plan.FirstInstallation = isFirst
+				encoded, err := json.Marshal(plan)
+				require.NoError(t, err)
+				set.Annotations[datapower.RolloutPlanAnnotation] = string(encoded)
+			})
+			verdict, _ := b.decide(key)
+			assert.Equal(t, verdict.Message+advice, verdict.Advice("gw"))
 		})
 	}
 }

@@ -35,7 +35,7 @@ func newRetry(o cli.Options) *cobra.Command {
 		if err := c.Annotate(ctx, r.Service, datapower.RetryRolloutAnnotation, now); err != nil {
 			return err
 		}
-		fmt.Fprintf(o.Out, "The rollout gate checks the change of %s/%s again, with a new canary. %s\n",
+		fmt.Fprintf(o.Out, "The rollout gate checks the change of %s/%s again. %s\n",
 			c.Namespace, name, revisions.NextStep(r.Service))
 		return nil
 	})

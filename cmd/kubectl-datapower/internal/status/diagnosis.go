@@ -61,10 +61,11 @@ var nextSteps = map[string]string{
 	datapower.ReasonGatewayFailed:    correctOrUndo,
 	datapower.ReasonLintFailed:       correctOrUndo,
 	datapower.ReasonSuccessorRefused: correctOrUndo,
-	datapower.ReasonRequestFailed:    correctOrUndo,
 	datapower.ReasonPeeringNotJoined: correctOrUndo,
 	datapower.ReasonPeeringIncompatible: "Take the change back with: kubectl datapower rollout undo NAME; " +
 		"or discard the peering's data with: kubectl datapower rollout accept NAME",
+	datapower.ReasonRequestFailed: "If the cause has passed, repeat the check with: " +
+		"kubectl datapower rollout retry NAME; otherwise try the requests with: kubectl datapower test NAME",
 	datapower.ReasonGatewaysNotInspected: "Restore access to REST management, or continue without the check: " +
 		"kubectl datapower rollout accept NAME",
 	datapower.ReasonRolloutPausedByUser: "Resume the rollout: kubectl datapower rollout resume NAME",

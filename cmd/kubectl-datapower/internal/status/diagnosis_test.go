@@ -38,7 +38,7 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 		},
 		"a failed request": {
 			conditions: conditions{holds("Stalled", "RequestFailed")},
-			want:       []string{"RequestFailed"}, nextStep: "kubectl datapower rollout undo gw -n prod",
+			want:       []string{"RequestFailed"}, nextStep: "kubectl datapower test gw -n prod",
 		},
 		"a canary outside of its peering": {
 			conditions: conditions{holds("Stalled", "PeeringNotJoined")},
