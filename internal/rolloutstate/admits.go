@@ -22,3 +22,11 @@ func (p Plan) AwaitsVerdict() bool {
 	}
 	return p.State == Verifying
 }
+
+// ShownState returns the state that users see. It is Verifying also while a first installation waits for its requests.
+func (p Plan) ShownState() State {
+	if p.AwaitsVerdict() {
+		return Verifying
+	}
+	return p.State
+}

@@ -79,6 +79,8 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 	current := rolloutOf(g.Set, history)
 	var wait time.Duration
 	switch {
+	case plan.FirstInstallation && plan.Verdict.Rejected():
+		err = r.explainHold(ctx, g)
 	case !plan.AwaitsVerdict():
 		wait, err = r.warn(ctx, g, memory)
 	case !needsVerdict(plan, current):
@@ -114,7 +116,31 @@ func (r *Roller) verifyFirst(
 		return 0, nil
 	}
 	started := outcome{passed: true, clean: gatewaypod.Run(pod)}
-	return r.conclude(ctx, pod, plan, current, requestCheckOf(current, plan.Policy, pod).restrict(started))
+	result := requestCheckOf(current, plan.Policy, pod).restrict(started)
+	wait, err := r.conclude(ctx, pod, plan, current, result)
+	if err == nil && result.reason == datapower.ReasonRequestFailed {
+		err = r.explainHold(ctx, g)
+	}
+	return wait, err
+}
+
+// explainHold gives a reason to each started pod of a first installation whose requests have not passed. Without a
+// reason, the service's status would report that nobody sets the pod's readiness gate.
+func (r *Roller) explainHold(ctx context.Context, g Gateways) error {
+	held := corev1.PodCondition{
+		Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionFalse, Reason: datapower.ReasonRequestFailed,
+		Message: "the first installation has not passed its requests",
+	}
+	for _, pod := range g.Pods {
+		isExplained := gatewaypod.Condition(pod, held.Type).Reason == held.Reason
+		if isExplained || !gatewaypod.GateClosed(pod) || !containersReady(pod) {
+			continue
+		}
+		if err := r.setCondition(ctx, pod, held); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // verify checks the canary, and records the verdict once there is one.

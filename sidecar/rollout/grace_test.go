@@ -35,7 +35,8 @@ func TestOnlyALastingConnectionFailureReachesThePod(t *testing.T) {
 	type checkFunc func(*Roller, Gateways, *GateMemory) (time.Duration, error)
 	for condition, check := range map[corev1.PodConditionType]checkFunc{
 		datapower.PodConditionRolloutGate: func(r *Roller, g Gateways, memory *GateMemory) (time.Duration, error) {
-			return r.verify(t.Context(), g, rolloutstate.Policy{Gate: gate}, current, memory)
+			plan := rolloutstate.Plan{Policy: rolloutstate.Policy{Gate: gate}}
+			return r.verify(t.Context(), g, plan, current, memory)
 		},
 		datapower.PodConditionObjectsUp: func(r *Roller, g Gateways, memory *GateMemory) (time.Duration, error) {
 			return r.warn(t.Context(), g, memory)

@@ -157,6 +157,17 @@ func edit[T client.Object](b *bench, name string, object T, change func(T)) {
 	require.NoError(b, b.Update(b.Context(), object))
 }
 
+// editPlan changes the plan of StatefulSet shop/gw.
+func (b *bench) editPlan(change func(*rolloutstate.Plan)) {
+	edit(b, "gw", &appsv1.StatefulSet{}, func(set *appsv1.StatefulSet) {
+		plan := rolloutstate.PlanOf(set)
+		change(&plan)
+		encoded, err := json.Marshal(plan)
+		require.NoError(b, err)
+		set.Annotations[datapower.RolloutPlanAnnotation] = string(encoded)
+	})
+}
+
 // restartCanary begins another run of the container of pod shop/gw-1.
 func (b *bench) restartCanary() {
 	pod := &corev1.Pod{}

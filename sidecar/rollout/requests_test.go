@@ -13,13 +13,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -50,7 +50,8 @@ func TestAFailingRequestIsRejectedAtTheTimeout(t *testing.T) {
 		"only the canary fails": {broken, func(*bench) {}, "request b failed: the status is 500 instead of 2xx; " +
 			"the rollout gate found this in pod gw-1; the old gateway in pod gw-0 passes the request"},
 		"both fail": {func(string, string, int) int { return 503 }, func(*bench) {},
-			"fails the request too (the status is 503 instead of 2xx), so the cause may be the backend"},
+			"fails the request too (the status is 503 instead of 2xx), so the cause may be the backend, " +
+				"a NetworkPolicy, or the request's port, tls or expectation"},
 		"the response flaps":     {flapping, func(*bench) {}, "request a failed"},
 		"the container restarts": {broken, (*bench).restartCanary, "request b failed"},
 		"the sidecar restarts":   {broken, (*bench).restart, "request b failed"},
@@ -75,15 +76,37 @@ func TestOnlyARejectedChangeSuggestsAnUndo(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			b := newBench(t, func(string, string, int) int { return 503 })
 			key := b.verifying("shop", "gw", get("/a"))
-			edit(b, "gw", &appsv1.StatefulSet{}, func(set *appsv1.StatefulSet) {
-				plan := rolloutstate.PlanOf(set)
-				plan.FirstInstallation = isFirst
-				encoded, err := json.Marshal(plan)
-				require.NoError(t, err)
-				set.Annotations[datapower.RolloutPlanAnnotation] = string(encoded)
-			})
+			b.editPlan(func(plan *rolloutstate.Plan) { plan.FirstInstallation = isFirst })
 			verdict, _ := b.decide(key)
 			assert.Equal(t, verdict.Message+advice, verdict.Advice("gw"))
+		})
+	}
+}
+
+func TestEachPodOfAFirstInstallationSaysWhyItGetsNoTraffic(t *testing.T) {
+	const held = "the first installation has not passed its requests"
+	for name, c := range map[string]struct {
+		verdict rolloutstate.Verdict
+		want    []string
+	}{
+		"during the check": {want: []string{"request a failed: the status is 503 instead of 2xx", held}},
+		"new pods after the rejection": {
+			rolloutstate.Verdict{Reason: datapower.ReasonRequestFailed}, []string{held, held},
+		},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			b := newBench(t, func(string, string, int) int { return 503 })
+			key := b.verifying("shop", "gw", get("/a"))
+			b.editPlan(func(plan *rolloutstate.Plan) { plan.FirstInstallation, plan.Verdict = true, c.verdict })
+			pod := &corev1.Pod{}
+			edit(b, "gw-1", pod, func(*corev1.Pod) {})
+			edit(b, "gw-0", &corev1.Pod{}, func(first *corev1.Pod) { first.Labels, first.Spec = pod.Labels, pod.Spec })
+			b.send(key)
+			b.gate(key)
+			for ordinal, want := range c.want {
+				edit(b, fmt.Sprint("gw-", ordinal), pod, func(*corev1.Pod) {})
+				assert.Equal(t, want, gatewaypod.Condition(pod, datapower.PodConditionRolloutGate).Message, name)
+			}
 		})
 	}
 }

@@ -146,5 +146,5 @@ func (s *sender) compare(ctx context.Context, j job, failed []failedRequest) (me
 		return first, ""
 	}
 	return failed[0].result.Message(), fmt.Sprintf("%s fails the request too (%s), so the cause may be the backend, "+
-		"a NetworkPolicy or the request's expectation", gateway, failedOnOld[0].result.Problem)
+		"a NetworkPolicy, or the request's port, tls or expectation", gateway, failedOnOld[0].result.Problem)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
@@ -121,10 +122,15 @@ func startFailure(pod *corev1.Pod) string {
 }
 
 // candidate returns the updated pod that the gate checks, or nil. An eviction or a scale-up can add more than one. Then one
-// that has started speaks for the revision.
+// that has started speaks for the revision. A first installation prefers the first pod, because the status names that
+// pod first.
 func candidate(g Gateways) *corev1.Pod {
+	pods := slices.Clone(g.Pods)
+	if rolloutstate.PlanOf(g.Set).FirstInstallation {
+		slices.Reverse(pods)
+	}
 	var found *corev1.Pod
-	for _, pod := range g.Pods {
+	for _, pod := range pods {
 		if pod.DeletionTimestamp != nil || inspection.Outdated(g.Set, pod) {
 			continue
 		}

@@ -58,7 +58,7 @@ func stateOf(r revisions.Revisions, rollout *v1beta1.DataPowerRollout) (state ro
 	case rollout.Name == desired && plan.Verdict.Rejected():
 		return plan.State, plan.Verdict.Reason + ": " + plan.Verdict.Message
 	case rollout.Name == desired && plan.State != "":
-		return plan.State, waitsFor(rollout)
+		return plan.ShownState(), waitsFor(rollout)
 	case verdict.Rejected() && !rollout.Status.WorkComplete: // The rollout of an accepted revision can complete.
 		return rolloutstate.Rejected, verdict.Reason + ": " + verdict.Message
 	case rollout.Name == desired:

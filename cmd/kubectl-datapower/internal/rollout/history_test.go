@@ -36,6 +36,13 @@ func TestTheHistoryShowsWhichRevisionsAreStableOrRejected(t *testing.T) {
 			rolloutstate.Plan{State: rolloutstate.Verifying, Stable: "gw-2", Desired: "gw-4"},
 			[]string{"Superseded -", "Stable -", earlier, "Verifying GatewayStarting: gw-1 is starting"},
 		},
+		"a first installation waits for its requests": {
+			rolloutstate.Plan{
+				State: rolloutstate.Stable, Desired: "gw-4", FirstInstallation: true,
+				Policy: rolloutstate.Policy{Requests: "any"},
+			},
+			[]string{"Superseded -", "Superseded -", earlier, "Verifying GatewayStarting: gw-1 is starting"},
+		},
 		"a candidate was promoted": {
 			rolloutstate.Plan{State: rolloutstate.Progressing, Stable: "gw-4", Desired: "gw-4"},
 			[]string{"Superseded -", "Superseded -", earlier, "Stable GatewayStarting: gw-1 is starting"},
