@@ -13,6 +13,17 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 )
 
+func TestAFirstInstallationIsVerifyingUntilItsRequestsHavePassed(t *testing.T) {
+	for requests, expected := range map[string]string{"any": "Verifying", "": "Stable"} {
+		in := healthy(t, service("{}"))
+		in.StatefulSet.Annotations = map[string]string{
+			datapower.RolloutPlanAnnotation: `{"hash": "a", "state": "Stable", "firstInstallation": true, ` +
+				`"policy": {"requests": "` + requests + `"}}`,
+		}
+		assert.Equal(t, expected, Compute(in).RolloutState)
+	}
+}
+
 func TestTheVersionChangesOnlyWhenTheGatewaysGetIt(t *testing.T) {
 	for state, expected := range map[string]string{
 		"Verifying": "10.5.0.0", "Paused": "10.5.0.0", "Rejected": "10.5.0.0", "Blocked": "10.5.0.0",

@@ -85,8 +85,8 @@ func rolloutStateOf(in Input, rollout rollout, faults problems) string {
 		return string(plan.State)
 	case rollout.halted.stopped():
 		return stateStalled
-	case plan.HoldsChange():
-		return string(plan.State)
+	case plan.HoldsChange(), plan.AwaitsVerdict():
+		return string(plan.ShownState())
 	case rollout.halted.paused(), rollout.partitioned:
 		return string(rolloutstate.Paused)
 	case rollout.updating && isFailing:
