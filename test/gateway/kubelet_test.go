@@ -59,7 +59,7 @@ func TestTheKubeletOfSimulatedNodesForwardsPorts(t *testing.T) {
 	closedPort := fmt.Sprint("http://127.0.0.1:", ports[1].Local)
 	closed, err := http.NewRequestWithContext(t.Context(), http.MethodGet, closedPort, nil)
 	require.NoError(t, err)
-	_, err = client.Do(closed) //nolint:bodyclose // There is no response.
+	_, err = client.Do(closed)
 	require.Error(t, err)
 	assert.ErrorIs(t, <-ended, portforward.ErrLostConnectionToPod, "kubectl ends when the node reports an error")
 }
