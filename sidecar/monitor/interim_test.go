@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // faultsOfOne are the ways in which gw-2 can be faulty beside two healthy gateways.
@@ -68,6 +69,21 @@ func TestTheStatusShowsTheNewestInspectionAndBlamesOnlyTheFaultyMember(t *testin
 			}
 		})
 	}
+}
+
+func TestTheStatusDoesNotSayNoPodsWhileOnlyTheStatefulSetIsMissing(t *testing.T) {
+	s := newTrio(t)
+	s.startAll()
+	require.NoError(t, s.r.Client.Delete(t.Context(), s.statefulSet()))
+	s.after(time.Minute)
+	assert.Equal(t, "Unknown NotInspectedYet", s.health())
+	assert.Contains(t, fmt.Sprint(s.monitor.Status), "StatefulSet")
+
+	for ordinal := range 3 {
+		s.remove(ordinal)
+	}
+	s.after(time.Minute)
+	assert.Equal(t, "Unknown NoPods", s.health())
 }
 
 func TestALastingFaultIsWrittenOnceEvenIfTheOperatorRestarts(t *testing.T) {

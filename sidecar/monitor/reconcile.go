@@ -17,6 +17,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -42,6 +43,8 @@ type subject struct {
 	service *v1beta3.DataPowerService
 	set     *appsv1.StatefulSet
 	pods    []*corev1.Pod
+	// hasOrphans means that pods run although the StatefulSet is missing.
+	hasOrphans bool
 	// debouncing is how long the pods must still be quiet before repairs and replacements.
 	debouncing time.Duration
 	// repairing means that a drain, a failover or a repair needs the next reconcile soon.
@@ -199,11 +202,23 @@ func (r *Reconciler) find(ctx context.Context, monitor *v1beta2.DataPowerMonitor
 		if client.IgnoreNotFound(err) != nil {
 			return s, fmt.Errorf("read the StatefulSet: %w", err)
 		}
-		return s, nil
+		s.hasOrphans, err = r.anyPodRuns(ctx, key)
+		return s, err
 	}
 	pods, err := inspection.Pods(ctx, r.Client, set)
 	s.set, s.pods = rolloutstate.TowardsDesired(set, rolloutstate.PodsOf(pods)), pods
 	return s, err
+}
+
+// anyPodRuns reports whether a service has a running pod that is not terminating, whoever owns the pod.
+func (r *Reconciler) anyPodRuns(ctx context.Context, service client.ObjectKey) (bool, error) {
+	list, ofService := &corev1.PodList{}, client.MatchingLabels{datapower.ServiceLabel: service.Name}
+	if err := r.Client.List(ctx, list, client.InNamespace(service.Namespace), ofService); err != nil {
+		return false, fmt.Errorf("list the pods: %w", err)
+	}
+	return slices.ContainsFunc(list.Items, func(pod corev1.Pod) bool {
+		return pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil
+	}), nil
 }
 
 // monitored reports whether the operator looks after the peerings. It also finishes what it began before that was turned

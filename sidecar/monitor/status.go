@@ -126,6 +126,9 @@ func (s *subject) health() metav1.Condition {
 		condition.Reason, condition.Message = datapower.ReasonNotMonitored, "spec.monitorGatewayPeering is false"
 	case s.result != nil:
 		return healthOf(s.result)
+	case s.hasOrphans:
+		condition.Reason = datapower.ReasonNotInspectedYet
+		condition.Message = "the gateways are not inspected until the StatefulSet exists again"
 	case s.set == nil:
 		condition.Reason = datapower.ReasonNoPods
 	case last != nil && s.stillHolds(last.Reason):
@@ -141,7 +144,8 @@ func (s *subject) stillHolds(reason string) bool {
 	if reason == datapower.ReasonNoPods {
 		return len(s.pods) == 0
 	}
-	return reason != datapower.ReasonServiceNotFound && reason != datapower.ReasonNotMonitored
+	return reason != datapower.ReasonServiceNotFound && reason != datapower.ReasonNotMonitored &&
+		reason != datapower.ReasonNotInspectedYet
 }
 
 // result is what an inspection found.
