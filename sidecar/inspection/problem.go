@@ -106,6 +106,9 @@ func ProblemOf(ready bool, err error) peering.Problem {
 	if problem.Reason == ReasonInterfaceOff { // The chain of errors adds nothing to this.
 		cause = "nothing listens on the port of REST management"
 	}
+	if apierrors.IsConflict(err) {
+		cause, remedy = "the pod has changed during the inspection", "the operator tries again"
+	}
 	problem.Message = cause + ": " + remedy
 	return problem
 }
