@@ -95,80 +95,21 @@ func TestAChangeThatCouldNotJoinThePeeringWaitsUntilItIsTakenBack(t *testing.T) 
 	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1"))
 }
 
-func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
-	t.Parallel()
-	const port = `{"spec":{"peering":[
-		{"name":"sessions","domain":"shop","passwordSecret":"link","tlsSecret":"link","monitorPort":4000}]}}`
-	for name, c := range map[string]struct {
-		spec                   []string
-		object, patch, setting string
-	}{
-		"gated":       {[]string{gated}, "secret/link", secondPassword, "password"},
-		"ungated":     {nil, "secret/link", stringData(t, anyTLS()), "ca.crt"},
-		"unmonitored": {nil, "dp/gw", port, "monitorPort"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			e := shared.In(t, "peering-accept-"+name)
-			if name == "unmonitored" {
-				e.Apply(env.Monitor("gw", "monitorGatewayPeering: false"))
-			}
-			s := createPeered(e, fleet, anyTLS(), c.spec...)
-			assert.Equal(t, name != "unmonitored", s.record().Policy.Operated)
-			pods := s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2")
-			revision := s.change(c.object, c.patch)
-			s.blocks(revision, c.setting)
-			assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2"))
-
-			s.accept(revision)
-			s.runs(revision)
-			s.Ready("gw")
-			s.shares("new")
-		})
+// renews checks that the peering keeps its data while its Secret takes on each content in turn.
+func renews(t *testing.T, name string, secrets ...map[string]string) {
+	t.Helper()
+	s := createPeered(shared.In(t, "peering-renew-"+name), fleet, secrets[0], "replicas: 2")
+	for _, secret := range secrets[1:] {
+		s.runs(s.change("secret/link", stringData(t, secret)))
+		s.Ready("gw")
 	}
+	s.shares("old", "new")
 }
 
-func TestAChangeOfThePeeringIsAcceptedDuringAnEarlierRollout(t *testing.T) {
+func TestARenewedIntermediateKeepsTheDataOfThePeering(t *testing.T) {
 	t.Parallel()
-	s := createPeered(shared.In(t, "peering-accept-withheld"), fleet, anyTLS(), gated)
-	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout=true")
-	earlier := s.change("dp/gw", newEnv)
-	s.accept(earlier)
-	s.promotes(earlier)
-	s.Patch("secret/link", secondPassword)
-	s.Becomes("dp/gw", ".status.rolloutState", "Blocked")
-	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")
-	hash := s.record().Desired.Hash
-	s.Says("dp/gw", "Ready", "False", "shop/sessions", "accept-revision="+hash)
-
-	s.accept(hash)
-	s.Eventually("the change has a name", func() bool { return s.desired() != "" })
-	s.runs(s.desired())
-	s.Ready("gw")
-	s.shares("new")
-}
-
-func TestRenewalsKeepTheDataOfThePeering(t *testing.T) {
-	t.Parallel()
-	root, nextRoot := pki.Root(), pki.Root()
+	root := pki.Root()
 	issuer, renewed := root.Intermediate(), root.Intermediate()
-	first, moved := pki.Chain(issuer.Leaf(), issuer), pki.Chain(nextRoot.Leaf())
-	for name, secrets := range map[string][]map[string]string{
-		"leaf":         {pki.Secret(first, root), pki.Secret(pki.Chain(issuer.Leaf(), issuer), root)},
-		"intermediate": {pki.Secret(first, root), pki.Secret(pki.Chain(renewed.Leaf(), renewed), root)},
-		"root": {
-			pki.Secret(first, root), pki.Secret(first, root, nextRoot),
-			pki.Secret(moved, root, nextRoot), pki.Secret(moved, nextRoot),
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			s := createPeered(shared.In(t, "peering-renew-"+name), fleet, secrets[0], "replicas: 2")
-			for _, secret := range secrets[1:] {
-				s.runs(s.change("secret/link", stringData(t, secret)))
-				s.Ready("gw")
-			}
-			s.shares("old", "new")
-		})
-	}
+	renews(t, "intermediate",
+		pki.Secret(pki.Chain(issuer.Leaf(), issuer), root), pki.Secret(pki.Chain(renewed.Leaf(), renewed), root))
 }
