@@ -102,7 +102,8 @@ func (a *assembler) addPeeringCredentials(p v1beta3.Peering) string {
 	}
 	objects := []string{add("key", name, ".key", key), add("certificate", name, ".crt", leaf)}
 	nameOf := func(at int) string { return fmt.Sprintf("%s-ca-%d", name, at) }
-	// Members present their intermediate CAs, so that a peer needs only the root.
+	// Members present their intermediate CAs, so that a peer needs only the root. The firmware writes the same form:
+	// see the template CryptoIdentCred in dp-aux/clixform.xsl of an export.
 	idcred := fmt.Sprintf("idcred %[1]s %[1]s %[1]s", command.Quote(name))
 	for _, intermediate := range membership.Intermediates(issuers) {
 		idcred += " ca " + command.Quote(nameOf(slices.Index(trusted, intermediate)))
