@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
@@ -36,28 +36,41 @@ func newAccept(o cli.Options) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		var stop *metav1.Condition
-		current := r.Current()
-		if current != nil {
-			stop = progressing(current)
+		stop, err := stopOf(r)
+		if err != nil {
+			return err
 		}
-		if stop == nil || (!slices.Contains(overridable, stop.Reason) && !r.Rejected()) {
-			p := progressOf(r)
-			return fmt.Errorf("%w: the rollout is %s: %s", ErrNotAcceptable, p.state, cli.OneLine(p.reason))
-		}
-		fmt.Fprintf(o.Out, "%s: %s\n", stop.Reason, cli.OneLine(stop.Message))
-		question := fmt.Sprintf("This overrides the check and rolls out revision %d to all gateways of %s/%s.",
-			rolloutstate.Number(current), c.Namespace, name)
+		fmt.Fprintf(o.Out, "%s: %s\n", stop.reason, cli.OneLine(stop.message))
+		question := fmt.Sprintf("This overrides the check and rolls out %s to all gateways of %s/%s.",
+			strings.ToLower(stop.title), c.Namespace, name)
 		if !yes && !o.Confirmed(question) {
 			return cli.ErrNotConfirmed
 		}
-		if err := c.Annotate(ctx, r.Service, datapower.AcceptRevisionAnnotation, current.Name); err != nil {
+		if err := c.Annotate(ctx, r.Service, datapower.AcceptRevisionAnnotation, stop.revision); err != nil {
 			return err
 		}
-		fmt.Fprintf(o.Out, "Revision %d is accepted; later revisions are checked again. %s\n",
-			rolloutstate.Number(current), revisions.NextStep(r.Service))
+		fmt.Fprintf(o.Out, "%s is accepted; later revisions are checked again. %s\n",
+			stop.title, revisions.NextStep(r.Service))
 		return nil
 	})
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation")
 	return cmd
+}
+
+// acceptable is a stop that accepting overrides. revision is the value of the annotation that does so.
+type acceptable struct{ title, revision, reason, message string }
+
+// stopOf returns the stop of the rollout, or [ErrNotAcceptable].
+func stopOf(r revisions.Revisions) (acceptable, error) {
+	if plan := rolloutstate.PlanOf(r.Set); plan.Withheld != "" && r.Applied() {
+		return acceptable{"The change", plan.Withheld, plan.Verdict.Reason, plan.Verdict.Message}, nil
+	}
+	if current := r.Current(); current != nil {
+		if stop := progressing(current); stop != nil && (slices.Contains(overridable, stop.Reason) || r.Rejected()) {
+			title := fmt.Sprintf("Revision %d", rolloutstate.Number(current))
+			return acceptable{title, current.Name, stop.Reason, stop.Message}, nil
+		}
+	}
+	p := progressOf(r)
+	return acceptable{}, fmt.Errorf("%w: the rollout is %s: %s", ErrNotAcceptable, p.state, cli.OneLine(p.reason))
 }
