@@ -157,18 +157,23 @@ func (h *history) run() string {
 				h.runNode(p)
 			}
 		}
-		for range 16 {
-			if h.now >= h.faultsEnd || h.oneIn(2) {
-				h.runSidecar(&h.sidecars[0])
-			} else {
-				h.runSidecar(&h.sidecars[1])
-			}
-		}
+		h.runSidecars()
 		if h.now >= h.faultsEnd && h.isOneGroup() {
 			return h.failure
 		}
 	}
 	return cmp.Or(h.failure, "the pods have not formed one group")
+}
+
+// runSidecars lets two leaders act in a random order until the faults end.
+func (h *history) runSidecars() {
+	for range 16 {
+		if h.now >= h.faultsEnd || h.oneIn(2) {
+			h.runSidecar(&h.sidecars[0])
+		} else {
+			h.runSidecar(&h.sidecars[1])
+		}
+	}
 }
 
 func (h *history) isUp(p *modelPod) bool {

@@ -66,7 +66,8 @@ func Find(ctx context.Context, c cli.Clients, name string) (*Gateways, error) {
 		return nil, err
 	}
 	found.inspector = &inspection.Inspector{
-		Live: c.Objects, Options: gateway.Options{Timeout: callTime, ActionTimeout: gatewayTime, MaxAnswerBytes: maxAnswer},
+		Live:    c.Objects,
+		Options: gateway.Options{Timeout: callTime, ActionTimeout: gatewayTime, MaxAnswerBytes: maxAnswer},
 	}
 	access, problem := found.inspector.Access(ctx, found.Service, monitor)
 	if problem.Reason != "" {
