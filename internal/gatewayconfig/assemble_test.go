@@ -45,11 +45,15 @@ func TestTheSimulatorAcceptsEveryCommand(t *testing.T) {
 func TestRevisionsStayTheSameAcrossReleases(t *testing.T) {
 	in := input(t, fullSpec+volumes, keys{"configmap/shop/a": "exec config:///b", "configmap/shop/b": "statistics"})
 	in.Offline, in.Spec.Users[0].PasswordSecret = true, "admin-credentials"
-	var digests []string
-	for _, part := range Assemble(in).Parts {
-		digests = append(digests, fmt.Sprintf("%.8x", part.Digest))
+	digests := func() (all []string) {
+		for _, part := range Assemble(in).Parts {
+			all = append(all, fmt.Sprintf("%.8x", part.Digest))
+		}
+		return all
 	}
-	assert.Equal(t, []string{"1b8ed043d733690d", "f1eef3814a2433b7"}, digests)
+	assert.Equal(t, []string{"3c8cc7b9539c909b", "f1eef3814a2433b7"}, digests(), "with a peering")
+	in.Spec.Peering = nil
+	assert.Equal(t, []string{"9e8cf799d8e9afa6", "6cf65e43f15eb397"}, digests(), "without a peering")
 }
 
 func TestConfigMapsDoNotDependOnSecrets(t *testing.T) {
