@@ -172,7 +172,7 @@ generate: $(BIN)/controller-gen $(BIN)/crd-ref-docs ## Regenerate deep copies, C
 	$(API_REFERENCE) --source-path=api/oda/v1 --output-path=docs/reference/exposedapi.md
 	$(MAKE) bundle
 
-API_REFERENCE = $(BIN)/crd-ref-docs --config=tools/apidocs/config.yaml --renderer=markdown --templates-dir=tools/apidocs/templates --log-level=ERROR
+API_REFERENCE = $(BIN)/crd-ref-docs --config=tools/apidocs/config.yaml --renderer=markdown --templates-dir=tools/apidocs/templates --log-level=ERROR --max-depth=20
 
 .PHONY: verify
 verify: ## Fail if generated files are not up to date
