@@ -51,7 +51,8 @@ func (r *Run) noteFirstStart() {
 	var containers, gateways []time.Time
 	for _, pod := range peers {
 		containers = append(containers, r.parseTime(r.Field("pod/"+pod, started)))
-		for line := range strings.Lines(r.Kubectl("logs", pod, "--container="+datapower.ContainerName, "--timestamps")) {
+		log := r.Kubectl("logs", pod, "--container="+datapower.ContainerName, "--timestamps")
+		for line := range strings.Lines(log) {
 			if stamp, text, _ := strings.Cut(line, " "); !strings.HasPrefix(text, "datapower-operator:") {
 				gateways = append(gateways, r.parseTime(stamp))
 				break

@@ -86,7 +86,8 @@ func (r *Run) allHaveEntries(entries ...string) {
 	for _, pod := range peers {
 		r.Until(fmt.Sprintf("%s has the entries %v", pod, entries), func() error {
 			status, response := r.Fetch(pod, httpPort, entriesPath)
-			found := slices.Compact(slices.Sorted(strings.FieldsSeq(response))) // A repeated write may have arrived twice.
+			// A repeated write may have arrived twice.
+			found := slices.Compact(slices.Sorted(strings.FieldsSeq(response)))
 			if status != http.StatusOK || !slices.Equal(found, slices.Sorted(slices.Values(entries))) {
 				return fmt.Errorf("%d %q", status, response)
 			}

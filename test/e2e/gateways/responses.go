@@ -106,7 +106,8 @@ func (r *Run) setShopResponse(body string) {
 }
 
 func (r *Run) setShopCertificate(leaf credential) {
-	r.Patch("secret/shop-tls", fmt.Sprintf(`{"stringData": {"shop.crt": %q, "shop.key": %q}}`, leaf.chain, leaf.keyPEM()))
+	const files = `{"stringData": {"shop.crt": %q, "shop.key": %q}}`
+	r.Patch("secret/shop-tls", fmt.Sprintf(files, leaf.chain, leaf.keyPEM()))
 }
 
 // editShop replaces a text in the commands of the domain shop.
