@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -69,6 +70,10 @@ func TestOurOwnSamplesBecomeReadyAsHelmTemplatePrintsThem(t *testing.T) {
 	s := shared.In(t, "samples")
 	samples := env.File(t, "config", "samples")
 	s.Kubectl("apply", "-k", samples)
+	// This package simulates no gateways, so the request of the sample "orders" cannot pass.
+	s.There("sts/orders")
+	revision := s.Changes("sts/orders", ".status.updateRevision", "")
+	s.Kubectl("annotate", "dp/orders", datapower.AcceptRevisionAnnotation+"="+revision)
 	for _, name := range []string{"gateway", "orders", "editor", "elastic"} {
 		s.Ready(name)
 		s.Becomes("dp/"+name, ".status.phase", "Running")
