@@ -83,7 +83,10 @@ func (r *Run) stopped(state rolloutstate.State, reason, cause string) {
 	r.Helper()
 	r.Becomes("dp/shop", ".status.rolloutState", string(state))
 	var set appsv1.StatefulSet
-	require.NoError(r, r.Kube.Get(r.Context(), client.ObjectKey{Namespace: r.Namespace, Name: "shop"}, &set))
+	r.Eventually("the plan names the revision", func() bool { // A change can be blocked before it has a name.
+		err := r.Kube.Get(r.Context(), client.ObjectKey{Namespace: r.Namespace, Name: "shop"}, &set)
+		return err == nil && rolloutstate.PlanOf(&set).Desired != ""
+	})
 	r.Says("dpr/"+rolloutstate.PlanOf(&set).Desired, "Progressing", "False "+reason, cause)
 	r.Note("%s", r.Field("dp/shop", summary))
 }
