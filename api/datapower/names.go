@@ -75,7 +75,7 @@ const (
 	ServiceSpecAnnotation = "datapower.ibm.com/service-spec"
 )
 
-// PeeringStartAnnotation on a gateway's pod tells the pod whether it may found the group of its peerings. The pod
+// PeeringStartAnnotation on a gateway's pod says whether the pod may found the group of its peerings. The pod
 // reads the annotation through the downward API. Only the operator writes it.
 const PeeringStartAnnotation = "datapower.ibm.com/peering-start"
 

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Word is what a sign tells a pod.
+// Word is the instruction that a sign gives to a starting pod.
 type Word string
 
 // The words. A pod with Next or Found has the turn.

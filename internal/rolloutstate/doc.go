@@ -38,7 +38,7 @@
 //
 // With or without a gate, a candidate is Blocked if its gateways could not join a group of a peering that has data. The
 // group is given up when the user accepts the candidate, or when no gateway runs: see [Record.GivenUp]. The new
-// gateways then found a second group, and [Plan.SameGroup] tells the sidecar which pods belong together.
+// gateways then found a second group, and [Plan.SameGroup] reports which pods belong to the same group.
 //
 // # The client Service
 //

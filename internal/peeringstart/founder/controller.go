@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package founder is the controller that tells the starting pods of a peering which of them founds the group. The
+// Package founder is the controller that decides which of the starting pods of a peering founds the group. The
 // package peeringstart has the protocol and the decision.
 //
 // The controller needs neither REST management nor a DataPowerMonitor. It also works while a service is paused, because
