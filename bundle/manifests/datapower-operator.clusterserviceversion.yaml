@@ -1512,6 +1512,17 @@ spec:
           for example prometheus.io/scrape.
         displayName: Annotations
         path: annotations
+      - description: 'CommonMetadata adds labels and annotations to every object that
+          the operator creates for the service. Pods get labels and annotations instead,
+          so a change of commonMetadata restarts no gateway. Default: none.'
+        displayName: Common Metadata
+        path: commonMetadata
+      - description: Annotations of the objects.
+        displayName: Annotations
+        path: commonMetadata.annotations
+      - description: Labels of the objects.
+        displayName: Labels
+        path: commonMetadata.labels
       - description: CreateServiceBinding decides when IBM's operator creates a DataPowerServiceBinding.
           This operator accepts the field and ignores it. Since 1.6.
         displayName: Create Service Binding
@@ -1626,19 +1637,45 @@ spec:
           replaces the whole list.
         displayName: Env
         path: env
-      - description: 'Expose creates a Service for ports of the gateways, and an Ingress
-          for each port that has a host name. Default: only a headless Service, through
-          which the gateways reach each other.'
+      - description: 'Expose creates a Service for ports of the gateways, and a route
+          or an Ingress for the ports that ask for one. Default: only a headless Service,
+          through which the gateways reach each other.'
         displayName: Expose
         path: expose
       - description: Annotations of the Service, for example for the load balancer
           of a cloud.
         displayName: Annotations
         path: expose.annotations
+      - description: 'ExternalTrafficPolicy of a Service of type NodePort or LoadBalancer.
+          With Local, the gateways see the clients'' addresses. Default: unset, which
+          Kubernetes treats as Cluster.'
+        displayName: External Traffic Policy
+        path: expose.externalTrafficPolicy
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:select:Cluster
+        - urn:alm:descriptor:com.tectonic.ui:select:Local
+      - description: 'LoadBalancerClass selects the implementation of the load balancer.
+          Kubernetes does not allow a change of the class while the type is LoadBalancer.
+          Default: unset, which selects the cluster''s default.'
+        displayName: Load Balancer Class
+        path: expose.loadBalancerClass
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'LoadBalancerSourceRanges are the CIDRs from which the load balancer
+          accepts clients, for example 192.0.2.0/24. Default: unset, which allows
+          all clients.'
+        displayName: Load Balancer Source Ranges
+        path: expose.loadBalancerSourceRanges
       - description: Ports of the Service. The configuration of the gateways must
           listen on their target ports. Each name must be unique.
         displayName: Ports
         path: expose.ports
+      - description: 'AppProtocol is the protocol that proxies must use for the port,
+          for example http or https. Default: unset.'
+        displayName: App Protocol
+        path: expose.ports[0].appProtocol
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
       - description: 'Ingress publishes the port under a host name. OpenShift creates
           a Route for the Ingress. Default: none.'
         displayName: Ingress
@@ -1670,11 +1707,37 @@ spec:
         path: expose.ports[0].name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'NodePort is the port on each node, for a Service of type NodePort
+          or LoadBalancer. Default: Kubernetes chooses a free port.'
+        displayName: Node Port
+        path: expose.ports[0].nodePort
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
       - description: Port of the Service.
         displayName: Port
         path: expose.ports[0].port
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
+      - description: 'Route publishes the port through Gateway API. Default: none.'
+        displayName: Route
+        path: expose.ports[0].route
+      - description: Annotations of the route.
+        displayName: Annotations
+        path: expose.ports[0].route.annotations
+      - description: 'Hostnames are the names that clients use, for example api.example.com
+          or *.example.com. Default: all host names of the Gateway''s listener.'
+        displayName: Hostnames
+        path: expose.ports[0].route.hostnames
+      - description: ParentRefs names the Gateways to which the route attaches. The
+          operator does not create a Gateway.
+        displayName: Parent Refs
+        path: expose.ports[0].route.parentRefs
+      - description: 'Passthrough creates a TLSRoute instead of an HTTPRoute, so that
+          the DataPower gateways terminate TLS themselves. Default: false.'
+        displayName: Passthrough
+        path: expose.ports[0].route.passthrough
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: 'TargetPort is the port on which the gateways listen. Default:
           the value of port.'
         displayName: Target Port
@@ -2089,6 +2152,12 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Parallel
         - urn:alm:descriptor:com.tectonic.ui:select:OrderedReady
+      - description: 'PriorityClassName names the PriorityClass of the pods. Default:
+          the cluster''s default priority.'
+        displayName: Priority Class Name
+        path: priorityClassName
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
       - description: RBM sets up role-based management. Since 1.13.
         displayName: Rbm
         path: rbm
@@ -2383,6 +2452,129 @@ spec:
         path: tolerations
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:advanced
+      - description: 'TopologySpreadConstraints of the pods. A constraint without
+          a labelSelector selects the pods of this service. Default: none.'
+        displayName: Topology Spread Constraints
+        path: topologySpreadConstraints
+      - description: LabelSelector is used to find matching pods. Pods that match
+          this label selector are counted to determine the number of pods in their
+          corresponding topology domain.
+        displayName: Label Selector
+        path: topologySpreadConstraints[0].labelSelector
+      - description: matchExpressions is a list of label selector requirements. The
+          requirements are ANDed.
+        displayName: Match Expressions
+        path: topologySpreadConstraints[0].labelSelector.matchExpressions
+      - description: key is the label key that the selector applies to.
+        displayName: Key
+        path: topologySpreadConstraints[0].labelSelector.matchExpressions[0].key
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: operator represents a key's relationship to a set of values.
+          Valid operators are In, NotIn, Exists and DoesNotExist.
+        displayName: Operator
+        path: topologySpreadConstraints[0].labelSelector.matchExpressions[0].operator
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: values is an array of string values. If the operator is In or
+          NotIn, the values array must be non-empty. If the operator is Exists or
+          DoesNotExist, the values array must be empty. This array is replaced during
+          a strategic merge patch.
+        displayName: Values
+        path: topologySpreadConstraints[0].labelSelector.matchExpressions[0].values
+      - description: matchLabels is a map of {key,value} pairs. A single {key,value}
+          in the matchLabels map is equivalent to an element of matchExpressions,
+          whose key field is "key", the operator is "In", and the values array contains
+          only "value". The requirements are ANDed.
+        displayName: Match Labels
+        path: topologySpreadConstraints[0].labelSelector.matchLabels
+      - description: MatchLabelKeys is a set of pod label keys to select the pods
+          over which spreading will be calculated. The keys are used to lookup values
+          from the incoming pod labels, those key-value labels are ANDed with labelSelector
+          to select the group of existing pods over which spreading will be calculated
+          for the incoming pod. The same key is forbidden to exist in both MatchLabelKeys
+          and LabelSelector. MatchLabelKeys cannot be set when LabelSelector isn't
+          set. Keys that don't exist in the incoming pod labels will be ignored. A
+          null or empty list means only match against labelSelector.
+        displayName: Match Label Keys
+        path: topologySpreadConstraints[0].matchLabelKeys
+      - description: 'MaxSkew describes the degree to which pods may be unevenly distributed.
+          When `whenUnsatisfiable=DoNotSchedule`, it is the maximum permitted difference
+          between the number of matching pods in the target topology and the global
+          minimum. The global minimum is the minimum number of matching pods in an
+          eligible domain or zero if the number of eligible domains is less than MinDomains.
+          For example, in a 3-zone cluster, MaxSkew is set to 1, and pods with the
+          same labelSelector spread as 2/2/1: In this case, the global minimum is
+          1. | zone1 | zone2 | zone3 | | P P | P P | P | - if MaxSkew is 1, incoming
+          pod can only be scheduled to zone3 to become 2/2/2; scheduling it onto zone1(zone2)
+          would make the ActualSkew(3-1) on zone1(zone2) violate MaxSkew(1). - if
+          MaxSkew is 2, incoming pod can be scheduled onto any zone. When `whenUnsatisfiable=ScheduleAnyway`,
+          it is used to give higher precedence to topologies that satisfy it. It''s
+          a required field. Default value is 1 and 0 is not allowed.'
+        displayName: Max Skew
+        path: topologySpreadConstraints[0].maxSkew
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
+      - description: MinDomains indicates a minimum number of eligible domains. When
+          the number of eligible domains with matching topology keys is less than
+          minDomains, Pod Topology Spread treats "global minimum" as 0, and then the
+          calculation of Skew is performed. And when the number of eligible domains
+          with matching topology keys equals or greater than minDomains, this value
+          has no effect on scheduling. As a result, when the number of eligible domains
+          is less than minDomains, scheduler won't schedule more than maxSkew Pods
+          to those domains. If value is nil, the constraint behaves as if MinDomains
+          is equal to 1. Valid values are integers greater than 0. When value is not
+          nil, WhenUnsatisfiable must be DoNotSchedule.
+        displayName: Min Domains
+        path: topologySpreadConstraints[0].minDomains
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
+      - description: 'NodeAffinityPolicy indicates how we will treat Pod''s nodeAffinity/nodeSelector
+          when calculating pod topology spread skew. Options are: - Honor: only nodes
+          matching nodeAffinity/nodeSelector are included in the calculations. - Ignore:
+          nodeAffinity/nodeSelector are ignored. All nodes are included in the calculations.'
+        displayName: Node Affinity Policy
+        path: topologySpreadConstraints[0].nodeAffinityPolicy
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'NodeTaintsPolicy indicates how we will treat node taints when
+          calculating pod topology spread skew. Options are: - Honor: nodes without
+          taints, along with tainted nodes for which the incoming pod has a toleration,
+          are included. - Ignore: node taints are ignored. All nodes are included.'
+        displayName: Node Taints Policy
+        path: topologySpreadConstraints[0].nodeTaintsPolicy
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: TopologyKey is the key of node labels. Nodes that have a label
+          with this key and identical values are considered to be in the same topology.
+          We consider each <key, value> as a "bucket", and try to put balanced number
+          of pods into each bucket. We define a domain as a particular instance of
+          a topology. Also, we define an eligible domain as a domain whose nodes meet
+          the requirements of nodeAffinityPolicy and nodeTaintsPolicy. e.g. If TopologyKey
+          is "kubernetes.io/hostname", each Node is a domain of that topology. And,
+          if TopologyKey is "topology.kubernetes.io/zone", each zone is a domain of
+          that topology. It's a required field.
+        displayName: Topology Key
+        path: topologySpreadConstraints[0].topologyKey
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
+      - description: 'WhenUnsatisfiable indicates how to deal with a pod if it doesn''t
+          satisfy the spread constraint. - DoNotSchedule (default) tells the scheduler
+          not to schedule it. - ScheduleAnyway tells the scheduler to schedule the
+          pod in any location, but giving higher precedence to topologies that would
+          help reduce the skew. A constraint is considered "Unsatisfiable" for an
+          incoming pod if and only if every possible node assignment for that pod
+          would violate "MaxSkew" on some topology. For example, in a 3-zone cluster,
+          MaxSkew is set to 1, and pods with the same labelSelector spread as 3/1/1:
+          | zone1 | zone2 | zone3 | | P P P | P | P | If WhenUnsatisfiable is set
+          to DoNotSchedule, incoming pod can only be scheduled to zone2(zone3) to
+          become 3/2/1(3/1/2) as ActualSkew(2-1) on zone2(zone3) satisfies MaxSkew(1).
+          In other words, the cluster can still be imbalanced, but scheduler won''t
+          make it *more* imbalanced. It''s a required field.'
+        displayName: When Unsatisfiable
+        path: topologySpreadConstraints[0].whenUnsatisfiable
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:text
       - description: 'UpdateStrategy says how a change reaches the pods. Default:
           all pods are updated, one by one. Since 1.6.'
         displayName: Update Strategy

@@ -99,6 +99,12 @@ affinity: null
 # -- Tolerations of the pods.
 tolerations: []
 
+# -- Topology spread constraints of the pods. A constraint without `labelSelector` selects the pods of this service.
+topologySpreadConstraints: []
+
+# -- (string) The PriorityClass of the pods.
+priorityClassName: null
+
 # -- Node labels that the pods require.
 nodeSelector: {}
 
@@ -107,6 +113,10 @@ annotations: {}
 
 # -- Labels of the pods. They override the operator's own, except `datapower.ibm.com/service`.
 labels: {}
+
+# -- (object) `labels` and `annotations` for every object of the service, except pods. They cannot replace the
+# operator's own keys.
+commonMetadata: null
 
 # -- (object) Lifecycle hooks of the gateway's container. Without `preStop`, the container waits for
 # `defaults.drainSeconds` before it ends.
@@ -147,8 +157,10 @@ podAutoScaling: null
 
 # @section -- Access from outside
 
-# -- (object) The Service `<name>` for clients: `type`, `annotations` and `ports`, each with `name`, `port`, `targetPort` and
-# optionally `ingress` (`host`, `tlsSecret`, `className`, `annotations`). The gateway's own configuration opens the ports.
+# -- (object) The Service `<name>` for clients: `type`, `annotations`, `externalTrafficPolicy`, `loadBalancerSourceRanges`,
+# `loadBalancerClass` and `ports`. Each port has `name`, `port`, `targetPort`, `appProtocol`, `nodePort`, and optionally
+# `route` (`parentRefs`, `hostnames`, `passthrough`, `annotations`) and `ingress` (`host`, `tlsSecret`, `className`,
+# `annotations`). The gateway's own configuration opens the ports.
 expose: null
 
 # @section -- Accepted and ignored

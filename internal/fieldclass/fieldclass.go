@@ -28,6 +28,9 @@ var Spec = map[string]Class{
 	// A VerticalPodAutoscaler also adds a variable to the pod template, and that part needs a rollout.
 	"replicas": Operation, "podAutoScaling": Operation,
 
+	// An admission policy that requires a label would otherwise refuse the repairs of a service with an invalid input.
+	"commonMetadata": Operation,
+
 	// Besides the pod template, the last three fields change the ServiceAccount or the RoleBinding.
 	"expose": Support, "imagePullSecrets": Support, "runAsRoot": Support, "serviceAccountName": Support,
 
@@ -42,6 +45,7 @@ var Spec = map[string]Class{
 	"podManagementPolicy": Revision, "rbm": Revision, "readinessProbe": Revision, "readinessTimeoutSeconds": Revision,
 	"resources": Revision, "rolloutGate": Revision, "snmp": Revision, "storage": Revision,
 	"terminationGracePeriodSeconds": Revision, "tolerations": Revision, "users": Revision, "version": Revision,
+	"priorityClassName": Revision, "topologySpreadConstraints": Revision,
 }
 
 // ChartValues has the class of each chart value that is not a field of the spec.

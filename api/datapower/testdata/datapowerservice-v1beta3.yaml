@@ -80,6 +80,10 @@ spec:
   nodeSelector: {disk: fast}
   tolerations:
     - {key: dedicated, operator: Equal, value: gateways, effect: NoSchedule}
+  topologySpreadConstraints:
+    - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
+  priorityClassName: gateways
+  commonMetadata: {labels: {team: shop}, annotations: {example.com/cost-centre: "42"}}
   storage:
     - type: persistent
       path: /opt/ibm/datapower/drouter/config
@@ -107,10 +111,20 @@ spec:
   expose:
     type: LoadBalancer
     annotations: {example.com/lb: internal}
+    externalTrafficPolicy: Local
+    loadBalancerSourceRanges: [192.0.2.0/24]
+    loadBalancerClass: example.com/internal
     ports:
       - name: https
         port: 443
         targetPort: 8443
+        appProtocol: https
+        nodePort: 30443
+        route:
+          parentRefs: [{group: gateway.networking.k8s.io, kind: Gateway, namespace: edge, name: public, sectionName: tls, port: 443}]
+          hostnames: [api.example.com]
+          passthrough: true
+          annotations: {example.com/a: b}
         ingress: {host: api.example.com, tlsSecret: api-tls, className: internal, annotations: {example.com/a: b}}
   createServiceBinding: automatic
   updateStrategy: {mode: manual, partition: 0, rolloutHistoryLimit: 0}

@@ -208,6 +208,21 @@ type DataPowerServiceSpec struct {
 	// +listType=atomic
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 
+	// TopologySpreadConstraints of the pods.
+	// A constraint without a labelSelector selects the pods of this service.
+	// Default: none.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
+
+	// PriorityClassName names the PriorityClass of the pods.
+	// Default: the cluster's default priority.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	PriorityClassName string `json:"priorityClassName,omitempty"`
+
 	// Storage of the pods.
 	// Each path must be unique.
 	// Persistent entries cannot be added or removed later, and only their size and deleteClaim can change.
@@ -238,6 +253,12 @@ type DataPowerServiceSpec struct {
 	// They override the operator's labels, except datapower.ibm.com/service, which selects the pods.
 	// +optional
 	Labels PodLabels `json:"labels,omitempty"`
+
+	// CommonMetadata adds labels and annotations to every object that the operator creates for the service.
+	// Pods get labels and annotations instead, so a change of commonMetadata restarts no gateway.
+	// Default: none.
+	// +optional
+	CommonMetadata *CommonMetadata `json:"commonMetadata,omitempty"`
 
 	// Lifecycle hooks of the DataPower container.
 	// Default: a preStop hook that waits for 20 seconds, so that clients and peerings can move to other gateways.
@@ -274,7 +295,7 @@ type DataPowerServiceSpec struct {
 	// +kubebuilder:validation:MaxItems=256
 	HostAliases []corev1.HostAlias `json:"hostAliases,omitempty"`
 
-	// Expose creates a Service for ports of the gateways, and an Ingress for each port that has a host name.
+	// Expose creates a Service for ports of the gateways, and a route or an Ingress for the ports that ask for one.
 	// Default: only a headless Service, through which the gateways reach each other.
 	// +optional
 	Expose *Expose `json:"expose,omitempty"`

@@ -17,6 +17,28 @@ type Expose struct {
 	// +optional
 	Annotations map[string]string `json:"annotations,omitempty"`
 
+	// ExternalTrafficPolicy of a Service of type NodePort or LoadBalancer.
+	// With Local, the gateways see the clients' addresses.
+	// Default: unset, which Kubernetes treats as Cluster.
+	// +optional
+	// +kubebuilder:validation:Enum=Cluster;Local
+	ExternalTrafficPolicy corev1.ServiceExternalTrafficPolicy `json:"externalTrafficPolicy,omitempty"`
+
+	// LoadBalancerSourceRanges are the CIDRs from which the load balancer accepts clients, for example 192.0.2.0/24.
+	// Default: unset, which allows all clients.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=1000
+	// +kubebuilder:validation:items:MaxLength=64
+	LoadBalancerSourceRanges []string `json:"loadBalancerSourceRanges,omitempty"`
+
+	// LoadBalancerClass selects the implementation of the load balancer.
+	// Kubernetes does not allow a change of the class while the type is LoadBalancer.
+	// Default: unset, which selects the cluster's default.
+	// +optional
+	// +kubebuilder:validation:MaxLength=317
+	LoadBalancerClass string `json:"loadBalancerClass,omitempty"`
+
 	// Ports of the Service.
 	// The configuration of the gateways must listen on their target ports.
 	// Each name must be unique.
@@ -49,6 +71,24 @@ type ExposedPort struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	TargetPort *int32 `json:"targetPort,omitempty"`
+
+	// AppProtocol is the protocol that proxies must use for the port, for example http or https.
+	// Default: unset.
+	// +optional
+	// +kubebuilder:validation:MaxLength=317
+	AppProtocol string `json:"appProtocol,omitempty"`
+
+	// NodePort is the port on each node, for a Service of type NodePort or LoadBalancer.
+	// Default: Kubernetes chooses a free port.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	NodePort *int32 `json:"nodePort,omitempty"`
+
+	// Route publishes the port through Gateway API.
+	// Default: none.
+	// +optional
+	Route *ExposedRoute `json:"route,omitempty"`
 
 	// Ingress publishes the port under a host name.
 	// OpenShift creates a Route for the Ingress.

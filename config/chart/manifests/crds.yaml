@@ -5401,6 +5401,25 @@ spec:
                     to start a rollout'
                   reason: FieldValueForbidden
                   rule: self.all(key, !(key.startsWith('datapower.ibm.com/') && key.endsWith('.reconciled')))
+              commonMetadata:
+                description: |-
+                  CommonMetadata adds labels and annotations to every object that the operator creates for the service.
+                  Pods get labels and annotations instead, so a change of commonMetadata restarts no gateway.
+                  Default: none.
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: Annotations of the objects.
+                    maxProperties: 64
+                    type: object
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: Labels of the objects.
+                    maxProperties: 64
+                    type: object
+                type: object
               createServiceBinding:
                 description: |-
                   CreateServiceBinding decides when IBM's operator creates a DataPowerServiceBinding.
@@ -5779,7 +5798,7 @@ spec:
                 x-kubernetes-list-type: atomic
               expose:
                 description: |-
-                  Expose creates a Service for ports of the gateways, and an Ingress for each port that has a host name.
+                  Expose creates a Service for ports of the gateways, and a route or an Ingress for the ports that ask for one.
                   Default: only a headless Service, through which the gateways reach each other.
                 properties:
                   annotations:
@@ -5788,6 +5807,32 @@ spec:
                     description: Annotations of the Service, for example for the load
                       balancer of a cloud.
                     type: object
+                  externalTrafficPolicy:
+                    description: |-
+                      ExternalTrafficPolicy of a Service of type NodePort or LoadBalancer.
+                      With Local, the gateways see the clients' addresses.
+                      Default: unset, which Kubernetes treats as Cluster.
+                    enum:
+                    - Cluster
+                    - Local
+                    type: string
+                  loadBalancerClass:
+                    description: |-
+                      LoadBalancerClass selects the implementation of the load balancer.
+                      Kubernetes does not allow a change of the class while the type is LoadBalancer.
+                      Default: unset, which selects the cluster's default.
+                    maxLength: 317
+                    type: string
+                  loadBalancerSourceRanges:
+                    description: |-
+                      LoadBalancerSourceRanges are the CIDRs from which the load balancer accepts clients, for example 192.0.2.0/24.
+                      Default: unset, which allows all clients.
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
                   ports:
                     description: |-
                       Ports of the Service.
@@ -5796,6 +5841,12 @@ spec:
                     items:
                       description: ExposedPort is a port of the Service.
                       properties:
+                        appProtocol:
+                          description: |-
+                            AppProtocol is the protocol that proxies must use for the port, for example http or https.
+                            Default: unset.
+                          maxLength: 317
+                          type: string
                         ingress:
                           description: |-
                             Ingress publishes the port under a host name.
@@ -5833,12 +5884,115 @@ spec:
                           maxLength: 63
                           pattern: ^[-a-z0-9]+$
                           type: string
+                        nodePort:
+                          description: |-
+                            NodePort is the port on each node, for a Service of type NodePort or LoadBalancer.
+                            Default: Kubernetes chooses a free port.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
                         port:
                           description: Port of the Service.
                           format: int32
                           maximum: 65535
                           minimum: 1
                           type: integer
+                        route:
+                          description: |-
+                            Route publishes the port through Gateway API.
+                            Default: none.
+                          properties:
+                            annotations:
+                              additionalProperties:
+                                type: string
+                              description: Annotations of the route.
+                              type: object
+                            hostnames:
+                              description: |-
+                                Hostnames are the names that clients use, for example api.example.com or *.example.com.
+                                Default: all host names of the Gateway's listener.
+                              items:
+                                maxLength: 253
+                                pattern: ^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                type: string
+                              maxItems: 16
+                              type: array
+                              x-kubernetes-list-type: set
+                            parentRefs:
+                              description: |-
+                                ParentRefs names the Gateways to which the route attaches.
+                                The operator does not create a Gateway.
+                              items:
+                                description: RouteParent is a ParentReference of Gateway
+                                  API.
+                                properties:
+                                  group:
+                                    description: |-
+                                      Group is the API group of the parent.
+                                      Default: gateway.networking.k8s.io.
+                                    enum:
+                                    - gateway.networking.k8s.io
+                                    type: string
+                                  kind:
+                                    description: |-
+                                      Kind of the parent.
+                                      Default: Gateway.
+                                    enum:
+                                    - Gateway
+                                    - ListenerSet
+                                    type: string
+                                  name:
+                                    description: Name of the parent.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: |-
+                                      Namespace of the parent.
+                                      The parent must allow routes from the namespace of the DataPowerService.
+                                      Default: the namespace of the DataPowerService.
+                                    maxLength: 63
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                    type: string
+                                  port:
+                                    description: |-
+                                      Port selects the listeners of the parent by their port.
+                                      Default: all listeners.
+                                    format: int32
+                                    maximum: 65535
+                                    minimum: 1
+                                    type: integer
+                                  sectionName:
+                                    description: |-
+                                      SectionName selects a listener of the parent by its name.
+                                      Default: all listeners.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              maxItems: 32
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            passthrough:
+                              description: |-
+                                Passthrough creates a TLSRoute instead of an HTTPRoute, so that the DataPower gateways terminate TLS themselves.
+                                Default: false.
+                              type: boolean
+                          required:
+                          - parentRefs
+                          type: object
+                          x-kubernetes-validations:
+                          - fieldPath: .hostnames
+                            message: 'hostnames must be set for passthrough, because
+                              a TLSRoute selects connections by their server name:
+                              add a host name'
+                            reason: FieldValueRequired
+                            rule: '!(has(self.passthrough) && self.passthrough) ||
+                              (has(self.hostnames) && size(self.hostnames) > 0)'
                         targetPort:
                           description: |-
                             TargetPort is the port on which the gateways listen.
@@ -6982,6 +7136,13 @@ spec:
                 - Parallel
                 - OrderedReady
                 type: string
+              priorityClassName:
+                description: |-
+                  PriorityClassName names the PriorityClass of the pods.
+                  Default: the cluster's default priority.
+                maxLength: 253
+                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                type: string
               rbm:
                 description: |-
                   RBM sets up role-based management.
@@ -7707,6 +7868,185 @@ spec:
                         If the operator is Exists, the value should be empty, otherwise just a regular string.
                       type: string
                   type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              topologySpreadConstraints:
+                description: |-
+                  TopologySpreadConstraints of the pods.
+                  A constraint without a labelSelector selects the pods of this service.
+                  Default: none.
+                items:
+                  description: TopologySpreadConstraint specifies how to spread matching
+                    pods among the given topology.
+                  properties:
+                    labelSelector:
+                      description: |-
+                        LabelSelector is used to find matching pods.
+                        Pods that match this label selector are counted to determine the number of pods
+                        in their corresponding topology domain.
+                      properties:
+                        matchExpressions:
+                          description: matchExpressions is a list of label selector
+                            requirements. The requirements are ANDed.
+                          items:
+                            description: |-
+                              A label selector requirement is a selector that contains values, a key, and an operator that
+                              relates the key and values.
+                            properties:
+                              key:
+                                description: key is the label key that the selector
+                                  applies to.
+                                type: string
+                              operator:
+                                description: |-
+                                  operator represents a key's relationship to a set of values.
+                                  Valid operators are In, NotIn, Exists and DoesNotExist.
+                                type: string
+                              values:
+                                description: |-
+                                  values is an array of string values. If the operator is In or NotIn,
+                                  the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                  the values array must be empty. This array is replaced during a strategic
+                                  merge patch.
+                                items:
+                                  type: string
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        matchLabels:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                            map is equivalent to an element of matchExpressions, whose key field is "key", the
+                            operator is "In", and the values array contains only "value". The requirements are ANDed.
+                          type: object
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    matchLabelKeys:
+                      description: |-
+                        MatchLabelKeys is a set of pod label keys to select the pods over which
+                        spreading will be calculated. The keys are used to lookup values from the
+                        incoming pod labels, those key-value labels are ANDed with labelSelector
+                        to select the group of existing pods over which spreading will be calculated
+                        for the incoming pod. The same key is forbidden to exist in both MatchLabelKeys and LabelSelector.
+                        MatchLabelKeys cannot be set when LabelSelector isn't set.
+                        Keys that don't exist in the incoming pod labels will
+                        be ignored. A null or empty list means only match against labelSelector.
+
+                        This is a beta field and requires the MatchLabelKeysInPodTopologySpread feature gate to be enabled (enabled by default).
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    maxSkew:
+                      description: |-
+                        MaxSkew describes the degree to which pods may be unevenly distributed.
+                        When `whenUnsatisfiable=DoNotSchedule`, it is the maximum permitted difference
+                        between the number of matching pods in the target topology and the global minimum.
+                        The global minimum is the minimum number of matching pods in an eligible domain
+                        or zero if the number of eligible domains is less than MinDomains.
+                        For example, in a 3-zone cluster, MaxSkew is set to 1, and pods with the same
+                        labelSelector spread as 2/2/1:
+                        In this case, the global minimum is 1.
+                        | zone1 | zone2 | zone3 |
+                        |  P P  |  P P  |   P   |
+                        - if MaxSkew is 1, incoming pod can only be scheduled to zone3 to become 2/2/2;
+                        scheduling it onto zone1(zone2) would make the ActualSkew(3-1) on zone1(zone2)
+                        violate MaxSkew(1).
+                        - if MaxSkew is 2, incoming pod can be scheduled onto any zone.
+                        When `whenUnsatisfiable=ScheduleAnyway`, it is used to give higher precedence
+                        to topologies that satisfy it.
+                        It's a required field. Default value is 1 and 0 is not allowed.
+                      format: int32
+                      type: integer
+                    minDomains:
+                      description: |-
+                        MinDomains indicates a minimum number of eligible domains.
+                        When the number of eligible domains with matching topology keys is less than minDomains,
+                        Pod Topology Spread treats "global minimum" as 0, and then the calculation of Skew is performed.
+                        And when the number of eligible domains with matching topology keys equals or greater than minDomains,
+                        this value has no effect on scheduling.
+                        As a result, when the number of eligible domains is less than minDomains,
+                        scheduler won't schedule more than maxSkew Pods to those domains.
+                        If value is nil, the constraint behaves as if MinDomains is equal to 1.
+                        Valid values are integers greater than 0.
+                        When value is not nil, WhenUnsatisfiable must be DoNotSchedule.
+
+                        For example, in a 3-zone cluster, MaxSkew is set to 2, MinDomains is set to 5 and pods with the same
+                        labelSelector spread as 2/2/2:
+                        | zone1 | zone2 | zone3 |
+                        |  P P  |  P P  |  P P  |
+                        The number of domains is less than 5(MinDomains), so "global minimum" is treated as 0.
+                        In this situation, new pod with the same labelSelector cannot be scheduled,
+                        because computed skew will be 3(3 - 0) if new Pod is scheduled to any of the three zones,
+                        it will violate MaxSkew.
+                      format: int32
+                      type: integer
+                    nodeAffinityPolicy:
+                      description: |-
+                        NodeAffinityPolicy indicates how we will treat Pod's nodeAffinity/nodeSelector
+                        when calculating pod topology spread skew. Options are:
+                        - Honor: only nodes matching nodeAffinity/nodeSelector are included in the calculations.
+                        - Ignore: nodeAffinity/nodeSelector are ignored. All nodes are included in the calculations.
+
+                        If this value is nil, the behavior is equivalent to the Honor policy.
+                      type: string
+                    nodeTaintsPolicy:
+                      description: |-
+                        NodeTaintsPolicy indicates how we will treat node taints when calculating
+                        pod topology spread skew. Options are:
+                        - Honor: nodes without taints, along with tainted nodes for which the incoming pod
+                        has a toleration, are included.
+                        - Ignore: node taints are ignored. All nodes are included.
+
+                        If this value is nil, the behavior is equivalent to the Ignore policy.
+                      type: string
+                    topologyKey:
+                      description: |-
+                        TopologyKey is the key of node labels. Nodes that have a label with this key
+                        and identical values are considered to be in the same topology.
+                        We consider each <key, value> as a "bucket", and try to put balanced number
+                        of pods into each bucket.
+                        We define a domain as a particular instance of a topology.
+                        Also, we define an eligible domain as a domain whose nodes meet the requirements of
+                        nodeAffinityPolicy and nodeTaintsPolicy.
+                        e.g. If TopologyKey is "kubernetes.io/hostname", each Node is a domain of that topology.
+                        And, if TopologyKey is "topology.kubernetes.io/zone", each zone is a domain of that topology.
+                        It's a required field.
+                      type: string
+                    whenUnsatisfiable:
+                      description: |-
+                        WhenUnsatisfiable indicates how to deal with a pod if it doesn't satisfy
+                        the spread constraint.
+                        - DoNotSchedule (default) tells the scheduler not to schedule it.
+                        - ScheduleAnyway tells the scheduler to schedule the pod in any location,
+                          but giving higher precedence to topologies that would help reduce the
+                          skew.
+                        A constraint is considered "Unsatisfiable" for an incoming pod
+                        if and only if every possible node assignment for that pod would violate
+                        "MaxSkew" on some topology.
+                        For example, in a 3-zone cluster, MaxSkew is set to 1, and pods with the same
+                        labelSelector spread as 3/1/1:
+                        | zone1 | zone2 | zone3 |
+                        | P P P |   P   |   P   |
+                        If WhenUnsatisfiable is set to DoNotSchedule, incoming pod can only be scheduled
+                        to zone2(zone3) to become 3/2/1(3/1/2) as ActualSkew(2-1) on zone2(zone3) satisfies
+                        MaxSkew(1). In other words, the cluster can still be imbalanced, but scheduler
+                        won't make it *more* imbalanced.
+                        It's a required field.
+                      type: string
+                  required:
+                  - maxSkew
+                  - topologyKey
+                  - whenUnsatisfiable
+                  type: object
+                maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
               updateStrategy:
