@@ -237,6 +237,29 @@ pods in Kubernetes, selects the pods of this service.
 {{- toYaml $affinity -}}
 {{- end -}}
 
+{{/*
+Topology spread constraints of the pods. A constraint without labelSelector, which selects no pods in Kubernetes, selects
+the pods of this service. Kubernetes refuses a key that is both in the selector and in matchLabelKeys, so matchLabelKeys
+then loses the key of that selector, which has the same meaning.
+*/}}
+{{- define "datapowerservice.topologySpreadConstraints" -}}
+{{- $constraints := deepCopy .Values.topologySpreadConstraints -}}
+{{- $own := include "datapowerservice.selectorLabels" . | fromYaml -}}
+{{- range $constraint := $constraints -}}
+{{- if kindIs "invalid" .labelSelector -}}
+{{- $_ := set $constraint "labelSelector" (dict "matchLabels" $own) -}}
+{{- range keys $own -}}
+{{- with without ($constraint.matchLabelKeys | default list) . -}}
+{{- $_ := set $constraint "matchLabelKeys" . -}}
+{{- else -}}
+{{- $_ := unset $constraint "matchLabelKeys" -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- include "datapowerservice.yaml" $constraints -}}
+{{- end -}}
+
 {{/* "true" on OpenShift, whose security context constraints assign user and group of a pod, and reject others. */}}
 {{- define "datapowerservice.openshift" -}}
 {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" -}}true{{- end -}}

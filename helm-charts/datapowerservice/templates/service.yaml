@@ -11,6 +11,16 @@ metadata:
   {{- end }}
 spec:
   type: {{ .type | default "ClusterIP" }}
+  {{- with .externalTrafficPolicy }}
+  externalTrafficPolicy: {{ . | quote }}
+  {{- end }}
+  {{- with .loadBalancerClass }}
+  loadBalancerClass: {{ . | quote }}
+  {{- end }}
+  {{- with .loadBalancerSourceRanges }}
+  loadBalancerSourceRanges:
+    {{- include "datapowerservice.yaml" . | nindent 4 }}
+  {{- end }}
   selector:
     {{- include "datapowerservice.selectorLabels" $ | nindent 4 }}
   ports:
