@@ -3308,6 +3308,18 @@ spec:
           - patch
           - watch
         - apiGroups:
+          - gateway.networking.k8s.io
+          resources:
+          - httproutes
+          - tlsroutes
+          verbs:
+          - create
+          - delete
+          - get
+          - list
+          - patch
+          - watch
+        - apiGroups:
           - networking.k8s.io
           resources:
           - ingresses

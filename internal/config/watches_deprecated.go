@@ -18,6 +18,7 @@ func (e entry) builtinKinds() map[string][]string {
 			"autoscaling/v2":               {"HorizontalPodAutoscaler"},
 			"autoscaling.k8s.io/v1":        {"VerticalPodAutoscaler"},
 			"datapower.ibm.com/v1beta2":    {"DataPowerMonitor"},
+			"gateway.networking.k8s.io/v1": {"HTTPRoute", "TLSRoute"},
 			"networking.k8s.io/v1":         {"Ingress", "NetworkPolicy"},
 			"policy/v1":                    {"PodDisruptionBudget"},
 			"rbac.authorization.k8s.io/v1": {"RoleBinding"},

@@ -210,7 +210,7 @@ func reserved(r right) bool {
 		return true // services whose peering is monitored
 	case "pods/status":
 		return true // services with a rollout gate
-	case "ingresses", "networkpolicies":
+	case "ingresses", "httproutes", "tlsroutes", "networkpolicies":
 		return true // services whose spec or values ask for one
 	case "events":
 		return r.verb == "patch" || r.verb == "list" // an event that repeats; why pods do not start

@@ -118,6 +118,7 @@ var optionalKinds = chartutil.VersionSet{
 	"autoscaling.k8s.io/v1/VerticalPodAutoscaler", "monitoring.coreos.com/v1/ServiceMonitor",
 	"networking.istio.io/v1alpha3/VirtualService", "networking.istio.io/v1beta1/VirtualService",
 	"networking.istio.io/v1/VirtualService",
+	"gateway.networking.k8s.io/v1/HTTPRoute", "gateway.networking.k8s.io/v1/TLSRoute",
 }
 
 // Render returns the objects of a service or an API, in install order.
