@@ -3,13 +3,15 @@
 apiVersion: datapower.ibm.com/v1beta2
 kind: DataPowerMonitor
 metadata:
-  {{- include "datapowerservice.metadata" (dict "root" .) | nindent 2 }}
+  {{- $annotations := dict }}
+  {{- if $spec }}
+  {{- $_ := set $annotations "helm.sdk.operatorframework.io/enforce" "true" }}
+  {{- with include "datapowerservice.monitor.overridable" . }}
+  {{- $_ := set $annotations "helm.sdk.operatorframework.io/overridable" . }}
+  {{- end }}
+  {{- end }}
+  {{- include "datapowerservice.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
 {{- if $spec }}
-  annotations:
-    helm.sdk.operatorframework.io/enforce: "true"
-    {{- with include "datapowerservice.monitor.overridable" . }}
-    helm.sdk.operatorframework.io/overridable: {{ . | quote }}
-    {{- end }}
 spec:
   {{- toYaml $spec | nindent 2 }}
 {{- else }}

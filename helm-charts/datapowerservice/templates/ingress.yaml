@@ -5,13 +5,7 @@
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  {{- include "datapowerservice.metadata" (dict "root" $ "name" (printf "%s-%s" $service $port.name)) | nindent 2 }}
-  {{- $annotations := deepCopy (.annotations | default dict) }}
-  {{- include "tracking.remove" $annotations }}
-  {{- with $annotations }}
-  annotations:
-    {{- include "datapowerservice.yaml" . | nindent 4 }}
-  {{- end }}
+  {{- include "datapowerservice.metadata" (dict "root" $ "name" (printf "%s-%s" $service $port.name) "annotations" .annotations) | nindent 2 }}
 spec:
   {{- with .className }}
   ingressClassName: {{ . | quote }}

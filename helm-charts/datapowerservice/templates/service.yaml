@@ -2,13 +2,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "datapowerservice.metadata" (dict "root" $) | nindent 2 }}
-  {{- $annotations := deepCopy (.annotations | default dict) }}
-  {{- include "tracking.remove" $annotations }}
-  {{- with $annotations }}
-  annotations:
-    {{- include "datapowerservice.yaml" . | nindent 4 }}
-  {{- end }}
+  {{- include "datapowerservice.metadata" (dict "root" $ "annotations" .annotations) | nindent 2 }}
 spec:
   type: {{ .type | default "ClusterIP" }}
   {{- with .externalTrafficPolicy }}

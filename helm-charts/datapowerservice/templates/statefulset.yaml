@@ -2,19 +2,18 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  {{- include "datapowerservice.metadata" (dict "root" .) | nindent 2 }}
-  annotations:
-    datapower.ibm.com/license: {{ (.Values.license).license | default "" | quote }}
-    {{- if .Values.image }}
-    datapower.ibm.com/custom-image: "true"
-    {{- end }}
-    {{- with include "datapowerservice.minReplicas" . }}
-    helm.sdk.operatorframework.io/min-replicas: {{ . | quote }}
-    {{- end }}
-    {{- if (.Values.operator).stopped }}
-    {{- /* A stop and the next start also apply while ignore-drift leaves the replicas to another program. */}}
-    helm.sdk.operatorframework.io/enforced-fields: /spec/replicas
-    {{- end }}
+  {{- $annotations := dict "datapower.ibm.com/license" ((.Values.license).license | default "") }}
+  {{- if .Values.image }}
+  {{- $_ := set $annotations "datapower.ibm.com/custom-image" "true" }}
+  {{- end }}
+  {{- with include "datapowerservice.minReplicas" . }}
+  {{- $_ := set $annotations "helm.sdk.operatorframework.io/min-replicas" . }}
+  {{- end }}
+  {{- if (.Values.operator).stopped }}
+  {{- /* A stop and the next start also apply while ignore-drift leaves the replicas to another program. */}}
+  {{- $_ := set $annotations "helm.sdk.operatorframework.io/enforced-fields" "/spec/replicas" }}
+  {{- end }}
+  {{- include "datapowerservice.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
 spec:
   {{- with include "datapowerservice.replicas" . }}
   replicas: {{ . }}
