@@ -12,13 +12,8 @@ The lists of a route are atomic. They include the API server's defaults, so the 
 apiVersion: {{ $group }}/v1
 kind: {{ $kind }}
 metadata:
-  {{- include "datapowerservice.metadata" (dict "root" $ "name" (printf "%s-%s" $service $port.name)) | nindent 2 }}
-  {{- $annotations := deepCopy (.annotations | default dict) }}
-  {{- include "tracking.remove" $annotations }}
-  {{- with $annotations }}
-  annotations:
-    {{- include "datapowerservice.yaml" . | nindent 4 }}
-  {{- end }}
+  {{- $name := printf "%s-%s" $service $port.name }}
+  {{- include "datapowerservice.metadata" (dict "root" $ "name" $name "annotations" .annotations) | nindent 2 }}
 spec:
   parentRefs:
     {{- range .parentRefs }}
