@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package expose
+
+import "maps"
+
+// WithPortsOf returns the value of spec.expose for a return to an earlier revision. The ports are those of earlier,
+// because they belong to that revision's listeners. All other settings are those of present, so that the return admits
+// no client that the user has since locked out. If either value is absent, the result is earlier.
+//
+// The arguments are decoded JSON, and WithPortsOf does not change them.
+func WithPortsOf(present, earlier any) any {
+	now, _ := present.(map[string]any)
+	before, _ := earlier.(map[string]any)
+	if now == nil || before == nil {
+		return earlier
+	}
+	result := maps.Clone(now)
+	if result["ports"] = before["ports"]; now["type"] != before["type"] {
+		result["ports"] = withoutNodePorts(before["ports"]) // The present type may allow none.
+	}
+	return result
+}
+
+func withoutNodePorts(ports any) (result []any) {
+	list, _ := ports.([]any)
+	for _, port := range list {
+		fields, _ := port.(map[string]any)
+		fields = maps.Clone(fields)
+		delete(fields, "nodePort")
+		result = append(result, fields)
+	}
+	return result
+}
