@@ -68,7 +68,8 @@ func Arrange(uses []rolloutstate.Use) (a Arrangement, err error) {
 	for _, r := range all {
 		a.Admitted = appendNew(a.Admitted, desired.Ports, r.ports, func(p corev1.ServicePort) any { return target(p) })
 		a.PullSecrets = appendNew(a.PullSecrets, desired.PullSecrets, r.PullSecrets, func(s string) any { return s })
-		needed := slices.DeleteFunc(slices.Clone(r.Objects), func(o map[string]any) bool { return !a.needs(o) })
+		isUnneeded := func(o map[string]any) bool { return !a.needs(o, desired.Needs) }
+		needed := slices.DeleteFunc(slices.Clone(r.Objects), isUnneeded)
 		a.Objects = appendNew(a.Objects, desired.Objects, needed, identity)
 	}
 	return a, nil
@@ -152,8 +153,11 @@ func (r revision) excludesAny(all []revision) bool {
 	})
 }
 
-// needs reports whether an object of an earlier revision must stay. It depends only on a.Ports.
-func (a Arrangement) needs(object map[string]any) bool {
+// needs reports whether an object of an earlier revision must stay. It reads no field but a.Ports.
+func (a Arrangement) needs(object map[string]any, desired Needs) bool {
+	if isRoute(object) {
+		return a.needsRoute(object, desired)
+	}
 	switch object["kind"] {
 	case serviceKind:
 		return a.Ports != nil

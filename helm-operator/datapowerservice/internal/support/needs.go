@@ -42,7 +42,7 @@ type Needs struct {
 	IsComplete bool    `json:"isComplete,omitempty"`
 	// PullSecrets are those of the ServiceAccount. Kubernetes copies the list whenever it creates a pod.
 	PullSecrets []string `json:"pullSecrets,omitempty"`
-	// Objects are the client Service, the Ingresses and the RoleBinding as they were rendered.
+	// Objects are the client Service, the Ingresses, the routes and the RoleBinding as they were rendered.
 	Objects []map[string]any `json:"objects,omitempty"`
 }
 
@@ -69,7 +69,7 @@ func NeedsOf(rendered []*unstructured.Unstructured, service string, known lint.P
 			n.PullSecrets = pullSecretsOf(object)
 		case isClientService(object, service):
 			n.Ports, n.Objects = portsOf(object), append(n.Objects, object.Object)
-		case kind == ingressKind, kind == bindingKind:
+		case kind == ingressKind, kind == bindingKind, isRoute(object.Object):
 			n.Objects = append(n.Objects, object.Object)
 		}
 	}
