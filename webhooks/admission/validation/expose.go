@@ -13,6 +13,7 @@ func (f *findings) expose(expose *v1beta3.Expose, path *field.Path) {
 	}
 	f.annotationPairs(expose.Annotations, path.Child("annotations"))
 	for i, port := range expose.Ports {
+		f.route(port.Route, path.Child("ports").Index(i).Child("route"))
 		if port.Ingress != nil {
 			at := path.Child("ports").Index(i).Child("ingress")
 			f.object(at.Child("tlsSecret"), port.Ingress.TLSSecret, "Secret")
