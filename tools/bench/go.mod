@@ -5,6 +5,7 @@ go 1.26.0
 require (
 	github.com/datapower-operator/datapower-operator v0.0.0-00010101000000-000000000000
 	github.com/go-logr/logr v1.4.3
+	github.com/google/pprof v0.0.0-20260402051712-545e8a4df936
 	github.com/operator-framework/helm-operator-plugins v0.9.1
 	github.com/prometheus/procfs v0.21.1
 	github.com/spf13/pflag v1.0.10

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -61,10 +62,10 @@ type phase struct {
 
 // phases are what is measured, in this order.
 var phases = []phase{
-	{"install", (*measurement).install},
+	nextRound("install", (*measurement).create),
 	{"idle", costOf(func(*measurement) error { time.Sleep(idleTime); return nil })},
 	{"no-op", costOf(func(m *measurement) error { return m.each(0, m.touch) })},
-	{"upgrade", costOf(func(m *measurement) error { m.round++; return m.each(0, m.change) })},
+	nextRound("upgrade", (*measurement).change),
 	{"restart", costOf(func(m *measurement) error { m.stop(); return m.start() })},
 	{"edit", (*measurement).editLatencies},
 }
@@ -77,11 +78,16 @@ func costOf(work func(m *measurement) error) func(*measurement) ([]figure, error
 	}
 }
 
-func (m *measurement) install() ([]figure, error) {
-	finish := m.profiles.record(m, max(2*time.Second, time.Duration(m.n)*profileTime))
-	m.round++
-	used, err := m.measure(func() error { return m.each(0, m.create) })
-	return used.figures(m.n, m.listRequests), errors.Join(err, finish())
+// nextRound returns a phase that writes the next version of each spec, and that records profiles.
+func nextRound(name string, write func(*measurement, *unstructured.Unstructured) error) phase {
+	cost := costOf(func(m *measurement) error {
+		m.round++
+		return m.each(0, func(u *unstructured.Unstructured) error { return write(m, u) })
+	})
+	return phase{name, func(m *measurement) (figures []figure, err error) {
+		err = m.profiles.record(m, name, func() error { figures, err = cost(m); return err })
+		return figures, err
+	}}
 }
 
 // measure gives each measurement a cluster of its own, so that no program pays for what another left.

@@ -1,23 +1,24 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"time"
+	"sync/atomic"
 
+	"github.com/google/pprof/profile"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster/ports"
 )
 
-// profileTime is the length of a CPU profile for each resource: less than its install takes.
-const profileTime = 30 * time.Millisecond
+// cpuSlice asks for a part of a CPU profile. A request must name its length, and the length of a phase is not known.
+const cpuSlice = "profile?seconds=5"
 
 // profiles saves Go's profiles of programs. Without a folder it does nothing.
 type profiles struct {
@@ -43,39 +44,57 @@ func (p *profiles) enable(cmd *exec.Cmd) error {
 	return os.MkdirAll(p.folder, 0o750)
 }
 
-// record begins the CPU profiles. finish waits for them, and then saves the heap profiles.
-func (p *profiles) record(ctx context.Context, length time.Duration) (finish func() error) {
+// record runs a phase, and saves the CPU profile of the whole phase and the heap profile at its end.
+func (p *profiles) record(ctx context.Context, phase string, run func() error) error {
 	var group errgroup.Group
-	for program := range p.addresses {
+	var hasEnded atomic.Bool
+	for program, address := range p.addresses {
+		path := filepath.Join(p.folder, fmt.Sprintf("%s-%s-%s", p.prefix, phase, program))
 		group.Go(func() error {
-			return p.save(ctx, program, "cpu", fmt.Sprintf("profile?seconds=%.0f", length.Seconds()))
+			var parts []*profile.Profile
+			for len(parts) == 0 || !hasEnded.Load() {
+				part, err := fetchProfile(ctx, address, cpuSlice)
+				if err != nil {
+					return fmt.Errorf("profile the CPU of %s: %w", program, err)
+				}
+				parts = append(parts, part)
+			}
+			heap, err := fetchProfile(ctx, address, "heap?gc=1")
+			if err != nil {
+				return fmt.Errorf("profile the heap of %s: %w", program, err)
+			}
+			return errors.Join(saveProfile(path+".cpu.pprof", parts...), saveProfile(path+".heap.pprof", heap))
 		})
 	}
-	return func() error {
-		err := group.Wait()
-		for program := range p.addresses {
-			err = errors.Join(err, p.save(ctx, program, "heap", "heap?gc=1"))
-		}
-		return err
-	}
+	err := run()
+	hasEnded.Store(true)
+	return errors.Join(err, group.Wait())
 }
 
-func (p *profiles) save(ctx context.Context, program, kind, path string) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+p.addresses[program]+"/debug/pprof/"+path, nil)
+func fetchProfile(ctx context.Context, address, path string) (*profile.Profile, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/debug/pprof/"+path, nil)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return fmt.Errorf("profile %s: %w", program, err)
+		return nil, err
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("profile %s: %s", program, response.Status)
+		return nil, errors.New(response.Status)
 	}
-	data, err := io.ReadAll(response.Body)
+	return profile.Parse(response.Body)
+}
+
+func saveProfile(path string, parts ...*profile.Profile) error {
+	merged, err := profile.Merge(parts)
 	if err != nil {
-		return fmt.Errorf("profile %s: %w", program, err)
+		return fmt.Errorf("merge the parts of %s: %w", path, err)
 	}
-	return os.WriteFile(filepath.Join(p.folder, fmt.Sprintf("%s-%s.%s.pprof", p.prefix, program, kind)), data, 0o600)
+	var data bytes.Buffer
+	if err := merged.Write(&data); err != nil {
+		return err
+	}
+	return os.WriteFile(path, data.Bytes(), 0o600)
 }
