@@ -24,6 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
@@ -90,14 +91,18 @@ func (v Values) References(cr *unstructured.Unstructured) ([]values.Reference, e
 // operator.
 func (v Values) RequiredKinds(cr *unstructured.Unstructured) ([]values.RequiredKind, error) {
 	svc, err := v.decode(cr)
-	if err != nil || svc.Spec.PodAutoScaling == nil || svc.Spec.PodAutoScaling.Method != "VPA" {
+	if err != nil {
 		return nil, err
 	}
-	return []values.RequiredKind{{
+	required := routes.RequiredKinds(svc)
+	if svc.Spec.PodAutoScaling == nil || svc.Spec.PodAutoScaling.Method != "VPA" {
+		return required, nil
+	}
+	return append(required, values.RequiredKind{
 		GroupKind: schema.GroupKind{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"},
 		Versions:  []string{"v1"},
 		CRD:       "verticalpodautoscalers.autoscaling.k8s.io",
-	}}, nil
+	}), nil
 }
 
 // Generated implements values.Source.

@@ -75,11 +75,17 @@ func (q *request) takeStep(ctx context.Context, step values.Step) error {
 
 // staging returns what the hook Rollout may know about this reconcile.
 func (q *request) staging(ctx context.Context) values.Staging {
+	deployed := meta.FindStatusCondition(q.reporter.status.Conditions, status.Deployed)
 	return values.Staging{
 		Resource: q.cr, Cluster: q.known.references, Objects: q.view(ctx), Exists: q.writer.existenceCheck(ctx),
 		Ignored:        slices.Concat(q.watch.IgnoreDrift, q.options.ignored),
 		DeployedInputs: q.reporter.deployedDigest().Inputs,
-		Deployed:       meta.IsStatusConditionTrue(q.reporter.status.Conditions, status.Deployed),
+		Deployed: deployed != nil &&
+			(deployed.Status == metav1.ConditionTrue || deployed.Reason == datapower.ReasonKindNotServed),
+		Serves: func(kind schema.GroupVersionKind) bool {
+			_, isServed, err := q.discovery.Served(kind)
+			return isServed || err != nil
+		},
 		Unedited: func(kind schema.GroupKind, object metav1.Object) bool {
 			last := q.known.inventory.Objects[apply.Ref{GroupKind: kind, Name: object.GetName()}]
 			return last.UID == object.GetUID() && last.Generation == object.GetGeneration()

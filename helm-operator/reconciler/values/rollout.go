@@ -77,6 +77,8 @@ type Staging struct {
 	Cluster  Cluster
 	Objects  Objects
 	Exists   ExistenceCheck
+	// Serves, which may be nil, reports whether the API server serves a kind. It is true in case of doubt.
+	Serves func(schema.GroupVersionKind) bool
 	// Inputs is the digest of the inputs that [Stager.Stage] got the objects of. DeployedInputs is the digest of the
 	// inputs that the status names, and is empty before the first deployment.
 	Inputs, DeployedInputs string

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -152,7 +153,17 @@ func (s *Stager) stage(
 	if err == nil && set == nil {
 		err = keepScale(staged[at], observed.Pods, in.Ignored)
 	}
+	staged = withoutUnserved(staged, rendered, in)
 	return staged, func(ctx context.Context) error { return s.save(ctx, in, record) }, err
+}
+
+// withoutUnserved drops the objects that are kept for an earlier revision if their CRD was deleted since.
+func withoutUnserved(staged, rendered []*unstructured.Unstructured, in values.Staging) []*unstructured.Unstructured {
+	if in.Serves == nil || len(staged) <= len(rendered) {
+		return staged
+	}
+	isUnserved := func(u *unstructured.Unstructured) bool { return !in.Serves(u.GroupVersionKind()) }
+	return append(staged[:len(rendered)], slices.DeleteFunc(staged[len(rendered):], isUnserved)...)
 }
 
 // NextStep implements [values.Rollout]. It sends no request while the plan and the record stay the same.
