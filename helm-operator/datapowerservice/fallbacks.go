@@ -14,6 +14,7 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -35,6 +36,9 @@ func (v Values) fallbacks(ctx context.Context, in values.Staging) ([]values.Fall
 			return nil, fmt.Errorf("decode the spec in the rollout record: %w", err)
 		}
 		recorded = fieldclass.WithOperationsOf(recorded, newest)
+		if kept := expose.WithPortsOf(newest["expose"], recorded["expose"]); kept != nil {
+			recorded["expose"] = kept
+		}
 		plain := v.fallback(in, revision, recorded)
 		if operated := fieldclass.WithOperationsOf(recorded, present); !reflect.DeepEqual(operated, recorded) {
 			withOperations := v.fallback(in, revision, operated)
