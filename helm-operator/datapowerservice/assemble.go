@@ -210,8 +210,8 @@ func copiesOf(in gatewayconfig.Input) (copies map[revision.Ref]map[string][]byte
 	if name := revision.SNMPGeneratorConfig(in.Spec); name != "" {
 		copies[revision.Ref{Kind: revision.ConfigMap, Name: name}] = maps.Clone(in.ConfigMaps[name])
 	}
-	seen := sets.New[string]()
-	for i, variable := range slices.Backward(in.Spec.Env) {
+	for _, variable := range sourcedVariables(in.Spec.Env) {
+		i := variable.Index
 		take := func(ref revision.Ref, from gatewayconfig.Objects, key string, optional *bool) {
 			if copies[ref] == nil {
 				copies[ref] = map[string][]byte{}
@@ -229,17 +229,34 @@ func copiesOf(in gatewayconfig.Input) (copies map[revision.Ref]map[string][]byte
 				problems = append(problems, fmt.Sprintf("%s %q has no key %q (spec.env[%d].valueFrom)", ref.Kind, ref.Name, key, i))
 			}
 		}
-		if from := variable.ValueFrom; from != nil && !seen.Has(variable.Name) { // the last of a name applies
-			if s := from.SecretKeyRef; s != nil {
-				take(revision.Ref{Kind: revision.Secret, Name: s.Name}, in.Secrets, s.Key, s.Optional)
-			}
-			if c := from.ConfigMapKeyRef; c != nil {
-				take(revision.Ref{Kind: revision.ConfigMap, Name: c.Name}, in.ConfigMaps, c.Key, c.Optional)
-			}
+		if s := variable.From.SecretKeyRef; s != nil {
+			take(revision.Ref{Kind: revision.Secret, Name: s.Name}, in.Secrets, s.Key, s.Optional)
+		}
+		if c := variable.From.ConfigMapKeyRef; c != nil {
+			take(revision.Ref{Kind: revision.ConfigMap, Name: c.Name}, in.ConfigMaps, c.Key, c.Optional)
+		}
+	}
+	return copies, problems
+}
+
+// sourcedVariable is an entry of spec.env that has the field valueFrom.
+type sourcedVariable struct {
+	Index int
+	Name  string
+	From  *corev1.EnvVarSource
+}
+
+// sourcedVariables returns the part of spec.env that a revision depends on. If several entries have the same name, only
+// the last entry applies.
+func sourcedVariables(env []corev1.EnvVar) (sourced []sourcedVariable) {
+	seen := sets.New[string]()
+	for i, variable := range slices.Backward(env) {
+		if variable.ValueFrom != nil && !seen.Has(variable.Name) {
+			sourced = append(sourced, sourcedVariable{i, variable.Name, variable.ValueFrom})
 		}
 		seen.Insert(variable.Name)
 	}
-	return copies, problems
+	return sourced
 }
 
 // maxVariableBytes is Linux's MAX_ARG_STRLEN without "=" and the final zero.

@@ -63,11 +63,12 @@ func (in inputs) packer() revision.Packer {
 	return revision.Packer{Service: in.service.Name, Key: []byte(in.key)}
 }
 
-// digest returns a keyed hash of the spec and of further facts.
+// digest returns a keyed hash of the spec and of further facts. It leaves out the replicas and the plain variables,
+// which no assembly uses, so that their edits read no input again.
 func (in inputs) digest(facts ...any) (string, error) {
 	spec := in.service.Spec
-	spec.Replicas = nil // Scaling reads no input again.
-	text, err := json.Marshal([]any{spec, facts})
+	spec.Replicas, spec.Env = nil, nil
+	text, err := json.Marshal([]any{spec, sourcedVariables(in.service.Spec.Env), facts})
 	if err != nil {
 		return "", fmt.Errorf("hash the inputs: %w", err)
 	}
