@@ -17,8 +17,10 @@ import (
 // between them. Such a field follows the chart until a user sets the field, or any field inside it.
 const overridableAnnotation = "helm.sdk.operatorframework.io/overridable"
 
-// KeepOverrides changes desired so that applying it neither changes nor removes a user's settings.
+// KeepOverrides changes desired so that applying it neither changes nor removes a user's settings, or the metadata of
+// claim templates.
 func (w Writer) KeepOverrides(desired, live *unstructured.Unstructured) error {
+	keepClaimMetadata(desired, live)
 	overridable := desired.GetAnnotations()[overridableAnnotation]
 	if overridable == "" && lastApplied(live) == nil {
 		return nil

@@ -32,7 +32,7 @@ func NewHooks(cached cache.Cache, live client.Reader, writer client.Client, serv
 	hooks := values.Hooks{
 		ReferencedKinds: ReferencedKinds, References: own.References, Generated: all.Generated, Values: own.Values,
 		KindRequirer: own, Watcher: all, Preparer: keeper, Rollout: own.stager, Hibernator: all, Reporter: reporter,
-		Complete: own.restoreDropped, Fallbacks: own.fallbacks,
+		Complete: own.restoreDropped, Fallbacks: own.fallbacks, Labeler: own.labeler,
 	}
 	if own.store != nil {
 		hooks.Store, hooks.Restorer, hooks.EventSource = own.store, own.store, own.store

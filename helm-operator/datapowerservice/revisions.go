@@ -49,6 +49,7 @@ type store struct {
 	awaitsKey func(metav1.Object) bool
 	// dropped returns the fields of the spec that a foreign CRD has dropped.
 	dropped func(metav1.Object) []string
+	labeler labeler
 
 	lanes    *lanes.Lanes
 	services memory.Map[serviceState]
@@ -110,10 +111,11 @@ func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Valu
 	detector := &crds.Detector{}
 	v.foreignCRDs = func(ctx context.Context) ([]string, error) { return detector.Foreign(ctx, cached, live) }
 	v.stager = &rollouts.Stager{Cached: cached, Live: live, Writer: writer}
+	v.labeler = labeler{config: v.config, cached: cached, live: live, writer: writer, record: v.stager.Record}
 	if v.assembler != nil {
 		v.store = &store{
 			cached: cached, live: live, writer: writer, record: v.stager.Record, awaitsKey: v.stager.AwaitsKey,
-			dropped: v.stager.Dropped, lanes: lanes.New(clock.RealClock{}),
+			dropped: v.stager.Dropped, lanes: lanes.New(clock.RealClock{}), labeler: v.labeler,
 		}
 	}
 	v.stager.Services = services{v}
@@ -208,13 +210,14 @@ func (s *store) Write(ctx context.Context, cr *unstructured.Unstructured, exists
 // revisionWriter writes the objects of one service.
 type revisionWriter struct {
 	*store
+	cr     *unstructured.Unstructured
 	state  *serviceState
 	owner  apply.Owner
 	exists values.ExistenceCheck
 }
 
 func (s *store) writerFor(cr *unstructured.Unstructured, exists values.ExistenceCheck) revisionWriter {
-	return revisionWriter{store: s, state: s.stateOf(cr), owner: apply.OwnerOf(cr), exists: exists}
+	return revisionWriter{store: s, cr: cr, state: s.stateOf(cr), owner: apply.OwnerOf(cr), exists: exists}
 }
 
 func (w revisionWriter) key(name string) client.ObjectKey {
@@ -283,6 +286,9 @@ func (w revisionWriter) create(ctx context.Context, ref revision.Ref) error {
 	})
 	if role := objects[at].Role; role != "" {
 		object.GetLabels()[revision.RoleLabel] = role
+	}
+	if err := w.labeler.AddMetadata(w.cr, object); err != nil {
+		return err
 	}
 	if err := w.writer.Create(ctx, object, client.FieldOwner(apply.FieldManager)); err != nil {
 		return err

@@ -61,6 +61,10 @@ func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.
 	return SealKey(ctx, cr, cluster)
 }
 
+func (s services) AddMetadata(cr *unstructured.Unstructured, object metav1.Object) error {
+	return s.labeler.AddMetadata(cr, object)
+}
+
 func (services) Hasher(key string) func(string) string {
 	return func(text string) string { return keyed(key, text) }
 }

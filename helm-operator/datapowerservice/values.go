@@ -40,6 +40,8 @@ type Values struct {
 	store *store
 	// stager is nil outside of the operator.
 	stager *rollouts.Stager
+	// labeler is unset outside of the operator.
+	labeler labeler
 	// foreignCRDs returns the names of the CRDs that were replaced. It is nil outside of the operator.
 	foreignCRDs func(context.Context) ([]string, error)
 	// foreignCRDLacks is [status.Reporter.ForeignCRDLacks]. Only [NewHooks] sets it.

@@ -25,8 +25,8 @@ import (
 )
 
 // observe reads the annotations, the inputs and the objects. It sends no request while nothing changes. It writes only
-// what must exist before the chart can be rendered: the expiration of a pause, and what the Preparer and Generated
-// hooks ask for.
+// what must exist before the chart can be rendered: the expiration of a pause, and what the Labeler, Preparer and
+// Generated hooks ask for.
 func (q *request) observe(ctx context.Context) observation {
 	o := observation{paused: q.options.paused, hibernates: q.options.hibernate}
 	for _, problem := range q.options.invalid {
@@ -34,6 +34,9 @@ func (q *request) observe(ctx context.Context) observation {
 	}
 	if o.failure = q.annotate(ctx); o.failure == nil && !o.paused {
 		o.failure = q.load(ctx)
+	}
+	if o.failure == nil && !o.paused {
+		q.updateMetadata(ctx)
 	}
 	if refs, err := q.hooks.References(q.cr); err == nil { // Otherwise the hook Generated returns the error.
 		q.known.references.Keep(refs)
@@ -119,7 +122,7 @@ func (q *request) readInputs(ctx context.Context) (desired render.Request, missi
 	}
 	keeper := secrets.Keeper{
 		Client: q.client, Resource: q.cr, References: q.known.references, Restorer: q.hooks.Restorer,
-		Exists: q.writer.existenceCheck(ctx), Event: q.reporter.event,
+		Exists: q.writer.existenceCheck(ctx), Event: q.reporter.event, AddMetadata: q.addMetadata,
 	}
 	if err := keeper.Ensure(ctx, generated); err != nil {
 		return desired, "", err

@@ -58,6 +58,8 @@ type request struct {
 	reporter *reporter
 	// finalizerErr is the failure to remove the finalizer of an earlier version. It stops nothing else.
 	finalizerErr error
+	// metadataErr is the failure of [values.Labeler.UpdateMetadata]. It stops nothing else.
+	metadataErr error
 }
 
 // Reconcile makes the objects of one custom resource match its spec.
@@ -97,7 +99,7 @@ func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
 	}
 
 	releaseInputs()
-	return q.report(ctx, result.requeue, errors.Join(err, q.finalizerErr))
+	return q.report(ctx, result.requeue, errors.Join(err, q.finalizerErr, q.metadataErr))
 }
 
 // act carries out the action of a state.

@@ -29,7 +29,7 @@ func (q *request) writeRelease(ctx context.Context, now inventory.Current, rende
 			return err
 		}
 		applier := apply.Writer{Client: q.client, Owner: apply.OwnerOf(q.cr)}
-		switch written, err := helmrelease.Write(ctx, q.cache, applier, release, isCached); {
+		switch written, err := helmrelease.Write(ctx, q.cache, applier, release, isCached, q.addMetadata); {
 		case errors.Is(err, helmrelease.ErrNameTaken) || apply.Refused(err):
 			q.reporter.warn(datapower.ReasonReleaseNotRecorded,
 				fmt.Sprintf("'helm list' does not show the resource: %v", err))

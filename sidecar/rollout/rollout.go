@@ -178,6 +178,9 @@ func (r *Roller) create(
 		},
 		Spec: v1beta1.DataPowerRolloutSpec{NextPartition: max(0, ptr.Deref(set.Spec.Replicas, 1)-1)},
 	}
+	if err := r.addCommonMetadata(ctx, set, created); err != nil {
+		return nil, err
+	}
 	switch err := r.Client.Create(ctx, created); {
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("create rollout %s: %s: install the operator's CustomResourceDefinition of DataPowerRollout", created.Name, err.Error()) // not wrapped: elsewhere it means that the cache is behind

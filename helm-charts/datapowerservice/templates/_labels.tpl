@@ -60,33 +60,7 @@ Metadata of an object: name, namespace, labels and annotations. The object's own
 Arguments (dict): root, name (default: the name of the service), annotations (optional).
 */}}
 {{- define "datapowerservice.metadata" -}}
-{{- $common := .root.Values.commonMetadata | default dict -}}
-{{- $labels := include "datapowerservice.labels" .root -}}
 name: {{ .name | default (include "datapowerservice.name" .root) | quote }}
 namespace: {{ .root.Release.Namespace | quote }}
-labels:
-  {{- $labels | nindent 2 }}
-  {{- with $common.labels }}
-  {{- $own := fromYaml $labels }}
-  {{- range $key, $value := . }}
-  {{- if not (hasKey $own $key) }}
-  {{ toJson $key }}: {{ toJson $value }}
-  {{- end }}
-  {{- end }}
-  {{- end }}
-{{- $annotations := dict }}
-{{- range $source := list $common.annotations .annotations }}
-{{- range $key, $value := $source }}
-{{- $_ := set $annotations $key $value }}
-{{- end }}
-{{- end }}
-{{- if $annotations }}
-{{- include "tracking.remove" $annotations }}
-{{- end }}
-{{- with $annotations }}
-annotations:
-  {{- range $key, $value := . }}
-  {{ include "datapowerservice.json" $key }}: {{ include "datapowerservice.json" $value }}
-  {{- end }}
-{{- end }}
+{{- include "datapowerservice.labelsAndAnnotations" (dict "root" .root "labels" (include "datapowerservice.labels" .root) "annotations" .annotations) }}
 {{- end -}}

@@ -101,8 +101,8 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
 {{- end -}}
 
 {{/*
-Volume claim templates, as a YAML list. They have no labels, because they are immutable, and the labels include
-the version.
+Volume claim templates, as a YAML list. They lack the standard labels, because they are immutable, and these labels
+include the version. For the same reason, the operator gives them spec.commonMetadata only in a new StatefulSet.
 */}}
 {{- define "datapowerservice.volumeClaimTemplates" -}}
 {{- range .Values.storage }}
@@ -111,6 +111,7 @@ the version.
   kind: PersistentVolumeClaim
   metadata:
     name: {{ include "datapowerservice.volumeName" .path }}
+    {{- include "datapowerservice.labelsAndAnnotations" (dict "root" $) | indent 4 }}
   spec:
     accessModes:
       - ReadWriteOnce

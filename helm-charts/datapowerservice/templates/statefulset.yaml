@@ -1,4 +1,5 @@
 {{- include "datapowerservice.validate" . -}}
+{{- include "datapowerservice.validate.commonMetadata" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -36,6 +36,7 @@ type Hooks struct {
 	Reviser        Reviser
 	Hibernator     Hibernator
 	Reporter       Reporter
+	Labeler        Labeler
 }
 
 // HooksOf returns the hooks of a source that offers them as optional interfaces. The source may be nil.

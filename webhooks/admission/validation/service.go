@@ -85,4 +85,5 @@ func (f *findings) spec(spec *v1beta3.DataPowerServiceSpec, catalogue Catalogue)
 	f.gateRequests(spec)
 	f.gateway(spec)
 	f.tracing(spec)
+	f.commonMetadata(spec)
 }

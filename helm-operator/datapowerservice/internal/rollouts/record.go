@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -124,7 +125,7 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 		Annotations:     map[string]string{revision.SealAnnotation: rolloutstate.Seal(data, cr.GetName(), key)},
 		OwnerReferences: []metav1.OwnerReference{apply.OwnerOf(cr).Reference()},
 	}
-	if err := s.write(ctx, desired); err != nil {
+	if err := s.write(ctx, cr, desired); err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", desired.Name, err)
 	}
 	stored.loaded, stored.current = true, true
@@ -157,13 +158,13 @@ func (s *Stager) presentVersion(ctx context.Context, in values.Staging, written 
 	return live.ResourceVersion, in.Exists() // The write gives the ConfigMap its owner reference back.
 }
 
-// write creates the ConfigMap, or patches the version that desired names.
-func (s *Stager) write(ctx context.Context, desired *corev1.ConfigMap) error {
+// write creates the ConfigMap, or patches the version that desired names. A patch leaves the common metadata alone.
+func (s *Stager) write(ctx context.Context, cr *unstructured.Unstructured, desired *corev1.ConfigMap) error {
 	var err error
-	if owner := client.FieldOwner(apply.FieldManager); desired.ResourceVersion == "" {
-		err = s.Writer.Create(ctx, desired, owner)
-	} else {
+	if owner := client.FieldOwner(apply.FieldManager); desired.ResourceVersion != "" {
 		err = s.Writer.Patch(ctx, desired, client.Merge, owner)
+	} else if err = s.Services.AddMetadata(cr, desired); err == nil {
+		err = s.Writer.Create(ctx, desired, owner)
 	}
 	if apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) { // The cache is behind.
 		return apierrors.NewConflict(corev1.Resource("configmaps"), desired.Name, err)

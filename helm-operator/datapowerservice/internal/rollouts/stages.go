@@ -41,6 +41,8 @@ type Services interface {
 	Checkpoint(cr metav1.Object, stored json.RawMessage, recordChanges bool) json.RawMessage
 	// SealKey returns the secret key of the service. It is empty while the key is being generated.
 	SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error)
+	// AddMetadata gives a new object the common metadata of the service.
+	AddMetadata(cr *unstructured.Unstructured, object metav1.Object) error
 	// Hasher returns the keyed hash function for such a key.
 	Hasher(key string) func(string) string
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
+	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -44,6 +45,11 @@ func arrange(
 		record.Selected = arrangement.Selected
 	}
 	objects, err := arrangement.Apply(rendered, service, desired)
+	// A kept object was rendered for an earlier revision, with the common metadata of that time.
+	for i := len(rendered); i < len(objects); i++ {
+		objects[i] = objects[i].DeepCopy()
+		commonmeta.On(rendered[workloadIn(rendered, service)]).AddTo(objects[i])
+	}
 	return objects, errors.Join(arrangeErr, decodeErr, digestErr, err)
 }
 

@@ -57,8 +57,12 @@ func RefOf(releaseName string, revision int64) apply.Ref {
 // umbrella chart that contains the custom resource. isCached says that the cache has the Secret of this release.
 func Write(
 	ctx context.Context, cache client.Reader, w apply.Writer, rel *release.Release, isCached bool,
+	addMetadata func(metav1.Object) error,
 ) (*metav1.PartialObjectMetadata, error) {
 	secret, err := secretOf(rel)
+	if err == nil {
+		err = addMetadata(secret)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -37,6 +37,8 @@ type Keeper struct {
 	Restorer values.Restorer
 	Exists   values.ExistenceCheck
 	Event    func(eventType, reason, action, note string)
+	// AddMetadata adds the user's labels and annotations to a new Secret.
+	AddMetadata func(metav1.Object) error
 }
 
 // Ensure creates the missing Secrets. It never changes the data of an existing Secret.
@@ -99,6 +101,9 @@ func (k Keeper) createGenerated(ctx context.Context, g values.GeneratedSecret, f
 		Name: g.Name, Namespace: k.Resource.GetNamespace(),
 		Labels: map[string]string{apply.OwnerUIDLabel: string(k.Resource.GetUID())},
 	}}
+	if err := k.AddMetadata(s); err != nil {
+		return err
+	}
 	if former == nil {
 		if s.Data, err = k.newData(g); err != nil {
 			return err
