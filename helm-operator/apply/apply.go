@@ -61,6 +61,9 @@ type Writer struct {
 	// HasFallback is true if the caller can deploy an earlier pod template instead of a refused one. Then a new
 	// template is checked even if it replaces no pod, because the workload is stopped or does not exist.
 	HasFallback bool
+	// JustRead has live objects that the caller has read from the API server just before the check. The check does not
+	// read them again.
+	JustRead map[Ref]*unstructured.Unstructured
 }
 
 // Plan is the result of a check of one object.
@@ -121,9 +124,7 @@ func (w Writer) Check(ctx context.Context, object *unstructured.Unstructured, ca
 		}
 		refused = err // because of the object's content, or because another controller owns the existing object
 	}
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(plan.desired.GroupVersionKind())
-	err := w.Client.Get(ctx, client.ObjectKeyFromObject(plan.desired), live)
+	live, err := w.read(ctx, plan.desired)
 	switch {
 	case apierrors.IsNotFound(err) && !cached:
 		return plan, refused
@@ -140,6 +141,16 @@ func (w Writer) Check(ctx context.Context, object *unstructured.Unstructured, ca
 		return plan, err
 	}
 	return w.compare(ctx, plan)
+}
+
+// read returns the live form of an object.
+func (w Writer) read(ctx context.Context, desired *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	if live := w.JustRead[RefOf(desired)]; live != nil && live.GetAPIVersion() == desired.GetAPIVersion() {
+		return live, nil
+	}
+	live := &unstructured.Unstructured{}
+	live.SetGroupVersionKind(desired.GroupVersionKind())
+	return live, w.Client.Get(ctx, client.ObjectKeyFromObject(desired), live)
 }
 
 // desired returns the object to apply over the live one, which may be nil. It sets the owner last, because no rule may

@@ -70,7 +70,8 @@ func (q *request) writeRendered(
 	}
 	if q.hooks.Rollout != nil {
 		staging := q.staging(ctx)
-		staging.Inputs = inputs
+		b.justRead = map[apply.Ref]*unstructured.Unstructured{}
+		staging.Inputs, staging.Live = inputs, stagingReader{q.client, b.justRead}
 		if b.objects, b.record, err = q.hooks.Rollout.Stage(ctx, staging, b.objects, which != allObjects); err != nil {
 			return nil, err
 		}

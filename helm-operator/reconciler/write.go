@@ -46,6 +46,8 @@ type batch struct {
 	final   []*unstructured.Unstructured
 	scope   scope
 	current inventory.Current
+	// justRead has the live objects that the stage of this batch has read.
+	justRead map[apply.Ref]*unstructured.Unstructured
 	// isFirstInstall is true if the custom resource has neither objects nor a deployed release.
 	isFirstInstall bool
 	// hasCheckedTemplate is true for a step of a rollout whose pods were checked before: see [apply.Writer.Staging].
@@ -73,7 +75,7 @@ func (w *writer) write(ctx context.Context, b batch) ([]apply.Change, error) {
 	applier := apply.Writer{
 		Client: w.client, Owner: apply.OwnerOf(w.cr), PrunedManagers: w.controller.Watch.DriftManagers,
 		Ignored: slices.Concat(w.controller.Watch.IgnoreDrift, w.ignored), Staging: b.hasCheckedTemplate,
-		HasFallback: b.hasFallback,
+		HasFallback: b.hasFallback, JustRead: b.justRead,
 	}
 	c, err := w.check(ctx, applier, b)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 )
@@ -77,6 +78,9 @@ type Staging struct {
 	Cluster  Cluster
 	Objects  Objects
 	Exists   ExistenceCheck
+	// Live, which may be nil, reads the workload from the API server. The reconciler checks its changes against the
+	// same response, which saves a request.
+	Live client.Reader
 	// Serves, which may be nil, reports whether the API server serves a kind. It is true in case of doubt.
 	Serves func(schema.GroupVersionKind) bool
 	// Inputs is the digest of the inputs that [Stager.Stage] got the objects of. DeployedInputs is the digest of the

@@ -41,7 +41,7 @@ func (s *Stager) newestSet(ctx context.Context, in values.Staging) (*appsv1.Stat
 	if err != nil || (cached == nil && in.Objects.UID(statefulSetKind, in.Resource.GetName()) == "") {
 		return nil, err
 	}
-	return setOf(ctx, s.Live, in.Resource)
+	return setOf(ctx, cmp.Or(in.Live, s.Live), in.Resource)
 }
 
 // observe returns the state of the cluster, and the record that follows from it. set may be nil.
