@@ -31,7 +31,7 @@ func (c *Chart) renderValues(private *chart.Chart, r Request) (chartutil.Values,
 	// Revision and IsInstall are those of `helm template`.
 	options := chartutil.ReleaseOptions{Name: ReleaseName(r.Name), Namespace: r.Namespace, Revision: 1, IsInstall: true}
 	if c.schema != nil {
-		top, err := chartutil.ToRenderValuesWithSchemaValidation(private, r.Values, options, r.Capabilities, true)
+		top, err := unvalidatedValues(private, r, options)
 		if values, ok := top["Values"].(chartutil.Values); err == nil && ok && c.schema.Validate(values.AsMap()) == nil {
 			return top, nil
 		}

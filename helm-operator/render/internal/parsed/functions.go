@@ -15,6 +15,12 @@ import (
 // maxPatterns bounds the compiled regular expressions of a chart, because a template can build patterns from values.
 const maxPatterns = 64
 
+// These bound the remembered results of toYaml: their number, and the size of each value as JSON.
+const (
+	maxDocuments    = 256
+	maxDocumentSize = 2 << 10
+)
+
 // functions returns the sprig functions that Helm offers, and those of Helm's own functions that our charts use. A
 // template with any other function does not parse. Where Helm's function hides an error, the function here returns it.
 func functions() template.FuncMap {
@@ -27,7 +33,7 @@ func functions() template.FuncMap {
 		"required":      required,
 		"regexMatch":    patterns{lru.New(maxPatterns)}.match,
 		"toJson":        encoder(json.Marshal),
-		"toYaml":        encoder(yaml.Marshal),
+		"toYaml":        encoder(documents{lru.New(maxDocuments)}.marshal),
 		"fromJson":      func(text string) (dict, error) { return decode(json.Unmarshal, text, dict{}) },
 		"fromYaml":      func(text string) (dict, error) { return decode(unmarshalYAML, text, dict{}) },
 		"fromJsonArray": func(text string) ([]any, error) { return decode(json.Unmarshal, text, []any{}) },
@@ -57,6 +63,25 @@ func decode[T any](unmarshal func([]byte, any) error, text string, into T) (T, e
 }
 
 func unmarshalYAML(data []byte, into any) error { return yaml.Unmarshal(data, into) }
+
+// documents has the YAML of small values by their JSON. Charts print the same labels and defaults many times.
+type documents struct{ *lru.Cache }
+
+// marshal returns the result of [yaml.Marshal], which must not be changed.
+func (d documents) marshal(value any) ([]byte, error) {
+	data, err := json.Marshal(value)
+	if err != nil {
+		return nil, err
+	}
+	if document, isKnown := d.Get(string(data)); isKnown {
+		return document.([]byte), nil
+	}
+	document, err := yaml.JSONToYAML(data)
+	if err == nil && len(data) <= maxDocumentSize {
+		d.Add(string(data), document)
+	}
+	return document, err
+}
 
 // patterns has compiled regular expressions by their text.
 type patterns struct{ *lru.Cache }

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package render
+
+import (
+	"maps"
+	"slices"
+
+	"helm.sh/helm/v3/pkg/chart"
+	"helm.sh/helm/v3/pkg/chartutil"
+)
+
+// unvalidatedValues is [chartutil.ToRenderValues] without validation, for a chart without subcharts. Helm copies all
+// defaults by reflection, which takes a sixth of a render. So Helm gets only the defaults that it has to merge.
+func unvalidatedValues(c *chart.Chart, r Request, options chartutil.ReleaseOptions) (chartutil.Values, error) {
+	toMerge, others := &chart.Chart{Metadata: c.Metadata, Values: map[string]any{}}, map[string]any{}
+	for key, value := range c.Values {
+		if _, isGiven := r.Values[key]; isGiven {
+			toMerge.Values[key] = value
+		} else {
+			others[key] = copyOf(value) // Templates can change the values.
+		}
+	}
+	top, err := chartutil.ToRenderValuesWithSchemaValidation(toMerge, r.Values, options, r.Capabilities, true)
+	if values, ok := top["Values"].(chartutil.Values); ok {
+		maps.Copy(values, others)
+	}
+	return top, err
+}
+
+// copyOf returns a deep copy of a value that was decoded from YAML.
+func copyOf(value any) any {
+	switch value := value.(type) {
+	case map[string]any:
+		copied := maps.Clone(value)
+		for key, item := range value {
+			copied[key] = copyOf(item)
+		}
+		return copied
+	case []any:
+		copied := slices.Clone(value)
+		for i, item := range value {
+			copied[i] = copyOf(item)
+		}
+		return copied
+	}
+	return value
+}
