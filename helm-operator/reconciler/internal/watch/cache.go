@@ -164,10 +164,12 @@ type readKind struct {
 	required bool
 }
 
+// add replaces another version of the same kind.
 func (r *ReadKinds) add(k readKind) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.kinds = append(r.kinds, k)
+	isSame := func(other readKind) bool { return other.GroupKind() == k.GroupKind() }
+	r.kinds = append(slices.DeleteFunc(r.kinds, isSame), k)
 }
 
 // Listed reports whether all objects of a kind have been listed, and returns the version that is served.

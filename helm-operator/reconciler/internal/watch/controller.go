@@ -42,6 +42,7 @@ func AddToManager(mgr manager.Manager, capabilities *discovery.Capabilities, kin
 	for _, k := range kinds {
 		k.mgr, k.log, k.discovery, k.objects = mgr, mgr.GetLogger(), capabilities, shared
 		k.watched, k.refresh = map[string]bool{}, make(chan event.GenericEvent, 1)
+		k.versions = map[string]schema.GroupVersionKind{}
 	}
 	// This runs on the leader only, so that the other replicas cache nothing.
 	err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
@@ -75,9 +76,11 @@ type Controller struct {
 	objects       *objects
 	controller    controller.Controller // nil until the custom resource's kind is served
 	started       bool                  // the manager runs the controller
-	watched       map[string]bool       // by purpose and kind
+	watched       map[string]bool       // the steps of [Controller.once] that have succeeded
 	refresh       chan event.GenericEvent
 	waitingLogged bool // the log says that the kind is not served
+	// versions has the watched version of each kind of objects, by purpose and kind.
+	versions map[string]schema.GroupVersionKind
 
 	mu       sync.Mutex
 	rendered []schema.GroupVersionKind // kinds of rendered objects that are watched
@@ -88,6 +91,16 @@ func (k *Controller) OwnedKinds() []schema.GroupVersionKind {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return append(slices.Clone(k.rendered), secretGVK)
+}
+
+// own adds a kind to [Controller.OwnedKinds], or replaces the kind's version there.
+func (k *Controller) own(gvk schema.GroupVersionKind) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if gvk != secretGVK {
+		isSame := func(other schema.GroupVersionKind) bool { return other.GroupKind() == gvk.GroupKind() }
+		k.rendered = append(slices.DeleteFunc(k.rendered, isSame), gvk)
+	}
 }
 
 // update starts the controller once its kind is served, watches kinds that are served since, and reconciles all custom

@@ -90,11 +90,7 @@ func (k *Controller) watchObjects(ctx context.Context) error {
 			if err := k.objects.index(ctx, gvk); err != nil {
 				return err
 			}
-			if !slices.Contains(k.OwnedKinds(), gvk) {
-				k.mu.Lock()
-				k.rendered = append(k.rendered, gvk)
-				k.mu.Unlock()
-			}
+			k.own(gvk)
 			// The watch is needed even without events: the first reconcile waits until the objects are listed.
 			events := predicate.NewPredicateFuncs(func(client.Object) bool { return k.Watch.WatchDependentResources })
 			return k.watchMetadata(ctx, gvk, owned, events, predicate.Funcs{UpdateFunc: changed})
@@ -161,13 +157,16 @@ func (k *Controller) handlerOf(ctx context.Context, w values.Watch) handler.Even
 	})
 }
 
-// watchOnce calls watch if the API server serves the kind and the kind is not watched for this purpose yet.
+// watchOnce calls watch if the API server serves the kind and the kind is not watched for this purpose yet. It calls
+// watch again if an update of the CRD has replaced the watched version by another one.
 func (k *Controller) watchOnce(
 	purpose string, gvk schema.GroupVersionKind, watch func(schema.GroupVersionKind) error,
 ) error {
 	key := purpose + " " + gvk.GroupKind().String()
-	if k.watched[key] {
-		return nil
+	if watched, isWatched := k.versions[key]; isWatched {
+		if _, isServed, err := k.discovery.Served(watched); err != nil || isServed {
+			return err
+		}
 	}
 	gvk, served, err := k.discovery.ServedInAny(gvk)
 	if err != nil || !served {
@@ -176,7 +175,7 @@ func (k *Controller) watchOnce(
 	if err := watch(gvk); err != nil {
 		return fmt.Errorf("watch %s: %w", gvk.Kind, err)
 	}
-	k.watched[key] = true
+	k.versions[key] = gvk
 	return nil
 }
 
