@@ -37,7 +37,7 @@ type Input struct {
 	RefusedObjects []v1beta3.RefusedObject
 	// PodEvents has the last message of the kubelet about pods that do not start.
 	PodEvents map[types.UID]string
-	// Warnings are about the service's inputs, PVCs and Ingresses.
+	// Warnings are about the service's inputs, PVCs, Ingresses and routes.
 	Warnings []string
 	// Record is the rollout record. It describes the gateways also while their inputs are invalid.
 	Record rolloutstate.Record

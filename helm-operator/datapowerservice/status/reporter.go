@@ -29,6 +29,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -106,14 +107,13 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if err != nil {
 		return values.Report{}, err
 	}
-	in.Warnings = slices.Concat(sizes.Warnings, ingress)
-	if problems, ok := objects.(values.Problems); ok {
-		in.Warnings = append(in.Warnings, problems.Warnings()...)
-		for _, ref := range problems.Refused() {
-			in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: ref.Kind, Name: ref.Name})
-		}
+	ofRoutes, untilRoutesChange, err := r.routeWarnings(ctx, service, objects)
+	if err != nil {
+		return values.Report{}, err
 	}
-	computed := Compute(in)
+	in.Warnings = slices.Concat(sizes.Warnings, ingress, ofRoutes)
+	computed := Compute(withProblems(in, objects))
+	computed.RequeueAfter = sooner(computed.RequeueAfter, untilRoutesChange)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&computed)
 	if err != nil {
 		return values.Report{}, fmt.Errorf("encode the status: %w", err)
@@ -127,6 +127,17 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 		report.AfterWrite = func(ctx context.Context) error { return r.Claims.Expand(ctx, sizes) }
 	}
 	return report, nil
+}
+
+// withProblems adds the warnings and the refused objects that the reconciler knows.
+func withProblems(in Input, objects values.Objects) Input {
+	if problems, ok := objects.(values.Problems); ok {
+		in.Warnings = append(in.Warnings, problems.Warnings()...)
+		for _, ref := range problems.Refused() {
+			in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: ref.Kind, Name: ref.Name})
+		}
+	}
+	return in
 }
 
 // decode returns the service with its effective spec. If overrideValues do not fit the spec, nothing is deployed, and
@@ -249,11 +260,11 @@ func newestRefusal(events []corev1.Event, pods []corev1.Pod) string {
 
 // Watches implements [values.Watcher].
 func (r *Reporter) Watches() []values.Watch {
-	return []values.Watch{
+	return append([]values.Watch{
 		{Object: &appsv1.StatefulSet{}, Requests: requests("DataPowerService")},
 		{Object: &corev1.Pod{}, Requests: requests("StatefulSet")}, // which has the name of its service
 		{Object: &v1beta1.DataPowerRollout{}, Requests: requests("DataPowerService"), Required: true},
-	}
+	}, routeWatches()...)
 }
 
 // requests returns an event handler for objects that are controlled by an object of the given kind with the service's
@@ -305,7 +316,8 @@ func slimBudget(budget *unstructured.Unstructured) {
 	budget.Object["spec"] = map[string]any{"selector": selector}
 }
 
-// Slim removes unused fields from StatefulSets, pods, PVCs, monitors, budgets and rollouts, so that the cache stays small.
+// Slim removes unused fields from StatefulSets, pods, PVCs, monitors, budgets, routes and rollouts, so that the cache
+// stays small.
 func Slim(object any) (any, error) {
 	switch o := object.(type) {
 	case *appsv1.StatefulSet:
@@ -330,6 +342,10 @@ func Slim(object any) (any, error) {
 	case *corev1.PersistentVolumeClaim:
 		claims.Slim(o)
 	case *unstructured.Unstructured:
+		if routes.IsKind(o.GroupVersionKind()) {
+			routes.Slim(o)
+			return o, nil // The managed fields that remain have the time of the last change.
+		}
 		switch o.GetKind() {
 		case "DataPowerService":
 			status, _ := o.Object["status"].(map[string]any)
