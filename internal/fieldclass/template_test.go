@@ -27,6 +27,7 @@ var operations = map[string][]string{
 	"replicas": {"replicas: 0", "replicas: 3"},
 	// The method VPA is missing, because it does change the template. See the last test.
 	"podAutoScaling":          {"podAutoScaling: {method: HPA, hpa: {minReplicas: 2, maxReplicas: 4}}"},
+	"commonMetadata":          {"commonMetadata: {labels: {team: a}, annotations: {contact: b}}"},
 	"defaults.monitor":        {"defaults: {monitor: {monitorGatewayPeering: true, lifecycleDebounceMs: 1000}}"},
 	"defaults.podAutoScaling": {"defaults: {podAutoScaling: {targetCPUUtilizationPercentage: 50}}"},
 	"defaults.updateStrategy": {"defaults: {updateStrategy: {rolloutHistoryLimit: 3}}"},
