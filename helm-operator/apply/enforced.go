@@ -31,9 +31,11 @@ func (rules Ignored) Enforce(object *unstructured.Unstructured, pointers ...stri
 	}
 }
 
+var escapeStep = strings.NewReplacer("~", "~0", "/", "~1")
+
 // AnnotationPointer returns the JSON pointer of an annotation.
 func AnnotationPointer(key string) string {
-	return "/metadata/annotations/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(key)
+	return "/metadata/annotations/" + escapeStep.Replace(key)
 }
 
 // asWritten returns a copy of a rendered object in which the ignored fields have their live values, unless they are

@@ -40,11 +40,13 @@ func (rules Ignored) keepLive(desired, live *unstructured.Unstructured) {
 	}
 }
 
+var unescapeStep = strings.NewReplacer("~1", "/", "~0", "~")
+
 // stepsOf returns the keys of a JSON pointer.
 func stepsOf(pointer string) []string {
 	steps := strings.Split(pointer[1:], "/")
 	for i, s := range steps {
-		steps[i] = strings.NewReplacer("~1", "/", "~0", "~").Replace(s)
+		steps[i] = unescapeStep.Replace(s)
 	}
 	return steps
 }
