@@ -328,6 +328,7 @@ catalogue:
   unmaintained:
     - {from: 10.0.0.0, before: 10.5.0.0, successor: 10.6-lts}
     - {from: 10.5.1.0, before: 10.6.0.0, successor: 10.6-lts}
+    - {from: 10.6.1.0, before: 11.0.0.0, successor: 11.0-sc2}
   # -- (object) Known exact versions. `tag` is the image tag when it differs from the version; `licenses` lists the IDs
   # that belong to the version; `digests` pins the image by its name in `images`, for example
   # `{datapower-prod: "sha256:..."}`. Other versions with a valid format are accepted too.

@@ -17,7 +17,7 @@ func TestVulnerableVersionsNameTheirFix(t *testing.T) {
 	catalogue, err := config.ParseCatalogue(values)
 	require.NoError(t, err)
 	for version, fixed := range map[string]string{
-		"10.5.0.22": "10.5.0.23", "10.6.0.9": "10.6.0.11", "10.6.0.10sr1": "10.6.0.11", "10.6-cd": "11.0.0.3", "11.0.0.2": "11.0.0.3",
+		"10.5.0.22": "10.5.0.23", "10.6.0.9": "10.6.0.11", "10.6.0.10sr1": "10.6.0.11", "11.0.0.2": "11.0.0.3",
 	} {
 		found := catalogue.Advisories(version)
 		require.Len(t, found, 1, version)
@@ -44,5 +44,11 @@ func TestEveryChannelIsMaintainedOrWarnsOfItsSuccessor(t *testing.T) {
 		found := catalogue.Advisories(version)
 		require.Len(t, found, 1, version)
 		assert.Contains(t, found[0], "gets no more security fixes: update to 10.6-lts")
+	}
+	for _, version := range []string{"10.6-cd", "10.6.1.0"} {
+		found := catalogue.Advisories(version)
+		require.Len(t, found, 2, version)
+		assert.Regexp(t, "CVE-2026-14269 .*: update to 11.0.0.3$", found[0])
+		assert.Contains(t, found[1], "gets no more security fixes: update to 11.0-sc2")
 	}
 }
