@@ -19,13 +19,21 @@ data:
     end
     local annotations = obj.metadata.annotations or {}
     local pause = annotations["datapower.ibm.com/pause"]
-    if (pause ~= nil and pause ~= "false") or annotations["datapower.ibm.com/stop"] == "true" or
-        annotations["datapower.ibm.com/hibernate"] == "true" then
-      return {status = "Suspended", message = "An annotation pauses, stops or hibernates the service"}
-    end
+    local hibernates = annotations["datapower.ibm.com/hibernate"] == "true"
     local strategy = (obj.spec or {}).updateStrategy or {}
-    if annotations["datapower.ibm.com/pause-rollout"] == "true" and strategy.mode ~= "manual" then
-      return {status = "Suspended", message = "The annotation datapower.ibm.com/pause-rollout pauses rollouts"}
+    local suspension = nil
+    if (pause ~= nil and pause ~= "false") or annotations["datapower.ibm.com/stop"] == "true" or hibernates then
+      suspension = "An annotation pauses, stops or hibernates the service"
+    elseif annotations["datapower.ibm.com/pause-rollout"] == "true" and strategy.mode ~= "manual" then
+      suspension = "The annotation datapower.ibm.com/pause-rollout pauses rollouts"
+    end
+    -- A sync waits for a Suspended resource. So a service is Healthy once it has the requested state and no change waits.
+    if suspension ~= nil then
+      local reached = current.Ready ~= nil and current.Ready.status == "True" and obj.status.phase == "Running"
+      if hibernates then
+        reached = current.Error ~= nil and obj.status.rolloutState == "Hibernating" -- Error is always reported
+      end
+      return {status = (reached and current.Reconciling == nil) and "Healthy" or "Suspended", message = suspension}
     end
     if current.Reconciling ~= nil then
       health.message = current.Reconciling.message
@@ -36,7 +44,8 @@ data:
       end
     end
     return health
-  # A monitor is created before its service, so one that waits for a service must not hold up a sync.
+  # A monitor may be in an earlier sync wave than its service. Such a monitor must not hold up the sync, because the sync
+  # creates the service, and may repair the peering.
   resource.customizations.health.datapower.ibm.com_DataPowerMonitor: |
     local health = {status = "Healthy", message = ""}
     if obj.status == nil then
@@ -47,7 +56,10 @@ data:
         health.message = condition.message
       end
     end
-    if obj.status.phase == "Failed" then
+    local annotations = (obj.metadata or {}).annotations or {}
+    if obj.status.phase == "Failed" and annotations["argocd.argoproj.io/sync-wave"] ~= nil then
+      health.message = "The peering has failed, but that does not stop the sync: " .. (health.message or "")
+    elseif obj.status.phase == "Failed" then
       health.status = "Degraded"
     end
     return health

@@ -77,12 +77,20 @@ func TestTheHealthOfAService(t *testing.T) {
 			{type: Error, status: "True", message: "Secret a not found", observedGeneration: 2}]}`), "Degraded: Secret a not found"},
 		"corrected just now": {service("", `, status: {phase: Failed, conditions: [{type: Error, status: "True", message: "Secret a not found", observedGeneration: 1}]}`),
 			"Progressing: The operator has not reported yet"},
-		"paused":     {service(`, annotations: {datapower.ibm.com/pause: 1h}`, ", status: {phase: Running, conditions: ["+ready+"]}"), "Suspended: An annotation pauses, stops or hibernates the service"},
+		"paused":     {service(`, annotations: {datapower.ibm.com/pause: 1h}`, ", status: {phase: Running, conditions: ["+ready+"]}"), "Healthy: An annotation pauses, stops or hibernates the service"},
 		"not paused": {service(`, annotations: {datapower.ibm.com/pause: "false"}`, ", status: {phase: Running, conditions: ["+ready+"]}"), "Healthy: 3/3"},
 		"hibernates": {service(`, annotations: {datapower.ibm.com/hibernate: "true"}`, ", status: {phase: Pending, conditions: ["+ready+"]}"), "Suspended: An annotation pauses, stops or hibernates the service"},
 	} {
 		assert.Equal(t, test.want, healthOf(t, "datapower.ibm.com_DataPowerService", strings.ReplaceAll(test.object, "\t", "")), name)
 	}
+}
+
+// Argo CD applies no later wave after a Degraded resource, and the repair of a monitor is usually in its service.
+func TestAFailedMonitorDoesNotBlockALaterWave(t *testing.T) {
+	const monitor = `{metadata: {annotations: {argocd.argoproj.io/sync-wave: "-1"}},
+  status: {phase: Failed, conditions: [{type: PeeringHealthy, status: "False", message: 1 of 2}]}}`
+	assert.Equal(t, "Healthy: The peering has failed, but that does not stop the sync: 1 of 2",
+		healthOf(t, "datapower.ibm.com_DataPowerMonitor", monitor))
 }
 
 func TestTheHealthOfOtherKinds(t *testing.T) {

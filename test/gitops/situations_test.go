@@ -55,13 +55,13 @@ var situations = []situation{
 		updated(1), plan("state: Progressing"), stoppedBy("PeeringNotHealthy", "shop-2 is disconnected")}},
 	{"a rollout is paused", "InProgress", "Suspended", []change{
 		updated(0), plan("state: Paused"), annotated(datapower.PauseRolloutAnnotation)}},
-	{"the next rollout is paused", "Current", "Suspended", []change{annotated(datapower.PauseRolloutAnnotation)}},
+	{"the next rollout is paused", "Current", "Healthy", []change{annotated(datapower.PauseRolloutAnnotation)}},
 	{"a rejected rollout is paused", "Failed", "Degraded", []change{
 		updated(0), rejected, annotated(datapower.PauseRolloutAnnotation)}},
 	{"a manual partition holds two pods", "Current", "Healthy", []change{
 		updated(1), set("spec: {updateStrategy: {rollingUpdate: {partition: 2}}}"),
 		service("spec: {updateStrategy: {mode: manual}}"), annotated(datapower.PauseRolloutAnnotation)}},
-	{"reconciliation is paused", "Current", "Suspended", []change{annotated(datapower.PauseAnnotation)}},
+	{"reconciliation is paused", "Current", "Healthy", []change{annotated(datapower.PauseAnnotation)}},
 	{"an edit waits for the end of a pause", "InProgress", "Suspended", []change{
 		annotated(datapower.PauseAnnotation), service("metadata: {generation: 3}")}},
 	{"a Secret is late", "InProgress", "Progressing", []change{
@@ -92,11 +92,11 @@ var situations = []situation{
 		}}},
 	{"a generated Secret is lost", "Failed", "Degraded", []change{
 		refused("Irreconcilable", "GeneratedSecretLost", "generated Secret shop-hash-key not found", time.Second)}},
-	{"stopped", "Current", "Suspended", []change{stopped}},
+	{"stopped", "Current", "Healthy", []change{stopped}},
 	{"stopped with an unverified change", "InProgress", "Suspended", []change{stopped, plan("state: Verifying")}},
 	{"stopped with a rejected change", "Failed", "Degraded", []change{stopped, rejected}},
 	// Ready stays False, so that kubectl wait waits for the gateways after the hibernation has ended.
-	{"hibernating", "InProgress", "Suspended", []change{annotated(datapower.HibernateAnnotation), hibernated}},
+	{"hibernating", "InProgress", "Healthy", []change{annotated(datapower.HibernateAnnotation), hibernated}},
 	{"orphaned gateways wait for a Secret", "InProgress", "Progressing", []change{
 		func(in *status.Input) { in.Orphaned = true },
 		refused("Irreconcilable", "ReferenceNotFound", missingSecret, time.Second)}},
