@@ -175,6 +175,7 @@ func TestThePluginAgainstARealAPIServer(t *testing.T) {
 
 	t.Run("gateways are reached through the API server", func(t *testing.T) { checkGateways(t, u) })
 	t.Run("a rollout is paused, resumed and undone", func(t *testing.T) { checkRollout(t, u) })
+	t.Run("a pause survives a reconcile of Flux", func(t *testing.T) { checkFlux(t, u) })
 }
 
 func checkRollout(t *testing.T, u *user) {
