@@ -1,4 +1,4 @@
-# The fields that name a Secret or a ConfigMap. A test finds those that are missing.
+# The fields that name a Secret or a ConfigMap. Kustomize writes the names of generated objects into these fields.
 nameReference:
   - kind: Secret
     version: v1

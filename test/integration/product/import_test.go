@@ -46,6 +46,9 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 		status = "kubectl datapower rollout status dp/shop --timeout 3m -n appliance"
 		apply  = "kubectl apply --server-side -k shop -n appliance; " + status
 		diff   = "kubectl datapower render --diff -k shop -n appliance"
+		prune  = `used=$(kubectl get -n appliance -k shop \
+			-o jsonpath='{range .items[*]}metadata.name!={.metadata.name},{end}') &&
+			kubectl delete -n appliance configmap -l datapower.ibm.com/import=shop --field-selector "$used"`
 		extras = "  env: [{name: EXTRA, value: x}]\n  expose: {ports: [{name: orders, port: 8080}]}\n"
 	)
 
@@ -69,11 +72,13 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	edit("domains/my-shop/My_Shop.cfg", "port 8080", "port 8081")
 	assert.Contains(t, run(diff), "-  port 8080\n+  port 8081\n")
 	run(apply)
+	assert.Regexp(t, `^configmap "shop-my-shop-config-\w+" deleted.*\n$`, run(prune))
 	assert.NotEqual(t, first, s.Field("pod/shop-0", ".metadata.labels.controller-revision-hash"))
 	assert.Contains(t, run("kubectl datapower rollout undo shop --yes -n appliance; "+status), "-  port 8081\n+  port 8080\n")
 	assert.Equal(t, first, s.Field("pod/shop-0", ".metadata.labels.controller-revision-hash"))
 
-	s.Patch("configmap/shop-my-shop-local", `{"binaryData":{"local.tar.gz":"H4sIAAAA"}}`)
+	local := s.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")
+	s.Patch("configmap/"+local, `{"binaryData":{"local.tar.gz":"H4sIAAAA"}}`)
 	s.Until("the refusal fails rollout status", func() error {
 		if out, err := try("kubectl datapower rollout status shop -n appliance"); err == nil || !strings.Contains(out, "shop-my-shop-local") {
 			return errors.New(out)

@@ -60,7 +60,7 @@ func TestNoDomainIsGuessedSilently(t *testing.T) {
 			require.NoError(t, u.Run(strings.Fields("import "+c.args)...))
 			var written []string
 			for name := range FilesOf(t, "gateway/domains") {
-				if path.Ext(name) != ".gz" {
+				if ext := path.Ext(name); ext != ".gz" && ext != ".tgz" {
 					written = append(written, name)
 				}
 			}

@@ -154,6 +154,15 @@ func Name(parts ...string) string {
 	return strings.Trim(name[:min(len(name), longest)], "-")
 }
 
+// Annotations returns the annotations of a domain's ConfigMaps. They keep Flux from replacing ${NAME}, which is also
+// the syntax of GatewayScript.
+func Annotations() map[string]string {
+	return map[string]string{"kustomize.toolkit.fluxcd.io/substitute": "disabled"}
+}
+
 func configMap(name string) corev1.ConfigMap {
-	return corev1.ConfigMap{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: metav1.ObjectMeta{Name: name}}
+	return corev1.ConfigMap{
+		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
+		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: Annotations()},
+	}
 }

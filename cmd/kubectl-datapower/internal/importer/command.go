@@ -78,6 +78,8 @@ you have to check. Passwords and private keys are left out.`,
 	cmd.Flags().StringVar(&options.Version, "version", "",
 		"spec.version; the default is 10.6-lts, or the newest channel for later firmware")
 	cmd.Flags().StringVar(&options.Use, "use", "nonproduction", "spec.license.use")
+	cmd.Flags().BoolVar(&options.AppendHash, "append-hash", true,
+		"let Kustomize append a hash of the content to the names of the ConfigMaps")
 	cmd.Flags().BoolVar(&repack, "repack", false, "PATH is an earlier import: pack its edited files of local: again")
 	return cmd
 }

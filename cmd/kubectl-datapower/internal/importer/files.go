@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
+	operator "github.com/datapower-operator/datapower-operator"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -26,6 +27,8 @@ const (
 	secretsFile       = "create-secrets.sh"
 	serviceFile       = "datapowerservice.yaml"
 	kustomizationFile = "kustomization.yaml"
+	referencesFile    = "name-references.yaml"
+	ignoreFile        = ".gitignore"
 	attributesFile    = ".gitattributes"
 	domainsFolder     = "domains"
 	localFolder       = "local"
@@ -33,6 +36,12 @@ const (
 
 // attributes keep Git from converting line ends: the archives would no longer match the files, and the script would not run.
 const attributes = "* -text\n"
+
+// notIgnored keeps the archives in Git, because many repositories ignore *.tgz for Helm's charts.
+const notIgnored = "!/" + domainsFolder + "/*/" + localFolder + "*" + appliedSuffix + "\n"
+
+// importLabel holds the name of the service on each generated ConfigMap, so that users can find the unused ones.
+const importLabel = "datapower.ibm.com/import"
 
 // defaultChannel is for backups that are not newer.
 const defaultChannel = "10.6-lts"
@@ -73,6 +82,8 @@ func (im *importer) writeTop() error {
 	im.report.Version, im.report.License = im.spec.Version, im.spec.License.License
 	return errors.Join(
 		im.writeTemplate(ReportFile), im.writeTemplate(secretsFile), im.write(attributesFile, []byte(attributes), 0o644),
+		im.write(ignoreFile, []byte(notIgnored), 0o644),
+		im.write(referencesFile, []byte(operator.NameReferences), 0o644),
 		im.writeYAML(serviceFile, service{
 			TypeMeta: metav1.TypeMeta{APIVersion: v1beta3.GroupVersion.String(), Kind: "DataPowerService"},
 			Metadata: metav1.ObjectMeta{Name: im.Name}, Spec: im.spec,
@@ -80,7 +91,11 @@ func (im *importer) writeTop() error {
 		im.writeYAML(kustomizationFile, types.Kustomization{
 			TypeMeta:  types.TypeMeta{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind},
 			Namespace: im.Namespace, Resources: []string{serviceFile}, ConfigMapGenerator: im.generators,
-			GeneratorOptions: &types.GeneratorOptions{DisableNameSuffixHash: true}, // the operator notices a change of content
+			Configurations: []string{referencesFile},
+			GeneratorOptions: &types.GeneratorOptions{
+				Labels: map[string]string{importLabel: im.Name}, Annotations: export.Annotations(),
+				DisableNameSuffixHash: !im.AppendHash,
+			},
 		}))
 }
 

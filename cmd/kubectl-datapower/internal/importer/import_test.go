@@ -100,7 +100,7 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 		"# NOT IMPORTED: a container lacks this object\n# ethernet \"eth0\"\n")
 	require.NoError(t, u.Run("lint", "gw"), u.Out.String())
 	assert.Regexp(t, `^gw/datapowerservice.yaml:\d+: warning: .*\[license\]\ngw/domains/my-shop/My_Shop.cfg:\d+: .*\[removed-value\]\n`+
-		`gw/domains/my-shop/local.tar.gz: warning: "partners.xml" .*\[removed-value\]\nErrors: 0`, u.Out.String())
+		`gw/domains/my-shop/local.tgz: warning: "partners.xml" .*\[removed-value\]\nErrors: 0`, u.Out.String())
 	require.ErrorIs(t, u.Run("lint", "gw", "--strict"), lint.ErrFindings)
 
 	secrets := secretsOf(written["create-secrets.sh"])
@@ -129,7 +129,7 @@ func TestEachFormOfABackupGivesTheSameBytes(t *testing.T) {
 }
 
 func TestFoldersOfGatewaysAreImported(t *testing.T) {
-	shop := []string{"shop/local.tar.gz", "shop/local/a.js", "shop/shop.cfg"}
+	shop := []string{"shop/local.tar.gz", "shop/local.tgz", "shop/local/a.js", "shop/shop.cfg"}
 	for name, c := range map[string]struct {
 		input Files
 		want  []string
@@ -217,7 +217,7 @@ func TestLintFindsAnArchiveThatIsNotApplied(t *testing.T) {
 	Files{"gateway/domains/shop/local/first.js": "a"}.Write(t)
 	require.NoError(t, u.Run("import", "--repack", "gateway"))
 	require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
-	assert.Contains(t, u.Out.String(), "gateway/domains/shop/local.tar.gz: error: this archive is not applied")
+	assert.Contains(t, u.Out.String(), "gateway/domains/shop/local.tgz: error: this archive is not applied")
 }
 
 func TestTheReportNamesListenersThatAPodCannotOpen(t *testing.T) {

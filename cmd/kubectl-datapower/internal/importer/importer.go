@@ -43,6 +43,9 @@ type Options struct {
 	// Version and Use are spec.version and spec.license.use. Without a version, one is chosen that can read the backup.
 	Version, Use string
 	Catalogue    *config.Catalogue
+	// AppendHash gives the ConfigMaps names with a hash of their content. Each edit then changes the service's
+	// generation, so that Flux and Argo CD wait for the rollout.
+	AppendHash bool
 	// Progress gets a line for each domain.
 	Progress io.Writer
 }
@@ -85,7 +88,10 @@ func Import(ctx context.Context, inputs []string, o Options) error {
 	}
 	im := &importer{Options: o, root: root, names: export.Names{}, shared: map[string]bool{}}
 	if err = im.run(ctx, from); err != nil {
-		for _, name := range []string{domainsFolder, serviceFile, ReportFile, secretsFile, attributesFile, kustomizationFile} {
+		for _, name := range []string{
+			domainsFolder, serviceFile, ReportFile, secretsFile, attributesFile, ignoreFile, referencesFile,
+			kustomizationFile,
+		} {
 			err = errors.Join(err, root.RemoveAll(name))
 		}
 	}
@@ -197,10 +203,9 @@ func (im *importer) addDomain(name, folder string, domain backup.Domain) error {
 
 func (im *importer) writeDomain(folder string, result export.Result) error {
 	files := map[string][]byte{}
-	generate := func(configMap, file string, data []byte) {
-		files[file] = data
+	generate := func(configMap, source string, data []byte) {
 		im.generators = append(im.generators, types.ConfigMapArgs{GeneratorArgs: types.GeneratorArgs{
-			Name: configMap, KvPairSources: types.KvPairSources{FileSources: []string{path.Join(folder, file)}},
+			Name: configMap, KvPairSources: types.KvPairSources{FileSources: []string{source}},
 		}})
 		if len(data) > clientSideLimit {
 			result.Notes.Add(noteServer, configMap)
@@ -208,20 +213,26 @@ func (im *importer) writeDomain(folder string, result export.Result) error {
 	}
 	for _, object := range result.Configs() {
 		for key, text := range object.Data {
-			generate(object.Name, key, []byte(text))
+			files[key] = []byte(text)
+			generate(object.Name, path.Join(folder, key), files[key])
 		}
 		for key, data := range object.BinaryData {
-			generate(object.Name, key, data)
+			files[key] = data
+			generate(object.Name, path.Join(folder, key), data)
 		}
-	}
-	for i, object := range result.Local {
-		generate(object.Name, archiveName(i), object.BinaryData[export.LocalKey])
 	}
 	for name, data := range result.Files {
 		files[path.Join(localFolder, name)] = data
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if err := im.write(path.Join(folder, name), files[name], 0o644); err != nil {
+			return err
+		}
+	}
+	for i, object := range result.Local {
+		packed, data := archiveAt(folder, i), object.BinaryData[export.LocalKey]
+		generate(object.Name, filepath.Base(packed.link())+"="+filepath.ToSlash(packed.applied()), data)
+		if err := archiveAt(filepath.Join(im.Folder, folder), i).write(data); err != nil {
 			return err
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
@@ -18,8 +17,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 )
-
-func archiveName(index int) string { return export.Numbered(localFolder, index) + ".tar.gz" }
 
 // Outdated returns the folders domains/*/local of an import whose archives have other files.
 func Outdated(folder string) ([]string, error) {
@@ -34,35 +31,57 @@ func Outdated(folder string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		packed, budget := map[string][]byte{}, archive.NewBudget()
-		for _, key := range archivesOf(local) {
-			data, err := os.ReadFile(key)
-			if err != nil {
-				return nil, err
-			}
-			content, _, _ := archive.Read(data, budget) // a damaged archive is outdated
-			for _, file := range content {
-				packed[file.Path] = file.Data
-			}
+		packed, consistent, err := unpack(archivesOf(local))
+		if err != nil {
+			return nil, err
 		}
-		if !maps.EqualFunc(files, packed, bytes.Equal) {
+		if !consistent || !maps.EqualFunc(files, packed, bytes.Equal) {
 			outdated = append(outdated, local)
 		}
 	}
 	return outdated, nil
 }
 
+// unpack returns the files in some archives. consistent is false if the two names of an archive differ in content.
+func unpack(archives []archivePath) (packed map[string][]byte, consistent bool, err error) {
+	packed, consistent = map[string][]byte{}, true
+	budget := archive.NewBudget()
+	for _, one := range archives {
+		var data []byte
+		for i, name := range one.files() {
+			previous := data
+			if data, err = os.ReadFile(name); err != nil {
+				return nil, false, err
+			}
+			consistent = consistent && (i == 0 || bytes.Equal(previous, data))
+		}
+		content, _, _ := archive.Read(data, budget) // a damaged archive is outdated
+		for _, file := range content {
+			packed[file.Path] = file.Data
+		}
+	}
+	return packed, consistent, nil
+}
+
 // Unlisted returns the archives of an import that its kustomization does not name, so that they are never applied.
 func Unlisted(folder string) ([]string, error) {
-	names, err := fs.Glob(os.DirFS(folder), domainsFolder+"/*/"+localFolder+"*.tar.gz")
-	if err != nil {
-		return nil, err
+	if !manifest.IsKustomization(folder) {
+		return nil, nil
 	}
-	generated := manifest.GeneratedFrom(folder)
+	known := map[archivePath]bool{}
+	for _, file := range manifest.GeneratedFrom(folder) {
+		known[archiveNamed(file)] = true
+	}
 	var unlisted []string
-	for _, name := range names {
-		if file := filepath.Join(folder, name); manifest.IsKustomization(folder) && !slices.Contains(generated, file) {
-			unlisted = append(unlisted, file)
+	for _, suffix := range []string{appliedSuffix, linkSuffix} {
+		names, err := fs.Glob(os.DirFS(folder), domainsFolder+"/*/"+localFolder+"*"+suffix)
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range names {
+			if file := filepath.Join(folder, name); !known[archiveNamed(file)] {
+				unlisted, known[archiveNamed(file)] = append(unlisted, file), true
+			}
 		}
 	}
 	return unlisted, nil
@@ -101,9 +120,9 @@ func Repack(local string) (added []string, err error) {
 		archives = append(archives, empty)
 	}
 	for i, data := range archives {
-		name := filepath.Join(filepath.Dir(local), archiveName(i))
-		if err = errors.Join(err, os.WriteFile(name, data, 0o644)); i >= existing {
-			added = append(added, name)
+		packed := archiveAt(filepath.Dir(local), i)
+		if err = errors.Join(err, packed.write(data)); i >= existing {
+			added = append(added, packed.applied())
 		}
 	}
 	return added, err
@@ -119,16 +138,6 @@ func readLocal(local string) (map[string][]byte, error) {
 		return nil, fmt.Errorf("%s is a link: put the file itself there", filepath.Join(local, links[0]))
 	}
 	return files, err
-}
-
-func archivesOf(local string) (names []string) {
-	for {
-		name := filepath.Join(filepath.Dir(local), archiveName(len(names)))
-		if !exists(name) {
-			return names
-		}
-		names = append(names, name)
-	}
 }
 
 func exists(name string) bool {

@@ -53,8 +53,9 @@ func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer)
 	if err != nil || !chart.IsService(c.resource) {
 		return err
 	}
-	service := &v1beta3.DataPowerService{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(c.resource.Object, service); err != nil {
+	service, before := &v1beta3.DataPowerService{}, &v1beta3.DataPowerService{}
+	convert := runtime.DefaultUnstructuredConverter.FromUnstructured
+	if err := errors.Join(convert(c.resource.Object, service), convert(c.live.Object, before)); err != nil {
 		return err
 	}
 	for _, ref := range v1beta3.References(service) {
@@ -62,10 +63,11 @@ func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer)
 		if !found || ref.Kind != v1beta3.KindConfigMap {
 			continue
 		}
-		live, key := &corev1.ConfigMap{}, client.ObjectKey{Namespace: service.Namespace, Name: ref.Name}
+		live := &corev1.ConfigMap{}
+		key := client.ObjectKey{Namespace: service.Namespace, Name: manifest.Predecessor(before, ref.Name)}
 		data, err := manifest.Data(object.Unstructured)
 		if err = errors.Join(err, client.IgnoreNotFound(p.Client.Get(ctx, key, live))); err == nil {
-			text, err = diff.Content("live/ConfigMap/"+ref.Name, "file/ConfigMap/"+ref.Name,
+			text, err = diff.Content("live/ConfigMap/"+key.Name, "file/ConfigMap/"+ref.Name,
 				revision.DataOf(live), data)
 		}
 		if err != nil {

@@ -28,6 +28,9 @@ import (
 // ErrNoRevision is returned when there is no revision to go back to.
 var ErrNoRevision = errors.New("nothing to undo")
 
+// fluxLabel holds the name of the Flux Kustomization that applies an object.
+const fluxLabel = "kustomize.toolkit.fluxcd.io/name"
+
 func NewCommand(o cli.Options) *cobra.Command {
 	var yes bool
 	var number int64
@@ -109,6 +112,10 @@ func planUndo(ctx context.Context, c cli.Clients, name string, number int64) (*u
 	}
 	if failure := r.Failure(); failure != nil { // A Secret that was refused is in no revision.
 		u.notes = append(u.notes, "The operator refused the last change: "+cli.OneLine(failure.Message)+".")
+	}
+	if u.Service.Labels[fluxLabel] != "" {
+		u.notes = append(u.notes, "Flux manages this service, and repeats the change at its next reconcile. "+
+			"Revert the commit, or suspend the Kustomization first.")
 	}
 	if len(u.target.Spec) == 0 {
 		u.leaveOut("The spec stays as it is, because the operator has no record of the earlier spec.")
@@ -236,13 +243,8 @@ func (u *undo) addInputs(ctx context.Context, c cli.Clients) error {
 	if u.restores, err = revisions.RestoresOf(ctx, c, u.after, snapshot); err != nil {
 		return err
 	}
-	for _, one := range u.restores {
-		path := "/ConfigMap/" + one.Live.Name
-		text, err := diff.Content("live"+path, u.target.title+path, revision.DataOf(one.Live), one.Data)
-		if err != nil {
-			return err
-		}
-		u.diff, u.changed = u.diff+text, append(u.changed, "ConfigMap "+one.Live.Name)
+	if err := u.addConfigMapDiffs(ctx, c); err != nil {
+		return err
 	}
 	newest, err := u.DesiredSnapshot(ctx, c)
 	if err != nil {
@@ -254,6 +256,9 @@ func (u *undo) addInputs(ctx context.Context, c cli.Clients) error {
 }
 
 // write changes the ConfigMaps first, because the spec may name one that was deleted.
+//
+// Unlike an annotation, these writes keep the field manager kubectl-datapower. Flux restores the fields that are in Git
+// under any manager. Under another manager, only the remaining fields would survive, and Git could never remove them.
 func (u *undo) write(ctx context.Context, objects client.Client) error {
 	for _, one := range u.restores {
 		if err := one.Write(ctx, objects); err != nil {

@@ -92,3 +92,14 @@ func TestUndoShowsTheDifferenceAndAsks(t *testing.T) {
 	assert.Equal(t, "image:2", ServiceOf(t, u).Spec.Image)
 	Golden(t, "rollout-undo.txt", u.Out.String())
 }
+
+func TestUndoWarnsThatFluxRepeatsTheChange(t *testing.T) {
+	u := TwoRevisions(t, newTerminal, 2)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	assert.NotContains(t, u.Problem.String(), "Flux")
+
+	labels := []byte(`{"metadata":{"labels":{"kustomize.toolkit.fluxcd.io/name":"apps"}}}`)
+	require.NoError(t, u.Objects.Patch(t.Context(), Service(), client.RawPatch("application/merge-patch+json", labels)))
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	assert.Contains(t, u.Problem.String(), "Revert the commit")
+}

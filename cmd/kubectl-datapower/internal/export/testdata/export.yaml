@@ -12,4 +12,6 @@ data:
     exit
 kind: ConfigMap
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
   name: shop-config
