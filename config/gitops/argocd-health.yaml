@@ -27,7 +27,7 @@ data:
     elseif annotations["datapower.ibm.com/pause-rollout"] == "true" and strategy.mode ~= "manual" then
       suspension = "The annotation datapower.ibm.com/pause-rollout pauses rollouts"
     end
-    -- A sync waits for a Suspended resource. So a service is Healthy once it has the requested state and no change waits.
+    -- A sync waits for a Suspended resource. So a service in the requested state is Healthy, unless a change waits.
     if suspension ~= nil then
       local reached = current.Ready ~= nil and current.Ready.status == "True" and obj.status.phase == "Running"
       if hibernates then

@@ -77,7 +77,11 @@ func TestTheHealthOfAService(t *testing.T) {
 			{type: Error, status: "True", message: "Secret a not found", observedGeneration: 2}]}`), "Degraded: Secret a not found"},
 		"corrected just now": {service("", `, status: {phase: Failed, conditions: [{type: Error, status: "True", message: "Secret a not found", observedGeneration: 1}]}`),
 			"Progressing: The operator has not reported yet"},
-		"paused":     {service(`, annotations: {datapower.ibm.com/pause: 1h}`, ", status: {phase: Running, conditions: ["+ready+"]}"), "Healthy: An annotation pauses, stops or hibernates the service"},
+		"paused": {
+			service(`, annotations: {datapower.ibm.com/pause: 1h}`,
+				", status: {phase: Running, conditions: ["+ready+"]}"),
+			"Healthy: An annotation pauses, stops or hibernates the service",
+		},
 		"not paused": {service(`, annotations: {datapower.ibm.com/pause: "false"}`, ", status: {phase: Running, conditions: ["+ready+"]}"), "Healthy: 3/3"},
 		"hibernates": {service(`, annotations: {datapower.ibm.com/hibernate: "true"}`, ", status: {phase: Pending, conditions: ["+ready+"]}"), "Suspended: An annotation pauses, stops or hibernates the service"},
 	} {

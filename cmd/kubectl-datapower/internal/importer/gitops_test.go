@@ -88,7 +88,8 @@ func TestWhatFluxKeepsOfAnImportBuildsToTheSameObjects(t *testing.T) {
 func TestGitKeepsTheArchivesOfARepositoryThatIgnoresCharts(t *testing.T) {
 	u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "a", ".gitignore": "*.tgz\n"})
 	require.NoError(t, u.Run("import", "in"))
-	out, err := exec.CommandContext(t.Context(), "sh", "-c", "git init -q && git ls-files -o --exclude-standard").Output()
+	const untracked = "git init -q && git ls-files -o --exclude-standard"
+	out, err := exec.CommandContext(t.Context(), "sh", "-c", untracked).Output()
 	require.NoError(t, err)
 	assert.Contains(t, string(out), "gateway/domains/shop/local.tgz\n")
 }
