@@ -16,8 +16,13 @@ func WithPortsOf(present, earlier any) any {
 		return earlier
 	}
 	result := maps.Clone(now)
-	if result["ports"] = before["ports"]; now["type"] != before["type"] {
-		result["ports"] = withoutNodePorts(before["ports"]) // The present type may allow none.
+	switch ports := before["ports"]; {
+	case ports == nil:
+		delete(result, "ports") // The chart values have the ports.
+	case now["type"] != before["type"]:
+		result["ports"] = withoutNodePorts(ports) // The present type may allow none.
+	default:
+		result["ports"] = ports
 	}
 	return result
 }

@@ -28,5 +28,6 @@ func TestAReturnToEarlierPortsAdmitsNoFurtherClient(t *testing.T) {
 		assert.Equal(t, decode(want), expose.WithPortsOf(now, before))
 		assert.Equal(t, []any{decode(present), decode(earlier)}, []any{now, before}, "the arguments stay the same")
 	}
+	assert.Equal(t, decode("{type: NodePort}"), expose.WithPortsOf(decode("{type: NodePort, ports: []}"), decode("{}")))
 	assert.Nil(t, expose.WithPortsOf(decode(earlier), nil))
 }

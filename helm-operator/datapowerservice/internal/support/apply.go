@@ -15,13 +15,16 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// Apply returns the rendered objects as the revisions in use need them, in the same order. Kept objects come last.
-// service is the name of the client Service. Apply does not change its arguments.
+// Apply returns the rendered objects as the revisions in use need them. The StatefulSet keeps its index, and kept
+// objects come last. service is the name of the client Service. Apply does not change its arguments.
 func (a Arrangement) Apply(
 	rendered []*unstructured.Unstructured, service string, desired Needs,
 ) ([]*unstructured.Unstructured, error) {
 	objects := slices.Clone(rendered)
 	for _, kept := range a.Objects {
+		if kept["kind"] == serviceKind && desired.LastService != nil {
+			kept = desired.LastService
+		}
 		isRendered := func(u *unstructured.Unstructured) bool { return identity(u.Object) == identity(kept) }
 		if !slices.ContainsFunc(objects, isRendered) {
 			objects = append(objects, &unstructured.Unstructured{Object: kept})
@@ -45,7 +48,7 @@ func (a Arrangement) Apply(
 		var change func(*unstructured.Unstructured) error
 		switch {
 		case isClientService(object, service):
-			change = a.route
+			change = func(u *unstructured.Unstructured) error { return a.route(u, renderedPorts) }
 		case object.GetKind() == policyKind:
 			change = a.admit
 		case object.GetKind() == accountKind:
@@ -58,10 +61,10 @@ func (a Arrangement) Apply(
 			errs = append(errs, fmt.Errorf("arrange %s for the revisions in use: %w", identity(object.Object), err))
 		}
 	}
-	return objects, errors.Join(errs...)
+	return withNodePortsFirst(objects), errors.Join(errs...)
 }
 
-func (a Arrangement) route(service *unstructured.Unstructured) error {
+func (a Arrangement) route(service *unstructured.Unstructured, rendered []corev1.ServicePort) error {
 	if a.Selected != "" {
 		selector := []string{"spec", "selector", appsv1.ControllerRevisionHashLabelKey}
 		if err := unstructured.SetNestedField(service.Object, a.Selected, selector...); err != nil {
@@ -71,7 +74,11 @@ func (a Arrangement) route(service *unstructured.Unstructured) error {
 	if a.Ports == nil || reflect.DeepEqual(a.Ports, portsOf(service)) {
 		return nil
 	}
-	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&corev1.ServiceSpec{Ports: a.Ports})
+	ports := withoutNodePorts(a.Ports)
+	if allowsNodePorts(service) {
+		ports = withReserved(a.Ports, rendered)
+	}
+	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&corev1.ServiceSpec{Ports: ports})
 	if err != nil {
 		return err
 	}

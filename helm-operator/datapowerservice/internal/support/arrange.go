@@ -92,8 +92,8 @@ func portsFor(r, desired Needs) (ports []corev1.ServicePort) {
 		switch {
 		case r.serves(port):
 		case hasFormer && r.serves(former):
-			port.TargetPort = former.TargetPort
-		case r.IsComplete && desired.serves(port):
+			port = withListenerOf(port, former)
+		case r.IsComplete && desired.serves(port), !r.maySpeak(port):
 			continue // The listener comes with the desired revision.
 		}
 		ports = append(ports, port)
@@ -103,6 +103,7 @@ func portsFor(r, desired Needs) (ports []corev1.ServicePort) {
 			ports = append(ports, port)
 		}
 	}
+	keepNodePorts(ports, r, desired)
 	return ports
 }
 
@@ -147,7 +148,7 @@ func (r revision) excludesAny(all []revision) bool {
 			sendsThere := slices.ContainsFunc(other.ports, func(p corev1.ServicePort) bool {
 				return target(p) == target(port)
 			})
-			mayServe := other.serves(port) || (sendsThere && !other.IsComplete)
+			mayServe := other.serves(port) || (sendsThere && !other.IsComplete && other.maySpeak(port))
 			return r.serves(port) && !mayServe
 		})
 	})

@@ -5,8 +5,9 @@
 // keeps the result. [Arrange] combines the needs of all revisions in use, and [Arrangement.Apply] changes the rendered
 // objects. All functions are pure.
 //
-// A Service has one target for each port. So while revisions listen on different ports, the Service selects the pods of
-// one revision, and changes its selector and its ports in one write.
+// A Service has one target and one appProtocol for each port. So while revisions differ in these, the Service selects
+// the pods of one revision, and changes its selector and its ports in one write. All other settings of the Service,
+// such as its source ranges, are always the newest ones.
 package support
 
 import (
@@ -18,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 )
@@ -44,6 +46,9 @@ type Needs struct {
 	PullSecrets []string `json:"pullSecrets,omitempty"`
 	// Objects are the client Service, the Ingresses, the routes and the RoleBinding as they were rendered.
 	Objects []map[string]any `json:"objects,omitempty"`
+	// LastService is the client Service as it was last rendered, if the chart no longer renders one. The copy of an
+	// older revision could admit clients that the user has since locked out.
+	LastService map[string]any `json:"lastService,omitempty"`
 }
 
 // Decode returns the stored needs of a revision. A revision of an earlier release has none.
@@ -57,7 +62,8 @@ func Decode(stored json.RawMessage) (n Needs, err error) {
 	return n, nil
 }
 
-// NeedsOf returns the needs of a rendered revision. service is the name of the client Service.
+// NeedsOf returns the needs of a rendered revision. service is the name of the client Service. earlier has the
+// newest needs first.
 //
 // If the revision is known not to listen on a new target port, the port keeps the target that it had in earlier. So a
 // typo does no harm, and the spec may arrive before the ConfigMap that moves the listener.
@@ -73,6 +79,9 @@ func NeedsOf(rendered []*unstructured.Unstructured, service string, known lint.P
 			n.Objects = append(n.Objects, object.Object)
 		}
 	}
+	if n.service() == nil && len(earlier) > 0 {
+		n.LastService = earlier[0].service()
+	}
 	proven := Needs{Open: known.Open}
 	for i, port := range n.Ports {
 		former, hasFormer := proven.formerOf(port, earlier)
@@ -80,7 +89,7 @@ func NeedsOf(rendered []*unstructured.Unstructured, service string, known lint.P
 		switch {
 		case proven.serves(port):
 		case isUnserved && hasFormer:
-			n.Ports[i].TargetPort = former.TargetPort
+			n.Ports[i] = withListenerOf(port, former)
 		case !isUnserved: // The user knows best where the inputs prove nothing.
 			if n.Open = append(n.Open, port.TargetPort.IntVal); hasFormer {
 				n.Former = append(n.Former, former)
@@ -90,6 +99,16 @@ func NeedsOf(rendered []*unstructured.Unstructured, service string, known lint.P
 	slices.Sort(n.Open)
 	n.Open = slices.Compact(n.Open)
 	return n
+}
+
+// service returns the newest client Service, or nil.
+func (n Needs) service() map[string]any {
+	for _, object := range n.Objects {
+		if object["kind"] == serviceKind {
+			return object
+		}
+	}
+	return n.LastService
 }
 
 // formerOf returns the newest earlier form of a port that the gateways serve.
@@ -117,7 +136,7 @@ func (n Needs) beside(desired Needs) Needs {
 		_, isStillTrusted := counterpart(desired.Former, port)
 		if wasTrusted && !isStillTrusted && desired.serves(port) {
 			n.Open = slices.DeleteFunc(n.Open, func(open int32) bool { return open == port.TargetPort.IntVal })
-			n.Ports[i].TargetPort = former.TargetPort
+			n.Ports[i] = withListenerOf(port, former)
 		}
 	}
 	return n
@@ -138,9 +157,33 @@ func (n Needs) Warnings() (warnings []string) {
 	return warnings
 }
 
-// serves reports whether the gateways listen on the target of a port. Kubernetes resolves a name for each pod.
+// serves reports whether the gateways listen on the target of a port, with the port's protocol. Kubernetes resolves a
+// named target for each pod.
 func (n Needs) serves(port corev1.ServicePort) bool {
-	return port.TargetPort.Type == intstr.String || slices.Contains(n.Open, port.TargetPort.IntVal)
+	isOpen := port.TargetPort.Type == intstr.String || slices.Contains(n.Open, port.TargetPort.IntVal)
+	return isOpen && n.maySpeak(port)
+}
+
+// maySpeak is false if the revision exposes the target of a port only with other application protocols.
+func (n Needs) maySpeak(port corev1.ServicePort) bool {
+	const unset = "http" // Proxies send plain HTTP to a port without appProtocol.
+	isExposed := false
+	for _, own := range n.Ports {
+		if target(own) != target(port) {
+			continue
+		}
+		if ptr.Deref(own.AppProtocol, unset) == ptr.Deref(port.AppProtocol, unset) {
+			return true
+		}
+		isExposed = true
+	}
+	return !isExposed
+}
+
+// withListenerOf returns a port with the fields of former that describe the gateway's listener.
+func withListenerOf(port, former corev1.ServicePort) corev1.ServicePort {
+	port.TargetPort, port.AppProtocol = former.TargetPort, former.AppProtocol
+	return port
 }
 
 // counterpart finds the port that has the same number or the same name.
