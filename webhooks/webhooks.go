@@ -170,7 +170,10 @@ func admissionHandler(cached client.Reader, service *config.Service) (http.Handl
 		defer cancel()
 		return cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &v1beta3.DataPowerService{}) == nil
 	}
-	webhooks := &admission.Webhooks{Defaults: defaults, Catalogue: service.Catalogue, ServiceExists: exists, Metrics: admissionMetrics(), Clock: clock.RealClock{}}
+	webhooks := &admission.Webhooks{
+		Defaults: defaults, Catalogue: service.Catalogue, Effective: service.Decode, ServiceExists: exists,
+		Metrics: admissionMetrics(), Clock: clock.RealClock{},
+	}
 	mux := http.NewServeMux()
 	for path, handler := range webhooks.Handlers() {
 		mux.Handle(path, handler)

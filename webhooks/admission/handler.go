@@ -9,12 +9,14 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
@@ -25,6 +27,8 @@ type Webhooks struct {
 	Defaults defaults.Defaults
 	// Catalogue holds the known versions and licences.
 	Catalogue validation.Catalogue
+	// Effective decodes a DataPowerService with the chart values in its spec. If it is nil, there are no chart values.
+	Effective func(stored *unstructured.Unstructured) (*v1beta3.DataPowerService, error)
 	// ServiceExists reports whether a DataPowerService exists. It must read from a cache and not block. It returns
 	// false if it does not know, and the response then lacks a warning.
 	ServiceExists func(ctx context.Context, namespace, name string) bool

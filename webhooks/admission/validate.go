@@ -47,9 +47,24 @@ func (w *Webhooks) validate(ctx context.Context, kind Kind, request admission.Re
 	case "v1beta2":
 		return validateOlder[v1beta2.DataPowerService](raw, old, w.Catalogue)
 	}
-	return decodeAndValidate(raw, old, func(svc, old *v1beta3.DataPowerService) (field.ErrorList, []string) {
-		return validation.Service(svc, old, w.Catalogue)
+	return decodeAndValidate(raw, old, func(svc, was *v1beta3.DataPowerService) (field.ErrorList, []string) {
+		errs, warnings := validation.Service(svc, was, w.Catalogue)
+		exposureErrs, exposureWarnings := validation.Exposure(w.effective(svc, raw), w.effective(was, old))
+		return append(errs, exposureErrs...), append(warnings, exposureWarnings...)
 	})
+}
+
+// effective returns a service with its effective spec. It reads raw, because only there can an empty string replace a
+// chart value. If the chart values do not fit, it returns the stored service, and the helm-operator reports the error.
+func (w *Webhooks) effective(stored *v1beta3.DataPowerService, raw []byte) *v1beta3.DataPowerService {
+	var object unstructured.Unstructured
+	if stored == nil || w.Effective == nil || utiljson.Unmarshal(raw, &object.Object) != nil {
+		return stored
+	}
+	if effective, err := w.Effective(&object); err == nil {
+		return effective
+	}
+	return stored
 }
 
 // validateOlder validates a DataPowerService of an older version, whose type is T.

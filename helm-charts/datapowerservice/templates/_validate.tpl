@@ -11,6 +11,12 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- include "datapowerservice.validate.domains" . -}}
 {{- include "datapowerservice.validate.storage" . -}}
 {{- include "datapowerservice.validate.scaling" . -}}
+{{- with .Values.expose -}}
+{{- include "datapowerservice.validate.expose" . -}}
+{{- end -}}
+{{- with .Values.topologySpreadConstraints -}}
+{{- include "datapowerservice.validate.spread" . -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Fails when two entries of a list have the same key. Arguments (dict): path, list, key. */}}
@@ -98,6 +104,80 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- end -}}
 {{- if not (include "datapowerservice.hpa.metrics" .) -}}
 {{- fail "spec.podAutoScaling.hpa: needs a target above 0 for CPU or memory" -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Fails for a name without the syntax of a label's key. Arguments (dict): path, name. */}}
+{{- define "datapowerservice.validate.qualified" -}}
+{{- if not (regexMatch `^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-\w.]{0,61}[A-Za-z0-9])?$` .name) -}}
+{{- fail (printf "%s: must be an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'" .path) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Argument: the value of `expose`. */}}
+{{- define "datapowerservice.validate.expose" -}}
+{{- $type := .type | default "ClusterIP" -}}
+{{- range $field := list "loadBalancerSourceRanges" "loadBalancerClass" -}}
+{{- if and (get $ $field) (ne $type "LoadBalancer") -}}
+{{- fail (printf "spec.expose.%s: needs the type LoadBalancer: set spec.expose.type, or remove the field" $field) -}}
+{{- end -}}
+{{- end -}}
+{{- with .loadBalancerClass -}}
+{{- include "datapowerservice.validate.qualified" (dict "path" "spec.expose.loadBalancerClass" "name" .) -}}
+{{- end -}}
+{{- range $i, $cidr := .loadBalancerSourceRanges -}}
+{{- if not (regexMatch `^((\d{1,3}\.){3}\d{1,3}/(3[0-2]|[12]?\d)|[[:xdigit:]]*:[[:xdigit:]:.]+/\d{1,3})$` $cidr) -}}
+{{- fail (printf "spec.expose.loadBalancerSourceRanges[%d]: must be a CIDR, for example 192.0.2.0/24" $i) -}}
+{{- end -}}
+{{- end -}}
+{{- $needsNodes := ternary "externalTrafficPolicy" "" (not (empty .externalTrafficPolicy)) -}}
+{{- $nodePorts := list -}}
+{{- range $i, $port := .ports -}}
+{{- with .appProtocol -}}
+{{- include "datapowerservice.validate.qualified" (dict "path" (printf "spec.expose.ports[%d].appProtocol" $i) "name" .) -}}
+{{- end -}}
+{{- with .nodePort -}}
+{{- if has (int64 .) $nodePorts -}}
+{{- fail (printf "spec.expose.ports[%d].nodePort: must differ from the node ports of the other ports" $i) -}}
+{{- end -}}
+{{- $nodePorts = append $nodePorts (int64 .) -}}
+{{- $needsNodes = $needsNodes | default (printf "ports[%d].nodePort" $i) -}}
+{{- end -}}
+{{- end -}}
+{{- if and $needsNodes (eq $type "ClusterIP") -}}
+{{- fail (printf "spec.expose.%s: needs the type NodePort or LoadBalancer: set spec.expose.type, or remove the field" $needsNodes) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Argument: the value of `topologySpreadConstraints`. */}}
+{{- define "datapowerservice.validate.spread" -}}
+{{- $seen := list -}}
+{{- range $i, $constraint := . -}}
+{{- $path := printf "spec.topologySpreadConstraints[%d]" $i -}}
+{{- if lt (int64 .maxSkew) 1 -}}
+{{- fail (printf "%s.maxSkew: must be at least 1" $path) -}}
+{{- end -}}
+{{- include "datapowerservice.validate.qualified" (dict "path" (printf "%s.topologyKey" $path) "name" (.topologyKey | default "")) -}}
+{{- if not (has .whenUnsatisfiable (list "DoNotSchedule" "ScheduleAnyway")) -}}
+{{- fail (printf "%s.whenUnsatisfiable: must be DoNotSchedule or ScheduleAnyway" $path) -}}
+{{- end -}}
+{{- if has (list .topologyKey .whenUnsatisfiable) $seen -}}
+{{- fail (printf "%s: must differ from the other constraints in topologyKey or whenUnsatisfiable" $path) -}}
+{{- end -}}
+{{- $seen = append $seen (list .topologyKey .whenUnsatisfiable) -}}
+{{- if and .minDomains (ne .whenUnsatisfiable "DoNotSchedule") -}}
+{{- fail (printf "%s.minDomains: needs whenUnsatisfiable: DoNotSchedule" $path) -}}
+{{- end -}}
+{{- $keys := keys ((.labelSelector).matchLabels | default dict) -}}
+{{- range (.labelSelector).matchExpressions -}}
+{{- $keys = append $keys .key -}}
+{{- end -}}
+{{- range $j, $key := .matchLabelKeys -}}
+{{- if has $key $keys -}}
+{{- fail (printf "%s.matchLabelKeys[%d]: must occur only once in labelSelector and matchLabelKeys together" $path $j) -}}
+{{- end -}}
+{{- $keys = append $keys $key -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

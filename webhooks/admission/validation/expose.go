@@ -12,6 +12,7 @@ func (f *findings) expose(expose *v1beta3.Expose, path *field.Path) {
 		return
 	}
 	f.annotationPairs(expose.Annotations, path.Child("annotations"))
+	f.frontDoor(expose, path)
 	for i, port := range expose.Ports {
 		f.route(port.Route, path.Child("ports").Index(i).Child("route"))
 		if port.Ingress != nil {

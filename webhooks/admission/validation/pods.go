@@ -22,6 +22,7 @@ func (f *findings) pods(spec *v1beta3.DataPowerServiceSpec) {
 	f.tolerations(spec.Tolerations, specPath.Child("tolerations"))
 	f.object(specPath.Child("serviceAccountName"), spec.ServiceAccountName, "ServiceAccount")
 	f.affinity(spec.Affinity, specPath.Child("affinity"))
+	f.spreadConstraints(spec.TopologySpreadConstraints, specPath.Child("topologySpreadConstraints"))
 	f.labelPairs(spec.Labels, specPath.Child("labels"))
 	f.labelPairs(spec.NodeSelector, specPath.Child("nodeSelector"))
 	f.annotationPairs(spec.Annotations, specPath.Child("annotations"))
