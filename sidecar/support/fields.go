@@ -24,6 +24,8 @@ var namingFields = fieldSet(`
 	stalePeers startedAt startTime state status storageClassName storedVersions subdomain targetPort terminationMessagePolicy
 	tlsSecret topologyKey type unhealthyPodEvictionPolicy updateRevision use version volumeMode volumeName whenDeleted
 	whenScaled whenUnsatisfiable rolloutState caSecret clientSecret
+	appProtocol controllerName hostnames loadBalancerClass loadBalancerSourceRanges nodeAffinityPolicy nodeTaintsPolicy
+	sectionName
 `)
 
 // quantityFields are maps from resources to quantities.

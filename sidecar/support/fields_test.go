@@ -19,7 +19,7 @@ import (
 var redactedFields = []string{
 	// Users can write anything into these fields.
 	"DataPowerServiceSpec.Annotations", "DataPowerServiceSpec.InitCmds", "Expose.Annotations",
-	"ExposedIngress.Annotations", "TracingEnvVar.Value",
+	"ExposedIngress.Annotations", "ExposedRoute.Annotations", "CommonMetadata.Annotations", "TracingEnvVar.Value",
 	"GateRequest.Path", "GateRequest.Body", "RequestHeader.Value", "ExpectedResponse.BodyContains",
 	// These fields are derived from Secrets, or can contain Secrets.
 	"DeployedRelease.InventoryDigest", "DeployedRelease.Manifest",

@@ -45,10 +45,22 @@ var duplicated = map[string]string{
 
 	"rolloutGate.requests[].headers": `rolloutGate: {requests: [{name: a, port: 1,
   headers: [{name: a, value: a}, {name: a, value: a}]}]}`,
+	"expose.loadBalancerSourceRanges": `expose: {type: LoadBalancer, ports: [{name: a, port: 1}],
+  loadBalancerSourceRanges: [192.0.2.0/24, 192.0.2.0/24]}`,
+	"expose.ports[].route.hostnames": `expose: {ports: [{name: a, port: 1,
+  route: {parentRefs: [{name: a}], hostnames: [a, a]}}]}`,
+	"expose.ports[].route.parentRefs": `expose: {ports: [{name: a, port: 1,
+  route: {parentRefs: [{name: a}, {name: a}]}}]}`,
+	"topologySpreadConstraints": `topologySpreadConstraints: [
+  {maxSkew: 1, topologyKey: a, whenUnsatisfiable: DoNotSchedule},
+  {maxSkew: 1, topologyKey: a, whenUnsatisfiable: DoNotSchedule}]`,
+	"topologySpreadConstraints[].matchLabelKeys": `topologySpreadConstraints: [
+  {maxSkew: 1, topologyKey: a, whenUnsatisfiable: DoNotSchedule, matchLabelKeys: [a, a]}]`,
 }
 
 // passedOnLists begin the paths of the lists that duplicated leaves out.
-var passedOnLists = regexp.MustCompile(`^(affinity|lifecycle|livenessProbe|readinessProbe|storage\[\]\.selector|jaegerTracing)\.`)
+var passedOnLists = regexp.MustCompile(`^(affinity|lifecycle|livenessProbe|readinessProbe|storage\[\]\.selector|` +
+	`jaegerTracing|topologySpreadConstraints\[\]\.labelSelector)\.`)
 
 func duplicatesAreRefusedOrNoObstacle(t *testing.T, server client.Client) {
 	for _, path := range lists("", specSchema(t)) {

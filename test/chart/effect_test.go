@@ -36,6 +36,7 @@ var operators = map[string]bool{
 var passedOn = map[string]bool{
 	"affinity": true, "livenessProbe": true, "readinessProbe": true, "lifecycle": true, "tolerations[]": true,
 	"env[].valueFrom": true, "storage[].selector": true,
+	"topologySpreadConstraints": true, "expose.loadBalancerSourceRanges": true,
 }
 
 // alternatives are values that a field may have instead: none, the others of an enumeration, a longer or larger one.
@@ -82,14 +83,17 @@ func TestEveryFieldOfTheSpecHasAnEffect(t *testing.T) {
 	effective := map[string]bool{
 		"license.accept":                   true, // TestALicenceMustBeAccepted
 		"domains[].passwordMap[].generate": true, // the chart refuses an alias without it or a Secret
+
+		"expose.ports[].route.parentRefs[].group": true, // its only value is the default
 	}
+	routes := []string{"gateway.networking.k8s.io/v1/HTTPRoute", "gateway.networking.k8s.io/v1/TLSRoute"}
 	for name, f := range fixtures(t) {
 		rendered := func() map[string]string {
 			assembled, err := f.assemble(t)
 			if err != nil {
 				return nil // the operator refuses the alternative
 			}
-			files, err := renderFiles(loadChart(t), f.release, assembled)
+			files, err := renderFiles(loadChart(t), f.release, assembled, routes...)
 			if err != nil {
 				return nil // the chart refuses the alternative
 			}

@@ -5,6 +5,7 @@ is not rendered, so that another field manager or a mutating policy can set it.
 {{- define "datapowerservice.clientService" -}}
 {{- if .Values.expose -}}
 {{- $ports := list -}}
+{{- $fixed := list -}}
 {{- range .Values.expose.ports -}}
 {{- $port := dict "name" .name "port" .port "targetPort" (.targetPort | default .port) -}}
 {{- range $key, $value := pick . "appProtocol" "nodePort" -}}
@@ -13,6 +14,26 @@ is not rendered, so that another field manager or a mutating policy can set it.
 {{- end -}}
 {{- end -}}
 {{- $ports = append $ports $port -}}
+{{- if .nodePort -}}
+{{- $fixed = append $fixed $port -}}
+{{- end -}}
+{{- end -}}
+{{- /*
+In a dry run, the API server gives a port without nodePort the number after the preceding node ports, and then refuses a
+port that names this number. So if node ports are that close, the ports without one come first.
+*/ -}}
+{{- $free := sub (len $ports) (len $fixed) -}}
+{{- $areClose := false -}}
+{{- range $a := $fixed -}}
+{{- range $fixed -}}
+{{- $gap := sub .nodePort $a.nodePort -}}
+{{- $areClose = or $areClose (and (gt $gap 0) (le $gap $free)) -}}
+{{- end -}}
+{{- end -}}
+{{- if $areClose -}}
+{{- range $fixed -}}
+{{- $ports = append (without $ports .) . -}}
+{{- end -}}
 {{- end -}}
 {{- set (omit .Values.expose "ports") "ports" $ports | toJson -}}
 {{- else if (.Values.service).enabled -}}

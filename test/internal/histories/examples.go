@@ -32,6 +32,7 @@ var Examples = map[string]Example{
 	"affinity": {Value: "{podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: " +
 		"[{weight: 5, podAffinityTerm: {topologyKey: kubernetes.io/hostname}}]}}"},
 	"annotations":          {Value: "{example.com/team: edge}"},
+	"commonMetadata":       {Value: "{labels: {owner: edge}, annotations: {cost-centre: a}}", KeepsPods: true},
 	"createServiceBinding": {Value: "always", KeepsPods: true},
 	"cryptoMode":           {Value: "permissive"},
 	"debug":                {Value: "true"},
@@ -59,9 +60,13 @@ var Examples = map[string]Example{
 	"nodeSelector":  {Value: "{kubernetes.io/arch: amd64}"},
 	"odTracing": {KeepsPods: true, Value: "{enabled: false, imageAgent: agent, imageCollector: collector, " +
 		"imagePullPolicy: Always, odTracingDataHostname: data, odTracingRegistrationHostname: registration}"},
-	"peering":                 {Value: "[{name: quotas, domain: shop}]"},
-	"podAutoScaling":          {Value: "{method: HPA, hpa: {minReplicas: 1, maxReplicas: 4}}", KeepsPods: true},
-	"podManagementPolicy":     {Value: "OrderedReady", KeepsPods: true, Immutable: true},
+	"peering":             {Value: "[{name: quotas, domain: shop}]"},
+	"podAutoScaling":      {Value: "{method: HPA, hpa: {minReplicas: 1, maxReplicas: 4}}", KeepsPods: true},
+	"podManagementPolicy": {Value: "OrderedReady", KeepsPods: true, Immutable: true},
+	"priorityClassName": {
+		Value: "gateways",
+		Needs: "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: gateways}, value: 0}",
+	},
 	"rbm":                     {Value: "{passwordHashAlgorithm: sha256}"},
 	"readinessProbe":          {Value: "{periodSeconds: 7}"},
 	"readinessTimeoutSeconds": {Value: "600", KeepsPods: true},
@@ -80,7 +85,10 @@ var Examples = map[string]Example{
 	"storage":                       {Value: "[{type: ephemeral, path: /scratch}]"},
 	"terminationGracePeriodSeconds": {Value: "45"},
 	"tolerations":                   {Value: "[{key: gateways, operator: Exists}]"},
-	"updateStrategy":                {Value: "{rolloutHistoryLimit: 5}", KeepsPods: true},
-	"users":                         {Value: "[{name: second, passwordSecret: gw-admin, accessLevel: privileged}]"},
-	"version":                       {Value: "10.6.0.11sr1"},
+	"topologySpreadConstraints": {
+		Value: "[{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}]",
+	},
+	"updateStrategy": {Value: "{rolloutHistoryLimit: 5}", KeepsPods: true},
+	"users":          {Value: "[{name: second, passwordSecret: gw-admin, accessLevel: privileged}]"},
+	"version":        {Value: "10.6.0.11sr1"},
 }

@@ -134,6 +134,17 @@ affinity:
 tolerations:
   - key: gateways
     operator: Exists
+topologySpreadConstraints:
+  - maxSkew: 1
+    topologyKey: topology.kubernetes.io/zone
+    whenUnsatisfiable: DoNotSchedule
+    matchLabelKeys: [controller-revision-hash]
+priorityClassName: gateways
+commonMetadata:
+  labels:
+    example.com/owner: edge
+  annotations:
+    example.com/cost-centre: "42"
 nodeSelector:
   pool: gateways
 storage:
@@ -191,10 +202,22 @@ expose:
   type: LoadBalancer
   annotations:
     example.com/lb: internal
+  externalTrafficPolicy: Local
+  loadBalancerSourceRanges: [192.0.2.0/24, "2001:db8::/32"]
+  loadBalancerClass: example.com/internal
   ports:
     - name: https
       port: 443
       targetPort: 8443
+      appProtocol: https
+      nodePort: 30043
+      route:
+        parentRefs:
+          - {group: gateway.networking.k8s.io, kind: Gateway, namespace: edge, name: public, sectionName: tls, port: 443}
+        hostnames: [api.example.com]
+        passthrough: true
+        annotations:
+          example.com/dns: public
       ingress:
         host: api.example.com
         annotations:
