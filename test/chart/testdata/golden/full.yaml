@@ -2,6 +2,8 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   annotations:
+    datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+    example.com/cost-centre: "42"
     route.openshift.io/termination: passthrough
   labels:
     app.kubernetes.io/component: datapower
@@ -9,7 +11,9 @@ metadata:
     app.kubernetes.io/managed-by: datapower-operator
     app.kubernetes.io/name: datapower
     app.kubernetes.io/version: 10.6.0.9sr2
+    datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
     datapower.ibm.com/service: full
+    example.com/owner: edge
   name: full-https
   namespace: gateways
 spec:
@@ -27,13 +31,18 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
+  annotations:
+    datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+    example.com/cost-centre: "42"
   labels:
     app.kubernetes.io/component: datapower
     app.kubernetes.io/instance: gateways-full
     app.kubernetes.io/managed-by: datapower-operator
     app.kubernetes.io/name: datapower
     app.kubernetes.io/version: 10.6.0.9sr2
+    datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
     datapower.ibm.com/service: full
+    example.com/owner: edge
   name: full-http
   namespace: gateways
 spec:
@@ -56,13 +65,18 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
+  annotations:
+    datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+    example.com/cost-centre: "42"
   labels:
     app.kubernetes.io/component: datapower
     app.kubernetes.io/instance: gateways-full
     app.kubernetes.io/managed-by: datapower-operator
     app.kubernetes.io/name: datapower
     app.kubernetes.io/version: 10.6.0.9sr2
+    datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
     datapower.ibm.com/service: full
+    example.com/owner: edge
   name: full
   namespace: gateways
 spec:
@@ -75,13 +89,18 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  annotations:
+    datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+    example.com/cost-centre: "42"
   labels:
     app.kubernetes.io/component: datapower
     app.kubernetes.io/instance: gateways-full
     app.kubernetes.io/managed-by: datapower-operator
     app.kubernetes.io/name: datapower
     app.kubernetes.io/version: 10.6.0.9sr2
+    datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
     datapower.ibm.com/service: full
+    example.com/owner: edge
   name: full-headless
   namespace: gateways
 spec:
@@ -127,6 +146,8 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
+    datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+    example.com/cost-centre: "42"
     example.com/lb: internal
   labels:
     app.kubernetes.io/component: datapower
@@ -134,12 +155,21 @@ metadata:
     app.kubernetes.io/managed-by: datapower-operator
     app.kubernetes.io/name: datapower
     app.kubernetes.io/version: 10.6.0.9sr2
+    datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
     datapower.ibm.com/service: full
+    example.com/owner: edge
   name: full
   namespace: gateways
 spec:
+  externalTrafficPolicy: Local
+  loadBalancerClass: example.com/internal
+  loadBalancerSourceRanges:
+  - 192.0.2.0/24
+  - 2001:db8::/32
   ports:
-  - name: https
+  - appProtocol: https
+    name: https
+    nodePort: 30043
     port: 443
     targetPort: 8443
   - name: http
@@ -156,15 +186,19 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
     datapower.ibm.com/custom-image: "true"
     datapower.ibm.com/license: L-WRRP-ZHFMSQ
+    example.com/cost-centre: "42"
   labels:
     app.kubernetes.io/component: datapower
     app.kubernetes.io/instance: gateways-full
     app.kubernetes.io/managed-by: datapower-operator
     app.kubernetes.io/name: datapower
     app.kubernetes.io/version: 10.6.0.9sr2
+    datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
     datapower.ibm.com/service: full
+    example.com/owner: edge
   name: full
   namespace: gateways
 spec:
@@ -413,6 +447,7 @@ spec:
           name: snmp-exporter
       nodeSelector:
         pool: gateways
+      priorityClassName: gateways
       readinessGates:
       - conditionType: datapower.ibm.com/rollout-gate
       securityContext:
@@ -430,6 +465,15 @@ spec:
       tolerations:
       - key: gateways
         operator: Exists
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            datapower.ibm.com/service: full
+        matchLabelKeys:
+        - controller-revision-hash
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
       volumes:
       - name: revision
         projected:
@@ -483,6 +527,12 @@ spec:
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata:
+      annotations:
+        datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+        example.com/cost-centre: "42"
+      labels:
+        datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
+        example.com/owner: edge
       name: storage-opt-ibm-datapower-drouter-config
     spec:
       accessModes:
@@ -495,6 +545,12 @@ spec:
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata:
+      annotations:
+        datapower.ibm.com/common-metadata: '{"annotations":["example.com/cost-centre"],"labels":["example.com/owner"]}'
+        example.com/cost-centre: "42"
+      labels:
+        datapower.ibm.com/common-metadata: 97d7799fa32d6e1a
+        example.com/owner: edge
       name: storage-opt-ibm-datapower-drouter-local-files-6622e6fc
     spec:
       accessModes:
