@@ -23,6 +23,7 @@ import (
 func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 	e := env.New(t, cluster.Options{Nodes: 3}, env.File(t, "config/crd/bases"), env.File(t, "config/crd/oda/bases"),
 		env.IstioCRDs(t))
+	e.InstallGatewayAPI("httproutes", "tlsroutes", "backendtlspolicies")
 	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
 	e.Kubectl("create", "namespace", "datapower-system")
 	e.Start(env.Command{Program: "helm-operator"})
@@ -116,6 +117,9 @@ func boots(s *env.Env, fleet *gateway.Fleet, service string) {
 	assert.Empty(s, first.Config().Errors)
 	assert.Empty(s, first.Config().Unchecked, "add these commands to the simulator, from a public record")
 	assert.Empty(s, first.Config().Down())
+	for route := range strings.FieldsSeq(s.Kubectl("get", "httproutes,tlsroutes", "--output=name")) {
+		s.AnswerRoute(route, "True", "Accepted")
+	}
 	s.Says("dp/"+service, "Warning", "False")
 }
 
