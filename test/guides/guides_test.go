@@ -90,7 +90,7 @@ func TestLinksOfDocumentsLeadSomewhere(t *testing.T) {
 	for _, path := range documents(t) {
 		data, err := os.ReadFile(path)
 		require.NoError(t, err)
-		for _, found := range link.FindAllStringSubmatch(string(data), -1) {
+		for _, found := range link.FindAllStringSubmatch(codeSpan.ReplaceAllString(string(data), "code"), -1) {
 			target, anchor, _ := strings.Cut(found[1], "#")
 			if strings.Contains(target, "://") {
 				continue
@@ -110,6 +110,7 @@ func TestLinksOfDocumentsLeadSomewhere(t *testing.T) {
 }
 
 var (
+	codeSpan  = regexp.MustCompile("`[^`\n]+`")
 	heading   = regexp.MustCompile(`(?m)^#+ +(.*)$`)
 	unwritten = regexp.MustCompile(`[^\p{L}\p{N}_ -]`)
 )
