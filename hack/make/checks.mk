@@ -158,3 +158,7 @@ bench-metrics: test-programs need-slow ## Measure the metrics of 300 gateways, o
 .PHONY: bench-inputs
 bench-inputs: test-programs ## Measure helm-operator while ten services have inputs at the limits
 	$(TEST_ENV) $(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/largeinputs
+
+.PHONY: bench-fleet
+bench-fleet: test-programs ## Time a change of 100 services with and without the rollout gate; BENCH_FLAGS="-services 10 -boot 0s -stop 0s"
+	$(TEST_ENV) $(GO) test -run '^$$' -bench . -benchtime 1x -timeout 120m ./test/integration/fleet $(BENCH_FLAGS)
