@@ -12,7 +12,14 @@ func commands(name string, small, largest int, text func(size int) string) Shape
 	return Shape{name, small, largest, func(size int) *Service { return newService().withCommands(text(size)) }}
 }
 
-const settingsOfLongObjects = 200_000
+const (
+	settingsOfLongObjects = 200_000
+	comment               = "# a comment with 32 characters.\n"
+)
+
+func handlers(count int) string {
+	return numbered("source-http h%d\n  local-address a%[1]d\n  port %[1]d\nexit\n", count)
+}
 
 var commandShapes = []Shape{
 	commands("ordinary-objects", 100, 45_000, func(size int) string {
@@ -35,9 +42,7 @@ var commandShapes = []Shape{
 		return strings.Repeat(line(perLine), size/perLine) + line(size%perLine)
 	}),
 	commands("urls", 100, 1_900_000, func(size int) string { return strings.Repeat("a local:///a/../b.js\n", size) }),
-	commands("handlers", 100, 99_000, func(size int) string {
-		return numbered("source-http h%d\n  local-address a%[1]d\n  port %[1]d\nexit\n", size)
-	}),
+	commands("handlers", 100, 99_000, handlers),
 	commands("handlers-that-clash-with-a-long-name", 100, 99_000, func(size int) string {
 		const clash, perLine = "source-http h;local-address a;exit;", 25_000
 		return "source-http " + strings.Repeat("n", 5*size) + "\nexit\n" +

@@ -61,19 +61,7 @@ var fileShapes = []Shape{
 		}
 		return s
 	}},
-	{"all-limits-at-once", 1, 1000, func(permille int) *Service {
-		handlers := numbered("source-http h%d\n  local-address a%[1]d\n  port %[1]d\nexit\n", 99*permille)
-		s := newService().withCommands(handlers + strings.Repeat("# a comment with 32 characters.\n", 1300*permille))
-		for i, chunk := range slices.Collect(slices.Chunk(noise(22*permille<<10, 256), objectBytes)) {
-			s.withLocal(fmt.Sprint(i, ".bin"), chunk)
-		}
-		s.Spec.Domains = append(s.Spec.Domains,
-			v1beta3.Domain{Name: "copy", DPApp: &v1beta3.DPApp{Local: s.Spec.Domains[0].DPApp.Local}})
-		for names := range slices.Chunk(strings.Fields(numbered("%d ", 90*permille)), keysPerObject) {
-			s.withLocal("a.tgz", archiveOf(names, make([]byte, 400)))
-		}
-		return s
-	}},
+	{"all-limits-at-once", 1, 1000, func(permille int) *Service { return nearAllLimits(permille, 400) }},
 	{"overlapping-zip-members", 50, 0, func(size int) *Service {
 		return newService().withLocal("a.zip", overlappingZIP(size))
 	}},
@@ -83,6 +71,21 @@ var fileShapes = []Shape{
 		app.Local = slices.Repeat(app.Local, size)
 		return s
 	}},
+}
+
+// nearAllLimits returns a service with a share of the limits for commands, handlers, files and compressed bytes. Each
+// of its many small files has fileBytes.
+func nearAllLimits(permille, fileBytes int) *Service {
+	s := newService().withCommands(handlers(99*permille) + strings.Repeat(comment, 1300*permille))
+	for i, chunk := range slices.Collect(slices.Chunk(noise(22*permille<<10, 256), objectBytes)) {
+		s.withLocal(fmt.Sprint(i, ".bin"), chunk)
+	}
+	s.Spec.Domains = append(s.Spec.Domains,
+		v1beta3.Domain{Name: "copy", DPApp: &v1beta3.DPApp{Local: s.Spec.Domains[0].DPApp.Local}})
+	for names := range slices.Chunk(strings.Fields(numbered("%d ", 90*permille)), keysPerObject) {
+		s.withLocal("a.tgz", archiveOf(names, make([]byte, fileBytes)))
+	}
+	return s
 }
 
 // noise returns random bytes with as many different values as letters says.

@@ -29,7 +29,7 @@ type Shape struct {
 
 // All returns every shape.
 func All() []Shape {
-	return slices.Concat(commandShapes, fileShapes, secretShapes, checkShapes, certificateShapes)
+	return slices.Concat(commandShapes, fileShapes, secretShapes, checkShapes, certificateShapes, parserShapes)
 }
 
 // Service is the spec of a DataPowerService with its ConfigMaps and Secrets, by name and key.

@@ -4,10 +4,7 @@ package largeinputs_test
 
 import (
 	"fmt"
-	"os"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -30,6 +27,11 @@ func BenchmarkTenServicesAtTheLimits(b *testing.B) {
 			"archives-that-compress-slowly", "long-paths-on-volumes", "many-users", "certificates-in-many-domains")
 	})
 	b.Run("all-limits-at-once", func(b *testing.B) { measure(b, slices.Repeat([]string{"all-limits-at-once"}, 10)...) })
+	b.Run("parsers", func(b *testing.B) {
+		measure(b, "costly-attributes", "costly-namespaces", "costly-imports", "costly-scripts", "costly-json",
+			"costly-packages", "long-chains-in-many-domains", "all-limits-and-parsers", "all-limits-and-parsers",
+			"most-memory-while-parsing")
+	})
 }
 
 // measure changes a small service again and again: first on an idle operator, and then while a service of each shape
@@ -64,7 +66,7 @@ func measure(b *testing.B, names ...string) {
 	}
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(time.Since(begin).Seconds(), "install-s")
-	b.ReportMetric(float64(peakMiB(b, e.Program("helm-operator").Pid())), "peak-MiB")
+	b.ReportMetric(float64(e.Program("helm-operator").PeakMiB()), "peak-MiB")
 	b.ReportMetric(float64(len(busy)), "changes")
 	for name, times := range map[string][]time.Duration{"usual": usual, "busy": busy} {
 		slices.Sort(times)
@@ -119,12 +121,4 @@ func change(e *env.Env) time.Duration {
 			e.Fatal("the small service was not changed")
 		}
 	}
-}
-
-func peakMiB(b *testing.B, pid int) int {
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-	require.NoError(b, err)
-	kib, err := strconv.Atoi(string(regexp.MustCompile(`VmHWM:\s*(\d+) kB`).FindSubmatch(status)[1]))
-	require.NoError(b, err)
-	return kib >> 10
 }
