@@ -162,7 +162,10 @@ func TestAFilePastALimitIsSkipped(t *testing.T) {
 		fmt.Fprintf(&names, "a%d,", i)
 	}
 	for format, texts := range map[Format][]string{
-		XML:  {strings.Repeat("<a>", deep), strings.Repeat(" ", maxBytes[XML]+1)},
+		XML: {
+			strings.Repeat("<a>", deep), strings.Repeat(" ", maxBytes[XML]+1),
+			"<a " + strings.Repeat(`a=""`, maxAttributes+1) + "/>",
+		},
 		JSON: {strings.Repeat("[", deep), strings.Repeat(" ", maxBytes[JSON]+1)},
 		Script: {
 			strings.Repeat(" ", maxBytes[Script]+1), "var " + strings.Repeat("[", deep), strings.Repeat("!", deep),

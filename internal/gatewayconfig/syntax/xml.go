@@ -97,6 +97,9 @@ func readXML(text string) Result {
 	if !isUTF8 {
 		return Result{}
 	}
+	if mayExceedAttributes(text) {
+		return Result{Skipped: "an element has too many attributes"}
+	}
 	result := readDocument(text)
 	// The library lacks the characters and the line ends of XML 1.1, and misreads quotes in an instruction of a DTD.
 	_, afterDoctype, _ := strings.Cut(text, "<!DOCTYPE")
@@ -104,6 +107,19 @@ func readXML(text string) Result {
 		return Result{}
 	}
 	return result
+}
+
+// maxAttributes bounds the memory for one element, because the library reads all attributes of a tag at once.
+const maxAttributes = 100_000
+
+// mayExceedAttributes counts the equals signs of each tag and of the text after it. A tag cannot contain a "<".
+func mayExceedAttributes(text string) bool {
+	for tag := range strings.SplitSeq(text, "<") {
+		if strings.Count(tag, "=") > maxAttributes {
+			return true
+		}
+	}
+	return false
 }
 
 func readDocument(text string) Result {
