@@ -155,15 +155,18 @@ func (a *assembler) assemble() Result {
 	if a.Failed() {
 		return Result{Findings: a.Findings}
 	}
+	result := Result{
+		Passwords: passwords, Ports: ports,
+		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
+	}
+	a.linter = nil // Its names keep the text of the commands in memory.
 	parts, err := a.pack(a.scripts())
 	if err != nil {
 		a.refuse(a.service, err)
 		return Result{Findings: a.Findings}
 	}
-	return Result{
-		Parts: append(parts, extra...), Findings: a.Findings, Passwords: passwords, Ports: ports,
-		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
-	}
+	result.Parts, result.Findings = append(parts, extra...), a.Findings
+	return result
 }
 
 // plainName matches what is safe in a path and, without quotes, in a command. With ".cfg" it still fits a file name.

@@ -36,6 +36,28 @@ func withoutOwnLines(text []byte) []byte {
 	return kept
 }
 
+// output has the parts of a text, which share the memory of their sources. So the text is not in memory twice while the
+// linter parses files.
+type output []string
+
+func (o *output) add(text string) {
+	if text != "" {
+		*o = append(*o, text)
+	}
+}
+
+func (o *output) join() []byte {
+	size := 0
+	for _, text := range *o {
+		size += len(text)
+	}
+	joined := make([]byte, 0, size)
+	for _, text := range *o {
+		joined = append(joined, text...)
+	}
+	return joined
+}
+
 // linker joins the files of one domain, so that each runs once.
 type linker struct {
 	*assembler
@@ -53,9 +75,7 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 		return nil
 	}
 	l := &linker{assembler: a, domain: domain, checks: checks, index: map[finding.Place]*source{}}
-	size := 0
 	for _, file := range sources {
-		size += len(file.text) + 2*len(enter)
 		for _, p := range file.pieces {
 			l.index[p.Place], l.index[finding.Place{Key: p.Key}] = file, file
 		}
@@ -70,8 +90,7 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 			}
 		}
 	}
-	var out bytes.Buffer
-	out.Grow(size)
+	var out output
 	// The second round is for files that only run each other.
 	for _, included := range []bool{false, true} {
 		for _, file := range sources {
@@ -81,7 +100,7 @@ func (a *assembler) link(domain v1beta3.Domain, sources []*source, generated str
 		}
 	}
 	l.finishChecks(sources)
-	return withoutOwnLines(out.Bytes())
+	return withoutOwnLines(out.join())
 }
 
 // find returns the file of the domain that a URL names, or nil. A key of the same ConfigMap has priority.
@@ -105,7 +124,7 @@ func (l *linker) addPlaceholder(file *source) {
 
 // write appends a file to out, unless it was written before. It inserts the files that this one runs: as files of their
 // own, auto-user.cfg and auto-startup.cfg would replace ours.
-func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
+func (l *linker) write(out *output, file *source, depth int) {
 	if file.written {
 		return
 	}
@@ -115,10 +134,10 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 			"exceeds the limit of %d files that execute one another: execute it from the first", maxExecDepth)
 		return
 	}
-	out.WriteString("\n" + enter)
+	out.add("\n" + enter)
 	copied, conditions := 0, 0
 	remove := func(c command.Command) {
-		out.WriteString(strings.TrimRight(file.text[copied:c.Start()], " \t"))
+		out.add(strings.TrimRight(file.text[copied:c.Start()], " \t"))
 		copied = len(file.text) - len(strings.TrimLeft(file.text[c.End():], " \t;"))
 	}
 	for s := range command.Statements(file.text) {
@@ -141,12 +160,12 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 		case target != nil && !s.IsObject:
 			remove(s.Command)
 			l.write(out, target, depth+1)
-			out.WriteString("\n" + enter)
+			out.add("\n" + enter)
 		case target != nil:
-			out.WriteString(file.text[copied:s.Start()])
+			out.add(file.text[copied:s.Start()])
 			copied = s.Start()
 			l.write(out, target, depth+1)
-			out.WriteString("\n" + enter)
+			out.add("\n" + enter)
 		default:
 			overridden := l.overridden(file, s)
 			for _, c := range overridden {
@@ -159,10 +178,11 @@ func (l *linker) write(out *bytes.Buffer, file *source, depth int) {
 			l.checks.NotePorts(s)
 		}
 	}
-	out.WriteString(strings.TrimSuffix(file.text[copied:], "\n") + "\n")
+	out.add(strings.TrimSuffix(file.text[copied:], "\n"))
+	out.add("\n")
 	l.checks.EndFile()
 	// Gateways save files that leave a condition open. It must not extend to what follows.
-	out.WriteString(strings.Repeat("%endif%\n", conditions))
+	out.add(strings.Repeat("%endif%\n", conditions))
 }
 
 func (l *linker) check(file *source, s command.Statement) {

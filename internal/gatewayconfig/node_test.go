@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
@@ -50,7 +51,7 @@ func TestNodeUnpacksTheSameFilesAsTar(t *testing.T) {
 	}
 	revision := Assemble(input(t, "domains: [{name: shop, dpApp: {local: [a, b, c]}}]"+volumes, keys{
 		"configmap/a/x.tar": shapes.Tar(t, members...), "configmap/a/nothing": "",
-		"configmap/b/large": noise(1, pieceBytes), "configmap/c/block": noise(2, 512),
+		"configmap/b/large": noise(1, archive.PieceBytes), "configmap/c/block": noise(2, 512),
 	}))
 	withTar := newPod(t, "bash", revision)
 	withTar.addNode()

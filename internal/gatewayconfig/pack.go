@@ -18,8 +18,6 @@ const (
 )
 
 const (
-	// pieceBytes leaves room for the scripts in an object of 1 MiB.
-	pieceBytes = 900 << 10
 	// largeDomainBytes is the unpacked size from which a domain has parts of its own, which other changes do not touch.
 	largeDomainBytes = 256 << 10
 	pieceInfix       = ".tgz."
@@ -66,16 +64,16 @@ func (t *tree) pack(scripts scriptSet) ([]Part, error) {
 	archives, total := t.archives(), 0
 	for _, name := range slices.Sorted(maps.Keys(archives)) {
 		plain := sha256.New()
-		packed, err := archive.WriteContext(t.ctx, archives[name], plain, archive.MaxPackedBytes-total)
+		pieces, err := archive.WriteContext(t.ctx, archives[name], plain, archive.MaxPackedBytes-total)
 		if err != nil {
 			return nil, err
 		}
-		total += len(packed)
-		for i, piece := range slices.Collect(slices.Chunk(packed, pieceBytes)) {
+		for i, piece := range pieces {
+			total += len(piece)
 			key := fmt.Sprintf("%s%s%03d", name, pieceInfix, i)
 			data := map[string][]byte{key: piece}
 			identity := piece
-			if len(packed) <= pieceBytes {
+			if len(pieces) == 1 {
 				identity = plain.Sum(nil)
 			}
 			sums := sumsOf(map[string][]byte{key: identity})

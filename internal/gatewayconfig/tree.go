@@ -53,9 +53,9 @@ func (t *tree) put(e filetree.Entry) {
 		t.Folders[folder] = e.From
 	}
 	other, found := t.Entries[e.Path]
-	e.Replaces, e.ReplacedBy = other.Replaces, other.ReplacedBy
+	e.Replacement = other.Replacement
 	if found && other.From != e.From && !bytes.Equal(other.Data, e.Data) {
-		e.Replaces, e.ReplacedBy = other.From, e.From
+		e.Replacement = &filetree.Replacement{Of: other.From, By: e.From}
 		remedy := "rename one"
 		if strings.HasPrefix(e.Path, filetree.Certs.Folder) {
 			remedy = "give each Secret its own subPath"

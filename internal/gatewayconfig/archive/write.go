@@ -4,7 +4,6 @@ package archive
 
 import (
 	"archive/tar"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -15,17 +14,22 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gzippool"
 )
 
+// PieceBytes is the size of the pieces of an archive. It leaves room for the scripts in an object of 1 MiB.
+const PieceBytes = 900 << 10
+
 // chunkBytes is how much is compressed between two checks of the size and the context.
 const chunkBytes = 900 << 10
 
 // Write returns a tar.gz archive that depends only on paths and content. A path that ends in a slash is a folder.
 func Write(files []File) ([]byte, error) {
-	return WriteContext(context.Background(), files, io.Discard, MaxPackedBytes)
+	pieces, err := WriteContext(context.Background(), files, io.Discard, MaxPackedBytes)
+	return slices.Concat(pieces...), err
 }
 
-// WriteContext also copies the uncompressed archive to plain. It fails if the result would exceed room bytes.
-func WriteContext(ctx context.Context, files []File, plain io.Writer, room int) ([]byte, error) {
-	var packed bytes.Buffer
+// WriteContext returns the archive in pieces of [PieceBytes], and copies the uncompressed archive to plain. It fails if
+// the result would exceed room bytes.
+func WriteContext(ctx context.Context, files []File, plain io.Writer, room int) ([][]byte, error) {
+	var packed pieceWriter
 	zipped := gzippool.Get(&packed)
 	defer gzippool.Put(zipped)
 	writer := tar.NewWriter(io.MultiWriter(zipped, plain))
@@ -44,7 +48,7 @@ func WriteContext(ctx context.Context, files []File, plain io.Writer, room int) 
 			if err := errors.Join(err, ctx.Err()); err != nil {
 				return nil, fmt.Errorf("pack %q: %w", file.Path, err)
 			}
-			if packed.Len() > room {
+			if packed.size > room {
 				return nil, errPackedSize
 			}
 		}
@@ -52,10 +56,28 @@ func WriteContext(ctx context.Context, files []File, plain io.Writer, room int) 
 	if err := errors.Join(writer.Close(), zipped.Close()); err != nil {
 		return nil, fmt.Errorf("pack files: %w", err)
 	}
-	if packed.Len() > room {
+	if packed.size > room {
 		return nil, errPackedSize
 	}
-	return packed.Bytes(), nil
+	return packed.pieces, nil
+}
+
+// pieceWriter collects bytes in pieces. One buffer would need up to three times their size while it grows.
+type pieceWriter struct {
+	pieces [][]byte
+	size   int
+}
+
+func (w *pieceWriter) Write(data []byte) (int, error) {
+	for rest := data; len(rest) > 0; {
+		if w.size%PieceBytes == 0 { // The first piece starts empty, because most archives are small.
+			w.pieces = append(w.pieces, make([]byte, 0, min(w.size, PieceBytes)))
+		}
+		last := &w.pieces[len(w.pieces)-1]
+		count := min(len(rest), PieceBytes-len(*last))
+		*last, rest, w.size = append(*last, rest[:count]...), rest[count:], w.size+count
+	}
+	return len(data), nil
 }
 
 var errPackedSize = fmt.Errorf("%w of %d MiB of compressed files for one service: remove files, or put them into a "+

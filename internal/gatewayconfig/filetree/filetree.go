@@ -51,10 +51,12 @@ type Entry struct {
 	From   finding.Place
 	Domain string
 	Secret bool
-	// Replaces is the input that had other content for this path, and ReplacedBy is the first input with this content.
-	// Both are zero if all inputs agree.
-	Replaces, ReplacedBy finding.Place
+	// Replacement is nil if all inputs agree on the content.
+	Replacement *Replacement
 }
+
+// Replacement names the input that had other content for a path, and the first input with the present content.
+type Replacement struct{ Of, By finding.Place }
 
 // Tree holds the files of a revision by their paths.
 type Tree struct {

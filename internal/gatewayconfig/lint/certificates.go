@@ -136,7 +136,7 @@ func (d *Domain) checkDates(file cryptoFile) {
 // checkReplacement reports a file in use that two Secrets provide, as all Secrets of cert-manager have the same keys.
 func (d *Domain) checkReplacement(in filetree.Area, url, path string) {
 	file := d.Files.Entries[path]
-	if !file.Secret || file.Replaces == (finding.Place{}) {
+	if !file.Secret || file.Replacement == nil {
 		return
 	}
 	remedy := "give each Secret its own subPath"
@@ -144,7 +144,8 @@ func (d *Domain) checkReplacement(in filetree.Area, url, path string) {
 		remedy = "rename one key"
 	}
 	d.mistakef(finding.Finding{
-		Rule: finding.ReplacedCertificate, Place: file.ReplacedBy, Certain: true, Remedy: remedy,
-		Subject: finding.Subject{Name: path + " " + file.ReplacedBy.Name},
-	}, "domain %s uses %.200q, but a second Secret replaces that file of Secret %s", d.domain, url, file.Replaces.Name)
+		Rule: finding.ReplacedCertificate, Place: file.Replacement.By, Certain: true, Remedy: remedy,
+		Subject: finding.Subject{Name: path + " " + file.Replacement.By.Name},
+	}, "domain %s uses %.200q, but a second Secret replaces that file of Secret %s",
+		d.domain, url, file.Replacement.Of.Name)
 }
