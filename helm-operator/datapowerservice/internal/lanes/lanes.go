@@ -49,6 +49,8 @@ type Lanes struct {
 	clock clock.PassiveClock
 	mutex sync.Mutex
 	lanes [Large + 1]lane
+	// gcPercent is the setting of the garbage collector before the large lane was entered.
+	gcPercent int
 }
 
 // New returns free lanes.
@@ -102,6 +104,9 @@ func (l *Lanes) Enter(ticket *Ticket, namespace string, class Class) error {
 		return values.ErrBusy
 	}
 	ticket.held = class
+	if class == Large {
+		l.gcPercent = collectSooner()
+	}
 	return nil
 }
 
@@ -109,6 +114,9 @@ func (l *Lanes) Enter(ticket *Ticket, namespace string, class Class) error {
 func (l *Lanes) Leave(ticket *Ticket) {
 	if ticket.held == Small {
 		return
+	}
+	if ticket.held == Large {
+		collectAsBefore(l.gcPercent)
 	}
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
