@@ -98,6 +98,19 @@ func TestUndoSendsClientsBackToThePortOfTheEarlierRevision(t *testing.T) {
 	assertUndone(t, NewShop(t, exposed).Deploy(moved, badImage).Reject().Terminal(newTerminal), exposed)
 }
 
+func TestUndoRestoresTheListenerOfAPortAndKeepsNarrowerSourceRanges(t *testing.T) {
+	with := func(cidr, port string) string {
+		return "expose: {type: LoadBalancer, loadBalancerSourceRanges: [" + cidr + "], " +
+			"ports: [{name: web, port: 8080, " + port + "}]}"
+	}
+	for port, want := range map[string]string{
+		"targetPort: 8008": "", "appProtocol: https": "", "appProtocol: http": "appProtocol: http",
+	} {
+		shop := NewShop(t, with("10.0.0.0/8", "")).Deploy(with("10.1.0.0/16", port), badImage).Reject()
+		assertUndone(t, shop.Terminal(newTerminal), with("10.1.0.0/16", want))
+	}
+}
+
 func TestUndoTakesTheRequestsBackWithTheRevisionAndShowsNoHeaderValue(t *testing.T) {
 	const (
 		old   = "requests: [{name: a, port: 8080, path: /old, headers: [{name: X-Key, value: hush1}]}]"

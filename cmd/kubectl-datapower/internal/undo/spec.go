@@ -4,7 +4,9 @@ package undo
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"reflect"
@@ -16,6 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 )
 
 // specFields is a spec as its top-level fields. An undo keeps a field or takes it back as a whole.
@@ -80,23 +83,48 @@ func (s specFields) differences(other specFields) []string {
 	})
 }
 
-// movesTargetPortOf reports whether a port that an earlier spec exposes has another target port now. Such an edit goes
-// together with a change of the gateway's listener, and the earlier revision listens on the earlier port.
-func (s specFields) movesTargetPortOf(earlier specFields) bool {
+// changesListenerOf reports whether a port that an earlier spec exposes has another target port or protocol now. Such
+// an edit goes together with a change of the gateway's listener, and the earlier revision has the earlier listener.
+func (s specFields) changesListenerOf(earlier specFields) bool {
 	var before, after v1beta3.Expose
 	if json.Unmarshal(earlier["expose"], &before) != nil || json.Unmarshal(s["expose"], &after) != nil {
 		return false // One of the specs exposes nothing.
 	}
-	targets := map[string]int32{}
+	listenerOf := func(port v1beta3.ExposedPort) string {
+		return fmt.Sprintf("%d/%s", ptr.Deref(port.TargetPort, port.Port), cmp.Or(port.AppProtocol, "http"))
+	}
+	listeners := map[string]string{}
 	for _, port := range before.Ports {
-		targets[port.Name] = ptr.Deref(port.TargetPort, port.Port)
+		listeners[port.Name] = listenerOf(port)
 	}
-	for _, port := range after.Ports {
-		if target, found := targets[port.Name]; found && target != ptr.Deref(port.TargetPort, port.Port) {
-			return true
-		}
+	return slices.ContainsFunc(after.Ports, func(port v1beta3.ExposedPort) bool {
+		listener, found := listeners[port.Name]
+		return found && listener != listenerOf(port)
+	})
+}
+
+// fittedTo returns a spec whose ports and requests fit the gateways of an earlier spec.
+func (s specFields) fittedTo(earlier specFields) (specFields, error) {
+	fitted, err := s.withPortsOf(earlier)
+	if err != nil {
+		return nil, err
 	}
-	return false
+	return fitted.withRequestsOf(earlier)
+}
+
+// withPortsOf returns a spec with the ports of an earlier spec, if a listener has changed since. The other settings of
+// spec.expose stay, so that an undo admits no further clients.
+func (s specFields) withPortsOf(earlier specFields) (specFields, error) {
+	const field = "expose"
+	if !s.changesListenerOf(earlier) {
+		return s, nil
+	}
+	var now, before any
+	if err := errors.Join(json.Unmarshal(s[field], &now), json.Unmarshal(earlier[field], &before)); err != nil {
+		return nil, fmt.Errorf("read spec.expose: %w", err)
+	}
+	text, err := json.Marshal(expose.WithPortsOf(now, before))
+	return s.with(field, specFields{field: text}), err
 }
 
 // withRequestsOf returns a copy whose rollout gate has the requests of an earlier spec. Requests describe the responses
@@ -142,12 +170,12 @@ func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
 			sources = sources[1:]
 		}
 		for _, source := range sources {
-			trial, err := result.with(field, source).withRequestsOf(u.target)
+			trial, err := result.with(field, source).fittedTo(u.target)
 			if err != nil {
 				return nil, err
 			}
 			e, err := u.effectsOf(trial)
-			if err == nil && e.gateway == wanted.gateway && !trial.movesTargetPortOf(u.target) && valid(trial) {
+			if err == nil && e.gateway == wanted.gateway && valid(trial) {
 				result = trial
 				break
 			}
