@@ -107,6 +107,9 @@ func (g *gardener) plant(v reflect.Value, field string) {
 func (g *gardener) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
 	u, kind := into.(*unstructured.Unstructured), into.GetObjectKind().GroupVersionKind()
 	object, err := g.scheme.New(kind)
+	if kind.Group == "gateway.networking.k8s.io" {
+		object, err = &route{}, nil
+	}
 	require.NoError(g.t, err, "plant texts in this kind, too")
 	g.plant(reflect.ValueOf(object).Elem(), "")
 	u.Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(object)

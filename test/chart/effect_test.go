@@ -85,6 +85,7 @@ func TestEveryFieldOfTheSpecHasAnEffect(t *testing.T) {
 		"domains[].passwordMap[].generate": true, // the chart refuses an alias without it or a Secret
 
 		"expose.ports[].route.parentRefs[].group": true, // its only value is the default
+		"expose.type": true, // the fixture's other fields allow no other type, and its golden file shows the type
 	}
 	routes := []string{"gateway.networking.k8s.io/v1/HTTPRoute", "gateway.networking.k8s.io/v1/TLSRoute"}
 	for name, f := range fixtures(t) {

@@ -25,8 +25,9 @@ expose:
     - {name: tls, port: 443, route: {parentRefs: [{name: public}], hostnames: ["*.example.com"], passthrough: true}}`),
 		"gateway.networking.k8s.io/v1/HTTPRoute", "gateway.networking.k8s.io/v1/TLSRoute")
 	for place, want := range map[string]string{
-		"HTTPRoute|metadata|name":        `gw-web`,
-		"HTTPRoute|metadata|annotations": `{own: a, site: b}`,
+		"HTTPRoute|metadata|name":             `gw-web`,
+		"HTTPRoute|metadata|annotations|own":  `a`,
+		"HTTPRoute|metadata|annotations|site": `b`,
 		"HTTPRoute|spec": `{
 			parentRefs: [{group: gateway.networking.k8s.io, kind: ListenerSet, name: "1", namespace: "no",
 				sectionName: web, port: 443}],
