@@ -135,6 +135,8 @@ var refused = append(sharedRefusals(), []refusal{
 	{`expose: {ports: [{name: a, port: 443}, {name: a, port: 444}]}`, "spec.expose.ports[1]", `Duplicate value: {"name":"a"}`},
 	{`expose: {ports: [{name: a, port: 443}, {name: b, port: 443}]}`, "spec.expose.ports", "ports must not contain a port twice"},
 	{`expose: {ports: [{name: a, port: 443, ingress: {host: "https://a"}}]}`, "spec.expose.ports[0].ingress.host", "should match"},
+	{`expose: {ports: [{name: a, port: 443, route: {parentRefs: [{name: a}], passthrough: true}}]}`,
+		"spec.expose.ports[0].route.hostnames", "hostnames must be set for passthrough"},
 	{`podManagementPolicy: Ordered`, "spec.podManagementPolicy", `supported values: "Parallel", "OrderedReady"`},
 	{`updateStrategy: {mode: canary}`, "spec.updateStrategy.mode", `supported values: "manual", "automatic"`},
 	{`cryptoMode: fips-140-2-l1`, "spec.cryptoMode", `supported values: "permissive", "fips-140-3-l1"`},

@@ -279,10 +279,11 @@ var InWebhook = map[string]Rule{
 		ChartMessage: "spec.podAutoScaling.hpa: needs a target above 0 for CPU or memory",
 	},
 	"a source range has a prefix length": {
-		Accepted:     exposed("LoadBalancer", "loadBalancerSourceRanges: [192.0.2.1/32, '2001:db8::/32', '::/0']", ""),
-		Refused:      exposed("LoadBalancer", "loadBalancerSourceRanges: [192.0.2.1]", ""),
-		Path:         "spec.expose.loadBalancerSourceRanges[0]",
-		Message:      "Invalid value: must be the first address of a network and a prefix length, for example 192.0.2.0/24",
+		Accepted: exposed("LoadBalancer", "loadBalancerSourceRanges: [192.0.2.1/32, '2001:db8::/32', '::/0']", ""),
+		Refused:  exposed("LoadBalancer", "loadBalancerSourceRanges: [192.0.2.1]", ""),
+		Path:     "spec.expose.loadBalancerSourceRanges[0]",
+		Message: "Invalid value: must be the first address of a network and a prefix length, " +
+			"for example 192.0.2.0/24",
 		ChartMessage: "spec.expose.loadBalancerSourceRanges[0]: must be a CIDR, for example 192.0.2.0/24",
 	},
 	"source ranges need a load balancer": {

@@ -81,7 +81,14 @@ spec:
   tolerations:
     - {key: dedicated, operator: Equal, value: gateways, effect: NoSchedule}
   topologySpreadConstraints:
-    - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
+    - maxSkew: 1
+      topologyKey: topology.kubernetes.io/zone
+      whenUnsatisfiable: DoNotSchedule
+      minDomains: 2
+      nodeAffinityPolicy: Honor
+      nodeTaintsPolicy: Honor
+      matchLabelKeys: [controller-revision-hash]
+      labelSelector: {matchLabels: {team: shop}, matchExpressions: [{key: tier, operator: In, values: [edge]}]}
   priorityClassName: gateways
   commonMetadata: {labels: {team: shop}, annotations: {example.com/cost-centre: "42"}}
   storage:

@@ -80,7 +80,8 @@ func (f *findings) changedClass(old *v1beta3.DataPowerService) {
 		return condition != nil && condition.Status == status && condition.ObservedGeneration == old.Generation
 	}
 	isDeployed := is(datapower.ConditionDeployed, metav1.ConditionTrue) &&
-		is(datapower.ConditionReleaseFailed, metav1.ConditionFalse) && is(datapower.ConditionError, metav1.ConditionFalse)
+		is(datapower.ConditionReleaseFailed, metav1.ConditionFalse) &&
+		is(datapower.ConditionError, metav1.ConditionFalse)
 	if path := exposePath.Child("loadBalancerClass"); isDeployed && old.Spec.Expose.LoadBalancerClass != "" {
 		f.forbidden(path, detail)
 	} else {

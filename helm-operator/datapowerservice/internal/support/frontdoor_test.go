@@ -31,7 +31,8 @@ func door(t *testing.T, spec string, ports ...string) *unstructured.Unstructured
 	var list []string
 	for _, port := range ports {
 		parts := strings.SplitN(port+" ", " ", 3)
-		list = append(list, fmt.Sprintf("{name: p%[1]s, port: %[1]s, targetPort: %s, %s}", parts[0], parts[1], parts[2]))
+		const format = "{name: p%[1]s, port: %[1]s, targetPort: %s, %s}"
+		list = append(list, fmt.Sprintf(format, parts[0], parts[1], parts[2]))
 	}
 	return object(t, "Service", "spec: {selector: {app: gw}, ports: ["+strings.Join(list, ",")+"], "+spec+"}")
 }
