@@ -86,7 +86,7 @@ func (s *service) ownObjects() map[string]metav1.PartialObjectMetadata {
 	require.NoError(s, err)
 	others := sets.New("events", "pods", "controllerrevisions", "endpoints", "endpointslices", "datapowerservices",
 		"serviceaccounts/default", "configmaps/kube-root-ca.crt", "configmaps/management", "configmaps/shop",
-		"secrets/gw-admin")
+		"configmaps/moved", "secrets/gw-admin")
 	lister, objects := metadata.NewForConfigOrDie(access), map[string]metav1.PartialObjectMetadata{}
 	for resource := range resources {
 		for _, object := range s.list(lister, resource) {
@@ -127,8 +127,7 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 	enforcePolicy(e)
 	since := e.Now()
 	s := create(e, commonMetadata(`"a"`), podMetadata, gated, withVolume, "replicas: 2", "runAsRoot: true",
-		"peering: [{name: rates, domain: default}]",
-		"expose: {ports: [{name: web, port: 80, targetPort: 8080, ingress: {host: shop.example.com}}]}")
+		"peering: [{name: rates, domain: default}]", exposedWeb)
 	s.Ready("gw")
 	s.allHave("a")
 	assert.Subset(t, slices.Collect(maps.Keys(s.ownObjects())), []string{
@@ -137,9 +136,11 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 	})
 
 	good := s.desired()
-	bad := s.edit("shop", "b.cfg", missingFile)
+	s.promotes(good)
+	// The chart no longer renders the Ingress, but the stable revision keeps it.
+	bad := s.moveListener("moved", 8443, `{"name":"secure","port":443,"targetPort":8443}`, missingFile)
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")
-	untouched := []string{"pod/gw-0", "pod/gw-1", "statefulset/gw", "dpr/" + bad}
+	untouched := []string{"pod/gw-0", "pod/gw-1", "statefulset/gw", "ingress/gw-web", "dpr/" + bad}
 	before := s.uids(untouched...)
 	s.Patch("dp/gw", `{"spec":`+commonMetadata(`"b"`)+`}`)
 	s.allHave("b")
@@ -147,7 +148,7 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 	assert.Equal(t, bad, s.desired())
 	assert.Equal(t, before, s.uids(untouched...))
 
-	s.runs(s.edit("shop", "b.cfg", config.WebService("web2", 8081)))
+	s.runs(s.edit("moved", "a.cfg", config.WebService("web", 8443)))
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/hibernate=true")
 	s.Gone("statefulset/gw", "pod/gw-0", "pod/gw-1")
 	s.Patch("dp/gw", `{"metadata":{"annotations":{"datapower.ibm.com/hibernate":null}},`+
@@ -163,8 +164,7 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 }
 
 func TestCommonMetadataComesAndGoesWithoutARestart(t *testing.T) {
-	s := start(t, "late-metadata", podMetadata, gated, withVolume, "replicas: 1", "expose: {ports: "+
-		"[{name: web, port: 80, targetPort: 8080}]}")
+	s := start(t, "late-metadata", podMetadata, gated, withVolume, "replicas: 1", exposedWeb)
 	s.There("dpr/" + s.desired())
 	untouched := []string{"pod/gw-0", "statefulset/gw", "secret/gw-hash-key"}
 	before, revision := s.uids(untouched...), s.desired()
@@ -200,4 +200,10 @@ func TestALaterVolumeGetsThePresentMetadataAlthoughItsTemplateIsImmutable(t *tes
 	s.There("pvc/storage-data-gw-1")
 	s.allHave("")
 	assert.Equal(t, "a", s.statefulSet().Spec.VolumeClaimTemplates[0].Labels["team"])
+
+	// The way of docs/install.md to new templates.
+	pod := s.uids("pod/gw-0")
+	s.DeleteRecreated("statefulset/gw", "--cascade=orphan")
+	s.Becomes("statefulset/gw", "{.status.readyReplicas} {.spec.volumeClaimTemplates[0].metadata.labels}", "2 ")
+	assert.Equal(t, pod, s.uids("pod/gw-0"))
 }
