@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -27,6 +28,9 @@ func Check(ctx context.Context, live client.Reader, writer client.Writer, set *a
 	var status apierrors.APIStatus
 	switch {
 	case err == nil, apierrors.IsAlreadyExists(err): // the API server checks the name after admission
+		if ptr.Deref(set.Spec.Replicas, 1) <= 1 {
+			return nil // The quotas have admitted one more pod, and the update creates no other pod.
+		}
 		return checkQuotas(ctx, live, set, previous, "")
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), exceededQuota): // the last admission plugin
 		return checkQuotas(ctx, live, set, previous, err.Error())

@@ -34,7 +34,7 @@ func TestAnEditOfAVariableReadsNoInputAndIsCheckedRecordedAndWritten(t *testing.
 		}
 	}
 	assert.Equal(t, []string{
-		"get statefulsets", "patch statefulsets", "create pods", "list resourcequotas", // the check, with two dry runs
+		"get statefulsets", "patch statefulsets", "create pods", // the check, with two dry runs
 		"get datapowerservices", "patch configmaps", "patch statefulsets", // the record and the write
 		"patch secrets", "delete secrets", "patch datapowerservices", // the Helm release and the status
 	}, requests)
