@@ -29,6 +29,9 @@ type Options struct {
 	// URL gets the requests, Rate of them per second. Every other one reuses a connection.
 	URL  string
 	Rate int
+	// Body makes the requests POSTs. A proxy such as Traefik repeats a GET that breaks on a kept connection to the
+	// gateway, which hides the failure. It does not repeat a POST.
+	Body string
 	// Entries are the URLs of the entries of peerings. They get Writes new ones per second, one after the other and in turn.
 	Entries []string
 	Writes  int
@@ -69,7 +72,8 @@ type run struct {
 // they could not be read.
 func Run(ctx context.Context, options Options) (Report, error) {
 	if options.Transport == nil {
-		options.Transport = &http.Transport{}
+		options.Transport = &http.Transport{Protocols: &http.Protocols{}}
+		options.Transport.Protocols.SetHTTP1(true) // Otherwise its clones offer HTTP/2, which they cannot speak.
 	}
 	keeping := options.Transport.Clone()
 	keeping.MaxIdleConnsPerHost = options.Rate
@@ -118,7 +122,11 @@ func (r *run) request(i int) {
 	if i%2 == 1 {
 		client, count = r.kept, &r.report.Kept
 	}
-	_, err := send(client, http.MethodGet, r.options.URL, "")
+	method := http.MethodGet
+	if r.options.Body != "" {
+		method = http.MethodPost
+	}
+	_, err := send(client, method, r.options.URL, r.options.Body)
 	r.note(count, err)
 }
 

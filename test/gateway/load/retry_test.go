@@ -32,3 +32,16 @@ func TestARequestThatBreaksOnAKeptConnectionIsNotSentAgain(t *testing.T) {
 	assert.Zero(t, report.New.Failed)
 	assert.EqualValues(t, broken.Load(), report.Kept.Failed)
 }
+
+func TestRequestsWithABodyArePosts(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		defer cancel()
+		assert.Equal(t, http.MethodPost, r.Method)
+		assert.EqualValues(t, 2, r.ContentLength)
+	}))
+	defer gateway.Close()
+	_, err := Run(ctx, Options{URL: gateway.URL, Rate: 100, Body: "{}"})
+	require.NoError(t, err)
+}

@@ -181,6 +181,7 @@ func runLoad(ctx context.Context, arguments []string) error {
 	var duration time.Duration
 	flags := pflag.NewFlagSet("gateway load", pflag.ContinueOnError)
 	flags.StringVar(&o.URL, "url", "", "URL that gets the requests")
+	flags.StringVar(&o.Body, "body", "", "body of the requests, which are then POSTs")
 	flags.IntVar(&o.Rate, "rate", 200, "requests per second")
 	flags.StringSliceVar(&o.Entries, "entries", nil, "URLs of the entries of peerings, which get writes in turn")
 	flags.IntVar(&o.Writes, "writes", 50, "writes per second")
