@@ -16,12 +16,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/gateways"
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
 // system is the operator's namespace, shop that of the gateways.
-const system, shop = "datapower-system", "shop"
+const system, shop = installation.Namespace, "shop"
 
 // full adds the phases of make e2e-full.
 var full = os.Getenv("E2E_FULL") != ""
@@ -114,31 +115,14 @@ func (w *journey) sideBySide(parts map[string]func(*journey)) {
 // operator is the cluster seen from the operator's namespace.
 func (w *journey) operator() *env.Env { return w.At(system) }
 
-// install applies the manifests of a tree as `make deploy` does, and waits for the rollout.
 func (w *journey) install(from tree) {
 	w.Helper()
-	w.Kubectl("apply", "--server-side", "-k", filepath.Join(from.root, "config/crd"))
-	w.At("").Apply(w.manifests(from), "--server-side")
-	w.rolledOut()
-	// The nodes learn some moments after the rollout where the webhooks' Service leads: docs/install.md says so.
-	w.Until("the webhooks answer", func() error {
-		_, err := w.At("default").TryKubectl("", "apply", "--dry-run=server", "-f", filepath.Join(w.now.root, "config/samples/service-minimal.yaml"))
-		return err
-	})
+	installation.Install(w.Env, from.root, from.image)
 }
 
 func (w *journey) rolledOut() {
 	w.Helper()
-	w.operator().Kubectl("rollout", "status", "deployment/datapower-operator", "--timeout=240s")
-}
-
-func (w *journey) manifests(from tree) string {
-	w.Helper()
-	cmd := exec.Command(filepath.Join(from.root, "hack/manifests.sh"))
-	cmd.Env = []string{"IMAGE=" + from.image, "KUBECTL=" + w.KubectlPath(), "NAMESPACE=" + system}
-	output, err := w.Exec(cmd, "")
-	require.NoError(w, err)
-	return output
+	installation.RolledOut(w.Env)
 }
 
 // peered waits until the three peers are ready and each other's only peers.
@@ -264,9 +248,7 @@ func (w *journey) uninstall() {
 			data = append(data, "PersistentVolumeClaim/"+shop+"/"+claim)
 		}
 	}
-	w.Kubectl("delete", "-k", filepath.Join(w.now.root, "config/crd"))
-	_, err := w.At("").TryKubectl(w.manifests(w.now), "delete", "--filename=-")
-	require.NoError(w, err)
+	installation.Remove(w.Env, w.now.root, w.now.image)
 	users := []string{"Secret", "ServiceAccount", "PersistentVolume", "ConfigMap"} // the samples brought them
 	w.Until("nothing but data is left", func() error {
 		left := slices.DeleteFunc(w.Everything(), func(object string) bool {
