@@ -5,8 +5,8 @@
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
-#   E2E_ONLY=manifests|olm   runs only one of the two tests
-#   E2E_FULL=1               also runs the slow steps
+#   E2E_ONLY=test            runs only one test: manifests, olm or traefik
+#   E2E_FULL=1               also runs the slow steps, and the test traefik
 #   E2E_UPGRADE_FROM=commit  upgrades from another release
 #   E2E_KEEP=1               keeps the local cluster
 set -euo pipefail
@@ -78,10 +78,11 @@ foreign_objects() {
   crds=$(kubectl get customresourcedefinitions --output=name) || return
   grep -vE '/(default|kube-.*|local-path-storage)$' <<<"$namespaces" || true
   grep -E '\.(datapower\.ibm\.com|operators\.coreos\.com|openshift\.io)$' <<<"$crds" || true
+  [[ $tests != *traefik* ]] || grep -E '\.gateway\.networking\.k8s\.io$' <<<"$crds" || true
 }
 
-# The tests delete the CRDs of the operator, of OLM and of OpenShift, and with them all resources of these kinds. They
-# also delete namespaces with common names, and give the simulator the names of IBM's images.
+# The tests delete the CRDs of the operator, OLM, OpenShift and Gateway API, and with them all resources of these kinds.
+# They also delete namespaces with common names, and give the simulator the names of IBM's images.
 need_empty_cluster() {
   local used
   used=$(foreign_objects)
@@ -122,19 +123,42 @@ build_previous() {
   export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
 }
 
-test_manifests() {
-  local archive
+# build_images empties the folder of the archives, and builds the images of the simulator and the operator there.
+build_images() {
   step "images"
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
-  LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
   build_operator --repository=. --output="$out/operator.tar" --version=0.1.0
   export E2E_IMAGE=datapower-operator:0.1.0
-  build_previous
+}
+
+load_images() {
+  local archive
   for archive in "$out"/*.tar; do
     $LOAD_IMAGE "$archive"
   done
+}
+
+test_traefik() {
+  local programs
+  if ! programs=$(hack/download.sh traefik); then
+    if [ -n "${CI:-}${E2E_ONLY:-}" ]; then fail "The test traefik needs Traefik from conda-forge. Install micromamba."; fi
+    say "NOT RUN: the test traefik needs Traefik from conda-forge. Install micromamba."
+    return
+  fi
+  build_images
+  test/e2e/traefik/image.sh "$programs/traefik" "$out/traefik.tar"
+  load_images
+  step "requests through Traefik"
+  bin/testrun e2e ./test/e2e/traefik
+}
+
+test_manifests() {
+  build_images
+  LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
+  build_previous
+  load_images
   go build -o bin/ ./cmd/kubectl-datapower
   step "installation by manifests and Helm"
   bin/testrun e2e ./test/e2e/gateways ./test/e2e/manifests -timeout=60m
@@ -148,9 +172,10 @@ test_olm() {
   bin/testrun e2e ./test/e2e/olm
 }
 
-case ${E2E_ONLY:-olm} in
-  manifests | olm) ;;
-  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to manifests or olm, or leave it out to run both." ;;
+case ${E2E_ONLY:-} in
+  '') tests="${E2E_FULL:+traefik} manifests olm" ;;
+  manifests | olm | traefik) tests=$E2E_ONLY ;;
+  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to manifests, olm or traefik, or leave it out." ;;
 esac
 case $mode in
   local) start_local_cluster ;;
@@ -160,7 +185,7 @@ esac
 export DATAPOWER_BIN=$PWD/bin DATAPOWER_KUBECTL LOAD_IMAGE E2E=1
 
 need_prerequisites
-for test in ${E2E_ONLY:-manifests olm}; do
+for test in $tests; do
   "test_$test"
   left=$(foreign_objects)
   [ -z "$left" ] || fail "The test $test passed, but did not remove these objects:"$'\n'"$left"

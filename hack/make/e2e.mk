@@ -7,12 +7,12 @@ e2e-programs: $(BIN)/cluster image-olm ## Download and compile the programs of m
 	$< build --real-node
 
 .PHONY: e2e
-e2e: $(BIN)/testrun $(BIN)/image $(BIN)/helm $(BIN)/cluster ## Install by manifests, Helm and OLM in real pods; root on Debian, or CLUSTER=existing. E2E_ONLY=manifests|olm
+e2e: $(BIN)/testrun $(BIN)/image $(BIN)/helm $(BIN)/cluster ## Install by manifests, Helm and OLM in real pods; root on Debian, or CLUSTER=existing. E2E_ONLY=manifests|olm|traefik
 	hack/e2e.sh $(CLUSTER)
 
 # The upgrade begins with a release without revisions. Only that upgrade has hand-written peerings and the known faults.
 .PHONY: e2e-full
-e2e-full: ## make e2e with all conformance steps, and the previous version's faults
+e2e-full: ## make e2e with all conformance steps, the previous version's faults, and requests through Traefik
 	E2E_FULL=1 E2E_UPGRADE_FROM=$(or $(E2E_UPGRADE_FROM),94e03e4) $(MAKE) e2e
 
 .PHONY: image-gateway

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -28,17 +29,18 @@ esac
 
 func TestEndToEndTestsRefuseAnUnfitClusterBeforeTheyChangeIt(t *testing.T) {
 	for variable, message := range map[string]string{
-		"NAMESPACES=shop":                          "is in use.*namespace/shop",
-		"NAMESPACES=default-apps":                  "is in use.*namespace/default-apps",
-		"CRDS=datapowerservices.datapower.ibm.com": "is in use.*datapowerservices",
-		"CRDS=subscriptions.operators.coreos.com":  "is in use.*subscriptions",
-		"CRDS=routes.route.openshift.io":           "is in use.*routes",
-		"CONTEXT=production":                       "production. Set LOAD_IMAGE",
-		"NO_CONTEXT=true":                          "does not exist or has no current context",
-		"DOWN=true":                                "does not respond",
-		"KINDS=validatingadmissionpolicies":        "does not serve MutatingAdmissionPolicy",
-		"CLASSES=standard":                         "no default StorageClass",
-		"E2E_ONLY=helm":                            "Set it to manifests or olm",
+		"NAMESPACES=shop":                             "is in use.*namespace/shop",
+		"NAMESPACES=default-apps":                     "is in use.*namespace/default-apps",
+		"CRDS=datapowerservices.datapower.ibm.com":    "is in use.*datapowerservices",
+		"CRDS=subscriptions.operators.coreos.com":     "is in use.*subscriptions",
+		"CRDS=routes.route.openshift.io":              "is in use.*routes",
+		"E2E_FULL=1 CRDS=a.gateway.networking.k8s.io": "is in use.*a.gateway",
+		"CONTEXT=production":                          "production. Set LOAD_IMAGE",
+		"NO_CONTEXT=true":                             "does not exist or has no current context",
+		"DOWN=true":                                   "does not respond",
+		"KINDS=validatingadmissionpolicies":           "does not serve MutatingAdmissionPolicy",
+		"CLASSES=standard":                            "no default StorageClass",
+		"E2E_ONLY=helm":                               "Set it to manifests, olm or traefik",
 	} {
 		t.Run(variable, func(t *testing.T) {
 			stubs, wrote := folderWith(t, "kubectl", readOnlyKubectl), filepath.Join(t.TempDir(), "wrote")
@@ -46,7 +48,7 @@ func TestEndToEndTestsRefuseAnUnfitClusterBeforeTheyChangeIt(t *testing.T) {
 			clone := t.TempDir()
 			require.NoError(t, os.CopyFS(filepath.Join(clone, "hack"), os.DirFS(root+"/hack")))
 			cmd := exec.Command(filepath.Join(clone, "hack/e2e.sh"), "existing")
-			cmd.Env = []string{"PATH=" + stubs + ":" + os.Getenv("PATH"), "WROTE=" + wrote, variable}
+			cmd.Env = append(strings.Fields(variable), "PATH="+stubs+":"+os.Getenv("PATH"), "WROTE="+wrote)
 			output, err := cmd.CombinedOutput()
 			require.Error(t, err)
 			assert.Regexp(t, "(?s)"+message, string(output))
