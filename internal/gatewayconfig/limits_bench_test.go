@@ -37,7 +37,7 @@ func BenchmarkLimits(b *testing.B) {
 
 // measureAssembly reports the CPU time of an assembly, and the largest live heap, which includes the input.
 func measureAssembly(b *testing.B, in Input) (result Result) {
-	defer debug.SetGCPercent(debug.SetGCPercent(25)) // The operator uses this for a large service.
+	defer debug.SetGCPercent(debug.SetGCPercent(25)) // Only a collection measures the live heap.
 	runtime.GC()
 	done, peak := make(chan struct{}), make(chan uint64)
 	go func() {

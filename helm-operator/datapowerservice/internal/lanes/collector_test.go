@@ -11,26 +11,26 @@ import (
 	"k8s.io/utils/clock"
 )
 
-func TestOnlyABusyLargeLaneLimitsTheGarbage(t *testing.T) {
-	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	current := func() int {
-		percent := debug.SetGCPercent(100)
-		debug.SetGCPercent(percent)
-		return percent
-	}
-	const off = -1
-	for configured, expected := range map[int]int{100: largeGCPercent, 400: largeGCPercent, 10: 10, off: off} {
-		debug.SetGCPercent(configured)
-		lanes := New(clock.RealClock{})
-		var medium, large, refused Ticket
-		require.NoError(t, lanes.Enter(&medium, "a", Medium))
-		assert.Equal(t, configured, current())
-		require.NoError(t, lanes.Enter(&large, "b", Large))
-		require.Error(t, lanes.Enter(&refused, "c", Large))
-		lanes.Leave(&refused)
-		lanes.Leave(&medium)
-		assert.Equal(t, expected, current())
-		lanes.Leave(&large)
-		assert.Equal(t, configured, current())
-	}
+const configured int64 = 460 << 20
+
+func TestOnlyABusyLargeLaneLowersTheMemoryLimit(t *testing.T) {
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(configured))
+	current := func() int64 { return debug.SetMemoryLimit(-1) }
+	lanes := New(clock.RealClock{})
+	var medium, large, refused Ticket
+	require.NoError(t, lanes.Enter(&medium, "a", Medium))
+	assert.Equal(t, configured, current())
+	require.NoError(t, lanes.Enter(&large, "b", Large))
+	require.Error(t, lanes.Enter(&refused, "c", Large))
+	lanes.Leave(&refused)
+	lanes.Leave(&medium)
+	assert.Less(t, current(), configured)
+	lanes.Leave(&large)
+	assert.Equal(t, configured, current())
+}
+
+func TestManyServicesKeepTheConfiguredLimit(t *testing.T) {
+	assert.Equal(t, configured, limitFor(configured, 100<<20))
+	assert.Greater(t, limitFor(8<<30, 1<<30), int64(2<<30), "a raised limit")
+	assert.Equal(t, int64(100<<20), limitFor(100<<20, 0), "a lowered limit")
 }

@@ -49,8 +49,8 @@ type Lanes struct {
 	clock clock.PassiveClock
 	mutex sync.Mutex
 	lanes [Large + 1]lane
-	// gcPercent is the setting of the garbage collector before the large lane was entered.
-	gcPercent int
+	// memoryLimit is the soft memory limit from before the large lane was entered.
+	memoryLimit int64
 }
 
 // New returns free lanes.
@@ -105,7 +105,7 @@ func (l *Lanes) Enter(ticket *Ticket, namespace string, class Class) error {
 	}
 	ticket.held = class
 	if class == Large {
-		l.gcPercent = collectSooner()
+		l.memoryLimit = lowerLimit()
 	}
 	return nil
 }
@@ -116,7 +116,7 @@ func (l *Lanes) Leave(ticket *Ticket) {
 		return
 	}
 	if ticket.held == Large {
-		collectAsBefore(l.gcPercent)
+		restoreLimit(l.memoryLimit)
 	}
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
