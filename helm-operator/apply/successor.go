@@ -3,7 +3,6 @@ package apply
 import (
 	"context"
 	"fmt"
-	"maps"
 	"math"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -24,13 +23,14 @@ func (w Writer) checkSuccessors(ctx context.Context, live, result *unstructured.
 		return nil
 	}
 	var before, after appsv1.StatefulSet
-	if err := decodeWithoutManagers(result, &after); err != nil {
+	decode := runtime.DefaultUnstructuredConverter.FromUnstructured
+	if err := decode(result.Object, &after); err != nil {
 		return fmt.Errorf("decode %s: %w", RefOf(result), err)
 	}
 	if live == nil { // The pods of a deleted StatefulSet may still count against a quota.
 		return successor.Check(ctx, w.Client, w.Client, &after, &after.Spec.Template.Spec)
 	}
-	if err := decodeWithoutManagers(live, &before); err != nil {
+	if err := decode(live.Object, &before); err != nil {
 		return fmt.Errorf("decode %s: %w", RefOf(live), err)
 	}
 	if !w.HasFallback || equality.Semantic.DeepEqual(before.Spec.Template, after.Spec.Template) {
@@ -39,16 +39,6 @@ func (w Writer) checkSuccessors(ctx context.Context, live, result *unstructured.
 		}
 	}
 	return successor.Check(ctx, w.Client, w.Client, &after, &before.Spec.Template.Spec)
-}
-
-// decodeWithoutManagers leaves out the managed fields, which take longer to decode than the rest of the object.
-func decodeWithoutManagers(u *unstructured.Unstructured, into *appsv1.StatefulSet) error {
-	fields := maps.Clone(u.Object)
-	metadata, _ := fields["metadata"].(map[string]any)
-	metadata = maps.Clone(metadata)
-	delete(metadata, "managedFields")
-	fields["metadata"] = metadata
-	return runtime.DefaultUnstructuredConverter.FromUnstructured(fields, into)
 }
 
 // checkFirstPods checks the pods of a workload that does not exist yet. created is the response to the dry run.

@@ -29,11 +29,7 @@ func desiredReplicas(record rolloutstate.Record, set *appsv1.StatefulSet, ignore
 	}
 	live := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"replicas": int64(replicas)}}}
 	live.SetAnnotations(set.Annotations)
-	if _, hasReplicas, _ := unstructured.NestedInt64(rendered.Object, "spec", "replicas"); !hasReplicas {
-		// The managers matter only for the hand-over to an autoscaler. A cached StatefulSet has none, but its hand-over
-		// is done already.
-		live.SetManagedFields(set.ManagedFields)
-	}
+	live.SetManagedFields(set.ManagedFields) // A cached StatefulSet has none, but its hand-over is done already.
 	return int32(ignored.ReplicasAfter(rendered, live))
 }
 
