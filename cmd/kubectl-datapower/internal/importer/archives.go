@@ -3,6 +3,7 @@
 package importer
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
@@ -58,6 +59,16 @@ func (a archivePath) files() (files []string) {
 		files = append(files, a.link())
 	}
 	return files
+}
+
+// hasDiverged reports whether the two names of an archive differ in content.
+func (a archivePath) hasDiverged() bool {
+	if len(a.files()) < 2 {
+		return false
+	}
+	applied, _ := os.ReadFile(a.applied())
+	other, _ := os.ReadFile(a.link())
+	return !bytes.Equal(applied, other)
 }
 
 // write replaces the content of an archive, or creates the archive with both names.

@@ -21,6 +21,10 @@ import (
 // AddArchive says how to apply an archive that no ConfigMap contains.
 const AddArchive = "add a ConfigMap for it to kustomization.yaml, and that to dpApp.local of the domain"
 
+// CopyArchive says what is wrong with a result of [Diverged], and what to do.
+const CopyArchive = "this archive differs from the .tgz file beside it, and only one of the two is applied: " +
+	"use cp to copy the right file over the other"
+
 var licenseUses = []string{"production", "nonproduction", "developers", "developers-limited"}
 
 func NewCommand(o cli.Options) *cobra.Command {
@@ -99,8 +103,8 @@ func runRepack(o cli.Options, folder string) error {
 			cli.ErrUsage)
 	}
 	outdated, err := Outdated(folder)
-	if err == nil && len(outdated) == 0 {
-		fmt.Fprintln(o.Out, "The archives are up to date.")
+	if err != nil {
+		return err
 	}
 	for _, local := range outdated {
 		added, err := Repack(local)
@@ -112,5 +116,11 @@ func runRepack(o cli.Options, folder string) error {
 			fmt.Fprintf(o.Out, "%s is new: %s.\n", name, AddArchive)
 		}
 	}
-	return err
+	if diverged := Diverged(folder); len(diverged) > 0 { // These archives have no folder local.
+		return fmt.Errorf("%s: %s", diverged[0], CopyArchive)
+	}
+	if len(outdated) == 0 {
+		fmt.Fprintln(o.Out, "The archives are up to date.")
+	}
+	return nil
 }

@@ -193,3 +193,25 @@ func TestLintFindsAnArchiveThatReplacedTheLink(t *testing.T) {
 	require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
 	assert.Contains(t, u.Out.String(), "[outdated-archive]")
 }
+
+// A script that builds the archive from its own sources has no use for the folder local.
+func TestAnArchiveThatReplacedTheLinkIsNamedWithoutTheFolderLocal(t *testing.T) {
+	const link, tgz = "gateway/domains/shop/local.tar.gz", "gateway/domains/shop/local.tgz"
+	u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "old"})
+	require.NoError(t, u.Run("import", "in"))
+	require.NoError(t, os.RemoveAll("gateway/domains/shop/local"))
+	packed, err := archive.Write([]archive.File{{Path: "a.js", Data: []byte("new")}})
+	require.NoError(t, err)
+	require.NoError(t, os.Remove(link))
+	Files{link: string(packed)}.Write(t)
+
+	require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
+	assert.Contains(t, u.Out.String(), link+": error: ")
+	require.ErrorContains(t, u.Run("import", "--repack", "gateway"), link)
+	assert.NotContains(t, u.Out.String(), "up to date")
+
+	Files{tgz: string(packed)}.Write(t)
+	require.NoError(t, u.Run("lint", "gateway"), u.Out.String())
+	_, content := applied(t)
+	assert.Equal(t, "new", content)
+}

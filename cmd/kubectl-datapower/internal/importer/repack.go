@@ -10,6 +10,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
@@ -31,36 +32,44 @@ func Outdated(folder string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		packed, consistent, err := unpack(archivesOf(local))
+		archives := archivesOf(local)
+		packed, err := unpack(archives)
 		if err != nil {
 			return nil, err
 		}
-		if !consistent || !maps.EqualFunc(files, packed, bytes.Equal) {
+		if slices.ContainsFunc(archives, archivePath.hasDiverged) || !maps.EqualFunc(files, packed, bytes.Equal) {
 			outdated = append(outdated, local)
 		}
 	}
 	return outdated, nil
 }
 
-// unpack returns the files in some archives. consistent is false if the two names of an archive differ in content.
-func unpack(archives []archivePath) (packed map[string][]byte, consistent bool, err error) {
-	packed, consistent = map[string][]byte{}, true
-	budget := archive.NewBudget()
+// unpack returns the files in some archives.
+func unpack(archives []archivePath) (map[string][]byte, error) {
+	packed, budget := map[string][]byte{}, archive.NewBudget()
 	for _, one := range archives {
-		var data []byte
-		for i, name := range one.files() {
-			previous := data
-			if data, err = os.ReadFile(name); err != nil {
-				return nil, false, err
-			}
-			consistent = consistent && (i == 0 || bytes.Equal(previous, data))
+		data, err := os.ReadFile(one.files()[0])
+		if err != nil {
+			return nil, err
 		}
 		content, _, _ := archive.Read(data, budget) // a damaged archive is outdated
 		for _, file := range content {
 			packed[file.Path] = file.Data
 		}
 	}
-	return packed, consistent, nil
+	return packed, nil
+}
+
+// Diverged returns the files local*.tar.gz of an import that differ from their local*.tgz. That happens when a script
+// replaces the link, or changes a copy of the folder that has no links.
+func Diverged(folder string) (diverged []string) {
+	names, _ := fs.Glob(os.DirFS(folder), domainsFolder+"/*/"+localFolder+"*"+linkSuffix) // The pattern is valid.
+	for _, name := range names {
+		if file := filepath.Join(folder, name); archiveNamed(file).hasDiverged() {
+			diverged = append(diverged, file)
+		}
+	}
+	return diverged
 }
 
 // Unlisted returns the archives of an import that its kustomization does not name, so that they are never applied.

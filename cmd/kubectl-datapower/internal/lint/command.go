@@ -131,6 +131,9 @@ func lintArchives(linter *Linter, path string) error {
 	if !importer.IsImport(path) {
 		return nil
 	}
+	for _, archive := range importer.Diverged(path) {
+		linter.Error(manifest.Position{File: archive}, RuleOutdatedArchive, importer.CopyArchive)
+	}
 	outdated, err := importer.Outdated(path)
 	for _, local := range outdated {
 		linter.Error(manifest.Position{File: local}, RuleOutdatedArchive,
