@@ -15,7 +15,7 @@ import (
 // maxPatterns bounds the compiled regular expressions of a chart, because a template can build patterns from values.
 const maxPatterns = 64
 
-// These bound the remembered results of toYaml: their number, and the size of each value as JSON.
+// These bound the remembered results of toYaml: their number, and the size of each value as JSON and as YAML.
 const (
 	maxDocuments    = 256
 	maxDocumentSize = 2 << 10
@@ -77,7 +77,7 @@ func (d documents) marshal(value any) ([]byte, error) {
 		return document.([]byte), nil
 	}
 	document, err := yaml.JSONToYAML(data)
-	if err == nil && len(data) <= maxDocumentSize {
+	if err == nil && max(len(data), len(document)) <= maxDocumentSize {
 		d.Add(string(data), document)
 	}
 	return document, err

@@ -21,3 +21,13 @@ func TestOnlySmallDocumentsAreRememberedAndAChangedValueIsPrintedAgain(t *testin
 	}
 	assert.Equal(t, 2, known.Len())
 }
+
+func TestASmallValueThatIndentationMakesLargeIsNotRemembered(t *testing.T) {
+	known, value := documents{lru.New(maxDocuments)}, dict{}
+	for range 300 {
+		value = dict{"a": value}
+	}
+	document, err := known.marshal(value)
+	require.NoError(t, err)
+	assert.Zero(t, known.Len(), "the document has %d bytes", len(document))
+}
