@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -68,7 +69,27 @@ func (s *Service) EffectiveSpec(stored map[string]any) (map[string]any, error) {
 			effective[name] = value
 		}
 	}
+	if expose, isSet := effective["expose"].(map[string]any); isSet {
+		own, _ := given["expose"].(map[string]any)
+		effective["expose"] = withoutUnfitDefaults(expose, own)
+	}
 	return effective, nil
+}
+
+// withoutUnfitDefaults returns spec.expose without the chart values that the type of the Service does not allow. The
+// service's own fields stay, so that the validation refuses them. The chart renders neither.
+func withoutUnfitDefaults(expose, own map[string]any) map[string]any {
+	unfit := []string{"loadBalancerClass", "loadBalancerSourceRanges"}
+	switch expose["type"] {
+	case "LoadBalancer":
+		return expose
+	case "NodePort":
+	default:
+		unfit = append(unfit, "externalTrafficPolicy")
+	}
+	expose = maps.Clone(expose)
+	maps.DeleteFunc(expose, func(name string, _ any) bool { return own[name] == nil && slices.Contains(unfit, name) })
+	return expose
 }
 
 // coalesce returns the value of a key by Helm's rules: maps are merged, any other given value replaces the default,

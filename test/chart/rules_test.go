@@ -48,8 +48,10 @@ func configWith(t *testing.T, chartValues string) *config.Service {
 func refusalsInGo(t *testing.T, rule specrules.Rule, catalogue *config.Catalogue) field.ErrorList {
 	t.Helper()
 	validate := func(spec string) field.ErrorList {
-		errs, _ := validation.Stored(new(decode[v1beta3.DataPowerService](t, resourceWith(t, spec))), catalogue)
-		return errs
+		service := new(decode[v1beta3.DataPowerService](t, resourceWith(t, spec)))
+		errs, _ := validation.Stored(service, catalogue)
+		unfit, _ := validation.Exposure(service, nil)
+		return append(errs, unfit...)
 	}
 	assert.NotNil(t, render(t, values(t, minimal, rule.Accepted)).find("StatefulSet"))
 	assert.Empty(t, validate(rule.Accepted))

@@ -8,11 +8,10 @@ import (
 )
 
 const (
-	needsBalancer = "needs the type LoadBalancer: set spec.expose.type, or remove the field"
-	needsNodes    = "needs the type NodePort or LoadBalancer: set spec.expose.type, or remove the field"
-	qualified     = "must be an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'"
-	repeated      = "must differ from the other constraints in topologyKey or whenUnsatisfiable"
-	onlyOnce      = "must occur only once in labelSelector and matchLabelKeys together"
+	needsNodes = "needs the type NodePort or LoadBalancer: set spec.expose.type, or remove the field"
+	qualified  = "must be an optional domain and '/', then at most 63 letters, digits, '-', '_' and '.'"
+	repeated   = "must differ from the other constraints in topologyKey or whenUnsatisfiable"
+	onlyOnce   = "must occur only once in labelSelector and matchLabelKeys together"
 
 	hard, soft = "DoNotSchedule", "ScheduleAnyway"
 )

@@ -286,33 +286,12 @@ var InWebhook = map[string]Rule{
 			"for example 192.0.2.0/24",
 		ChartMessage: "spec.expose.loadBalancerSourceRanges[0]: must be a CIDR, for example 192.0.2.0/24",
 	},
-	"source ranges need a load balancer": {
-		Accepted:     exposed("NodePort", "loadBalancerSourceRanges: []", ""),
-		Refused:      exposed("NodePort", "loadBalancerSourceRanges: [192.0.2.0/24]", ""),
-		Path:         "spec.expose.loadBalancerSourceRanges",
-		Message:      "Forbidden: " + needsBalancer,
-		ChartMessage: "spec.expose.loadBalancerSourceRanges: " + needsBalancer,
-	},
-	"a class needs a load balancer": {
-		Accepted:     exposed("LoadBalancer", "loadBalancerClass: internal", ""),
-		Refused:      exposed("ClusterIP", "loadBalancerClass: internal", ""),
-		Path:         "spec.expose.loadBalancerClass",
-		Message:      "Forbidden: " + needsBalancer,
-		ChartMessage: "spec.expose.loadBalancerClass: " + needsBalancer,
-	},
 	"a class is a qualified name": {
 		Accepted:     exposed("LoadBalancer", "loadBalancerClass: service.k8s.aws/nlb", ""),
 		Refused:      exposed("LoadBalancer", "loadBalancerClass: a/b/c", ""),
 		Path:         "spec.expose.loadBalancerClass",
 		Message:      "Invalid value: " + qualified,
 		ChartMessage: "spec.expose.loadBalancerClass: " + qualified,
-	},
-	"a traffic policy needs node ports": {
-		Accepted:     exposed("NodePort", "externalTrafficPolicy: Local", ""),
-		Refused:      exposed("ClusterIP", "externalTrafficPolicy: Local", ""),
-		Path:         "spec.expose.externalTrafficPolicy",
-		Message:      "Forbidden: " + needsNodes,
-		ChartMessage: "spec.expose.externalTrafficPolicy: " + needsNodes,
 	},
 	"a node port needs a type with node ports": {
 		Accepted:     exposed("LoadBalancer", "", "nodePort: 30080"),

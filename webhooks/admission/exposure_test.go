@@ -37,7 +37,10 @@ func TestTheFieldsOfALoadBalancerAreCheckedWithTheChartValues(t *testing.T) {
 	for name, c := range map[string]struct{ chart, old, fields, refusal, warning string }{
 		"the default type":         {fields: ranges, refusal: misfit},
 		"the chart's type":         {chart: balancer, fields: ranges},
-		"the chart's ranges":       {chart: balancer + ranges, fields: "type: NodePort", refusal: misfit},
+		"the chart's ranges":       {chart: balancer + ranges, fields: "type: NodePort"},
+		"the chart's policy":       {chart: balancer + "externalTrafficPolicy: Local", fields: "type: ClusterIP"},
+		"the chart's class":        {chart: balancer + classA, fields: "type: ClusterIP"},
+		"own ranges and own type":  {chart: balancer + ranges, fields: "type: NodePort, " + ranges, refusal: misfit},
 		"an emptied class":         {chart: balancer + classA, fields: "type: NodePort, loadBalancerClass: ''"},
 		"an unchanged mistake":     {old: exposing(ranges, ""), fields: ranges},
 		"a range with host bits":   {fields: balancer + "loadBalancerSourceRanges: [10.0.0.1/8]", refusal: "Ranges[0]"},

@@ -118,11 +118,6 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{/* Argument: the value of `expose`. */}}
 {{- define "datapowerservice.validate.expose" -}}
 {{- $type := .type | default "ClusterIP" -}}
-{{- range $field := list "loadBalancerSourceRanges" "loadBalancerClass" -}}
-{{- if and (get $ $field) (ne $type "LoadBalancer") -}}
-{{- fail (printf "spec.expose.%s: needs the type LoadBalancer: set spec.expose.type, or remove the field" $field) -}}
-{{- end -}}
-{{- end -}}
 {{- with .loadBalancerClass -}}
 {{- include "datapowerservice.validate.qualified" (dict "path" "spec.expose.loadBalancerClass" "name" .) -}}
 {{- end -}}
@@ -131,7 +126,6 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- fail (printf "spec.expose.loadBalancerSourceRanges[%d]: must be a CIDR, for example 192.0.2.0/24" $i) -}}
 {{- end -}}
 {{- end -}}
-{{- $needsNodes := ternary "externalTrafficPolicy" "" (not (empty .externalTrafficPolicy)) -}}
 {{- $nodePorts := list -}}
 {{- range $i, $port := .ports -}}
 {{- with .appProtocol -}}
@@ -142,11 +136,10 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- fail (printf "spec.expose.ports[%d].nodePort: must differ from the node ports of the other ports" $i) -}}
 {{- end -}}
 {{- $nodePorts = append $nodePorts (int64 .) -}}
-{{- $needsNodes = $needsNodes | default (printf "ports[%d].nodePort" $i) -}}
+{{- if eq $type "ClusterIP" -}}
+{{- fail (printf "spec.expose.ports[%d].nodePort: needs the type NodePort or LoadBalancer: set spec.expose.type, or remove the field" $i) -}}
 {{- end -}}
 {{- end -}}
-{{- if and $needsNodes (eq $type "ClusterIP") -}}
-{{- fail (printf "spec.expose.%s: needs the type NodePort or LoadBalancer: set spec.expose.type, or remove the field" $needsNodes) -}}
 {{- end -}}
 {{- end -}}
 

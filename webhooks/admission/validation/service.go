@@ -63,9 +63,6 @@ func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList
 	f.peeringPassword(svc, svc, catalogue)
 	f.license(&svc.Spec, catalogue, warned)
 	f.spec(&svc.Spec, catalogue)
-	if expose := svc.Spec.Expose; expose != nil && expose.Type != "" { // Otherwise the chart decides the type.
-		f.fitsType(expose)
-	}
 	return f.errors, f.warnings
 }
 

@@ -59,8 +59,9 @@ func (g *Guard) problems(cr *unstructured.Unstructured) []string {
 		return nil
 	}
 	found, _ := validation.Stored(svc, g.config.Catalogue)
+	unfit, _ := validation.Exposure(svc, nil)
 	var problems []string
-	for _, problem := range found {
+	for _, problem := range append(found, unfit...) {
 		problems = append(problems, problem.Error())
 	}
 	return problems

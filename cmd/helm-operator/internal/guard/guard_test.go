@@ -38,6 +38,15 @@ func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
 		"a limit below default request": {spec: "version: 10.6-lts, resources: {limits: {memory: 3Gi}}"},
 		"an unknown channel":            {spec: "version: hunter2", want: `spec.version: Invalid value: must be an exact version`},
 		"two problems":                  {spec: "version: hunter2, hostAliases: [{ip: x}]", want: `; spec.hostAliases[0].ip: Invalid value: must be`},
+
+		"a setting that does not fit the default type": {
+			spec: "version: 10.6-lts, expose: {externalTrafficPolicy: Local, ports: [{name: a, port: 80}]}",
+			want: "spec.expose.externalTrafficPolicy: Forbidden: needs the type NodePort or LoadBalancer",
+		},
+		"a class for another type": {
+			spec: "version: 10.6-lts, expose: {type: NodePort, loadBalancerClass: a, ports: [{name: a, port: 80}]}",
+			want: "spec.expose.loadBalancerClass: Forbidden: needs the type LoadBalancer",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cr := &unstructured.Unstructured{}

@@ -66,6 +66,10 @@ func (l *Linter) admit(object manifest.Object) (*unstructured.Unstructured, *v1b
 		bySchema, _ := validation.Stored(service, l.chart.Catalogue)
 		problems, warnings = validation.Service(service, nil, l.chart.Catalogue)
 		problems = append(problems, bySchema...)
+		if effective, err := l.chart.Decode(current); err == nil { // Otherwise the later checks report the error.
+			unfit, _ := validation.Exposure(effective, nil)
+			problems = append(problems, unfit...)
+		}
 	} else {
 		problems, warnings = validation.OlderService(written, nil, l.chart.Catalogue)
 	}

@@ -33,6 +33,8 @@ func TestALocalRenderRefusesTheSpecsThatLintRefuses(t *testing.T) {
 		"no licence ID":                  {edited(", license: L-EYGU-PVGRBC", ""), "spec.license.license"},
 		"an unknown field":               {PlainService + "  replica: 2\n", "spec.replica"},
 		"a chart value in the spec":      {PlainService + "  startCommand: [sh]\n", "spec.startCommand"},
+		"a class without a load balancer": {
+			PlainService + "  expose: {loadBalancerClass: a, ports: [{name: a, port: 80}]}\n", "loadBalancerClass"},
 		"an invalid monitor": {PlainService + monitor + "spec: {lifecycleDebounceMs: 5}",
 			"lifecycleDebounceMs"},
 		"a monitor of v1beta3": {PlainService + strings.Replace(monitor, "v1beta2", "v1beta3", 1),
