@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
 
@@ -60,6 +61,13 @@ var specFields = map[string]map[string]bool{
 	"v1beta3": fieldsOf(reflect.TypeFor[v1beta3.DataPowerServiceSpec]()),
 }
 
+// unwritten are the chart values that defaulting leaves out of a spec. These values are a site's policy, so a change
+// must reach the existing services. The values of expose also apply only to some types of Service.
+var unwritten = [][]string{
+	{"commonMetadata"},
+	{"expose", "externalTrafficPolicy"}, {"expose", "loadBalancerClass"}, {"expose", "loadBalancerSourceRanges"},
+}
+
 func fieldsOf(t reflect.Type) map[string]bool {
 	fields := map[string]bool{}
 	for i := range t.NumField() {
@@ -89,6 +97,9 @@ func FromValues(values map[string]any) (Defaults, error) {
 	}
 	d := Defaults{plain: map[string]map[string]any{}, typed: file.Defaults}
 	d.raw, _ = object["defaults"].(map[string]any)
+	for _, path := range unwritten {
+		unstructured.RemoveNestedField(object, path...)
+	}
 	for version, fields := range specFields {
 		d.plain[version] = map[string]any{}
 		for name := range fields {
