@@ -3359,6 +3359,7 @@ spec:
           - persistentvolumeclaims
           verbs:
           - delete
+          - get
           - list
           - patch
           - watch

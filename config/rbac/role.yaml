@@ -67,7 +67,7 @@ rules:
 # change owner references; the operator itself deletes none.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [delete, list, patch, watch]
+  verbs: [delete, get, list, patch, watch]
 # Pods: monitors watch them, and rollouts delete them one by one; annotations hold metrics settings of APIs and the
 # state of a gateway.
 - apiGroups: [""]

@@ -655,6 +655,7 @@ rules:
   - persistentvolumeclaims
   verbs:
   - delete
+  - get
   - list
   - patch
   - watch

@@ -161,6 +161,7 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 			assert.NotContains(t, status.Message, "the site requires", request.String())
 		}
 	}
+	s.staysWithinTheRole(since)
 }
 
 func TestCommonMetadataComesAndGoesWithoutARestart(t *testing.T) {
