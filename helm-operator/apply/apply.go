@@ -304,10 +304,20 @@ func (w Writer) patch(ctx context.Context, desired *unstructured.Unstructured, r
 	if immutable(err) {
 		return w.immutableError(desired, err)
 	}
+	if isNodePortTaken(err) {
+		return fmt.Errorf("apply %s: %w: Kubernetes has chosen this node port for another port of the Service: "+
+			"set the nodePort of that port too, or choose another number", RefOf(desired), err)
+	}
 	if err != nil {
 		return fmt.Errorf("apply %s: %w", RefOf(desired), err)
 	}
 	return nil
+}
+
+// isNodePortTaken reports whether the API server has refused a Service because a port names the node port that another
+// port keeps. This error has code 500 and no reason.
+func isNodePortTaken(err error) bool {
+	return apierrors.IsInternalError(err) && strings.Contains(err.Error(), "duplicate nodePort")
 }
 
 // notYAML matches what JSON leaves unescaped, but YAML refuses or reads as a line break.
@@ -353,7 +363,7 @@ func Refused(err error) bool {
 	if !errors.As(err, &status) || apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		return false
 	}
-	if strings.Contains(status.Status().Message, typeMismatch) {
+	if strings.Contains(status.Status().Message, typeMismatch) || isNodePortTaken(err) {
 		return true
 	}
 	switch code := status.Status().Code; code {

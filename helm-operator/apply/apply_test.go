@@ -32,6 +32,7 @@ func TestOnlyErrorsAboutTheObjectAreRefusals(t *testing.T) {
 		"a missing permission":              {apierrors.NewForbidden(statefulSets, "gw", errors.New("no right")), true},
 		"a namespace that is being deleted": {terminating, false},
 		"a duplicate key":                   {apierrors.NewInternalError(errors.New(`failed to create typed patch object (prod/gw; apps/v1, Kind=StatefulSet): duplicate entries for key [name="A"]`)), true},
+		"a node port of another port":       {apierrors.NewInternalError(errors.New("duplicate nodePort")), true},
 		"another failure of the server":     {apierrors.NewInternalError(errors.New("etcdserver: no leader")), false},
 		"a conflict":                        {apierrors.NewConflict(statefulSets, "gw", errors.New("changed")), false},
 		"an expired token":                  {apierrors.NewUnauthorized("expired"), false},

@@ -102,12 +102,16 @@ func TestWhatOnlyTheClusterCanRefuseIsNamedAndChangesNothing(t *testing.T) {
 	s.promotes(s.desired())
 	s.Kubectl("create", "service", "nodeport", "other", "--tcp=80", "--node-port=30030")
 	versions := func() string {
-		return s.Kubectl("get", "service/gw", "service/gw-headless", "serviceaccount/gw-datapower", "pod/gw-0",
-			"--output=jsonpath={..resourceVersion} ") + s.Field("statefulset/gw", ".metadata.generation")
+		return s.Kubectl("get", "service/gw", "service/gw-headless", "serviceaccount/gw-datapower",
+			"--output=jsonpath={..resourceVersion} ") + s.Field("statefulset/gw", ".metadata.generation") +
+			s.Field("pod/gw-0", ".metadata.uid") // The sidecar may annotate the pod at any time.
 	}
 	before := versions()
 	const nodePort = `"expose":{"ports":[{"name":"web","port":8080,"nodePort":%d}]}`
+	takesChosenPort := `"expose":{"ports":[{"name":"web","port":8080},{"name":"more","port":81,"targetPort":8080,` +
+		`"nodePort":` + s.Field("service/gw", ".spec.ports[0].nodePort") + `}]}`
 	for _, c := range [][3]string{
+		{takesChosenPort, "duplicate nodePort", "set the nodePort of that port too"},
 		{fmt.Sprintf(nodePort, 30030), "spec.ports[0].nodePort", "already allocated"},
 		{fmt.Sprintf(nodePort, 80), "spec.ports[0].nodePort", "not in the valid range"},
 		{`"expose":{"loadBalancerClass":"a","ports":[{"name":"web","port":8080}]}`, "spec.loadBalancerClass", "change"},
