@@ -33,7 +33,8 @@ func (j *journey) issueCertificates() {
 func (j *journey) selfSigned(name string) (string, string) {
 	path := filepath.Join(j.TempDir(), name)
 	crt, key := path+".crt", path+".key"
-	_, err := j.Exec(exec.CommandContext(j.Context(), "openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes",
+	_, err := j.Exec(exec.CommandContext(j.Context(), "openssl", "req", "-x509", "-nodes",
+		"-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", // A handshake with RSA needs much more CPU.
 		"-subj", "/CN="+name, "-addext", "subjectAltName=DNS:*.example.com", "-keyout", key, "-out", crt), "")
 	require.NoError(j, err)
 	return crt, key

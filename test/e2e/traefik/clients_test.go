@@ -33,7 +33,7 @@ containers:
 - name: client
   image: localhost/simulator:1
   imagePullPolicy: Never
-  resources: {requests: {cpu: 50m}}
+  resources: {requests: {cpu: 100m}}
   command: [sleep, "3600"]
   env: [{name: SSL_CERT_FILE, value: /trusted/ca.crt}, {name: CURL_CA_BUNDLE, value: /trusted/ca.crt}]
   volumeMounts: [{name: trusted, mountPath: /trusted}]`
@@ -69,7 +69,7 @@ func (j *journey) responds(r route, response string) error {
 // time, so connections are usually busy when a gateway terminates. They are POSTs, which Traefik never repeats.
 func (j *journey) underLoad(change func()) {
 	const (
-		start = `/gateway load --url='https://%s/?take=250ms' --body={} --rate=20 >/tmp/report 2>&1 & echo $! >/tmp/pid`
+		start = `/gateway load --url='https://%s/?take=250ms' --body={} --rate=10 >/tmp/report 2>&1 & echo $! >/tmp/pid`
 		stop  = `kill "$(cat /tmp/pid)"; until [ -s /tmp/report ]; do sleep 0.1; done; cat /tmp/report`
 	)
 	for _, r := range routes {

@@ -13,7 +13,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
-	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
@@ -47,10 +46,7 @@ func TestTraefikCarriesRequestsToTheGatewaysAndNoneFailsDuringAChange(t *testing
 	j.Namespace, j.crds = "shop", env.GatewayAPICRDs(t)
 	checkout, image := env.File(t), os.Getenv("E2E_IMAGE")
 	require.NotEmpty(t, image, "E2E_IMAGE names the operator's image")
-	j.Phase("the operator is installed", func() {
-		smallrequests.Install(j.Env)
-		installation.Install(j.Env, checkout, image)
-	})
+	j.Phase("the operator is installed", func() { installation.Install(j.Env, checkout, image) })
 	j.Phase("the gateways start without the CRDs of Gateway API, and the status names the missing kinds", j.startShop)
 	j.Phase("the operator discovers the CRDs, and creates the routes", j.installGatewayAPI)
 	j.Phase("the status names the routes that the Gateway refuses, and the gateways stay Ready", j.startTraefik)
@@ -64,7 +60,6 @@ func TestTraefikCarriesRequestsToTheGatewaysAndNoneFailsDuringAChange(t *testing
 		j.Kubectl("delete", "namespace/shop", "namespace/"+infra, "clusterrole/traefik", "clusterrolebinding/traefik")
 		j.Kubectl("delete", "--filename="+j.crds)
 		installation.Remove(j.Env, checkout, image)
-		smallrequests.Remove(j.Env)
 	})
 }
 
@@ -75,7 +70,9 @@ func (j *journey) startShop() {
 	j.issueCertificates()
 	j.editCommands("+GET", "+POST")
 	j.setResponse(oldResponse)
-	j.Apply(env.Shown(j, exposeGuide, "shop.yaml"))
+	// The gateways must fit on a small node, but need enough CPU to carry the load when the machine is busy.
+	const resources = "\n  resources: {requests: {cpu: 300m, memory: 2Gi}, limits: {cpu: 1, memory: 2Gi}}"
+	j.Apply(strings.Replace(env.Shown(j, exposeGuide, "shop.yaml"), "\nspec:", "\nspec:"+resources, 1))
 	j.Ready("shop")
 	j.Says("dp/shop", "Warning", "True", "HTTPRoute", "TLSRoute")
 }

@@ -41,7 +41,8 @@ spec:
     - name: traefik
       image: localhost/traefik:1
       imagePullPolicy: Never
-      resources: {requests: {cpu: 100m}}
+      # Without enough CPU, Traefik learns too late that a gateway is terminating.
+      resources: {requests: {cpu: 400m}}
       command:
         - /traefik
         - --global.checknewversion=false
