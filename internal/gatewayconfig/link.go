@@ -113,6 +113,18 @@ func (l *linker) find(from *source, url string) *source {
 	return cmp.Or(l.index[from.WithKey(name)], l.index[finding.Place{Key: name}])
 }
 
+// addPlaceholders makes the files exist that a statement tests or includes.
+func (l *linker) addPlaceholders(file *source, s command.Statement) {
+	if tested := l.find(file, command.TestedURL(s.Command)); tested != nil {
+		l.addPlaceholder(tested)
+	}
+	if s.Is("include-config") {
+		if named := l.find(file, s.Value("config-url")); named != nil {
+			l.addPlaceholder(named) // also if it is not executed at the start
+		}
+	}
+}
+
 // addPlaceholder makes a file exist without commands. So they run once, whether or not the gateway reads the file.
 func (l *linker) addPlaceholder(file *source) {
 	name, startup := filetree.Config.Path(l.domain.Name, "")+"/"+file.Key, filetree.StartupName(l.domain.Name)
@@ -148,14 +160,7 @@ func (l *linker) write(out *output, file *source, depth int) {
 			remove(s.Command) // it would end a condition of the outer file
 		}
 		conditions = openConditions(conditions, s)
-		if tested := l.find(file, command.TestedURL(s.Command)); tested != nil {
-			l.addPlaceholder(tested)
-		}
-		if s.Is("include-config") {
-			if named := l.find(file, s.Value("config-url")); named != nil {
-				l.addPlaceholder(named) // also if it is not executed at the start
-			}
-		}
+		l.addPlaceholders(file, s)
 		switch target := l.find(file, command.IncludedURL(s)); {
 		case target != nil && !s.IsObject:
 			remove(s.Command)

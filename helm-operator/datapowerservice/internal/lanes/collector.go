@@ -18,7 +18,9 @@ const (
 // limitFor returns Go's soft memory limit while the large lane is busy. Without that limit, the garbage of a large
 // service would fill the container. The other services keep their usual room of twice their live heap, so an operator
 // with many services keeps the configured limit.
-func limitFor(configured, live int64) int64 { return min(configured, max(leastLimit, 2*live+largeBytes)) }
+func limitFor(configured, live int64) int64 {
+	return min(configured, max(leastLimit, 2*live+largeBytes))
+}
 
 // lowerLimit sets the soft memory limit for the large lane, and returns the previous limit.
 func lowerLimit() (previous int64) {
