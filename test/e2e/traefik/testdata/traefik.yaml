@@ -14,8 +14,11 @@ rules:
     resources: [endpointslices, ingressclasses, ingresses]
     verbs: [get, list, watch]
   - apiGroups: [gateway.networking.k8s.io]
-    resources: ["*"]
-    verbs: [get, list, watch, update]
+    resources: [backendtlspolicies, gatewayclasses, gateways, grpcroutes, httproutes, referencegrants, tlsroutes]
+    verbs: [get, list, watch]
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [backendtlspolicies/status, gatewayclasses/status, gateways/status, httproutes/status, tlsroutes/status]
+    verbs: [update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
