@@ -11,15 +11,15 @@ import (
 const (
 	// largeBytes is the live heap of the most expensive service that we know.
 	largeBytes = 280 << 20
-	// leastLimit adds room for the garbage of that service, and for the other lanes.
-	leastLimit = 380 << 20
+	// reserveBytes keeps the process away from the container's limit while a large service makes much garbage.
+	reserveBytes = 80 << 20
 )
 
-// limitFor returns Go's soft memory limit while the large lane is busy. Without that limit, the garbage of a large
-// service would fill the container. The other services keep their usual room of twice their live heap, so an operator
-// with many services keeps the configured limit.
+// limitFor returns Go's soft memory limit while the large lane is busy. That is the configured limit less a reserve.
+// The reserve shrinks if the large service would not fit beside twice the present live heap, because an operator with
+// many services would otherwise collect garbage all the time.
 func limitFor(configured, live int64) int64 {
-	return min(configured, max(leastLimit, 2*live+largeBytes))
+	return min(configured, max(configured-reserveBytes, 2*live+largeBytes))
 }
 
 // lowerLimit sets the soft memory limit for the large lane, and returns the previous limit.

@@ -3,6 +3,7 @@
 package lanes
 
 import (
+	"math"
 	"runtime/debug"
 	"testing"
 
@@ -33,4 +34,12 @@ func TestManyServicesKeepTheConfiguredLimit(t *testing.T) {
 	assert.Equal(t, configured, limitFor(configured, 100<<20))
 	assert.Greater(t, limitFor(8<<30, 1<<30), int64(2<<30), "a raised limit")
 	assert.Equal(t, int64(100<<20), limitFor(100<<20, 0), "a lowered limit")
+}
+
+// The alert DataPowerOperatorMemoryHigh compares the memory of the process with the present limit.
+func TestARaisedOrAbsentLimitLosesOnlyTheReserve(t *testing.T) {
+	const live, absent = 20 << 20, math.MaxInt64
+	for _, limit := range []int64{configured, 2 << 30, absent} {
+		assert.Equal(t, limit-reserveBytes, limitFor(limit, live))
+	}
 }
