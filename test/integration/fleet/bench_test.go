@@ -52,8 +52,8 @@ func BenchmarkASharedSecretChanges(b *testing.B) {
 	})
 }
 
-// measure renews the shared certificate, and returns the time until all gateways present the new one. The reported
-// CPU times and requests are those of the change. The peak memory includes the installation.
+// measure renews the shared certificate, and returns the time until all pods are ready with a new revision. The
+// reported CPU times and requests are those of the change. The peak memory includes the installation.
 func measure(b *testing.B, f *fleet) time.Duration {
 	b.Helper()
 	old, before, begin := f.revisions(), f.usage(), time.Now()
