@@ -19,7 +19,8 @@ func renewals(r *Run) {
 	r.createShopInputs()
 	r.editShop("+GET", "+GET+POST")
 	r.setPeeringTLS(first, root)
-	r.createShopService("replicas: 3", noDrain, "peering: [{name: sessions, domain: shop, tlsSecret: peers-tls}]")
+	r.createShopService("replicas: 3", noDrain, losslessSwitchover,
+		"peering: [{name: sessions, domain: shop, tlsSecret: peers-tls}]")
 	r.Ready("shop")
 	r.oneGroup()
 
@@ -65,7 +66,12 @@ func (r *Run) setPeeringTLS(leaf credential, roots ...credential) {
 // entriesPath is where the simulator serves the data of the peering sessions. A real gateway has no such path.
 const entriesPath = "/gateway-peering/sessions"
 
-// writeEntry adds an entry to the peering through the first gateway, and returns the entry.
+// losslessSwitchover makes the simulator's primary pause writes during a switchover. By default, the simulator uses
+// SENTINEL FAILOVER, which can lose an acknowledged write. A rollout ends with a switchover after the service is Ready.
+const losslessSwitchover = "env: [{name: GATEWAY_PEERING, value: switch=pause}]"
+
+// writeEntry adds an entry to the peering through the first gateway, and returns the entry. The service needs
+// [losslessSwitchover].
 func (r *Run) writeEntry(entry string) string {
 	r.Helper()
 	r.Until("the peering accepts the entry "+entry, func() error {
