@@ -20,7 +20,7 @@ import (
 
 var (
 	services = flag.Int("services", 100, "number of services")
-	bootTime = flag.Duration("boot", 30*time.Second, "time from the start of a container until its gateway responds")
+	bootTime = flag.Duration("boot", 30*time.Second, "time from the start of a container until it serves, such as 5s")
 	stopTime = flag.Duration("stop", 20*time.Second, "time for which a pod terminates, as in the chart's preStop hook")
 )
 
@@ -32,6 +32,12 @@ const (
 )
 
 func BenchmarkASharedSecretChanges(b *testing.B) {
+	if *services < 1 {
+		b.Fatalf("-services is %d. Set it to 1 or more.", *services)
+	}
+	if *bootTime < 0 || *stopTime < 0 {
+		b.Fatalf("-boot is %s and -stop is %s. Set both to 0s or more.", *bootTime, *stopTime)
+	}
 	var plain, gated time.Duration
 	b.Run("without-gate", func(b *testing.B) {
 		f := newFleet(b)
