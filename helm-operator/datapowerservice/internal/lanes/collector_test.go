@@ -40,6 +40,6 @@ func TestManyServicesKeepTheConfiguredLimit(t *testing.T) {
 func TestARaisedOrAbsentLimitLosesOnlyTheReserve(t *testing.T) {
 	const live, absent = 20 << 20, math.MaxInt64
 	for _, limit := range []int64{configured, 2 << 30, absent} {
-		assert.Equal(t, limit-reserveBytes, limitFor(limit, live))
+		assert.Equal(t, limit-(80<<20), limitFor(limit, live))
 	}
 }
