@@ -201,7 +201,9 @@ func (q *request) readObjects(ctx context.Context) (inventory.Current, error) {
 		}
 		return q.hooks.Store != nil && q.hooks.Store.Has(q.cr, m)
 	})
-	return q.known.inventory.Compare(cached, isListed, time.Now()), nil
+	readAt := time.Now()
+	q.lastObjects = func() inventory.Current { return q.known.inventory.Compare(cached, isListed, readAt) }
+	return q.lastObjects(), nil
 }
 
 // releaseInputs frees the memory and the lane that the inputs occupy.

@@ -56,6 +56,9 @@ type request struct {
 	options  options
 	writer   *writer
 	reporter *reporter
+	// lastObjects returns the objects of the last cache read, with the writes since that read. It is nil before the
+	// first read.
+	lastObjects func() inventory.Current
 	// finalizerErr is the failure to remove the finalizer of an earlier version. It stops nothing else.
 	finalizerErr error
 	// metadataErr is the failure of [values.Labeler.UpdateMetadata]. It stops nothing else.

@@ -170,7 +170,7 @@ func (q *request) reportOfKind(ctx context.Context) (values.Report, error) {
 	if q.controller.Read.Missing() != "" {
 		return values.Report{RequeueAfter: waitingRetry}, nil // half of the objects would give a wrong status
 	}
-	report, err := reporter.Report(ctx, q.cr, q.view(ctx))
+	report, err := reporter.Report(ctx, q.cr, q.viewForStatus(ctx))
 	if err != nil {
 		return report, fmt.Errorf("compute the status: %w", err)
 	}

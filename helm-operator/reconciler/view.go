@@ -28,6 +28,15 @@ func (q *request) view(ctx context.Context) view {
 	return view{q: q, objects: sync.OnceValues(func() (inventory.Current, error) { return q.readObjects(ctx) })}
 }
 
+// viewForStatus shows the objects as the action has left them. A new cache read could miss an object that was deleted
+// after the action. The status would then report that object as missing, although the next reconcile recreates it.
+func (q *request) viewForStatus(ctx context.Context) view {
+	if q.lastObjects == nil {
+		return q.view(ctx)
+	}
+	return view{q: q, objects: sync.OnceValues(func() (inventory.Current, error) { return q.lastObjects(), nil })}
+}
+
 func (v view) Conditions() []metav1.Condition { return v.q.reporter.status.Conditions }
 
 func (v view) Warnings() []string { return v.q.reporter.statusWarnings() }
