@@ -22,7 +22,7 @@ func (q *request) keepDeployed(ctx context.Context, cause error) (result, error)
 		return result, err // The inputs are read in a moment.
 	}
 	requeue, operateErr := q.operate(ctx, o)
-	result.requeue = sooner(result.requeue, requeue)
+	result.requeue = sooner(result.requeue, sooner(requeue, o.objects.Lag))
 	return result, errors.Join(err, operateErr)
 }
 

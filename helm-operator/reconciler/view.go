@@ -28,8 +28,9 @@ func (q *request) view(ctx context.Context) view {
 	return view{q: q, objects: sync.OnceValues(func() (inventory.Current, error) { return q.readObjects(ctx) })}
 }
 
-// viewForStatus shows the objects as the action has left them. A new cache read could miss an object that was deleted
-// after the action. The status would then report that object as missing, although the next reconcile recreates it.
+// viewForStatus shows the objects of the reconcile's last cache read, and the writes since that read. A new read could
+// lack an object that was deleted just now. The status would then report that object as missing, although the next
+// reconcile recreates the object.
 func (q *request) viewForStatus(ctx context.Context) view {
 	if q.lastObjects == nil {
 		return q.view(ctx)

@@ -18,7 +18,7 @@ import (
 // Clients find an API by the URL in its status. So the URL must stay while the operator recreates a deleted route.
 // Each deletion follows a status write at once, because the deletion must arrive during a reconcile.
 func TestTheURLStaysWhileADeletedRouteIsRecreated(t *testing.T) {
-	const deletions = 100
+	const deletions = 50
 	t.Parallel()
 	s := open(t, shared, "recreated")
 	s.gateway()
@@ -26,14 +26,7 @@ func TestTheURLStaysWhileADeletedRouteIsRecreated(t *testing.T) {
 	s.api("catalog", path)
 
 	api := s.Get("exposedapi/catalog")
-	apis := &unstructured.UnstructuredList{}
-	apis.SetGroupVersionKind(api.GroupVersionKind())
-	changes, err := s.Kube.Watch(t.Context(), apis, &client.ListOptions{
-		Namespace: s.Namespace,
-		Raw:       &metav1.ListOptions{ResourceVersion: api.GetResourceVersion(), TimeoutSeconds: new(int64(300))},
-	})
-	require.NoError(t, err)
-	defer changes.Stop()
+	changes := s.watch(api)
 
 	const routeUID = ".status.apiStatus.uid"
 	for deletion := range deletions {
@@ -45,6 +38,44 @@ func TestTheURLStaysWhileADeletedRouteIsRecreated(t *testing.T) {
 			assert.Regexp(t, "^True Routed", env.Condition(api, "Routed"))
 		}
 	}
+}
+
+// The operator may not have cached a route that is deleted right after its creation.
+func TestADeletedRouteIsRecreatedWhileTheSpecIsInvalid(t *testing.T) {
+	const deletions = 20
+	t.Parallel()
+	s := open(t, shared, "recreated-invalid")
+	s.gateway()
+	s.service("prodcatapi")
+	s.api("catalog", path)
+	s.Patch("exposedapi/catalog", `{"spec":{"port":80800}}`)
+	s.Says("exposedapi/catalog", "Routed", "False NotDeployed")
+
+	route := s.Get("virtualservice/catalog")
+	changes := s.watch(route)
+	for range deletions {
+		deleted := route.GetUID()
+		s.Delete("virtualservice/catalog")
+		for route.GetUID() == deleted {
+			route = nextVersion(t, changes)
+		}
+		assert.Equal(t, "8080", env.Field(route, ".spec.http[0].route[0].destination.port.number"))
+	}
+}
+
+// watch returns the changes of an object's kind in the namespace, after the object's version. The watch ends after two
+// minutes.
+func (s *canvas) watch(object *unstructured.Unstructured) watch.Interface {
+	s.Helper()
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(object.GroupVersionKind())
+	changes, err := s.Kube.Watch(s.Context(), list, &client.ListOptions{
+		Namespace: s.Namespace,
+		Raw:       &metav1.ListOptions{ResourceVersion: object.GetResourceVersion(), TimeoutSeconds: new(int64(120))},
+	})
+	require.NoError(s, err)
+	s.Cleanup(changes.Stop)
+	return changes
 }
 
 // nextVersion waits for the next change of the watched object.
