@@ -37,13 +37,13 @@ func TestQuiescingLeavesAPartOfThePreStopWaitForOpenRequests(t *testing.T) {
 		otherHook              bool
 		want                   time.Duration
 	}{
-		"by default":                        {preStop: 20 * s, want: 5 * s},
+		"by default":                        {preStop: 20 * s, want: 10 * s},
 		"with a short wait":                 {preStop: 4 * s, want: 2 * s},
 		"with a long wait":                  {preStop: 60 * s, want: 45 * s},
-		"with a long wait and monitoring":   {preStop: 60 * s, monitored: true, handedOver: true, want: 5 * s},
+		"with a long wait and monitoring":   {preStop: 60 * s, monitored: true, handedOver: true, want: 10 * s},
 		"with a hook other than sleep":      {preStop: 60 * s, otherHook: true, want: 5 * s},
-		"in a new process":                  {preStop: 20 * s, observedAfter: 12 * s, want: 5 * s},
-		"after a switchover":                {preStop: 20 * s, monitored: true, handedOver: true, want: 5 * s},
+		"in a new process":                  {preStop: 20 * s, observedAfter: 12 * s, want: 10 * s},
+		"after a switchover":                {preStop: 20 * s, monitored: true, handedOver: true, want: 10 * s},
 		"during a switchover":               {preStop: 20 * s, monitored: true, want: 10 * s},
 		"during one with a short wait":      {preStop: 4 * s, monitored: true, want: 3 * s},
 		"during one in a new process":       {preStop: 20 * s, observedAfter: 3 * s, monitored: true, want: 13 * s},
@@ -214,12 +214,12 @@ func TestTheLastGatewayServesForAsLongAsItCan(t *testing.T) {
 		want            int
 	}{
 		"it is the only one":                       {want: 18},
-		"the service is stopped":                   {stopped: true, want: 5},
-		"another one serves":                       {other: "old", selected: "old", want: 5},
-		"one of another revision serves":           {other: "new", want: 5},
+		"the service is stopped":                   {stopped: true, want: 10},
+		"another one serves":                       {other: "old", selected: "old", want: 10},
+		"one of another revision serves":           {other: "new", want: 10},
 		"the Service selects only its revision":    {other: "new", selected: "old", want: 18},
-		"the Service selects only the other":       {other: "new", selected: "new", want: 5},
-		"another one becomes ready":                {other: "old", readyAt: 9, want: 13},
+		"the Service selects only the other":       {other: "new", selected: "new", want: 10},
+		"another one becomes ready":                {other: "old", readyAt: 5, want: 14},
 		"another one becomes ready just before it": {other: "old", readyAt: 17, want: 18},
 	} {
 		e := newEnding(t, "", func(pod *corev1.Pod) {

@@ -26,11 +26,23 @@ type termination struct {
 }
 
 const (
+	// proxyDrainTime is how long an ingress controller may keep sending new connections to a terminating pod. Ingress
+	// controllers are slower than the nodes, because they throttle updates. Traefik can need more than five seconds.
+	proxyDrainTime = 10 * time.Second
 	// finishingTime is the part of a long pre-stop wait that is reserved for open requests.
 	finishingTime = 15 * time.Second
 	// lastFinishingTime is that part for the last gateway, whose clients are refused from the quiescing on.
 	lastFinishingTime = 2 * time.Second
 )
+
+// drainTime returns how long a gateway accepts connections after Kubernetes has removed the pod from its Services.
+// A hook other than sleep may end at any time, so the operator then waits only for the nodes.
+func drainTime(wait preStop) time.Duration {
+	if wait.exact {
+		return max(rollout.DrainTime, min(proxyDrainTime, wait.duration/2))
+	}
+	return rollout.DrainTime
+}
 
 // quiesceAt returns when to quiesce the gateway. The last gateway serves until the nodes have learned of another one,
 // or until its pre-stop wait is almost over.
@@ -39,15 +51,15 @@ func (t termination) quiesceAt(wait preStop, monitored bool) time.Time {
 	if t.needed.IsZero() {
 		return due
 	}
-	serves := min(t.needed.Sub(t.deleted)+rollout.DrainTime, wait.duration-lastFinishingTime)
+	serves := min(t.needed.Sub(t.deleted)+drainTime(wait), wait.duration-lastFinishingTime)
 	return t.deleted.Add(max(due.Sub(t.deleted), serves))
 }
 
-// drainedAt returns when to quiesce a gateway while others serve. That is as soon as the nodes have stopped sending it
-// new connections. A switchover comes first. Both waits are cut short to leave a part of the pre-stop wait for open
+// drainedAt returns when to quiesce a gateway while others serve. That is as soon as the gateway gets no more new
+// connections. A switchover comes first. Both waits are cut short to leave a part of the pre-stop wait for open
 // requests. Without monitoring, a long sleep delays quiescing, because users set one for a slow load balancer.
 func (t termination) drainedAt(wait preStop, monitored bool) time.Time {
-	drained := min(rollout.DrainTime, wait.duration/2)
+	drained := min(drainTime(wait), wait.duration/2)
 	switch {
 	case monitored && !t.handedOver:
 		return t.deleted.Add(min(t.observed.Sub(t.deleted)+rollout.HandOverTime, wait.duration*3/4))

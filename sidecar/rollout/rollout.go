@@ -264,8 +264,8 @@ func (r *Roller) plan(
 // holdTime is how long a rollout holds an upgrade of the operator. A gateway that never starts must not hold it for ever.
 const holdTime = time.Hour
 
-// DrainTime is how long a terminating gateway keeps accepting connections. By then, all nodes have removed it from
-// their Services.
+// DrainTime is how long all nodes need to remove a terminating gateway from their Services. The gateway keeps accepting
+// connections during that time.
 const DrainTime = 5 * time.Second
 
 // HandOverTime is how long the switchover of its primaries may take. Then the gateway must finish its requests.
