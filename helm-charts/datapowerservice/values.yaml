@@ -231,7 +231,7 @@ defaults:
     failureThreshold: 180
   # -- Seconds that a pod has to end.
   terminationGracePeriodSeconds: 60
-  # -- Seconds that a gateway goes on serving after its pod was deleted, at most half of `terminationGracePeriodSeconds`.
+  # -- Seconds from the deletion of a pod until its gateway gets SIGTERM, at most half of `terminationGracePeriodSeconds`.
   # Meanwhile its clients go to other gateways, and so do the primaries of its peerings. Not used with `lifecycle.preStop`.
   drainSeconds: 20
   healthCheck:

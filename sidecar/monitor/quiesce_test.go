@@ -45,6 +45,7 @@ func TestQuiescingLeavesAPartOfThePreStopWaitForOpenRequests(t *testing.T) {
 		"in a new process":                  {preStop: 20 * s, observedAfter: 12 * s, want: 10 * s},
 		"after a switchover":                {preStop: 20 * s, monitored: true, handedOver: true, want: 10 * s},
 		"during a switchover":               {preStop: 20 * s, monitored: true, want: 10 * s},
+		"after one with a short wait":       {preStop: 4 * s, monitored: true, handedOver: true, want: 2 * s},
 		"during one with a short wait":      {preStop: 4 * s, monitored: true, want: 3 * s},
 		"during one in a new process":       {preStop: 20 * s, observedAfter: 3 * s, monitored: true, want: 13 * s},
 		"during one in a very late process": {preStop: 20 * s, observedAfter: 12 * s, monitored: true, want: 15 * s},

@@ -35,8 +35,9 @@ const (
 	lastFinishingTime = 2 * time.Second
 )
 
-// drainTime returns how long a gateway accepts connections after Kubernetes has removed the pod from its Services.
-// A hook other than sleep may end at any time, so the operator then waits only for the nodes.
+// drainTime returns how long to wait until a change of the Service's endpoints has taken effect. The nodes always get
+// their time. Ingress controllers get at most half of a sleep, because open requests need the other half. A hook other
+// than sleep may end at any time, so the operator then waits only for the nodes.
 func drainTime(wait preStop) time.Duration {
 	if wait.exact {
 		return max(rollout.DrainTime, min(proxyDrainTime, wait.duration/2))
@@ -44,7 +45,7 @@ func drainTime(wait preStop) time.Duration {
 	return rollout.DrainTime
 }
 
-// quiesceAt returns when to quiesce the gateway. The last gateway serves until the nodes have learned of another one,
+// quiesceAt returns when to quiesce the gateway. The last gateway serves until its clients can reach another one,
 // or until its pre-stop wait is almost over.
 func (t termination) quiesceAt(wait preStop, monitored bool) time.Time {
 	due := t.drainedAt(wait, monitored)
