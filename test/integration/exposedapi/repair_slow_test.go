@@ -20,10 +20,7 @@ import (
 func TestTheURLStaysWhileADeletedRouteIsRecreated(t *testing.T) {
 	const deletions = 50
 	t.Parallel()
-	s := open(t, shared, "recreated")
-	s.gateway()
-	s.service("prodcatapi")
-	s.api("catalog", path)
+	s := openRouted(t, "recreated")
 
 	api := s.Get("exposedapi/catalog")
 	changes := s.watch(api)
@@ -44,10 +41,7 @@ func TestTheURLStaysWhileADeletedRouteIsRecreated(t *testing.T) {
 func TestADeletedRouteIsRecreatedWhileTheSpecIsInvalid(t *testing.T) {
 	const deletions = 20
 	t.Parallel()
-	s := open(t, shared, "recreated-invalid")
-	s.gateway()
-	s.service("prodcatapi")
-	s.api("catalog", path)
+	s := openRouted(t, "recreated-invalid")
 	s.Patch("exposedapi/catalog", `{"spec":{"port":80800}}`)
 	s.Says("exposedapi/catalog", "Routed", "False NotDeployed")
 
@@ -61,6 +55,16 @@ func TestADeletedRouteIsRecreatedWhileTheSpecIsInvalid(t *testing.T) {
 		}
 		assert.Equal(t, "8080", env.Field(route, ".spec.http[0].route[0].destination.port.number"))
 	}
+}
+
+// openRouted prepares a namespace in which the API catalog has a route and a URL.
+func openRouted(t *testing.T, namespace string) *canvas {
+	t.Helper()
+	s := open(t, shared, namespace)
+	s.gateway()
+	s.service("prodcatapi")
+	s.api("catalog", path)
+	return s
 }
 
 // watch returns the changes of an object's kind in the namespace, after the object's version. The watch ends after two
