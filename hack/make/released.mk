@@ -2,9 +2,14 @@
 
 # Each release keeps the Go names of the one before, so a comparison with the newest release covers all of them.
 .PHONY: check-released
-check-released: build $(BIN)/apidiff ## Fail if a released flag, value, field, metric, reason or exported Go name is gone
+check-released: build $(BIN)/apidiff ## Fail if a released flag, value, field, metric, reason or exported Go name is gone, or a new Go name is not listed
 	$(GO) run ./hack/internal/released
-	hack/apidiff.sh 88d292a
+	$(GO) run ./hack/internal/exported
+	hack/apidiff.sh 8df96ac
 
 $(BIN)/apidiff: tools/apidiff/go.sum
-	cd tools/apidiff && $(GO) build -o $@ golang.org/x/exp/cmd/apidiff
+	cd tools/apidiff && $(BUILD) -o $@ golang.org/x/exp/cmd/apidiff
+
+.PHONY: update-exported
+update-exported: ## Rewrite the list of exported Go names; each added name is permanent after the next release
+	$(GO) run ./hack/internal/exported -update
