@@ -44,7 +44,12 @@ var simulatorSteps = slices.Concat(variantSteps, []step{
 	{"rotation", "a new password of a peering waits for the user, and then gives one group", rotation},
 })
 
-var fullOnly = []string{"image", "questions", "chain", "persistence", "packages", "rotation"}
+// fullOnly names the steps that make e2e leaves to make e2e-full.
+var fullOnly = []string{
+	"image", "questions", "chain", "persistence", "packages", "rotation",
+	"variant-no-tar", "variant-health-down", "variant-health-taken", "variant-mkdir-refused", "variant-mkdir-default",
+	"variant-ciphers",
+}
 
 // Options say what is tested.
 type Options struct {

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package manifests_test
 
 import (
@@ -13,7 +15,7 @@ import (
 )
 
 // upgrade installs another version. The gateways of a service are replaced once if the two versions render different
-// pods. No other gateway restarts, and nothing is lost.
+// pods. No other gateway restarts, and nothing is lost. From release 0.1.0 on, all versions render the same pods.
 func (w *journey) upgrade(to tree, services ...string) {
 	const write = "umask 007; cd /opt/ibm/datapower/drouter/local; mkdir -p own; printf . >>own/file; cat own/file"
 	before, revisions, starts := w.byPod(identity), w.byPod(template), w.podStarts()
@@ -34,6 +36,9 @@ func (w *journey) upgrade(to tree, services ...string) {
 	after, nowRevisions, nowStarts := w.byPod(identity), w.byPod(template), w.podStarts()
 	assert.Len(w, after, len(before), "pods")
 	for pod := range before {
+		if w.then.namesFounders() {
+			assert.Equal(w, revisions[pod], nowRevisions[pod], "no gateway may be replaced, but %s was", pod)
+		}
 		if revisions[pod] == nowRevisions[pod] {
 			assert.Equal(w, before[pod], after[pod], "%s was restarted, although its template is the same", pod)
 			continue
@@ -47,8 +52,13 @@ func (w *journey) upgrade(to tree, services ...string) {
 }
 
 // hasRevisions reports whether the version assembles revisions. These versions also have spec.peering.
-func (t tree) hasRevisions() bool {
-	_, err := os.Stat(filepath.Join(t.root, "internal/gatewayconfig"))
+func (t tree) hasRevisions() bool { return t.has("internal/gatewayconfig") }
+
+// namesFounders reports whether the sidecar names the founder of a peering, as it does from release 0.1.0 on.
+func (t tree) namesFounders() bool { return t.has("internal/peeringstart") }
+
+func (t tree) has(folder string) bool {
+	_, err := os.Stat(filepath.Join(t.root, folder))
 	return err == nil
 }
 

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package olm_test
 
 import (
@@ -22,7 +24,7 @@ type images struct {
 }
 
 // versions of the operator, made of the same sources.
-var versions = []string{"0.1.0", "0.1.1"}
+var versions = []string{"0.2.0", "0.2.1"}
 
 // run runs a program in a folder of the repository.
 func (w *journey) run(folder, program string, args ...string) string {

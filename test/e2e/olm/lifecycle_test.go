@@ -1,3 +1,5 @@
+//go:build e2e
+
 package olm_test
 
 import (
@@ -101,7 +103,10 @@ func (w *journey) subscribe(namespace, image string) {
 	w.Helper()
 	text, err := os.ReadFile(filepath.Join(w.repository, "config", "olm", "subscription.yaml"))
 	require.NoError(w, err)
-	changes := []string{"registry.example.com/datapower-operator-catalog:0.1.0", image, "{name: datapower,", "{name: e2e,", "source: datapower,", "source: e2e,"}
+	changes := []string{
+		"registry.example.com/datapower-operator-catalog:0.2.0", image,
+		"{name: datapower,", "{name: e2e,", "source: datapower,", "source: e2e,",
+	}
 	if namespace == gateways {
 		changes = append(changes, everywhere, gateways, "spec: {} ", "spec: {targetNamespaces: ["+gateways+"]} ")
 	}

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build e2e
+
 // Package installation installs and removes the operator by its manifests, with the commands of docs/install.md.
 package installation
 

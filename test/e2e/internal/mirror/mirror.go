@@ -1,3 +1,5 @@
+//go:build e2e
+
 // Package mirror has chart values for the end-to-end tests: another registry and a new channel for the edition
 // production, which no other gateway of these tests uses.
 package mirror

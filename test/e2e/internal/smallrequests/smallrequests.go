@@ -1,3 +1,5 @@
+//go:build e2e
+
 // Package smallrequests lowers the resource requests of gateway pods to what the simulator needs, so that unchanged
 // samples fit on one small node.
 package smallrequests
