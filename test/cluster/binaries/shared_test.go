@@ -1,6 +1,7 @@
 package binaries
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -12,19 +13,7 @@ import (
 // version makes a first run some minutes longer. To fix it, require the newer version in both go.mod files, or exclude that
 // version in the tool's go.mod.
 func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
-	root, err := RepositoryRoot(".")
-	require.NoError(t, err)
-	modulesOf := func(dir string, packages ...string) map[string]string {
-		output, err := ask(t.Context(), dir, append([]string{"list", "-deps", "-f", moduleOfPackage}, packages...)...)
-		require.NoError(t, err)
-		versions := map[string]string{}
-		for module := range strings.FieldsSeq(output) {
-			path, version, _ := strings.Cut(module, "@")
-			versions[path] = version
-		}
-		return versions
-	}
-	operator := modulesOf(root, "./cmd/...")
+	operator := modulesOf(t, ".", "./cmd/...")
 	delete(operator, "github.com/operator-framework/api") // the operator imports one small package, which is cheap to compile twice
 	for _, tool := range []struct {
 		dir      string
@@ -35,14 +24,51 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 		{NodeTools.dir, NodeTools.packages(), 30},
 		{"tools/bundle", []string{"."}, 30},
 		{"tools/olm", []string{"github.com/operator-framework/operator-lifecycle-manager/cmd/olm"}, 50},
+		{"tools/dev", []string{"tool"}, 30},
+		{"tools/apidocs", []string{"tool"}, 25},
+		{"tools/apidiff", []string{"tool"}, 0},
 	} {
-		shared := 0
-		for path, version := range modulesOf(root+"/"+tool.dir, tool.packages...) {
-			if own, both := operator[path]; both {
-				shared++
-				assert.Equal(t, own, version, "%s in %s", path, tool.dir)
-			}
-		}
-		assert.Greater(t, shared, tool.shares, tool.dir)
+		t.Run(filepath.Base(tool.dir), func(t *testing.T) {
+			assert.Greater(t, compareModules(t, operator, modulesOf(t, tool.dir, tool.packages...)), tool.shares)
+		})
 	}
+}
+
+// These tools load Go packages with golang.org/x/tools, which the operator does not use.
+func TestTheToolsOfMakeCheckShareTheirModules(t *testing.T) {
+	generator := modulesOf(t, "tools/dev", "tool")
+	delete(generator, "sigs.k8s.io/controller-tools") // Its version decides what each tool generates.
+	for _, name := range []string{"apidocs", "apidiff"} {
+		t.Run(name, func(t *testing.T) {
+			assert.Greater(t, compareModules(t, generator, modulesOf(t, "tools/"+name, "tool")), 2)
+		})
+	}
+}
+
+// modulesOf returns the version of each module that packages need. dir is a folder of the repository.
+func modulesOf(t *testing.T, dir string, packages ...string) map[string]string {
+	t.Helper()
+	root, err := RepositoryRoot(".")
+	require.NoError(t, err)
+	args := append([]string{"list", "-deps", "-f", moduleOfPackage}, packages...)
+	output, err := ask(t.Context(), filepath.Join(root, dir), args...)
+	require.NoError(t, err)
+	versions := map[string]string{}
+	for module := range strings.FieldsSeq(output) {
+		path, version, _ := strings.Cut(module, "@")
+		versions[path] = version
+	}
+	return versions
+}
+
+// compareModules checks that the shared modules have the same versions, and returns their number.
+func compareModules(t *testing.T, expected, actual map[string]string) (shared int) {
+	t.Helper()
+	for path, version := range actual {
+		if own, both := expected[path]; both {
+			shared++
+			assert.Equal(t, own, version, path)
+		}
+	}
+	return shared
 }
