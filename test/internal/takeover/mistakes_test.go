@@ -11,13 +11,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
-// deployMistakes adds a gated service with mistakes that only later releases find: a conflict marker, an expired
-// certificate and a key that does not match.
-func deployMistakes(e *env.Env) {
-	expired, _ := shapes.KeyPair(time.Now().AddDate(-2, 0, 0), time.Now().AddDate(-1, 0, 0))
-	_, wrongKey := shapes.KeyPair(time.Now(), time.Now().AddDate(1, 0, 0))
+// deployMistakes adds a gated service with a conflict marker and an expired certificate. Unless the release would
+// refuse the service, the key does not match either.
+func deployMistakes(e *env.Env, r release) {
+	expired, key := shapes.KeyPair(time.Now().AddDate(-2, 0, 0), time.Now().AddDate(-1, 0, 0))
+	if !r.checksKeys {
+		_, key = shapes.KeyPair(time.Now(), time.Now().AddDate(1, 0, 0))
+	}
 	e.Kubectl("create", "secret", "generic", "mistaken",
-		"--from-literal=tls.crt="+expired, "--from-literal=tls.key="+wrongKey)
+		"--from-literal=tls.crt="+expired, "--from-literal=tls.key="+key)
 	e.Kubectl("create", "configmap", "mistaken", "--from-literal=a.cfg="+shapes.Credentials+"<<<<<<< HEAD\n")
 	e.Apply(env.Service("mistaken", "replicas: 1", "rolloutGate: {}",
 		"domains: [{name: shop, dpApp: {config: [mistaken]}, certs: [{certType: usrcerts, secret: mistaken}]}]"))
@@ -26,8 +28,12 @@ func deployMistakes(e *env.Env) {
 }
 
 // takesChangesDespiteItsMistakes checks the service of [deployMistakes]. pod is the UID of its pod before the upgrade.
-func takesChangesDespiteItsMistakes(e *env.Env, pod string) {
-	e.Says("dp/mistaken", "Warning", "True", "does not match", "expired at")
+func takesChangesDespiteItsMistakes(e *env.Env, r release, pod string) {
+	warnings := []string{"expired at"}
+	if !r.checksKeys {
+		warnings = append(warnings, "does not match")
+	}
+	e.Says("dp/mistaken", "Warning", "True", warnings...)
 	e.Ready("mistaken")
 	e.Becomes("pod/mistaken-0", uid, pod)
 	e.Patch("dp/mistaken", `{"spec":{"env":[{"name":"TZ","value":"UTC"}]}}`)

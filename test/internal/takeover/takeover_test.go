@@ -4,7 +4,9 @@
 package takeover_test
 
 import (
+	"cmp"
 	"maps"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -68,23 +70,31 @@ type release struct {
 	hasRevisions bool
 	// keepsPods is true if the upgrade replaces no pod of a service without spec.peering.
 	keepsPods bool
+	// recordsPorts is true if the rollout record has ports and peerings. The upgrade then replaces no pod at all.
+	recordsPorts bool
+	// checksKeys is true if the release refuses a key that does not match its certificate.
+	checksKeys bool
 	// source is the folder with the release's files and programs.
 	source string
 }
 
+// This test has only the newest release. After a release, move the previous one to older_test.go.
 func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
-	for _, r := range []release{
-		{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true},
-		{commit: "88d292a", hasRevisions: true, keepsPods: true},
-	} {
-		t.Run(r.commit, func(t *testing.T) {
-			r.build(t)
-			t.Run("objects", func(t *testing.T) { takeOver(deployWith(t, r), r) })
-			if r.keepsPods {
-				t.Run("peering", func(t *testing.T) { restartsOnlyPeeredGateways(t, r) })
-			}
-		})
-	}
+	newest := release{commit: "8df96ac", hasRevisions: true, keepsPods: true, recordsPorts: true, checksKeys: true}
+	newest.test(t)
+}
+
+func (r *release) test(t *testing.T) {
+	t.Run(r.commit, func(t *testing.T) {
+		r.build(t)
+		t.Run("objects", func(t *testing.T) { takeOver(deployWith(t, *r), *r) })
+		switch {
+		case r.recordsPorts:
+			t.Run("ports and peering", func(t *testing.T) { restartsNoGateway(t, *r) })
+		case r.keepsPods:
+			t.Run("peering", func(t *testing.T) { restartsOnlyPeeredGateways(t, *r) })
+		}
+	})
 }
 
 func takeOver(e *env.Env, r release) {
@@ -116,7 +126,7 @@ func takeOver(e *env.Env, r release) {
 
 	upgrade(e)
 	if r.keepsPods {
-		takesChangesDespiteItsMistakes(e, mistaken)
+		takesChangesDespiteItsMistakes(e, r, mistaken)
 	} else {
 		updated = e.Changes("pod/gw-1", uid, updated)
 	}
@@ -196,15 +206,20 @@ func (r *release) programs() []env.Command {
 	return commands
 }
 
-// build builds the release from the Git history.
+// build builds the release from the Git history. It uses the Makefile's flags, so that Go reuses compiled packages.
 func (r *release) build(t *testing.T) {
 	env.NeedPrograms(t)
 	r.source = t.TempDir()
 	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(r.source, "source.tar"), r.commit)
 	run(t, r.source, "tar", "-xf", "source.tar")
-	for _, command := range r.programs() {
-		run(t, r.source, "go", "build", "-ldflags=-s -w", "-o", "bin/", "./cmd/"+command.Program)
+	build := []string{
+		"env", "CGO_ENABLED=" + cmp.Or(os.Getenv("CGO_ENABLED"), "0"), "GOGC=1600", "GOMEMLIMIT=1GiB",
+		"go", "build", "-trimpath", "-gcflags=all=-dwarf=false", "-ldflags=-s -w", "-o", "bin/",
 	}
+	for _, command := range r.programs() {
+		build = append(build, "./cmd/"+command.Program)
+	}
+	run(t, r.source, build...)
 }
 
 // cluster returns a cluster with the CRDs of the release.
@@ -221,6 +236,7 @@ func (r *release) start(t *testing.T, e *env.Env, variables ...string) (stop fun
 	for _, command := range r.programs() {
 		command.Args = append(command.Args, "--watches-file="+filepath.Join(r.source, "watches.yaml"))
 		command.Env = variables
+		command.Kubeconfig = e.Kubeconfig // The role of this version may lack permissions that the release needs.
 		e.Start(command)
 	}
 	return func() {
@@ -245,7 +261,7 @@ func deployWith(t *testing.T, r release) *env.Env {
 		storeRevisions(e)
 	}
 	if r.keepsPods {
-		deployMistakes(e)
+		deployMistakes(e, r)
 	}
 	beginRollouts(e, r)
 	return e

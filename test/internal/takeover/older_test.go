@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow && manual
+
+package takeover_test
+
+import "testing"
+
+func TestWhatOlderReleasesStoredIsTakenOverWhole(t *testing.T) {
+	for _, r := range []release{
+		{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true},
+		{commit: "88d292a", hasRevisions: true, keepsPods: true},
+	} {
+		r.test(t)
+	}
+}
