@@ -143,3 +143,23 @@ func TestAGroupThatServesWhileTheChangeWaitsForTheUserIsNotGivenUp(t *testing.T)
 	r = r.Observe(o).Desire(corrected, r.Policy).Observe(o)
 	assert.Equal(t, Blocked, Decide(r, o).State, "the service was started while a mistake blocked the change")
 }
+
+func TestOnlyABlockedChangeOfTheCAExplainsHowToKeepTheData(t *testing.T) {
+	issuedBy := func(ca string) membership.Trust {
+		return membership.Trust{Chain: []string{"leaf of " + ca, ca}, Presented: 1, Roots: []string{ca}}
+	}
+	for name, c := range map[string]struct {
+		password, ca string
+		check        assert.ComparisonAssertionFunc
+	}{
+		"another CA":       {"first", "new", assert.Regexp},
+		"another password": {"second", "old", assert.NotRegexp},
+	} {
+		r, o := newPassword(true)
+		r.Desired.Peerings = withPassword(c.password)
+		r.Stable.Peerings[0].Trust, r.Desired.Peerings[0].Trust = issuedBy("old"), issuedBy(c.ca)
+		plan := Decide(r.Observe(o), o)
+		require.Equal(t, Blocked, plan.State, name)
+		c.check(t, "add the new CA.*replace tls.crt.*remove the old CA", plan.Verdict.Message, name)
+	}
+}
