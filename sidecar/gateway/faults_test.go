@@ -57,9 +57,10 @@ func breakOff(w http.ResponseWriter, _ *http.Request) {
 	panic(http.ErrAbortHandler)
 }
 
+func quick(o *Options) { o.Timeout = 500 * time.Millisecond }
+
 func TestFaultsOfReading(t *testing.T) {
 	ok := answer(http.StatusOK, noStatus)
-	quick := func(o *Options) { o.Timeout = 500 * time.Millisecond }
 	tests := []struct {
 		name     string
 		answers  []http.HandlerFunc // the last one for ever
@@ -100,17 +101,19 @@ func TestFaultsOfReading(t *testing.T) {
 					test.change(o)
 				}
 			}
-			client := connect(t, func(w http.ResponseWriter, r *http.Request) {
+			handler := func(w http.ResponseWriter, r *http.Request) {
 				test.answers[min(int(attempts.Add(1)), len(test.answers))-1](w, r)
-			}, change)
-			_, err := client.PeeringStatus(t.Context(), "default")
-			if wanted, is := test.want.(*APIError); is {
-				require.ErrorAs(t, err, &wanted)
-			} else {
-				require.ErrorIs(t, err, test.want)
 			}
-			requireNoSecret(t, err)
-			assert.Equal(t, test.attempts, attempts.Load())
+			withClient(t, handler, change, func(t *testing.T, client *Client) {
+				_, err := client.PeeringStatus(t.Context(), "default")
+				if wanted, is := test.want.(*APIError); is {
+					require.ErrorAs(t, err, &wanted)
+				} else {
+					require.ErrorIs(t, err, test.want)
+				}
+				requireNoSecret(t, err)
+				assert.Equal(t, test.attempts, attempts.Load())
+			})
 		})
 	}
 }
@@ -140,13 +143,15 @@ func TestActionsAreNotRepeated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var attempts atomic.Int32
-			client := connect(t, func(w http.ResponseWriter, r *http.Request) {
+			handler := func(w http.ResponseWriter, r *http.Request) {
 				attempts.Add(1)
 				fault(w, r)
-			}, func(o *Options) { o.Timeout = 500 * time.Millisecond })
-			_, err := client.Action(t.Context(), "default", json.RawMessage(`{"SaveConfig":0}`))
-			require.Error(t, err)
-			assert.Equal(t, int32(1), attempts.Load())
+			}
+			withClient(t, handler, quick, func(t *testing.T, client *Client) {
+				_, err := client.Action(t.Context(), "default", json.RawMessage(`{"SaveConfig":0}`))
+				require.Error(t, err)
+				assert.Equal(t, int32(1), attempts.Load())
+			})
 		})
 	}
 }

@@ -151,8 +151,15 @@ var behaviours = []behaviour{
 	{"link=eager shows it at once", Variant{LinkEager: true}, func(g *group) {
 		g.kill(3)
 		killed := time.Now()
-		g.shows("1* 2 (3)", 2)
-		require.Less(g, time.Since(killed), g.period*9/10)
+		g.await("1* 2 (3)", func() string {
+			// A busy machine can delay a response. So the limit is for the start of each request that shows 3 as up.
+			elapsed := time.Since(killed)
+			view := g.view(2)
+			if strings.HasSuffix(view, "3") {
+				require.Less(g, elapsed, g.period*8/10, "the dead member is still up")
+			}
+			return view
+		})
 	}},
 	{"a minority elects nobody, but can be promoted", Variant{}, func(g *group) {
 		g.kill(1, 2)

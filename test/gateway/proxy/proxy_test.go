@@ -61,10 +61,11 @@ func TestAddressWithoutListenerIsRefused(t *testing.T) {
 }
 
 func TestAddressOfALostHostDoesNotAnswer(t *testing.T) {
+	server := start(t)
+	begin := time.Now() // The stopwatch must start before the timeout does.
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
-	begin := time.Now()
-	_, err := Dial(ctx, start(t).Address(), "10.0.0.9:5554")
+	_, err := Dial(ctx, server.Address(), "10.0.0.9:5554")
 	require.Error(t, err)
 	assert.GreaterOrEqual(t, time.Since(begin), 50*time.Millisecond)
 }
