@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -24,12 +24,13 @@ import (
 
 var serving = onePeering + config.WebService("web", 8080)
 
-// web is a client of HTTP handlers. Connections to the host "service" go to one of the addresses, as with a Service.
+// web is a client of HTTP handlers. Connections to the host "service" go to each address in turn, as with a Service.
 func (w *wire) web(addresses func() []string) *http.Transport {
+	var connections atomic.Int32
 	return &http.Transport{DialContext: func(ctx context.Context, _, address string) (net.Conn, error) {
 		if host, port, _ := net.SplitHostPort(address); host == "service" {
 			ready := addresses()
-			address = net.JoinHostPort(ready[rand.IntN(len(ready))], port)
+			address = net.JoinHostPort(ready[int(connections.Add(1))%len(ready)], port)
 		}
 		return w.Dial(ctx, address)
 	}}

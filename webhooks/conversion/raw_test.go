@@ -1,10 +1,13 @@
 package conversion
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -28,6 +31,14 @@ func rounds(t testing.TB) int {
 	n, err := strconv.Atoi(text)
 	require.NoError(t, err, "CONVERSION_ROUNDS")
 	return n
+}
+
+// chosenSeed returns the seed of the random objects. The environment variable CONVERSION_SEED chooses another one.
+func chosenSeed(t *testing.T) int64 {
+	t.Helper()
+	seed, err := strconv.ParseInt(cmp.Or(os.Getenv("CONVERSION_SEED"), "1"), 10, 64)
+	require.NoError(t, err, "CONVERSION_SEED")
+	return seed
 }
 
 // generator generates random JSON of a shape. Unlike encoded Go types it has nulls, empty lists, and several notations
@@ -69,9 +80,9 @@ func (g generator) value(s *shape, name string) any {
 
 func (g generator) object(s *shape) map[string]any {
 	out := map[string]any{}
-	for name, field := range s.fields {
+	for _, name := range slices.Sorted(maps.Keys(s.fields)) { // The same seed must give the same object.
 		if g.Intn(3) > 0 {
-			out[name] = g.value(field, name)
+			out[name] = g.value(s.fields[name], name)
 		}
 	}
 	return out
@@ -154,7 +165,7 @@ func TestServicesComeBackUnchanged(t *testing.T) {
 	for _, from := range versions {
 		t.Run(from, func(t *testing.T) {
 			t.Parallel()
-			seed := time.Now().UnixNano()
+			seed := chosenSeed(t)
 			g := generator{rand.New(rand.NewSource(seed)), from != hub}
 			for i := range rounds(t) {
 				original := g.service(t, from)
@@ -175,7 +186,7 @@ func TestServicesComeBackUnchanged(t *testing.T) {
 
 func TestTheHubAlwaysDecodes(t *testing.T) {
 	t.Parallel()
-	seed := time.Now().UnixNano()
+	seed := chosenSeed(t)
 	g := generator{rand.New(rand.NewSource(seed)), true}
 	for i := range rounds(t) {
 		from := []string{beta1, beta2}[i%2]
