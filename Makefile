@@ -9,7 +9,7 @@ export CGO_ENABLED ?= 0
 # Targets that share packages use the same flags, or Go compiles them again. Programs are stripped, so DWARF is wasted work.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
 
-VERSION     ?= 0.1.0
+VERSION     ?= 0.2.0
 IMAGE_ARCH  ?= amd64,arm64
 BIN         := $(CURDIR)/bin
 STATE       := $(CURDIR)/.cluster
@@ -25,7 +25,7 @@ BUILD        = GOGC=1600 GOMEMLIMIT=1GiB $(GO) build -ldflags '-s -w'
 # Tools that share little with the operator and run briefly compile faster without inlining. The last pattern keeps the cached std.
 BUILD_TOOL   = $(BUILD) -gcflags='all=-dwarf=false -l' -gcflags=std=-dwarf=false
 # Where tests find the programs that they start.
-TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" KUBEBUILDER_ASSETS=$(CLUSTER_BIN) DATAPOWER_CLUSTER_BIN=$(CLUSTER_BIN) DATAPOWER_BIN=$(BIN)
+TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" DATAPOWER_CLUSTER_BIN=$(CLUSTER_BIN) DATAPOWER_BIN=$(BIN)
 
 ##@ The two commands
 
@@ -50,7 +50,7 @@ demo-images:
 	@if [ "$$(uname -s)" = Linux ] || [ ! -e $(GATEWAY_ARCHIVE) ]; then $(MAKE) image-gateway; fi
 
 .PHONY: test
-test: test-programs ## Unit, golden and core integration tests, without root; PACKAGES=./sidecar/... TEST_FLAGS='-v -run Name'
+test: core-programs ## Unit and golden tests, and one journey for each feature, without root; PACKAGES=./sidecar/... TEST_FLAGS='-v -run Name'
 	@$(TEST_ENV) $(BIN)/testrun core $(PACKAGES) $(TEST_FLAGS)
 
 ##@ Development
@@ -181,10 +181,10 @@ verify: ## Fail if generated files are not up to date
 ##@ Tools
 
 $(BIN)/controller-gen: tools/dev/go.sum
-	cd tools/dev && $(BUILD_TOOL) -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
+	cd tools/dev && $(BUILD) -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
 
 $(BIN)/crd-ref-docs: tools/apidocs/go.sum
-	cd tools/apidocs && $(BUILD_TOOL) -o $@ github.com/elastic/crd-ref-docs
+	cd tools/apidocs && $(BUILD) -o $@ github.com/elastic/crd-ref-docs
 
 $(BIN)/olm/opm: tools/olm/go.sum
 	cd tools/olm && $(BUILD) -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 \

@@ -105,7 +105,7 @@ need_prerequisites() {
 build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 
 # build_previous builds the version from which the test upgrades: the newest tag, or else the commit in test/e2e/previous.
-# That commit is a release with another pod template for spec.peering, so that the upgrade replaces gateways under load.
+# An upgrade from that version must replace no gateway.
 build_previous() {
   local previous
   previous=${E2E_UPGRADE_FROM:-$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)}
@@ -117,9 +117,11 @@ build_previous() {
   mkdir -p "$out/previous"
   git archive "$previous" | tar -x -C "$out/previous"
   build_operator --repository="$out/previous" --output="$out/previous.tar" --version=previous
-  # These are the images that the samples of a release without revisions select.
-  LAYOUT=2018 test/gateway/image/build.sh "$out/simulator-2018.tar" \
-    cp.icr.io/cp/datapower/datapower-{nonprod:10.6.0.10sr1,deved:10.6.5.0}
+  if [ ! -d "$out/previous/internal/gatewayconfig" ]; then
+    # These are the images that the samples of a release without revisions select.
+    LAYOUT=2018 test/gateway/image/build.sh "$out/simulator-2018.tar" \
+      cp.icr.io/cp/datapower/datapower-{nonprod:10.6.0.10sr1,deved:10.6.5.0}
+  fi
   export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
 }
 
@@ -129,8 +131,8 @@ build_images() {
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
-  build_operator --repository=. --output="$out/operator.tar" --version=0.1.0
-  export E2E_IMAGE=datapower-operator:0.1.0
+  build_operator --repository=. --output="$out/operator.tar" --version=0.2.0
+  export E2E_IMAGE=datapower-operator:0.2.0
 }
 
 load_images() {
@@ -156,12 +158,14 @@ test_traefik() {
 
 test_manifests() {
   build_images
-  LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
+  if [ -n "${E2E_FULL:-}" ]; then
+    LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
+  fi
   build_previous
   load_images
-  go build -o bin/ ./cmd/kubectl-datapower
+  go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   step "installation by manifests and Helm"
-  bin/testrun e2e ./test/e2e/gateways ./test/e2e/manifests -timeout=60m
+  bin/testrun e2e ./test/e2e/manifests -timeout=60m
 }
 
 test_olm() {

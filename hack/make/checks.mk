@@ -2,22 +2,32 @@
 
 # The modules in tools/ with programs or tests of our own. The others pin third-party programs.
 TESTED_TOOLS := tools/image tools/bundle tools/snmp tools/bench tools/istio
-TEST_TAGS    := slow,manual
+TEST_TAGS    := integration,slow,extended,e2e,manual
 
 .PHONY: $(BIN)/testrun
 $(BIN)/testrun:
 	@$(BUILD) -o $@ ./hack/internal/testrun
 
+.PHONY: core-programs
+core-programs: build cluster-build $(BIN)/testrun
+
 .PHONY: test-programs
-test-programs: build cluster-build $(BIN)/helm $(BIN)/shellcheck $(BIN)/testrun
+test-programs: core-programs $(BIN)/helm
 
 .PHONY: test-unit
-test-unit: $(BIN)/testrun $(BIN)/shellcheck ## The part of make test that needs no cluster
-	@PATH="$(BIN):$$PATH" $(BIN)/testrun unit $(PACKAGES) $(TEST_FLAGS)
+test-unit: $(BIN)/testrun ## The part of make test that needs no cluster
+	@$(BIN)/testrun unit $(PACKAGES) $(TEST_FLAGS)
 
 .PHONY: test-race
-test-race: $(BIN)/testrun $(BIN)/shellcheck ## Unit tests of the concurrent packages under the race detector; needs a C compiler
-	@PATH="$(BIN):$$PATH" $(BIN)/testrun race $(PACKAGES) $(TEST_FLAGS)
+test-race: $(BIN)/testrun ## Unit tests of the concurrent packages under the race detector; needs a C compiler
+	@$(BIN)/testrun race $(PACKAGES) $(TEST_FLAGS)
+
+# The compiler's flags are those of test-race, so that both targets share Go's cache. The detector slows the programs down.
+.PHONY: test-race-rollouts
+test-race-rollouts: test-programs ## The rollout tests against programs with the race detector; needs a C compiler
+	CGO_ENABLED=1 $(BUILD) -race -gcflags='k8s.io/...=-dwarf=false -l' -o $(BIN)/race/ ./cmd/helm-operator ./cmd/sidecar
+	ln -sf ../helm ../kubectl-datapower $(BIN)/race/
+	@$(TEST_ENV) DATAPOWER_BIN=$(BIN)/race $(BIN)/testrun slow ./test/integration/rollout -parallel=4 -timeout=60m $(TEST_FLAGS)
 
 .PHONY: coverage
 coverage: test-programs ## make test with statement coverage, also of the programs that tests start; writes coverage.out
@@ -28,11 +38,15 @@ need-slow:
 	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl nodejs node
 
 .PHONY: slow-programs
-slow-programs: test-programs need-slow $(BIN)/kube-score $(BIN)/versitygw
+slow-programs: test-programs need-slow
 
 .PHONY: test-slow
-test-slow: slow-programs ## Crashes, rotations, alerts, real Redis Sentinel, delivery; as root it installs Debian packages
+test-slow: slow-programs ## The other tests with a cluster, alerts, real Redis Sentinel, the simulator; as root it installs Debian packages
 	@$(TEST_ENV) $(BIN)/testrun slow $(PACKAGES) $(TEST_FLAGS)
+
+.PHONY: test-extended
+test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, the cluster tool, kube-score, uploads to S3
+	@$(TEST_ENV) $(BIN)/testrun extended $(PACKAGES) $(TEST_FLAGS)
 
 # These tests read files outside their modules, which Go's test cache does not check.
 .PHONY: test-tools
@@ -62,17 +76,15 @@ test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1
 
 .PHONY: test-istio
 test-istio: test-programs $(BIN)/istio/follow ## Compare Routed of ExposedAPIs with a real istiod; TEST_FLAGS='-cases=50 -seed=7'
-	@$(TEST_ENV) $(BIN)/testrun e2e ./test/integration/exposedapi -tags=manual -run TestRoutedAgreesWithIstiod $(TEST_FLAGS)
+	@$(TEST_ENV) $(BIN)/testrun slow ./test/integration/exposedapi -v -tags=slow,manual -run TestRoutedAgreesWithIstiod $(TEST_FLAGS)
 
 .PHONY: test-node
 test-node: need-node cluster-build-node $(BIN)/testrun ## The real node of the cluster tool; root on Debian
-	@$(BIN)/testrun e2e ./test/cluster -tags=manual -run TestARealNodeRunsPods
+	@$(BIN)/testrun extended ./test/cluster -v -tags=extended,manual -run TestARealNodeRunsPods
 
 .PHONY: test-all
-test-all: ## What CI runs, then the tools, Istio, OLM and Kubernetes 1.37; root on Debian
-	.ci/run
-	CI=true $(MAKE) --keep-going test-tools test-versions test-istio
-	CI=true $(MAKE) --keep-going test-node e2e-full KUBERNETES=source
+test-all: ## Every tier, also after a failure, and a table of the results; root on Debian. RESUME=1 skips what has passed
+	@hack/test-all.sh
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.
 generate lint vet check-released check-macos: export GOGC = 400
@@ -114,14 +126,13 @@ vulncheck: ## Known vulnerabilities that the programs can reach; asks Go's vulne
 	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./cmd/...
 
 .PHONY: update-golden
-update-golden: cluster-build ## Rewrite the golden files; read the diff before committing it
-	KUBEBUILDER_ASSETS=$(CLUSTER_BIN) $(GO) test ./test/chart/... -update
-	$(GO) test ./test/exposedapichart ./test/gitops ./sidecar/support -update
+update-golden: ## Rewrite the golden files; read the diff before committing it
+	$(GO) test ./test/chart ./test/exposedapichart ./test/gitops ./sidecar/support -update
 
 ##@ Long runs and benchmarks
 
-LONG_RUN = $(TEST_ENV) $(BIN)/testrun e2e
-LONG     = -tags=$(TEST_TAGS) -timeout=120m
+LONG_RUN = $(TEST_ENV) $(BIN)/testrun slow
+LONG     = -v -tags=slow,manual -timeout=120m
 
 .PHONY: test-faults
 test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9 (make test-slow runs a sample); FAULTS_SEED=n
@@ -157,8 +168,8 @@ bench-metrics: test-programs need-slow ## Measure the metrics of 300 gateways, o
 
 .PHONY: bench-inputs
 bench-inputs: test-programs ## Measure helm-operator while ten services have inputs at the limits
-	$(TEST_ENV) $(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/largeinputs
+	$(TEST_ENV) $(GO) test -tags=manual -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/largeinputs
 
 .PHONY: bench-fleet
 bench-fleet: test-programs ## Time a change of 100 services with and without the rollout gate; BENCH_FLAGS="-services 10 -boot 0s -stop 0s"
-	$(TEST_ENV) $(GO) test -run '^$$' -bench . -benchtime 1x -timeout 120m ./test/integration/fleet $(BENCH_FLAGS)
+	$(TEST_ENV) $(GO) test -tags=manual -run '^$$' -bench . -benchtime 1x -timeout 120m ./test/integration/fleet $(BENCH_FLAGS)

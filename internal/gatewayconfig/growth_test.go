@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 package gatewayconfig
 
 import (
@@ -26,13 +28,6 @@ func growthShapes() []shapes.Shape {
 		all = append(all, shapes.Random(seed))
 	}
 	return all
-}
-
-func inputOf(t testing.TB, s *shapes.Service) Input {
-	t.Helper()
-	in := input(t, "", nil)
-	in.Spec, in.ConfigMaps, in.Secrets = &s.Spec, s.ConfigMaps, s.Secrets
-	return in
 }
 
 // cost is the work of one call of Assemble.

@@ -145,3 +145,10 @@ func TestACancelledAssemblyEndsSoonAndWithoutAResult(t *testing.T) {
 		}
 	}
 }
+
+func inputOf(t testing.TB, s *shapes.Service) Input {
+	t.Helper()
+	in := input(t, "", nil)
+	in.Spec, in.ConfigMaps, in.Secrets = &s.Spec, s.ConfigMaps, s.Secrets
+	return in
+}

@@ -1,4 +1,4 @@
-//go:build slow
+//go:build extended
 
 package mustgather
 
@@ -23,7 +23,7 @@ import (
 
 // TestARealStoreTakesAnArchive uploads to versitygw, which checks signatures and checksums as Amazon S3 does.
 func TestARealStoreTakesAnArchive(t *testing.T) {
-	program := filepath.Join(env.NeedPrograms(t), "versitygw") // make test-slow builds it
+	program := filepath.Join(env.NeedPrograms(t), "versitygw") // make test-extended builds it
 	folder, now := t.TempDir(), time.Now()
 	ca, err := certs.NewCA("test", now, certs.DefaultPolicy())
 	require.NoError(t, err)

@@ -1,3 +1,5 @@
+//go:build extended
+
 package cluster_test
 
 import (
@@ -100,7 +102,6 @@ func claim(name string) corev1.PersistentVolumeClaim {
 }
 
 func TestAStatefulSetWithVolumesBecomesReady(t *testing.T) {
-	t.Parallel()
 	c := env.StartCluster(t, cluster.Options{Nodes: 3})
 	k, ctx := client(t, c.RESTConfig()), context.Background()
 	service, set := web()
@@ -160,7 +161,6 @@ func ready(t *testing.T, k *kubernetes.Clientset, service string) map[string]boo
 }
 
 func TestUsersAreAuthorizedAndTheirRequestsAreCounted(t *testing.T) {
-	t.Parallel()
 	c := env.StartCluster(t, cluster.Options{AuditLog: true})
 	config, err := c.RESTConfigFor("alice", "readers")
 	require.NoError(t, err)
@@ -210,7 +210,6 @@ func TestTheKubeconfigWorksBesideAProxy(t *testing.T) {
 }
 
 func TestADeadComponentIsReportedAndTheRestCanBeStopped(t *testing.T) {
-	t.Parallel()
 	binDir := env.NeedCluster(t)
 	dir := t.TempDir()
 	c, err := cluster.Start(context.Background(), cluster.Options{BinDir: binDir, Dir: dir, Nodes: 1})
@@ -226,7 +225,6 @@ func TestADeadComponentIsReportedAndTheRestCanBeStopped(t *testing.T) {
 }
 
 func TestNothingSurvivesTheKillOfTheProgramThatStartedIt(t *testing.T) {
-	t.Parallel()
 	env.NeedCluster(t)
 	dir := t.TempDir()
 	command := exec.Command(os.Args[0])

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build extended
+
 package cluster_test
 
 import (
@@ -15,7 +17,6 @@ import (
 )
 
 func TestASimulatedNodeDeletesOnlyTerminatingPods(t *testing.T) {
-	t.Parallel()
 	c, ctx := env.StartCluster(t, cluster.Options{Nodes: 1}), t.Context()
 	config, err := c.RESTConfigFor("kwok", "system:masters")
 	require.NoError(t, err)

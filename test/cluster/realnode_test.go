@@ -1,4 +1,4 @@
-//go:build manual
+//go:build extended && manual
 
 package cluster_test
 

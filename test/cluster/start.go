@@ -170,7 +170,7 @@ func (c *Cluster) launch(name string, args []string) error {
 	cmd := exec.Command(path, args...)
 	cmd.Dir = c.run("")
 	cmd.Env = []string{"HOME=" + cmd.Dir, "PATH=" + os.Getenv("PATH") + ":/usr/sbin:/sbin", "TMPDIR=" + cmd.Dir, "NO_PROXY=*"}
-	cmd.Env = append(cmd.Env, "GOGC=200") // tests are short of CPU, not of memory
+	cmd.Env = append(cmd.Env, "GOGC=400") // tests are short of CPU, not of memory
 	p, err := process.Start(name, cmd, c.run(name+".log"))
 	if err != nil {
 		return err

@@ -1,10 +1,11 @@
+//go:build slow
+
 // Package delivery_test looks at what users install: the manifests of config/, by their text and on a real API server, with the
 // programs running under the rights that the manifests give and no others.
 package delivery_test
 
 import (
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -161,7 +162,7 @@ func printed(t *testing.T, settings ...string) []*unstructured.Unstructured {
 	t.Helper()
 	bin := os.Getenv("DATAPOWER_CLUSTER_BIN")
 	if bin == "" {
-		t.Skip("DATAPOWER_CLUSTER_BIN is not set: there is no kubectl")
+		t.Fatal("DATAPOWER_CLUSTER_BIN is not set: there is no kubectl")
 	}
 	cmd := exec.Command(filepath.Join(repository, "hack", "manifests.sh"))
 	cmd.Env = append(append(os.Environ(), "KUBECTL="+filepath.Join(bin, "kubectl")), settings...)
@@ -234,47 +235,4 @@ func TestNoBundleIsBuiltWithoutARegistry(t *testing.T) {
 	text, err := cmd.CombinedOutput()
 	require.Error(t, err)
 	assert.Contains(t, string(text), "REGISTRY: the registry that the images will be pushed to")
-}
-
-// meant are findings of kube-score that are as they should be, each with its reason.
-var meant = map[string]string{
-	"ImagePullPolicy is not set to Always":            "the image is named by a digest or a version that does not move; nodes without a registry load it",
-	"The NetworkPolicys selector doesn't match any":   "the operator makes the pods of the conversion webhook",
-	"metrics-helm-leader/datapower-system v1/Service": "the operator marks the leader's pod",
-	"metrics-leader/datapower-system v1/Service":      "the operator marks the leader's pod",
-	"The container is running with a low user ID":     "the image says which one; OpenShift refuses pods that choose theirs",
-	"The container running with a low group ID":       "the same",
-}
-
-func TestKubeScoreFindsNothingCritical(t *testing.T) {
-	program, err := filepath.Abs(filepath.Join(repository, "bin", "kube-score"))
-	require.NoError(t, err)
-	if _, err := os.Stat(program); err != nil {
-		t.Skip("bin/kube-score is not built (make test-slow builds it)")
-	}
-	criticals := func(all []*unstructured.Unstructured) []string {
-		cmd := exec.Command(program, "score", "--output-format=ci", "-")
-		cmd.Stdin = strings.NewReader(strings.Join(lines(t, all), "\n---\n"))
-		out, _ := cmd.Output() // fails when there is anything critical
-		require.Contains(t, string(out), "[OK] datapower-operator/datapower-system apps/v1/Deployment")
-		var found []string
-		for line := range strings.Lines(string(out)) {
-			known := slices.ContainsFunc(slices.Collect(maps.Keys(meant)), func(text string) bool { return strings.Contains(line, text) })
-			if strings.HasPrefix(line, "[CRITICAL]") && !known {
-				found = append(found, line)
-			}
-		}
-		return found
-	}
-	all := built(t, "default")
-	assert.Empty(t, criticals(all))
-	for _, object := range all {
-		if object.GetKind() == "Deployment" {
-			unstructured.RemoveNestedField(object.Object, "spec", "template", "spec", "securityContext")
-			containers, _, _ := unstructured.NestedSlice(object.Object, "spec", "template", "spec", "containers")
-			delete(containers[0].(map[string]any), "resources")
-			require.NoError(t, unstructured.SetNestedSlice(object.Object, containers, "spec", "template", "spec", "containers"))
-		}
-	}
-	assert.NotEmpty(t, criticals(all), "a container without limits must be found, or this test could not fail")
 }

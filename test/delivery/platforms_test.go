@@ -1,3 +1,5 @@
+//go:build slow
+
 package delivery_test
 
 import (

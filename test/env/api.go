@@ -28,6 +28,7 @@ func Until(t testing.TB, what string, check func() error) {
 func until(t testing.TB, patience time.Duration, what string, check func() error) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); ; time.Sleep(tick) {
+		RequireHealthy(t)
 		err := check()
 		if err == nil {
 			return

@@ -3,7 +3,6 @@ package env
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -15,23 +14,17 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/cluster/ports"
 )
 
-// NeedCluster returns the directory of the cluster's programs and skips the test, with the reason, when they are not built.
+// NeedCluster returns the directory of the cluster's programs. The test fails if they are not built.
 func NeedCluster(t testing.TB) string {
 	t.Helper()
-	if os.Getenv("DATAPOWER_UNIT_TESTS") != "" {
-		t.Skip("needs Kubernetes: make test runs it")
-	}
 	dir, err := binaries.Find(binaries.ControlPlane)
-	if errors.Is(err, binaries.ErrMissing) && os.Getenv(binaries.EnvDir) == "" {
-		t.Skip(err)
-	}
 	if err != nil {
-		t.Fatal(err) // a directory that was named explicitly must be right
+		t.Fatal(err)
 	}
 	return dir
 }
 
-// StartCluster starts a cluster for the test and stops it at the test's end. It skips the test when the programs are not built. Empty
+// StartCluster starts a cluster for the test and stops it at the test's end. The test must not be parallel. Empty
 // Options.Dir means a temporary directory; a nil Options.Progress logs to the test.
 func StartCluster(t testing.TB, options cluster.Options) *cluster.Cluster {
 	t.Helper()
@@ -41,6 +34,7 @@ func StartCluster(t testing.TB, options cluster.Options) *cluster.Cluster {
 	if options.Progress == nil {
 		options.Progress = func(line string) { t.Log(line) }
 	}
+	reserveCluster(t)
 	c, err := cluster.Start(context.Background(), options)
 	if err != nil {
 		t.Fatalf("start a cluster: %v", err)

@@ -1,6 +1,7 @@
 package env
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"strings"
@@ -20,6 +21,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
@@ -50,10 +53,11 @@ type Env struct {
 	// rediscover has the mapper read anew which kinds there are.
 	rediscover func()
 	programs   *sync.Map // the last *Program started of each name
+	groups     *sync.Map // the names of the groups that have the shipped roles
 }
 
-// New starts a cluster with definitions, by default the operator's own, and stops it at the test's end. It skips the test when
-// programs are missing.
+// New starts a cluster with CRDs, by default the operator's own, and stops it at the test's end. The test must not be
+// parallel, because a package runs one cluster at a time. Its subtests may be parallel.
 func New(t testing.TB, options cluster.Options, definitions ...string) *Env {
 	t.Helper()
 	NeedPrograms(t)
@@ -61,6 +65,9 @@ func New(t testing.TB, options cluster.Options, definitions ...string) *Env {
 	c := StartCluster(t, options)
 	e := Connect(t, c.KubeconfigPath())
 	e.Cluster = c
+	if options.AuditLog {
+		t.Cleanup(func() { assert.Empty(t, e.deniedRequests(), "config/rbac must allow the operator's requests") })
+	}
 	return e
 }
 
@@ -82,19 +89,15 @@ func Connect(t testing.TB, kubeconfig string) *Env {
 	return &Env{
 		TB: t, Config: config, Kubeconfig: kubeconfig, Patience: Patience, programs: &sync.Map{}, kubectlCache: t.TempDir(),
 		kubectl:    kubectl,
+		groups:     &sync.Map{},
 		Kube:       Client(t, config, v1beta1.AddToScheme, v1beta2.AddToScheme, v1beta3.AddToScheme, apiextensionsv1.AddToScheme),
 		mapper:     restmapper.NewShortcutExpander(kinds, cached, nil),
 		rediscover: kinds.Reset,
 	}
 }
 
-// With returns the same Env for a part of the test, or for one of the tests that share it. Without an Env it skips the test: see [Main].
+// With returns the same Env for a subtest.
 func (e *Env) With(t testing.TB) *Env {
-	t.Helper()
-	if e == nil {
-		t.Skip("needs Kubernetes and the operator's programs: make test runs it")
-		return nil
-	}
 	view := *e
 	view.TB = t
 	return &view
@@ -111,17 +114,22 @@ func (e *Env) At(namespace string) *Env {
 func (e *Env) In(t testing.TB, namespace string) *Env {
 	t.Helper()
 	view := e.With(t).At(namespace)
-	if view.Get("namespace/"+namespace) == nil {
-		created := &corev1.Namespace{}
-		created.Name = namespace
-		require.NoError(t, client.IgnoreAlreadyExists(view.Kube.Create(t.Context(), created)))
-	}
+	view.createNamespace()
 	t.Cleanup(func() {
 		if t.Failed() {
 			view.Diagnose()
 		}
 	})
 	return view
+}
+
+func (e *Env) createNamespace() {
+	e.Helper()
+	if e.Get("namespace/"+e.Namespace) == nil {
+		created := &corev1.Namespace{}
+		created.Name = e.Namespace
+		require.NoError(e, client.IgnoreAlreadyExists(e.Kube.Create(e.Context(), created)))
+	}
 }
 
 // Diagnose logs what a person would read first: the state of the namespace, or without one of the cluster, and the programs' logs.
@@ -144,11 +152,12 @@ func (e *Env) Diagnose() {
 	}
 }
 
-// Start starts a program of the operator, by default as the cluster's administrator.
+// Start starts a program of the operator, by default with the roles of config/rbac.
 func (e *Env) Start(command Command) *Program {
 	e.Helper()
 	if command.Kubeconfig == "" {
-		command.Kubeconfig = e.Kubeconfig
+		command.User = cmp.Or(command.User, Operator)
+		command.Kubeconfig = e.KubeconfigFor(command.User, e.operatorGroup(command.namespace()))
 	}
 	p := StartProgram(e, command)
 	e.programs.Store(command.Program, p)
@@ -162,12 +171,9 @@ func (e *Env) Program(name string) *Program {
 	return program
 }
 
-// KubeconfigFor returns the path of a kubeconfig for a user in groups, by default in that of the administrators.
+// KubeconfigFor returns the path of a kubeconfig for a user in groups.
 func (e *Env) KubeconfigFor(user string, groups ...string) string {
 	e.Helper()
-	if len(groups) == 0 {
-		groups = []string{"system:masters"}
-	}
 	content, err := e.Cluster.KubeconfigFor(user, groups...)
 	require.NoError(e, err)
 	path := filepath.Join(e.TempDir(), "kubeconfig")

@@ -13,16 +13,20 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 // Intercept starts a proxy in front of the API server, and returns the path of a kubeconfig that leads to the proxy.
-// The function handle gets each request. The handler apiServer forwards a request as the administrator.
+// The function handle gets each request. The handler apiServer forwards a request as the [Operator].
 func (e *Env) Intercept(handle func(w http.ResponseWriter, r *http.Request, apiServer http.Handler)) string {
 	e.Helper()
 	target, err := url.Parse(e.Config.Host)
 	require.NoError(e, err)
 	apiServer := httputil.NewSingleHostReverseProxy(target)
-	apiServer.Transport, err = rest.TransportFor(e.Config)
+	operator, err := e.Cluster.RESTConfigFor(Operator, e.operatorGroup(datapower.DefaultOperatorNamespace))
+	require.NoError(e, err)
+	apiServer.Transport, err = rest.TransportFor(operator)
 	require.NoError(e, err)
 	apiServer.ErrorLog = log.New(io.Discard, "", 0)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

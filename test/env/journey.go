@@ -9,6 +9,9 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/flowcontrol"
 	"k8s.io/klog/v2"
@@ -21,12 +24,12 @@ type Journey struct {
 	timings []string
 }
 
-// NewJourney begins a journey on the cluster of KUBECONFIG. It skips the test unless E2E is 1.
+// NewJourney begins a journey on the cluster of KUBECONFIG. The test fails unless E2E is 1.
 func NewJourney(t *testing.T) *Journey {
 	t.Helper()
 	kubeconfig := os.Getenv("KUBECONFIG")
 	if os.Getenv("E2E") != "1" || kubeconfig == "" {
-		t.Skip("needs a cluster that runs pods: run make e2e")
+		t.Fatal("this test needs a cluster that runs pods: run make e2e")
 	}
 	klog.SetLogger(logr.Discard()) // port forwarding logs an error for each connection that a gateway closes
 	j := &Journey{Env: Connect(t, kubeconfig)}
@@ -53,11 +56,32 @@ func (j *Journey) Phase(name string, do func()) {
 			j.TB = whole
 		}()
 		do()
+		j.requireNoCrash()
 		completed = true
 	})
 	j.timings = append(j.timings, fmt.Sprintf("%6.1fs  %s", time.Since(begin).Seconds(), name))
 	if !passed && !completed {
 		whole.FailNow()
+	}
+}
+
+// requireNoCrash checks the logs of the operator's pods for a panic, also those of a container's previous run.
+func (j *Journey) requireNoCrash() {
+	j.Helper()
+	core, err := corev1client.NewForConfig(j.Config)
+	require.NoError(j, err)
+	operators := metav1.ListOptions{LabelSelector: "app.kubernetes.io/name=datapower-operator"}
+	pods, err := core.Pods("").List(j.Context(), operators)
+	require.NoError(j, err)
+	for _, pod := range pods.Items {
+		for _, container := range pod.Spec.Containers {
+			for _, previous := range []bool{true, false} {
+				// The request fails if the container has no such run, or if the pod has just been deleted.
+				options := &corev1.PodLogOptions{Container: container.Name, Previous: previous}
+				log, _ := core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(j.Context())
+				require.NoError(j, crashIn(pod.Name+"/"+container.Name, string(log)))
+			}
+		}
 	}
 }
 

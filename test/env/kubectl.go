@@ -3,6 +3,7 @@ package env
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -96,12 +98,33 @@ func (e *Env) command(input string, args ...string) (string, error) {
 
 // Exec runs a program with the administrator's kubeconfig. An error contains what the program said.
 func (e *Env) Exec(cmd *exec.Cmd, input string) (string, error) {
-	defer time.AfterFunc(2*e.Patience, func() { _ = cmd.Process.Kill() }).Stop() // kubectl may itself wait for as long as the test does
 	var out, problems bytes.Buffer
 	cmd.Env = append(append(os.Environ(), "KUBECONFIG="+e.Kubeconfig, "KUBECACHEDIR="+e.kubectlCache), cmd.Env...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(input), &out, &problems
-	if err := cmd.Run(); err != nil {
+	if err := e.run(cmd); err != nil {
+		assert.NoError(e, crashIn(cmd.Path, problems.String())) // A test that expects an error must not accept a panic.
 		return "", fmt.Errorf("%s: %w\n%s%s", strings.Join(cmd.Args, " "), err, problems.String(), out.String())
 	}
 	return strings.TrimSpace(out.String()), nil
+}
+
+// run runs a command. It kills a command that hangs, or that waits for an operator with a fault.
+func (e *Env) run(cmd *exec.Cmd) error {
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	ended := make(chan error, 1)
+	go func() { ended <- cmd.Wait() }()
+	deadline := time.Now().Add(2 * e.Patience) // kubectl may itself wait for as long as the test does
+	for {
+		select {
+		case err := <-ended:
+			return err
+		case <-time.After(Quiet):
+			if fault := faultFor(e); fault != nil || time.Now().After(deadline) {
+				_ = cmd.Process.Kill()
+				return errors.Join(fault, <-ended)
+			}
+		}
+	}
 }

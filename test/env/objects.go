@@ -5,17 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/stretchr/testify/require"
+	discoveryv1 "k8s.io/api/discovery/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/jsonpath"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -46,11 +48,11 @@ func (e *Env) kindOf(resource string) (schema.GroupVersionKind, error) {
 	return e.mapper.KindFor(short.WithVersion(""))
 }
 
-// Get returns an object, nil when there is none.
+// Get returns an object, nil when there is none. The test fails if the cluster does not serve the kind.
 func (e *Env) Get(object string) *unstructured.Unstructured {
 	e.Helper()
 	found, err := e.get(object)
-	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
+	if apierrors.IsNotFound(err) {
 		return nil
 	}
 	require.NoError(e, err, object)
@@ -111,15 +113,20 @@ func (e *Env) Field(object, path string) string {
 	return Field(found, path)
 }
 
-// Field returns a field of an object as [Env.Field] does.
+// Field returns a field of an object as [Env.Field] does. It panics if the path is invalid.
 func Field(object *unstructured.Unstructured, path string) string {
 	if !strings.Contains(path, "{") {
 		path = "{" + path + "}"
 	}
 	parser := jsonpath.New("field").AllowMissingKeys(true)
 	var out bytes.Buffer
-	if err := errors.Join(parser.Parse(path), parser.Execute(&out, object.Object)); err != nil {
-		return err.Error()
+	err := parser.Parse(path)
+	if err == nil {
+		err = parser.Execute(&out, object.Object)
+	}
+	// AllowMissingKeys does not cover the missing element of a list, and the library has no type for that error.
+	if err != nil && !strings.HasPrefix(err.Error(), "array index out of bounds") {
+		panic(fmt.Sprintf("invalid JSONPath %s: %v", path, err))
 	}
 	return out.String()
 }
@@ -248,4 +255,24 @@ func (e *Env) Event(name, reason string, contains ...string) {
 		}
 		return fmt.Errorf("there are %q", notes)
 	})
+}
+
+// ReadyEndpoints returns the ready endpoints of a Service in the form pod:port, sorted.
+func (e *Env) ReadyEndpoints(service string) []string {
+	e.Helper()
+	var list discoveryv1.EndpointSliceList
+	require.NoError(e, e.Kube.List(context.Background(), &list, client.InNamespace(e.Namespace),
+		client.MatchingLabels{discoveryv1.LabelServiceName: service}))
+	var ready []string
+	for _, slice := range list.Items {
+		for _, endpoint := range slice.Endpoints {
+			for _, port := range slice.Ports {
+				if ptr.Deref(endpoint.Conditions.Ready, false) {
+					ready = append(ready, fmt.Sprintf("%s:%d", endpoint.TargetRef.Name, *port.Port))
+				}
+			}
+		}
+	}
+	slices.Sort(ready)
+	return ready
 }

@@ -1,3 +1,5 @@
+//go:build slow
+
 package faults_test
 
 import (
@@ -5,7 +7,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -84,10 +85,11 @@ func TestACrashAtAnyWriteEndsInTheStateOfAnUndisturbedRun(t *testing.T) {
 						s, p := c.begin(t, fmt.Sprintf("%s-%d-%d", name, k+1, second))
 						p.dieAt(k + 1)
 						c.change(s)
-						awaitEnd(t, p, s.Patience)
+						s.Eventually("the process dies", p.isDead)
+						p.stop()
 						require.Len(t, p.written(), k+1, "the process must die")
 						if second > 0 {
-							awaitEnd(t, start(s, second), 10*time.Second) // it may be done before
+							runUntilDeadOrDone(s, second, want)
 						}
 						start(s, 0)
 						s.Until("the state is as after "+writes[k], func() error {
@@ -105,13 +107,13 @@ func TestACrashAtAnyWriteEndsInTheStateOfAnUndisturbedRun(t *testing.T) {
 	}
 }
 
-// awaitEnd waits until a process is dead, at most for a while, and stops what is left of it.
-func awaitEnd(t *testing.T, p *process, atMost time.Duration) {
-	t.Helper()
-	select {
-	case <-p.dead:
-	case <-time.After(atMost):
-	}
+// runUntilDeadOrDone runs a process that dies at a write, unless it reaches the desired state with fewer writes.
+func runUntilDeadOrDone(s *env.Env, last int, want map[string]any) {
+	s.Helper()
+	p := start(s, last)
+	s.Eventually("the process dies or is done", func() bool {
+		return p.isDead() || assert.ObjectsAreEqual(want, state(s))
+	})
 	p.stop()
 }
 

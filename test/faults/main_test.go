@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package faults_test kills the helm-operator at every moment that matters, and lets each of its writes fail. The
 // result must be that of an undisturbed run. By default a sample of the slow tests runs; FAULTS=full runs everything.
 package faults_test
@@ -5,7 +7,6 @@ package faults_test
 import (
 	"cmp"
 	"context"
-	"flag"
 	"math/rand/v2"
 	"net/http"
 	"os"
@@ -39,27 +40,22 @@ func seeded(t *testing.T) *rand.Rand {
 }
 
 // shared has no controllers, which would make two undisturbed runs differ.
-var shared *env.Env
+var shared = env.Share(func(t testing.TB) *env.Env {
+	e := env.New(t, cluster.Options{AuditLog: true, ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}},
+		env.File(t, "test/faults/testdata/crd.yaml"))
+	e.Kubectl("apply", "-f", env.File(t, "test/faults/testdata/policy.yaml"))
+	probe := e.At("default")
+	probe.Eventually("the policy refuses Services that are broken", func() bool {
+		_, err := probe.TryKubectl("", "create", "service", "clusterip", "probe-broken", "--tcp=80")
+		if err == nil {
+			probe.Delete("service/probe-broken")
+		}
+		return err != nil
+	})
+	return e
+})
 
-func TestMain(m *testing.M) {
-	flag.Parse()
-	if err := flag.Set("test.parallel", "6"); err != nil { // a crash mostly waits
-		panic(err)
-	}
-	os.Exit(env.Main(m, func(t testing.TB) {
-		shared = env.New(t, cluster.Options{AuditLog: true, ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}},
-			env.File(t, "test/faults/testdata/crd.yaml"))
-		shared.Kubectl("apply", "-f", env.File(t, "test/faults/testdata/policy.yaml"))
-		probe := shared.At("default")
-		probe.Eventually("the policy refuses Services that are broken", func() bool {
-			_, err := probe.TryKubectl("", "create", "service", "clusterip", "probe-broken", "--tcp=80")
-			if err == nil {
-				probe.Delete("service/probe-broken")
-			}
-			return err != nil
-		})
-	}))
-}
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // process is a helm-operator inside of the test. It can die with the answer to one of its writes, as if it were killed: that write and
 // those before it took effect, and nothing is sent afterwards. A process that dies before a write leaves what the write before left.
@@ -115,10 +111,8 @@ func (p *process) send(next http.RoundTripper, r *http.Request) (*http.Response,
 		p.mutex.Lock() // one after the other, so that none follows the last
 		defer p.mutex.Unlock()
 	}
-	select {
-	case <-p.dead:
+	if p.isDead() {
 		return nil, http.ErrServerClosed
-	default:
 	}
 	response, err := next.RoundTrip(r)
 	if !writes {
@@ -143,4 +137,13 @@ func (p *process) written() []string {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	return p.writes
+}
+
+func (p *process) isDead() bool {
+	select {
+	case <-p.dead:
+		return true
+	default:
+		return false
+	}
 }

@@ -1,3 +1,3 @@
-// Package guides holds no code of its own. Its tests hold the guides in docs/guides to what the API server and the chart take,
-// and the links of all documents to files that exist.
+// Package guides has only tests. They check the commands and the links of the documents. The examples are applied to a
+// cluster in test/integration/journeys.
 package guides

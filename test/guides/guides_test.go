@@ -9,36 +9,22 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 const root = "../.."
 
 var (
-	yamlBlock = regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$")
-	fileName  = regexp.MustCompile(`\A# (\S+\.yaml)\n`)
-	applied   = regexp.MustCompile(`kubectl apply -f (\S+)`)
-	link      = regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	fileName = regexp.MustCompile(`\A# (\S+\.yaml)\n`)
+	applied  = regexp.MustCompile(`kubectl apply -f (\S+)`)
+	link     = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 )
 
-// guides are the texts of the guides and of README.md by file name.
-func guides(t *testing.T) map[string]string {
-	t.Helper()
-	paths, err := filepath.Glob(filepath.Join(root, "docs/guides/*.md"))
-	require.NoError(t, err)
-	require.NotEmpty(t, paths)
-	texts := map[string]string{}
-	for _, path := range append(paths, filepath.Join(root, "README.md")) {
-		data, err := os.ReadFile(path)
-		require.NoError(t, err)
-		texts[filepath.Base(path)] = string(data)
-	}
-	return texts
-}
-
 func TestEveryFileThatAGuideAppliesIsInIt(t *testing.T) {
-	for name, text := range guides(t) {
+	for name, text := range guide.Texts(t) {
 		shown := map[string]bool{}
-		for _, block := range yamlBlock.FindAllStringSubmatch(text, -1) {
+		for _, block := range guide.YAMLBlock.FindAllStringSubmatch(text, -1) {
 			if !strings.Contains(block[1], "apiVersion:") {
 				continue // settings of Helm or kustomize
 			}

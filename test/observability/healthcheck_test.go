@@ -1,3 +1,5 @@
+//go:build slow
+
 package observability
 
 import (
@@ -30,7 +32,7 @@ esac
 func TestTheHealthCheckLooksAtEveryPodAndBothLeaders(t *testing.T) {
 	for _, program := range []string{"bash", "curl"} {
 		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("there is no %s", program)
+			t.Fatalf("there is no %s", program)
 		}
 	}
 	bin := t.TempDir()

@@ -1,3 +1,5 @@
+//go:build slow
+
 package observability
 
 import (
@@ -18,7 +20,7 @@ func promtool(t *testing.T, dir string, args ...string) (string, error) {
 	t.Helper()
 	program, err := exec.LookPath("promtool")
 	if err != nil {
-		t.Skip("there is no promtool in the PATH (Debian's package prometheus has it)")
+		t.Fatal("there is no promtool in the PATH (Debian's package prometheus has it)")
 	}
 	cmd := exec.Command(program, args...)
 	cmd.Dir = dir

@@ -1,8 +1,8 @@
 // Command testrun runs the tests of a tier with go test, and ends with counts, skips and the slowest packages.
 //
-//	testrun unit|core|race|slow|go|e2e [PACKAGE...] [flags of go test]
+//	testrun unit|core|race|slow|go|extended|e2e [PACKAGE...] [flags of go test]
 //
-// It fails when a test fails, when a test of the tier does not run, when none passes and, if CI is set, at an unexpected skip.
+// It fails when a test fails, when a test of the tier does not run, when none passes and, if CI is set, at a skip.
 package main
 
 import (
@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -40,12 +41,12 @@ func run(args []string, out io.Writer) error {
 		return err
 	}
 	results := newReport(out, chosen, chosen == e2e || slices.Contains(flags, "-v"))
+	if !slices.ContainsFunc(flags, selectsTests) {
+		results.expect(packages)
+	}
 	var failed error
-	for _, b := range chosen.batches(packages) {
-		if !slices.ContainsFunc(flags, selectsTests) {
-			results.expect(b.packages)
-		}
-		failed = errors.Join(failed, goTest(chosen, slices.Concat(b.args(), flags), results))
+	for _, stage := range chosen.stages(packages) {
+		failed = errors.Join(failed, runStage(stage, flags, results))
 	}
 	results.summarize(time.Since(begin))
 	return errors.Join(results.verdict(ci), failed)
@@ -56,11 +57,39 @@ func selectsTests(flag string) bool {
 	return name == "run" || name == "skip"
 }
 
+// fastCompiler gives the compiler the settings of the Makefile, which must not reach the programs under test.
+const fastCompiler = "-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB"
+
+func runStage(stage []batch, flags []string, results *report) error {
+	if len(stage) > 1 {
+		compile(stage)
+	}
+	errs := make([]error, len(stage))
+	var running sync.WaitGroup
+	for i, b := range stage {
+		running.Go(func() { errs[i] = goTest(b.tier, slices.Concat(b.args(), flags), results) })
+	}
+	running.Wait()
+	return errors.Join(errs...)
+}
+
+// compile fills Go's build cache. Otherwise each batch would compile the libraries that the batches share.
+func compile(stage []batch) {
+	args := []string{"list", "-export", "-test", fastCompiler, "-tags=" + tagsOf[stage[0].tier]}
+	for _, b := range stage {
+		args = append(args, b.importPaths()...)
+	}
+	_ = exec.Command("go", args...).Run() // go test reports the compiler's errors.
+}
+
 func goTest(chosen tier, args []string, results *report) error {
-	// make check runs go vet. The compiler's settings are those of the Makefile, and must not reach the programs under test.
-	common := []string{"test", "-json", "-vet=off", "-parallel=6", "-timeout=30m", "-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB"}
+	common := []string{"test", "-json", "-vet=off", "-parallel=8", "-timeout=30m", fastCompiler} // make check runs vet
 	cmd := exec.Command("go", append(common, args...)...)
-	cmd.Env = slices.Concat([]string{"GOGC=400"}, os.Environ(), chosen.environment()) // tests are short of CPU, not of memory
+	// Tests are short of CPU, not of memory. The seed makes the property tests repeatable.
+	cmd.Env = append([]string{"GOGC=400", "RAPID_SEED=1"}, os.Environ()...)
+	if chosen == race {
+		cmd.Env = append(cmd.Env, "CGO_ENABLED=1")
+	}
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {

@@ -29,15 +29,15 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 	const skips = `func TestB(t *testing.T) { t.Run("c", func(t *testing.T) { t.Skip("needs Kubernetes") }) }`
 	const tagged = "//go:build slow\n\n" + header + `func TestB(t *testing.T) { t.Error("the slow one") }`
 	for name, c := range map[string]struct{ args, ci, file, prints, fails string }{
-		"a skip":             {"core", "", header + skips, "SKIPPED p TestB/c: b_test.go:3: needs Kubernetes", ""},
-		"a skip in CI":       {"core", "true", header + skips, "1 skipped", "CI is set"},
-		"an expected skip":   {"unit", "true", header + skips, "1 skipped", ""},
-		"a slow test":        {"core", "true", tagged, "core: 1 tests and 0 subtests passed, 0 failed, 0 skipped", ""},
-		"only the slow test": {"slow", "", tagged, "slow: 0 tests and 0 subtests passed, 1 failed", "tests failed"},
-		"an empty tier":      {"slow", "", "package p", "0 packages", "no test"},
-		"an empty selection": {"core ./p -run=None", "", "package p", "0 tests", "no test"},
-		"an idle TestMain":   {"core", "", header + "func TestMain(*testing.M) {}", "NOT RUN p TestA", "did not run"},
-		"a compiler's error": {"core", "", "package p\nvar _ = missing", "undefined: missing", "tests failed"},
+		"a skip":              {"core", "", header + skips, "SKIPPED p TestB/c: b_test.go:3: needs Kubernetes", ""},
+		"a skip in CI":        {"core", "true", header + skips, "1 skipped", "CI is set"},
+		"a skipped unit test": {"unit", "true", header + skips, "1 skipped", "CI is set"},
+		"a slow test":         {"core", "true", tagged, "core: 1 tests and 0 subtests passed, 0 failed, 0 skipped", ""},
+		"only the slow test":  {"slow", "", tagged, "slow: 0 tests and 0 subtests passed, 1 failed", "tests failed"},
+		"an empty tier":       {"slow", "", "package p", "0 packages", "no test"},
+		"an empty selection":  {"core ./p -run=None", "", "package p", "0 tests", "no test"},
+		"an idle TestMain":    {"core", "", header + "func TestMain(*testing.M) {}", "NOT RUN p TestA", "did not run"},
+		"a compiler's error":  {"core", "", "package p\nvar _ = missing", "undefined: missing", "tests failed"},
 		"a crash": {
 			"core", "", header + `func TestB(*testing.T) { go func() { panic("boom") }(); select {} }`, "panic: boom", "tests failed",
 		},
@@ -76,16 +76,31 @@ func TestTheCoreTierCachesOnlyTestsThatStartNoProgram(t *testing.T) {
 	}
 }
 
+// withAllTags returns a package that has a test for each build tag.
+func withAllTags(path string) testPackage {
+	p := testPackage{path: path, concurrent: true, startsPrograms: true, startsClusters: true}
+	for _, tag := range []buildTag{untagged, tagIntegration, tagSlow, tagExtended, tagE2E} {
+		p.files = append(p.files, testFile{tag: tag, tests: []string{"Test_" + string(tag)}})
+	}
+	return p
+}
+
 func TestOnlyTheRaceTierCachesTestsThatStartPrograms(t *testing.T) {
-	packages := []testPackage{{path: "a", tests: []string{"TestA"}, slowTests: []string{"TestB"}, concurrent: true, startsPrograms: true}}
 	for _, each := range tiers {
-		batches := each.batches(packages)
+		batches := each.batches([]testPackage{withAllTags("a")})
 		require.Len(t, batches, 1, each)
-		if each == race {
-			assert.NotContains(t, batches[0].args(), "-count=1")
-		} else {
-			assert.Contains(t, batches[0].args(), "-count=1", each)
-		}
+		assert.Equal(t, each != race, slices.Contains(batches[0].args(), "-count=1"), each)
+	}
+}
+
+func TestPackagesWithClustersRunTwoAtATimeWithLongOnesFirstAndTimedOnesLast(t *testing.T) {
+	long, timed := longPackages[0], timedFolders[0]
+	stages := slow.stages([]testPackage{withAllTags("a"), withAllTags(timed), withAllTags(long)})
+	require.Len(t, stages, 2)
+	for i, want := range [][]string{{module + long, module + "a"}, {module + timed}} {
+		require.Len(t, stages[i], 1)
+		assert.Equal(t, want, stages[i][0].importPaths())
+		assert.Contains(t, stages[i][0].args(), "-p=2")
 	}
 }
 
@@ -94,11 +109,12 @@ func TestEveryTestOfTheRepositoryIsInOneTier(t *testing.T) {
 	require.NoError(t, err)
 	var raced []string
 	for _, p := range packages {
-		run := append(core.testsOf(p), slow.testsOf(p)...)
-		if p.in("test/e2e") {
-			run = append(run, e2e.testsOf(p)...)
+		var all []string
+		for _, file := range p.files {
+			all = append(all, file.tests...)
 		}
-		assert.ElementsMatch(t, append(p.slowTests, p.tests...), run, p.path)
+		run := slices.Concat(core.testsOf(p), slow.testsOf(p), extended.testsOf(p), e2e.testsOf(p))
+		assert.ElementsMatch(t, all, run, p.path)
 		if len(race.testsOf(p)) > 0 {
 			raced = append(raced, p.path)
 		}
@@ -108,7 +124,7 @@ func TestEveryTestOfTheRepositoryIsInOneTier(t *testing.T) {
 
 // Go passes over a file with a mistyped tag, and no tier would miss its tests.
 func TestTestFilesHaveOnlyKnownBuildTags(t *testing.T) {
-	known, tagged := []string{"slow", "manual", "linux"}, 0
+	known, tagged := []string{"integration", "slow", "extended", "e2e", "manual", "linux"}, 0
 	constraint := regexp.MustCompile(`(?m)^//go:build (.*)`)
 	err := filepath.WalkDir("../../..", func(path string, entry fs.DirEntry, err error) error {
 		switch {

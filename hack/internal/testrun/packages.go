@@ -20,13 +20,19 @@ const module = "github.com/datapower-operator/datapower-operator/"
 // testPackage is what decides the tiers of a package's tests.
 type testPackage struct {
 	// path is relative to the module.
-	path string
-	// tests are in files without the tag slow, slowTests in those with it.
-	tests, slowTests []string
+	path  string
+	files []testFile
 	// concurrent is true if the package starts goroutines or synchronises with them.
 	concurrent bool
 	// startsPrograms is true if results may depend on other programs, which Go's test cache does not see.
 	startsPrograms bool
+	// startsClusters is true if the package's tests with a build tag may start a cluster.
+	startsClusters bool
+}
+
+type testFile struct {
+	tag   buildTag
+	tests []string
 }
 
 // listed is a package as go list prints it.
@@ -37,15 +43,15 @@ type listed struct {
 }
 
 var (
-	slowTag       = regexp.MustCompile(`(?m)^//go:build .*\bslow\b`)
-	testName      = regexp.MustCompile(`^(Test|Fuzz)($|\P{Ll})`)
-	syncImport    = regexp.MustCompile(`^(golang.org/x/)?sync(/|$)`)
-	programImport = regexp.MustCompile(`^os/exec$|/envtest$|/test/(env|cluster|internal)(/|$)`)
+	tierTag    = regexp.MustCompile(`(?m)^//go:build .*?\b(integration|slow|extended|e2e)\b`)
+	testName   = regexp.MustCompile(`^(Test|Fuzz)($|\P{Ll})`)
+	syncImport = regexp.MustCompile(`^(golang.org/x/)?sync(/|$)`)
 )
 
 func listPackages(patterns []string) ([]testPackage, error) {
 	const fields = "ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles,Imports,TestImports,XTestImports"
-	cmd := exec.Command("go", append([]string{"list", "-tags=slow", "-json=" + fields}, patterns...)...)
+	args := []string{"list", "-tags=integration,slow,extended,e2e", "-json=" + fields}
+	cmd := exec.Command("go", append(args, patterns...)...)
 	cmd.Stderr = os.Stderr
 	output, err := cmd.Output()
 	if err != nil {
@@ -57,10 +63,12 @@ func listPackages(patterns []string) ([]testPackage, error) {
 		if err := decoder.Decode(&l); err != nil {
 			return nil, fmt.Errorf("go list: %w", err)
 		}
+		imports := slices.Concat(l.Imports, l.TestImports, l.XTestImports)
 		p := testPackage{
 			path:           relative(l.ImportPath),
 			concurrent:     slices.ContainsFunc(l.Imports, syncImport.MatchString),
-			startsPrograms: slices.ContainsFunc(slices.Concat(l.Imports, l.TestImports, l.XTestImports), programImport.MatchString),
+			startsPrograms: slices.Contains(imports, "os/exec"),
+			startsClusters: slices.Contains(imports, module+"test/cluster"),
 		}
 		for _, name := range slices.Concat(l.GoFiles, l.TestGoFiles, l.XTestGoFiles) {
 			if err := p.scan(filepath.Join(l.Dir, name)); err != nil {
@@ -82,9 +90,9 @@ func (p *testPackage) scan(path string) error {
 	if err != nil {
 		return err
 	}
-	isTest, tests := strings.HasSuffix(path, "_test.go"), &p.tests
-	if slowTag.Match(source[:file.Package]) {
-		tests = &p.slowTests
+	isTest, found := strings.HasSuffix(path, "_test.go"), testFile{tag: untagged}
+	if tag := tierTag.FindSubmatch(source[:file.Package]); tag != nil {
+		found.tag = buildTag(tag[1])
 	}
 	for node := range ast.Preorder(file) {
 		switch node := node.(type) {
@@ -92,10 +100,11 @@ func (p *testPackage) scan(path string) error {
 			p.concurrent = p.concurrent || !isTest
 		case *ast.FuncDecl:
 			if name := node.Name.Name; isTest && node.Recv == nil && name != "TestMain" && testName.MatchString(name) {
-				*tests = append(*tests, name)
+				found.tests = append(found.tests, name)
 			}
 		}
 	}
+	p.files = append(p.files, found)
 	return nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -30,6 +31,8 @@ type report struct {
 	tier    tier
 	verbose bool
 
+	// mutex lets several batches report at the same time.
+	mutex sync.Mutex
 	// output is that of the tests and packages that have no result yet, by name.
 	output map[string][]string
 	// missing has the names of the expected tests that have no result yet.
@@ -45,7 +48,7 @@ func newReport(out io.Writer, t tier, verbose bool) *report {
 
 func (r *report) expect(packages []testPackage) {
 	for _, p := range packages {
-		for _, test := range p.tests {
+		for _, test := range r.tier.testsOf(p) {
 			r.missing[event{Package: p.importPath(), Test: test}.name()] = true
 		}
 	}
@@ -55,11 +58,13 @@ func (r *report) read(events io.Reader) error {
 	for lines := bufio.NewReader(events); ; {
 		line, err := lines.ReadBytes('\n')
 		var e event
+		r.mutex.Lock()
 		if json.Unmarshal(line, &e) == nil {
 			r.add(e)
 		} else {
 			fmt.Fprintf(r.out, "%s", line)
 		}
+		r.mutex.Unlock()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
@@ -167,7 +172,7 @@ func (r *report) verdict(ci bool) error {
 		return errors.New("tests failed")
 	case len(r.missing) > 0:
 		return errors.New("tests of the tier did not run")
-	case ci && slices.ContainsFunc(r.skipped, func(e event) bool { return !r.tier.expectsSkip(e.Output) }):
+	case ci && len(r.skipped) > 0:
 		return errors.New("tests were skipped, and CI is set: provide what they need, or move them to another tier")
 	case len(r.passed) == 0:
 		return fmt.Errorf("no test of the tier %s ran in these packages", r.tier)

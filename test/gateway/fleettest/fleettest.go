@@ -8,6 +8,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 
+	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 )
 
@@ -44,6 +45,7 @@ func Start(t testing.TB, config *rest.Config, options gateway.FleetOptions) *gat
 func WaitHealed(t testing.TB, fleet *gateway.Fleet, namespace, service string, replicas int, patience time.Duration) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); ; time.Sleep(20 * time.Millisecond) {
+		env.RequireHealthy(t)
 		err := fleet.Healed(namespace, service)
 		count := len(fleet.ServiceInstances(namespace, service))
 		if err == nil && count == replicas {

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package apiconnect_test does to the operator what API Connect does: it writes whole objects with the fields of a GatewayCluster, and its
 // installation replaces the CustomResourceDefinitions by IBM's.
 package apiconnect_test
@@ -127,9 +129,9 @@ func start(t *testing.T) *apic {
 	e := env.New(t, cluster.Options{Nodes: 5, AuditLog: true})
 	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
 	e.Kubectl("create", "namespace", "datapower-system")
-	e.Start(env.Command{Program: "helm-operator", Kubeconfig: e.KubeconfigFor("helm-operator")})
+	e.Start(env.Command{Program: "helm-operator", User: "helm-operator"})
 	e.Start(env.Command{
-		Program: "sidecar", Kubeconfig: e.KubeconfigFor("sidecar"),
+		Program: "sidecar", User: "sidecar",
 		Env:  append(env.GatewayProxy(fleet.ProxyURL().String()), "POD_NAMESPACE=datapower-system"),
 		Args: []string{"--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0", "--conversion=process", "--monitor-retry-interval=2s"},
 	})

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 package apiconnect_test
 
 import (
@@ -15,7 +17,7 @@ import (
 
 func TestAFieldThatAForeignCRDDropsKeepsItsServiceUntilTheUserSetsItAgain(t *testing.T) {
 	e := env.New(t, cluster.Options{Nodes: 1}).In(t, "team")
-	program := env.StartProgram(e, env.Command{Program: "helm-operator", Kubeconfig: e.Kubeconfig})
+	program := e.Start(env.Command{Program: "helm-operator"})
 	manifest := env.Service("gw", "replicas: 1", "expose: {ports: [{name: web, port: 5554}]}")
 	e.Apply(manifest)
 	e.Ready("gw")

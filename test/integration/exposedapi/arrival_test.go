@@ -1,3 +1,5 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
@@ -10,7 +12,7 @@ import (
 func TestRoutedFollowsTheHostsOfGatewayAndOtherRoutes(t *testing.T) {
 	t.Parallel()
 	const api = "exposedapi/orders"
-	s := open(t, shared, "hosts", "APIOPERATORISTIO_CORS=true", oda.EnvGateway+"=component-gateway.hosts.svc.cluster.local")
+	s := open(t, shared.With(t), "hosts", "APIOPERATORISTIO_CORS=true", oda.EnvGateway+"=component-gateway.hosts.svc.cluster.local")
 	s.gateway()
 	s.service("prodcatapi")
 	serve := func(host string) {
@@ -37,7 +39,7 @@ gateways: [component-gateway], http: [{match: [{uri: {regex: /auth.*}}], route: 
 // prometheus-operator compares port with the names of a Service's ports, and targetPort with those that containers declare.
 func TestTheServiceMonitorFollowsThePortOfTheService(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "ports")
+	s := open(t, shared.With(t), "ports")
 	s.Apply(env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics"))
 	s.Says("exposedapi/metrics", "Monitored", "False ServiceNotFound")
 	s.service("prodcatapi")
@@ -59,7 +61,7 @@ func TestPodsAreAnnotatedWithTheirOwnPort(t *testing.T) {
 	t.Parallel()
 	const target = `{.metadata.annotations.prometheus\.io/scrape} {.metadata.annotations.prometheus\.io/port}` +
 		`{.metadata.annotations.prometheus\.io/path}`
-	s := open(t, shared, "pod-ports", oda.EnvMetrics+"=PrometheusAnnotations")
+	s := open(t, shared.With(t), "pod-ports", oda.EnvMetrics+"=PrometheusAnnotations")
 	s.service("prodcatapi")
 	s.Patch("service/prodcatapi", `{"spec":{"ports":[{"port":8080,"targetPort":"otel"}]}}`)
 	for name, annotations := range map[string]string{"plain": "", "meshed": `prometheus.io/port: "15020", prometheus.io/path: /stats`} {
@@ -78,7 +80,7 @@ annotations: {` + annotations + `}}, spec: {containers: [{name: app, image: x, p
 func TestRoutedFollowsAnotherGatewayOnTheSamePods(t *testing.T) {
 	t.Parallel()
 	const api = "exposedapi/orders"
-	s := open(t, shared, "neighbour")
+	s := open(t, shared.With(t), "neighbour")
 	s.gateway()
 	s.service("prodcatapi")
 	s.Apply(env.ExposedAPI("orders", "/orders", "hostname: a.example.com"))

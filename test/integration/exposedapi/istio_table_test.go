@@ -1,3 +1,5 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
@@ -12,7 +14,7 @@ func TestRoutedIsAsTheTableOfIstioCasesExpects(t *testing.T) {
 	for _, c := range routing.Table(t) {
 		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
-			scene := c.Play(t, shared)
+			scene := c.Play(t, shared.With(t))
 			scene.Until("the APIs have the expected status", func() error { return c.Check(scene) })
 		})
 	}

@@ -1,4 +1,4 @@
-//go:build manual
+//go:build slow && manual
 
 package exposedapi_test
 
@@ -21,13 +21,13 @@ var (
 
 // make test-istio builds istiod and runs this test.
 func TestRoutedAgreesWithIstiod(t *testing.T) {
-	istiod := routing.StartIstiod(t, shared)
+	istiod := routing.StartIstiod(t, shared.With(t))
 	t.Run("table", func(t *testing.T) {
 		outcomes := newIstioTally(t)
 		for _, c := range routing.Table(t) {
 			t.Run(c.Name, func(t *testing.T) {
 				t.Parallel()
-				scene := c.Play(t, shared)
+				scene := c.Play(t, shared.With(t))
 				counts := istiod.Judge(scene)
 				outcomes.add(counts)
 				assert.Equal(t, c.Unverified(), counts[routing.Unverified], routing.Unverified)
@@ -54,7 +54,7 @@ func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
 		world := routing.Random(*firstSeed + uint64(i))
 		t.Run(world.Name, func(t *testing.T) {
 			t.Parallel()
-			scene := world.Start(t, shared)
+			scene := world.Start(t, shared.With(t))
 			outcomes.add(istiod.Judge(scene))
 			for _, step := range world.Steps[1:] {
 				if t.Failed() {

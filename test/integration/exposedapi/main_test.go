@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package exposedapi_test runs the helm-operator on ExposedAPIs, with the definitions that Istio and prometheus-operator publish.
 package exposedapi_test
 
@@ -19,14 +21,12 @@ import (
 )
 
 // shared has all definitions: ours, those of the kinds of old, of Component, Istio and ServiceMonitor.
-var shared *env.Env
+var shared = env.Share(func(t testing.TB) *env.Env {
+	return serve(t, env.File(t, "config/crd/oda/bases"), env.File(t, "config/crd/oda/legacy"), definition(t, "Component", "v1"),
+		env.IstioCRDs(t), env.ServiceMonitorCRD(t))
+})
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) {
-		shared = serve(t, env.File(t, "config/crd/oda/bases"), env.File(t, "config/crd/oda/legacy"), definition(t, "Component", "v1"),
-			env.IstioCRDs(t), env.ServiceMonitorCRD(t))
-	}))
-}
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // serve starts an API server with definitions.
 func serve(t testing.TB, definitions ...string) *env.Env {

@@ -1,3 +1,5 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
@@ -8,7 +10,7 @@ import (
 
 func TestAPausedAPILosesOnlyTheRulesForAnExternalNameService(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "paused-alias")
+	s := open(t, shared.With(t), "paused-alias")
 	s.gateway()
 	s.service("desk")
 	s.service("hub")
@@ -32,7 +34,7 @@ func TestAPausedAPILosesOnlyTheRulesForAnExternalNameService(t *testing.T) {
 
 func TestAPausedAPIIsRoutedOnlyWithTheCORSPolicyOfItsSpec(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "paused-cors", "APIOPERATORISTIO_CORS=true")
+	s := open(t, shared.With(t), "paused-cors", "APIOPERATORISTIO_CORS=true")
 	s.gateway()
 	s.service("hub")
 	apis := map[string]struct{ cors, pause, change string }{

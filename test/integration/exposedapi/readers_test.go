@@ -1,11 +1,13 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -15,7 +17,7 @@ import (
 
 func TestTheComponentGetsWhatItsAPIsSay(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "component")
+	s := open(t, shared.With(t), "component")
 	s.gateway()
 	s.api("core", "/core", "developerUI: /core/docs")
 	s.api("security", "/security")
@@ -52,7 +54,7 @@ func TestTheComponentGetsWhatItsAPIsSay(t *testing.T) {
 
 func TestAnExternalAPIKeepsTheStatusThatItWasGiven(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "external")
+	s := open(t, shared.With(t), "external")
 	s.Apply(env.ExposedAPI("external", "/x", `implementation: "<external>"`))
 	s.component("coreAPIs", "external")
 	s.PatchStatus("exposedapi/external", `{"status":{"apiStatus":{"url":"https://elsewhere.example.com/x","note":"kept"},"implementation":{"ready":true}}}`)
@@ -74,7 +76,7 @@ func TestAllPodsOfTheFullSelectorAreAnnotated(t *testing.T) {
 		t.Run(mode, func(t *testing.T) {
 			t.Parallel()
 			variable := oda.EnvMetrics + "=" + mode
-			s := open(t, shared, strings.ToLower(mode), variable)
+			s := open(t, shared.With(t), strings.ToLower(mode), variable)
 			pod := func(name, labels string, containers ...string) {
 				s.Apply(fmt.Sprintf("{apiVersion: v1, kind: Pod, metadata: {name: %s, labels: {%s}}, spec: {containers: [{name: %s, image: x}]}}",
 					name, labels, strings.Join(containers, ", image: x}, {name: ")))
@@ -128,8 +130,14 @@ func TestAllPodsOfTheFullSelectorAreAnnotated(t *testing.T) {
 			s.restart(variable)
 			annotated("first", "late")
 			s.without("exposedapis", "list", "watch")
+			s.stop()
+			since = s.Now()
 			s.restart(variable)
-			time.Sleep(env.Quiet)
+			s.Eventually("the new process has failed to list the APIs three times, with pauses", func() bool {
+				return len(slices.DeleteFunc(s.Requests(s.user, since), func(r env.Request) bool {
+					return r.ObjectRef.Resource != "exposedapis" || r.ResponseStatus.Code != http.StatusForbidden
+				})) >= 3
+			})
 			annotated("first", "late")
 		})
 	}

@@ -60,7 +60,7 @@ func TestADeletedRouteIsRecreatedWhileTheSpecIsInvalid(t *testing.T) {
 // openRouted prepares a namespace in which the API catalog has a route and a URL.
 func openRouted(t *testing.T, namespace string) *canvas {
 	t.Helper()
-	s := open(t, shared, namespace)
+	s := open(t, shared.With(t), namespace)
 	s.gateway()
 	s.service("prodcatapi")
 	s.api("catalog", path)

@@ -1,3 +1,5 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
@@ -27,7 +29,7 @@ func TestResourcesOfEveryVersionAreRoutedAsUpstreamRoutesThem(t *testing.T) {
 	files, err := filepath.Glob(env.File(t, "test/exposedapichart/testdata/v1*.yaml"))
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	s := open(t, shared, "published")
+	s := open(t, shared.With(t), "published")
 	manifests := []string{env.ExposedAPI("ctk-productcatalogmanagement-productcatalogmanagement-with-a-name-of-many-letters", "/long")}
 	for _, file := range files {
 		content, err := os.ReadFile(file)
@@ -62,7 +64,7 @@ func TestResourcesOfEveryVersionAreRoutedAsUpstreamRoutesThem(t *testing.T) {
 // Components never become complete when one of their APIs has no URL, and people publish these.
 func TestEveryAPIOfAComponentHasItsURL(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "nested")
+	s := open(t, shared.With(t), "nested")
 	s.gateway()
 	for name, api := range map[string][2]string{
 		"desk": {"desk", "/crew"}, "collector": {"collector", "/crew/otel-metrics"}, "deeper": {"deeper", "/crew/otel-metrics/x"},
@@ -88,7 +90,7 @@ func TestOfTwoAPIsWithOnePathTheOlderIsRoutedWhoeverIsSeenFirst(t *testing.T) {
 	t.Parallel()
 	const everywhere, sharedGateway, host = "WATCH_NAMESPACE=one,two,three", "APIOPERATORISTIO_COMPONENTGATEWAY=canvas/component-gateway", "APIOPERATORISTIO_PUBLICHOSTNAME=components.example.com"
 	two, three := shared.In(t, "two"), shared.In(t, "three")
-	one := open(t, shared, "one", everywhere, sharedGateway, host)
+	one := open(t, shared.With(t), "one", everywhere, sharedGateway, host)
 	const api, route = "exposedapi/catalog", "virtualservice/catalog"
 	three.Apply(env.ExposedAPI("idle", "/idle"))
 	nextSecond()
@@ -128,7 +130,7 @@ func TestOfTwoAPIsWithOnePathTheOlderIsRoutedWhoeverIsSeenFirst(t *testing.T) {
 
 func TestAPathIsLeftToTheRouteThatSomebodyElseMadeFirst(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "foreign")
+	s := open(t, shared.With(t), "foreign")
 	foreign := func(name, gateways, match string) {
 		s.Apply(fmt.Sprintf(`
 apiVersion: networking.istio.io/v1
@@ -153,7 +155,7 @@ spec: {hosts: ["*"], gateways: [%s], http: [{match: [%s], route: [{destination: 
 
 func TestTheRouteThatUpstreamsOperatorMadeIsTakenOver(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "adopt")
+	s := open(t, shared.With(t), "adopt")
 	s.stop()
 	s.Apply(env.ExposedAPI("catalog", "/adopt/v4"))
 	s.Apply(fmt.Sprintf(`
@@ -174,7 +176,7 @@ spec:
 
 func TestTheSettingsBeyondUpstream(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "settings", "APIOPERATORISTIO_HOSTFROMSPEC=true", "APIOPERATORISTIO_SEGMENTSAFEPREFIX=true",
+	s := open(t, shared.With(t), "settings", "APIOPERATORISTIO_HOSTFROMSPEC=true", "APIOPERATORISTIO_SEGMENTSAFEPREFIX=true",
 		"APIOPERATORISTIO_INTERNALSEGMENTS=managementFunction,securityFunction", "APIOPERATORISTIO_CORS=true",
 		"APIOPERATORISTIO_UNSUPPORTEDPOLICIES=refuse", "APIOPERATORISTIO_VIRTUALSERVICEVERSION=v1", "OPENMETRICS_IMPLEMENTATION=datadogannotations")
 	s.Apply(env.ExposedAPI("catalog", "/v4", "hostname: api.example.com",
@@ -201,7 +203,7 @@ func TestTheSettingsBeyondUpstream(t *testing.T) {
 
 func TestAnAPIThatChangesItsTypeKeepsItsRouteAndLosesItsServiceMonitor(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "type")
+	s := open(t, shared.With(t), "type")
 	s.service("prodcatapi")
 	s.Apply(env.ExposedAPI("catalog", "/metrics", "apiType: openmetrics", "basicAuth: {username: {name: login, key: user}, password: {name: login, key: pass}}"))
 	monitor := s.There("servicemonitor/catalog")
@@ -214,8 +216,6 @@ func TestAnAPIThatChangesItsTypeKeepsItsRouteAndLosesItsServiceMonitor(t *testin
 }
 
 func TestWhereADefinitionIsMissing(t *testing.T) {
-	t.Parallel()
-	shared.With(t)
 	s := open(t, serve(t, definition(t, "Component", "v1")), "incomplete")
 	s.service("prodcatapi")
 	time.Sleep(time.Second)

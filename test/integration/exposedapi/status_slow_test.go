@@ -13,7 +13,7 @@ import (
 // A role that leaves out what a cluster does not use, or a conversion webhook that does not answer, blocks no URL.
 func TestWhatCannotBeListedBlocksNoRoute(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "unlisted")
+	s := open(t, shared.With(t), "unlisted")
 	s.service("prodcatapi")
 	s.without("components", "list", "watch")
 	s.without("gateways", "list", "watch")
@@ -36,8 +36,6 @@ func TestWhatCannotBeListedBlocksNoRoute(t *testing.T) {
 }
 
 func TestTheLifeOfAnAPIWithTheCRDOfODACanvas(t *testing.T) {
-	t.Parallel()
-	shared.With(t) // skips the test without a cluster
 	crd := definition(t, "ExposedAPI", "v1", "v1beta4", "v1beta3")
 	live(t, serve(t, crd, env.IstioCRDs(t), env.ServiceMonitorCRD(t)))
 }

@@ -1,3 +1,5 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
@@ -15,7 +17,7 @@ import (
 
 const path = "/ctk/tmf-api/productCatalogManagement/v4"
 
-func TestTheLifeOfAnAPI(t *testing.T) { live(t, shared) }
+func TestTheLifeOfAnAPI(t *testing.T) { live(t, shared.With(t)) }
 
 func live(t *testing.T, e *env.Env) {
 	s := open(t, e, "life")
@@ -98,7 +100,7 @@ func live(t *testing.T, e *env.Env) {
 
 func TestEveryServedVersionAndTheKindsOfOldGetAStatus(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "versions")
+	s := open(t, shared.With(t), "versions")
 	s.gateway()
 	for i, kind := range []string{"exposedapis.v1", "exposedapis.v1beta4", "exposedapis.v1beta3", "apis.v1beta4", "apis.v1beta2"} {
 		resource, version, _ := strings.Cut(kind, ".")
@@ -118,7 +120,7 @@ func TestEveryServedVersionAndTheKindsOfOldGetAStatus(t *testing.T) {
 
 func TestEveryURLFollowsTheLoadBalancerWithOneWriteEach(t *testing.T) {
 	const apis = 100
-	s := open(t, shared, "many")
+	s := open(t, shared.With(t), "many")
 	s.gateway()
 	since := s.Now()
 	var all []string

@@ -1,3 +1,5 @@
+//go:build slow
+
 package exposedapi_test
 
 import (
@@ -21,7 +23,7 @@ func (s *canvas) alias(name string) {
 func TestAnExternalNameServiceGetsNoRouteUnlessAllowed(t *testing.T) {
 	t.Parallel()
 	const api = "exposedapi/hub"
-	s := open(t, shared, "alias")
+	s := open(t, shared.With(t), "alias")
 	s.gateway()
 	s.service("desk")
 	s.service("hub")
@@ -44,7 +46,7 @@ func TestAnExternalNameServiceGetsNoRouteUnlessAllowed(t *testing.T) {
 
 func TestNoStateOfAnAPIKeepsARouteToAnExternalNameService(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "stuck")
+	s := open(t, shared.With(t), "stuck")
 	s.gateway()
 	s.service("hub")
 	frozen := []string{"paused", "invalid", "deleting", "orphan"}
@@ -78,7 +80,7 @@ func TestNoStateOfAnAPIKeepsARouteToAnExternalNameService(t *testing.T) {
 // The CRD of the kind API keeps unknown fields, as some CRDs of ODA Canvas do.
 func TestASpecCannotSupplyTheOperatorsValues(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared, "values")
+	s := open(t, shared.With(t), "values")
 	api := env.ExposedAPI("catalog", "/v4",
 		"operator: {longerPaths: [{route: [{destination: {host: inner.other.svc.cluster.local}}]}]}")
 	toLegacy := strings.NewReplacer("ExposedAPI", "API", "apiType", "apitype", "forum.org/v1", "forum.org/v1beta4")

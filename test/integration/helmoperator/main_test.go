@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package helmoperator_test runs the helm-operator with charts of its own. No gateway is involved: the chart engine knows none.
 package helmoperator_test
 
@@ -11,6 +13,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	rbacv1 "k8s.io/api/rbac/v1"
+
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -18,16 +22,22 @@ import (
 // operator is who the program is to the API server.
 const operator = "helm-operator"
 
-var shared *env.Env
+// testKinds is what a contributor would add to the shipped role for the kinds in testdata.
+const testKinds = `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: test-kinds}, rules: [
+  {apiGroups: [example.test, extra.test], resources: ["*"], verbs: [create, delete, get, list, patch, watch]},
+  {apiGroups: [apps], resources: [deployments], verbs: [create, delete, get, list, patch, watch]}]}`
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) {
-		shared = env.New(t, cluster.Options{AuditLog: true}, env.File(t, "test/integration/helmoperator/testdata/crds.yaml"))
-		shared.Start(env.Command{
-			Program: operator, Kubeconfig: shared.KubeconfigFor(operator), Args: []string{"--watches-file=" + env.File(t, "test/integration/helmoperator/testdata/watches.yaml")},
-		})
-	}))
-}
+// shared is where the tests run, each in a namespace of its own.
+var shared = env.Share(func(t testing.TB) *env.Env {
+	e := env.New(t, cluster.Options{AuditLog: true}, env.File(t, "test/integration/helmoperator/testdata/crds.yaml"))
+	e.Grant(rbacv1.Subject{Kind: rbacv1.UserKind, Name: operator}, testKinds)
+	e.Start(env.Command{
+		Program: operator, User: operator, Args: []string{"--watches-file=" + env.File(t, "test/integration/helmoperator/testdata/watches.yaml")},
+	})
+	return e
+})
+
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 func demo(name string, spec ...string) string {
 	return env.Manifest("example.test/v1", "Demo", name, spec...)

@@ -45,8 +45,8 @@ func (r *run) startOperator() {
 		}
 		variables := append(env.GatewayProxy(r.world.fleet.ProxyURL().String()), "POD_NAMESPACE="+r.Namespace,
 			"WATCH_NAMESPACE="+r.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
-		r.programs[name] = &program{healthAddress: health, Program: env.StartProgram(r, env.Command{
-			Program: name, Kubeconfig: r.world.operatorKubeconfig, Bare: true, Args: args, Env: variables,
+		r.programs[name] = &program{healthAddress: health, Program: r.Start(env.Command{
+			Program: name, User: operatorUser, Bare: true, Args: args, Env: variables,
 		})}
 		r.disturbOperator()
 	}
@@ -66,15 +66,9 @@ func (r *run) disturbOperator() {
 	r.checker.OperatorRuns(false)
 }
 
-// observeOperator notices when a disturbed operator runs again, and fails the test if a program has ended by itself.
+// observeOperator notices when a disturbed operator runs again, and fails the test if a program has a fault.
 func (r *run) observeOperator() {
-	for name, p := range r.programs {
-		select {
-		case <-p.Ended():
-			r.Fatalf("%s has ended by itself in the history %s", name, r.history)
-		default:
-		}
-	}
+	env.RequireHealthy(r)
 	// After a change of the chart values, a program is still ready for a moment before it restarts.
 	if !r.disturbed || r.world.now()-r.disturbedAt < time.Second {
 		return

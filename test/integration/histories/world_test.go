@@ -39,8 +39,8 @@ type world struct {
 	audit *auditLog
 	// cache lets every history read the objects around its pods many times a second.
 	cache cache.Cache
-	// watchesFile and operatorKubeconfig are the paths with which every operator starts.
-	watchesFile, operatorKubeconfig string
+	// watchesFile is the path with which every operator starts.
+	watchesFile string
 
 	namespaces atomic.Int64
 	ticks      atomic.Int64
@@ -60,7 +60,6 @@ func newWorld(t *testing.T, release string) *world {
 	w.env = env.New(t, options, filepath.Join(source, "config", "crd", "bases"))
 	w.fleet = fleettest.Start(t, w.env.Config, gateway.FleetOptions{})
 	w.audit = openAuditLog(t, w.env.Cluster.AuditLogPath())
-	w.operatorKubeconfig = w.env.KubeconfigFor(operatorUser)
 	var err error
 	w.cache, err = cache.New(w.env.Config, cache.Options{Scheme: w.env.Kube.Scheme()})
 	require.NoError(t, err)

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package idle_test reads the API server's audit log while both programs of the operator have nothing to do.
 package idle_test
 
@@ -35,7 +37,7 @@ func TestAnIdleOperatorWithoutMonitoredPeeringSendsNoRequest(t *testing.T) {
 		if program == "sidecar" {
 			args = append(args, "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0", "--monitor-retry-interval=1s")
 		}
-		s.Start(env.Command{Program: program, Kubeconfig: s.KubeconfigFor(program), Args: args})
+		s.Start(env.Command{Program: program, User: program, Args: args})
 	}
 	prepare(s)
 	for range 2 { // the second time, what the end of the first one's work has caused is done, too

@@ -1,3 +1,5 @@
+//go:build manual
+
 // Package largeinputs_test measures how services with inputs at the limits affect helm-operator and a small service.
 // Run it with make bench-inputs.
 package largeinputs_test

@@ -1,4 +1,4 @@
-//go:build manual
+//go:build slow && manual
 
 package monitor_test
 
@@ -92,7 +92,7 @@ func startPrometheus(e *env.Env) func(query string) float64 {
 	e.Helper()
 	program, err := exec.LookPath("prometheus")
 	if err != nil {
-		e.Skip("there is no prometheus in the PATH (Debian's package has it)")
+		e.Fatal("there is no prometheus in the PATH (Debian's package has it)")
 	}
 	dir, address := e.TempDir(), env.FreeAddress(e)
 	settings := filepath.Join(dir, "prometheus.yml")

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package monitor_test runs the operator's programs against real Kubernetes with simulated nodes and stand-in gateways
 // that really lose peers, and checks what the DataPowerMonitor makes of it.
 package monitor_test
@@ -20,8 +22,6 @@ import (
 )
 
 var (
-	// shared is where all tests run but the storm, each in a namespace of its own.
-	shared *env.Env
 	// fleet has the gateways, and authority signs another certificate at each start of one.
 	fleet     *gateway.Fleet
 	authority *gateway.Authority
@@ -35,18 +35,16 @@ const stormVariable = "MONITOR_STORM"
 // fleetVariable is how many services with three gateways each are read every half minute; make bench-metrics sets it.
 const fleetVariable = "METRICS_FLEET"
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) {
-		if os.Getenv(stormVariable)+os.Getenv(fleetVariable) != "" {
-			return // these have a cluster of their own, and need the whole machine
-		}
-		e := env.New(t, cluster.Options{Nodes: 6})
-		startFleet(e, gateway.FleetOptions{})
-		e.Start(env.Command{Program: "helm-operator"})
-		startSidecar(e)
-		shared = e
-	}))
-}
+// shared is where the tests run, each in a namespace of its own.
+var shared = env.Share(func(t testing.TB) *env.Env {
+	e := env.New(t, cluster.Options{Nodes: 6, AuditLog: true})
+	startFleet(e, gateway.FleetOptions{})
+	e.Start(env.Command{Program: "helm-operator"})
+	startSidecar(e)
+	return e
+})
+
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 func startFleet(e *env.Env, options gateway.FleetOptions) {
 	e.Helper()
@@ -71,15 +69,15 @@ func startSidecar(e *env.Env) {
 // kill kills the sidecar and starts another one.
 func kill(t testing.TB) {
 	t.Helper()
-	shared.Program("sidecar").Stop(syscall.SIGKILL)
+	shared.Root(t).Program("sidecar").Stop(syscall.SIGKILL)
 	checkLog(t)
-	startSidecar(shared)
+	startSidecar(shared.Root(t))
 }
 
 // checkLog requires that the sidecar never panicked and logged no password.
 func checkLog(t testing.TB) {
 	t.Helper()
-	log := shared.Program("sidecar").Log(0)
+	log := shared.Root(t).Program("sidecar").Log(0)
 	assert.NotContains(t, log, "panic")
 	assert.NotContains(t, log, "s3cret")
 }

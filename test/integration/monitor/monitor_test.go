@@ -1,3 +1,5 @@
+//go:build slow
+
 package monitor_test
 
 import (
@@ -34,7 +36,7 @@ func TestADeletedPodLeavesNoTrace(t *testing.T) {
 	assert.Regexp(t, `NAME +PHASE +LAST EVENT +WORK PENDING +WORK IN-PROGRESS +AGE +PEERING HEALTHY +REASON\n`+
 		`gw +Running + false +false`, s.Kubectl("get", "dpm"))
 	var log strings.Builder
-	for line := range strings.Lines(shared.Program("sidecar").Log(0)) {
+	for line := range strings.Lines(s.Program("sidecar").Log(0)) {
 		if strings.Contains(line, `"Observed Pod event"`) && strings.Contains(line, `"Pod.Namespace":"deleted-pod"`) {
 			log.WriteString(line)
 		}
@@ -120,7 +122,7 @@ func TestNothingIsWrittenWhileAllIsWell(t *testing.T) {
 	}
 	s.Eventually("the new process inspects the gateways", func() bool { return strings.Contains(strings.Join(paths(), " "), "GatewayPeeringStatus") })
 	s.Kubectl("annotate", "pod", "gw-0", "touched=yes")
-	time.Sleep(time.Second)
+	s.Idle(env.Operator)
 	assert.Equal(t, before, s.Field("dpm/gw", ".metadata.resourceVersion"), "neither the inspection nor the annotation is written")
 	assert.NotContains(t, paths(), "/", "the new process knows the certificates, and needs no first contact")
 	assert.NotContains(t, paths(), "/mgmt/status/default/FirmwareVersion3", "it knows the firmware, too")
@@ -137,7 +139,7 @@ func TestPodsThatCannotStartAreLogged(t *testing.T) {
 	s.Apply(env.Service("gw", "nodeSelector: {kubernetes.io/hostname: none}"))
 	logged := func(message, reason string) {
 		s.Eventually(message, func() bool {
-			for line := range strings.Lines(shared.Program("sidecar").Log(0)) {
+			for line := range strings.Lines(s.Program("sidecar").Log(0)) {
 				if strings.Contains(line, `"`+message+`"`) && strings.Contains(line, `"Pod.Namespace":"cannot-start"`) && strings.Contains(line, `"Reason":"`+reason+`"`) {
 					return true
 				}

@@ -13,8 +13,8 @@ import (
 
 func TestANewSidecarQuiescesTheGatewaysThatAlreadyTerminate(t *testing.T) {
 	s := startLingering(t, "quiesce-restart", endlessDebounce, env.Peered("gw", 0))
-	shared.Program("sidecar").Stop(syscall.SIGKILL)
+	s.Program("sidecar").Stop(syscall.SIGKILL)
 	s.Delete("pod/gw-0", "pod/gw-2")
-	startSidecar(shared)
+	startSidecar(shared.Root(t))
 	s.awaitQuiesced("gw-0", "gw-2")
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 package monitor_test
 
 import (
@@ -138,7 +140,7 @@ func TestAGatewayWithAnotherCertificateGetsNoPasswordWhenItTerminates(t *testing
 	before := fleet.Requests().Last()
 	s.Delete("pod/gw-0")
 	s.Eventually("the operator gives up", func() bool {
-		return slices.ContainsFunc(strings.Split(shared.Program("sidecar").Log(0), "\n"), func(line string) bool {
+		return slices.ContainsFunc(strings.Split(s.Program("sidecar").Log(0), "\n"), func(line string) bool {
 			return strings.Contains(line, s.Namespace) && strings.Contains(line, datapower.ReasonCertificateChanged)
 		})
 	})

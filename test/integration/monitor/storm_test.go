@@ -1,4 +1,4 @@
-//go:build manual
+//go:build slow && manual
 
 package monitor_test
 

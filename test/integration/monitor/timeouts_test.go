@@ -60,13 +60,13 @@ func TestABrokenGatewayKeepsNoOtherFromHealing(t *testing.T) {
 	}
 }
 
-// The shortest time that the field allows is a minute.
+// The shortest time that the field allows is a minute. The test backdates the failure to wait for only a part of it.
 func TestGatewaysThatAreNotReadyForTooLongAreRestartedOneByOne(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "unready")
 	s.Apply(env.Service("gw", "{replicas: 2, readinessTimeoutSeconds: 60}"))
 	s.Ready("gw")
-	before, hangs := map[string]string{}, time.Now()
+	before, hangs := map[string]string{}, time.Now().Add(-50*time.Second)
 	for _, pod := range []string{"gw-0", "gw-1"} {
 		before[pod] = s.Field("pod/"+pod, ".metadata.uid")
 		at := hangs.UTC().Format(time.RFC3339)

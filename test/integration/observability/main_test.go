@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package observability_test runs three replicas of both programs against the real API server, with a fleet of stand-in
 // gateways, and looks at them as a Prometheus does: who may read, what the leader alone tells, what a failover and a rotation
 // of the certificate do to it, and which fault makes which alert fire.
@@ -106,7 +108,7 @@ func (w *installation) createPod(name string) (uid string) {
 func (w *installation) start(r *replica) {
 	w.Helper()
 	r.address = env.FreeAddress(w)
-	r.command.Program, r.command.Kubeconfig = r.container, w.whole.KubeconfigFor(r.container)
+	r.command.Program, r.command.User = r.container, r.container
 	r.command.Args = append([]string{
 		"--metrics-bind-address=" + r.address, "--leader-elect=true", "--leader-election-lease-duration=6s", "--leader-election-renew-deadline=5s",
 		"--leader-election-retry-period=500ms",
@@ -123,7 +125,10 @@ func (w *installation) start(r *replica) {
 }
 
 // run runs the program of a replica, as the kubelet does once more after its end.
-func (w *installation) run(r *replica) { r.program = w.whole.Start(r.command) }
+func (w *installation) run(r *replica) {
+	r.program = w.whole.Start(r.command)
+	r.program.AllowExit() // revive checks the reason.
+}
 
 func (r *replica) stop(signal os.Signal) {
 	if r.program != nil {
@@ -141,7 +146,7 @@ func (w *installation) revive() {
 		}
 		select {
 		case <-r.program.Ended():
-			require.NotRegexp(w, `(?m)^(panic|fatal error): `, r.program.Log(0), "%s %s crashed", r.pod, r.container)
+			require.Contains(w, r.program.Log(0), "leader election lost", "%s %s crashed", r.pod, r.container)
 			w.Logf("%s %s ended by itself and is started again", r.pod, r.container)
 			w.run(r)
 		default:

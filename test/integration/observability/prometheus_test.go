@@ -1,3 +1,5 @@
+//go:build slow
+
 package observability_test
 
 import (
@@ -43,7 +45,7 @@ func startPrometheus(w *installation, token, conversion string) *prometheus {
 	w.Helper()
 	program, err := exec.LookPath("prometheus")
 	if err != nil {
-		w.Skip("there is no prometheus in the PATH (Debian's package has it)")
+		w.Fatal("there is no prometheus in the PATH (Debian's package has it)")
 	}
 	p := &prometheus{installation: w, dir: w.TempDir()}
 	p.trusted()

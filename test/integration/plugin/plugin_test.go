@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package plugin_test runs the kubectl plugin against a real API server. Nothing else runs there.
-//
-// The test needs etcd and kube-apiserver in the directory that KUBEBUILDER_ASSETS names, and skips without it.
+//go:build slow
+
+// Package plugin_test runs the kubectl plugin against a real API server. No operator runs there.
 package plugin_test
 
 import (
@@ -19,17 +19,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
@@ -43,27 +41,10 @@ type user struct {
 }
 
 func newUser(t *testing.T) *user {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS names no directory with etcd and kube-apiserver")
-	}
+	e := env.New(t, cluster.Options{ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"},
+		APIServerArgs: []string{"--disable-admission-plugins=ServiceAccount"}})
 	program := filepath.Join(env.NeedPrograms(t), "kubectl-datapower")
-	server := &envtest.Environment{
-		CRDDirectoryPaths: []string{filepath.Join(repository, "config", "crd", "bases")}, ErrorIfCRDPathMissing: true,
-		ControlPlaneStartTimeout: env.Patience, ControlPlaneStopTimeout: env.Patience, CRDInstallOptions: envtest.CRDInstallOptions{MaxTime: env.Patience},
-	}
-	// Without an address, the API server needs a default route.
-	server.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
-	config, err := server.Start()
-	require.NoError(t, err)
-	t.Cleanup(func() { assert.NoError(t, server.Stop()) })
-	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
-	require.NoError(t, os.WriteFile(kubeconfig, server.KubeConfig, 0o600))
-	kinds := runtime.NewScheme()
-	builder := runtime.NewSchemeBuilder(scheme.AddToScheme, v1beta1.AddToScheme, v1beta2.AddToScheme, v1beta3.AddToScheme)
-	require.NoError(t, builder.AddToScheme(kinds))
-	objects, err := client.New(config, client.Options{Scheme: kinds})
-	require.NoError(t, err)
-	return &user{t: t, objects: objects, program: program, kubeconfig: kubeconfig}
+	return &user{t: t, objects: e.Kube, program: program, kubeconfig: e.Kubeconfig}
 }
 
 // run runs the plugin in an empty folder. The error contains its standard error.

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package product_test runs the operator's programs as a user would, against real Kubernetes with simulated nodes, and drives them with
 // kubectl and helm.
 package product_test
@@ -10,12 +12,12 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-// shared is where most tests run, each in a namespace of its own.
-var shared *env.Env
+// shared is where the tests run, each in a namespace of its own.
+var shared = env.Share(func(t testing.TB) *env.Env {
+	return start(t, env.WatchesFile(t))
+})
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) { shared = start(t, env.WatchesFile(t)) }))
-}
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // start runs the operator on a cluster of its own.
 func start(t testing.TB, watches string) *env.Env {
@@ -24,7 +26,7 @@ func start(t testing.TB, watches string) *env.Env {
 	return e
 }
 
-func newCluster(t testing.TB) *env.Env { return env.New(t, cluster.Options{Nodes: 3}) }
+func newCluster(t testing.TB) *env.Env { return env.New(t, cluster.Options{Nodes: 3, AuditLog: true}) }
 
 // startOperator runs both programs. There are no admission webhooks: what they would refuse, the reconcile has to refuse.
 func startOperator(e *env.Env, watches string) {

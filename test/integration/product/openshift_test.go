@@ -4,7 +4,6 @@ package product_test
 
 import (
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -13,7 +12,6 @@ import (
 )
 
 func TestGatewaysRunOnOpenShiftAsInstalled(t *testing.T) {
-	t.Parallel()
 	s := newCluster(t).In(t, "openshift")
 	s.BecomeOpenShift(env.File(t))
 	s.BecomeProject("1000650000")
@@ -33,7 +31,7 @@ imagePullSecrets: [{name: ibm-entitlement-key}, {name: gw-datapower-dockercfg-x7
 	require.NoError(t, err)
 	version := s.Field(account, ".metadata.resourceVersion")
 	s.Kubectl("label", "dp/gw", "reconciled=again")
-	time.Sleep(3 * time.Second)
+	s.Idle(env.Operator)
 	assert.Equal(t, "ibm-entitlement-key gw-datapower-dockercfg-x7k2p", s.Field(account, secrets))
 	assert.Equal(t, version, s.Field(account, ".metadata.resourceVersion"), "nobody writes any more")
 
@@ -41,6 +39,8 @@ imagePullSecrets: [{name: ibm-entitlement-key}, {name: gw-datapower-dockercfg-x7
 	s.Patch(account, `{"imagePullSecrets":[{"name":"mine"}]}`)
 	s.Becomes(account, secrets, "ibm-entitlement-key")
 
+	s.Kubectl("apply", "-f", env.File(s, "config/openshift/datapower-root.yaml"))
+	s.Kubectl("create", "rolebinding", "operator-root", "--clusterrole=datapower-root", "--user="+env.Operator)
 	s.Patch("dp/gw", `{"spec":{"runAsRoot":true}}`)
 	s.Becomes("rolebinding/gw-datapower", ".subjects[0].name", "gw-datapower")
 }

@@ -15,12 +15,16 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
+// withoutPods has no operator and creates no pods, whose number and timing would decide how often the status changes.
+var withoutPods = env.Share(func(t testing.TB) *env.Env {
+	controllers := []string{"--controllers=serviceaccount-controller"}
+	return env.New(t, cluster.Options{AuditLog: true, ControllerManagerArgs: controllers})
+})
+
 func TestAnInstallTakesFewRequestsAndARestartNoWrite(t *testing.T) {
 	const operator = "helm-operator"
-	// Without pods, whose number and timing would decide how often the status changes.
-	options := cluster.Options{AuditLog: true, ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}}
-	s := env.New(t, options).In(t, "requests")
-	command := env.Command{Program: operator, Kubeconfig: s.KubeconfigFor(operator)}
+	s := withoutPods.In(t, "requests")
+	command := env.Command{Program: operator, User: operator}
 	program := s.Start(command)
 	s.Apply(env.Service("first"))
 	s.Says("dp/first", "Deployed", "True")
@@ -46,10 +50,35 @@ func TestAnInstallTakesFewRequestsAndARestartNoWrite(t *testing.T) {
 	assert.Equal(t, "[]", fmt.Sprint(writes))
 }
 
+func TestAnEditOfAVariableReadsNoInputAndIsCheckedRecordedAndWritten(t *testing.T) {
+	const operator = "helm-operator"
+	s := withoutPods.In(t, "update")
+	s.Start(env.Command{Program: operator, User: operator})
+	s.Apply(shopFile("# first"))
+	s.Apply(env.Service("gw", shopDomain))
+	s.Says("dp/gw", "Deployed", "True")
+
+	since := s.Idle(operator)
+	s.Patch("dp/gw", `{"spec": {"env": [{"name": "A", "value": "added"}]}}`)
+	s.Changes("statefulset/gw", ".metadata.generation", "1")
+	s.Idle(operator)
+	var requests []string
+	for _, r := range s.Requests(operator, since) {
+		if r.ObjectRef.Resource != "events" { // Events are sent in the background, so their place varies.
+			requests = append(requests, r.Verb+" "+r.ObjectRef.Resource)
+		}
+	}
+	assert.Equal(t, []string{
+		"get statefulsets", "patch statefulsets", "create pods", // the check, with two dry runs
+		"get datapowerservices", "patch configmaps", "patch statefulsets", // the record and the write
+		"patch secrets", "delete secrets", "patch datapowerservices", // the Helm release and the status
+	}, requests)
+}
+
 func TestRunningGatewaysCauseNoConflictAndARestartReadsTwoObjects(t *testing.T) {
 	const operator = "helm-operator"
 	s := env.New(t, cluster.Options{AuditLog: true, Nodes: 3}).In(t, "restart")
-	command := env.Command{Program: operator, Kubeconfig: s.KubeconfigFor(operator)}
+	command := env.Command{Program: operator, User: operator}
 	program := s.Start(command)
 	s.Apply(shopFile("# first"))
 	s.Apply(env.Service("gw", shopDomain, "replicas: 3"))

@@ -1,3 +1,5 @@
+//go:build slow
+
 package product_test
 
 import (
@@ -26,7 +28,6 @@ func withoutPolicy(t *testing.T, manifest string) []*unstructured.Unstructured {
 }
 
 func TestEditedChartValuesChangeWhatNewServicesGet(t *testing.T) {
-	shared.With(t)
 	watches := env.WatchesFile(t)
 	values := filepath.Join(filepath.Dir(watches), env.ServiceValuesFile)
 	env.EditFile(t, values, "memory: 8Gi", "memory: 12Gi")

@@ -13,16 +13,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
-func TestARunningServiceGetsItsRolloutGateFromTheChartValues(t *testing.T) {
-	t.Parallel()
-	e := env.New(t, cluster.Options{Nodes: 3}).In(t, "chart-values")
-	for _, command := range commands(t, fleettest.Start(t, e.Config, gateway.FleetOptions{})) {
+func aRunningServiceGetsItsRolloutGateFromTheChartValues(t *testing.T) {
+	e := withoutOperator.In(t, "chart-values")
+	for _, command := range namespaced(e) {
 		command.Env = append(command.Env,
 			"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
 		e.Start(command)

@@ -14,10 +14,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
 // fatal matches the objects whose writes make up a rollout or an expansion.
@@ -69,11 +66,10 @@ func (c *crasher) disarm() {
 	assert.Positive(c.e, c.crashes.Load())
 }
 
-func TestACrashAfterEveryWriteChangesNoOutcome(t *testing.T) {
-	t.Parallel()
-	e := env.New(t, cluster.Options{Nodes: 3}).In(t, "crashes")
+func aCrashAfterEveryWriteChangesNoOutcome(t *testing.T) {
+	e := withoutOperator.In(t, "crashes")
 	var programs []*crasher
-	for _, command := range commands(t, fleettest.Start(t, e.Config, gateway.FleetOptions{})) {
+	for _, command := range namespaced(e) {
 		programs = append(programs, startCrashing(e, command))
 	}
 	e.Apply(expandable)

@@ -6,8 +6,8 @@ package rollout_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -29,9 +29,6 @@ metadata: {name: %[1]s}
 spec: {policyName: %[1]s, validationActions: [Deny]}
 `
 
-// policyDelay is how long the API server may need to load a policy. It reloads them once a second.
-const policyDelay = 1500 * time.Millisecond
-
 func TestAnErrorThatHoldsUpARolloutIsInTheStatusUntilItEnds(t *testing.T) {
 	t.Parallel()
 	for resource, operation := range map[string]string{"pods": "DELETE", "datapowerrollouts": "CREATE"} {
@@ -39,7 +36,7 @@ func TestAnErrorThatHoldsUpARolloutIsInTheStatusUntilItEnds(t *testing.T) {
 			s := start(t, "frozen-"+resource, gated, "replicas: 2")
 			s.Becomes("dpr/"+s.Field("statefulset/gw", updateRevision), ".status.workComplete", "true")
 			s.Apply(fmt.Sprintf(denyOperator, s.Namespace, operation, resource))
-			time.Sleep(policyDelay)
+			s.awaitFrozen(resource)
 			next := s.change("dp/gw", newEnv)
 			failing := []string{"dpm/gw", "dp/gw"}
 			if resource == "pods" {
@@ -58,4 +55,18 @@ func TestAnErrorThatHoldsUpARolloutIsInTheStatusUntilItEnds(t *testing.T) {
 			s.plugin("status gw --timeout 1m", 0)
 		})
 	}
+}
+
+// awaitFrozen waits until the API server has loaded the policy denyOperator for pods or for DataPowerRollouts.
+func (s *service) awaitFrozen(resource string) {
+	s.Helper()
+	probe, input := []string{"delete", "pod/gw-0"}, ""
+	if resource != "pods" {
+		probe, input = []string{"create", "--filename=-"}, s.Kubectl("get", "dpr/"+s.desired(), "--output=yaml")
+	}
+	probe = append(probe, "--dry-run=server", "--as="+operator, "--as-group=system:masters")
+	s.Eventually("the policy is in force", func() bool {
+		_, err := s.TryKubectl(input, probe...)
+		return err != nil && strings.Contains(err.Error(), "the site is frozen")
+	})
 }

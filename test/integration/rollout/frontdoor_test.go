@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 package rollout_test
 
 import (
@@ -145,8 +147,10 @@ func TestARejectedChangeKeepsTheNodePortAndTheProtocolButNarrowsTheSources(t *te
 }
 
 func TestPodsGetTheirPriorityAndAreSpread(t *testing.T) {
+	t.Parallel()
 	shared.With(t).Apply("{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: spread}, value: 0}")
-	s := start(t, "placement", "replicas: 2", "affinity: {}")
+	s := create(shared.In(t, "placement"), "replicas: 2", "affinity: {}")
+	s.Ready("gw")
 	s.runs(s.change("dp/gw", `{"spec":{"priorityClassName":"spread","topologySpreadConstraints":[{"maxSkew":1,`+
 		`"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule",`+
 		`"matchLabelKeys":["controller-revision-hash","datapower.ibm.com/service"]}]}}`))

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package rollout_test changes running services on real Kubernetes, with simulated nodes and gateways, and checks that no
 // change takes one down.
 package rollout_test
@@ -25,25 +27,23 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
-var (
-	shared *env.Env
-	fleet  *gateway.Fleet
-)
+// fleet has the gateways of the running cluster.
+var fleet *gateway.Fleet
 
 // operator is the user of both programs.
-const operator = "operator"
+const operator = env.Operator
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) {
-		e := env.New(t, cluster.Options{Nodes: 6, AuditLog: true})
-		fleet = fleettest.Start(t, e.Config, gateway.FleetOptions{})
-		for _, command := range commands(t, fleet) {
-			command.Kubeconfig = e.KubeconfigFor(operator)
-			e.Start(command)
-		}
-		shared = e
-	}))
-}
+// shared is where the tests run, each in a namespace of its own.
+var shared = env.Share(func(t testing.TB) *env.Env {
+	e := env.New(t, cluster.Options{Nodes: 6, AuditLog: true})
+	fleet = fleettest.Start(t, e.Config, gateway.FleetOptions{})
+	for _, command := range commands(t, fleet) {
+		e.Start(command)
+	}
+	return e
+})
+
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 func commands(t testing.TB, fleet *gateway.Fleet) []env.Command {
 	return []env.Command{{Program: "helm-operator"}, {

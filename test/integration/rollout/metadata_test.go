@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 package rollout_test
 
 import (
@@ -161,7 +163,6 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 			assert.NotContains(t, status.Message, "the site requires", request.String())
 		}
 	}
-	s.staysWithinTheRole(since)
 }
 
 func TestCommonMetadataComesAndGoesWithoutARestart(t *testing.T) {

@@ -12,23 +12,18 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
-func TestRequestsOpenTheNetworkPolicyForTheOperatorAndRestartNoGateway(t *testing.T) {
-	t.Parallel()
+func requestsOpenTheNetworkPolicyForTheOperatorAndRestartNoGateway(t *testing.T) {
 	const (
 		policy    = "networkpolicy/gw"
 		port      = ".spec.ingress[2].ports[0].port"
 		namespace = `.spec.ingress[2].from[0].namespaceSelector.matchLabels.kubernetes\.io/metadata\.name`
 	)
-	e := env.New(t, cluster.Options{Nodes: 2}).In(t, "request-policy")
+	e := withoutOperator.In(t, "request-policy")
 	e.Apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {%s: %q}}",
 		config.ChartValuesConfigMap, config.ServiceValuesKey, "networkPolicy: {mode: Restricted}"))
-	for _, command := range commands(t, fleettest.Start(t, e.Config, gateway.FleetOptions{})) {
+	for _, command := range namespaced(e) {
 		command.Env = append(command.Env,
 			"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
 		e.Start(command)

@@ -9,24 +9,14 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
-func TestAServiceCanBeOperatedWhileItsChangeCannotBeDeployed(t *testing.T) {
-	t.Parallel()
-	e := env.New(t, cluster.Options{Nodes: 3, AuditLog: true})
-	both := commands(t, fleettest.Start(t, e.Config, gateway.FleetOptions{}))
-	both[0].Kubeconfig = e.KubeconfigFor(operator)
-	helmOperator := env.StartProgram(e, both[0])
-	e.Start(both[1])
+func aServiceCanBeOperatedWhileItsChangeCannotBeDeployed(t *testing.T) {
 
 	for _, c := range []struct{ name, policy, mistake, condition, reason string }{
 		{"missing-input", gated, `{"spec":{"extraExe":["absent"]}}`, "Irreconcilable", "True ReferenceNotFound"},
@@ -34,14 +24,19 @@ func TestAServiceCanBeOperatedWhileItsChangeCannotBeDeployed(t *testing.T) {
 		{"refused-spec", "rolloutGate: null", `{"spec":{"serviceAccountName":"typo"}}`, "ReleaseFailed", "True"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s := create(e.In(t, c.name), c.policy, "replicas: 1", exposedWeb)
+			t.Parallel()
+			e := withoutOperator.In(t, c.name)
+			both := namespaced(e)
+			helmOperator := e.Start(both[0])
+			e.Start(both[1])
+			s := create(e, c.policy, "replicas: 1", exposedWeb)
 			s.Ready("gw")
 			good := s.desired()
 			s.promotes(good)
 			s.Patch("dp/gw", c.mistake)
 			s.Says("dp/gw", c.condition, c.reason)
 			helmOperator.Stop(syscall.SIGKILL)
-			helmOperator = env.StartProgram(e, both[0])
+			e.Start(both[0])
 
 			s.Kubectl("scale", "dp/gw", "--replicas=2")
 			s.reaches("gw-0:8080", "gw-1:8080")
@@ -57,7 +52,7 @@ func TestAServiceCanBeOperatedWhileItsChangeCannotBeDeployed(t *testing.T) {
 			s.reaches("gw-0:8080", "gw-1:8080")
 			assert.Equal(t, good, s.Field("pod/gw-1", podRevision))
 			s.Says("dp/gw", c.condition, c.reason)
-			s.StaysIdle(operator, s.Idle(operator))
+			s.StaysIdle(both[0].User, s.Idle(both[0].User))
 		})
 	}
 }
@@ -99,7 +94,7 @@ func TestARolloutKeepsTheLastSelectedGatewayUntilTheServiceIsSwitched(t *testing
 			s.denyTarget8081()
 			s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")
 			s.Says("dp/gw", "ReleaseFailed", "True", "the site forbids that")
-			time.Sleep(policyDelay) // A rollout that does not wait deletes the pod within this time.
+			s.Says("dpr/"+moved, "Progressing", "", "waiting until the Service selects the updated pods")
 			s.reaches("gw-0:8080")
 			assert.Equal(t, first, s.uids("pod/gw-0"))
 

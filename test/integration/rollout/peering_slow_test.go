@@ -10,36 +10,32 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/pki"
 )
 
 // Without its record, the operator reads the settings of the running gateways from the Secrets of their revision. It
 // does the same with a record of release 88d292a.
-func TestAChangeOfThePeeringOutlastsALostRecordAndRestarts(t *testing.T) {
-	t.Parallel()
-	e := env.New(t, cluster.Options{Nodes: 3}).In(t, "peering-restarts")
-	own := fleettest.Start(t, e.Config, gateway.FleetOptions{})
-	programs := commands(t, own)
+func aChangeOfThePeeringOutlastsALostRecordAndRestarts(t *testing.T) {
+	e := withoutOperator.In(t, "peering-restarts")
+	programs := namespaced(e)
+	running := map[string]*env.Program{}
 	startAll := func() {
 		for _, command := range programs {
-			e.Start(command)
+			running[command.Program] = e.Start(command)
 		}
 	}
-	withoutOperator := func(do func()) {
+	whileStopped := func(do func()) {
 		for _, command := range programs {
-			e.Program(command.Program).Stop(syscall.SIGKILL)
+			running[command.Program].Stop(syscall.SIGKILL)
 		}
 		do()
 		startAll()
 	}
 	startAll()
-	s := createPeered(e, own, anyTLS())
+	s := createPeered(e, fleet, anyTLS())
 	stable, pods := s.desired(), s.uids("pod/gw-0", "pod/gw-1", "pod/gw-2")
-	withoutOperator(func() {
+	whileStopped(func() {
 		s.Delete(record)
 		s.Patch("secret/link", secondPassword)
 	})
@@ -53,7 +49,7 @@ func TestAChangeOfThePeeringOutlastsALostRecordAndRestarts(t *testing.T) {
 
 	s.accept(revision)
 	s.Becomes("pod/gw-2", podRevision, revision)
-	withoutOperator(func() { s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/accept-revision-") })
+	whileStopped(func() { s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/accept-revision-") })
 	s.runs(revision)
 	s.Ready("gw")
 	s.shares("new")

@@ -1,3 +1,5 @@
+//go:build slow
+
 package rollout_test
 
 import (
@@ -22,8 +24,8 @@ func TestNoValueOfASecretReachesStatusEventsOrLogs(t *testing.T) {
 		texts := map[string]string{
 			"objects":                  e.Kubectl("get", "dp,dpm,datapowerrollouts,statefulsets,pods,cm", "-ojson"),
 			"events":                   e.Kubectl("get", "events", "-ojson"),
-			"log of the helm-operator": shared.Program("helm-operator").Log(0),
-			"log of the sidecar":       shared.Program("sidecar").Log(0),
+			"log of the helm-operator": shared.With(t).Program("helm-operator").Log(0),
+			"log of the sidecar":       shared.With(t).Program("sidecar").Log(0),
 		}
 		for name, text := range texts {
 			assert.Contains(t, text, e.Namespace, "%s: %s", step, name)

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 package rollout_test
 
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -27,16 +28,11 @@ func (s *service) moveListener(name string, port int, ports, more string) string
 		`{"name":"default","dpApp":{"config":["management"]}},{"name":"shop","dpApp":{"config":[%q]}}]}}`, ports, name))
 }
 
-// reaches waits until the Service has exactly these ready endpoints, each given as pod:port.
+// reaches waits until the Service has exactly these ready endpoints, each in the form pod:port.
 func (s *service) reaches(endpoints ...string) {
 	s.Helper()
-	const template = `{{range .items}}{{$ports := .ports}}{{range .endpoints}}{{if .conditions.ready}}` +
-		`{{$pod := .targetRef.name}}{{range $ports}}{{$pod}}:{{.port}} {{end}}{{end}}{{end}}{{end}}`
 	s.Eventually(fmt.Sprint("the ready endpoints are ", endpoints), func() bool {
-		got := strings.Fields(s.Kubectl("get", "endpointslices", "--selector=kubernetes.io/service-name=gw",
-			"--output=go-template="+template))
-		slices.Sort(got)
-		return slices.Equal(got, endpoints)
+		return slices.Equal(s.ReadyEndpoints("gw"), endpoints)
 	})
 }
 

@@ -1,3 +1,5 @@
+//go:build slow
+
 package rollout_test
 
 import (
@@ -50,8 +52,10 @@ func (s *service) resize(class, size string) {
 // withOversizedRequest starts a service whose volume has 2Gi, and whose PVC requests 20Ti by mistake.
 func withOversizedRequest(t *testing.T, namespace string) *service {
 	t.Helper()
-	shared.With(t).Apply(expandable)
-	s := start(t, namespace, "replicas: 1", storage("expandable", "2Gi"))
+	t.Parallel()
+	shared.With(t).Apply(expandable, "--server-side")
+	s := create(shared.In(t, namespace), "replicas: 1", storage("expandable", "2Gi"))
+	s.Ready("gw")
 	s.resize("expandable", "20Ti")
 	s.Becomes(firstClaim, requested, "20Ti")
 	s.PatchStatus(firstClaim, `{"status":{"conditions":[`+ // as a storage driver does
@@ -122,7 +126,8 @@ func TestAPVCThatNeverGotAVolumeIsReplacedByASmallerOne(t *testing.T) {
 }
 
 func TestAHandMadePVCKeepsItsUserAtAnUpgrade(t *testing.T) {
-	shared.With(t).Apply(expandable)
+	t.Parallel()
+	shared.With(t).Apply(expandable, "--server-side")
 	for _, hibernates := range []bool{false, true} {
 		t.Run(fmt.Sprint("hibernates=", hibernates), func(t *testing.T) {
 			t.Parallel()

@@ -1,3 +1,5 @@
+//go:build slow
+
 package rollout_test
 
 import (
@@ -18,8 +20,10 @@ func storage(class, size string) string {
 }
 
 func TestVolumesGrowWithoutARestartAlsoForLaterReplicas(t *testing.T) {
-	shared.With(t).Apply(expandable)
-	s := start(t, "grow", "replicas: 1", storage("expandable", "1Gi"))
+	t.Parallel()
+	shared.With(t).Apply(expandable, "--server-side")
+	s := create(shared.In(t, "grow"), "replicas: 1", storage("expandable", "1Gi"))
+	s.Ready("gw")
 	const first, second = "pvc/storage-data-gw-0", "pvc/storage-data-gw-1"
 	before := s.uids("pod/gw-0", "statefulset/gw", first)
 	s.Patch("dp/gw", `{"spec":`+storage("expandable", "2Gi")+"}")

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build slow
+
 // Package routes_test runs helm-operator while the real CRDs of Gateway API come and go. The test answers the routes in
 // place of a Gateway's controller.
 package routes_test
@@ -45,14 +47,13 @@ func forgets(s *env.Env, text string) {
 }
 
 func TestRoutesFollowTheirCRDsAndTheStatusFollowsTheRoutes(t *testing.T) {
-	t.Parallel()
 	s := env.New(t, cluster.Options{Nodes: 1, AuditLog: true}).In(t, "routes")
 	// The cluster begins as with an earlier Gateway API: it serves TLSRoute, but not as v1.
 	s.InstallGatewayAPI("tlsroutes")
 	s.Kubectl("patch", tlsCRD, "--type=json", `--patch=[{"op":"replace","path":"/spec/versions/0/served","value":false},
 		{"op":"replace","path":"/spec/versions/1/served","value":true}]`)
 	args := []string{"--watches-file=" + env.WatchesFile(t)}
-	s.Start(env.Command{Program: operator, Kubeconfig: s.KubeconfigFor(operator), Args: args})
+	s.Start(env.Command{Program: operator, User: operator, Args: args})
 	expose(s, plain, tls)
 	warns(s, "HTTPRoute (CustomResourceDefinition httproutes.gateway.networking.k8s.io, version v1)")
 	warns(s, "TLSRoute (CustomResourceDefinition tlsroutes.gateway.networking.k8s.io, version v1)")

@@ -18,20 +18,19 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
-var shared *env.Env
+// shared is where the tests run, each in a namespace of its own.
+var shared = env.Share(func(t testing.TB) *env.Env {
+	e := env.New(t, cluster.Options{Nodes: 6})
+	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
+	e.Start(env.Command{Program: "helm-operator"})
+	e.Start(env.Command{
+		Program: "sidecar", Env: env.GatewayProxy(fleet.ProxyURL().String()),
+		Args: []string{
+			"--webhooks=false", "--monitor-retry-interval=2s",
+			"--must-gather-bind-address=" + env.FreeAddress(t), "--must-gather-folder=" + t.TempDir(),
+		},
+	})
+	return e
+})
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) {
-		e := env.New(t, cluster.Options{Nodes: 6})
-		fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
-		e.Start(env.Command{Program: "helm-operator"})
-		e.Start(env.Command{
-			Program: "sidecar", Env: env.GatewayProxy(fleet.ProxyURL().String()),
-			Args: []string{
-				"--webhooks=false", "--monitor-retry-interval=2s",
-				"--must-gather-bind-address=" + env.FreeAddress(t), "--must-gather-folder=" + t.TempDir(),
-			},
-		})
-		shared = e
-	}))
-}
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }

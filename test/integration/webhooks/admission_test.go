@@ -1,3 +1,5 @@
+//go:build slow
+
 package webhooks_test
 
 import (
@@ -127,7 +129,7 @@ func TestARestartChangesNothing(t *testing.T) {
 func TestWhatTheOperatorRegistersGoesWithItsClusterRole(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "owner")
-	const role, owners = "datapower-operator-owner", ".metadata.ownerReferences[*].uid"
+	const role, owners = "owner.datapower-operator", ".metadata.ownerReferences[*].uid"
 	s.Kubectl("create", "clusterrole", role, "--verb=get", "--resource=pods")
 	operator := start(s, "NAMESPACED_NAME="+role).untilReady()
 	uid := s.Field("clusterrole/"+role, ".metadata.uid")

@@ -1,3 +1,5 @@
+//go:build slow
+
 package webhooks_test
 
 import (

@@ -27,8 +27,6 @@ import (
 )
 
 func TestTheWebhooksSurviveWhatHappensToThem(t *testing.T) {
-	t.Parallel()
-	shared.With(t)
 	e := env.New(t, cluster.Options{Nodes: 2})
 	gateways, published := e.In(t, "gateways"), e.In(t, "published")
 	a := installation(t, e, "operators-a")

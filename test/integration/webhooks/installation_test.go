@@ -1,3 +1,5 @@
+//go:build slow
+
 package webhooks_test
 
 import (
@@ -34,8 +36,6 @@ spec:
 }
 
 func TestTheConversionWebhookIsInstalledAndRepaired(t *testing.T) {
-	t.Parallel()
-	shared.With(t) // skips the test without a cluster
 	s := installation(t, env.New(t, cluster.Options{}), "operators")
 	start(s, "--conversion=both").untilReady()
 	s.Becomes(deployment, managedBy, "operators/datapower-operator")

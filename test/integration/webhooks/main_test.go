@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package webhooks_test runs the sidecar's webhooks, for admission and for conversion, against a real API server. It calls them by URL or,
 // with several replicas, by Service.
 package webhooks_test
@@ -18,11 +20,11 @@ import (
 )
 
 // shared is for tests of admission, each with a namespace of its own.
-var shared *env.Env
+var shared = env.Share(func(t testing.TB) *env.Env {
+	return env.New(t, cluster.Options{})
+})
 
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) { shared = env.New(t, cluster.Options{}) }))
-}
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // sidecar is a running sidecar.
 type sidecar struct {
@@ -35,7 +37,7 @@ type sidecar struct {
 // names, win over what it gets otherwise.
 func start(s *env.Env, settings ...string) *sidecar {
 	s.Helper()
-	return startAs(s, s.Kubeconfig, settings...)
+	return startAs(s, "", settings...)
 }
 
 func startAs(s *env.Env, kubeconfig string, settings ...string) *sidecar {

@@ -1,3 +1,5 @@
+//go:build slow
+
 package webhooks_test
 
 import (
@@ -16,9 +18,7 @@ import (
 
 // Without conversion the API server would store an old version without what only that has.
 func TestOldVersionsAreRefusedUntilConversionWorksAndThenMigrated(t *testing.T) {
-	t.Parallel()
 	const n, stored = 120, ".status.storedVersions[*]"
-	shared.With(t)
 	s := env.New(t, cluster.Options{}).In(t, "gateways")
 	store := func(old bool) {
 		patch, err := json.Marshal([]map[string]any{

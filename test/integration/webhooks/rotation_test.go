@@ -60,8 +60,11 @@ func routeToLoopback(e *env.Env) {
 // server needs longer for a renewal than the certificates of this test last.
 const clients = 4
 
-// load makes up to 25 requests in a second until the function that it returns is called, which reports the number and what went wrong.
-func load(t testing.TB, request func() error) func() (int, []string) {
+// enoughRequests is the number of requests that a load must exceed. A busy machine only needs longer for them.
+const enoughRequests = 200
+
+// load makes up to 25 requests in a second. The returned function ends the load, and returns the failures.
+func load(t testing.TB, request func() error) func() []string {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -82,9 +85,20 @@ func load(t testing.TB, request func() error) func() (int, []string) {
 			}
 		})
 	}
-	end := func() (int, []string) { cancel(); running.Wait(); return count, failures }
-	t.Cleanup(func() { end() })
-	return end
+	stop := func() { cancel(); running.Wait() }
+	t.Cleanup(stop)
+	return func() []string {
+		env.Until(t, "the load has made enough requests", func() error {
+			mutex.Lock()
+			defer mutex.Unlock()
+			if count <= enoughRequests {
+				return fmt.Errorf("there are only %d", count)
+			}
+			return nil
+		})
+		stop()
+		return failures
+	}
 }
 
 // authorities are the serial numbers of the CAs in the bundle of a Secret.
@@ -101,7 +115,6 @@ func authorities(s *env.Env, name string) []string {
 }
 
 func TestNeitherRotationsNorEndsOfReplicasFailARequest(t *testing.T) {
-	shared.With(t)
 	// Without kube-proxy, this is how the API server reaches a Service's endpoints.
 	e := env.New(t, cluster.Options{APIServerArgs: []string{"--enable-aggregator-routing=true"}})
 	routeToLoopback(e)
@@ -110,7 +123,7 @@ func TestNeitherRotationsNorEndsOfReplicasFailARequest(t *testing.T) {
 	var operators []*sidecar
 	for i := range 3 { // their addresses are on this machine, and the test does what the endpoints controller does for pods
 		address := env.FreeAddress(t)
-		operators = append(operators, start(s, "--certificate-lifetime=18s", "--webhook-host=", "--webhook-bind-address="+address, "--webhook-drain=2s", "--leader-elect=true",
+		operators = append(operators, start(s, "--certificate-lifetime=24s", "--webhook-host=", "--webhook-bind-address="+address, "--webhook-drain=2s", "--leader-elect=true",
 			// A leader that a busy machine keeps from renewing its Lease ends, and here nobody would take its endpoint away.
 			"--leader-election-lease-duration=60s", "--leader-election-renew-deadline=40s", "--leader-election-retry-period=500ms").untilReady())
 		s.Apply(fmt.Sprintf(`
@@ -121,7 +134,7 @@ addressType: IPv4
 endpoints: [{addresses: [%s], conditions: {ready: true}}]
 ports: [{name: webhooks, port: %s, protocol: TCP}]`, i, host, address[strings.LastIndex(address, ":")+1:]))
 	}
-	start(converter, "--certificate-lifetime=18s", "--webhooks=false", "--conversion=process")
+	start(converter, "--certificate-lifetime=24s", "--webhooks=false", "--conversion=process")
 	untilAdmits(s)
 	makeOld(converter, "old")
 
@@ -134,16 +147,15 @@ ports: [{name: webhooks, port: %s, protocol: TCP}]`, i, host, address[strings.La
 		})
 	}
 	for i, operator := range operators[:2] { // as Kubernetes stops a pod: the order to stop first, and a little later the endpoint goes
+		operator.AllowExit()
 		require.NoError(t, syscall.Kill(operator.Pid(), syscall.SIGTERM))
 		time.Sleep(500 * time.Millisecond)
 		s.Delete(fmt.Sprintf("endpointslice/replica-%d", i))
 		<-operator.Ended()
 	}
 	time.Sleep(time.Second)
-	for what, end := range map[string]func() (int, []string){"admissions": admissions, "conversions": conversions} {
-		count, failures := end()
-		assert.Empty(t, failures, what)
-		assert.Greater(t, count, 200, what)
+	for what, end := range map[string]func() []string{"admissions": admissions, "conversions": conversions} {
+		assert.Empty(t, end(), what)
 	}
 	s.Delete("secret/datapower-operator")
 	s.There("secret/datapower-operator") // the last replica has taken over

@@ -4,8 +4,10 @@ package guide
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
+	"testing"
 
 	"github.com/stretchr/testify/require"
 
@@ -52,4 +54,22 @@ func Basics(e *env.Env) string {
 	const first = "docs/guides/first-gateway.md"
 	management, _, _ := strings.Cut(env.Shown(e, first, "gateway.yaml"), "---\n")
 	return Inputs(e, first) + management + "---\n"
+}
+
+// YAMLBlock matches a block of YAML in a document. Its group is the text of the block.
+var YAMLBlock = regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$")
+
+// Texts returns the texts of the guides and of README.md by file name.
+func Texts(t *testing.T) map[string]string {
+	t.Helper()
+	paths, err := filepath.Glob(env.File(t, "docs/guides/*.md"))
+	require.NoError(t, err)
+	require.NotEmpty(t, paths)
+	texts := map[string]string{}
+	for _, path := range append(paths, env.File(t, "README.md")) {
+		data, err := os.ReadFile(path)
+		require.NoError(t, err)
+		texts[filepath.Base(path)] = string(data)
+	}
+	return texts
 }

@@ -1,4 +1,6 @@
-package preview_test
+//go:build slow
+
+package journeys_test
 
 import (
 	"fmt"

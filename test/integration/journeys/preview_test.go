@@ -1,6 +1,6 @@
-// Package preview_test compares the previews of kubectl datapower render and helm template with what the operator
-// applies afterwards.
-package preview_test
+//go:build slow
+
+package journeys_test
 
 import (
 	"os"
@@ -13,31 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
-
-var shared *env.Env
-
-func TestMain(m *testing.M) {
-	os.Exit(env.Main(m, func(t testing.TB) {
-		e := env.New(t, cluster.Options{Nodes: 3}, env.File(t, "config/crd/bases"), env.File(t, "config/crd/oda/bases"),
-			env.IstioCRDs(t), env.ServiceMonitorCRD(t))
-		const setting = "APIOPERATORISTIO_INTERNALSEGMENTS=securityFunction"
-		e.In(t, "datapower-system").Kubectl("create", "cm", "datapower-operator-settings", "--from-literal="+setting)
-		e.Start(env.Command{Program: "helm-operator", Env: []string{setting}})
-		e.Start(env.Command{Program: "sidecar", Args: []string{
-			"--conversion=process", "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0",
-			"--webhook-drain=0",
-		}})
-		e.Becomes("crd/datapowerservices.datapower.ibm.com", ".spec.conversion.strategy", "Webhook")
-		e.Eventually("the webhooks validate", func() bool {
-			_, err := e.At("default").TryApply(env.Service("probe", "version: none"), "--dry-run=server")
-			return err != nil && strings.Contains(err.Error(), "10.6-lts")
-		})
-		shared = e
-	}))
-}
 
 // prerequisites are the objects that samples name but do not contain.
 const prerequisites = `
@@ -49,12 +26,6 @@ const prerequisites = `
 const budget = "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: all}, spec: {selector: {}}}"
 
 func documents(texts ...string) string { return "---\n" + strings.Join(texts, "\n---\n") }
-
-func read(t testing.TB, path string) string {
-	text, err := os.ReadFile(path)
-	require.NoError(t, err)
-	return string(text)
-}
 
 func TestThePreviewOfEverySampleIsWhatTheOperatorApplies(t *testing.T) {
 	cases := map[string]string{

@@ -5,25 +5,13 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
+	"sync"
 	"testing"
 )
 
-// Main runs the tests of a package, and before them what they share. What start registers with Cleanup runs after the last test. When it
-// skips, each test has to skip: a nil *Env does that.
-func Main(m *testing.M, start func(testing.TB)) int {
-	t := &suite{ctx: context.Background()}
-	defer t.end()
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		start(t)
-	}()
-	<-done
-	if t.failed {
-		return 1
-	}
-	return max(m.Run(), t.end())
-}
+// setupName is the name of every suite.
+const setupName = "set-up"
 
 // suite is the [testing.TB] of what tests share. The embedded one is nil: it gives the type the interface's private method.
 type suite struct {
@@ -33,28 +21,26 @@ type suite struct {
 	failed   bool
 }
 
-func (s *suite) end() int {
-	for ; len(s.cleanups) > 0; s.cleanups = s.cleanups[:len(s.cleanups)-1] {
-		s.cleanups[len(s.cleanups)-1]()
+// run calls a function in a goroutine of its own, which FailNow may end.
+func (s *suite) run(do func()) {
+	var running sync.WaitGroup
+	running.Go(do)
+	running.Wait()
+}
+
+// end runs the cleanups.
+func (s *suite) end() {
+	for _, cleanup := range slices.Backward(s.cleanups) {
+		s.run(cleanup)
 	}
-	if s.failed {
-		return 1
-	}
-	return 0
 }
 
 func (s *suite) Helper()                  {}
-func (s *suite) Name() string             { return "set-up" }
+func (s *suite) Name() string             { return setupName }
 func (s *suite) Context() context.Context { return s.ctx }
 func (s *suite) Cleanup(do func())        { s.cleanups = append(s.cleanups, do) }
 func (s *suite) Failed() bool             { return s.failed }
 func (s *suite) FailNow()                 { s.failed = true; runtime.Goexit() }
-
-func (s *suite) Skip(args ...any) {
-	fmt.Fprintln(os.Stderr, "the set-up is skipped:", fmt.Sprint(args...))
-	runtime.Goexit()
-}
-func (s *suite) Skipf(format string, args ...any) { s.Skip(fmt.Sprintf(format, args...)) }
 
 func (s *suite) Log(args ...any) {
 	if s.failed {
