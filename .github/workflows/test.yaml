@@ -15,14 +15,27 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test, check, check-macos, test-race, test-demo, test-slow, test-tools, test-versions, test-istio, vulncheck]
+        target:
+          - test
+          - check
+          - check-macos
+          - test-race
+          - test-race-rollouts
+          - test-demo
+          - test-slow
+          - test-extended
+          - test-tools
+          - test-versions
+          - test-istio
+          - vulncheck
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with: {fetch-depth: 0, persist-credentials: false} # tests compare with earlier releases
       - uses: ./.github/actions/setup
-      - if: matrix.target == 'test-slow'
+        with: {cache: "${{ matrix.target }}"}
+      - if: matrix.target == 'test-slow' || matrix.target == 'test-extended'
         run: sudo make need-slow
       - run: make ${{ matrix.target }}
 
@@ -38,6 +51,7 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with: {fetch-depth: 0, persist-credentials: false} # the test upgrades from an earlier release
       - uses: ./.github/actions/setup
+        with: {cache: "e2e-${{ matrix.test }}"}
       - run: sudo hack/need.sh redis-server redis-server busybox-static busybox
       - run: go install sigs.k8s.io/kind@v0.33.0 # its default node has Kubernetes 1.37
       - run: kind create cluster --wait 5m

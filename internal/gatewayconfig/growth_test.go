@@ -46,7 +46,8 @@ func TestWorkIsProportionalToTheInput(t *testing.T) {
 		return
 	}
 	program := filepath.Join(t.TempDir(), "probe")
-	build := exec.Command("go", "test", "-c", "-vet=off", "-covermode=atomic", "-coverpkg=./...", "-o", program)
+	build := exec.Command("go", "test", "-c", "-tags=slow", "-vet=off", "-covermode=atomic",
+		"-coverpkg=./...", "-o", program)
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, string(out))
 	const allowedGrowth = 15 // Slices and maps grow in steps.

@@ -73,6 +73,7 @@ func (c *Cluster) apiServerArgs() []string {
 		"--bind-address=" + loopback, fmt.Sprint("--secure-port=", c.port), "--advertise-address=" + advertiseAddress,
 		"--service-cluster-ip-range=" + serviceCIDR, "--egress-selector-config-file=" + egressConfig,
 		"--authorization-mode=Node,RBAC", "--allow-privileged=true", "--profiling=false",
+		"--enable-priority-and-fairness=false", // It costs CPU time, and the cluster has no competing tenants.
 		"--client-ca-file=" + caCert, "--tls-cert-file=" + apiServerCert, "--tls-private-key-file=" + apiServerKey,
 		"--service-account-issuer=https://kubernetes.default.svc.cluster.local",
 		"--service-account-key-file=" + serviceAccountKey, "--service-account-signing-key-file=" + serviceAccountKey,

@@ -1,5 +1,9 @@
 name: Set up
 description: The current patch release of the Go version in go.mod, and conda for downloads
+inputs:
+  cache:
+    description: The name of the job's cache. Each job compiles other packages, so jobs do not share a cache.
+    default: ""
 runs:
   using: composite
   steps:
@@ -8,9 +12,17 @@ runs:
       run: | # with go-version-file the action would install the .0 release that go.mod names
         sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1/p' go.mod >>"$GITHUB_OUTPUT"
         if [ -n "${CONDA:-}" ]; then echo "$CONDA/condabin" >>"$GITHUB_PATH"; fi
-    - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
+    - id: setup
+      uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
         go-version: ${{ steps.go.outputs.version }}
         check-latest: true
-        cache: ${{ github.ref_type != 'tag' }} # a release is built from sources alone
-        cache-dependency-path: "**/go.sum"
+        cache: false
+    - if: inputs.cache != '' && github.ref_type != 'tag' # a release is built from sources alone
+      uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      with:
+        key: ${{ inputs.cache }}-${{ steps.setup.outputs.go-version }}-${{ hashFiles('**/go.sum', 'hack/download.sh') }}
+        path: |
+          ~/go/pkg/mod
+          ~/.cache/go-build
+          ~/.cache/datapower-operator

@@ -26,40 +26,88 @@ func folderWith(t *testing.T, name, script string) string {
 	return folder
 }
 
-// runCI runs .ci/run with a make that fails for one call, and returns the calls.
-func runCI(t *testing.T, failing string) ([]string, error) {
+// stubbedMake returns a command for one of our scripts. Its make prints each call, and fails for one of them.
+func stubbedMake(t *testing.T, script, failing string) *exec.Cmd {
 	t.Helper()
-	stub := folderWith(t, "make", `echo "CI=$CI $*" >&2; [ "CI=$CI $*" != "$FAILING" ]`)
-	var calls strings.Builder
-	cmd := exec.Command(root + "/.ci/run")
-	cmd.Env, cmd.Stderr = []string{"PATH=" + stub + ":" + os.Getenv("PATH"), "FAILING=" + failing}, &calls
-	err := cmd.Run()
-	return strings.Split(strings.TrimSpace(calls.String()), "\n"), err
+	stub := folderWith(t, "make", `echo "called with CI=$CI: $*"; [ "$*" != "$FAILING" ]`)
+	git := folderWith(t, "git", `if [ "$1" = status ]; then printf "$CHANGES"; else echo "$COMMIT"; fi`)
+	cmd := exec.Command(filepath.Join(root, script))
+	cmd.Env = []string{
+		"PATH=" + stub + ":" + git + ":" + os.Getenv("PATH"), "FAILING=" + failing,
+		"TEST_ALL_LOGS=" + t.TempDir(), "COMMIT=first",
+	}
+	return cmd
+}
+
+// callsIn returns the arguments of each call of the stubbed make.
+func callsIn(output []byte) []string {
+	var calls []string
+	for line := range strings.SplitSeq(string(output), "\n") {
+		if call, found := strings.CutPrefix(line, "called with CI=true: "); found {
+			calls = append(calls, call)
+		}
+	}
+	return calls
 }
 
 func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
-	want := []string{
-		"CI=true test", "CI=true check", "CI=true test-race", "CI=true test-demo",
-		"CI=true test-slow", "CI=true e2e E2E_ONLY=manifests",
-	}
-	calls, err := runCI(t, "none")
+	want := []string{"test", "test-programs", "test-demo", "test-slow", "e2e E2E_ONLY=manifests", "check"}
+	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
-	assert.Equal(t, want, calls)
+	assert.Equal(t, want, callsIn(output))
 	for i, failing := range want {
-		calls, err := runCI(t, failing)
+		output, err := stubbedMake(t, ".ci/run", failing).Output()
 		require.Error(t, err, failing)
-		assert.Equal(t, want[:i+1], calls)
+		assert.Equal(t, want[:i+1], callsIn(output))
+	}
+}
+
+func TestTestAllGoesOnAfterAFailureAndEndsWithATable(t *testing.T) {
+	output, err := stubbedMake(t, "hack/test-all.sh", "none").Output()
+	require.NoError(t, err)
+	rows := callsIn(output)
+
+	output, err = stubbedMake(t, "hack/test-all.sh", "test").Output()
+	require.Error(t, err)
+	assert.Equal(t, rows, callsIn(output))
+	assert.Regexp(t, `(?m)^FAILED +\d+:\d\d  make test$`, string(output))
+	for _, row := range rows[1:] {
+		assert.Regexp(t, `(?m)^passed +\d+:\d\d  make `+row+`$`, string(output))
+	}
+}
+
+func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
+	for setting, resumes := range map[string]bool{
+		"COMMIT=first": true, "COMMIT=second": false, "CHANGES=main.go": false, "RESUME=": false,
+	} {
+		first := stubbedMake(t, "hack/test-all.sh", "check")
+		output, err := first.Output()
+		require.Error(t, err)
+		want := callsIn(output)
+		if resumes {
+			want = []string{"check"}
+		}
+
+		second := exec.Command(first.Path)
+		second.Env = append(first.Environ(), "FAILING=none", "RESUME=1", setting)
+		output, err = second.Output()
+		require.NoError(t, err, setting)
+		assert.Equal(t, want, callsIn(output), setting)
 	}
 }
 
 func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
-	cmd := exec.Command("make", "--dry-run", "test-all", "MAKE=true")
-	cmd.Dir, cmd.Env = root, []string{"PATH=" + os.Getenv("PATH"), "HOME=" + os.Getenv("HOME")}
-	recipe, err := cmd.Output()
+	tiers := []string{
+		"test", "check", "test-race", "test-race-rollouts", "test-demo", "test-slow", "test-extended", "test-tools",
+		"test-versions", "test-istio",
+	}
+	output, err := stubbedMake(t, "hack/test-all.sh", "none").Output()
 	require.NoError(t, err)
-	assert.Subset(t, strings.Fields(string(recipe)),
-		[]string{".ci/run", "test-tools", "test-versions", "test-istio", "test-node", "e2e-full", "KUBERNETES=source"})
-	assert.NotContains(t, string(recipe), "E2E_ONLY")
+	assert.Subset(t, callsIn(output), tiers)
+	assert.Subset(t, callsIn(output), []string{
+		"test-node KUBERNETES=source", "e2e E2E_ONLY=manifests", "e2e E2E_ONLY=traefik KUBERNETES=source",
+		"e2e E2E_ONLY=olm KUBERNETES=source", "e2e-full E2E_ONLY=manifests KUBERNETES=source",
+	})
 
 	text, err := os.ReadFile(root + "/.github/workflows/test.yaml")
 	require.NoError(t, err)
@@ -70,8 +118,7 @@ func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
 		}
 	}
 	require.NoError(t, yaml.Unmarshal(text, &workflow))
-	assert.Subset(t, workflow.Jobs["make"].Strategy.Matrix["target"],
-		[]string{"test", "check", "test-race", "test-demo", "test-slow", "test-tools", "test-versions", "test-istio"})
+	assert.Subset(t, workflow.Jobs["make"].Strategy.Matrix["target"], tiers)
 	assert.Equal(t, []string{"manifests", "olm"}, workflow.Jobs["kind"].Strategy.Matrix["test"])
 	assert.Empty(t, workflow.Jobs["kind"].If, "the tests in real pods run for every pull request")
 	assert.Contains(t, string(text), "run: make e2e CLUSTER=existing E2E_ONLY=${{ matrix.test }}")

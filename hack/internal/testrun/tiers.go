@@ -53,7 +53,7 @@ var timedFolders = []string{"sidecar/monitor", "test/gateway/peering", "test/int
 // longPackages start first, so that no long package runs alone at the end.
 var longPackages = []string{
 	"test/integration/rollout", "test/faults", "test/integration/monitor", "test/integration/histories",
-	"test/integration/product", "test/integration/exposedapi",
+	"test/integration/product", "test/integration/exposedapi", "test/delivery", "test/integration/troubleshooting",
 }
 
 // has reports whether the tier has the tests of a package's files with a tag.

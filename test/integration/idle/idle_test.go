@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -33,7 +34,7 @@ func TestAnIdleOperatorWithoutMonitoredPeeringSendsNoRequest(t *testing.T) {
 		env.File(t, "config/crd/bases"), env.File(t, "config/crd/oda/bases"), env.IstioCRDs(t), env.ServiceMonitorCRD(t)).In(t, "idle")
 	programs := []string{"helm-operator", "sidecar"} // and the users that they authenticate as
 	for _, program := range programs {
-		args := []string{"--leader-elect=true", "--leader-election-namespace=default"}
+		args := []string{"--leader-elect=true", "--leader-election-namespace=" + datapower.DefaultOperatorNamespace}
 		if program == "sidecar" {
 			args = append(args, "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0", "--monitor-retry-interval=1s")
 		}

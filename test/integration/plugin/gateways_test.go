@@ -110,7 +110,7 @@ func newNode(t *testing.T, u *user, certificate tls.Certificate) string {
 	})
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
 	require.NoError(t, u.objects.Create(t.Context(), node))
-	node.Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: "127.0.0.1"}}
+	node.Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalDNS, Address: "127.0.0.1"}}
 	node.Status.DaemonEndpoints.KubeletEndpoint.Port = int32(kubelet.Listener.Addr().(*net.TCPAddr).Port)
 	require.NoError(t, u.objects.Status().Update(t.Context(), node))
 	return node.Name

@@ -31,8 +31,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-const repository = "../../.."
-
 // user runs the plugin against the API server.
 type user struct {
 	t                   *testing.T

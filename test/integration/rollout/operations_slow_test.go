@@ -94,7 +94,11 @@ func TestARolloutKeepsTheLastSelectedGatewayUntilTheServiceIsSwitched(t *testing
 			s.denyTarget8081()
 			s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")
 			s.Says("dp/gw", "ReleaseFailed", "True", "the site forbids that")
-			s.Says("dpr/"+moved, "Progressing", "", "waiting until the Service selects the updated pods")
+			if policy == gated {
+				s.Says("dpr/"+moved, "Progressing", "", "waiting until the Service selects the updated pods")
+			} else { // Kubernetes replaces the pods, and the partition protects the first pod.
+				s.Becomes("sts/gw", "{.status.readyReplicas} {.spec.updateStrategy.rollingUpdate.partition}", "2 1")
+			}
 			s.reaches("gw-0:8080")
 			assert.Equal(t, first, s.uids("pod/gw-0"))
 

@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# Runs every tier of tests, also after a failure, and ends with a table of the results. Each row of the table has the
+# command that runs the row alone. The logs are in dist/test-all.
+# With RESUME=1, a row is skipped if it has passed for the same commit and the working tree has no changes.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+export CI=true # a skipped test fails its row
+out=${TEST_ALL_LOGS:-dist/test-all}
+
+# Each row holds the arguments of make. The first five rows are those of .ci/run.
+rows=(
+  test
+  check
+  test-demo
+  test-slow
+  'e2e E2E_ONLY=manifests'
+  test-extended
+  test-tools
+  test-race
+  test-race-rollouts
+  test-istio
+  test-versions
+  'test-node KUBERNETES=source'
+  'e2e E2E_ONLY=traefik KUBERNETES=source'
+  'e2e E2E_ONLY=olm KUBERNETES=source'
+  'e2e E2E_ONLY=manifests E2E_UPGRADE_FROM=88d292a'
+  'e2e-full E2E_ONLY=manifests KUBERNETES=source'
+)
+
+# clean_commit prints the commit that is checked out. It fails if the working tree has changes.
+clean_commit() { [ -z "$(git status --porcelain)" ] && git rev-parse HEAD; }
+
+# run_row ROW sets result and seconds. It stores the commit and the time of a row that passes.
+run_row() {
+  local file=$out/${1//[ =]/-} begin=$SECONDS commit passed_commit
+  commit=$(clean_commit) || commit=
+  if [ "${RESUME:-}" = 1 ] && [ -e "$file.passed" ]; then
+    read -r passed_commit seconds <"$file.passed"
+    if [ "$passed_commit" = "$commit" ]; then
+      result='passed before'
+      return
+    fi
+  fi
+  rm -f "$file.passed"
+  printf '\n==== make %s\n' "$1"
+  result=passed
+  # shellcheck disable=SC2086 # the arguments are words
+  make $1 2>&1 | tee "$file.log" || result=FAILED
+  seconds=$((SECONDS - begin))
+  if [ $result = passed ] && [ -n "$commit" ]; then
+    echo "$commit $seconds" >"$file.passed"
+  fi
+}
+
+mkdir -p "$out"
+table=() failures=0
+for row in "${rows[@]}"; do
+  run_row "$row"
+  [ "$result" != FAILED ] || failures=$((failures + 1))
+  table+=("$(printf '%-14s %3d:%02d  make %s' "$result" $((seconds / 60)) $((seconds % 60)) "$row")")
+done
+
+printf '\n%-14s %6s  %s\n' RESULT MIN:S COMMAND
+printf '%s\n' "${table[@]}"
+printf '\n%d of %d rows failed. The logs are in %s.\n' $failures ${#rows[@]} "$out"
+[ $failures = 0 ]
