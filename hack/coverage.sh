@@ -15,7 +15,7 @@ ln -s "$PWD/bin/helm" "$out/bin/helm"
 
 # go test gives each package a temporary folder for the counters, and deletes it. The flag -exec sends the counters of
 # the programs to our folder instead, and -test.gocoverdir does the same for the tests.
-DATAPOWER_BIN=$out/bin bin/testrun core "$@" -count=1 -cover -coverpkg=$product \
+DATAPOWER_BIN=$out/bin bin/testrun "${TIER:-core}" "$@" -count=1 -cover -coverpkg=$product \
   -exec="env 'GOCOVERDIR=$out/data'" -args -test.gocoverdir="$out/data"
 
 go tool covdata textfmt -i="$out/data" -o="$out/with-generated.out"

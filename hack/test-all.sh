@@ -6,8 +6,13 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 export CI=true # a skipped test fails its row
 out=${TEST_ALL_LOGS:-dist/test-all}
+if [ -n "${PACKAGES:-}${TEST_FLAGS:-}" ]; then
+  echo "make test-all runs all tests. Give PACKAGES and TEST_FLAGS to a single target, such as make test-slow." >&2
+  exit 2
+fi
 
-# Each row holds the arguments of make. The first five rows are those of .ci/run.
+# Each row holds the arguments of make. The first five rows are those of .ci/run. KUBERNETES=source selects the newest
+# Kubernetes, and 88d292a is the release before the newest one.
 rows=(
   test
   check
@@ -47,7 +52,7 @@ run_row() {
   # shellcheck disable=SC2086 # the arguments are words
   make $1 2>&1 | tee "$file.log" || result=FAILED
   seconds=$((SECONDS - begin))
-  if [ $result = passed ] && [ -n "$commit" ]; then
+  if [ $result = passed ] && [ -n "$commit" ] && [ "$(clean_commit)" = "$commit" ]; then
     echo "$commit $seconds" >"$file.passed"
   fi
 }

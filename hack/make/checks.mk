@@ -12,7 +12,7 @@ $(BIN)/testrun:
 core-programs: build cluster-build $(BIN)/testrun
 
 .PHONY: test-programs
-test-programs: core-programs $(BIN)/helm
+test-programs: core-programs $(BIN)/helm ## Build the programs that tests start
 
 .PHONY: test-unit
 test-unit: $(BIN)/testrun ## The part of make test that needs no cluster
@@ -30,11 +30,11 @@ test-race-rollouts: test-programs ## The rollout tests against programs with the
 	@$(TEST_ENV) DATAPOWER_BIN=$(BIN)/race $(BIN)/testrun slow ./test/integration/rollout -parallel=4 -timeout=60m $(TEST_FLAGS)
 
 .PHONY: coverage
-coverage: test-programs ## make test with statement coverage, also of the programs that tests start; writes coverage.out
+coverage: test-programs ## make test with statement coverage, also of started programs; TIER=go adds test-slow; writes coverage.out
 	@$(TEST_ENV) hack/coverage.sh $(PACKAGES) $(TEST_FLAGS)
 
 .PHONY: need-slow
-need-slow:
+need-slow: ## Install the Debian packages of test-slow; needs root
 	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl nodejs node
 
 .PHONY: slow-programs
@@ -118,7 +118,7 @@ vet: ## go vet, also on tagged tests
 
 .PHONY: check-macos
 check-macos: ## Compile programs and tests for macOS
-	GOOS=darwin GOARCH=arm64 $(GO) list -export -test $(PACKAGES) >/dev/null
+	GOOS=darwin GOARCH=arm64 $(GO) list -export -test -tags=$(TEST_TAGS) $(PACKAGES) >/dev/null
 	cd tools/image && GOOS=darwin GOARCH=arm64 $(GO) list -export . >/dev/null
 
 .PHONY: vulncheck

@@ -65,7 +65,7 @@ func (j *Journey) Phase(name string, do func()) {
 	}
 }
 
-// requireNoCrash checks the logs of the operator's pods for a panic, also those of a container's previous run.
+// requireNoCrash checks the operator's pods for a panic or an unexpected exit.
 func (j *Journey) requireNoCrash() {
 	j.Helper()
 	core, err := corev1client.NewForConfig(j.Config)
@@ -74,12 +74,21 @@ func (j *Journey) requireNoCrash() {
 	pods, err := core.Pods("").List(j.Context(), operators)
 	require.NoError(j, err)
 	for _, pod := range pods.Items {
-		for _, container := range pod.Spec.Containers {
-			for _, previous := range []bool{true, false} {
-				// The request fails if the container has no such run, or if the pod has just been deleted.
+		for _, container := range pod.Status.ContainerStatuses {
+			name := pod.Name + "/" + container.Name
+			logOf := func(previous bool) string {
+				// The request fails if the container has not started, or if the pod has just been deleted.
 				options := &corev1.PodLogOptions{Container: container.Name, Previous: previous}
 				log, _ := core.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(j.Context())
-				require.NoError(j, crashIn(pod.Name+"/"+container.Name, string(log)))
+				return string(log)
+			}
+			require.NoError(j, crashIn(name, logOf(false)))
+			if exit := container.LastTerminationState.Terminated; exit != nil {
+				log := logOf(true)
+				require.NoError(j, crashIn(name, log))
+				// Tests send signals, and a busy machine can cost a replica its Lease.
+				hasFailed := exit.ExitCode == 1 && !strings.Contains(log, "leader election lost")
+				require.False(j, hasFailed || exit.Reason == "OOMKilled", "%s ended (%s):\n%s", name, exit.Reason, log)
 			}
 		}
 	}

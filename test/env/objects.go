@@ -128,6 +128,9 @@ func Field(object *unstructured.Unstructured, path string) string {
 	if err != nil && !strings.HasPrefix(err.Error(), "array index out of bounds") {
 		panic(fmt.Sprintf("invalid JSONPath %s: %v", path, err))
 	}
+	if err != nil && strings.Count(path, "{") > 1 {
+		return err.Error() // An empty result would hide the other fields.
+	}
 	return out.String()
 }
 

@@ -50,7 +50,8 @@ type Command struct {
 	Program string
 	// User is the program's name in the audit log, by default [Operator]. The user has the roles of config/rbac.
 	User string
-	// Kubeconfig is the path of a file that replaces User by another identity, or leads to a proxy.
+	// Kubeconfig is the path of a file with another identity, or with the address of a proxy. A denied request then
+	// fails the test only if User is set too.
 	Kubeconfig string
 	// Args come after those that every test wants: no Lease, no ports, and [WatchesFile]. Later ones win.
 	Args []string

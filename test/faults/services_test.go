@@ -73,7 +73,7 @@ func newTestbed(t *testing.T) *testbed {
 	e := env.New(t, cluster.Options{Nodes: nodes})
 	b := &testbed{Env: e, injector: &injector{namespaces: map[string]*traffic{}}}
 	b.fleet = fleettest.Start(t, e.Config, gateway.FleetOptions{})
-	b.helmOperator = env.Command{Program: "helm-operator", Kubeconfig: e.Intercept(b.injector.handle)}
+	b.helmOperator = env.Command{Program: "helm-operator", User: env.Operator, Kubeconfig: e.Intercept(b.injector.handle)}
 	e.Start(b.helmOperator)
 	e.Start(env.Command{Program: "sidecar", Env: env.GatewayProxy(b.fleet.ProxyURL().String()), Args: []string{
 		"--webhooks=false", "--monitor-retry-interval=2s",
@@ -142,6 +142,7 @@ func (b *testbed) run(phase string) {
 	fewest, requests, idleRounds := len(b.services)+1, 0, 0
 	for {
 		time.Sleep(pollInterval)
+		env.RequireHealthy(b)
 		b.Get("namespace/default") // On a busy machine this request is slow, so a slow operator does not seem idle.
 		idleRounds++
 		if now := b.injector.requestCount(); now != requests {

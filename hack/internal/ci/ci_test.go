@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,14 +52,29 @@ func callsIn(output []byte) []string {
 }
 
 func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
-	want := []string{"test", "test-programs", "test-demo", "test-slow", "e2e E2E_ONLY=manifests", "check"}
+	want := []string{"test", "test-programs", "test-demo", "test-slow", "e2e E2E_ONLY=manifests"}
+	isCheck := func(call string) bool { return call == "check" } // The check runs beside the tiers.
 	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
-	assert.Equal(t, want, callsIn(output))
+	assert.Contains(t, callsIn(output), "check")
+	assert.Equal(t, want, slices.DeleteFunc(callsIn(output), isCheck))
 	for i, failing := range want {
 		output, err := stubbedMake(t, ".ci/run", failing).Output()
 		require.Error(t, err, failing)
-		assert.Equal(t, want[:i+1], callsIn(output))
+		assert.Equal(t, want[:i+1], slices.DeleteFunc(callsIn(output), isCheck))
+	}
+	output, err = stubbedMake(t, ".ci/run", "check").Output()
+	require.Error(t, err)
+	assert.Contains(t, callsIn(output), "check")
+}
+
+func TestTestAllRefusesASelectionOfTests(t *testing.T) {
+	for _, selection := range []string{"PACKAGES=./api/...", "TEST_FLAGS=-run=None"} {
+		cmd := stubbedMake(t, "hack/test-all.sh", "none")
+		cmd.Env = append(cmd.Env, selection)
+		output, err := cmd.Output()
+		require.Error(t, err, selection)
+		assert.Empty(t, callsIn(output))
 	}
 }
 

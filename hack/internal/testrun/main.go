@@ -82,11 +82,17 @@ func compile(stage []batch) {
 	_ = exec.Command("go", args...).Run() // go test reports the compiler's errors.
 }
 
+// defaultSeed makes the property tests repeatable.
+const defaultSeed = "1"
+
 func goTest(chosen tier, args []string, results *report) error {
 	common := []string{"test", "-json", "-vet=off", "-parallel=8", "-timeout=30m", fastCompiler} // make check runs vet
+	if os.Getenv("RAPID_SEED") != "" {                                                           // Go's test cache does not notice this variable.
+		common = append(common, "-count=1")
+	}
 	cmd := exec.Command("go", append(common, args...)...)
-	// Tests are short of CPU, not of memory. The seed makes the property tests repeatable.
-	cmd.Env = append([]string{"GOGC=400", "RAPID_SEED=1"}, os.Environ()...)
+	// Tests are short of CPU, not of memory.
+	cmd.Env = append([]string{"GOGC=400", "RAPID_SEED=" + defaultSeed}, os.Environ()...)
 	if chosen == race {
 		cmd.Env = append(cmd.Env, "CGO_ENABLED=1")
 	}

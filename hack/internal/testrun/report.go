@@ -175,7 +175,8 @@ func (r *report) verdict(ci bool) error {
 	case ci && len(r.skipped) > 0:
 		return errors.New("tests were skipped, and CI is set: provide what they need, or move them to another tier")
 	case len(r.passed) == 0:
-		return fmt.Errorf("no test of the tier %s ran in these packages", r.tier)
+		return fmt.Errorf("no test of the tier %s ran in these packages: try make test, make test-slow or "+
+			"make test-extended; CONTRIBUTING.md says what runs where", r.tier)
 	}
 	return nil
 }

@@ -75,6 +75,7 @@ func (p *prometheus) play(stories ...story) {
 		left = append(left, &progress{story: s})
 	}
 	for last := time.Now(); len(left) > 0; time.Sleep(100 * time.Millisecond) {
+		env.RequireHealthy(p)
 		if !p.ending {
 			p.revive()
 		}

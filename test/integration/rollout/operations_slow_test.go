@@ -97,7 +97,11 @@ func TestARolloutKeepsTheLastSelectedGatewayUntilTheServiceIsSwitched(t *testing
 			if policy == gated {
 				s.Says("dpr/"+moved, "Progressing", "", "waiting until the Service selects the updated pods")
 			} else { // Kubernetes replaces the pods, and the partition protects the first pod.
-				s.Becomes("sts/gw", "{.status.readyReplicas} {.spec.updateStrategy.rollingUpdate.partition}", "2 1")
+				since := s.Now()
+				s.Eventually("the operator tries the switch again", func() bool {
+					return strings.Contains(fmt.Sprint(s.Requests(env.Operator, since)), s.Namespace+"/services/gw?")
+				})
+				assert.Equal(t, "1", s.Field("sts/gw", ".spec.updateStrategy.rollingUpdate.partition"))
 			}
 			s.reaches("gw-0:8080")
 			assert.Equal(t, first, s.uids("pod/gw-0"))
