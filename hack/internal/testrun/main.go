@@ -6,6 +6,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -87,7 +88,8 @@ const defaultSeed = "1"
 
 func goTest(chosen tier, args []string, results *report) error {
 	common := []string{"test", "-json", "-vet=off", "-parallel=8", "-timeout=30m", fastCompiler} // make check runs vet
-	if os.Getenv("RAPID_SEED") != "" {                                                           // Go's test cache does not notice this variable.
+	// Go's test cache does not notice another seed.
+	if cmp.Or(os.Getenv("RAPID_SEED"), defaultSeed) != defaultSeed {
 		common = append(common, "-count=1")
 	}
 	cmd := exec.Command("go", append(common, args...)...)
