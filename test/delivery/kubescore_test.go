@@ -20,11 +20,11 @@ import (
 
 // meant are findings of kube-score that are as they should be, each with its reason.
 var meant = map[string]string{
-	"ImagePullPolicy is not set to Always":            "the image is named by a digest or a version that does not move; nodes without a registry load it",
+	"ImagePullPolicy is not set to Always":            "the tag never moves, and nodes may lack a registry",
 	"The NetworkPolicys selector doesn't match any":   "the operator makes the pods of the conversion webhook",
 	"metrics-helm-leader/datapower-system v1/Service": "the operator marks the leader's pod",
 	"metrics-leader/datapower-system v1/Service":      "the operator marks the leader's pod",
-	"The container is running with a low user ID":     "the image says which one; OpenShift refuses pods that choose theirs",
+	"The container is running with a low user ID":     "OpenShift refuses pods that choose their user",
 	"The container running with a low group ID":       "the same",
 }
 
@@ -41,7 +41,9 @@ func TestKubeScoreFindsNothingCritical(t *testing.T) {
 		require.Contains(t, string(out), "[OK] datapower-operator/datapower-system apps/v1/Deployment")
 		var found []string
 		for line := range strings.Lines(string(out)) {
-			known := slices.ContainsFunc(slices.Collect(maps.Keys(meant)), func(text string) bool { return strings.Contains(line, text) })
+			known := slices.ContainsFunc(slices.Collect(maps.Keys(meant)), func(text string) bool {
+				return strings.Contains(line, text)
+			})
 			if strings.HasPrefix(line, "[CRITICAL]") && !known {
 				found = append(found, line)
 			}
@@ -55,7 +57,8 @@ func TestKubeScoreFindsNothingCritical(t *testing.T) {
 			unstructured.RemoveNestedField(object.Object, "spec", "template", "spec", "securityContext")
 			containers, _, _ := unstructured.NestedSlice(object.Object, "spec", "template", "spec", "containers")
 			delete(containers[0].(map[string]any), "resources")
-			require.NoError(t, unstructured.SetNestedSlice(object.Object, containers, "spec", "template", "spec", "containers"))
+			require.NoError(t, unstructured.SetNestedSlice(object.Object, containers, "spec", "template", "spec",
+				"containers"))
 		}
 	}
 	assert.NotEmpty(t, criticals(all), "a container without limits must be found, or this test could not fail")

@@ -41,7 +41,8 @@ func seeded(t *testing.T) *rand.Rand {
 
 // shared has no controllers, which would make two undisturbed runs differ.
 var shared = env.Share(func(t testing.TB) *env.Env {
-	e := env.New(t, cluster.Options{AuditLog: true, ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}},
+	e := env.New(t, cluster.Options{AuditLog: true,
+		ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}},
 		env.File(t, "test/faults/testdata/crd.yaml"))
 	e.Kubectl("apply", "-f", env.File(t, "test/faults/testdata/policy.yaml"))
 	probe := e.At("default")

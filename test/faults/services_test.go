@@ -73,7 +73,8 @@ func newTestbed(t *testing.T) *testbed {
 	e := env.New(t, cluster.Options{Nodes: nodes})
 	b := &testbed{Env: e, injector: &injector{namespaces: map[string]*traffic{}}}
 	b.fleet = fleettest.Start(t, e.Config, gateway.FleetOptions{})
-	b.helmOperator = env.Command{Program: "helm-operator", User: env.Operator, Kubeconfig: e.Intercept(b.injector.handle)}
+	b.helmOperator = env.Command{Program: "helm-operator", User: env.Operator,
+		Kubeconfig: e.Intercept(b.injector.handle)}
 	e.Start(b.helmOperator)
 	e.Start(env.Command{Program: "sidecar", Env: env.GatewayProxy(b.fleet.ProxyURL().String()), Args: []string{
 		"--webhooks=false", "--monitor-retry-interval=2s",

@@ -12,7 +12,8 @@ import (
 func TestRoutedFollowsTheHostsOfGatewayAndOtherRoutes(t *testing.T) {
 	t.Parallel()
 	const api = "exposedapi/orders"
-	s := open(t, shared.With(t), "hosts", "APIOPERATORISTIO_CORS=true", oda.EnvGateway+"=component-gateway.hosts.svc.cluster.local")
+	s := open(t, shared.With(t), "hosts", "APIOPERATORISTIO_CORS=true",
+		oda.EnvGateway+"=component-gateway.hosts.svc.cluster.local")
 	s.gateway()
 	s.service("prodcatapi")
 	serve := func(host string) {

@@ -22,7 +22,8 @@ import (
 
 // shared has all definitions: ours, those of the kinds of old, of Component, Istio and ServiceMonitor.
 var shared = env.Share(func(t testing.TB) *env.Env {
-	return serve(t, env.File(t, "config/crd/oda/bases"), env.File(t, "config/crd/oda/legacy"), definition(t, "Component", "v1"),
+	return serve(t, env.File(t, "config/crd/oda/bases"), env.File(t, "config/crd/oda/legacy"),
+		definition(t, "Component", "v1"),
 		env.IstioCRDs(t), env.ServiceMonitorCRD(t))
 })
 

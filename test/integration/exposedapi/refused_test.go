@@ -12,7 +12,8 @@ import (
 
 func TestARefusedPolicyKeepsTheRouteAndSaysNothingElse(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared.With(t), "refused-change", "APIOPERATORISTIO_UNSUPPORTEDPOLICIES=refuse", "APIOPERATORISTIO_CORS=true")
+	s := open(t, shared.With(t), "refused-change", "APIOPERATORISTIO_UNSUPPORTEDPOLICIES=refuse",
+		"APIOPERATORISTIO_CORS=true")
 	const api = "exposedapi/shop"
 	s.Apply(env.ExposedAPI("shop", "/shop", "CORS: {enabled: true, allowOrigins: shop.example.com}"))
 	s.Says(api, "PoliciesEnforced", "False", `"shop.example.com"`)

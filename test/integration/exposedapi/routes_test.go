@@ -176,7 +176,8 @@ spec:
 
 func TestTheSettingsBeyondUpstream(t *testing.T) {
 	t.Parallel()
-	s := open(t, shared.With(t), "settings", "APIOPERATORISTIO_HOSTFROMSPEC=true", "APIOPERATORISTIO_SEGMENTSAFEPREFIX=true",
+	s := open(t, shared.With(t), "settings", "APIOPERATORISTIO_HOSTFROMSPEC=true",
+		"APIOPERATORISTIO_SEGMENTSAFEPREFIX=true",
 		"APIOPERATORISTIO_INTERNALSEGMENTS=managementFunction,securityFunction", "APIOPERATORISTIO_CORS=true",
 		"APIOPERATORISTIO_UNSUPPORTEDPOLICIES=refuse", "APIOPERATORISTIO_VIRTUALSERVICEVERSION=v1", "OPENMETRICS_IMPLEMENTATION=datadogannotations")
 	s.Apply(env.ExposedAPI("catalog", "/v4", "hostname: api.example.com",

@@ -11,9 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	rbacv1 "k8s.io/api/rbac/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -32,7 +31,8 @@ var shared = env.Share(func(t testing.TB) *env.Env {
 	e := env.New(t, cluster.Options{AuditLog: true}, env.File(t, "test/integration/helmoperator/testdata/crds.yaml"))
 	e.Grant(rbacv1.Subject{Kind: rbacv1.UserKind, Name: operator}, testKinds)
 	e.Start(env.Command{
-		Program: operator, User: operator, Args: []string{"--watches-file=" + env.File(t, "test/integration/helmoperator/testdata/watches.yaml")},
+		Program: operator, User: operator,
+		Args: []string{"--watches-file=" + env.File(t, "test/integration/helmoperator/testdata/watches.yaml")},
 	})
 	return e
 })

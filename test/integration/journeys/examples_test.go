@@ -63,7 +63,8 @@ func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 	})
 }
 
-// apply creates what gateways need, and returns the names of the services. Other objects get a dry run: they may name other hosts.
+// apply creates what gateways need, and returns the names of the services. Other objects get a dry run: they may name
+// other hosts.
 func apply(s *env.Env, manifests string) (services []string) {
 	s.Helper()
 	byDryRun := map[string]string{}
@@ -93,7 +94,10 @@ func boots(s *env.Env, service string) {
 	s.Helper()
 	s.Ready(service)
 	var first *gateway.Instance
-	s.Eventually("the gateway starts", func() bool { first = fleet.Instance(s.Namespace, service+"-0"); return first != nil })
+	s.Eventually("the gateway starts", func() bool {
+		first = fleet.Instance(s.Namespace, service+"-0")
+		return first != nil
+	})
 	assert.Empty(s, first.Config().Errors)
 	assert.Empty(s, first.Config().Unchecked, "add these commands to the simulator, from a public record")
 	assert.Empty(s, first.Config().Down())

@@ -40,7 +40,8 @@ type user struct {
 
 func newUser(t *testing.T) *user {
 	e := env.New(t, cluster.Options{ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"},
-		APIServerArgs: []string{"--disable-admission-plugins=ServiceAccount"}})
+		// The test's own kubelet listens on loopback, so the API server connects to it directly.
+		APIServerArgs: []string{"--disable-admission-plugins=ServiceAccount", "--egress-selector-config-file="}})
 	program := filepath.Join(env.NeedPrograms(t), "kubectl-datapower")
 	return &user{t: t, objects: e.Kube, program: program, kubeconfig: e.Kubeconfig}
 }

@@ -123,7 +123,8 @@ func TestNeitherRotationsNorEndsOfReplicasFailARequest(t *testing.T) {
 	var operators []*sidecar
 	for i := range 3 { // their addresses are on this machine, and the test does what the endpoints controller does for pods
 		address := env.FreeAddress(t)
-		operators = append(operators, start(s, "--certificate-lifetime=24s", "--webhook-host=", "--webhook-bind-address="+address, "--webhook-drain=2s", "--leader-elect=true",
+		operators = append(operators, start(s, "--certificate-lifetime=24s", "--webhook-host=",
+			"--webhook-bind-address="+address, "--webhook-drain=2s", "--leader-elect=true",
 			// A leader that a busy machine keeps from renewing its Lease ends, and here nobody would take its endpoint away.
 			"--leader-election-lease-duration=60s", "--leader-election-renew-deadline=40s", "--leader-election-retry-period=500ms").untilReady())
 		s.Apply(fmt.Sprintf(`
