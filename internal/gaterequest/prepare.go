@@ -87,7 +87,12 @@ func (r *Request) readHeaders(ctx context.Context, values *secretValues) (proble
 				return problem
 			}
 		}
-		r.header.Add(header.Name, value)
+		// net/http writes Host and User-Agent itself. With another spelling, they would be sent twice.
+		name := header.Name
+		if canonical := http.CanonicalHeaderKey(name); canonical == "Host" || canonical == "User-Agent" {
+			name = canonical
+		}
+		r.header[name] = append(r.header[name], value)
 	}
 	if _, set := r.header["User-Agent"]; !set {
 		r.header.Set("User-Agent", "datapower-operator")

@@ -21,6 +21,7 @@ func withHeaders(headers ...v1beta3.RequestHeader) v1beta3.GateRequest {
 func TestAnInvalidRequestIsNamedAndNotSent(t *testing.T) {
 	both, many := fromSecret("A", "s", "k"), withHeaders()
 	both.Value = "v"
+	host := v1beta3.RequestHeader{Name: "host", Value: "shop.example"}
 	for n := range MaxSecrets + 1 {
 		many.Headers = append(many.Headers, fromSecret("A", "s"+strconv.Itoa(n), "k"))
 	}
@@ -31,7 +32,9 @@ func TestAnInvalidRequestIsNamedAndNotSent(t *testing.T) {
 		"[0].headers[0].valueFrom: Forbidden":       withHeaders(both),
 		"[0].headers[0].value: Invalid value: must": withHeaders(v1beta3.RequestHeader{Name: "A", Value: "a\r\nB: c"}),
 		"controls the header Content-Length":        withHeaders(v1beta3.RequestHeader{Name: "content-length"}),
-		"the request's field host":                  withHeaders(v1beta3.RequestHeader{Name: "HOST"}),
+		"value: Invalid value: must be a host":      withHeaders(v1beta3.RequestHeader{Name: "HOST", Value: "a/b"}),
+		"cannot come from a Secret":                 withHeaders(fromSecret("Host", "s", "k")),
+		"[0].headers[1].name: Duplicate":            withHeaders(host, host),
 		"secretKeyRef.name":                         withHeaders(fromSecret("A", "other/s", "k")),
 		"[0].tls.caSecret":                          {TLS: &v1beta3.RequestTLS{CASecret: "../s"}},
 		"more than 100 KiB":                         {Body: strings.Repeat("a", MaxSize)},

@@ -105,7 +105,8 @@ func (r Request) httpRequest(ctx context.Context, address string) (request *http
 	if err != nil {
 		return nil, false
 	}
-	request.Host, request.Header, request.Close = cmp.Or(r.spec.Host, address), r.header, true
+	request.Host = cmp.Or(r.header.Get("Host"), r.spec.Host, address)
+	request.Header, request.Close = r.header, true
 	request.URL, valid = parsePath(r.spec.Path)
 	return request, valid
 }

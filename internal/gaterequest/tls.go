@@ -13,6 +13,7 @@ import (
 // The reasons for which a gateway's certificate is refused.
 var (
 	errWrongHost = errors.New("the gateway's certificate is not valid for the request's host")
+	errNoAltName = errors.New("the gateway's certificate names no host in subjectAltName: reissue it, or remove host")
 	errExpired   = errors.New("a certificate in the gateway's chain has expired or is not valid yet")
 	errUntrusted = errors.New("the gateway's certificate is not a server certificate from a CA in tls.caSecret")
 )
@@ -40,6 +41,9 @@ func (r Request) serverName() string {
 func (r Request) verify(state tls.ConnectionState) error {
 	leaf := state.PeerCertificates[0] // crypto/tls ends the handshake if a server sends no certificate.
 	if name := r.serverName(); name != "" && leaf.VerifyHostname(name) != nil {
+		if len(leaf.DNSNames) == 0 && len(leaf.IPAddresses) == 0 {
+			return errNoAltName
+		}
 		return errWrongHost
 	}
 	if r.authorities == nil {
@@ -61,13 +65,22 @@ func (r Request) verify(state tls.ConnectionState) error {
 
 func handshakeFailure(err error) Result {
 	result := Result{Outcome: HandshakeFailed, Problem: "the TLS handshake failed"}
-	for _, refusal := range []error{errWrongHost, errExpired, errUntrusted} {
+	for _, refusal := range []error{errWrongHost, errNoAltName, errExpired, errUntrusted} {
 		if errors.Is(err, refusal) {
 			result.Problem = refusal.Error()
 		}
 	}
 	if alert := alertOf(err); alert != "" {
 		result.Problem = "the gateway ended the TLS handshake with the alert \"" + alert + "\""
+	}
+	// Servers send this alert for several causes, so the message can only list the usual ones.
+	if alertOf(err) == "handshake failure" {
+		result.Problem += "; it may need a client certificate, or have no common cipher suite: " +
+			"enable ECDHE with AES-GCM, because RSA key exchange is not supported"
+	}
+	// crypto/tls keeps only the text of the parser's error.
+	if strings.HasSuffix(err.Error(), "x509: negative serial number") {
+		result.Problem = "a certificate in the gateway's chain has a negative serial number: reissue it"
 	}
 	if _, is := errors.AsType[tls.RecordHeaderError](err); is {
 		result.Problem = "the port does not respond with TLS; if the port expects plain HTTP, remove tls"

@@ -76,7 +76,7 @@ func validateRequest(request v1beta3.GateRequest, path *field.Path) field.ErrorL
 		errs = append(errs, invalid(path.Child("host"), "must be a host name with an optional port"))
 	}
 	for at, header := range request.Headers {
-		errs = append(errs, validateHeader(header, path.Child("headers").Index(at))...)
+		errs = append(errs, validateHeader(header, request.Headers[:at], path.Child("headers").Index(at))...)
 	}
 	if tls := request.TLS; tls != nil {
 		errs = append(errs, validateSecretName(tls.CASecret, path.Child("tls", "caSecret"))...)
@@ -92,13 +92,18 @@ func validateRequest(request v1beta3.GateRequest, path *field.Path) field.ErrorL
 	return errs
 }
 
-func validateHeader(header v1beta3.RequestHeader, path *field.Path) field.ErrorList {
+func isHost(header v1beta3.RequestHeader) bool { return strings.EqualFold(header.Name, "Host") }
+
+func validateHeader(header v1beta3.RequestHeader, earlier []v1beta3.RequestHeader, path *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	switch name := http.CanonicalHeaderKey(header.Name); {
 	case !httpguts.ValidHeaderFieldName(name):
 		errs = append(errs, invalid(path.Child("name"), "must be the name of an HTTP header"))
-	case name == "Host":
-		errs = append(errs, field.Forbidden(path.Child("name"), "set the header Host with the request's field host"))
+	case isHost(header) && slices.ContainsFunc(earlier, isHost):
+		errs = append(errs, field.Duplicate(path.Child("name"), name))
+	case isHost(header) && (header.Value == "" || !httpguts.ValidHostHeader(header.Value)):
+		errs = append(errs, invalid(path.Child("value"),
+			"must be a host name with an optional port, and cannot come from a Secret"))
 	case slices.Contains(transportHeaders, name):
 		errs = append(errs, field.Forbidden(path.Child("name"),
 			"the operator controls the header "+name+": remove the header"))
