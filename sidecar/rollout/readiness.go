@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
@@ -37,6 +38,21 @@ type unreadiness struct {
 	// reported is the beginning by the node's clock, and since by ours. reported is zero while the gateway is ready or does
 	// not run.
 	reported, since time.Time
+	// permitted is true once a peering sign has permitted the start. Later signs add no time.
+	permitted bool
+}
+
+// excludeWait moves since to the sign that permits the start. For a pod that still waits, it moves since to now. That
+// keeps a timer running, which is necessary because a new sign causes no reconcile.
+func (u *unreadiness) excludeWait(sign peeringstart.Sign, now time.Time) {
+	start := time.Unix(sign.Issued, 0)
+	if sign.Word == peeringstart.Wait {
+		start = start.Add(peeringstart.Timeout) // The pod stops waiting if the sign is not renewed.
+	}
+	if !u.permitted && start.After(u.since) {
+		u.since = now.Add(min(start.Sub(now), 0))
+	}
+	u.permitted = sign.Word == peeringstart.Join || sign.Word.IsTurn()
 }
 
 // Overdue returns the gateway that has to be restarted now. When there is none, it returns how long until there may be one,
@@ -81,6 +97,7 @@ func (r *Readiness) observe(set *appsv1.StatefulSet, pods []*corev1.Pod, now tim
 		if reported := unreadySince(pod); !known || !reported.Equal(gw.reported) {
 			gw.reported, gw.since = reported, r.convert(reported, now)
 		}
+		gw.excludeWait(peeringstart.PodOf(pod).Sign, now)
 		gateways[pod.UID] = gw
 	}
 	switch enough := len(pods) >= int(ptr.Deref(set.Spec.Replicas, 1)); {
