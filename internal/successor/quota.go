@@ -34,12 +34,12 @@ func checkQuotas(ctx context.Context, live client.Reader, set *appsv1.StatefulSe
 	if err != nil {
 		return err
 	}
-	growth := growthOf(set, previous, pods)
 	for _, quota := range quotas {
 		scoped := len(quota.Spec.Scopes) > 0 || quota.Spec.ScopeSelector != nil
 		if scoped && !strings.Contains(exceeded, exceededQuota+quota.Name+",") {
 			continue // it may not apply to these pods
 		}
+		growth := growthOf(set, previous, pods, &quota)
 		total := quotav1.Mask(quotav1.Add(quota.Status.Used, growth), quotav1.ResourceNames(growth))
 		if fits, excess := quotav1.LessThanOrEqual(total, quota.Status.Hard); !fits {
 			name := slices.Min(excess)
@@ -85,6 +85,35 @@ func usageOfPod(containers map[string]usage) usage {
 	return used
 }
 
+// freedBy returns the room that the deletion of an old pod makes in a quota that counts the new pods.
+func freedBy(pod *corev1.PodSpec, quota *corev1.ResourceQuota) usage {
+	scopes := slices.Clone(ptr.Deref(quota.Spec.ScopeSelector, corev1.ScopeSelector{}).MatchExpressions)
+	for _, name := range quota.Spec.Scopes {
+		scopes = append(scopes, scope{ScopeName: name, Operator: corev1.ScopeSelectorOpExists})
+	}
+	if slices.ContainsFunc(scopes, func(s scope) bool { return !inScope(pod, s) }) {
+		return nil
+	}
+	return usageOfPod(containersOf(pod))
+}
+
+type scope = corev1.ScopedResourceSelectorRequirement
+
+// inScope reports whether a scope that matches the new pods also matches an old pod.
+func inScope(pod *corev1.PodSpec, s scope) bool {
+	switch {
+	case s.ScopeName != corev1.ResourceQuotaScopePriorityClass:
+		return true // The other scopes are assumed to match both pods.
+	case s.Operator == corev1.ScopeSelectorOpIn:
+		return slices.Contains(s.Values, pod.PriorityClassName)
+	case s.Operator == corev1.ScopeSelectorOpNotIn:
+		return !slices.Contains(s.Values, pod.PriorityClassName)
+	case s.Operator == corev1.ScopeSelectorOpExists:
+		return pod.PriorityClassName != ""
+	}
+	return pod.PriorityClassName == ""
+}
+
 func containersOf(spec *corev1.PodSpec) map[string]usage {
 	containers := map[string]usage{}
 	for _, container := range spec.Containers {
@@ -113,7 +142,7 @@ func successorOf(pod, previous, desired *corev1.PodSpec) map[string]usage {
 
 // growthOf returns the most that the pods use more than now, at the moments when one is created. Surplus pods go first, then
 // missing ones come, and then the others are replaced, the highest first.
-func growthOf(set *appsv1.StatefulSet, previous *corev1.PodSpec, pods []corev1.Pod) usage {
+func growthOf(set *appsv1.StatefulSet, previous *corev1.PodSpec, pods []corev1.Pod, quota *corev1.ResourceQuota) usage {
 	rolling := ptr.Deref(set.Spec.UpdateStrategy.RollingUpdate, appsv1.RollingUpdateStatefulSetStrategy{})
 	partition, replicas := int(ptr.Deref(rolling.Partition, 0)), int(ptr.Deref(set.Spec.Replicas, 1))
 	if partition >= replicas { // it only postpones the update
@@ -126,7 +155,7 @@ func growthOf(set *appsv1.StatefulSet, previous *corev1.PodSpec, pods []corev1.P
 		case ordinal < replicas:
 			staying[ordinal] = &pod.Spec
 		default:
-			growth = quotav1.Subtract(growth, usageOfPod(containersOf(&pod.Spec)))
+			growth = quotav1.Subtract(growth, freedBy(&pod.Spec, quota))
 		}
 	}
 	if missing := replicas - len(staying); missing > 0 {
@@ -135,7 +164,7 @@ func growthOf(set *appsv1.StatefulSet, previous *corev1.PodSpec, pods []corev1.P
 	}
 	for _, ordinal := range slices.Backward(slices.Sorted(maps.Keys(staying))) {
 		if ordinal >= partition {
-			growth = quotav1.Subtract(growth, usageOfPod(containersOf(staying[ordinal])))
+			growth = quotav1.Subtract(growth, freedBy(staying[ordinal], quota))
 			growth = quotav1.Add(growth, usageOfPod(successorOf(staying[ordinal], previous, &set.Spec.Template.Spec)))
 			peak = quotav1.Max(peak, growth)
 		}

@@ -37,7 +37,7 @@ func TestGrowthCountsOnlyWhatTheUpdateChanges(t *testing.T) {
 		set.Name, set.Spec.Template.Spec = "gw", spec(c.running)
 		pods := []corev1.Pod{*podOf(set), *podOf(set)}
 		pods[1].Name, set.Spec.Template.Spec = "gw-1", spec(c.desired)
-		growth := growthOf(set, new(spec(c.previous)), pods)[corev1.ResourceLimitsMemory]
+		growth := growthOf(set, new(spec(c.previous)), pods, &corev1.ResourceQuota{})[corev1.ResourceLimitsMemory]
 		assert.Equal(t, c.want, growth.String(), name)
 	}
 }
