@@ -13,7 +13,6 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -30,6 +29,7 @@ func (r *run) observeAsClient() {
 	view := histories.View{
 		Exposed: r.history.Shape.Exposed, Stopped: r.wishes.stopped, Hibernated: r.wishes.hibernated,
 		HasSet: r.cached("gw", set), ClaimsReady: claimsReady(service), PullSecrets: map[int][]string{},
+		Invalid: r.inputsInvalid,
 	}
 	if view.HasSet {
 		view.SetReplicas = int(*set.Spec.Replicas)
@@ -38,8 +38,8 @@ func (r *run) observeAsClient() {
 		r.setReplicas = view.SetReplicas
 		r.checker.Scale(r.wishes.pods(r.setReplicas))
 	}
-	view.Selected, view.TargetPort = r.route()
-	view.Blocked = r.blocks(view.TargetPort)
+	r.observeDoor(&view)
+	r.sawPolicy = r.sawPolicy || r.cached("gw", &networkingv1.NetworkPolicy{})
 	for ordinal, pod := range r.pods.running {
 		view.PullSecrets[ordinal] = r.pullSecretsOfSuccessor(pod)
 	}
@@ -53,22 +53,6 @@ func (r *run) cached(name string, object client.Object) bool {
 	return err == nil
 }
 
-// route returns the pods that the Service selects, and the port to which it sends the clients of the listener.
-func (r *run) route() (selected []int, targetPort int) {
-	service := &corev1.Service{}
-	r.cached("gw", service)
-	at := slices.IndexFunc(service.Spec.Ports, func(port corev1.ServicePort) bool { return port.Name == "web" })
-	if at < 0 {
-		return nil, 0
-	}
-	for ordinal, pod := range r.pods.running {
-		if labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(pod.Labels)) {
-			selected = append(selected, ordinal)
-		}
-	}
-	return selected, service.Spec.Ports[at].TargetPort.IntValue()
-}
-
 // blocks reports whether the service has a NetworkPolicy that does not admit all clients to a port.
 func (r *run) blocks(port int) bool {
 	policy := &networkingv1.NetworkPolicy{}
@@ -76,9 +60,7 @@ func (r *run) blocks(port int) bool {
 	admits := func(rule networkingv1.NetworkPolicyIngressRule) bool {
 		return len(rule.From) == 0 && (len(rule.Ports) == 0 || slices.ContainsFunc(rule.Ports, isPort))
 	}
-	exists := r.cached("gw", policy)
-	r.sawPolicy = r.sawPolicy || exists
-	return exists && !slices.ContainsFunc(policy.Spec.Ingress, admits)
+	return r.cached("gw", policy) && !slices.ContainsFunc(policy.Spec.Ingress, admits)
 }
 
 // pullSecretsOfSuccessor returns the pull Secrets that Kubernetes would give to a new pod from the same template.

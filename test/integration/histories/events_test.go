@@ -39,11 +39,14 @@ func (r *run) act(event histories.Event) {
 		r.Fatalf("the test cannot carry out the event %s: add it to edits or commands", event)
 	}
 	r.readWishes()
+	if event.Kind == histories.Ports || event.Kind == histories.BadPorts {
+		r.checker.Abandon()
+	}
 	if retries {
 		r.checker.Retry()
 	}
 	if event.Kind == histories.Undo && r.history.Shape.Exposed {
-		r.checker.Undone(desiredTarget(r.service()))
+		r.checker.Undone()
 	}
 	r.observe()
 }
@@ -117,6 +120,8 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 		histories.Wake:              annotate(datapower.HibernateAnnotation, nil),
 		histories.Retry:             annotate(datapower.RetryRolloutAnnotation, strconv.Itoa(r.events)),
 		histories.Field:             func() { r.changeField(event.Subject) },
+		histories.Ports:             func() { r.editDoor(event.Subject, false) },
+		histories.BadPorts:          func() { r.editDoor(event.Subject, true) },
 		histories.EditRequests:      func() { r.editRequests(event.Subject) },
 		histories.OutsideScale:      func() { r.scaleFromOutside(number) },
 		histories.WebhookDown:       func() { r.failWebhook(event.Subject) },
@@ -137,6 +142,7 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 func (r *run) readWishes() {
 	service := r.service()
 	r.wishes.read(service)
+	r.inputsInvalid = r.invalid()
 	version := r.desiredVersion(service)
 	if len(r.unsettled) == 0 || version != r.unsettled[len(r.unsettled)-1] {
 		r.unsettled = append(r.unsettled, version)
@@ -146,6 +152,7 @@ func (r *run) readWishes() {
 	r.checker.Advance(r.lastActivity)
 	r.checker.Requests(requestsIn(service))
 	r.checker.Desire(version)
+	r.checker.Expose(entriesIn(service))
 	r.checker.Scale(r.wishes.pods(r.setReplicas))
 	r.checker.Pause(service.Annotations[datapower.PauseRolloutAnnotation] == "true")
 }

@@ -7,10 +7,11 @@ package histories_test
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -19,26 +20,49 @@ import (
 )
 
 const (
-	// listenerFile defines the gateways' listener. It is the only key of the second ConfigMap of the domain shop.
+	// listenerFile defines the gateways' listeners. It is the only key of the second ConfigMap of the domain shop.
 	listenerFile = "web.cfg"
-	// firstPort is the port of the Service, and that of the listener until it moves.
-	firstPort = 8080
+	// listenerCategory and the number of an event name a log category in a listenerFile that the event has changed.
+	listenerCategory = "logging category listeners-"
 	// exposeWeb is the field of the spec that sends clients to the listener.
 	exposeWeb = `{"expose": {"ports": [{"name": "web", "port": 8080}]}}`
 )
 
-var listenerPort = regexp.MustCompile(`port (\d+)`)
+// management is the listener that the example of the field expose leads to. It never changes.
+var management = histories.Listener{Port: 5554, Protocol: histories.HTTPS}
 
-func listenerOn(port int) map[string]string {
-	return map[string]string{listenerFile: gatewayconfig.WebService("web", port)}
+var handler = regexp.MustCompile(`source-(https?) "(.+)"\s+port (\d+)`)
+
+// listenerData returns the data of the listeners' ConfigMap after an event. The installation has the number 0.
+func listenerData(listeners []histories.Listener, event int) map[string]string {
+	const service = "mpgw %[1]q\n  front-protocol %[1]q\n  type dynamic-backend\nexit\n"
+	var file strings.Builder
+	for _, l := range listeners {
+		if l.Protocol == histories.HTTPS {
+			file.WriteString(gatewayconfig.HTTPSHandler(l.Name, l.Port))
+			fmt.Fprintf(&file, service, l.Name)
+		} else {
+			file.WriteString(gatewayconfig.WebService(l.Name, l.Port))
+		}
+	}
+	if event > 0 {
+		fmt.Fprintf(&file, "%s%d\n", listenerCategory, event)
+	}
+	return map[string]string{listenerFile: file.String()}
 }
 
-// portIn returns the port of a listener's file, or 0.
-func portIn(file string) (port int) {
-	if found := listenerPort.FindStringSubmatch(file); found != nil {
-		port, _ = strconv.Atoi(found[1])
+func listenersIn(file string) (listeners []histories.Listener) {
+	for _, found := range handler.FindAllStringSubmatch(file, -1) {
+		port, _ := strconv.Atoi(found[3])
+		listeners = append(listeners, histories.Listener{Name: found[2], Port: port, Protocol: found[1]})
 	}
-	return port
+	return listeners
+}
+
+// listenerChangeIn returns the number of the event that wrote a listenerFile, or "".
+func listenerChangeIn(file string) string {
+	_, rest, _ := strings.Cut(file, listenerCategory)
+	return digits.FindString(rest)
 }
 
 // shopConfigMaps returns the ConfigMaps of the domain shop: shop, that of the listener, and perhaps a missing one.
@@ -50,48 +74,59 @@ func listenerConfigMap(service *v1beta3.DataPowerService) string {
 	return "configmap/" + (*shopConfigMaps(service))[1]
 }
 
-// desiredPort returns the port of the listener that the inputs describe.
-func (r *run) desiredPort(service *v1beta3.DataPowerService) int {
+// desiredListeners returns the listenerFile that the spec names.
+func (r *run) desiredListeners(service *v1beta3.DataPowerService) string {
 	configMap := r.Get(listenerConfigMap(service))
-	require.NotNil(r, configMap, "the ConfigMap of the listener is gone")
-	return portIn(env.Field(configMap, "{.data}"))
+	require.NotNil(r, configMap, "the ConfigMap of the listeners is gone")
+	return env.Field(configMap, `{.data.web\.cfg}`)
 }
 
-// desiredTarget returns the target port in the spec of an exposed service.
-func desiredTarget(service *v1beta3.DataPowerService) int {
-	if service.Spec.Expose == nil {
-		return 0
+// desiredDoor reads the front door back from the inputs, because an undo may change it.
+func (r *run) desiredDoor() histories.Door {
+	service := r.service()
+	return histories.Door{Entries: entriesIn(service), Listeners: listenersIn(r.desiredListeners(service))}
+}
+
+// editDoor changes ports, hosts and listeners in one write. For that, changed listeners get a new ConfigMap.
+func (r *run) editDoor(edits string, bad bool) {
+	if !r.history.Shape.Exposed {
+		return
 	}
-	return int(ptr.Deref(service.Spec.Expose.Ports[0].TargetPort, firstPort))
+	before := r.desiredDoor()
+	door := before.Edit(edits, r.events)
+	r.note("the desired front door is %v", door)
+	r.editService(func(service *v1beta3.DataPowerService) {
+		service.Spec.Expose = exposeOf(door.Entries)
+		if !slices.Equal(before.Listeners, door.Listeners) {
+			name := fmt.Sprint("web-", r.events)
+			r.createConfigMap(name, listenerData(door.Listeners, r.events))
+			(*shopConfigMaps(service))[1] = name
+		}
+		if bad {
+			r.selectMissingNode(service)
+		}
+	})
 }
 
-// move moves the listener and the target port to a port that the history has not used yet.
+// move moves the listener of the first entry, and its target port, to a port that the history has not used yet.
 func (r *run) move(kind histories.Kind) {
 	if !r.history.Shape.Exposed {
 		return
 	}
-	port := firstPort + r.events
-	target := func(service *v1beta3.DataPowerService) { service.Spec.Expose.Ports[0].TargetPort = new(int32(port)) }
-	editFile := func() { r.Patch(listenerConfigMap(r.service()), toJSON(map[string]any{"data": listenerOn(port)})) }
+	door := r.desiredDoor().Edit("move", r.events)
+	target := func(service *v1beta3.DataPowerService) { service.Spec.Expose = exposeOf(door.Entries) }
+	file := toJSON(map[string]any{"data": listenerData(door.Listeners, r.events)})
 	switch kind {
 	case histories.MoveFileFirst:
-		editFile()
+		r.Patch(listenerConfigMap(r.service()), file)
 		r.readWishes()
 		r.pass(betweenEdits)
 		r.editService(target)
 	case histories.MoveSpecFirst:
 		r.editService(target)
 		r.pass(betweenEdits)
-		editFile()
+		r.Patch(listenerConfigMap(r.service()), file)
 	default:
-		name := fmt.Sprint("web-", port)
-		r.createConfigMap(name, listenerOn(port))
-		r.editService(func(service *v1beta3.DataPowerService) {
-			target(service)
-			(*shopConfigMaps(service))[1] = name
-			if kind == histories.BadMove {
-				r.selectMissingNode(service)
-			}
-		})
+		r.editDoor("move", kind == histories.BadMove)
 	}
 }

@@ -58,6 +58,21 @@ func firstGate(shape histories.Shape) map[string]any {
 	return map[string]any{"requests": requests[shape.FirstRequests()]}
 }
 
+func startsWrong(shape histories.Shape) bool {
+	return shape.WrongStart && shape.FirstRequests() == histories.StrictRequests && !shape.Manual()
+}
+
+// correctWrongStart lets the first pods fail the gate's requests for a while, and then corrects their response.
+func (r *run) correctWrongStart() {
+	if !startsWrong(r.history.Shape) {
+		return
+	}
+	r.waitFor(func() bool { return !r.disturbed && r.pods.hasUnreadyPod() })
+	r.pass(2 * grace)
+	r.writeFile(greeterFile, greeter(""))
+	r.readWishes()
+}
+
 // requestsIn reads the requests back from the spec, because an undo may change them.
 func requestsIn(service *v1beta3.DataPowerService) string {
 	for subject := range requests {

@@ -65,6 +65,10 @@ type run struct {
 	outage *outage
 	// sawPolicy means that the service has had a NetworkPolicy.
 	sawPolicy bool
+	// inputsInvalid is the result of [run.invalid] after the last event.
+	inputsInvalid bool
+	// lastDoor is the description of the front door that the trace got last.
+	lastDoor string
 
 	pods *podWatch
 	// filesOfPods has the files of the ConfigMap shop for each set of objects that a pod mounts.
@@ -91,7 +95,11 @@ func (r *run) play() {
 	r.install()
 	r.readWishes()
 	r.startOperator()
+	r.correctWrongStart()
 	r.waitFor(func() bool { return r.checker.Converged() || r.idleFor(patience) })
+	if r.failed() {
+		return
+	}
 	require.True(r, r.checker.Converged(), "the service of the history %s did not start: %q", r.history, r.trace)
 	if r.history.Shape.Gate {
 		r.Patch("dp/gw", toJSON(map[string]any{"spec": map[string]any{"rolloutGate": gate}})) // See firstGate.

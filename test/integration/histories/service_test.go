@@ -39,18 +39,20 @@ var gate = map[string]any{"timeoutSeconds": gateTimeout.Seconds()}
 
 // domains is the field of the spec with the domains. See [shopConfigMaps].
 const domains = `{"domains": [{"name": "default", "dpApp": {"config": ["management"]}}, {"name": "shop", ` +
+	`"certs": [{"certType": "usrcerts", "secret": "web-tls"}], ` +
 	`"settings": {"passphrase": {"generate": true}}, "dpApp": {"config": ["shop", "web"], "local": ["scripts"]}}]}`
 
 // install creates the service gw with its inputs.
 func (r *run) install() {
 	shape := r.history.Shape
+	door := shape.FirstDoor()
 	spec := []string{fmt.Sprint("replicas: ", shape.Replicas), domains, "updateStrategy: {mode: automatic}"}
 	for field, wanted := range map[string]bool{
-		"rolloutGate: " + toJSON(firstGate(shape)):                                 shape.Gate,
-		"peering: [{name: sessions, domain: shop}]":                                shape.Peering,
-		"storage: [{type: persistent, path: /data, size: 1Gi, deleteClaim: true}]": shape.Volumes,
-		exposeWeb:                           shape.Exposed,
-		"podManagementPolicy: OrderedReady": shape.OrderedReady,
+		"rolloutGate: " + toJSON(firstGate(shape)):                                    shape.Gate,
+		"peering: [{name: sessions, domain: shop}]":                                   shape.Peering,
+		"storage: [{type: persistent, path: /data, size: 1Gi, deleteClaim: true}]":    shape.Volumes,
+		"expose: " + toJSON(exposeOf(door.Entries)):                                   shape.Exposed,
+		"podManagementPolicy: OrderedReady":                                           shape.OrderedReady,
 		fmt.Sprintf("updateStrategy: {mode: manual, partition: %d}", shape.Partition): shape.Manual(),
 	} {
 		if wanted {
@@ -58,8 +60,15 @@ func (r *run) install() {
 		}
 	}
 	r.files = map[string]string{"shop.cfg": "logging category shop\n", greeterFile: greeter("")}
+	if startsWrong(shape) {
+		r.files[greeterFile] = greeter("0")
+	}
+	require.NoError(r, r.Kube.Create(r.Context(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "web-tls"},
+		Data:       map[string][]byte{corev1.TLSCertKey: r.world.certificate, corev1.TLSPrivateKeyKey: r.world.key},
+	}))
 	r.createConfigMap("scripts", scripts)
-	r.createConfigMap("web", listenerOn(firstPort))
+	r.createConfigMap("web", listenerData(door.Listeners, 0))
 	r.createConfigMap("shop", r.files)
 	r.createConfigMap("management",
 		map[string]string{"rest.cfg": "rest-mgmt\n admin-state enabled\n local-address 0.0.0.0 5554\nexit\n"})
@@ -103,7 +112,8 @@ type changes struct {
 	values       string
 	gated        bool
 	fields       []string
-	port         int
+	// listeners is the content of listenerFile.
+	listeners string
 }
 
 // version names the changes, for example "v0+spec2+bad3+gate".
@@ -124,16 +134,15 @@ func (c changes) version() histories.Version {
 	wrong := wrongResponseIn(c.files[greeterFile])
 	add("wrong", wrong)
 	add("node", c.nodeSelector["missing"])
-	if c.port != firstPort {
-		add("port", fmt.Sprint(c.port))
-	}
+	add("listeners", listenerChangeIn(c.listeners))
 	add("", strings.Join(c.fields, "+"))
 	if c.gated {
 		name += "+gate"
 	}
 	return histories.Version{
 		Name: name, Gated: c.gated, Flaw: flaw, WrongResponse: wrong != "",
-		Port: c.port, PullSecret: pullSecretOf(c.fields),
+		Listeners:  histories.ListenersOf(append(listenersIn(c.listeners), management)...),
+		PullSecret: pullSecretOf(c.fields),
 	}
 }
 
@@ -148,7 +157,7 @@ func (r *run) desiredVersion(service *v1beta3.DataPowerService) histories.Versio
 	return changes{
 		env: service.Spec.Env, nodeSelector: service.Spec.NodeSelector, files: r.files,
 		values: r.valuesChange, gated: service.Spec.RolloutGate != nil || r.gateValue,
-		fields: changedFields(service.Spec.Annotations), port: r.desiredPort(service),
+		fields: changedFields(service.Spec.Annotations), listeners: r.desiredListeners(service),
 	}.version()
 }
 
@@ -172,7 +181,7 @@ func (r *run) versionOf(pod *corev1.Pod) (version histories.Version, known bool)
 	return changes{
 		env: pod.Spec.Containers[0].Env, nodeSelector: pod.Spec.NodeSelector, files: r.filesOfPods[key],
 		values: pod.Annotations[valuesAnnotation], gated: len(pod.Spec.ReadinessGates) > 0,
-		fields: changedFields(pod.Annotations), port: portIn(r.filesOfPods[key][listenerFile]),
+		fields: changedFields(pod.Annotations), listeners: r.filesOfPods[key][listenerFile],
 	}.version(), true
 }
 

@@ -17,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/util/cert"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -41,6 +42,8 @@ type world struct {
 	cache cache.Cache
 	// watchesFile is the path with which every operator starts.
 	watchesFile string
+	// certificate and key are those of all HTTPS listeners.
+	certificate, key []byte
 
 	namespaces atomic.Int64
 	ticks      atomic.Int64
@@ -58,9 +61,12 @@ func newWorld(t *testing.T, release string) *world {
 	}
 	options := cluster.Options{Nodes: 6, AuditLog: true, APIServerArgs: auditRotation}
 	w.env = env.New(t, options, filepath.Join(source, "config", "crd", "bases"))
+	w.env.InstallGatewayAPI("httproutes", "tlsroutes")
 	w.fleet = fleettest.Start(t, w.env.Config, gateway.FleetOptions{})
 	w.audit = openAuditLog(t, w.env.Cluster.AuditLogPath())
 	var err error
+	w.certificate, w.key, err = cert.GenerateSelfSignedCertKey("web.example.com", nil, nil)
+	require.NoError(t, err)
 	w.cache, err = cache.New(w.env.Config, cache.Options{Scheme: w.env.Kube.Scheme()})
 	require.NoError(t, err)
 	go func() { _ = w.cache.Start(t.Context()) }() // It fails only if it is started twice.

@@ -14,9 +14,11 @@ type Property string
 // The properties of a service and its rollouts.
 const (
 	// Safe means that no rejected version gets traffic, that no client gets a wrong response which the gate's requests
-	// would notice, and that no pod starts from a version that it must not have.
+	// would notice, that the Service selects no unverified pod, and that no pod starts from a version that it must not
+	// have.
 	Safe Property = "safe"
-	// Available means that the operator takes at most one gateway out of service at a time.
+	// Available means that the operator takes at most one gateway out of service at a time, and that the Service
+	// selects all admitted gateways unless listeners differ.
 	Available Property = "available"
 	// Live means that all pods get the desired version, or that the status says why not.
 	Live Property = "live"
@@ -26,8 +28,8 @@ const (
 	Quiet Property = "quiet"
 	// Preserving means that no volume, generated Secret or setting of the user is lost.
 	Preserving Property = "preserving"
-	// Reachable means that the Service sends only to ports on which its pods listen, and that a lost pod can be created
-	// again with everything that its version had.
+	// Reachable means that each desired port and host keeps an endpoint, that each endpoint speaks the protocol that it
+	// is sent, that a withdrawn port or host goes, and that a lost pod can be created again with all that it had.
 	Reachable Property = "reachable"
 	// Operable means that the user can scale, stop, start, hibernate and wake the service, and that a deleted
 	// StatefulSet returns, even while the spec or an input is invalid.
@@ -56,8 +58,8 @@ type Version struct {
 	Flaw string
 	// WrongResponse is true if the version contains the mistake of a [BadResponse] event.
 	WrongResponse bool
-	// Port is the port of the gateway's listener, and PullSecret is the Secret that its pod needs for the image.
-	Port       int
+	Listeners     Listeners
+	// PullSecret is the Secret that the pod needs for the image.
 	PullSecret string
 }
 
@@ -78,6 +80,7 @@ type Checker struct {
 
 	versions
 	responses
+	frontDoor
 	pods map[int]*pod
 	// takenDown has the ordinals of the gateways that are unavailable because the operator deleted them.
 	takenDown map[int]bool
@@ -101,6 +104,7 @@ func NewChecker(shape Shape, grace time.Duration) *Checker {
 	return &Checker{
 		shape: shape, grace: grace, replicas: shape.Replicas, versions: newVersions(), responses: newResponses(shape),
 		pods: map[int]*pod{}, takenDown: map[int]bool{}, deletions: map[podOfVersion]int{}, kept: map[string]string{},
+		frontDoor: frontDoor{answered: map[string]Entry{}, abandoned: map[int]bool{}},
 	}
 }
 
@@ -162,6 +166,7 @@ func (c *Checker) OperatorRuns(runs bool) {
 // Restored records that the service was restored from a backup of this moment, without its pods.
 func (c *Checker) Restored() {
 	clear(c.pods)
+	clear(c.answered)
 	clear(c.takenDown)
 	c.newAttempt()
 	c.pausedAt = c.now // Kubernetes may create pods before the operator sees the pause.

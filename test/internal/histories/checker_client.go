@@ -13,11 +13,15 @@ import (
 type View struct {
 	// Exposed means that the user has asked for the Service since the installation.
 	Exposed bool
-	// Selected has the ordinals of the pods that the Service selects, whether they are ready or not.
+	// Invalid means that the spec or an input is invalid, so the front door need not follow the spec.
+	Invalid bool
+	// Selected has the ordinals of the pods that the Service selects and that have an address, ready or not.
 	Selected []int
-	// TargetPort is the port to which the Service sends. Blocked means that a NetworkPolicy does not admit that port.
-	TargetPort int
-	Blocked    bool
+	// Ports are those of the Service, and Hosts are those of the Ingresses and routes.
+	Ports []Port
+	Hosts []Host
+	// Blocked has the targets that a NetworkPolicy does not admit.
+	Blocked []int
 	// PullSecrets has, for each pod's ordinal, the pull Secrets that the pod would get if it were created again.
 	PullSecrets map[int][]string
 
@@ -36,6 +40,7 @@ const reactionGraces = 3
 // See judges a view. The parts of a view are read at slightly different moments, and Kubernetes needs a moment to
 // follow each write. So a fault is a violation only if it lasts while the operator runs.
 func (c *Checker) See(view View) {
+	c.recordAnswers(view)
 	suspected := map[string]time.Duration{}
 	for _, rule := range []struct {
 		property Property
@@ -46,7 +51,16 @@ func (c *Checker) See(view View) {
 	}{
 		{Reachable, "wrong-port", 1, c.wrongPort},
 		{Reachable, "blocked-port", 1, c.blockedPort},
+		{Reachable, "wrong-protocol", 1, c.wrongProtocol},
+		{Reachable, "dangling-host", 1, danglingHost},
+		{Reachable, "address-lost", reactionGraces, c.addressLost},
 		{Reachable, "no-endpoint", reactionGraces, c.noEndpoint},
+		{Reachable, "host-not-withdrawn", reactionGraces, c.hostNotWithdrawn},
+		{Reachable, "port-not-withdrawn", reactionGraces, c.portNotWithdrawn},
+		{Live, "address-not-exposed", reactionGraces, c.addressNotExposed},
+		{Safe, "unverified-member", 1, c.unverifiedMember},
+		{Available, "excluded-by-trial", 1, c.excludedByTrial},
+		{Available, "admitted-excluded", reactionGraces, c.admittedExcluded},
 		{Reachable, "pull-secret-withdrawn", 1, c.pullSecretWithdrawn},
 		{Truthful, "falsely-stopped", reactionGraces, c.falselyStopped},
 		{Truthful, "falsely-ready", reactionGraces, c.falselyReady},
@@ -71,36 +85,6 @@ func (c *Checker) See(view View) {
 
 // Suspects reports whether the last view had a fault. A test should wait until it ends or becomes a violation.
 func (c *Checker) Suspects() bool { return len(c.suspected) > 0 }
-
-// endpoints returns the ordinals of the pods that get the clients' requests.
-func (c *Checker) endpoints(view View) []int {
-	isUnready := func(ordinal int) bool { return c.pods[ordinal] == nil || !c.pods[ordinal].ready }
-	return slices.DeleteFunc(slices.Clone(view.Selected), isUnready)
-}
-
-func (c *Checker) wrongPort(view View) string {
-	for _, ordinal := range c.endpoints(view) {
-		if port := c.pods[ordinal].version.Port; port != view.TargetPort {
-			return fmt.Sprintf("the Service sends to port %d of pod %d, which listens on %d",
-				view.TargetPort, ordinal, port)
-		}
-	}
-	return ""
-}
-
-func (c *Checker) blockedPort(view View) string {
-	if !view.Blocked || len(c.endpoints(view)) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("the NetworkPolicy does not admit port %d, to which the Service sends", view.TargetPort)
-}
-
-func (c *Checker) noEndpoint(view View) string {
-	if !view.Exposed || view.Hibernated || c.readyPods() == 0 || len(c.endpoints(view)) > 0 {
-		return ""
-	}
-	return "no Service selects a ready pod, although " + c.describePods()
-}
 
 func (c *Checker) pullSecretWithdrawn(view View) string {
 	for _, ordinal := range slices.Sorted(maps.Keys(view.PullSecrets)) {
@@ -174,14 +158,6 @@ func (c *Checker) PodPulls(ordinal int, secrets []string) {
 	if version := c.pods[ordinal].version; !slices.Contains(secrets, version.PullSecret) {
 		c.violate(Reachable, "pull-secret-lost", "pod %d starts from %s with the pull Secrets %v instead of %s",
 			ordinal, version.Name, secrets, version.PullSecret)
-	}
-}
-
-// Undone checks the target port that an undo has left in the spec. Call it after [Checker.Desire].
-func (c *Checker) Undone(targetPort int) {
-	if targetPort != c.desired.Port {
-		c.violate(Reachable, "undo-splits-ports", "the undo leaves the target port %d, but the listener on %d",
-			targetPort, c.desired.Port)
 	}
 }
 

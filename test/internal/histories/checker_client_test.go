@@ -19,19 +19,20 @@ type scene struct {
 }
 
 var (
-	stable = histories.Version{Name: "v1", Gated: true, Port: 8080, PullSecret: "key"}
-	moved  = histories.Version{Name: "v2", Gated: true, Port: 8081, PullSecret: "key"}
+	stable = histories.Version{Name: "v1", Gated: true, Listeners: "8080/http", PullSecret: "key"}
+	moved  = histories.Version{Name: "v2", Gated: true, Listeners: "8081/http", PullSecret: "key"}
 )
 
 func newScene() *scene {
 	s := &scene{
 		Checker: histories.NewChecker(histories.Shape{Replicas: 2, Gate: true}, time.Second),
 		View: histories.View{
-			Exposed: true, Selected: []int{0, 1}, TargetPort: 8080, HasSet: true, SetReplicas: 2,
+			Exposed: true, Selected: []int{0, 1}, Ports: []histories.Port{web.Port}, HasSet: true, SetReplicas: 2,
 			PullSecrets: map[int][]string{0: {"key"}, 1: {"key"}},
 		},
 	}
 	s.Desire(stable)
+	s.expose(histories.Entry{Port: web.Port})
 	s.start(0, stable, true)
 	s.start(1, stable, true)
 	return s
@@ -58,19 +59,19 @@ func TestTheCheckerJudgesWhatAClientSees(t *testing.T) {
 		want   string
 	}{
 		"a healthy service":        {func(s *scene) { s.ClaimsReady = true }, ""},
-		"an early target port":     {func(s *scene) { s.TargetPort = 8081 }, "wrong-port"},
-		"a moment of disagreement": {func(s *scene) { s.TargetPort = 8081; s.watch(1); s.TargetPort = 8080 }, ""},
-		"an operator that is down": {func(s *scene) { s.TargetPort = 8081; s.OperatorRuns(false) }, ""},
-		"an unready canary":        {func(s *scene) { s.Desire(moved); s.start(1, moved, false) }, ""},
+		"an early target port":     {func(s *scene) { s.target(8081) }, "wrong-port"},
+		"a moment of disagreement": {func(s *scene) { s.target(8081); s.watch(1); s.target(8080) }, ""},
+		"an operator that is down": {func(s *scene) { s.target(8081); s.OperatorRuns(false) }, ""},
+		"an unready canary":        {func(s *scene) { s.try(moved) }, ""},
 		"both ports are selected":  {func(s *scene) { s.start(1, moved, true) }, "wrong-port"},
 		"one port is selected":     {func(s *scene) { s.start(1, moved, true); s.Selected = []int{0} }, ""},
 		"no pod is selected":       {func(s *scene) { s.Selected = nil }, "no-endpoint"},
-		"no Service is wanted":     {func(s *scene) { s.Selected, s.Exposed = nil, false }, ""},
-		"a closed policy":          {func(s *scene) { s.Blocked = true }, "blocked-port"},
+		"no Service is wanted":     {func(s *scene) { s.expose(); s.deploy(); s.Selected, s.Exposed = nil, false }, ""},
+		"a closed policy":          {func(s *scene) { s.Blocked = []int{8080} }, "blocked-port"},
 		"an emptied account":       {func(s *scene) { s.PullSecrets[1] = nil }, "pull-secret-withdrawn"},
 		"a pod with its Secret":    {func(s *scene) { s.PodPulls(1, []string{"other", "key"}) }, ""},
 		"a pod without its Secret": {func(s *scene) { s.PodPulls(1, nil) }, "pull-secret-lost"},
-		"a partial undo":           {func(s *scene) { s.Undone(8081) }, "undo-splits-ports"},
+		"a partial undo":           {func(s *scene) { s.Desire(moved); s.Undone() }, "undo-splits-ports"},
 
 		"an ignored scale":      {func(s *scene) { s.Scale(3) }, "not-operated"},
 		"an ignored hibernate":  {func(s *scene) { s.Scale(0); s.Hibernated = true }, "not-operated"},
@@ -84,7 +85,7 @@ func TestTheCheckerJudgesWhatAClientSees(t *testing.T) {
 		"a reported error":     {func(s *scene) { s.ErrorRepeated("create pods", true) }, ""},
 		"an unreported error":  {func(s *scene) { s.ErrorRepeated("create pods", false) }, "silent-error"},
 		"a retry without pod":  {func(s *scene) { s.Desire(moved); s.Retry() }, "retry-ignored"},
-		"a retry with its pod": {func(s *scene) { s.Desire(moved); s.Retry(); s.start(1, moved, false) }, ""},
+		"a retry with its pod": {func(s *scene) { s.Desire(moved); s.Retry(); s.startCanary(moved) }, ""},
 	} {
 		s := newScene()
 		c.change(s)

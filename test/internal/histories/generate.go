@@ -3,8 +3,11 @@
 package histories
 
 import (
+	"maps"
 	"math/rand/v2"
+	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 )
@@ -29,6 +32,8 @@ var allOdds = []odds{
 	{kind: BadMove, calm: 6, troubled: 1},
 	{kind: MoveFileFirst, calm: 4, troubled: 2},
 	{kind: MoveSpecFirst, calm: 4, troubled: 2},
+	{kind: Ports, calm: 12, troubled: 12},
+	{kind: BadPorts, calm: 24, troubled: 2},
 	{kind: BadFile, calm: 30, troubled: 2},
 	{kind: BadResponse, calm: 20, troubled: 2},
 	{kind: EditRequests, calm: 4, troubled: 7},
@@ -65,7 +70,11 @@ var allOdds = []odds{
 	{kind: Wake, calm: 100, troubled: 80, ends: Hibernate},
 }
 
-var moves = []Kind{Move, BadMove, MoveFileFirst, MoveSpecFirst}
+var moves = []Kind{Move, BadMove, MoveFileFirst, MoveSpecFirst, Ports, BadPorts}
+
+// doorFocus multiplies the weights of [Ports] and [BadPorts] for a service that is installed with a host. Faults of the
+// front door often need several such events.
+const doorFocus = 10
 
 // Kinds returns all kinds of events.
 func Kinds() []Kind {
@@ -81,6 +90,8 @@ func Generate(seed uint64) History {
 	g := generator{random: rand.New(rand.NewPCG(seed, 0)), inForce: map[Kind]bool{}}
 	h := History{Shape: g.shape()}
 	g.replicas, g.exposed, g.gated = h.Shape.Replicas, h.Shape.Exposed, h.Shape.Gate
+	g.door = h.Shape.FirstDoor()
+	g.published = h.Shape.Ingress || h.Shape.Route
 	g.inForce[Expose] = g.exposed
 	for range 4 + g.random.IntN(4) {
 		h.Events = append(h.Events, g.event())
@@ -90,11 +101,15 @@ func Generate(seed uint64) History {
 
 // generator remembers enough of the events so far to draw one that is likely to have an effect.
 type generator struct {
-	random   *rand.Rand
-	replicas int
-	exposed  bool
-	gated    bool
-	inForce  map[Kind]bool
+	random    *rand.Rand
+	replicas  int
+	exposed   bool
+	published bool
+	gated     bool
+	inForce   map[Kind]bool
+	// door is the front door after the doorEvents that have edited it.
+	door       Door
+	doorEvents int
 }
 
 func (g *generator) chance(percent int) bool { return g.random.IntN(100) < percent }
@@ -103,9 +118,14 @@ func (g *generator) shape() Shape {
 	s := Shape{
 		Replicas: oneOf(g, 1, 2, 2, 3, 3, MaxReplicas),
 		Gate:     g.chance(70), Peering: g.chance(20), Volumes: g.chance(25), OrderedReady: g.chance(30),
-		Exposed: g.chance(60), Restricted: g.chance(30),
+		Exposed: g.chance(70), Restricted: g.chance(30),
 	}
 	s.Requests = s.Gate && g.chance(70)
+	s.WrongStart = s.Requests && s.Exposed && g.chance(15)
+	if s.Exposed && g.chance(65) {
+		s.Ingress = g.chance(60)
+		s.Route = !s.Ingress
+	}
 	if s.Replicas > 1 && g.chance(12) {
 		s.Partition = 1 + g.random.IntN(s.Replicas-1)
 	}
@@ -121,7 +141,7 @@ func (g *generator) event() Event {
 	if slices.Contains(changes, drawn.kind) || slices.Contains(moves, drawn.kind) {
 		event.Wait = oneOf(g, NoWait, Briefly, UntilPod, UntilPod, UntilPod, UntilReady, UntilReady, UntilQuiet)
 	}
-	if drawn.operates && g.hindersOperations() {
+	if drawn.kind == BadPorts || drawn.operates && g.hindersOperations() {
 		event.Wait = oneOf(g, Briefly, UntilQuiet, UntilQuiet, UntilQuiet)
 	}
 	event.Subject = g.subject(drawn.kind)
@@ -145,6 +165,9 @@ func (g *generator) event() Event {
 
 // subject draws the subject of an event. Half of the changed fields are among the few that reach beyond the pods.
 func (g *generator) subject(kind Kind) string {
+	if kind.editsDoor() {
+		return g.doorEdits()
+	}
 	subjects := kind.subjects()
 	if subjects == nil {
 		return ""
@@ -153,6 +176,28 @@ func (g *generator) subject(kind Kind) string {
 		subjects = slices.DeleteFunc(subjects, func(s string) bool { return fieldclass.Spec[s] != fieldclass.Support })
 	}
 	return oneOf(g, subjects...)
+}
+
+// doorEdits draws one to three edits of the front door, for the same entry or for different ones. It skips edits
+// without an effect, such as the removal of the last entry.
+func (g *generator) doorEdits() string {
+	var tickets, edits []string
+	for _, name := range slices.Sorted(maps.Keys(doorEdits)) {
+		tickets = append(tickets, slices.Repeat([]string{name}, doorEdits[name].weight)...)
+	}
+	before := g.door
+	g.doorEvents++
+	for missing := oneOf(g, 1, 2, 2, 3); missing > 0; {
+		edit := oneOf(g, tickets...)
+		if len(g.door.Entries) > 1 && g.chance(40) {
+			edit = "next+" + edit
+		}
+		longer := append(slices.Clone(edits), edit)
+		if after := before.Edit(strings.Join(longer, "+"), g.doorEvents); !reflect.DeepEqual(after, g.door) {
+			g.door, edits, missing = after, longer, missing-1
+		}
+	}
+	return strings.Join(edits, "+")
 }
 
 func (g *generator) hindersOperations() bool {
@@ -172,6 +217,9 @@ func (g *generator) draw() odds {
 }
 
 func (g *generator) weight(o odds) int {
+	if o.kind.editsDoor() && g.published {
+		o.calm, o.troubled = doorFocus*o.calm, doorFocus*o.troubled
+	}
 	inForce := func(kind Kind) bool { return g.inForce[kind] }
 	lasting := []Kind{BadNode, Invalid, DeleteInput, Expose, GateValueOn, Pause, Stop, Hibernate, WebhookDown}
 	switch {

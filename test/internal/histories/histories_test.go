@@ -35,7 +35,7 @@ func TestASeedAlwaysGivesTheSameHistoryAndItsTextCanBeReplayed(t *testing.T) {
 
 func TestTheGeneratorDrawsEveryEventAndMostlyAddsOneToAMistake(t *testing.T) {
 	troubles := []histories.Kind{
-		histories.BadFile, histories.BadResponse, histories.BadNode, histories.BadMove,
+		histories.BadFile, histories.BadResponse, histories.BadNode, histories.BadMove, histories.BadPorts,
 		histories.Pause, histories.Invalid, histories.DeleteInput,
 	}
 	drawn, shapes, combined := map[histories.Kind]bool{}, map[histories.Shape]bool{}, 0
@@ -65,6 +65,8 @@ func TestParseNamesWhatIsWrong(t *testing.T) {
 		"replicas=2: scale/now":    "needs a number",
 		"replicas=2: scale=-1/now": "needs a number",
 		"replicas=2: field=x/now":  "needs an equals sign and one of [affinity",
+		"replicas=2: ports=x/now":  "joined by plus signs",
+		"replicas=2: ports/now":    "joined by plus signs",
 		"replicas=2: undo=1/now":   "takes no number",
 	} {
 		_, err := histories.Parse(text)

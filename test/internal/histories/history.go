@@ -38,6 +38,11 @@ type Shape struct {
 	OrderedReady bool
 	// Exposed means that the service has a Service for clients from the start. Only then can its listener move.
 	Exposed bool
+	// Ingress or else Route publishes the first port of an exposed service under a host.
+	Ingress, Route bool
+	// WrongStart means that the installation fails the gate's requests, until the user corrects it before the first
+	// event. It has no effect without Requests.
+	WrongStart bool
 	// Restricted means that the chart values ask for a NetworkPolicy in the mode Restricted.
 	Restricted bool
 	// Partition is the partition of the manual update mode. With 0, the mode is automatic.
@@ -52,8 +57,8 @@ type Event struct {
 	Kind Kind
 	// Number is the number of replicas for [Scale] and [OutsideScale], and the pod's ordinal for [DeletePod].
 	Number int
-	// Subject is a key of [Examples] for [Field], the requests that fail for [WebhookDown], and the gate's new requests
-	// for [EditRequests].
+	// Subject is a key of [Examples] for [Field], the requests that fail for [WebhookDown], the gate's new requests
+	// for [EditRequests], and the edits for [Ports] and [BadPorts].
 	Subject string
 	Wait    Wait
 }
@@ -106,6 +111,16 @@ const (
 	MoveFileFirst Kind = "move-file-first"
 	MoveSpecFirst Kind = "move-spec-first"
 )
+
+// These events edit the ports, hosts and listeners of an exposed service. See [Door.Edit].
+const (
+	// Ports makes all edits of its subject in one write.
+	Ports Kind = "ports"
+	// BadPorts also makes the mistake of [BadNode] in that write.
+	BadPorts Kind = "bad-ports"
+)
+
+func (k Kind) editsDoor() bool { return k == Ports || k == BadPorts }
 
 // These events are commands of the user.
 const (
@@ -172,7 +187,7 @@ func (k Kind) subjects() []string {
 
 // condition returns the event that is in force after an event of this kind.
 func (k Kind) condition() Kind {
-	if k == BadMove {
+	if k == BadMove || k == BadPorts {
 		return BadNode
 	}
 	return k

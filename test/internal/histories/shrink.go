@@ -2,7 +2,10 @@
 
 package histories
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Shrink returns a simpler history that still fails. It takes one simplification at a time and keeps it if the history
 // then fails. It ends when no simplification is left, or when it has called fails budget times.
@@ -32,6 +35,7 @@ func simpler(h History) []History {
 	for i := range slices.Backward(h.Events) {
 		out = append(out, History{Shape: h.Shape, Events: slices.Delete(slices.Clone(h.Events), i, i+1)})
 	}
+	out = append(out, withFewerEdits(h)...)
 	for _, shape := range simplerShapes(h.Shape) {
 		out = append(out, History{Shape: shape, Events: h.Events})
 	}
@@ -40,6 +44,22 @@ func simpler(h History) []History {
 		if event.Wait != UntilQuiet {
 			events := slices.Clone(h.Events)
 			events[i].Wait = UntilQuiet
+			out = append(out, History{Shape: h.Shape, Events: events})
+		}
+	}
+	return out
+}
+
+// withFewerEdits returns the histories in which an event lacks one of its several edits of the front door.
+func withFewerEdits(h History) (out []History) {
+	for i, event := range h.Events {
+		edits := strings.Split(event.Subject, "+")
+		if len(edits) == 1 {
+			continue
+		}
+		for j := range edits {
+			events := slices.Clone(h.Events)
+			events[i].Subject = strings.Join(slices.Delete(slices.Clone(edits), j, j+1), "+")
 			out = append(out, History{Shape: h.Shape, Events: events})
 		}
 	}

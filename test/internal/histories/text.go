@@ -4,6 +4,7 @@ package histories
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +20,7 @@ func (s *Shape) options() []option {
 	return []option{
 		{"gate", &s.Gate}, {"peering", &s.Peering}, {"volumes", &s.Volumes}, {"ordered", &s.OrderedReady},
 		{"exposed", &s.Exposed}, {"restricted", &s.Restricted}, {"requests", &s.Requests},
+		{"ingress", &s.Ingress}, {"route", &s.Route}, {"wrong-start", &s.WrongStart},
 	}
 }
 
@@ -63,7 +65,7 @@ func Parse(text string) (History, error) {
 	for word := range strings.FieldsSeq(shape) {
 		if !h.Shape.set(word) {
 			return History{}, fmt.Errorf("%q is not part of a shape: use replicas=N, partition=N, "+
-				"gate, peering, volumes, ordered, exposed, restricted or requests", word)
+				"gate, peering, volumes, ordered, exposed, restricted, requests, ingress, route or wrong-start", word)
 		}
 	}
 	if h.Shape.Replicas == 0 {
@@ -103,7 +105,7 @@ func parseEvent(word string) (Event, error) {
 	number, valid := parseNumber(digits)
 	event := Event{Kind: Kind(kind), Number: number, Wait: Wait(wait)}
 	subjects := event.Kind.subjects()
-	if subjects != nil {
+	if subjects != nil || event.Kind.editsDoor() {
 		event.Subject, hasNumber = digits, false
 	}
 	waits := []Wait{NoWait, Briefly, UntilPod, UntilReady, UntilQuiet}
@@ -114,6 +116,9 @@ func parseEvent(word string) (Event, error) {
 		return Event{}, fmt.Errorf("the event %q has no known wait: end it with a slash and one of %v", word, waits)
 	case subjects != nil && !slices.Contains(subjects, event.Subject):
 		return Event{}, fmt.Errorf("the event %q needs an equals sign and one of %v", word, subjects)
+	case event.Kind.editsDoor() && !areDoorEdits(event.Subject):
+		return Event{}, fmt.Errorf("the event %q needs an equals sign and up to %d of %v, joined by plus signs",
+			word, maxDoorEdits, slices.Sorted(maps.Keys(doorEdits)))
 	case event.Kind.hasNumber() && !valid:
 		return Event{}, fmt.Errorf("the event %q needs a number from 0 to %d, as in %s=1", word, MaxReplicas, kind)
 	case !event.Kind.hasNumber() && hasNumber:

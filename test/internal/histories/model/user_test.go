@@ -72,11 +72,11 @@ func (s *system) edit(event histories.Event) {
 		if !histories.Examples[event.Subject].KeepsPods {
 			s.inputs.spec = s.now
 		}
-	case histories.BadMove:
+	case histories.BadMove, histories.BadPorts:
 		s.inputs.file, s.inputs.badNode = s.now, true
 	case histories.GoodSpec:
 		s.inputs.spec = s.now
-	case histories.GoodFile, histories.Move, histories.MoveFileFirst, histories.MoveSpecFirst:
+	case histories.GoodFile, histories.Move, histories.MoveFileFirst, histories.MoveSpecFirst, histories.Ports:
 		s.inputs.file = s.now
 	case histories.Values:
 		s.inputs.values = s.now
