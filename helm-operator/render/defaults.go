@@ -4,10 +4,10 @@ package render
 
 import (
 	"maps"
-	"slices"
 
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
+	"k8s.io/apimachinery/pkg/runtime"
 )
 
 // unvalidatedValues is [chartutil.ToRenderValues] without validation, for a chart without subcharts. Helm copies all
@@ -18,7 +18,7 @@ func unvalidatedValues(c *chart.Chart, r Request, options chartutil.ReleaseOptio
 		if _, isGiven := r.Values[key]; isGiven {
 			toMerge.Values[key] = value
 		} else {
-			others[key] = copyOf(value) // Templates can change the values.
+			others[key] = runtime.DeepCopyJSONValue(value) // Templates can change the values.
 		}
 	}
 	top, err := chartutil.ToRenderValuesWithSchemaValidation(toMerge, r.Values, options, r.Capabilities, true)
@@ -26,23 +26,4 @@ func unvalidatedValues(c *chart.Chart, r Request, options chartutil.ReleaseOptio
 		maps.Copy(values, others)
 	}
 	return top, err
-}
-
-// copyOf returns a deep copy of a value that was decoded from YAML.
-func copyOf(value any) any {
-	switch value := value.(type) {
-	case map[string]any:
-		copied := maps.Clone(value)
-		for key, item := range value {
-			copied[key] = copyOf(item)
-		}
-		return copied
-	case []any:
-		copied := slices.Clone(value)
-		for i, item := range value {
-			copied[i] = copyOf(item)
-		}
-		return copied
-	}
-	return value
 }

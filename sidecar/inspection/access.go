@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"net"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/util/cert"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -170,28 +170,10 @@ func (i *Inspector) trust(ctx context.Context, namespace string, settings v1beta
 	return trust, nil
 }
 
-// errPEM means that a file has no certificate.
-var errPEM = errors.New("the file contains no PEM certificate")
-
 // certificates reads all certificates of a PEM file. An empty file has none.
 func certificates(file []byte) ([]*x509.Certificate, error) {
-	var found []*x509.Certificate
-	for rest := file; ; {
-		var block *pem.Block
-		if block, rest = pem.Decode(rest); block == nil {
-			break
-		}
-		if block.Type != "CERTIFICATE" {
-			continue
-		}
-		certificate, err := x509.ParseCertificate(block.Bytes)
-		if err != nil {
-			return nil, fmt.Errorf("certificate %d: %w", len(found)+1, err)
-		}
-		found = append(found, certificate)
+	if len(file) == 0 {
+		return nil, nil
 	}
-	if len(file) > 0 && len(found) == 0 {
-		return nil, errPEM
-	}
-	return found, nil
+	return cert.ParseCertsPEM(file)
 }

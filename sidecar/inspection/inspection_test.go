@@ -2,6 +2,7 @@ package inspection
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -9,8 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-
-	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
@@ -72,7 +71,7 @@ func TestTLSSettingsThatCannotBeUsedAreNamed(t *testing.T) {
 		secret("none", nil), secret("text", map[string]string{"ca.crt": "hello"})).Build()}
 	for name, message := range map[string]string{
 		"missing": "missing", "none": "has neither ca.crt nor tls.crt",
-		"text": "ca.crt: the file contains no PEM certificate",
+		"text": "ca.crt: data does not contain any valid RSA or ECDSA certificates",
 	} {
 		_, err := inspector.trust(t.Context(), "shop", v1beta2.GatewayTLS{SecretName: name})
 		assert.ErrorContains(t, err, message)

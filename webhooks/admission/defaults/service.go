@@ -1,6 +1,7 @@
 package defaults
 
 import (
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
@@ -62,11 +63,7 @@ func child(object map[string]any, name string) map[string]any {
 
 // at returns the value at a path, nil if there is none.
 func at(object map[string]any, path ...string) any {
-	var value any = object
-	for _, name := range path {
-		inner, _ := value.(map[string]any)
-		value = inner[name]
-	}
+	value, _, _ := unstructured.NestedFieldNoCopy(object, path...)
 	return value
 }
 
