@@ -2257,7 +2257,8 @@ spec:
         path: rolloutGate.requests[0].headers[0].valueFrom
       - description: 'Host is the value of the header Host. With TLS, it is also the
           server name, and the gateway''s certificate must be valid for it. The request
-          always goes to the pod''s address. Default: the pod''s address and the port.'
+          always goes to the pod''s address. An entry Host in headers replaces only
+          the header. Default: the pod''s address and the port.'
         displayName: Host
         path: rolloutGate.requests[0].host
         x-descriptors:

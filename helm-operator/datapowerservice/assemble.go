@@ -41,20 +41,23 @@ type revisionNames struct {
 }
 
 // assembled describes the revision for some inputs. It holds no content, so that it can be kept between reconciles.
+// The [checkpoint] stores the exported fields.
 type assembled struct {
-	names revisionNames
-	refs  []revision.Ref
-	// hashes has the keyed hashes of the used keys of the inputs, by kind and name.
-	hashes map[string]map[string]string
+	Names revisionNames `json:"names"`
+	// Hashes has the keyed hashes of the used keys of the inputs, by kind and name.
+	Hashes       map[string]map[string]string `json:"hashes"`
+	Warnings     []string                     `json:"warnings,omitempty"`
+	Mistakes     []rolloutstate.Mistake       `json:"mistakes,omitempty"`
+	Ports        lint.Ports                   `json:"ports,omitzero"`
+	Certificates []certificate.Use            `json:"certificates,omitempty"`
+	Gaps         []finding.Gap                `json:"gaps,omitempty"`
+	// CryptoHash is a keyed hash of the certificate and key files.
+	CryptoHash string                `json:"cryptoHash,omitempty"`
+	Peerings   []membership.Settings `json:"peerings,omitzero"`
+
+	refs []revision.Ref
 	// With problems there is no revision.
-	problems, warnings []string
-	mistakes           []rolloutstate.Mistake
-	ports              lint.Ports
-	certificates       []certificate.Use
-	gaps               []finding.Gap
-	// cryptoHash is a keyed hash of the certificate and key files.
-	cryptoHash string
-	peerings   []membership.Settings
+	problems []string
 }
 
 // assemble returns the revision for the inputs, and its objects. secretHashes are keyed.
@@ -65,9 +68,9 @@ func assemble(
 	if err != nil {
 		return assembled{}, nil, err
 	}
-	out := assembled{warnings: firstFindings(result.Findings.Warnings().Strings())}
-	out.mistakes, out.ports, out.certificates = mistakesOf(result.Findings), result.Ports, result.Certificates
-	out.gaps, out.cryptoHash = result.Gaps, keyed(string(packer.Key), result.CryptoDigest)
+	out := assembled{Warnings: firstFindings(result.Findings.Warnings().Strings())}
+	out.Mistakes, out.Ports, out.Certificates = mistakesOf(result.Findings), result.Ports, result.Certificates
+	out.Gaps, out.CryptoHash = result.Gaps, keyed(string(packer.Key), result.CryptoDigest)
 	copies, problems := copiesOf(in)
 	if len(problems) == 0 && len(result.Findings.Errors()) == 0 {
 		problems = lackingKeys(in)
@@ -75,11 +78,11 @@ func assemble(
 	if out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...)); len(out.problems) > 0 {
 		return out, nil, nil
 	}
-	if out.peerings, err = peeringsOf(ctx, in.Spec, result.Parts, string(packer.Key)); err != nil {
+	if out.Peerings, err = peeringsOf(ctx, in.Spec, result.Parts, string(packer.Key)); err != nil {
 		return out, nil, err
 	}
 	snapshot := snapshotOf(in, secretHashes)
-	out.hashes = map[string]map[string]string{
+	out.Hashes = map[string]map[string]string{
 		revision.Secret: secretHashes, revision.ConfigMap: hashesOf(string(packer.Key), snapshot.ConfigMaps),
 	}
 	c := &collector{packer: packer}
@@ -91,7 +94,7 @@ func assemble(
 	if err := errors.Join(c.addSnapshot(snapshot), c.addGenerated(generatedOf(in))); err != nil {
 		return out, nil, err
 	}
-	out.names, out.refs = c.names, c.refs
+	out.Names, out.refs = c.names, c.refs
 	return out, c.objects, nil
 }
 

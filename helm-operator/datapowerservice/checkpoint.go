@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"sync"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,36 +16,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	readers "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // checkpoint is the result of the last assembly, without any content. With it, a new process neither reads the inputs
 // nor verifies the objects of the revision again.
 //
-// The checkpoint is a part of the rollout record, so the record's seal protects it. It is only a cache: without a
+// The checkpoint is a part of the rollout record, which a tenant can forge. It is only a cache: without a
 // checkpoint that fits, the operator reads the inputs. So its format needs no migration.
 type checkpoint struct {
 	// Program is the [programDigest] of the writer.
 	Program string `json:"program"`
 	// Versions is the result of [Values.versionsDigest] for the inputs of the assembly.
-	Versions string                       `json:"versions"`
-	Names    revisionNames                `json:"names"`
-	Objects  []verifiedObject             `json:"objects"`
-	Hashes   map[string]map[string]string `json:"hashes"`
-	Warnings []string                     `json:"warnings,omitempty"`
-	Mistakes []rolloutstate.Mistake       `json:"mistakes,omitempty"`
-	Ports    lint.Ports                   `json:"ports,omitzero"`
-
-	Certificates []certificate.Use `json:"certificates,omitempty"`
-	CryptoHash   string            `json:"cryptoHash,omitempty"`
-	Gaps         []finding.Gap     `json:"gaps,omitempty"`
-
-	Peerings []membership.Settings `json:"peerings,omitzero"`
+	Versions string           `json:"versions"`
+	Objects  []verifiedObject `json:"objects"`
+	assembled
 }
 
 // verifiedObject is an immutable object, so its UID identifies its content.
@@ -63,13 +49,8 @@ func (s *store) checkpointOf(cr metav1.Object) json.RawMessage {
 	if state.versions == "" {
 		return nil
 	}
-	a := state.assembled
-	c := checkpoint{
-		Program: programDigest(), Versions: state.versions,
-		Names: a.names, Hashes: a.hashes, Warnings: a.warnings, Mistakes: a.mistakes, Ports: a.ports,
-		Certificates: a.certificates, CryptoHash: a.cryptoHash, Gaps: a.gaps, Peerings: a.peerings,
-	}
-	for _, ref := range a.refs {
+	c := checkpoint{Program: programDigest(), Versions: state.versions, assembled: state.assembled}
+	for _, ref := range c.refs {
 		uid, isVerified := state.verified[ref]
 		if !isVerified {
 			return nil
@@ -90,16 +71,15 @@ func isOfThisProgram(encoded json.RawMessage) bool {
 }
 
 // resume restores the assembly from an encoded checkpoint if the versions of the inputs match.
-func (state *serviceState) resume(encoded json.RawMessage, versions string) {
+func (state *serviceState) resume(service string, encoded json.RawMessage, versions string) {
+	isForeign := func(o verifiedObject) bool {
+		return !revision.IsName(service, o.Name) || (o.Kind != revision.Secret && o.Kind != revision.ConfigMap)
+	}
 	var c checkpoint
-	if json.Unmarshal(encoded, &c) != nil || c.Versions != versions {
+	if json.Unmarshal(encoded, &c) != nil || c.Versions != versions || slices.ContainsFunc(c.Objects, isForeign) {
 		return
 	}
-	state.versions = versions
-	state.assembled = assembled{
-		names: c.Names, hashes: c.Hashes, warnings: c.Warnings, mistakes: c.Mistakes, ports: c.Ports,
-		certificates: c.Certificates, cryptoHash: c.CryptoHash, gaps: c.Gaps, peerings: c.Peerings,
-	}
+	state.versions, state.assembled = versions, c.assembled
 	for _, object := range c.Objects {
 		state.assembled.refs = append(state.assembled.refs, object.Ref)
 		state.verified[object.Ref] = object.UID
@@ -129,7 +109,7 @@ func (v Values) isAssembled(ctx context.Context, in inputs) (bool, error) {
 	}
 	state := v.store.stateOf(in.service)
 	if isFirstAssembly := state.versions == "" && state.inputs == ""; isFirstAssembly {
-		state.resume(v.store.record(in.service).Checkpoint, versions)
+		state.resume(in.service.Name, v.store.record(in.service).Checkpoint, versions)
 	}
 	return state.versions == versions, nil
 }

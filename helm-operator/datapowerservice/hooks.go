@@ -17,7 +17,7 @@ import (
 )
 
 // NewHooks returns what DataPowerService adds to the reconciler: its values, revisions, rollouts, claims and status.
-// [Values.WithStore] says what cached must have. The caller adds the hook Validate.
+// [Values.WithStore] says what cached must have. The caller adds the hooks that validate.
 func NewHooks(cached cache.Cache, live client.Reader, writer client.Client, service *config.Service) values.Hooks {
 	keeper := claims.New(cached, live, writer, service.Values, service.Overrides)
 	reporter := &status.Reporter{

@@ -10,15 +10,14 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
@@ -203,7 +202,7 @@ func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, 
 	}
 	if v.store != nil {
 		record := v.store.record(in.service)
-		if cause := record.Refusal(state.assembled.mistakes, state.assembled.gaps...); cause != "" {
+		if cause := record.Refusal(state.assembled.Mistakes, state.assembled.Gaps...); cause != "" {
 			return nil, unusableError(cause)
 		}
 	}
@@ -214,13 +213,13 @@ func (v Values) revisionValues(ctx context.Context, in inputs) (map[string]any, 
 		}
 		return objects, err
 	}
-	names := state.assembled.names
+	names := state.assembled.Names
 	if v.store != nil {
 		if names.Leftovers, err = v.store.leftovers(ctx, in.service); err != nil {
 			return nil, err
 		}
 	}
-	hashes := state.assembled.hashes
+	hashes := state.assembled.Hashes
 	return runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
 		Revision   revisionNames                `json:"revision"`
 		References map[string]map[string]string `json:"references"`

@@ -9,11 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,10 +23,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 var (
@@ -159,11 +157,11 @@ func (s *store) Finish(cr metav1.Object) []string {
 	state.desired = desiredRevision{}
 	s.lanes.Leave(&state.ticket)
 	var needs support.Needs
-	if len(state.assembled.ports.Unserved) > 0 {
+	if len(state.assembled.Ports.Unserved) > 0 {
 		needs, _ = support.Decode(s.record(cr).Desired.Support) // The reconcile has returned this error.
 	}
 	return slices.Concat(lossWarnings(state.lost), regenerationWarnings(cr), droppedWarnings(s.dropped(cr)),
-		state.assembled.warnings, needs.Warnings())
+		state.assembled.Warnings, needs.Warnings)
 }
 
 func lossWarnings(lost []revision.Ref) []string {

@@ -38,15 +38,15 @@ func (s services) Describe(cr metav1.Object, described rolloutstate.Revision) ro
 }
 
 func (a assembled) describe(described rolloutstate.Revision) rolloutstate.Revision {
-	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.mistakes, a.certificates
-	described.Gaps, described.CryptoHash, described.Peerings = a.gaps, a.cryptoHash, a.peerings
-	if hashes := a.hashes[revision.Secret]; len(hashes) <= maxRecordedSecrets {
+	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.Mistakes, a.Certificates
+	described.Gaps, described.CryptoHash, described.Peerings = a.Gaps, a.CryptoHash, a.Peerings
+	if hashes := a.Hashes[revision.Secret]; len(hashes) <= maxRecordedSecrets {
 		described.Secrets = hashes
 	}
 	return described
 }
 
-func (s services) Ports(cr metav1.Object) lint.Ports { return s.store.stateOf(cr).assembled.ports }
+func (s services) Ports(cr metav1.Object) lint.Ports { return s.store.stateOf(cr).assembled.Ports }
 
 // Checkpoint asks for a write of its own only once after an upgrade of the operator. Otherwise each annotation on a
 // shared Secret would cause a write for every service.

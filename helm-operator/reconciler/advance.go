@@ -82,10 +82,6 @@ func (q *request) staging(ctx context.Context) values.Staging {
 		DeployedInputs: q.reporter.deployedDigest().Inputs,
 		Deployed: deployed != nil &&
 			(deployed.Status == metav1.ConditionTrue || deployed.Reason == datapower.ReasonKindNotServed),
-		Serves: func(kind schema.GroupVersionKind) bool {
-			_, isServed, err := q.discovery.Served(kind)
-			return isServed || err != nil
-		},
 		Unedited: func(kind schema.GroupKind, object metav1.Object) bool {
 			last := q.known.inventory.Objects[apply.Ref{GroupKind: kind, Name: object.GetName()}]
 			return last.UID == object.GetUID() && last.Generation == object.GetGeneration()

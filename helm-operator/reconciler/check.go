@@ -6,7 +6,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"reflect"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -20,10 +23,7 @@ import (
 // still protect fields that users added.
 const enforceAnnotation = "helm.sdk.operatorframework.io/enforce"
 
-var (
-	errJustDeleted = errors.New("the object was deleted during the reconcile")
-	errLeftOut     = errors.New("the object is left out")
-)
+var errJustDeleted = errors.New("the object was deleted during the reconcile")
 
 // checked is a batch after its dry runs.
 type checked struct {
@@ -40,6 +40,7 @@ type checked struct {
 // check tries each necessary change as a dry run, and returns all refusals.
 func (w *writer) check(ctx context.Context, applier apply.Writer, b batch) (*checked, error) {
 	c := &checked{digests: map[apply.Ref]string{}}
+	isTaken := func(ref apply.Ref) bool { return c.digests[ref] != "" || has(b.objects, ref) }
 	var errs []error
 	for _, u := range b.objects {
 		ref := apply.RefOf(u)
@@ -54,41 +55,59 @@ func (w *writer) check(ctx context.Context, applier apply.Writer, b batch) (*che
 		case !slices.ContainsFunc(w.controller.Watch.Kinds, isItsKind):
 			errs = append(errs, fmt.Errorf("%w: it renders %s, and the kinds in watches.yaml lack %s",
 				render.ErrUnsupported, ref, ref.GroupKind))
-		case !w.mayDiffer(ref, c.digests[ref], b):
+		case slices.Contains(b.leftOut, ref), !w.mayDiffer(ref, c.digests[ref], b):
 		case b.isFirstInstall && isBlank(u) && isInNamespace:
 			c.blank = append(c.blank, u)
 		default:
-			checker := applier
-			if isTrue(u.GetAnnotations()[enforceAnnotation]) {
-				checker.IgnoredIfRendered = new(apply.Ignored(w.ignored))
-			}
-			plan, err := checker.Check(ctx, u, b.current.Cached[ref] != nil)
-			if err = w.checkForFallback(plan, err, b); !errors.Is(err, errLeftOut) {
-				c.add(plan)
-				errs = append(errs, w.noteRefusal(ref, err))
-			}
+			plan, err := w.checkObject(ctx, applier, u, b, isTaken)
+			c.add(plan)
+			c.digests[plan.Ref], errs = c.digests[ref], append(errs, w.noteFailure(ref, err))
 		}
 	}
 	for _, u := range b.final {
-		_, err := applier.Check(ctx, u, b.current.Cached[apply.RefOf(u)] != nil)
-		errs = append(errs, w.noteRefusal(apply.RefOf(u), err))
+		isSame := func(other *unstructured.Unstructured) bool { return other == u || reflect.DeepEqual(other, u) }
+		if ref := apply.RefOf(u); !isWorkload(ref) && !slices.ContainsFunc(b.objects, isSame) {
+			_, err := w.checkObject(ctx, applier, u, b, func(other apply.Ref) bool { return has(b.final, other) })
+			errs = append(errs, w.noteFailure(ref, err))
+		}
 	}
 	return c, errors.Join(errs...)
 }
 
-// checkForFallback adapts the result of an object's check if the batch is a fallback.
-func (w *writer) checkForFallback(plan apply.Plan, err error, b batch) error {
-	switch existed := b.current.Cached[plan.Ref] != nil; {
-	case !b.isFallback:
-	case err == nil && existed && !plan.Exists():
-		// The user may have deleted the object so that the present spec can create it. That is tried first.
-		return apierrors.NewConflict(schema.GroupResource{Resource: plan.Ref.Kind}, plan.Ref.Name, errJustDeleted)
-	case apply.Refused(err) && !existed && !isWorkload(plan.Ref):
-		// An object that cannot be created, such as an Ingress under a new policy, must not stop the operations.
-		w.leftOut = errors.Join(w.leftOut, err)
-		return errLeftOut
+func has(objects []*unstructured.Unstructured, ref apply.Ref) bool {
+	return slices.ContainsFunc(objects, func(u *unstructured.Unstructured) bool { return apply.RefOf(u) == ref })
+}
+
+// checkObject checks one object by a dry run.
+//
+// The webhook of ingress-nginx refuses a second Ingress for a host, so an Ingress cannot be renamed without an outage.
+// Therefore a new Ingress that is refused takes the name of an existing one, unless that name isTaken.
+func (w *writer) checkObject(
+	ctx context.Context, applier apply.Writer, u *unstructured.Unstructured, b batch, isTaken func(apply.Ref) bool,
+) (apply.Plan, error) {
+	if isTrue(u.GetAnnotations()[enforceAnnotation]) {
+		applier.IgnoredIfRendered = new(apply.Ignored(w.ignored))
 	}
-	return err
+	existed := b.current.Cached[apply.RefOf(u)] != nil
+	plan, err := applier.Check(ctx, u, existed)
+	if b.isFallback && err == nil && existed && !plan.Exists() {
+		// The user may have deleted the object so that the present spec can create it. That is tried first.
+		return plan, apierrors.NewConflict(schema.GroupResource{Resource: u.GetKind()}, u.GetName(), errJustDeleted)
+	}
+	if existed || u.GetKind() != "Ingress" || !apply.Refused(err) {
+		return plan, err
+	}
+	byName := func(a, b apply.Ref) int { return strings.Compare(a.Name, b.Name) }
+	for _, ref := range slices.SortedFunc(maps.Keys(b.current.Cached), byName) {
+		if ref.GroupKind == plan.Ref.GroupKind && !isTaken(ref) && !slices.Contains(b.leftOut, ref) {
+			renamed := u.DeepCopy()
+			renamed.SetName(ref.Name)
+			if inPlace, err := applier.Check(ctx, renamed, true); !apply.Refused(err) {
+				return inPlace, err
+			}
+		}
+	}
+	return plan, err
 }
 
 func isWorkload(ref apply.Ref) bool { return ref.Group == "apps" || ref.Group == "batch" }
@@ -111,8 +130,11 @@ func (w *writer) mayDiffer(ref apply.Ref, digest string, b batch) bool {
 	return b.scope == givenObjects || hasDrifted || w.inventory.Objects[ref].Rendered != digest
 }
 
-// noteRefusal returns the error of a check or a write, and notes the object if the API server has refused it.
-func (w *writer) noteRefusal(ref apply.Ref, err error) error {
+// noteFailure returns the error of a check or a write, and notes the object.
+func (w *writer) noteFailure(ref apply.Ref, err error) error {
+	if err != nil && !apierrors.IsConflict(err) {
+		w.failed = append(w.failed, ref)
+	}
 	if apply.Refused(err) {
 		w.refused = append(w.refused, ref)
 	}

@@ -82,7 +82,7 @@ func (r *reporter) wasDeployed() bool {
 // setConditions turns the result of an action into the conditions Deployed, ReleaseFailed and Irreconcilable.
 func (r *reporter) setConditions(ctx context.Context, s state, res result, missingKinds string) {
 	switch res.outcome {
-	case unchanged:
+	case unchanged, busy:
 		return
 	case applied:
 		d := r.status.DeployedRelease

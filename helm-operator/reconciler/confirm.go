@@ -21,7 +21,7 @@ func (q *request) confirm(ctx context.Context, o observation) (result, error) {
 	case apply.Refused(err):
 		return result{outcome: refused, refusal: err, requeue: watch.SlowestRetry}, nil
 	case err != nil:
-		return result{outcome: unchanged}, err
+		return resultOf(err)
 	}
 	return result{outcome: applied, requeue: o.objects.Lag}, nil
 }

@@ -4,6 +4,7 @@ package reconciler
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -161,4 +162,47 @@ func TestAnErrorLeadsToTheFallbackOnlyIfItRepeatsBeforeAnyWrite(t *testing.T) {
 			assert.EqualValues(t, c.replicas, f.replicas())
 		})
 	}
+}
+
+func TestOneObjectThatCannotBeWrittenStopsNoOtherObject(t *testing.T) {
+	for _, c := range []struct {
+		request, host string
+		cause         error
+		replicas      int
+	}{
+		{"check Service", "edited", errDenied, 2}, {"write Service", "edited", errDenied, 2},
+		{"check Service", "edited", errOutage, 2},
+		{"check Deployment", "old", errDenied, 1}, {"write Deployment", "old", errDenied, 1},
+	} {
+		runInstalled(t, c.request+": "+c.cause.Error(), func(t *testing.T, f *fixture) {
+			f.fallbacks, f.server.faults[c.request] = []values.Fallback{fallbackTo("old", 2)}, c.cause
+			f.edit(serviceKind, "externalName", "edited")
+			f.edit(demoKind, "replicas", int64(2))
+			f.restart()
+			for range 4 {
+				_, err := f.tryReconcile()
+				require.Equal(t, apply.Refused(c.cause), err == nil, "%v", err)
+				time.Sleep(repeated.Delay)
+			}
+			assert.Equal(t, c.host, f.host())
+			assert.EqualValues(t, c.replicas, f.replicas())
+
+			clear(f.server.faults)
+			time.Sleep(time.Hour)
+			f.reconcile()
+			assert.Equal(t, "old", f.host())
+			assert.EqualValues(t, 2, f.replicas())
+			f.requireIdle()
+		})
+	}
+}
+
+func TestAnInvalidRecordIsNotDeployed(t *testing.T) {
+	runInstalled(t, "fallback", func(t *testing.T, f *fixture) {
+		f.engine.hooks.ValidateRecorded = func(map[string]any) error { return errors.New("the host is forged") }
+		f.fallbacks = []values.Fallback{fallbackTo("forged", 2)}
+		f.invalidate()
+		f.reconcile()
+		assert.Equal(t, "old", f.host())
+	})
 }

@@ -7,10 +7,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"slices"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
@@ -18,11 +17,11 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// refusedFallback is a fallback that could not be deployed. If isPartial is true, only some objects were left out.
+// refusedFallback is a fallback that could not be deployed. partial is set if only some objects were left out.
 type refusedFallback struct {
 	failure
-	message   string
-	isPartial bool
+	message string
+	partial omission
 }
 
 // deployFallback deploys the first fallback that the API server accepts. The status gets the digest of that fallback,
@@ -33,7 +32,7 @@ func (q *request) deployFallback(
 ) (requeue time.Duration, _ error) {
 	earlier := q.known.refusedFallbacks
 	q.known.refusedFallbacks = map[string]refusedFallback{}
-	for _, fallback := range fallbacks {
+	for i, fallback := range fallbacks {
 		request, err := q.fallbackRequest(ctx, fallback)
 		if _, isInvalid := errors.AsType[*values.BlockedError](err); isInvalid {
 			continue
@@ -47,26 +46,35 @@ func (q *request) deployFallback(
 			q.adoptObjects(o.objects)
 			return sooner(requeue, o.objects.Lag), nil
 		}
+		t := target{origin: recorded, request: request, fallback: fallback, isLastResort: i == len(fallbacks)-1}
 		failed := earlier[o.present.Inputs]
-		if failed.wait(o.present, time.Now()) == 0 {
-			q.writer.leftOut = nil
-			err = q.writeFallback(ctx, fallback, request, o)
-			if failed.isPartial = err == nil; failed.isPartial {
-				err = q.writer.leftOut
-			}
-			if !isFinal(err) {
-				return requeue, err
-			}
-			failed.message = text.OneLine("failed to deploy from the rollout record: "+err.Error(), text.MaxNote)
-			failed.count(o.present, time.Now())
+		if err := q.tryFallback(ctx, t, o, &failed); err != nil || failed.message == "" {
+			return requeue, err
 		}
 		q.reporter.fallbackWarning = cmp.Or(q.reporter.fallbackWarning, failed.message)
 		q.known.refusedFallbacks[o.present.Inputs] = failed
-		if requeue = sooner(requeue, failed.wait(o.present, time.Now())); failed.isPartial {
+		if requeue = sooner(requeue, failed.wait(failed.after, time.Now())); failed.partial.cause != nil {
 			break
 		}
 	}
 	return requeue, nil
+}
+
+// tryFallback deploys a fallback unless it has been refused a short time ago, and notes a refusal in failed.
+func (q *request) tryFallback(ctx context.Context, t target, o observation, failed *refusedFallback) (err error) {
+	if failed.wait(o.present, time.Now()) > 0 {
+		if t.known = failed.partial; t.known.cause != nil && o.mustDeploy { // The other objects follow a rollout.
+			_, err = q.writeFallback(ctx, t, o)
+		}
+		return err
+	}
+	failed.partial, err = q.writeFallback(ctx, t, o)
+	if err, failed.message = cmp.Or(err, failed.partial.cause), ""; !isFinal(err) {
+		return err
+	}
+	failed.message = text.OneLine("failed to deploy from the rollout record: "+err.Error(), text.MaxNote)
+	failed.count(q.afterWrites(ctx, o).present, time.Now())
+	return nil
 }
 
 func (q *request) fallbackRequest(ctx context.Context, fallback values.Fallback) (render.Request, error) {
@@ -79,49 +87,37 @@ func (q *request) fallbackRequest(ctx context.Context, fallback values.Fallback)
 
 // isFinal reports whether the same fallback would fail in the same way.
 func isFinal(err error) bool {
-	return apply.Refused(err) || errors.Is(err, values.ErrNoFallback) || errors.Is(err, render.ErrUnsupported) ||
-		errors.Is(err, apply.ErrFormerOwner)
+	res, _ := resultOfDeployment(err)
+	return res.outcome == refused || res.outcome == blocked || errors.Is(err, values.ErrNoFallback)
 }
 
-// writeFallback writes neither the objects of the store nor the Helm release, because both need the inputs.
-func (q *request) writeFallback(ctx context.Context, f values.Fallback, request render.Request, o observation) error {
-	if validate := q.hooks.Validate; validate != nil && f.Baseline != nil {
+// writeFallback writes neither the objects of the store nor the Helm release, because both need the inputs. It fails
+// unless it has written the workload.
+func (q *request) writeFallback(ctx context.Context, t target, o observation) (omission, error) {
+	if validate, f := q.hooks.Validate, t.fallback; validate != nil && f.Baseline != nil {
 		// A rule that is newer than the recorded spec must not stop an operation.
 		if err := validate(f.Resource); err != nil && validate(f.Baseline) == nil {
-			return fmt.Errorf("%w: %w", values.ErrNoFallback, err)
+			return omission{}, fmt.Errorf("%w: %w", values.ErrNoFallback, err)
 		}
 	}
-	rendered, err := q.chart.Render(request)
-	if err != nil {
-		return fmt.Errorf("%w: %w", values.ErrNoFallback, err)
-	}
-	staging := q.staging(ctx)
-	staging.Inputs = o.present.Inputs
-	b := batch{scope: allObjects, current: o.objects, isFallback: true}
-	if b.objects, b.record, err = f.Stage(ctx, staging, rendered.Objects); err != nil {
-		return err
-	}
-	before := maps.Clone(q.known.inventory.Objects)
-	changes, err := q.writer.write(ctx, b)
-	if err != nil {
-		q.known.mustDeploy = q.known.mustDeploy || q.writer.hasWritten
-		return err
-	}
-	s := stateUpgrade
+	t.reportAs = stateUpgrade
 	if o.hasRelease && o.present.Objects != o.deployed.Objects {
-		s = stateRepair
+		t.reportAs = stateRepair
 	}
-	q.reporter.recordChanges(ctx, q.metrics, s, o.present.Inputs, reportable(changes, s, before, o))
+	d, err := q.deployTarget(ctx, t, o)
+	if err != nil || slices.ContainsFunc(d.leftOut, isWorkload) {
+		return omission{}, cmp.Or(err, d.cause)
+	}
 	q.adoptKept(o.objects)
 	if !o.hasRelease { // The resource wakes from hibernation, or was restored.
 		q.reporter.status.DeployedRelease = &status.DeployedRelease{Name: render.ReleaseName(q.cr.GetName())}
 	}
 	digest := inventory.Digest{Inputs: o.present.Inputs, Objects: q.known.inventory.Digest()}
-	if q.writer.leftOut != nil {
+	if d.cause != nil {
 		digest.Objects = "" // The objects never match, so the missing ones are tried again.
 	}
 	q.reporter.status.DeployedRelease.InventoryDigest, q.known.mustDeploy = digest.String(), false
-	return nil
+	return d.omission, nil
 }
 
 // adoptKept makes the inventory show what a fallback neither writes nor prunes, so that it does not count as drift.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -13,23 +14,33 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 
-// keepDeployed is the action of the state Unusable. It reports the cause, and keeps the resource operable.
-func (q *request) keepDeployed(ctx context.Context, cause error) (result, error) {
-	result, err := blockedBy(cause)
-	o := q.observeObjects(ctx, observation{})
-	isIntact := o.present.Objects == o.deployed.Objects && !o.mustDeploy
-	if errors.Is(cause, values.ErrBusy) && (isIntact || !o.hasRelease) {
-		return result, err // The inputs are read in a moment.
+// fallBack keeps the resource operable after an action that could not deploy the spec. A refused change is tried again
+// after a backoff, or as soon as the inputs or the objects change.
+func (q *request) fallBack(ctx context.Context, o observation, res result) (result, error) {
+	if res.outcome == refused {
+		q.known.refused = slices.Clone(q.writer.refused)
 	}
-	requeue, operateErr := q.operate(ctx, o)
-	result.requeue = sooner(result.requeue, sooner(requeue, o.objects.Lag))
-	return result, errors.Join(err, operateErr)
+	requeue, err := q.operate(ctx, q.afterWrites(ctx, o))
+	res.requeue = sooner(res.requeue, sooner(requeue, o.objects.Lag))
+	if res.outcome != refused {
+		return res, err
+	}
+	after := q.afterWrites(ctx, o)
+	if err = errors.Join(err, after.failure); err != nil {
+		return result{outcome: unchanged}, errors.Join(res.refusal, err)
+	}
+	q.known.failure.count(after.present, time.Now())
+	res.requeue = sooner(res.requeue, backoff(q.known.failure.attempts))
+	return res, nil
 }
 
-// backOff is the action of the state BackingOff.
-func (q *request) backOff(ctx context.Context, o observation) (result, error) {
-	requeue, err := q.operate(ctx, o)
-	return result{outcome: unchanged, requeue: sooner(requeue, sooner(o.backoff, o.objects.Lag))}, err
+// afterWrites observes the objects again, but only after a write. Otherwise an object that the user has just deleted
+// would not cause the next attempt.
+func (q *request) afterWrites(ctx context.Context, o observation) observation {
+	if !q.writer.hasWritten {
+		return o
+	}
+	return q.observeObjects(ctx, o)
 }
 
 // operate keeps the objects right while a change is invalid or refused. It returns the time until a retry, or 0.
@@ -42,7 +53,7 @@ func (q *request) operate(ctx context.Context, o observation) (time.Duration, er
 	case o.failure != nil:
 		return 0, o.failure
 	case len(fallbacks) == 0:
-		return 0, q.repairDeployed(ctx)
+		return 0, q.repairDeployed(ctx, o)
 	}
 	return q.deployFallback(ctx, fallbacks, o)
 }
@@ -63,10 +74,9 @@ func (q *request) rememberValues(deployed render.Request) error {
 
 // repairDeployed repairs the deployed objects of a resource without a fallback. A new process does not know the
 // deployed values, and repairs nothing until a deployment succeeds.
-func (q *request) repairDeployed(ctx context.Context) error {
-	now, err := q.readObjects(ctx)
-	if err != nil || len(q.known.values) == 0 || now.Digest() == q.known.inventory.Digest() {
-		return err
+func (q *request) repairDeployed(ctx context.Context, o observation) (err error) {
+	if len(q.known.values) == 0 || o.present.Objects == q.known.inventory.Digest() {
+		return nil
 	}
 	previous := render.Request{Name: q.cr.GetName(), Namespace: q.cr.GetNamespace()}
 	if err := utiljson.Unmarshal(q.known.values, (*map[string]any)(&previous.Values)); err != nil {
@@ -80,11 +90,7 @@ func (q *request) repairDeployed(ctx context.Context) error {
 	if previous.Capabilities, err = q.discovery.Get(); err != nil {
 		return err
 	}
-	rendered, err := q.chart.Render(previous)
-	if err != nil {
-		return fmt.Errorf("render the deployed values: %w", err)
-	}
-	changes, err := q.writeRendered(ctx, q.reporter.deployedDigest().Inputs, now, rendered, driftedObjects)
-	q.reporter.recordChanges(ctx, q.metrics, stateRepair, "", changes)
-	return err
+	t := target{origin: remembered, request: previous, isLastResort: true, reportAs: stateRepair}
+	d, err := q.deployTarget(ctx, t, o)
+	return errors.Join(err, d.cause)
 }

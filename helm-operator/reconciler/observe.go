@@ -48,7 +48,7 @@ func (q *request) observe(ctx context.Context) observation {
 		return o
 	}
 	if o.desired, o.missingKinds, o.unusable = q.readInputs(ctx); o.unusable != nil {
-		return o
+		return q.observeObjects(ctx, o)
 	}
 	if o.present.Inputs, o.failure = q.chart.DigestOf(o.desired); o.failure != nil {
 		return o

@@ -89,20 +89,27 @@ func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
 	observed := q.observe(ctx)
 	state := decide(observed)
 	result, err := q.act(ctx, state, observed)
+	// A fallback must not undo the write of a failed action, or the next reconcile would start without a backoff.
+	keepsFailing := err != nil && q.known.errors.action.Message() != "" && !q.writer.hasWritten
+	if !errors.Is(err, errDeleted) && needsFallback(state, observed, result, keepsFailing) {
+		var fallbackErr error
+		result, fallbackErr = q.fallBack(ctx, observed, result)
+		err = errors.Join(err, fallbackErr)
+	}
 	q.reporter.setConditions(ctx, state, result, observed.missingKinds)
 
 	// A rollout goes on even if the deployment has failed, because a rollback must not depend on valid inputs.
 	if state.advancesRollout() && !errors.Is(err, errDeleted) {
 		var advanceErr error
-		result.requeue, advanceErr = q.advance(ctx, result.requeue, errors.Is(err, values.ErrBusy))
+		result.requeue, advanceErr = q.advance(ctx, result.requeue, result.outcome == busy)
 		err = errors.Join(err, advanceErr)
 	}
-	if err == nil && state != statePaused {
+	if err == nil && result.outcome != busy && state != statePaused {
 		err = q.pruneStored(ctx)
 	}
 
 	releaseInputs()
-	return q.report(ctx, result.requeue, errors.Join(err, q.finalizerErr, q.metadataErr))
+	return q.report(ctx, result, errors.Join(err, q.finalizerErr, q.metadataErr))
 }
 
 // act carries out the action of a state.
@@ -115,13 +122,13 @@ func (q *request) act(ctx context.Context, s state, o observation) (result, erro
 	case stateHibernate:
 		return q.hibernate(ctx)
 	case stateWaiting:
-		return blockedBy(o.unprepared)
+		return resultOf(o.unprepared)
 	case stateUnusable:
-		return q.keepDeployed(ctx, o.unusable)
+		return resultOf(o.unusable)
 	case stateUpToDate:
 		return q.confirm(ctx, o)
 	case stateBackingOff:
-		return q.backOff(ctx, o)
+		return result{outcome: unchanged, requeue: o.backoff}, nil
 	default: // Install, Upgrade and Repair differ only in how they are reported.
 		return q.deploy(ctx, s, o)
 	}

@@ -45,15 +45,20 @@ const (
 type results struct{ action, report repeated.Errors }
 
 // report ends a reconcile. It writes the status, and returns the time until the next reconcile.
-func (q *request) report(ctx context.Context, requeue time.Duration, err error) (time.Duration, error) {
+func (q *request) report(ctx context.Context, res result, err error) (time.Duration, error) {
 	if errors.Is(err, errDeleted) {
 		return 0, nil // Nothing is written for a deleted resource.
 	}
-	// A process that has not read the inputs yet would remove the warnings about them from the status.
-	lacksWarnings := errors.Is(err, values.ErrBusy) && q.known.values == nil
-	q.reportError(err, time.Now())
-	if requeue, err = q.retryAfter(ctx, requeue, err); lacksWarnings {
-		return requeue, err
+	requeue := wait.Jitter(busyRetry, 1)
+	// The labeler and the store can also be busy outside of an action.
+	isBusy := res.outcome == busy || errors.Is(err, values.ErrBusy)
+	switch q.reportError(err, isBusy, time.Now()); {
+	case !isBusy:
+		requeue, err = q.retryAfter(ctx, res.requeue, err)
+	case q.known.values == nil:
+		return requeue, nil // A process that has not read the inputs would remove their warnings from the status.
+	default:
+		err = nil
 	}
 	untilStatusChanges, statusErr := q.writeStatus(ctx)
 	requeue = sooner(requeue, q.observeReport(statusErr, time.Now()))
@@ -62,9 +67,9 @@ func (q *request) report(ctx context.Context, requeue time.Duration, err error) 
 
 // reportError records the result of the action. It shows an error that repeats in the condition Irreconcilable, and
 // removes the error when it has ended.
-func (q *request) reportError(err error, now time.Time) {
+func (q *request) reportError(err error, isBusy bool, now time.Time) {
 	seen, r := &q.known.errors, q.reporter
-	if !errors.Is(err, values.ErrBusy) && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+	if !isBusy && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		seen.action.Observe(err, now)
 	}
 	if message := cmp.Or(seen.action.Message(), seen.report.Message()); message != "" {
@@ -101,8 +106,6 @@ func (q *request) retryAfter(ctx context.Context, requeue time.Duration, err err
 	switch {
 	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		return 0, nil // The deletion of the resource comes as an event.
-	case errors.Is(err, values.ErrBusy):
-		return wait.Jitter(busyRetry, 1), nil
 	case apierrors.IsConflict(err) && q.known.errors.action.Message() == "":
 		log.FromContext(ctx).V(1).Info("reconciling again", "conflict", err.Error())
 		return conflictRetry, nil

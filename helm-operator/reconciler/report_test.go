@@ -58,7 +58,7 @@ func newRequest() (*request, *events.FakeRecorder) {
 // block reports an error of the inputs as a reconcile does.
 func block(t *testing.T, q *request, cause error) (result, error) {
 	t.Helper()
-	res, err := blockedBy(cause)
+	res, err := resultOf(cause)
 	q.reporter.setConditions(t.Context(), stateUnusable, res, "")
 	return res, err
 }
@@ -144,7 +144,7 @@ func TestOnlyErrorsThatPersistReachTheStatus(t *testing.T) {
 		now := time.Now()
 		isShown := func(action, report error) bool { // The action sets no condition, as during a pause.
 			now = now.Add(5 * time.Second)
-			q.reportError(action, now)
+			q.reportError(action, errors.Is(action, values.ErrBusy), now)
 			q.observeReport(report, now)
 			return meta.IsStatusConditionTrue(q.reporter.status.Conditions, status.Irreconcilable)
 		}

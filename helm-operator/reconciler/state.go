@@ -82,6 +82,7 @@ const (
 	applied                   // The objects match the custom resource.
 	refused                   // The API server has refused an object, and would refuse it again.
 	blocked                   // The custom resource cannot be rendered. The deployed objects stay.
+	busy                      // The work must give way to other resources, and goes on in the next reconcile.
 	hibernated                // The rendered objects are deleted.
 )
 
@@ -95,14 +96,30 @@ type result struct {
 	requeue time.Duration
 }
 
-// blockedBy turns a *values.BlockedError into a result, and returns all other errors.
-func blockedBy(err error) (result, error) {
+// resultOf turns a *values.BlockedError or values.ErrBusy into a result, and returns all other errors.
+func resultOf(err error) (result, error) {
 	block, ok := errors.AsType[*values.BlockedError](err)
 	switch {
+	case errors.Is(err, values.ErrBusy):
+		return result{outcome: busy}, nil
 	case !ok:
 		return result{outcome: unchanged}, err
 	case block.Waits:
 		return result{outcome: blocked, block: block, requeue: waitingRetry}, nil
 	}
 	return result{outcome: blocked, block: block}, nil
+}
+
+// needsFallback reports whether the last deployed spec must keep the resource operable after an action. keepsFailing
+// is true if the action's error has repeated, as when the webhook for one kind is down.
+func needsFallback(s state, o observation, res result, keepsFailing bool) bool {
+	switch s {
+	case stateUnusable, stateBackingOff:
+		hasDrifted := o.hasRelease && (o.present.Objects != o.deployed.Objects || o.mustDeploy)
+		return res.outcome != busy || hasDrifted // A busy resource reads its inputs in a moment.
+	case stateInstall, stateUpgrade, stateRepair:
+		return keepsFailing || res.outcome == refused || (res.outcome == blocked && !res.block.Waits)
+	default:
+		return false
+	}
 }

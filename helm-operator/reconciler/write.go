@@ -33,8 +33,8 @@ type writer struct {
 	ignored []config.IgnoreRule
 	// refused are the objects that the API server has refused.
 	refused []apply.Ref
-	// leftOut has the refusals of the objects without which a fallback was written.
-	leftOut error
+	// failed are the objects of the last batch whose check or write has failed, except by a conflict.
+	failed []apply.Ref
 	// hasWritten is true once a write was sent, even if that write has failed.
 	hasWritten bool
 }
@@ -42,7 +42,9 @@ type writer struct {
 // batch is what one call of [writer.write] writes.
 type batch struct {
 	objects []*unstructured.Unstructured
-	// final are supporting objects as they will be after the rollout, if that differs. They are only checked.
+	// leftOut are objects that are neither checked nor written.
+	leftOut []apply.Ref
+	// final are the objects as they will be after the rollout, or nil. They are only checked.
 	final   []*unstructured.Unstructured
 	scope   scope
 	current inventory.Current
@@ -77,6 +79,7 @@ func (w *writer) write(ctx context.Context, b batch) ([]apply.Change, error) {
 		Ignored: slices.Concat(w.controller.Watch.IgnoreDrift, w.ignored), Staging: b.hasCheckedTemplate,
 		HasFallback: b.hasFallback, JustRead: b.justRead,
 	}
+	w.failed = nil
 	c, err := w.check(ctx, applier, b)
 	if err != nil {
 		return nil, err
@@ -87,13 +90,13 @@ func (w *writer) write(ctx context.Context, b batch) ([]apply.Change, error) {
 			return nil, err
 		}
 	}
-	if err := w.writeSupporting(ctx, applier, b, c); err != nil {
+	if err := w.writeSupporting(ctx, applier, b, c); err != nil || slices.ContainsFunc(b.leftOut, isWorkload) {
 		return c.changes, err
 	}
 	// The check of a new pod can end only now if that pod needs a ServiceAccount among the supporting objects.
 	for i, plan := range c.workloads {
 		if c.workloads[i], err = applier.FinishCheck(ctx, plan); err != nil {
-			return c.changes, w.noteRefusal(plan.Ref, err)
+			return c.changes, w.noteFailure(plan.Ref, err)
 		}
 	}
 	if err := record(ctx, b.record); err != nil {
@@ -103,7 +106,10 @@ func (w *writer) write(ctx context.Context, b batch) ([]apply.Change, error) {
 		return c.changes, err
 	}
 	keep := func(ref apply.Ref) bool {
-		return c.digests[ref] != "" || ref.Kind == secretKind || (b.isFallback && admitsPods(ref))
+		// An object that was left out may be the replacement of this one.
+		isAwaited := func(other apply.Ref) bool { return other.Kind == ref.Kind && b.current.Cached[other] == nil }
+		return slices.ContainsFunc(b.leftOut, isAwaited) ||
+			c.digests[ref] != "" || ref.Kind == secretKind || (b.isFallback && admitsPods(ref))
 	}
 	pruned, err := w.prune(ctx, b.current, keep)
 	return append(c.changes, pruned...), err
@@ -144,7 +150,7 @@ func (w *writer) applyAll(ctx context.Context, applier apply.Writer, c *checked,
 func (w *writer) remember(c *checked, ref apply.Ref, change apply.Change, err error) error {
 	w.hasWritten = true
 	if err != nil {
-		return w.noteRefusal(ref, err)
+		return w.noteFailure(ref, err)
 	}
 	w.inventory.Wrote(ref, c.digests[ref], change.Metadata, time.Now())
 	if change.Verb != apply.Unchanged {

@@ -2,6 +2,8 @@
 
 package rolloutstate
 
+import "k8s.io/utils/ptr"
+
 // Admits reports whether the pods of a revision may get traffic. next is the revision that Kubernetes creates pods
 // from.
 func (p Plan) Admits(revision, next string) bool {
@@ -12,6 +14,12 @@ func (p Plan) Admits(revision, next string) bool {
 		return p.Policy.Requests == "" && p.State != Rejected && revision == next
 	}
 	return revision != "" && revision == p.Stable
+}
+
+// admits is [Plan.Admits] for the plan that follows from the record.
+func (r Record) admits(revision string) bool {
+	plan := Plan{Policy: r.Policy, FirstInstallation: r.Stable == nil, Stable: ptr.Deref(r.Stable, Revision{}).Name}
+	return plan.Admits(revision, revision)
 }
 
 // AwaitsVerdict reports whether the rollout gate checks the desired revision. It checks a first installation only if

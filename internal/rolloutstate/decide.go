@@ -12,7 +12,7 @@ import (
 func Decide(r Record, o Observation) Plan {
 	plan := Plan{Policy: r.Policy, Desired: r.Desired.Name, Hash: r.Desired.Hash, FirstInstallation: r.Stable == nil}
 	plan.State, plan.Verdict = stateOf(r, o)
-	plan.Stage, plan.Splits = stageOf(r, o, plan.State), r.splits(o)
+	plan.Stage, plan.Splits, plan.IsNarrowed = stageOf(r, o, plan.State), r.splits(o), r.IsNarrowed
 	if r.Stable != nil {
 		plan.Stable = r.Stable.Name
 	}

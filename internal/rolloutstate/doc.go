@@ -30,6 +30,8 @@
 //  6. If the canary failed, the state is Rejected. The sidecar deletes the pods that [Plan.Discards] returns, and they
 //     come back with the stable revision. After [Record.Retry], the steps are repeated.
 //
+// A candidate is also Rejected if Kubernetes cannot create its canary, or if the canary disappears while it fails.
+//
 // A candidate is Blocked, and gets no canary, if it adds a mistake that a canary cannot show, or if it would restart
 // gateways with an expired certificate. Without a gate, a change goes straight to Progressing. With or without a gate,
 // [Record.Refusal] keeps a change from being recorded if the change adds a key that does not match its certificate.
@@ -44,6 +46,10 @@
 //
 // While revisions listen on different ports, the Service selects the pods of one of them. The helm-operator switches
 // the Service before it writes the next plan. Until then, [Plan.Selected] keeps the last pod that the Service selects.
+//
+// While a canary exists, the Service selects only the stable revision. The Service narrows after the canary's creation,
+// because cloud load balancers add their own readiness gates only to pods that match a Service. [Plan.IsNarrowed] keeps
+// the other pods until the Service has widened again.
 //
 // # Kubernetes' current revision
 //

@@ -22,6 +22,8 @@ type Use struct {
 	IsNext bool
 	// Ready counts the ready pods, and Draining counts the terminating pods that still accept requests.
 	Ready, Draining int
+	// Unverified counts the pods that the rollout gate does not admit.
+	Unverified int
 }
 
 // InUse returns the desired revision, then the stable revision, and then the other revisions that pods run.
@@ -50,6 +52,8 @@ func (r Record) InUse(pods []Pod) []Use {
 			uses[at].Draining++
 		case pod.Ready:
 			uses[at].Ready++
+		case pod.GateClosed && !r.admits(pod.Revision):
+			uses[at].Unverified++
 		}
 	}
 	slices.SortFunc(uses[known:], func(a, b Use) int { return strings.Compare(a.Name, b.Name) })

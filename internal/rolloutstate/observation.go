@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 )
 
@@ -51,6 +52,8 @@ type Pod struct {
 	Ready, Terminating bool
 	// GateClosed is true if the pod waits for its readiness gate.
 	GateClosed bool
+	// GateReason and GateMessage say why the readiness gate is closed.
+	GateReason, GateMessage string
 	// AwaitsData is true if the pod was restored from a backup, and still waits for the data of its volumes.
 	AwaitsData bool
 	// Started is when the gateway's container last started. It is zero unless the container runs.
@@ -64,10 +67,11 @@ func PodOf(pod *corev1.Pod) Pod {
 	if running := gatewaypod.Container(pod).State.Running; running != nil {
 		started = running.StartedAt.Time
 	}
+	gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate)
 	return Pod{
 		Name: pod.Name, Revision: pod.Labels[appsv1.ControllerRevisionHashLabelKey],
 		Ready: ready, Terminating: pod.DeletionTimestamp != nil, GateClosed: gatewaypod.GateClosed(pod),
-		AwaitsData: gatewaypod.AwaitsData(pod), Started: started,
+		AwaitsData: gatewaypod.AwaitsData(pod), Started: started, GateReason: gate.Reason, GateMessage: gate.Message,
 	}
 }
 

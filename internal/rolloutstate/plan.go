@@ -62,6 +62,8 @@ type Plan struct {
 	Policy  Policy  `json:"policy,omitzero"`
 	// Selected is a revision whose last pod must stay, because the client Service does not select the new pods yet.
 	Selected string `json:"selected,omitempty"`
+	// IsNarrowed is [Record.IsNarrowed]. No ready pod is replaced until the client Service has widened again.
+	IsNarrowed bool `json:"isNarrowed,omitempty"`
 	// Splits are the pairs of revisions in use that cannot peer. See [Plan.SameGroup].
 	Splits []Split `json:"splits,omitempty"`
 	// Hash identifies the template in the StatefulSet.
@@ -99,6 +101,9 @@ func (p Plan) MayReplace(target string, pods []Pod) bool {
 // AwaitsService reports whether a pod must stay until the client Service selects the other ready pods.
 func (p Plan) AwaitsService(name string, pods []Pod) bool {
 	serving := slices.DeleteFunc(slices.Clone(pods), func(pod Pod) bool { return !pod.Ready || pod.Terminating })
+	if p.IsNarrowed {
+		return slices.ContainsFunc(serving, func(pod Pod) bool { return pod.Name == name })
+	}
 	selected := slices.DeleteFunc(slices.Clone(serving), func(pod Pod) bool { return !pod.runs(p.Selected) })
 	return len(selected) == 1 && selected[0].Name == name && len(serving) > 1
 }

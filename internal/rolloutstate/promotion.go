@@ -7,7 +7,7 @@ import (
 // Desire returns the record after the chart has rendered a revision. A rejection ends when the template changes.
 func (r Record) Desire(rendered Revision, policy Policy) Record {
 	if rendered.Hash != r.Desired.Hash {
-		r.Rejection = Verdict{}
+		r.Rejection, r.Failure = Verdict{}, Verdict{}
 	}
 	for _, known := range []*Revision{r.Previous, r.Stable, &r.Desired} {
 		if known != nil && known.Hash == rendered.Hash {
@@ -24,7 +24,7 @@ func (r Record) Desire(rendered Revision, policy Policy) Record {
 // Observe returns the record after an observation. It learns the names that Kubernetes gave to the templates, stores
 // a rejection, promotes the desired revision once that revision has worked, and notes the groups that are given up.
 func (r Record) Observe(o Observation) Record {
-	return r.learnNames(o.Set).refreshStable().promote(o).giveUpGroups(o)
+	return r.learnNames(o.Set).refreshStable().promote(o).followCanary(o).giveUpGroups(o)
 }
 
 func (r Record) promote(o Observation) Record {
@@ -37,7 +37,7 @@ func (r Record) promote(o Observation) Record {
 	if o.VerdictFor == r.Desired.Name {
 		verdict = o.Verdict.Under(r.Policy)
 	}
-	if verdict.Rejected() {
+	if verdict.Rejected() && !r.Rejection.Under(r.Policy).Rejected() {
 		r.Rejection = verdict
 	}
 	if verdict.Passed || accepted || r.hasWorked(o) {

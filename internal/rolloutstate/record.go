@@ -2,6 +2,7 @@ package rolloutstate
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"crypto/sha256"
@@ -9,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -124,14 +126,18 @@ type Record struct {
 	Previous *Revision `json:"previous,omitempty"`
 	// Superseded has the name, the support and the peerings of each other revision that pods still run.
 	Superseded []Revision `json:"superseded,omitempty"`
-	// Arrangement is the digest of what the deployed objects have for other revisions than Desired, or empty.
-	Arrangement string `json:"arrangement,omitempty"`
+	// Arranged has the settings with which the objects around the pods were last rendered.
+	Arranged json.RawMessage `json:"arranged,omitempty"`
+	// IsNarrowed is true while the client Service keeps unverified pods out.
+	IsNarrowed bool `json:"isNarrowed,omitempty"`
 	// Selected is the older revision that the client Service selects until it switches to Desired, or empty.
 	Selected string `json:"selected,omitempty"`
 	// Dropped are the fields of the spec that a foreign CRD has dropped. Desired has their last values.
 	Dropped []string `json:"dropped,omitempty"`
 	// Rejection is the verdict against Desired. The record keeps it, because a restore loses the DataPowerRollouts.
 	Rejection Verdict `json:"rejection,omitzero"`
+	// Failure is the check that the canary is failing. It becomes the Rejection if the canary disappears.
+	Failure Verdict `json:"failure,omitzero"`
 	// GivenUp are the groups whose data may be lost, although the gateways of Desired cannot join them.
 	GivenUp []Group `json:"givenUp,omitempty"`
 	// Policy is how Desired is rolled out.
@@ -155,6 +161,22 @@ func (r Record) Contradicts(deployed string) bool {
 func (r Record) Knows(name string) bool {
 	hasName := func(known *Revision) bool { return known != nil && known.Name == name }
 	return hasName(&r.Desired) || hasName(r.Stable) || hasName(r.Previous)
+}
+
+// Edit returns the record after a change of each of its revisions. It does not change the original.
+func (r Record) Edit(change func(*Revision) error) (Record, error) {
+	r.Superseded = slices.Clone(r.Superseded)
+	err := change(&r.Desired)
+	for _, known := range []**Revision{&r.Stable, &r.Previous} {
+		if *known != nil {
+			*known = new(**known)
+			err = cmp.Or(err, change(*known))
+		}
+	}
+	for i := range r.Superseded {
+		err = cmp.Or(err, change(&r.Superseded[i]))
+	}
+	return r, err
 }
 
 // Encode returns the record as it is stored under [RecordKey].

@@ -29,19 +29,12 @@ func (r Record) MoveTo(namespace, service string) Record {
 	inTemplate := strings.NewReplacer(label(r.Namespace), label(namespace), peers(r.Namespace), peers(namespace))
 	inSet := strings.NewReplacer(label(r.Namespace), label(namespace), field(r.Namespace), field(namespace))
 
-	move := func(old *Revision) *Revision {
-		if old == nil {
-			return nil
-		}
-		moved, renewed := *old, NewRevision([]byte(inTemplate.Replace(string(old.Template))))
+	r, _ = r.Edit(func(moved *Revision) error {
+		renewed := NewRevision([]byte(inTemplate.Replace(string(moved.Template))))
 		moved.Name, moved.Hash, moved.Template = "", renewed.Hash, renewed.Template
-		if old.Support != nil {
-			moved.Support = []byte(inSet.Replace(string(old.Support)))
-		}
-		return &moved
-	}
-	r.Desired, r.Stable, r.Previous = *move(&r.Desired), move(r.Stable), move(r.Previous)
-	r.Superseded, r.Selected = nil, ""
+		return nil
+	})
+	r.Superseded, r.Selected, r.Arranged = nil, "", nil
 	r.Namespace, r.StatefulSet = namespace, []byte(inSet.Replace(string(r.StatefulSet)))
 	return r
 }

@@ -20,6 +20,8 @@ type Verdict struct {
 	Message string `json:"message,omitempty"`
 	// Port is an exposed port that the revision has closed, if that is the reason.
 	Port int32 `json:"port,omitempty"`
+	// Ports identifies all exposed ports if the reason is a closed port whose number is unknown.
+	Ports string `json:"ports,omitempty"`
 	// Settings identifies the settings of the gate that rejected the revision.
 	Settings string `json:"settings,omitempty"`
 	// Retry is the [Policy.Retry] under which the revision was rejected.
@@ -60,6 +62,13 @@ func Reject(gate *v1beta3.RolloutGate, reason, message string) Verdict {
 	return Verdict{Reason: reason, Message: message, Settings: settingsOf(gate)}
 }
 
+// Reject returns the verdict of a trial that has failed under the policy.
+func (p Policy) Reject(reason, message string) Verdict {
+	verdict := Reject(p.Gate, reason, message)
+	verdict.Retry, verdict.Requests = p.Retry, p.Requests
+	return verdict
+}
+
 // Under returns the verdict as it applies under a policy. A rejection ends with a retry, when the settings of the gate
 // change, or when the closed port is no longer exposed. The revision is then verified again. A verdict holds only for
 // the requests that it was made with, even if the revision has passed.
@@ -69,7 +78,7 @@ func (v Verdict) Under(policy Policy) Verdict {
 		return Verdict{}
 	case v.Passed:
 		return v
-	case v.IsRetried(policy):
+	case v.IsRetried(policy), v.Ports != "" && v.Ports != fmt.Sprint(policy.Ports):
 		return Verdict{}
 	case v.Settings != settingsOf(policy.Gate), v.Port != 0 && !slices.Contains(policy.Ports, v.Port):
 		return Verdict{}

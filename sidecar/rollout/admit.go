@@ -5,12 +5,14 @@ package rollout
 import (
 	"context"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
 
 // open opens the readiness gates of the admitted pods, even before their containers are ready. But while another
@@ -44,4 +46,16 @@ func (r *Roller) open(ctx context.Context, g Gateways, plan rolloutstate.Plan, m
 func serves(pod *corev1.Pod) bool {
 	ready, _ := gatewaypod.Ready(pod)
 	return ready && pod.DeletionTimestamp == nil
+}
+
+// awaitsLoadBalancer reports whether the canary has a load balancer's readiness gate, and was admitted a moment ago.
+// GKE opens its gate early for a pod that no Service selects. The minute is a margin, and not a measured time.
+func awaitsLoadBalancer(state State) bool {
+	isOutdated := func(pod *corev1.Pod) bool { return inspection.Outdated(state.Set, pod) }
+	updated := slices.DeleteFunc(slices.Clone(state.Pods), isOutdated)
+	if len(updated) != 1 || len(updated[0].Spec.ReadinessGates) < 2 {
+		return false
+	}
+	admitted := gatewaypod.Condition(updated[0], datapower.PodConditionRolloutGate).LastTransitionTime
+	return state.now.Sub(admitted.Time).Abs() < time.Minute
 }

@@ -173,6 +173,8 @@ type State struct {
 	Plan rolloutstate.Plan
 	// Overdue is [peering.Patience.Overdue].
 	Overdue func(peering.Wait) bool
+
+	now time.Time
 }
 
 // Decide returns the next step.
@@ -306,6 +308,10 @@ func replace(state State, next *corev1.Pod) Step {
 	}
 	if state.Plan.AwaitsService(next.Name, rolloutstate.PodsOf(state.Pods)) {
 		step.Reason, step.Message = ReasonReplacingGateway, "waiting until the Service selects the updated pods"
+		return step
+	}
+	if awaitsLoadBalancer(state) {
+		step.Reason, step.Message = ReasonReplacingGateway, "waiting a minute for the load balancer to add the canary"
 		return step
 	}
 	if state.Unknown != "" && len(state.Pods) > 1 && !state.MayMendAccess && !state.Accepted {

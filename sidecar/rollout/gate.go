@@ -41,12 +41,14 @@ type Gateways struct {
 }
 
 // GateMemory is what [Roller.Gate] keeps between reconciles. Verdicts and timeouts are in the API server, so a new process
-// only repeats some readings.
+// only repeats some readings, and the wait for a canary that does not exist.
 type GateMemory struct {
 	// revision is the update revision that the other fields are about.
 	revision string
 	// next is the earliest time of the next reading.
 	next time.Time
+	// missingSince is the time since which Kubernetes has not created the canary, or zero.
+	missingSince time.Time
 	// clean identifies the container that passed the last check. unusable identifies a container whose REST management
 	// is unavailable.
 	clean, unusable string
@@ -69,6 +71,11 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 		*memory = GateMemory{revision: status.UpdateRevision, changed: memory.revision != "" || len(oldGateways(g)) > 0}
 	}
 	plan := rolloutstate.PlanOf(g.Set)
+	if !lacksCanary(g, plan) {
+		memory.missingSince = time.Time{}
+	} else if memory.missingSince.IsZero() {
+		memory.missingSince = r.Clock.Now()
+	}
 	if err := r.open(ctx, g, plan, memory); err != nil {
 		return 0, err
 	}
@@ -81,6 +88,8 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 	switch {
 	case plan.FirstInstallation && plan.Verdict.Rejected():
 		err = r.explainHold(ctx, g)
+	case plan.State == rolloutstate.Rejected && needsVerdict(plan, current): // The canary was deleted while it failed.
+		err = r.record(ctx, current, plan.Verdict)
 	case !plan.AwaitsVerdict():
 		wait, err = r.warn(ctx, g, memory)
 	case !needsVerdict(plan, current):
@@ -149,7 +158,7 @@ func (r *Roller) verify(
 ) (time.Duration, error) {
 	pod := candidate(g)
 	if pod == nil {
-		return 0, nil
+		return r.awaitCanary(ctx, plan, current, memory)
 	}
 	t := trial{pod: pod, timeout: gateTimeout(plan.Policy.Gate)}
 	t.readiness = time.Duration(max(0, min(ptr.Deref(g.Service.Spec.ReadinessTimeoutSeconds, 0), math.MaxInt32))) * time.Second
@@ -189,6 +198,20 @@ func (r *Roller) verify(
 	return r.conclude(ctx, pod, plan, current, result)
 }
 
+// awaitCanary rejects a candidate whose pod Kubernetes has not created within the gate's timeout.
+func (r *Roller) awaitCanary(
+	ctx context.Context, plan rolloutstate.Plan, current *v1beta1.DataPowerRollout, memory *GateMemory,
+) (time.Duration, error) {
+	if memory.missingSince.IsZero() {
+		return 0, nil
+	}
+	if wait := max(gateTimeout(plan.Policy.Gate), creationTimeout) - r.Clock.Since(memory.missingSince); wait > 0 {
+		return wait, nil
+	}
+	return 0, r.record(ctx, current, plan.Policy.Reject(ReasonGatewayFailed,
+		"Kubernetes could not create the canary's pod; the StatefulSet's events name the cause"))
+}
+
 // gateTimeout returns how long the canary may fail a check.
 func gateTimeout(gate *v1beta3.RolloutGate) time.Duration {
 	return time.Duration(ptr.Deref(gate.TimeoutSeconds, defaultTimeout)) * time.Second
@@ -215,9 +238,8 @@ func (r *Roller) conclude(
 	if result.comparison != "" {
 		message += "; " + result.comparison
 	}
-	verdict := rolloutstate.Reject(policy.Gate, result.reason, message)
-	verdict.Retry, verdict.Requests, verdict.Port = policy.Retry, policy.Requests, result.port
-	verdict.FirstInstallation = plan.FirstInstallation
+	verdict := policy.Reject(result.reason, message)
+	verdict.Port, verdict.FirstInstallation = result.port, plan.FirstInstallation
 	return 0, r.record(ctx, current, verdict)
 }
 

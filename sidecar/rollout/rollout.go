@@ -239,7 +239,7 @@ func (r *Roller) plan(
 	ctx context.Context, service *v1beta3.DataPowerService, current *v1beta1.DataPowerRollout, state State,
 ) (step Step, err error) {
 	state.Plan, state.Accepted = rolloutstate.PlanOf(state.Set), rolloutstate.Accepted(service, current.Name)
-	state.Verdict = state.Plan.Verdict
+	state.Verdict, state.now = state.Plan.Verdict, r.Clock.Now()
 	if state.Plan.Hash == "" && service.Spec.RolloutGate != nil {
 		state.Plan.State = rolloutstate.Paused // No canary can be promoted until the helm-operator has written a plan.
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
@@ -23,6 +24,8 @@ const (
 	defaultTimeout = 120
 	// managementTimeout is the least time that REST management gets: no probe waits for it.
 	managementTimeout = 15 * time.Second
+	// creationTimeout is the least time that Kubernetes gets to create the canary.
+	creationTimeout = 10 * time.Second
 	// readingPause is the time between two readings of the rollout gate.
 	readingPause = 2 * time.Second
 )
@@ -74,6 +77,10 @@ func (t trial) decide() outcome {
 			wait: limit, reason: ReasonGatewayFailed,
 			message: "the gateway cannot start: " + text.OneLine(why, text.MaxNote),
 		}
+	case !containersReady(t.pod) && peeringstart.PodOf(t.pod).Sign.Word == peeringstart.Wait:
+		// The reason differs from the next one, so the time for the start counts from the sign that permits it.
+		limit = max(limit, cmp.Or(t.start, gatewaypod.DefaultStartTimeout))
+		result.reason, result.message = datapower.ReasonWaitingForPeering, "the gateway waits for its turn to start"
 	case !containersReady(t.pod):
 		limit = max(limit, cmp.Or(t.readiness, t.start, gatewaypod.DefaultStartTimeout))
 		result = outcome{wait: limit, reason: ReasonGatewayStarting, message: "the containers are not ready"}
@@ -139,6 +146,14 @@ func candidate(g Gateways) *corev1.Pod {
 		}
 	}
 	return found
+}
+
+// lacksCanary reports whether Kubernetes should create the canary now, but has not done so.
+func lacksCanary(g Gateways, plan rolloutstate.Plan) bool {
+	isOrdered := g.Set.Spec.PodManagementPolicy != appsv1.ParallelPodManagement
+	waitsForOthers := isOrdered && slices.ContainsFunc(g.Pods, func(pod *corev1.Pod) bool { return !serves(pod) })
+	return plan.State == rolloutstate.Verifying && plan.Stage == rolloutstate.UseDesired && !waitsForOthers &&
+		candidate(g) == nil && missingPods(State{Set: g.Set, Pods: g.Pods}) > 0
 }
 
 // oldGateways returns the ready pods of previous revisions. It leaves out terminating pods: the operator quiesces

@@ -31,7 +31,7 @@ type GateRequest struct {
 	Path string `json:"path,omitempty"`
 
 	// Host is the value of the header Host. With TLS, it is also the server name, and the gateway's certificate must be
-	// valid for it. The request always goes to the pod's address.
+	// valid for it. The request always goes to the pod's address. An entry Host in headers replaces only the header.
 	// Default: the pod's address and the port.
 	// +optional
 	// +kubebuilder:validation:MaxLength=259

@@ -7539,7 +7539,7 @@ spec:
                         host:
                           description: |-
                             Host is the value of the header Host. With TLS, it is also the server name, and the gateway's certificate must be
-                            valid for it. The request always goes to the pod's address.
+                            valid for it. The request always goes to the pod's address. An entry Host in headers replaces only the header.
                             Default: the pod's address and the port.
                           maxLength: 259
                           pattern: ^[a-zA-Z0-9_.-]+(:[0-9]{1,5})?$

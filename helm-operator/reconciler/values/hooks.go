@@ -18,6 +18,8 @@ type Hooks struct {
 	// All other fields may be nil. Validate returns a *BlockedError for an invalid resource. It runs before Values, and
 	// only after a change of the spec or the annotations.
 	Validate func(cr *unstructured.Unstructured) error
+	// ValidateRecorded checks chart values that come from a record, because a tenant can forge the record.
+	ValidateRecorded func(values map[string]any) error
 	// Complete may add fields to the spec before anything reads it. It runs after [Stager.Load].
 	Complete func(ctx context.Context, cr *unstructured.Unstructured) error
 	// Fallbacks returns what to deploy while the resource is invalid or refused, the best choice first. Without a

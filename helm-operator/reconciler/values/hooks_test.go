@@ -55,7 +55,8 @@ func emptyHooks(hooks values.Hooks) (names []string) {
 
 func TestEachOptionalInterfaceBecomesAHook(t *testing.T) {
 	hooks := values.HooksOf(everything{})
-	assert.Equal(t, []string{"ReferencedKinds", "Validate", "Complete", "Fallbacks", "Labeler"}, emptyHooks(hooks))
+	assert.Equal(t, []string{"ReferencedKinds", "Validate", "ValidateRecorded",
+		"Complete", "Fallbacks", "Labeler"}, emptyHooks(hooks))
 
 	isRecorded, recordErr := hooks.Rollout.IsRecorded(t.Context(), values.Staging{DeployedInputs: "any"})
 	require.NoError(t, recordErr)

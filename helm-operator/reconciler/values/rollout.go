@@ -82,7 +82,13 @@ type Staging struct {
 	// same response, which saves a request.
 	Live client.Reader
 	// Serves, which may be nil, reports whether the API server serves a kind. It is true in case of doubt.
+	//
+	// Deprecated: The reconciler leaves it nil. Render returns only objects of served kinds.
 	Serves func(schema.GroupVersionKind) bool
+	// Render renders the objects of [Stager.Stage] again, with recorded settings merged over the spec.
+	Render func(settings map[string]any) ([]*unstructured.Unstructured, error)
+	// LeftOut are the objects that the reconciler will not write, because the API server does not accept them.
+	LeftOut []apply.Ref
 	// Inputs is the digest of the inputs that [Stager.Stage] got the objects of. DeployedInputs is the digest of the
 	// inputs that the status names, and is empty before the first deployment.
 	Inputs, DeployedInputs string

@@ -52,7 +52,11 @@ func aServiceCanBeOperatedWhileItsChangeCannotBeDeployed(t *testing.T) {
 			s.reaches("gw-0:8080", "gw-1:8080")
 			assert.Equal(t, good, s.Field("pod/gw-1", podRevision))
 			s.Says("dp/gw", c.condition, c.reason)
-			s.StaysIdle(both[0].User, s.Idle(both[0].User))
+			user := both[0].User
+			if mark := s.Idle(user); c.condition == "ReleaseFailed" { // The operator is idle only between two attempts.
+				s.Eventually("the spec is tried again", func() bool { return len(s.Requests(user, mark)) > 0 })
+			}
+			s.StaysIdle(user, s.Idle(user))
 		})
 	}
 }

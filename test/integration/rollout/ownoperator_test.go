@@ -35,6 +35,7 @@ func namespaced(e *env.Env) []env.Command {
 func TestWithAnOperatorForEachNamespace(t *testing.T) {
 	for name, test := range map[string]func(*testing.T){
 		"crash":         aCrashAfterEveryWriteChangesNoOutcome,
+		"forged":        aCorrectlySealedRecordGivesATenantNothing,
 		"operations":    aServiceCanBeOperatedWhileItsChangeCannotBeDeployed,
 		"peering":       aChangeOfThePeeringOutlastsALostRecordAndRestarts,
 		"chartvalues":   aRunningServiceGetsItsRolloutGateFromTheChartValues,

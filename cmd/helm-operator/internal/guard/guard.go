@@ -4,10 +4,12 @@ package guard
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -31,14 +33,27 @@ func New(service *config.Service) (*Guard, error) {
 
 // Validate is the hook of that name in [values.Hooks]. Messages contain field paths, never values.
 func (g *Guard) Validate(cr *unstructured.Unstructured) error {
-	if problems := g.problems(cr); len(problems) > 0 {
+	var problems []string
+	for _, problem := range g.problems(cr) {
+		problems = append(problems, problem.Error())
+	}
+	if len(problems) > 0 {
 		return &values.BlockedError{Reason: datapower.ReasonInvalid, Message: strings.Join(problems, "; ")}
 	}
 	return nil
 }
 
+// ValidateRecorded is the hook of that name in [values.Hooks]. It checks spec.expose.ports, because a tenant may not
+// write routes. The chart's schema checks the other fields, so that a newer rule stops no operation.
+func (g *Guard) ValidateRecorded(recorded map[string]any) error {
+	cr := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"expose": recorded["expose"]}}}
+	cr.SetGroupVersionKind(v1beta3.GroupVersion.WithKind("DataPowerService"))
+	isElsewhere := func(problem *field.Error) bool { return !strings.HasPrefix(problem.Field, "spec.expose.ports") }
+	return slices.DeleteFunc(g.problems(cr), isElsewhere).ToAggregate()
+}
+
 // problems returns the validation errors of the effective spec. The hook Values reports decoding errors.
-func (g *Guard) problems(cr *unstructured.Unstructured) []string {
+func (g *Guard) problems(cr *unstructured.Unstructured) field.ErrorList {
 	stored, _ := cr.Object["spec"].(map[string]any)
 	spec, err := g.config.EffectiveSpec(stored)
 	if err != nil {
@@ -60,9 +75,5 @@ func (g *Guard) problems(cr *unstructured.Unstructured) []string {
 	}
 	found, _ := validation.Stored(svc, g.config.Catalogue)
 	unfit, _ := validation.Exposure(svc, nil)
-	var problems []string
-	for _, problem := range append(found, unfit...) {
-		problems = append(problems, problem.Error())
-	}
-	return problems
+	return append(found, unfit...)
 }

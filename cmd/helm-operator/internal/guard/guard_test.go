@@ -72,15 +72,15 @@ func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
 func TestTheEffectiveSpecIsValidated(t *testing.T) {
 	source, err := render.Load("../../../../helm-charts/datapowerservice")
 	require.NoError(t, err)
-	problems := func(storedVersion, override string) []string {
+	problems := func(storedVersion, override string) error {
 		service, err := config.NewService(source.Values(), map[string]any{"version": override}, nil)
 		require.NoError(t, err)
 		g, err := New(service)
 		require.NoError(t, err)
-		return g.problems(minimalService(t, storedVersion))
+		return g.Validate(minimalService(t, storedVersion))
 	}
-	assert.Empty(t, problems("unknown", "10.6-lts"))
-	assert.NotEmpty(t, problems("10.6-lts", "unknown"))
+	assert.NoError(t, problems("unknown", "10.6-lts"))
+	assert.Error(t, problems("10.6-lts", "unknown"))
 }
 
 // The chart treats most empty maps as absent. So an accepted empty map must not stop the deployment of all services.
@@ -106,4 +106,22 @@ func minimalService(t *testing.T, version string) *unstructured.Unstructured {
   metadata: {name: gw},
   spec: {license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC}, version: `+version+`}}`), &cr.Object))
 	return cr
+}
+
+func TestRecordedPortsFollowTheRulesOfASpec(t *testing.T) {
+	g := testGuard(t)
+	for fields, want := range map[string]string{
+		"ingress: {host: a}":                              "",
+		"ingress: {host: a, annotations: {'a b': c}}":     "spec.expose.ports[0].ingress.annotations",
+		"route: {parentRefs: [{kind: Service, name: a}]}": "spec.expose.ports[0].route.parentRefs[0]",
+	} {
+		var recorded map[string]any
+		text := "{version: unknown, expose: {ports: [{name: a, port: 80, " + fields + "}]}}"
+		require.NoError(t, yaml.Unmarshal([]byte(text), &recorded))
+		if err := g.ValidateRecorded(recorded); want == "" {
+			assert.NoError(t, err)
+		} else {
+			assert.ErrorContains(t, err, want)
+		}
+	}
 }

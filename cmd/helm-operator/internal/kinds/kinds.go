@@ -38,7 +38,7 @@ func (m *Hooks) For(w config.Watch) (values.Hooks, error) {
 	mgr := m.Manager
 	hooks := datapowerservice.NewHooks(mgr.GetCache(), mgr.GetAPIReader(), mgr.GetClient(), m.Config.Service)
 	validator, err := guard.New(m.Config.Service)
-	hooks.Validate = validator.Validate
+	hooks.Validate, hooks.ValidateRecorded = validator.Validate, validator.ValidateRecorded
 	return hooks, err
 }
 

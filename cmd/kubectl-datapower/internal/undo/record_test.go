@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
@@ -96,6 +97,30 @@ func TestUndoKeepsSettingsThatRestartNoGateway(t *testing.T) {
 func TestUndoSendsClientsBackToThePortOfTheEarlierRevision(t *testing.T) {
 	const moved = "expose: {ports: [{name: web, port: 8080, targetPort: 8008}]}"
 	assertUndone(t, NewShop(t, exposed).Deploy(moved, badImage).Reject().Terminal(newTerminal), exposed)
+}
+
+func TestUndoRestoresTheEntriesWithWhichTheRevisionHasServed(t *testing.T) {
+	const (
+		web    = "{name: web, port: 80, targetPort: 8080}"
+		moved  = "{name: web, port: 80, targetPort: 8082}"
+		secure = "{name: secure, port: 443, targetPort: 8443}"
+		admin  = "{name: admin, port: 9090}"
+	)
+	with := func(ports string) string { return "expose: {ports: [" + ports + "]}" }
+	for name, c := range map[string]struct{ recorded, served, live, want string }{
+		"the spec came before its listener": {moved, web, moved, web},
+		"another entry replaced the port":   {web, web, secure, web},
+		"an old listener was exposed":       {web, web, web + "," + admin, web + "," + admin},
+		"a dead entry stayed":               {web + "," + secure, web + "," + secure, secure, secure},
+	} {
+		t.Run(name, func(t *testing.T) {
+			shop := NewShop(t, with(c.recorded))
+			shop.Record.Stable.Support = MustJSON(t, expose.Listeners{
+				Entries: expose.Entries(SpecWith(t, with(c.served)).Expose), Open: []int32{8080, 9090},
+			})
+			assertUndone(t, shop.Deploy(with(c.live), badImage).Promote().Terminal(newTerminal), with(c.want))
+		})
+	}
 }
 
 func TestUndoRestoresTheListenerOfAPortAndKeepsNarrowerSourceRanges(t *testing.T) {

@@ -37,11 +37,15 @@ func fieldsOf(spec v1beta3.DataPowerServiceSpec) (specFields, error) {
 }
 
 // recordedFields decodes a recorded spec. Its persistent volumes get the size and deleteClaim of the live spec: a
-// volume cannot shrink, and an undo must not decide that data is deleted.
-func recordedFields(recorded []byte, live v1beta3.DataPowerServiceSpec) (specFields, error) {
+// volume cannot shrink, and an undo must not decide that data is deleted. If the operator has held entries of
+// spec.expose back, the result has the entries with which the revision has served.
+func recordedFields(recorded []byte, live v1beta3.DataPowerServiceSpec, served expose.Listeners) (specFields, error) {
 	var spec v1beta3.DataPowerServiceSpec
 	if err := json.Unmarshal(recorded, &spec); err != nil {
 		return nil, fmt.Errorf("read the recorded spec: %w", err)
+	}
+	if !servesAll(served, spec.Expose) {
+		spec.Expose.Ports = expose.Ports(served.Entries, spec.Expose.Type)
 	}
 	for i, earlier := range spec.Storage {
 		for _, volume := range live.Storage {
@@ -51,6 +55,14 @@ func recordedFields(recorded []byte, live v1beta3.DataPowerServiceSpec) (specFie
 		}
 	}
 	return fieldsOf(spec)
+}
+
+// servesAll reports whether a revision has the listeners for spec.expose. It is true if the listeners are unknown.
+func servesAll(served expose.Listeners, exposed *v1beta3.Expose) bool {
+	isUnserved := func(e expose.Entry) bool { // A target that was dead for the revision too is no reason to go back.
+		return !served.MaySpeak(e) || (!served.Serves(e) && !slices.ContainsFunc(served.Entries, e.SameTarget))
+	}
+	return len(served.Entries) == 0 || !slices.ContainsFunc(expose.Entries(exposed), isUnserved)
 }
 
 // applyTo returns a copy of the service with this spec.
@@ -85,7 +97,7 @@ func (s specFields) differences(other specFields) []string {
 
 // changesListenerOf reports whether a port that an earlier spec exposes has another target port or protocol now. Such
 // an edit goes together with a change of the gateway's listener, and the earlier revision has the earlier listener.
-func (s specFields) changesListenerOf(earlier specFields) bool {
+func (s specFields) changesListenerOf(earlier specFields, served expose.Listeners) bool {
 	var before, after v1beta3.Expose
 	if json.Unmarshal(earlier["expose"], &before) != nil || json.Unmarshal(s["expose"], &after) != nil {
 		return false // One of the specs exposes nothing.
@@ -97,15 +109,15 @@ func (s specFields) changesListenerOf(earlier specFields) bool {
 	for _, port := range before.Ports {
 		listeners[port.Name] = listenerOf(port)
 	}
-	return slices.ContainsFunc(after.Ports, func(port v1beta3.ExposedPort) bool {
+	return !servesAll(served, &after) || slices.ContainsFunc(after.Ports, func(port v1beta3.ExposedPort) bool {
 		listener, found := listeners[port.Name]
 		return found && listener != listenerOf(port)
 	})
 }
 
 // fittedTo returns a spec whose ports and requests fit the gateways of an earlier spec.
-func (s specFields) fittedTo(earlier specFields) (specFields, error) {
-	fitted, err := s.withPortsOf(earlier)
+func (s specFields) fittedTo(earlier specFields, served expose.Listeners) (specFields, error) {
+	fitted, err := s.withPortsOf(earlier, served)
 	if err != nil {
 		return nil, err
 	}
@@ -114,9 +126,9 @@ func (s specFields) fittedTo(earlier specFields) (specFields, error) {
 
 // withPortsOf returns a spec with the ports of an earlier spec, if a listener has changed since. The other settings of
 // spec.expose stay, so that an undo admits no further clients.
-func (s specFields) withPortsOf(earlier specFields) (specFields, error) {
+func (s specFields) withPortsOf(earlier specFields, served expose.Listeners) (specFields, error) {
 	const field = "expose"
-	if !s.changesListenerOf(earlier) {
+	if !s.changesListenerOf(earlier, served) {
 		return s, nil
 	}
 	var now, before any
@@ -151,6 +163,8 @@ func (s specFields) withRequestsOf(earlier specFields) (specFields, error) {
 type specUndo struct {
 	// live is the stored spec, deployed the last spec that the operator applied, and target the spec to go back to.
 	live, deployed, target specFields
+	// served describes the listeners of the target. It is empty if the record lacks the target.
+	served expose.Listeners
 	// refused are the fields of the live spec for which the operator refuses the last change.
 	refused   []string
 	effectsOf func(specFields) (effects, error)
@@ -170,7 +184,7 @@ func (u specUndo) result(valid func(specFields) bool) (specFields, error) {
 			sources = sources[1:]
 		}
 		for _, source := range sources {
-			trial, err := result.with(field, source).fittedTo(u.target)
+			trial, err := result.with(field, source).fittedTo(u.target, u.served)
 			if err != nil {
 				return nil, err
 			}

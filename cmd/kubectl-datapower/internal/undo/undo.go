@@ -5,6 +5,7 @@ package undo
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -22,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -170,12 +172,13 @@ func (u *undo) specs(p predictor) (specs specUndo, err error) {
 	if specs.live, err = fieldsOf(u.Service.Spec); err != nil {
 		return specs, err
 	}
-	if specs.target, err = recordedFields(u.target.Spec, u.Service.Spec); err != nil {
+	_ = json.Unmarshal(u.target.Support, &specs.served) // The listeners of an old revision may be unknown.
+	if specs.target, err = recordedFields(u.target.Spec, u.Service.Spec, specs.served); err != nil {
 		return specs, err
 	}
 	specs.deployed = specs.target.with("replicas", specs.live) // Without a record, this is the best guess.
 	if u.Record != nil && len(u.Record.Desired.Spec) > 0 {
-		if specs.deployed, err = recordedFields(u.Record.Desired.Spec, u.Service.Spec); err != nil {
+		if specs.deployed, err = recordedFields(u.Record.Desired.Spec, u.Service.Spec, expose.Listeners{}); err != nil {
 			return specs, err
 		}
 	}

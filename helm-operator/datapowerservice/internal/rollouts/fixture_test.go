@@ -192,7 +192,7 @@ type fakeServices struct {
 
 func (s *fakeServices) Effective(*unstructured.Unstructured) (*v1beta3.DataPowerService, error) {
 	service := &v1beta3.DataPowerService{}
-	service.Spec.RolloutGate = s.gate
+	service.Name, service.Spec.RolloutGate = "gw", s.gate
 	return service, nil
 }
 

@@ -83,12 +83,16 @@ func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 		return nil
 	}
 	record, err := rolloutstate.DecodeRecord(live.BinaryData[rolloutstate.RecordKey])
+	isMoved := record.Namespace != cr.GetNamespace()
+	if err == nil {
+		record, err = s.asInput(cr, record.MoveTo(cr.GetNamespace(), cr.GetName()))
+	}
 	if err != nil {
 		log.FromContext(ctx).Error(err, "Ignoring a rollout record that cannot be read", "configMap", live.Name)
 		return nil
 	}
-	stored.record = record.MoveTo(cr.GetNamespace(), cr.GetName())
-	if metav1.IsControlledBy(live, cr) && record.Namespace == cr.GetNamespace() {
+	stored.record = record
+	if metav1.IsControlledBy(live, cr) && !isMoved {
 		stored.version, stored.key = live.ResourceVersion, key
 	}
 	return nil

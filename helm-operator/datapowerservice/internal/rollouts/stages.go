@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -143,29 +142,22 @@ func (s *Stager) stage(
 	observed.Replicas = desiredReplicas(record, set, in.Ignored)
 	record = record.KeepSupport(before, observed.Pods).Observe(observed) // Observe needs the superseded peerings.
 	record = record.KeepSupport(before, observed.Pods).Retry(in.Resource, observed)
-	if set == nil {
-		if record, err = s.withoutUnusableStable(ctx, record); err != nil {
-			return nil, nil, err
-		}
+	if record, err = correctSupport(record, before); err == nil && set == nil {
+		record, err = s.withoutUnusableStable(ctx, record)
 	}
-	staged, err := arrange(&record, observed.Pods, in.Resource.GetName(), rendered)
-	if err == nil {
-		staged[at], err = statefulSetFor(record, rolloutstate.Decide(record, observed), set, in.Ignored)
+	if err != nil {
+		return nil, nil, err
 	}
+	staged, err := s.arrange(&record, in, observed.Pods, rendered)
+	if err != nil {
+		return nil, nil, err
+	}
+	at = workloadIn(staged, in.Resource.GetName())
+	staged[at], err = statefulSetFor(record, rolloutstate.Decide(record, observed), set, in.Ignored)
 	if err == nil && set == nil {
 		err = keepScale(staged[at], observed.Pods, in.Ignored)
 	}
-	staged = withoutUnserved(staged, rendered, in)
 	return staged, func(ctx context.Context) error { return s.save(ctx, in, record) }, err
-}
-
-// withoutUnserved drops the objects that are kept for an earlier revision if their CRD was deleted since.
-func withoutUnserved(staged, rendered []*unstructured.Unstructured, in values.Staging) []*unstructured.Unstructured {
-	if in.Serves == nil || len(staged) <= len(rendered) {
-		return staged
-	}
-	isUnserved := func(u *unstructured.Unstructured) bool { return !in.Serves(u.GroupVersionKind()) }
-	return append(staged[:len(rendered)], slices.DeleteFunc(staged[len(rendered):], isUnserved)...)
 }
 
 // NextStep implements [values.Rollout]. It sends no request while the plan and the record stay the same.

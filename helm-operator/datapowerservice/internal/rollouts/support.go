@@ -3,14 +3,21 @@
 package rollouts
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
+	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
-	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -31,26 +38,63 @@ func (s *Stager) supportOf(
 		}
 		earlier = append(earlier, needs)
 	}
-	return json.Marshal(support.NeedsOf(rendered, cr.GetName(), s.Services.Ports(cr), earlier...))
+	service, err := s.Services.Effective(cr)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(support.NeedsOf(service, rendered, s.Services.Ports(cr), earlier...))
+}
+
+// editSupport changes the needs of a revision, if the revision has any.
+func editSupport(r *rolloutstate.Revision, change func(support.Needs) support.Needs) error {
+	needs, err := support.Decode(r.Support)
+	if err == nil && r.Support != nil {
+		r.Support, err = json.Marshal(change(needs))
+	}
+	return err
+}
+
+// correctSupport applies to all revisions what the change of the desired revision says about their needs.
+func correctSupport(record, before rolloutstate.Record) (rolloutstate.Record, error) {
+	previous, previousErr := support.Decode(before.Desired.Support)
+	desired, desiredErr := support.Decode(record.Desired.Support)
+	correct := func(n support.Needs) support.Needs { return n.Beside(desired).Follow(previous, desired) }
+	record, err := record.Edit(func(r *rolloutstate.Revision) error { return editSupport(r, correct) })
+	return record, cmp.Or(previousErr, desiredErr, err)
 }
 
 // arrange returns the rendered objects as the revisions in use need them, and notes that arrangement in the record.
-func arrange(
-	record *rolloutstate.Record, pods []rolloutstate.Pod, service string, rendered []*unstructured.Unstructured,
+func (s *Stager) arrange(
+	record *rolloutstate.Record, in values.Staging, pods []rolloutstate.Pod, rendered []*unstructured.Unstructured,
 ) ([]*unstructured.Unstructured, error) {
+	service, specErr := s.Services.Effective(in.Resource)
 	arrangement, arrangeErr := support.Arrange(record.InUse(pods))
-	desired, decodeErr := support.Decode(record.Desired.Support)
-	digest, digestErr := arrangement.Digest()
-	if record.Arrangement, record.Selected = digest, ""; arrangement.AwaitsSwitch {
+	var deployed support.Arrangement
+	if json.Unmarshal(record.Arranged, &deployed) == nil && mustStay(deployed, arrangement, in, pods) {
+		arrangement = deployed
+	}
+	encoded, err := json.Marshal(arrangement)
+	if err = cmp.Or(specErr, arrangeErr, err); err != nil {
+		return nil, err
+	}
+	record.Arranged, record.IsNarrowed, record.Selected = encoded, arrangement.IsNarrowed, ""
+	if arrangement.AwaitsSwitch {
 		record.Selected = arrangement.Selected
 	}
-	objects, err := arrangement.Apply(rendered, service, desired)
-	// A kept object was rendered for an earlier revision, with the common metadata of that time.
-	for i := len(rendered); i < len(objects); i++ {
-		objects[i] = objects[i].DeepCopy()
-		commonmeta.On(rendered[workloadIn(rendered, service)]).AddTo(objects[i])
-	}
-	return objects, errors.Join(arrangeErr, decodeErr, digestErr, err)
+	return arrangement.Apply(service, rendered, in.Render)
+}
+
+// mustStay reports whether the deployed arrangement stays, because the next one needs an object that cannot be written.
+// The rollout then goes on waiting for the client Service, and no Ingress changes without its port.
+func mustStay(deployed, next support.Arrangement, in values.Staging, pods []rolloutstate.Pod) bool {
+	service := apply.Ref{GroupKind: schema.GroupKind{Kind: "Service"}, Name: in.Resource.GetName()}
+	hasEndpoint := slices.ContainsFunc(pods, func(pod rolloutstate.Pod) bool {
+		return pod.Ready && (deployed.Selected == "" || deployed.Selected == pod.Revision)
+	})
+	namesPorts := func(ref apply.Ref) bool { return strings.HasSuffix(ref.Group, "networking.k8s.io") }
+	wouldMoveInPart := slices.ContainsFunc(in.LeftOut, namesPorts) &&
+		!equality.Semantic.DeepEqual(deployed.Entries, next.Entries)
+	return slices.Contains(in.LeftOut, service) || (wouldMoveInPart && hasEndpoint)
 }
 
 // isArranged reports whether the objects around the pods still fit the revisions in use. It sends no request.
@@ -61,6 +105,6 @@ func (s *Stager) isArranged(ctx context.Context, cr *unstructured.Unstructured) 
 	}
 	record := s.Record(cr)
 	arrangement, err := support.Arrange(record.InUse(pods))
-	digest, digestErr := arrangement.Digest()
-	return digest == record.Arrangement, errors.Join(err, digestErr)
+	encoded, encodeErr := json.Marshal(arrangement)
+	return bytes.Equal(encoded, record.Arranged), errors.Join(err, encodeErr)
 }

@@ -3,117 +3,178 @@
 package support
 
 import (
+	"cmp"
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 )
 
-// Apply returns the rendered objects as the revisions in use need them. The StatefulSet keeps its index, and kept
-// objects come last. service is the name of the client Service. Apply does not change its arguments.
-func (a Arrangement) Apply(
-	rendered []*unstructured.Unstructured, service string, desired Needs,
-) ([]*unstructured.Unstructured, error) {
-	objects := slices.Clone(rendered)
-	for _, kept := range a.Objects {
-		if kept["kind"] == serviceKind && desired.LastService != nil {
-			kept = desired.LastService
-		}
-		isRendered := func(u *unstructured.Unstructured) bool { return identity(u.Object) == identity(kept) }
-		if !slices.ContainsFunc(objects, isRendered) {
-			objects = append(objects, &unstructured.Unstructured{Object: kept})
-		}
-	}
-	var renderedPorts []corev1.ServicePort
-	for _, object := range rendered {
-		if isClientService(object, service) {
-			renderedPorts = portsOf(object)
-		}
-	}
-	if a.Ports == nil {
-		a.Ports = desired.Ports
-	}
-	a.Admitted = appendNew(nil, renderedPorts, slices.Concat(desired.Ports, a.Admitted),
-		func(p corev1.ServicePort) any { return target(p) })
-	a.PullSecrets = slices.Concat(desired.PullSecrets, a.PullSecrets)
+const (
+	accountKind = "ServiceAccount"
+	serviceKind = "Service"
+	// noListener is a target that no pod has, so Kubernetes sends no client to a port with this target.
+	noListener = "no-listener"
+)
 
-	var errs []error
+// Render renders the chart again, with some fields of the spec changed.
+type Render func(fields map[string]any) ([]*unstructured.Unstructured, error)
+
+// Apply returns the chart's objects as the revisions in use need them. The service has the effective spec from which
+// the objects were rendered. Apply does not change its arguments.
+func (a Arrangement) Apply(
+	service *v1beta3.DataPowerService, rendered []*unstructured.Unstructured, render Render,
+) ([]*unstructured.Unstructured, error) {
+	wanted := renderedEntries(service.Name, rendered)
+	fields, err := a.fieldsFor(&service.Spec)
+	if err == nil && len(fields) > 0 {
+		rendered, err = render(fields)
+	}
+	objects, errs := slices.Clone(rendered), []error{err}
 	for i, object := range objects {
-		var change func(*unstructured.Unstructured) error
-		switch {
-		case isClientService(object, service):
-			change = func(u *unstructured.Unstructured) error { return a.route(u, renderedPorts) }
-		case object.GetKind() == policyKind:
-			change = a.admit
-		case object.GetKind() == accountKind:
-			change = a.addPullSecrets
-		default:
-			continue
-		}
-		objects[i] = object.DeepCopy()
-		if err := change(objects[i]); err != nil {
-			errs = append(errs, fmt.Errorf("arrange %s for the revisions in use: %w", identity(object.Object), err))
+		switch kind := object.GetKind(); {
+		case kind == serviceKind && object.GetName() == service.Name:
+			objects[i] = object.DeepCopy()
+			errs = append(errs, a.narrow(objects[i]), a.setPorts(objects[i], service.Spec.Expose, wanted))
+		case kind == "NetworkPolicy":
+			objects[i] = object.DeepCopy()
+			errs = append(errs, a.admit(objects[i], renderedEntries(service.Name, rendered)))
+		case kind == accountKind:
+			objects[i] = object.DeepCopy()
+			a.addPullSecrets(objects[i])
 		}
 	}
 	return withNodePortsFirst(objects), errors.Join(errs...)
 }
 
-func (a Arrangement) route(service *unstructured.Unstructured, rendered []corev1.ServicePort) error {
-	if a.Selected != "" {
-		selector := []string{"spec", "selector", appsv1.ControllerRevisionHashLabelKey}
-		if err := unstructured.SetNestedField(service.Object, a.Selected, selector...); err != nil {
-			return err
-		}
+// fieldsFor returns the fields of the spec that must differ for the arrangement.
+func (a Arrangement) fieldsFor(spec *v1beta3.DataPowerServiceSpec) (fields map[string]any, err error) {
+	fields = map[string]any{}
+	if a.RunsAsRoot && !runsAsRoot(spec) {
+		fields["runAsRoot"], fields["serviceAccountName"] = true, nil
 	}
-	if a.Ports == nil || reflect.DeepEqual(a.Ports, portsOf(service)) {
-		return nil
+	isHeldBack := len(a.Entries) > 0 && !equality.Semantic.DeepEqual(a.Entries, expose.Entries(spec.Expose))
+	if spec.Expose != nil && isHeldBack {
+		chosen := &v1beta3.Expose{Ports: expose.Ports(a.Entries, spec.Expose.Type)}
+		fields["expose"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(chosen)
 	}
-	ports := withoutNodePorts(a.Ports)
-	if allowsNodePorts(service) {
-		ports = withReserved(a.Ports, rendered)
-	}
-	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&corev1.ServiceSpec{Ports: ports})
-	if err != nil {
-		return err
-	}
-	return unstructured.SetNestedField(service.Object, spec["ports"], "spec", "ports")
+	return fields, err
 }
 
-// admit leaves out named targets, because OVN-Kubernetes takes a named port as all ports.
-func (a Arrangement) admit(policy *unstructured.Unstructured) error {
+func (a Arrangement) narrow(service *unstructured.Unstructured) error {
+	if a.Selected == "" {
+		return nil
+	}
+	const label = appsv1.ControllerRevisionHashLabelKey
+	return unstructured.SetNestedField(service.Object, a.Selected, "spec", "selector", label)
+}
+
+// setPorts gives the client Service what spec.expose cannot express: the ports of the deprecated chart value service,
+// and the node ports of waiting entries. So the API server refuses a bad node port before a rollout begins, and no
+// other Service can take the node port.
+func (a Arrangement) setPorts(u *unstructured.Unstructured, exposed *v1beta3.Expose, wanted []expose.Entry) error {
+	entries := entriesOf(u)
+	if exposed == nil && len(a.Entries) > 0 {
+		entries = slices.Clone(a.Entries)
+	}
+	for _, e := range wanted {
+		switch held := slices.IndexFunc(entries, e.Overlaps); {
+		case e.NodePort == 0 || slices.ContainsFunc(entries, e.SameNodePort):
+		case held < 0:
+			e.TargetPort = intstr.FromString(noListener)
+			entries = append(entries, e)
+		case !slices.ContainsFunc(wanted, entries[held].SameNodePort):
+			entries[held].NodePort = e.NodePort
+		}
+	}
+	if reflect.DeepEqual(entries, entriesOf(u)) {
+		return nil
+	}
+	var spec corev1.ServiceSpec
+	for _, e := range entries {
+		spec.Ports = append(spec.Ports, e.ServicePort)
+	}
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
+	return cmp.Or(err, unstructured.SetNestedField(u.Object, fields["ports"], "spec", "ports"))
+}
+
+// admit adds the targets that the chart has not rendered. It leaves out named targets, because OVN-Kubernetes takes a
+// named port as all ports.
+func (a Arrangement) admit(policy *unstructured.Unstructured, rendered []expose.Entry) error {
 	var ports []any
 	for _, port := range a.Admitted {
-		if port.TargetPort.Type == intstr.Int {
+		if port.TargetPort.Type == intstr.Int && !slices.ContainsFunc(rendered, port.SameTarget) {
 			number := int64(port.TargetPort.IntVal)
 			ports = append(ports, map[string]any{"port": number, "protocol": string(port.Protocol)})
 		}
 	}
-	if len(ports) == 0 {
-		return nil
-	}
 	rules, _, err := unstructured.NestedSlice(policy.Object, "spec", "ingress")
 	admitsAll := slices.ContainsFunc(rules, func(rule any) bool { return reflect.DeepEqual(rule, map[string]any{}) })
-	if err != nil || admitsAll {
+	if err != nil || admitsAll || len(ports) == 0 {
 		return err
 	}
 	return unstructured.SetNestedSlice(policy.Object, append(rules, map[string]any{"ports": ports}), "spec", "ingress")
 }
 
-func (a Arrangement) addPullSecrets(account *unstructured.Unstructured) error {
-	missing := appendNew(nil, pullSecretsOf(account), a.PullSecrets, func(name string) any { return name })
-	if len(missing) == 0 {
-		return nil
+func (a Arrangement) addPullSecrets(account *unstructured.Unstructured) {
+	rendered := pullSecretsOf(account)
+	for _, name := range a.PullSecrets {
+		if secrets, _ := account.Object["imagePullSecrets"].([]any); !slices.Contains(rendered, name) {
+			account.Object["imagePullSecrets"] = append(secrets, map[string]any{"name": name})
+		}
 	}
-	secrets, _, err := unstructured.NestedSlice(account.Object, "imagePullSecrets")
-	for _, name := range missing {
-		secrets = append(secrets, map[string]any{"name": name})
+}
+
+// withNodePortsFirst moves a Service that names a node port to the front. A dry run does not check the cluster's range
+// of node ports, so the real write must fail before other objects have changed.
+func withNodePortsFirst(objects []*unstructured.Unstructured) []*unstructured.Unstructured {
+	namesNodePort := func(u *unstructured.Unstructured) bool {
+		return slices.ContainsFunc(entriesOf(u), func(e expose.Entry) bool { return e.NodePort != 0 })
 	}
-	account.Object["imagePullSecrets"] = secrets
-	return err
+	return slices.Concat(filter(objects, namesNodePort), filter(objects, not(namesNodePort)))
+}
+
+// renderedEntries returns the ports of the client Service.
+func renderedEntries(service string, rendered []*unstructured.Unstructured) (entries []expose.Entry) {
+	for _, object := range rendered {
+		if object.GetName() == service {
+			entries = append(entries, entriesOf(object)...)
+		}
+	}
+	return entries
+}
+
+// entriesOf returns the ports of a Service with Kubernetes' defaults. It returns none for any other object.
+func entriesOf(object *unstructured.Unstructured) (entries []expose.Entry) {
+	for _, port := range decodeAs[corev1.Service](object, serviceKind).Spec.Ports {
+		port.TargetPort = cmp.Or(port.TargetPort, intstr.FromInt32(port.Port))
+		port.Protocol = cmp.Or(port.Protocol, corev1.ProtocolTCP)
+		entries = append(entries, expose.Entry{ServicePort: port})
+	}
+	return entries
+}
+
+func pullSecretsOf(object *unstructured.Unstructured) (names []string) {
+	for _, secret := range decodeAs[corev1.ServiceAccount](object, accountKind).ImagePullSecrets {
+		names = append(names, secret.Name)
+	}
+	return names
+}
+
+// decodeAs returns the zero value for an object of another kind.
+func decodeAs[T any](object *unstructured.Unstructured, kind string) (typed T) {
+	if object.GetKind() == kind {
+		// The API server refuses an object that cannot be decoded.
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &typed)
+	}
+	return typed
 }

@@ -4,118 +4,98 @@ package support
 
 import (
 	"cmp"
-	"encoding/json"
-	"reflect"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// unnamed is the selected revision until Kubernetes has named that revision. No pod has this label.
-const unnamed = "unnamed"
+// noRevision is selected while no pod may get clients, or until Kubernetes has named the revision. No pod has it.
+const noRevision = "unnamed"
 
-// Arrangement is what the revisions in use need beyond the needs of the desired revision. It is the zero value unless
-// these revisions differ.
+// Arrangement is what all revisions in use need together. The rollout record stores the deployed one as JSON.
 type Arrangement struct {
-	// Ports, unless nil, replace the ports of the client Service.
-	Ports []corev1.ServicePort
+	// Entries are the entries of spec.expose.ports that are in effect.
+	Entries []expose.Entry `json:"entries,omitempty"`
 	// Selected is the only revision that the client Service selects. If it is empty, the Service selects all pods.
-	Selected string
+	Selected string `json:"selected,omitempty"`
 	// AwaitsSwitch is true if the Service will move from Selected to the desired revision once a desired pod is ready.
-	AwaitsSwitch bool
-	// Admitted are further ports whose targets the NetworkPolicy admits.
-	Admitted []corev1.ServicePort
-	// PullSecrets are further pull Secrets of the ServiceAccount.
-	PullSecrets []string
-	// Objects are kept although the chart no longer renders them.
-	Objects []map[string]any
+	AwaitsSwitch bool `json:"awaitsSwitch,omitempty"`
+	// IsNarrowed is true if Selected is set only to keep unverified pods out of the Service.
+	IsNarrowed bool `json:"isNarrowed,omitempty"`
+	// Admitted are the ports whose targets the NetworkPolicy admits.
+	Admitted []expose.Entry `json:"admitted,omitempty"`
+	// PullSecrets and RunsAsRoot combine the fields of [Needs].
+	PullSecrets []string `json:"pullSecrets,omitempty"`
+	RunsAsRoot  bool     `json:"runsAsRoot,omitempty"`
 }
 
 // revision is a revision in use.
 type revision struct {
 	rolloutstate.Use
 	Needs
-	// ports are the ports that the client Service has while it is arranged for this revision.
-	ports []corev1.ServicePort
+	// chosen are the entries that are in effect while the client Service is arranged for this revision.
+	chosen []expose.Entry
 }
 
 // Arrange returns the arrangement for the result of [rolloutstate.Record.InUse].
 func Arrange(uses []rolloutstate.Use) (a Arrangement, err error) {
-	if !slices.ContainsFunc(uses, func(u rolloutstate.Use) bool { return !slices.Equal(u.Support, uses[0].Support) }) {
-		return a, nil
-	}
 	all := make([]revision, len(uses))
 	for i, use := range uses {
 		if all[i].Needs, err = Decode(use.Support); err != nil {
 			return a, err
 		}
-		all[i].Needs = all[i].beside(all[0].Needs)
-		all[i].Use, all[i].ports = use, portsFor(all[i].Needs, all[0].Needs)
+		all[i].Use, all[i].chosen = use, entriesFor(all[i].Needs, all[0].Needs)
 	}
-	desired, lead := all[0], leadOf(all)
-	if !reflect.DeepEqual(lead.ports, desired.Ports) {
-		a.Ports = lead.ports
-	}
-	if lead.excludesAny(all) {
-		a.Selected, a.AwaitsSwitch = cmp.Or(lead.Name, unnamed), lead.yieldsToDesired(all)
-	}
+	lead := leadOf(all)
+	a.Entries = lead.chosen
 	for _, r := range all {
-		a.Admitted = appendNew(a.Admitted, desired.Ports, r.ports, func(p corev1.ServicePort) any { return target(p) })
-		a.PullSecrets = appendNew(a.PullSecrets, desired.PullSecrets, r.PullSecrets, func(s string) any { return s })
-		isUnneeded := func(o map[string]any) bool { return !a.needs(o, desired.Needs) }
-		needed := slices.DeleteFunc(slices.Clone(r.Objects), isUnneeded)
-		a.Objects = appendNew(a.Objects, desired.Objects, needed, identity)
+		for _, e := range r.chosen {
+			if !slices.ContainsFunc(a.Admitted, e.SameTarget) {
+				a.Admitted = append(a.Admitted, expose.Entry{ServicePort: e.ServicePort})
+			}
+		}
+		a.PullSecrets = sets.List(sets.New(a.PullSecrets...).Insert(r.PullSecrets...))
+		a.RunsAsRoot = a.RunsAsRoot || r.RunsAsRoot
+	}
+	// A selector can name only one revision, and a trial must not take an admitted gateway out of the Service.
+	canNarrow := len(filter(all, func(r revision) bool { return r.Ready > 0 })) <= 1
+	switch {
+	case len(a.Entries) == 0: // There is no client Service.
+	case lead.isUnverified():
+		a.Selected, a.IsNarrowed = noRevision, true
+	case lead.excludesAny(all):
+		a.Selected, a.AwaitsSwitch = cmp.Or(lead.Name, noRevision), lead.yieldsToDesired(all)
+	case canNarrow && slices.ContainsFunc(all, revision.isUnverified):
+		a.Selected, a.IsNarrowed = cmp.Or(lead.Name, noRevision), true
 	}
 	return a, nil
 }
 
-// Digest changes whenever the arrangement changes. It is empty for the zero value.
-func (a Arrangement) Digest() (string, error) {
-	if reflect.ValueOf(a).IsZero() {
-		return "", nil
-	}
-	text, err := json.Marshal(a)
-	return datapower.ShortHash(string(text)), err
-}
+// isUnverified reports whether the pods of a revision must not be members of the client Service. Their readiness gates
+// are not enough, because load balancers that send straight to pods ignore these gates.
+func (r revision) isUnverified() bool { return r.Unverified > 0 && r.Ready == 0 }
 
-// portsFor returns the desired ports as far as the gateways of r serve them, and the ports of r that the desired
-// revision gives up. A port that the user has only stopped exposing is removed at once.
-func portsFor(r, desired Needs) (ports []corev1.ServicePort) {
-	for _, port := range desired.Ports {
-		former, hasFormer := counterpart(r.Ports, port)
-		switch {
-		case r.serves(port):
-		case hasFormer && r.serves(former):
-			port = withListenerOf(port, former)
-		case r.IsComplete && desired.serves(port), !r.maySpeak(port):
-			continue // The listener comes with the desired revision.
-		}
-		ports = append(ports, port)
+// entriesFor returns the desired entries as far as the gateways of r serve them, and otherwise their predecessors.
+func entriesFor(r, desired Needs) []expose.Entry {
+	comesLater := func(e expose.Entry) bool {
+		return !r.MaySpeak(e) || (r.IsComplete && !r.Serves(e) && desired.Serves(e))
 	}
-	for _, port := range r.Ports {
-		if _, isTaken := counterpart(ports, port); !isTaken && r.serves(port) && !desired.serves(port) {
-			ports = append(ports, port)
-		}
-	}
-	keepNodePorts(ports, r, desired)
-	return ports
+	// An entry that was exposed before its listener counts as new when the listener comes.
+	former := filter(r.Entries, func(e expose.Entry) bool { return r.Serves(e) || !desired.Serves(e) })
+	return filter(holdBack(desired.Entries, former, not(r.Serves), r.Serves), not(comesLater))
 }
 
 // leadOf returns the revision for which the client Service is arranged. The first criterion that differs decides.
 func leadOf(all []revision) revision {
 	rank := func(r revision) []int {
-		isReady := r.Ready > 0
-		servesAll := !slices.ContainsFunc(r.ports, func(p corev1.ServicePort) bool { return !r.serves(p) })
+		isReady, servesAny := r.Ready > 0, slices.ContainsFunc(r.chosen, r.Serves)
 		return []int{
-			oneIf(len(r.ports) > 0),               // A Service needs a port.
+			oneIf(len(r.chosen) > 0),              // A Service needs a port.
 			oneIf(isReady && r.IsRecorded),        // The ports of an unrecorded revision are only a guess.
-			oneIf(isReady && servesAll),           // A change may have closed a port that is still exposed.
+			oneIf(isReady && servesAny),           // The files may have moved the listener before the spec has.
 			oneIf(isReady && !r.excludesAny(all)), // Then the pods of all revisions can get traffic.
 			r.Ready,
 			oneIf(!isReady && r.Draining > 0), // kube-proxy uses terminating pods if no other pod is ready.
@@ -144,58 +124,9 @@ func oneIf(condition bool) int {
 // excludesAny reports whether the gateways of another revision would refuse clients that r serves.
 func (r revision) excludesAny(all []revision) bool {
 	return slices.ContainsFunc(all, func(other revision) bool {
-		return slices.ContainsFunc(r.ports, func(port corev1.ServicePort) bool {
-			sendsThere := slices.ContainsFunc(other.ports, func(p corev1.ServicePort) bool {
-				return target(p) == target(port)
-			})
-			mayServe := other.serves(port) || (sendsThere && !other.IsComplete && other.maySpeak(port))
-			return r.serves(port) && !mayServe
+		return slices.ContainsFunc(r.chosen, func(e expose.Entry) bool {
+			mayListen := !other.IsComplete && slices.ContainsFunc(other.chosen, e.SameTarget) && other.MaySpeak(e)
+			return r.Serves(e) && !other.Serves(e) && !mayListen
 		})
 	})
-}
-
-// needs reports whether an object of an earlier revision must stay. It reads no field but a.Ports.
-func (a Arrangement) needs(object map[string]any, desired Needs) bool {
-	if isRoute(object) {
-		return a.needsRoute(object, desired)
-	}
-	switch object["kind"] {
-	case serviceKind:
-		return a.Ports != nil
-	case ingressKind:
-		return slices.ContainsFunc(a.Ports, func(port corev1.ServicePort) bool { return routesTo(object, port.Port) })
-	}
-	return true
-}
-
-func routesTo(object map[string]any, port int32) bool {
-	var ingress networkingv1.Ingress
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(object, &ingress) != nil {
-		return false
-	}
-	return slices.ContainsFunc(ingress.Spec.Rules, func(rule networkingv1.IngressRule) bool {
-		return rule.HTTP != nil && slices.ContainsFunc(rule.HTTP.Paths, func(path networkingv1.HTTPIngressPath) bool {
-			return path.Backend.Service != nil && path.Backend.Service.Port.Number == port
-		})
-	})
-}
-
-func target(port corev1.ServicePort) string {
-	return port.TargetPort.String() + "/" + string(port.Protocol)
-}
-
-func identity(object map[string]any) any {
-	u := unstructured.Unstructured{Object: object}
-	return u.GetKind() + "/" + u.GetName()
-}
-
-// appendNew appends the items whose keys are neither in list nor in present.
-func appendNew[T any](list, present, items []T, key func(T) any) []T {
-	for _, item := range items {
-		isSame := func(other T) bool { return key(other) == key(item) }
-		if !slices.ContainsFunc(list, isSame) && !slices.ContainsFunc(present, isSame) {
-			list = append(list, item)
-		}
-	}
-	return list
 }

@@ -3,176 +3,219 @@
 package support_test
 
 import (
-	"fmt"
-	"math/rand/v2"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-var (
-	running  = rolloutstate.Use{Name: "old", Ready: 2}
-	starting = rolloutstate.Use{Name: "new"}
+const (
+	ingress    = "ingress: {host: shop.example}"
+	tlsIngress = "ingress: {host: shop.example, annotations: {route.openshift.io/termination: passthrough}}"
+	route      = "route: {parentRefs: [{name: public}], hostnames: [shop.example]}"
+	tlsRoute   = "route: {parentRefs: [{name: public}], hostnames: [shop.example], passthrough: true}"
 )
 
-// door renders a Service. spec has further fields, and each port is "number target fields".
-func door(t *testing.T, spec string, ports ...string) *unstructured.Unstructured {
+// change is an edit of a service whose gateways listen on the ports 8080 and 9000.
+type change struct {
+	from, to string
+	open     lint.Ports
+	// before and after describe the objects while no new gateway is ready, and when most are.
+	before, after string
+}
+
+func runChanges(t *testing.T, changes map[string]change) {
 	t.Helper()
-	var list []string
-	for _, port := range ports {
-		parts := strings.SplitN(port+" ", " ", 3)
-		const format = "{name: p%[1]s, port: %[1]s, targetPort: %s, %s}"
-		list = append(list, fmt.Sprintf(format, parts[0], parts[1], parts[2]))
-	}
-	return object(t, "Service", "spec: {selector: {app: gw}, ports: ["+strings.Join(list, ",")+"], "+spec+"}")
-}
-
-func specOf(t *testing.T, objects map[string]*unstructured.Unstructured) corev1.ServiceSpec {
-	t.Helper()
-	var s corev1.Service
-	require.NoError(t, runtime.DefaultUnstructuredConverter.FromUnstructured(objects["Service"].Object, &s))
-	return s.Spec
-}
-
-// summary prints the node port, number, target and protocol of each port, and then the selected revision.
-func summary(spec corev1.ServiceSpec) (text string) {
-	for _, port := range spec.Ports {
-		text += fmt.Sprintf("%d>%d>%s", port.NodePort, port.Port, port.TargetPort.String())
-		if port.AppProtocol != nil {
-			text += "/" + *port.AppProtocol
-		}
-		text += " "
-	}
-	return text + spec.Selector["controller-revision-hash"]
-}
-
-func TestClientsOfTheOldGatewaysKeepTheirNodePortAndTheirProtocol(t *testing.T) {
-	const web = "80 8080 nodePort: 30080, appProtocol: http"
-	for name, c := range map[string]struct {
-		spec  string
-		ports []string
-		open  lint.Ports
-		// before and after describe the Service while no new gateway is ready, and when most are.
-		before, after string
-	}{
-		"the listener moves and gets TLS": {
-			"type: NodePort", []string{"80 8443 nodePort: 30080, appProtocol: https"}, listening(8443),
-			"30080>80>8080/http old", "30080>80>8443/https new",
-		},
-		"the listener gets TLS on the same port": {
-			"type: NodePort", []string{"80 8080 nodePort: 30080, appProtocol: https"}, listening(8080),
-			"30080>80>8080/http old", "30080>80>8080/https new",
-		},
-		"plain HTTP is no longer named": {
-			"type: NodePort", []string{"80 8080 nodePort: 30081"}, listening(8080), "30081>80>8080 ", "30081>80>8080 ",
-		},
-		"the node port moves to a new listener": {
-			"type: NodePort", []string{"443 8443 nodePort: 30080"}, listening(8443),
-			"30080>80>8080/http old", "30080>443>8443 new",
-		},
-		"the node port leaves a port that stays": {
-			"type: NodePort", []string{"80 8080", "443 8443 nodePort: 30080"}, listening(8080, 8443),
-			"30080>80>8080 ", "30080>80>8080 ",
-		},
-		"a new node port is reserved until its listener comes": {
-			"type: NodePort", []string{web, "443 8443 nodePort: 30443"}, listening(8080, 8443),
-			"30080>80>8080/http 30443>443>no-listener ", "30080>80>8080/http 30443>443>no-listener ",
-		},
-		"the type allows no node port": {
-			"type: ClusterIP", []string{"443 8443"}, listening(8443), "0>80>8080/http old", "0>443>8443 new",
-		},
-	} {
+	for name, c := range changes {
 		t.Run(name, func(t *testing.T) {
-			old := newRevision(t, running, listening(8080), support.Needs{}, door(t, "type: NodePort", web))
-			desired := newRevision(t, starting, c.open, old.needs, door(t, c.spec, c.ports...))
-			assert.Equal(t, c.before, summary(specOf(t, arranged(t, desired, old))))
+			old := newRevision(t, running, listening(8080, 9000), c.from)
+			desired := newRevision(t, starting, c.open, c.to, old.needs)
+			assert.Equal(t, c.before, summary(t, desired, old))
 			desired.use.Ready = 3
-			assert.Equal(t, c.after, summary(specOf(t, arranged(t, desired, old))))
+			assert.Equal(t, c.after, summary(t, desired, old))
+
+			rendered, err := desired.render(nil)
+			require.NoError(t, err)
+			assert.ElementsMatch(t, rendered, arranged(t, desired), "in the end, the objects are those of the chart")
 		})
 	}
 }
 
-func TestAProtocolThatArrivesBeforeItsListenerWaitsWithItsTarget(t *testing.T) {
-	plain, secure := door(t, "", "80 8080"), door(t, "", "80 8443 appProtocol: https")
-	first := newRevision(t, running, listening(8080), support.Needs{}, plain)
-	early := newRevision(t, running, lint.Ports{Open: []int32{8080}, Unserved: []int32{8443}}, first.needs, secure)
-	assert.Equal(t, "0>80>8080 ", summary(specOf(t, arranged(t, early))))
-
-	trusted := newRevision(t, running, lint.Ports{Open: []int32{8080}}, first.needs, secure)
-	moved := newRevision(t, starting, lint.Ports{Open: []int32{8443}}, trusted.needs, secure)
-	assert.Equal(t, "0>80>8080 old", summary(specOf(t, arranged(t, moved, trusted))))
+func TestAnEntryIsHeldBackWithItsIngressAndItsRoute(t *testing.T) {
+	web, routed := door("", "80 8080 "+ingress), door("", "80 8080 "+route)
+	runChanges(t, map[string]change{
+		"a host moves to a second listener": {
+			web, door("", "443 8443 "+ingress), listening(8080, 8443),
+			"80>8080 Ingress:gw-p80", "80>8080 Ingress:gw-p80",
+		},
+		"a host leaves a port that stays": {
+			web, door("", "80 8080", "443 8443 "+ingress), listening(8080, 8443),
+			"80>8080 Ingress:gw-p80", "80>8080 Ingress:gw-p80",
+		},
+		"an unrelated entry replaces the port": {
+			web, door("", "443 8443"), listening(8443), "80>8080 Ingress:gw-p80 old", "443>8443 new",
+		},
+		"the listener moves and gets TLS": {
+			web, door("", "80 8443 appProtocol: https, "+tlsIngress), listening(8443),
+			"80>8080 Ingress:gw-p80 old", "80>8443/https Ingress:gw-p80/passthrough new",
+		},
+		"only an annotation announces TLS": {
+			web, door("", "80 8080 "+tlsIngress), listening(8080),
+			"80>8080 Ingress:gw-p80 old", "80>8080 Ingress:gw-p80/passthrough new",
+		},
+		"only the route's kind announces TLS": {
+			routed, door("", "80 8080 "+tlsRoute), listening(8080),
+			"80>8080 HTTPRoute:gw-p80 old", "80>8080 TLSRoute:gw-p80 new",
+		},
+		"a route replaces the Ingress during a move": {
+			web, door("", "80 8081 "+route), listening(8081),
+			"80>8080 Ingress:gw-p80 old", "80>8081 HTTPRoute:gw-p80 new",
+		},
+		"a new Ingress waits for its port": {
+			door("", "80 8080"), door("", "80 8080", "443 8443 "+ingress), listening(8080, 8443), "80>8080", "80>8080",
+		},
+		"an old listener is exposed at once": {
+			door("", "80 8080"), door("", "80 8080", "90 9000"), listening(8080, 9000),
+			"80>8080 90>9000", "80>8080 90>9000",
+		},
+		"the deprecated chart value moves a port": {
+			"service: {enabled: true, ports: [{port: 80, targetPort: 8080}]}",
+			"service: {enabled: true, ports: [{port: 80, targetPort: 8081}]}", listening(8081),
+			"80>8080 old", "80>8081 new",
+		},
+	})
 }
 
-// randomRevision has up to three ports with different node ports. Its gateways speak what its ports name.
-func randomRevision(t *testing.T, random *rand.Rand, name string) (revision, map[int32]string) {
-	t.Helper()
-	var ports []string
-	protocols, nodePorts := map[int32]string{}, random.Perm(4)
-	open := lint.Ports{IsComplete: random.IntN(2) == 0}
-	for i, number := range random.Perm(3)[:1+random.IntN(3)] {
-		target := 8080 + random.Int32N(3)
-		if protocols[target] == "" {
-			protocols[target], open.Open = []string{"http", "https"}[random.IntN(2)], append(open.Open, target)
-		}
-		ports = append(ports, fmt.Sprintf("%d %d appProtocol: %s, nodePort: %d",
-			number+1, target, protocols[target], nodePorts[i]*10001))
+func TestWhatTheUserWithdrawsGoesAtOnce(t *testing.T) {
+	web, two := door("", "80 8080 "+ingress+", "+route), door("", "80 8080", "90 9000 "+route)
+	runChanges(t, map[string]change{
+		"a host while another port waits": {
+			web, door("", "80 8080", "443 8443"), listening(8080, 8443), "80>8080", "80>8080",
+		},
+		"the route of a waiting port": {
+			web, door("", "80 8081 "+ingress), listening(8081),
+			"80>8080 Ingress:gw-p80 old", "80>8081 Ingress:gw-p80 new",
+		},
+		"a port":                         {two, door("", "80 8080"), listening(8080, 9000), "80>8080", "80>8080"},
+		"a port with its listener":       {two, door("", "80 8080"), listening(8080), "80>8080", "80>8080"},
+		"a port while another one moves": {two, door("", "80 8081"), listening(8081), "80>8080 old", "80>8081 new"},
+		"the whole Service":              {two, "", listening(8081), "", ""},
+	})
+}
+
+func TestClientsOfTheOldGatewaysKeepTheirNodePortAndTheirProtocol(t *testing.T) {
+	const web, nodes = "80 8080 nodePort: 30080, appProtocol: http", "type: NodePort"
+	from := door(nodes, web)
+	runChanges(t, map[string]change{
+		"the listener moves and gets TLS": {
+			from, door(nodes, "80 8443 nodePort: 30080, appProtocol: https"), listening(8443),
+			"30080>80>8080/http old", "30080>80>8443/https new",
+		},
+		"the listener gets TLS on the same port": {
+			from, door(nodes, "80 8080 nodePort: 30080, appProtocol: https"), listening(8080),
+			"30080>80>8080/http old", "30080>80>8080/https new",
+		},
+		"plain HTTP is no longer named": {
+			from, door(nodes, "80 8080 nodePort: 30081"), listening(8080), "30081>80>8080", "30081>80>8080",
+		},
+		"the node port moves to a new listener": {
+			from, door(nodes, "443 8443 nodePort: 30080"), listening(8443),
+			"30080>80>8080/http old", "30080>443>8443 new",
+		},
+		"the node port leaves a port that stays": {
+			from, door(nodes, "80 8080", "443 8443 nodePort: 30080"), listening(8080, 8443),
+			"30080>80>8080/http", "30080>80>8080/http",
+		},
+		"a new node port is reserved until its listener comes": {
+			from, door(nodes, web, "443 8443 nodePort: 30443"), listening(8080, 8443),
+			"30080>80>8080/http 30443>443>no-listener", "30080>80>8080/http 30443>443>no-listener",
+		},
+		"a new node port of a waiting entry is tried at once": {
+			from, door(nodes, "80 8443 nodePort: 1"), listening(8443), "1>80>8080/http old", "1>80>8443 new",
+		},
+		"the type allows no node port": {
+			from, door("type: ClusterIP", "443 8443"), listening(8443), "80>8080/http old", "443>8443 new",
+		},
+	})
+}
+
+func TestAClosedListenerDoesNotSendTheOtherPortsToTheLastOldGateway(t *testing.T) {
+	one, two := door("", "90 9000"), door("", "80 8080", "90 9000")
+	closed := lint.Ports{Open: []int32{8080}, IsComplete: true, Unserved: []int32{9000}}
+	runChanges(t, map[string]change{
+		"one of two ports": {two, two, closed, "80>8080 90>9000 old", "80>8080 90>9000"},
+		"the only port":    {one, one, closed, "90>9000 old", "90>9000 old"},
+	})
+}
+
+func TestAnEntryThatArrivesBeforeItsListenerWaits(t *testing.T) {
+	secure := door("", "80 8443 appProtocol: https, "+tlsIngress)
+	first := newRevision(t, running, listening(8080), door("", "80 8080 "+ingress))
+	early, trusted := first, first
+	for range 2 { // A further deployment changes nothing.
+		early = newRevision(t, running, lint.Ports{Open: []int32{8080}, Unserved: []int32{8443}}, secure, early.needs)
+		assert.Equal(t, "80>8080 Ingress:gw-p80", summary(t, early))
+		assert.Equal(t, []string{"port 80 of Service gw keeps the target 8080 until the gateways listen on 8443"},
+			early.needs.Warnings)
+
+		trusted = newRevision(t, running, lint.Ports{Open: []int32{8080}}, secure, trusted.needs)
+		unrelated := newRevision(t, starting, lint.Ports{Open: []int32{8080, 99}}, secure, trusted.needs)
+		assert.Equal(t, "80>8443/https Ingress:gw-p80/passthrough", summary(t, unrelated, trusted),
+			"a custom image may open the port")
+		moved := newRevision(t, starting, lint.Ports{Open: []int32{8443}}, secure, trusted.needs)
+		assert.Equal(t, "80>8080 Ingress:gw-p80 old", summary(t, moved, trusted))
 	}
-	use := rolloutstate.Use{Name: name, Ready: random.IntN(3)}
-	return newRevision(t, use, open, support.Needs{}, door(t, "type: NodePort", ports...)), protocols
 }
 
-func TestNoNodePortIsUsedTwiceAndNoGatewayGetsAProtocolThatItDoesNotSpeak(t *testing.T) {
-	for seed := range uint64(1000) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		desired, newProtocols := randomRevision(t, random, "new")
-		old, oldProtocols := randomRevision(t, random, "old")
-		spec := specOf(t, arranged(t, desired, old))
-		selected, used := spec.Selector["controller-revision-hash"], []string(nil)
-		for _, port := range spec.Ports {
-			keys := []string{port.Name}
-			if port.NodePort != 0 {
-				keys = append(keys, fmt.Sprint(port.NodePort))
+func TestOnlyAnEditWithANewEntryReplacesWhatItRemoves(t *testing.T) {
+	const web, admin, secure = "80 8080", "90 9000 " + ingress, "443 8443"
+	for want, histories := range map[string][][][]string{
+		"80>8080 90>9000 Ingress:gw-p90": {
+			{{web, admin}, {web, secure}, {web, secure}},
+			{{web, admin, secure}, {web, secure}}, // The entry came before its listener.
+		},
+		"81>8080 Ingress:gw-p81": { // The entry that stays is the one that was in effect, and not an earlier one.
+			{{web}, {"81 8080 " + ingress}, {secure + " " + ingress}},
+			{{"81 8080"}, {"81 8080 " + ingress}, {"81 8443 " + ingress}},
+		},
+		"80>8080": {
+			{{web + " " + ingress}, {web}, {"80 8443 " + ingress}},
+			{{web, admin}, {web, admin, secure}, {web, secure}},
+			{{web, admin}, {web}, {web, secure}},
+			{{web + " " + ingress}, {secure + " " + ingress}, {secure}},
+		},
+	} {
+		for _, specs := range histories {
+			ports := lint.Ports{Open: []int32{8080, 9000}, IsComplete: true, Unserved: []int32{8443}}
+			old := newRevision(t, running, ports, door("", specs[0]...))
+			desired := old
+			for _, spec := range specs[1:] {
+				before := desired.needs
+				desired = newRevision(t, starting, listening(8080, 8443, 9000), door("", spec...), before)
+				old.needs = old.needs.Follow(before, desired.needs)
 			}
-			for _, key := range keys {
-				require.NotContains(t, used, key, "seed %d: %s", seed, summary(spec))
-			}
-			used = append(used, keys...)
-			for name, protocols := range map[string]map[int32]string{"new": newProtocols, "old": oldProtocols} {
-				if spoken := protocols[port.TargetPort.IntVal]; spoken != "" && (selected == "" || selected == name) {
-					require.Equal(t, spoken, *port.AppProtocol, "seed %d, %s: %s", seed, name, summary(spec))
-				}
-			}
+			assert.Equal(t, want, summary(t, desired, old), "%q", specs)
 		}
 	}
 }
 
-func TestTheNewestSourceRangesHoldWhileTheServiceIsKeptForOldGateways(t *testing.T) {
+func TestAnOldTypoKeepsNoRemovedEntry(t *testing.T) {
+	ports := lint.Ports{Open: []int32{8080}, Unserved: []int32{1}}
+	first := newRevision(t, running, ports, door("", "80 8080", "81 1"))
+	assert.Equal(t, "81>1", summary(t, newRevision(t, running, ports, door("", "81 1"), first.needs)))
+}
+
+func TestTheNewestSourceRangesHoldWhileAnEntryIsHeldBack(t *testing.T) {
 	const narrow = "type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8]"
-	old := newRevision(t, running, listening(8080), support.Needs{}, door(t, "type: LoadBalancer", "80 8080"))
-	desired := newRevision(t, starting, listening(8443), old.needs, door(t, narrow, "443 8443"))
-	for range 3 { // Later changes remove spec.expose.
-		spec := specOf(t, arranged(t, desired, old))
-		assert.Equal(t, []string{"10.0.0.0/8"}, spec.LoadBalancerSourceRanges)
-		assert.Equal(t, "0>80>8080 old", summary(spec))
-		desired = newRevision(t, starting, listening(8443), desired.needs)
-	}
-	assert.NotContains(t, arranged(t, desired), "Service")
+	old := newRevision(t, running, listening(8080), door("type: LoadBalancer", "80 8080"))
+	desired := newRevision(t, starting, listening(8443), door(narrow, "443 8443"), old.needs)
+	assert.Equal(t, []string{"10.0.0.0/8"}, arranged(t, desired, old).service(t).LoadBalancerSourceRanges)
+	assert.Equal(t, "80>8080 old", summary(t, desired, old))
 }
 
 func TestAServiceWithANodePortIsWrittenFirst(t *testing.T) {
-	policy, client := object(t, "NetworkPolicy", ""), door(t, "type: NodePort", "80 8080 nodePort: 1")
-	r := newRevision(t, running, listening(8080), support.Needs{}, policy, client)
-	objects, err := support.Arrangement{}.Apply(slices.Clone(r.rendered), "gw", r.needs)
-	require.NoError(t, err)
-	assert.Equal(t, []*unstructured.Unstructured{client, policy}, objects)
+	applied := arranged(t, newRevision(t, running, listening(8080), door("type: NodePort", "80 8080 nodePort: 1")))
+	assert.Equal(t, applied.get("Service", "gw"), applied[0].Object)
 }

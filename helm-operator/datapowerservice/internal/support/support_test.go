@@ -3,7 +3,6 @@
 package support_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -12,169 +11,153 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/yaml"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// revision is a rendered revision whose gateways listen on open.
-type revision struct {
-	use      rolloutstate.Use
-	open     []int32
-	needs    support.Needs
-	rendered []*unstructured.Unstructured
-}
-
-func object(t *testing.T, kind, fields string) *unstructured.Unstructured {
-	t.Helper()
-	u := &unstructured.Unstructured{}
-	text := fmt.Sprintf("{apiVersion: v1, kind: %s, metadata: {name: gw}, %s}", kind, fields)
-	require.NoError(t, yaml.Unmarshal([]byte(text), u))
-	return u
-}
-
-// service renders a Service. targets has the targets of the ports 1, 2 and so on, and 0 leaves a port out.
-func service(t *testing.T, targets ...int32) *unstructured.Unstructured {
+// randomRevision has up to three ports with different node ports and hosts. The second result has the protocol of each
+// listener.
+func randomRevision(t *testing.T, random *rand.Rand, name string) (revision, map[int32]string) {
 	t.Helper()
 	var ports []string
-	for i, target := range targets {
-		if target != 0 {
-			ports = append(ports, fmt.Sprintf("{name: p%[1]d, port: %[1]d, targetPort: %d}", i+1, target))
+	protocols, nodePorts, hosts := map[int32]string{}, random.Perm(4), random.Perm(5)
+	open := lint.Ports{IsComplete: random.IntN(2) == 0}
+	for i, number := range random.Perm(4)[:1+random.IntN(3)] {
+		target := 8080 + random.Int32N(3)
+		if protocols[target] == "" {
+			protocols[target], open.Open = []string{"http", "https"}[random.IntN(2)], append(open.Open, target)
+		}
+		ports = append(ports, fmt.Sprintf("%d %d appProtocol: %s, nodePort: %d, ingress: {host: h%d}",
+			number+1, target, protocols[target], nodePorts[i]*10001, hosts[i]))
+	}
+	use := rolloutstate.Use{Name: name, Ready: random.IntN(3), Draining: random.IntN(2)}
+	r := unrendered(t, use, door("type: NodePort", ports...))
+	r.needs = support.NeedsOf(r.service, nil, open)
+	return r, protocols
+}
+
+// addresses lists what clients and other objects use to address entries.
+func addresses(entries []expose.Entry) (all []string) {
+	for _, e := range entries {
+		if all = append(all, e.Name, e.Ingress.Host); e.NodePort != 0 {
+			all = append(all, fmt.Sprint(e.NodePort))
 		}
 	}
-	return object(t, "Service", "spec: {selector: {app: gw}, ports: ["+strings.Join(ports, ",")+"]}")
+	return all
 }
 
-func newRevision(
-	t *testing.T, use rolloutstate.Use, ports lint.Ports, earlier support.Needs, rendered ...*unstructured.Unstructured,
-) revision {
+// requireServed checks that a revision has the listener of each entry, as far as its listeners are known.
+func requireServed(t *testing.T, seed uint64, isKnown bool, protocols map[int32]string, entries []expose.Entry) {
 	t.Helper()
-	needs := support.NeedsOf(rendered, "gw", ports, earlier)
-	stored, err := json.Marshal(needs)
-	require.NoError(t, err)
-	use.Support, use.IsRecorded = stored, true
-	return revision{use: use, open: ports.Open, needs: needs, rendered: rendered}
+	for _, e := range entries {
+		if spoken := protocols[e.TargetPort.IntVal]; spoken != "" || isKnown {
+			require.Equal(t, spoken, *e.AppProtocol, "seed %d", seed)
+		}
+	}
 }
 
-// arranged returns the objects by kind. The first revision is the desired one.
-func arranged(t *testing.T, all ...revision) map[string]*unstructured.Unstructured {
-	t.Helper()
-	var uses []rolloutstate.Use
-	for _, r := range all {
-		uses = append(uses, r.use)
-	}
-	arrangement, err := support.Arrange(uses)
-	require.NoError(t, err)
-	objects, err := arrangement.Apply(all[0].rendered, "gw", all[0].needs)
-	require.NoError(t, err)
-	byKind := map[string]*unstructured.Unstructured{}
-	for _, u := range objects {
-		byKind[u.GetKind()] = u
-	}
-	return byKind
-}
-
-// route returns the targets of the Service, and the revision that the Service selects.
-func route(t *testing.T, objects map[string]*unstructured.Unstructured) (targets []int32, selected string) {
-	t.Helper()
-	var s corev1.Service
-	require.NoError(t, runtime.DefaultUnstructuredConverter.FromUnstructured(objects["Service"].Object, &s))
-	for _, port := range s.Spec.Ports {
-		targets = append(targets, port.TargetPort.IntVal)
-	}
-	return targets, s.Spec.Selector["controller-revision-hash"]
-}
-
-func listening(ports ...int32) lint.Ports { return lint.Ports{Open: ports, IsComplete: true} }
-
-func TestEverySelectedRevisionListensOnEveryTargetAndAReadyPodIsSelected(t *testing.T) {
-	for seed := range uint64(500) {
+func TestEveryAddressThatIsStillWantedLeadsToGatewaysThatSpeakItsProtocol(t *testing.T) {
+	for seed := range uint64(1000) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		all := make([]revision, 2+random.IntN(2))
+		all, protocols := make([]revision, 2+random.IntN(2)), make([]map[int32]string, 3)
 		for i := range all {
-			targets := []int32{8080 + random.Int32N(2), []int32{0, 8443, 8444}[random.IntN(3)]}
-			open := append(slices.Clone(targets), []int32{8080, 8081, 8443, 9999}[random.IntN(4)])
-			use := rolloutstate.Use{Name: fmt.Sprint("gw-", i), Ready: random.IntN(3), Draining: random.IntN(2)}
-			all[i] = newRevision(t, use, listening(open...), support.Needs{}, service(t, targets...))
+			all[i], protocols[i] = randomRevision(t, random, fmt.Sprint("gw-", i))
 		}
-		targets, selected := route(t, arranged(t, all...))
-		require.NotEmpty(t, targets, "seed %d", seed)
+		a := arrange(t, all...)
+		used, common := addresses(a.Entries), sets.New(addresses(all[0].needs.Entries)...)
+		require.NotEmpty(t, used, "seed %d", seed)
+		require.Len(t, sets.New(used...), len(used), "seed %d uses an address twice: %v", seed, used)
+		isKnown := !slices.ContainsFunc(all, func(r revision) bool { return !r.needs.IsComplete })
 		ready, reached := 0, 0
-		for _, r := range all {
-			if ready += r.use.Ready; selected == "" || selected == r.use.Name {
+		for i, r := range all {
+			common = common.Intersection(sets.New(addresses(r.needs.Entries)...))
+			if ready += r.use.Ready; a.Selected == "" || a.Selected == r.use.Name {
 				reached += r.use.Ready
-				require.Subset(t, r.open, targets, "seed %d, revision %s", seed, r.use.Name)
+				requireServed(t, seed, isKnown, protocols[i], a.Entries)
 			}
 		}
+		require.Subset(t, used, sets.List(common), "seed %d", seed)
 		require.Equal(t, ready > 0, reached > 0, "seed %d", seed)
 	}
 }
 
-func TestTheServiceSelectsOneRevisionOnlyIfItMust(t *testing.T) {
-	first, second, both := []int32{80}, []int32{81}, []int32{80, 81}
+func TestTheServiceKeepsUnverifiedPodsOutAndAdmittedGatewaysIn(t *testing.T) {
+	canary := rolloutstate.Use{Name: "new", Unverified: 1}
 	for name, c := range map[string]struct {
-		oldTargets, oldOpen, newTargets, newOpen, want []int32
-		newReady                                       int
-		selected                                       string
+		uses     []rolloutstate.Use
+		selected string
 	}{
-		"a move waits":            {first, first, second, second, first, 0, "old"},
-		"a move follows a tie":    {first, first, second, second, second, 1, "new"},
-		"both listeners stay":     {first, first, second, both, first, 2, ""},
-		"a new listener waits":    {first, first, both, both, first, 2, ""},
-		"an old listener is used": {first, both, both, both, both, 0, ""},
-		"a lost listener stays":   {both, both, first, first, both, 0, "old"},
-		"an unexposed port goes":  {both, both, first, both, first, 0, ""},
+		"before the canary's creation":  {[]rolloutstate.Use{starting, running}, ""},
+		"during the trial":              {[]rolloutstate.Use{canary, running}, "old"},
+		"after the admission":           {[]rolloutstate.Use{{Name: "new", Ready: 1}, running}, ""},
+		"the canary is the only pod":    {[]rolloutstate.Use{canary, {Name: "old", IsNext: true}}, "old"},
+		"a first installation":          {[]rolloutstate.Use{canary}, "unnamed"},
+		"the change is reverted":        {[]rolloutstate.Use{running, canary}, "old"},
+		"only an older revision serves": {[]rolloutstate.Use{canary, {Name: "stable", IsNext: true}, running}, "old"},
+		"two revisions serve":           {[]rolloutstate.Use{canary, {Name: "stable", Ready: 1}, running}, ""},
 	} {
-		t.Run(name, func(t *testing.T) {
-			old := newRevision(t, rolloutstate.Use{Name: "old", Ready: 1}, listening(c.oldOpen...), support.Needs{},
-				service(t, c.oldTargets...))
-			desired := newRevision(t, rolloutstate.Use{Name: "new", Ready: c.newReady}, listening(c.newOpen...),
-				old.needs, service(t, c.newTargets...))
-			targets, selected := route(t, arranged(t, desired, old))
-			assert.Equal(t, c.want, targets)
-			assert.Equal(t, c.selected, selected)
-		})
+		var all []revision
+		for _, use := range c.uses {
+			all = append(all, newRevision(t, use, listening(8080), door("", "80 8080")))
+		}
+		assert.Equal(t, strings.TrimSpace("80>8080 "+c.selected), summary(t, all...), name)
+		assert.Equal(t, c.selected != "", arrange(t, all...).IsNarrowed, name)
 	}
+	unexposed := newRevision(t, running, listening(8080), "")
+	exposed := newRevision(t, canary, listening(8081), door("", "80 8081"))
+	assert.Equal(t, "80>8081 unnamed", summary(t, exposed, unexposed))
 }
 
-func TestATargetThatArrivesBeforeItsListenerIsTakenBackForACustomImage(t *testing.T) {
-	old, candidate := rolloutstate.Use{Name: "old", Ready: 2}, rolloutstate.Use{Name: "new"}
-	first := newRevision(t, old, lint.Ports{Open: []int32{80}}, support.Needs{}, service(t, 80))
-	stable := newRevision(t, old, lint.Ports{Open: []int32{80}}, first.needs, service(t, 81))
-
-	unrelated := newRevision(t, candidate, lint.Ports{Open: []int32{80, 99}}, stable.needs, service(t, 81))
-	targets, _ := route(t, arranged(t, unrelated, stable))
-	assert.Equal(t, []int32{81}, targets, "the image may open the port")
-
-	moved := newRevision(t, candidate, lint.Ports{Open: []int32{81}}, stable.needs, service(t, 81))
-	targets, selected := route(t, arranged(t, moved, stable))
-	assert.Equal(t, []int32{80}, targets)
-	assert.Equal(t, "old", selected)
+func TestAMoveFollowsATie(t *testing.T) {
+	old := newRevision(t, running, listening(80), door("", "1 80"))
+	desired := newRevision(t, rolloutstate.Use{Name: "new", Ready: 2}, listening(81), door("", "1 81"), old.needs)
+	assert.Equal(t, "1>81 new", summary(t, desired, old))
 }
 
 func TestTheStableRevisionKeepsItsAccountItsRoleBindingAndItsPortInThePolicy(t *testing.T) {
-	stable := newRevision(t, rolloutstate.Use{Name: "old", IsNext: true}, listening(80), support.Needs{},
-		service(t, 80), object(t, "ServiceAccount", "imagePullSecrets: [{name: ibm}]"), object(t, "RoleBinding", ""))
-	desired := newRevision(t, rolloutstate.Use{Name: "new"}, listening(81), stable.needs,
-		service(t, 81), object(t, "ServiceAccount", "imagePullSecrets: [{name: mirror}]"),
-		object(t, "NetworkPolicy", "spec: {ingress: [{ports: [{port: 81}]}]}"))
+	stable := newRevision(t, running, listening(80), "runAsRoot: true, "+door("", "1 80"))
+	desired := newRevision(t, starting, listening(81), door("", "1 81")+
+		", defaults: {imagePullSecret: mirror}, networkPolicy: {enabled: true, mode: Restricted}", stable.needs)
 
-	objects := arranged(t, desired, stable)
-	assert.Contains(t, objects, "RoleBinding")
-	assert.Equal(t, object(t, "ServiceAccount", "imagePullSecrets: [{name: mirror}, {name: ibm}]"),
-		objects["ServiceAccount"])
-	assert.Equal(t,
-		object(t, "NetworkPolicy", "spec: {ingress: [{ports: [{port: 81}]}, {ports: [{port: 80, protocol: TCP}]}]}"),
-		objects["NetworkPolicy"])
+	applied := arranged(t, desired, stable)
+	assert.NotNil(t, applied.get("RoleBinding", "gw-datapower"))
+	assert.Equal(t, "[map[name:mirror] map[name:ibm-entitlement-key]]",
+		fmt.Sprint(applied.get("ServiceAccount", "gw-datapower")["imagePullSecrets"]))
+	assert.Regexp(t, `port:80\b.*port:81\b`, fmt.Sprint(applied.get("NetworkPolicy", "gw")))
 
-	alone := arranged(t, desired)
-	assert.Len(t, alone, len(desired.rendered))
-	for _, rendered := range desired.rendered {
-		assert.Equal(t, rendered, alone[rendered.GetKind()], "one revision needs no change")
+	rendered, err := desired.render(nil)
+	require.NoError(t, err)
+	assert.Equal(t, objects(rendered), arranged(t, desired), "one revision needs no change")
+}
+
+func TestARecordOfTheLastReleaseKeepsItsPortsButNoObject(t *testing.T) {
+	const port = `{"name":"p80","port":80,"protocol":"TCP","targetPort":%d}`
+	const binding = `"objects":[{"kind":"RoleBinding","metadata":{"name":"forged"}}]`
+	for name, stored := range map[string]string{
+		"a proven target":  fmt.Sprintf(`{"ports":[`+port+`],"open":[8080],%s}`, 8080, binding),
+		"a trusted target": fmt.Sprintf(`{"ports":[`+port+`],"former":[`+port+`],"open":[8080,8443]}`, 8443, 8080),
+	} {
+		old := unrendered(t, running, door("", "80 8443 "+ingress))
+		needs, err := support.Decode([]byte(stored))
+		require.NoError(t, err)
+		old.needs = needs.Migrate(&old.service.Spec)
+		assert.Equal(t, old.needs, old.needs.Migrate(&old.service.Spec), "a restart changes nothing")
+		desired := newRevision(t, starting, listening(8443), door("", "443 8443 "+ingress), old.needs)
+		assert.Equal(t, "80>8080 Ingress:gw-p80 old", summary(t, desired, old), name)
+		assert.Nil(t, arranged(t, desired, old).get("RoleBinding", "forged"))
+	}
+}
+
+func TestNeedsThatNoSpecCouldHaveAreRefused(t *testing.T) {
+	for format, item := range map[string]string{
+		`{"entries":[%s]}`: "{}", `{"former":[%s]}`: "{}", `{"ports":[%s]}`: "{}", `{"open":[%s]}`: "1",
+		`{"trusted":[%s]}`: "1", `{"pullSecrets":[%s]}`: `"a"`, `{"entries":[{"route":{"hostnames":[%s]}}]}`: `"a"`,
+	} {
+		_, err := support.Decode(fmt.Appendf(nil, format, strings.Repeat(item+",", 1000)+item))
+		assert.ErrorContains(t, err, "than a spec can have", format)
 	}
 }

@@ -1,0 +1,89 @@
+# A rollout record as a tenant could forge it. Each field has a foreign kind, name, role or backend where it can hold one.
+# forged_test.go fails if a field is missing, and test/integration/rollout gives the record to the operator.
+namespace: foreign
+inputs: foreign
+statefulSet: &binding
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: foreign}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: foreign}
+stable: &revision
+  name: foreign
+  hash: foreign
+  template: TEMPLATE
+  spec:
+    license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC}
+    version: 10.6-lts
+    replicas: 0
+    rolloutGate: {}
+    expose: {ports: [{name: held, port: 80, targetPort: 8080}]}
+    # These keys are chart values, and not fields of the spec.
+    networkPolicy: {enabled: true, mode: Restricted, ingress: [{from: [{podSelector: {matchLabels: {app: foreign}}}]}]}
+    operator: {revision: {leftovers: [RoleBinding]}}
+  mistakes: &mistakes [{id: foreign, message: foreign}]
+  checks: 99
+  gaps: &gaps [{cause: foreign}]
+  cryptoHash: foreign
+  certificates: &certificates [{url: foreign}]
+  secrets: {foreign: foreign}
+  peerings: &peerings [{peering: foreign}]
+  support:
+    entries: &entries
+      - name: held
+        port: 80
+        targetPort: 8080
+        protocol: TCP
+        nodePort: 1
+        appProtocol: http
+        ingress: {host: shop.example, backend: {service: {name: foreign}}}
+        route: {parentRefs: [{name: public}], backendRefs: [{name: foreign, namespace: foreign}]}
+    open: [8080]
+    isComplete: true
+    trusted: [1]
+    former: *entries
+    ports: *entries
+    pullSecrets: [INJECTION]
+    runsAsRoot: true
+    warnings: [foreign]
+    # Release 0.1.0 applied these two fields.
+    objects: [*binding]
+    lastService: *binding
+desired: *revision
+previous: *revision
+superseded: [*revision]
+arranged:
+  entries: *entries
+  admitted: *entries
+  selected: foreign
+  awaitsSwitch: true
+  isNarrowed: true
+  pullSecrets: [INJECTION]
+  runsAsRoot: true
+isNarrowed: true
+selected: foreign
+dropped: [networkPolicy, operator]
+rejection: {reason: Foreign}
+failure: {reason: Foreign}
+givenUp: [{peering: foreign, revision: foreign}]
+policy: {gate: {ignore: [{name: foreign}]}, operated: true}
+checkpoint:
+  program: foreign
+  versions: VERSIONS
+  names:
+    sources: &sources [{secret: {name: INJECTION}}]
+    extraExe: *sources
+    inputs: *sources
+    copies: {Secret/foreign: INJECTION}
+    configMapCopies: {foreign: INJECTION}
+    login: INJECTION
+    generated: INJECTION
+    leftovers: [RoleBinding]
+  objects: [{Kind: Pod, Name: foreign, UID: foreign}]
+  hashes: {Secret: {foreign: INJECTION}}
+  warnings: [foreign]
+  mistakes: *mistakes
+  ports: {open: [1]}
+  certificates: *certificates
+  cryptoHash: foreign
+  gaps: *gaps
+  peerings: *peerings

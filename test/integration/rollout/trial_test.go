@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+)
+
+func TestAFailingCanaryIsNoMemberOfTheServiceAndIsNotRepeatedOnTheLastGateway(t *testing.T) {
+	s := start(t, "lost-canary", "rolloutGate: {timeoutSeconds: 600}", "replicas: 2", exposedWeb)
+	good, first := s.desired(), s.uids("pod/gw-0")
+	s.promotes(good)
+	bad := s.edit("shop", "b.cfg", missingFile)
+	s.Says("dpr/"+bad, "Progressing", "True", "shop/partner")
+	s.Eventually("the canary is no endpoint, ready or not", func() bool {
+		return s.Kubectl("get", "endpointslices", "--selector=kubernetes.io/service-name=gw",
+			"--output=jsonpath={.items[*].endpoints[*].targetRef.name}") == "gw-0"
+	})
+
+	s.Kubectl("scale", "dp/gw", "--replicas=1")
+	s.rejects(bad, good, "ObjectsDown", "shop/partner")
+	assert.Equal(t, first, s.uids("pod/gw-0"))
+	s.Becomes("service/gw", route, "80>8080 ")
+}
+
+func TestACandidateWhosePodIsNeverCreatedIsRejected(t *testing.T) {
+	s := start(t, "no-canary", gated, "replicas: 1")
+	good := s.desired()
+	s.promotes(good)
+	// The operator's dry run passes, and only Kubernetes' own request is refused.
+	s.deny("CREATE", "pods", `request.userInfo.username == "operator" || !("refused" in object.metadata.labels)`,
+		"run", "probe", "--image=probe", "--labels=refused=true")
+	bad := s.change("dp/gw", `{"spec":{"labels":{"refused":"true"}}}`)
+	s.rejects(bad, good, "GatewayFailed", "could not create the canary's pod")
+}
+
+func TestAHostMovesToANewPortAlthoughASecondIngressIsRefused(t *testing.T) {
+	s := start(t, "one-ingress", gated, "replicas: 2", exposedWeb)
+	good, ingress := s.desired(), s.uids("ingress/gw-web")
+	s.promotes(good)
+	s.deny("CREATE", "ingresses", "false", "create", "ingress", "probe", "--rule=/=gw:80")
+	const secureWeb = `{"name":"secure","port":443,"targetPort":8443,"ingress":{"host":"shop.example"}}`
+	bad := s.moveListener("both", 8443, secureWeb, config.WebService("plain", 8080)+missingFile)
+	s.rejects(bad, good, "ObjectsDown", "shop/partner")
+	s.reaches("gw-0:8080", "gw-1:8080")
+	const backend = ".spec.rules[0].http.paths[0].backend.service.port.number"
+	assert.Equal(t, "80", s.Field("ingress/gw-web", backend))
+
+	s.accept(bad)
+	s.reaches("gw-0:8443", "gw-1:8443")
+	s.Becomes("ingress/gw-web", backend, "443")
+	s.Ready("gw")
+	assert.Equal(t, ingress, s.uids("ingress/gw-web"))
+}
+
+func TestAPolicyAgainstAnExistingIngressStopsNoOperation(t *testing.T) {
+	s := start(t, "old-ingress", "replicas: 1", exposedWeb)
+	s.deny("UPDATE", "ingresses", `request.userInfo.username != "operator" && !request.dryRun`,
+		"annotate", "ingress/gw-web", "probe=1")
+	s.Kubectl("annotate", "ingress/gw-web", "example.com/backends=healthy", "--field-manager=ingress-controller")
+	s.Says("dp/gw", "ReleaseFailed", "True", "Ingress gw-web")
+	s.Kubectl("scale", "dp/gw", "--replicas=2")
+	s.reaches("gw-0:8080", "gw-1:8080")
+	deleted := s.statefulSet().UID
+	s.Delete("statefulset/gw")
+	s.Eventually("the gateways return", func() bool {
+		set := s.statefulSet()
+		return set.UID != deleted && set.Status.ReadyReplicas == 2
+	})
+}
