@@ -67,26 +67,35 @@ func (j *journey) responds(r route, response string) error {
 	return err
 }
 
-// underLoad sends requests through all routes during a change, and asserts that none fails. The requests take some
-// time, so connections are usually busy when a gateway terminates. They are POSTs, which Traefik never repeats.
-func (j *journey) underLoad(change func()) {
+// underLoad asserts that no request through some routes fails during a change.
+func (j *journey) underLoad(through []route, change func()) {
+	for name, report := range j.measure(through, change) {
+		assert.Zero(j, report.New.Failed+report.Kept.Failed, "failed requests of %s: %v", name, report.Errors)
+	}
+}
+
+// measure sends requests through some routes during a change, and logs how many fail. The requests take some time, so
+// connections are usually busy when a gateway terminates. They are POSTs, which Traefik never repeats.
+func (j *journey) measure(through []route, change func()) map[string]load.Report {
 	const (
 		start = `/gateway load --url='https://%s/?take=250ms' --body={} --rate=10 >/tmp/report 2>&1 & echo $! >/tmp/pid`
 		stop  = `kill "$(cat /tmp/pid)"; until [ -s /tmp/report ]; do sleep 0.1; done; cat /tmp/report`
 	)
-	for _, r := range routes {
+	for _, r := range through {
 		_, err := j.shell(r, fmt.Sprintf(start, r.host))
 		require.NoError(j, err)
 	}
 	change()
-	for _, r := range routes {
+	reports := map[string]load.Report{}
+	for _, r := range through {
 		text, err := j.shell(r, stop)
 		require.NoError(j, err)
 		var report load.Report
 		require.NoError(j, json.Unmarshal([]byte(text), &report), text)
 		j.Logf("%s: %d of %d requests failed on new connections, and %d of %d on kept connections",
 			r.name, report.New.Failed, report.New.Sent, report.Kept.Failed, report.Kept.Sent)
-		assert.Zero(j, report.New.Failed+report.Kept.Failed, "failed requests of %s: %v", r.name, report.Errors)
+		reports[r.name] = report
 		assert.Greater(j, min(report.New.Sent, report.Kept.Sent), 100, "too few requests of %s to judge", r.name)
 	}
+	return reports
 }

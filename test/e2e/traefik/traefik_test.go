@@ -29,9 +29,11 @@ const (
 	newResponse  = `{"hello": "shop", "version": 2}`
 )
 
+var httpRoute = route{"httproute", "shop.example.com", frontCertificate}
+
 var routes = []route{
 	{"ingress", "ingress.example.com", frontCertificate},
-	{"httproute", "shop.example.com", frontCertificate},
+	httpRoute,
 	{"httproute-to-https", "secure.example.com", frontCertificate},
 	{"tlsroute", "api.example.com", gatewayCertificate},
 }
@@ -56,6 +58,9 @@ func TestTraefikCarriesRequestsToTheGatewaysAndNoneFailsDuringAChange(t *testing
 	j.Phase("each route leads to the gateways", j.reachGateways)
 	j.Phase("a change that the gate rejects fails no request", j.rejectChange)
 	j.Phase("an update fails no request, and all routes lead to the new revision", j.update)
+	j.Phase("only one host remains, and it leads to the HTTP listener", j.prepareMove)
+	j.Phase("a rejected move of the host from HTTP to HTTPS fails no request", j.rejectMove)
+	j.Phase("the host is reachable after a correct move from HTTP to HTTPS", j.move)
 	j.Phase("the objects of the test are removed", func() {
 		j.Kubectl("delete", "dp/shop", "statefulset/shop", "--ignore-not-found")
 		j.Kubectl("delete", "pods", "--all", "--now") // No client is left for which the gateways could wait.
@@ -115,7 +120,7 @@ func (j *journey) rejectChange() {
 	stable := j.Field("pod/shop-1", podRevision)
 	j.Patch("dp/shop", `{"spec": {"rolloutGate": {"timeoutSeconds": 5,
 		"requests": [{"name": "order", "port": 8080, "method": "POST", "body": "{}"}]}}}`)
-	j.underLoad(func() {
+	j.underLoad(routes, func() {
 		j.editCommands("+POST", "+GET")
 		j.Becomes("dp/shop", ".status.rolloutState", string(rolloutstate.Rejected))
 		j.Says("dp/shop", "Ready", "False", "ready: 2/2", "405")
@@ -130,7 +135,7 @@ func (j *journey) update() {
 	const uid = ".metadata.uid"
 	last := j.Field("pod/shop-0", uid)
 	j.Patch("dp/shop", `{"spec": {"rolloutGate": {"timeoutSeconds": null}}}`)
-	j.underLoad(func() {
+	j.underLoad(routes, func() {
 		j.setResponse(newResponse)
 		j.Changes("pod/shop-0", uid, last)
 		j.Ready("shop")
