@@ -65,22 +65,27 @@ func unmanagedFields(live *unstructured.Unstructured, patterns []string) ([]fiel
 	return out, nil
 }
 
-var (
-	managedByLabel = fieldpath.MakePathOrDie("metadata", "labels", "app.kubernetes.io/managed-by")
-	podTemplate    = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "template"))
-)
+var onlyRendered = fieldpath.NewSet(
+	fieldpath.MakePathOrDie("spec", "template"), fieldpath.MakePathOrDie("spec", "ports"))
+
+// hasRestored reports whether another manager owns one of our labels, because that manager has created the object.
+func hasRestored(mf metav1.ManagedFieldsEntry) bool {
+	set, label := fieldpath.NewSet(), fieldpath.MakePathOrDie("metadata", "labels", "app.kubernetes.io/managed-by")
+	return mf.Manager != FieldManager && mf.FieldsV1 != nil &&
+		set.FromJSON(bytes.NewReader(mf.FieldsV1.GetRawBytes())) == nil && set.Has(label)
+}
 
 // prunedPart returns the fields of one manager that are removed unless another manager owns them too.
 //
 // A tool that restores an object from a backup becomes a manager of all its fields, including our labels. Its fields in
-// a pod template are pruned. Otherwise nothing could ever be removed from the template, and a rollback would keep
-// what the rejected revision added.
+// a pod template and in the ports of a Service are pruned. Otherwise nothing could ever be removed from them, and a
+// rollback would keep what the rejected revision added. The API server keeps allocated node ports by itself.
 func prunedPart(mf metav1.ManagedFieldsEntry, set *fieldpath.Set, patterns []string) *fieldpath.Set {
 	switch {
 	case mf.Subresource == "" && pruned(mf.Manager, patterns):
 		return set
-	case mf.Manager != FieldManager && set.Has(managedByLabel):
-		return set.Difference(set.RecursiveDifference(podTemplate))
+	case hasRestored(mf):
+		return set.Difference(set.RecursiveDifference(onlyRendered))
 	}
 	return fieldpath.NewSet()
 }
@@ -127,6 +132,14 @@ func (w Writer) unmanaged(live *unstructured.Unstructured) ([]unmanagedField, er
 		pointer, found := pointerTo(live.Object, p)
 		if found && !w.Ignored.covers(live.GetKind(), pointer) {
 			out = append(out, unmanagedField{pointer: pointer, display: strings.TrimPrefix(p.String(), ".")})
+		}
+	}
+	// A restoring tool must not go on managing the front door. A port could never get another number, because the API
+	// server would keep the tool's port, and refuse the second use of its name.
+	isFrontDoor := live.GetKind() == "Service" || live.GetKind() == "Ingress"
+	for i, mf := range live.GetManagedFields() {
+		if isFrontDoor && hasRestored(mf) {
+			out = append(out, unmanagedField{fmt.Sprint("/metadata/managedFields/", i), "metadata.managedFields"})
 		}
 	}
 	slices.SortFunc(out, func(a, b unmanagedField) int { return laterFirst(a.pointer, b.pointer) })

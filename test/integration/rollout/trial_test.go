@@ -8,7 +8,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
@@ -73,4 +77,27 @@ func TestAPolicyAgainstAnExistingIngressStopsNoOperation(t *testing.T) {
 		set := s.statefulSet()
 		return set.UID != deleted && set.Status.ReadyReplicas == 2
 	})
+}
+
+func TestThePortsOfARestoredServiceCanChange(t *testing.T) {
+	const ports = "expose: {type: NodePort, ports: [{name: web, port: 80, targetPort: 8080}]}"
+	s := start(t, "restored-ports", "replicas: 1", ports)
+	// The Service gets the managed fields of a restore, and a port that the spec has lost since the backup.
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause=true")
+	s.Says("dp/gw", "Warning", "True", "paused")
+	backup := &corev1.Service{}
+	api := env.Client(s, s.Config)
+	require.NoError(t, api.Get(t.Context(), client.ObjectKey{Namespace: s.Namespace, Name: "gw"}, backup))
+	require.NoError(t, api.Delete(t.Context(), backup))
+	backup.ResourceVersion, backup.UID, backup.ManagedFields, backup.OwnerReferences = "", "", nil, nil
+	backup.Spec.ClusterIP, backup.Spec.ClusterIPs = "", nil
+	backup.Spec.Ports = append(backup.Spec.Ports, corev1.ServicePort{Name: "old", Port: 90})
+	require.NoError(t, api.Create(t.Context(), backup, client.FieldOwner("velero-server")))
+	nodePort := s.Field("service/gw", ".spec.ports[0].nodePort")
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
+	s.Becomes("service/gw", ".spec.ports[*].port", "80")
+	assert.Equal(t, nodePort, s.Field("service/gw", ".spec.ports[0].nodePort"))
+
+	s.Patch("dp/gw", `{"spec":{"expose":{"ports":[{"name":"web","port":81,"targetPort":8080}]}}}`)
+	s.Becomes("service/gw", ".spec.ports[*].port", "81")
 }
