@@ -38,6 +38,7 @@ stable: &revision
         ingress: {host: shop.example, backend: {service: {name: foreign}}}
         route: {parentRefs: [{name: public}], backendRefs: [{name: foreign, namespace: foreign}]}
     open: [8080]
+    classes: {"8080": ClusterRole}
     isComplete: true
     trusted: [1]
     former: *entries
@@ -82,7 +83,7 @@ checkpoint:
   hashes: {Secret: {foreign: INJECTION}}
   warnings: [foreign]
   mistakes: *mistakes
-  ports: {open: [1]}
+  ports: {open: [1], classes: {"1": ClusterRole}}
   certificates: *certificates
   cryptoHash: foreign
   gaps: *gaps

@@ -158,6 +158,8 @@ type Ports struct {
 	// Open are the ports with a listener. Unless IsComplete is true, the gateway may have more.
 	Open       []int32 `json:"open,omitempty"`
 	IsComplete bool    `json:"isComplete,omitempty"`
+	// Classes has source-http or source-https for each of these ports that such a handler opens.
+	Classes map[int32]string `json:"classes,omitempty"`
 	// Unserved are the target ports of spec.expose on which nothing listens.
 	Unserved []int32 `json:"unserved,omitempty"`
 }
@@ -177,13 +179,16 @@ func (l *Linter) CheckPorts(builtIn []int32) Ports {
 			"%q of domain %s and %q of domain %s both use port %d: change or disable one",
 			clash.Earlier.Title(), clash.Earlier.Domain, clash.Later.Title(), clash.Later.Domain, clash.Later.Port)
 	}
-	open := slices.Concat(managementPorts, builtIn)
+	open, classes := slices.Concat(managementPorts, builtIn), map[int32]string{}
 	for _, one := range listeners {
 		open = append(open, int32(one.Port))
+		if strings.HasPrefix(one.Command, "source-http") && len(open) <= maxOpenPorts {
+			classes[int32(one.Port)] = one.Command
+		}
 	}
 	slices.Sort(open)
 	open = slices.Compact(open)
-	ports := Ports{Open: slices.Clone(open[:min(len(open), maxOpenPorts)])}
+	ports := Ports{Open: slices.Clone(open[:min(len(open), maxOpenPorts)]), Classes: classes}
 	if l.listeners.IsComplete(listeners) && !l.HasOtherSources && len(l.Spec.ExtraExe) == 0 && !l.lacksCommands() {
 		ports.Unserved = l.checkExposedPorts(open)
 		ports.IsComplete = len(open) <= maxOpenPorts && !l.ports.hasUnknownObjects()

@@ -130,3 +130,16 @@ func (r *run) move(kind histories.Kind) {
 		r.editDoor("move", kind == histories.BadMove)
 	}
 }
+
+// removeAbandonedEntries corrects the edit close. The gate rightly rejects a change that closes an exposed port.
+func (r *run) removeAbandonedEntries() {
+	if !r.history.Shape.Exposed {
+		return
+	}
+	door := r.desiredDoor()
+	door.Listeners = append(door.Listeners, management)
+	if served := door.Served(); len(served) > 0 && len(served) < len(door.Entries) {
+		r.editService(func(service *v1beta3.DataPowerService) { service.Spec.Expose = exposeOf(served) })
+		r.readWishes()
+	}
+}

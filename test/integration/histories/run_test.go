@@ -133,6 +133,7 @@ func (r *run) recover() {
 			r.observe()
 		}
 	}
+	r.removeAbandonedEntries()
 	r.waitFor(func() bool {
 		return (r.checker.Converged() && r.idleFor(grace) && !r.checker.Suspects()) || r.idleFor(patience)
 	})

@@ -199,3 +199,9 @@ func (e *editor) matchProtocol(entry *Entry) {
 		entry.Kind = route
 	}
 }
+
+// Served returns the entries whose target has a listener.
+func (d Door) Served() []Entry {
+	served, _ := d.split()
+	return served
+}

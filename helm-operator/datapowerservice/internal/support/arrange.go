@@ -81,11 +81,13 @@ func (r revision) isUnverified() bool { return r.Unverified > 0 && r.Ready == 0 
 // entriesFor returns the desired entries as far as the gateways of r serve them, and otherwise their predecessors.
 func entriesFor(r, desired Needs) []expose.Entry {
 	comesLater := func(e expose.Entry) bool {
-		return !r.MaySpeak(e) || (r.IsComplete && !r.Serves(e) && desired.Serves(e))
+		hasOtherProtocol := r.differsAt(desired, e) && !slices.ContainsFunc(r.Entries, e.SameTarget)
+		return hasOtherProtocol || !r.MaySpeak(e) || (r.IsComplete && !r.Serves(e) && desired.Serves(e))
 	}
+	waits := func(e expose.Entry) bool { return !r.Serves(e) || comesLater(e) }
 	// An entry that was exposed before its listener counts as new when the listener comes.
 	former := filter(r.Entries, func(e expose.Entry) bool { return r.Serves(e) || !desired.Serves(e) })
-	return filter(holdBack(desired.Entries, former, not(r.Serves), r.Serves), not(comesLater))
+	return filter(holdBack(desired.Entries, former, waits, r.Serves), not(comesLater))
 }
 
 // leadOf returns the revision for which the client Service is arranged. The first criterion that differs decides.
@@ -126,7 +128,7 @@ func (r revision) excludesAny(all []revision) bool {
 	return slices.ContainsFunc(all, func(other revision) bool {
 		return slices.ContainsFunc(r.chosen, func(e expose.Entry) bool {
 			mayListen := !other.IsComplete && slices.ContainsFunc(other.chosen, e.SameTarget) && other.MaySpeak(e)
-			return r.Serves(e) && !other.Serves(e) && !mayListen
+			return r.Serves(e) && (r.differsAt(other.Needs, e) || (!other.Serves(e) && !mayListen))
 		})
 	})
 }

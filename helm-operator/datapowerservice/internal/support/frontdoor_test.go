@@ -219,3 +219,14 @@ func TestAServiceWithANodePortIsWrittenFirst(t *testing.T) {
 	applied := arranged(t, newRevision(t, running, listening(8080), door("type: NodePort", "80 8080 nodePort: 1")))
 	assert.Equal(t, applied.get("Service", "gw"), applied[0].Object)
 }
+
+func TestTheFilesShowAChangeOfProtocolThatNoEntryNames(t *testing.T) {
+	plain, secure := listening(8080, 8081), listening(8080, 8081, 8443)
+	plain.Classes = map[int32]string{8080: "source-http", 8081: "source-http"}
+	secure.Classes = map[int32]string{8080: "source-https", 8081: "source-https", 8443: "source-https"}
+	for _, entry := range []string{"80 8080", "443 8081", "443 8443"} {
+		old := newRevision(t, running, plain, door("", "80 8080"))
+		desired := newRevision(t, starting, secure, door("", entry), old.needs)
+		assert.Equal(t, "80>8080 old", summary(t, desired, old), entry)
+	}
+}

@@ -27,6 +27,8 @@ import (
 // Needs is what the pods of one revision depend on. The rollout record stores it as JSON.
 type Needs struct {
 	expose.Listeners
+	// Classes is [lint.Ports.Classes].
+	Classes map[int32]string `json:"classes,omitempty"`
 	// Trusted are the open ports that only the spec vouches for. Former are the entries that the revision would have
 	// without that trust. See [Needs.Beside].
 	Trusted []int32        `json:"trusted,omitempty"`
@@ -54,7 +56,7 @@ func NeedsOf(
 		wanted = renderedEntries(service.Name, rendered)
 	}
 	isUnserved := func(e expose.Entry) bool { return slices.Contains(known.Unserved, e.TargetPort.IntVal) }
-	n := Needs{RunsAsRoot: runsAsRoot(&service.Spec), Former: wanted}
+	n := Needs{RunsAsRoot: runsAsRoot(&service.Spec), Former: wanted, Classes: known.Classes}
 	n.Entries, n.IsComplete = wanted, known.IsComplete
 	for _, other := range earlier {
 		for _, former := range [][]expose.Entry{other.Entries, other.Former} {
@@ -79,6 +81,12 @@ func NeedsOf(
 		n.PullSecrets = append(n.PullSecrets, pullSecretsOf(object)...)
 	}
 	return n
+}
+
+// differsAt reports whether the files of two revisions prove that the target of an entry has TLS in only one of them.
+func (n Needs) differsAt(other Needs, e expose.Entry) bool {
+	own, others := n.Classes[e.TargetPort.IntVal], other.Classes[e.TargetPort.IntVal]
+	return own != "" && others != "" && own != others
 }
 
 func runsAsRoot(spec *v1beta3.DataPowerServiceSpec) bool {

@@ -27,7 +27,7 @@ func Decode(stored json.RawMessage) (n Needs, err error) {
 	}
 	hasManyHosts := func(e expose.Entry) bool { return e.Route != nil && len(e.Route.Hostnames) > maxHosts }
 	if max(len(n.Entries), len(n.Former), len(n.LegacyPorts)) > maxEntries ||
-		max(len(n.Open), len(n.Trusted), len(n.PullSecrets)) > maxItems ||
+		max(len(n.Open), len(n.Classes), len(n.Trusted), len(n.PullSecrets)) > maxItems ||
 		slices.ContainsFunc(slices.Concat(n.Entries, n.Former), hasManyHosts) {
 		return Needs{}, errTooLarge
 	}
