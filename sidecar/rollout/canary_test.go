@@ -90,3 +90,19 @@ func TestTheReadinessTimeoutOfACanaryDoesNotCountTheWaitForItsTurn(t *testing.T)
 		}
 	}
 }
+
+func TestTheOnlyGatewayThatTheServiceSelectsIsReplacedLast(t *testing.T) {
+	for selected, next := range map[string]string{"gw-0": "gw-1", "gw-1": "gw-0"} {
+		state := State{Set: &appsv1.StatefulSet{}, Overdue: peering.Timers{}.Overdue}
+		state.Set.Spec.Replicas, state.Set.Status.UpdateRevision, state.Plan.Selected = new(int32(2)), "new", selected
+		for _, name := range []string{"gw-0", "gw-1"} { // Each pod has an old revision of its own.
+			labels := map[string]string{appsv1.ControllerRevisionHashLabelKey: name}
+			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}
+			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+			state.Pods, state.Gateways = append(state.Pods, pod), append(state.Gateways, &peering.Gateway{Ready: true})
+		}
+		step := Decide(state)
+		require.NotNil(t, step.Delete, step.Message)
+		assert.Equal(t, next, step.Delete.Name)
+	}
+}

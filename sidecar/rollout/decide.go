@@ -247,18 +247,22 @@ func nextOutdated(state State) (next *corev1.Pod, nextReady bool) {
 			continue
 		}
 		gw := state.Gateways[at]
-		if turn := turnOf(gw); next == nil || turn < nextTurn || (turn == nextTurn && ordinal(pod) > ordinal(next)) {
+		turn := turnOf(gw, state.Plan.AwaitsService(pod.Name, rolloutstate.PodsOf(state.Pods)))
+		if next == nil || turn < nextTurn || (turn == nextTurn && ordinal(pod) > ordinal(next)) {
 			next, nextReady, nextTurn = pod, gw.Ready, turn
 		}
 	}
 	return next, nextReady
 }
 
-// turnOf orders gateways for their replacement. The lowest number comes first.
-func turnOf(gw *peering.Gateway) int {
-	const first, usual, last = 0, 1, 2
+// turnOf orders gateways for their replacement. The lowest number comes first. The only gateway that the client
+// Service selects must wait for an updated gateway, so that gateway follows all others.
+func turnOf(gw *peering.Gateway, awaitsService bool) int {
+	const first, usual, last, afterSwitch = 0, 1, 2, 3
 	if !gw.Ready {
 		return first
+	} else if awaitsService {
+		return afterSwitch
 	}
 	isOwnPrimary := func(row peering.Row) bool { return row.Primary && row.Address == gw.Address }
 	for key, member := range gw.Peerings {
