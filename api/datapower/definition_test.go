@@ -43,6 +43,7 @@ v1beta3 served stored status scale .spec.replicas .status.replicas .status.label
   Version string .status.versions.reconciled
   Age date .metadata.creationTimestamp
   Rollout string .status.rolloutState
+  Gateways string .status.gateways
 `,
 	monitorsFile: `datapowermonitors datapowermonitor [dpm] DataPowerMonitor DataPowerMonitorList [all apic integration cp4i]
 v1beta2 served stored status

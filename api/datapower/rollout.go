@@ -20,6 +20,9 @@ const (
 	// PodConditionObjectsUp is False on a gateway that gets traffic although a change took some of its objects down, and
 	// Unknown on one that the rollout gate could not check.
 	PodConditionObjectsUp = "datapower.ibm.com/objects-up"
+	// PodConditionObjectsHealthy is False on a ready gateway whose metrics show objects that are down with an error. A
+	// gateway that never had such objects lacks the condition.
+	PodConditionObjectsHealthy = "datapower.ibm.com/objects-healthy"
 )
 
 // RolloutPlanAnnotation on the StatefulSet of a service holds the state of its rollout as JSON. Only the operator

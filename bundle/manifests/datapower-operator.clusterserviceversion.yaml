@@ -2642,10 +2642,10 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
-      - description: Conditions describe the gateways (Ready, Pending, Error, Warning)
-          and the Helm release (Initialized, Deployed, ReleaseFailed, Irreconcilable).
-          Reconciling is present while the operator works on the spec, and Stalled
-          while it needs your action.
+      - description: Conditions describe the gateways (Available, Ready, Pending,
+          Error, Warning) and the Helm release (Initialized, Deployed, ReleaseFailed,
+          Irreconcilable). Reconciling is present while the operator works on the
+          spec, and Stalled while it needs your action.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -2675,6 +2675,10 @@ spec:
           that is deployed.'
         displayName: Revision
         path: deployedRelease.revision
+      - description: DesiredReplicas is the number of gateways that should run. It
+          is 0 during a stop or hibernation.
+        displayName: Desired Replicas
+        path: desiredReplicas
       - description: Firmware is the firmware that the gateways report. Since 1.8.
         displayName: Firmware
         path: firmware
@@ -2693,6 +2697,10 @@ spec:
       - description: Pods are the names of the pods that run this firmware.
         displayName: Pods
         path: firmware[0].pods
+      - description: Gateways has the ready and the desired gateways for kubectl get,
+          for example 2/3.
+        displayName: Gateways
+        path: gateways
       - description: 'Generated are the objects that the operator generated because
           the spec says "generate: true". Since 1.6.7.'
         displayName: Generated
@@ -2742,6 +2750,9 @@ spec:
           field was called nodes.
         displayName: Pods
         path: pods
+      - description: ReadyReplicas is the number of gateways that get traffic.
+        displayName: Ready Replicas
+        path: readyReplicas
       - description: RefusedObjects are the rendered objects that the API server refused
           in the last attempt. The list is present only while the condition ReleaseFailed
           is True.
@@ -2756,6 +2767,10 @@ spec:
       - description: Replicas is the number of pods. The scale subresource shows it.
         displayName: Replicas
         path: replicas
+      - description: RequestedVersion is the last value of spec.version that no missing
+          licence has held back.
+        displayName: Requested Version
+        path: requestedVersion
       - description: RolloutHistory names the DataPowerRollouts, which exist while
           peering is monitored or spec.rolloutGate is set. Since 1.6.
         displayName: Rollout History
@@ -2807,6 +2822,16 @@ spec:
           an upgrade is verified, paused or rejected.
         displayName: Reconciled
         path: versions.reconciled
+      - description: Warnings has the first message of each kind in the condition
+          Warning, the most urgent kind first.
+        displayName: Warnings
+        path: warnings
+      - description: Kind groups warnings for alerts, for example CertificateExpired.
+        displayName: Kind
+        path: warnings[0].kind
+      - description: Message has the cause and the remedy.
+        displayName: Message
+        path: warnings[0].message
       version: v1beta3
   description: |-
     A `DataPowerService` becomes a StatefulSet of IBM DataPower Gateways with Services, configuration and a

@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -33,7 +34,22 @@ func Compact(m *metav1.PartialObjectMetadata) {
 			fmt.Fprintf(h, " %d", mf.Time.Unix())
 		}
 	}
-	m.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: hex.EncodeToString(h.Sum(nil)[:8])}}
+	digest := hex.EncodeToString(h.Sum(nil)[:8])
+	m.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: digest, Time: WithoutAddressSince(m)}}
+}
+
+// WithoutAddressSince returns the time of the last write to a Service whose status has no address of a load balancer,
+// or else nil. The managed fields show both facts, and [Compact] keeps the result.
+func WithoutAddressSince(m *metav1.PartialObjectMetadata) (since *metav1.Time) {
+	for _, mf := range m.ManagedFields {
+		isStatus := mf.Subresource == "status" && mf.FieldsV1 != nil
+		if isStatus && bytes.Contains(mf.FieldsV1.GetRawBytes(), []byte(`"f:ingress"`)) {
+			return nil
+		} else if !isStatus && (since == nil || since.Before(mf.Time)) {
+			since = mf.Time
+		}
+	}
+	return since
 }
 
 // maxAnnotations bounds the annotations that are cached for an object, in bytes. Any user who may write an object can

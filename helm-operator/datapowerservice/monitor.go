@@ -68,11 +68,13 @@ func (v Values) Watches() []values.Watch {
 	}
 }
 
-// monitorChanged returns the service of a monitor if the result of monitorOf or the sidecar's error may have changed.
+// monitorChanged returns the service of a monitor if the result of monitorOf or a reported problem may have changed.
 func monitorChanged(before, after client.Object) []reconcile.Request {
 	const service = "of the same name"
 	if before != nil && after != nil && ownerOf(before, service) == ownerOf(after, service) &&
-		monitorsPeering(before) == monitorsPeering(after) && status.MonitorError(before) == status.MonitorError(after) {
+		monitorsPeering(before) == monitorsPeering(after) &&
+		status.MonitorError(before) == status.MonitorError(after) &&
+		status.PeeringFault(before) == status.PeeringFault(after) {
 		return nil
 	}
 	if after == nil {

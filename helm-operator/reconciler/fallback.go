@@ -24,9 +24,9 @@ type refusedFallback struct {
 	partial omission
 }
 
-// deployFallback deploys the first fallback that the API server accepts. The status gets the digest of that fallback,
-// so an idle resource costs no request. The conditions go on describing the custom resource itself. The result is the
-// time until a refused fallback is tried again, or 0.
+// deployFallback deploys the first fallback whose workload the API server accepts. The status gets the digest of that
+// fallback, so an idle resource costs no request. The conditions go on describing the custom resource itself. The
+// result is the time until a refused fallback is tried again, or 0.
 func (q *request) deployFallback(
 	ctx context.Context, fallbacks []values.Fallback, o observation,
 ) (requeue time.Duration, _ error) {
@@ -63,7 +63,7 @@ func (q *request) deployFallback(
 // tryFallback deploys a fallback unless it has been refused a short time ago, and notes a refusal in failed.
 func (q *request) tryFallback(ctx context.Context, t target, o observation, failed *refusedFallback) (err error) {
 	if failed.wait(o.present, time.Now()) > 0 {
-		if t.known = failed.partial; t.known.cause != nil && o.mustDeploy { // The other objects follow a rollout.
+		if t.skipped = failed.partial; t.skipped.cause != nil && o.mustDeploy { // The other objects follow a rollout.
 			_, err = q.writeFallback(ctx, t, o)
 		}
 		return err
@@ -120,7 +120,7 @@ func (q *request) writeFallback(ctx context.Context, t target, o observation) (o
 	return d.omission, nil
 }
 
-// adoptKept makes the inventory show what a fallback neither writes nor prunes, so that it does not count as drift.
+// adoptKept adds the objects that a fallback leaves alone to the inventory, so that they do not count as drift.
 func (q *request) adoptKept(now inventory.Current) {
 	for ref, object := range q.known.inventory.Objects {
 		if ref.Kind == secretKind && now.Fingerprints[ref] == "" {

@@ -43,7 +43,7 @@ func (q *request) afterWrites(ctx context.Context, o observation) observation {
 	return q.observeObjects(ctx, o)
 }
 
-// operate keeps the objects right while a change is invalid or refused. It returns the time until a retry, or 0.
+// operate deploys a fallback, or repairs drift if there is no fallback. It returns the time until a retry, or 0.
 func (q *request) operate(ctx context.Context, o observation) (time.Duration, error) {
 	var fallbacks []values.Fallback
 	if o.failure == nil && q.hooks.Fallbacks != nil {

@@ -35,8 +35,8 @@ type target struct {
 	fallback values.Fallback
 	// isLastResort is true if no other target is tried after this one. Then even the workload may be left out.
 	isLastResort bool
-	// known are the objects that are left out without another attempt.
-	known omission
+	// skipped are the objects that are left out without another attempt.
+	skipped omission
 	// reportAs names the changes in events.
 	reportAs state
 }
@@ -63,7 +63,7 @@ func (q *request) deployTarget(ctx context.Context, t target, o observation) (d 
 	isNeeded := func(ref apply.Ref) bool {
 		return t.origin == present || (isWorkload(ref) && !t.isLastResort) || slices.Contains(d.leftOut, ref)
 	}
-	d.omission = t.known
+	d.omission = t.skipped
 	before := maps.Clone(q.known.inventory.Objects)
 	for {
 		b, err := q.batchFor(ctx, t, d, o)

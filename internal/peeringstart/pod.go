@@ -4,7 +4,6 @@ package peeringstart
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -49,7 +48,7 @@ func PodOf(pod *corev1.Pod) Pod {
 		Peerings: strings.Fields(pod.Annotations[revision.PeeringsAnnotation]),
 		Started:  ptr.Deref(status.Started, false) || status.Ready, Lost: gatewaypod.Lost(pod),
 	}
-	p.Ordinal, _ = strconv.Atoi(pod.Name[strings.LastIndexByte(pod.Name, '-')+1:])
+	p.Ordinal = int(gatewaypod.Ordinal(pod.Name))
 	p.Legacy = len(p.Peerings) == 0 && slices.ContainsFunc(pod.Spec.Containers, discoversPeers)
 	hasEnded := pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 	if status.State.Running != nil && !hasEnded {

@@ -23,7 +23,7 @@ var namingFields = fieldSet(`
 	secretName serverName serviceAccount serviceAccountName serviceName sessionAffinity sideEffects size sizeLimit source
 	stalePeers startedAt startTime state status storageClassName storedVersions subdomain targetPort terminationMessagePolicy
 	tlsSecret topologyKey type unhealthyPodEvictionPolicy updateRevision use version volumeMode volumeName whenDeleted
-	whenScaled whenUnsatisfiable rolloutState caSecret clientSecret
+	whenScaled whenUnsatisfiable rolloutState gateways requestedVersion caSecret clientSecret
 	appProtocol controllerName hostnames loadBalancerClass loadBalancerSourceRanges nodeAffinityPolicy nodeTaintsPolicy
 	sectionName
 `)

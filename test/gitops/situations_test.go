@@ -85,7 +85,7 @@ var situations = []situation{
 	{"a gateway crashes while reconciliation is paused", "Failed", "Degraded", []change{
 		updated(1), annotated(datapower.PauseAnnotation), container(0, "shop-old", crashes)}},
 	{"a rollout waits for a new node", "InProgress", "Progressing", []change{
-		updated(1), plan("state: Verifying"), stoppedBy("GatewayFailed", "pod shop-2 cannot start"),
+		updated(1), plan("state: Verifying"),
 		func(in *status.Input) {
 			merge(&in.Pods[2], unschedulable)
 			in.Pods[2].Status.Conditions[0].LastTransitionTime = metav1.NewTime(now)

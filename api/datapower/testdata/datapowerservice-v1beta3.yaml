@@ -174,6 +174,11 @@ spec:
 status:
   summary: "StatefulSet replicas ready: 3/3"
   rolloutState: Stable
+  readyReplicas: 2
+  desiredReplicas: 3
+  gateways: 2/3
+  warnings: [{kind: CertificateExpiring, message: renew the certificate}]
+  requestedVersion: 10.6-lts
   refusedObjects:
     - kind: Ingress
       name: gateway-web

@@ -22,6 +22,7 @@ import (
 // +kubebuilder:printcolumn:name=Version,type=string,JSONPath=`.status.versions.reconciled`,description="DataPower version in use"
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name=Rollout,type=string,JSONPath=`.status.rolloutState`,description="The state of the rollout"
+// +kubebuilder:printcolumn:name=Gateways,type=string,JSONPath=`.status.gateways`,description="The ready and the desired gateways"
 // +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.size() <= 52",message="metadata.name must have at most 52 characters, because names of pods and labels are built from it: choose a shorter name",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:optionalOldSelf=true,fieldPath=".metadata",rule="oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')",message="metadata.name must start with a letter and contain only lower-case letters, digits and '-', because a Service is named after it: choose another name",reason=FieldValueForbidden
 type DataPowerService struct {

@@ -31,8 +31,8 @@ type DataPowerServiceStatus struct {
 	// +optional
 	RolloutState string `json:"rolloutState,omitempty"`
 
-	// Conditions describe the gateways (Ready, Pending, Error, Warning) and the Helm release (Initialized, Deployed,
-	// ReleaseFailed, Irreconcilable).
+	// Conditions describe the gateways (Available, Ready, Pending, Error, Warning) and the Helm release (Initialized,
+	// Deployed, ReleaseFailed, Irreconcilable).
 	// Reconciling is present while the operator works on the spec, and Stalled while it needs your action.
 	// +optional
 	// +listType=map
@@ -43,6 +43,27 @@ type DataPowerServiceStatus struct {
 	// The scale subresource shows it.
 	// +optional
 	Replicas *int32 `json:"replicas,omitempty"`
+
+	// ReadyReplicas is the number of gateways that get traffic.
+	// +optional
+	ReadyReplicas *int32 `json:"readyReplicas,omitempty"`
+
+	// DesiredReplicas is the number of gateways that should run. It is 0 during a stop or hibernation.
+	// +optional
+	DesiredReplicas *int32 `json:"desiredReplicas,omitempty"`
+
+	// Gateways has the ready and the desired gateways for kubectl get, for example 2/3.
+	// +optional
+	Gateways string `json:"gateways,omitempty"`
+
+	// Warnings has the first message of each kind in the condition Warning, the most urgent kind first.
+	// +optional
+	// +listType=atomic
+	Warnings []Warning `json:"warnings,omitempty"`
+
+	// RequestedVersion is the last value of spec.version that no missing licence has held back.
+	// +optional
+	RequestedVersion string `json:"requestedVersion,omitempty"`
 
 	// LabelSelector selects the pods, in text form.
 	// Autoscalers find the pods by it.
@@ -107,6 +128,17 @@ type RefusedObject struct {
 	// Name of the object.
 	// +required
 	Name string `json:"name"`
+}
+
+// Warning is something that needs attention.
+type Warning struct {
+	// Kind groups warnings for alerts, for example CertificateExpired.
+	// +required
+	Kind string `json:"kind"`
+
+	// Message has the cause and the remedy.
+	// +required
+	Message string `json:"message"`
 }
 
 // Versions are the DataPower version in use and the available versions.

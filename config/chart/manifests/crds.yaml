@@ -4446,6 +4446,10 @@ spec:
       jsonPath: .status.rolloutState
       name: Rollout
       type: string
+    - description: The ready and the desired gateways
+      jsonPath: .status.gateways
+      name: Gateways
+      type: string
     name: v1beta3
     schema:
       openAPIV3Schema:
@@ -8190,8 +8194,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  Conditions describe the gateways (Ready, Pending, Error, Warning) and the Helm release (Initialized, Deployed,
-                  ReleaseFailed, Irreconcilable).
+                  Conditions describe the gateways (Available, Ready, Pending, Error, Warning) and the Helm release (Initialized,
+                  Deployed, ReleaseFailed, Irreconcilable).
                   Reconciling is present while the operator works on the spec, and Stalled while it needs your action.
                 items:
                   description: Condition contains details for one aspect of the current
@@ -8279,6 +8283,11 @@ spec:
                     format: int64
                     type: integer
                 type: object
+              desiredReplicas:
+                description: DesiredReplicas is the number of gateways that should
+                  run. It is 0 during a stop or hibernation.
+                format: int32
+                type: integer
               firmware:
                 description: |-
                   Firmware is the firmware that the gateways report.
@@ -8316,6 +8325,10 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              gateways:
+                description: Gateways has the ready and the desired gateways for kubectl
+                  get, for example 2/3.
+                type: string
               generated:
                 description: |-
                   Generated are the objects that the operator generated because the spec says "generate: true".
@@ -8400,6 +8413,10 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
+              readyReplicas:
+                description: ReadyReplicas is the number of gateways that get traffic.
+                format: int32
+                type: integer
               refusedObjects:
                 description: |-
                   RefusedObjects are the rendered objects that the API server refused in the last attempt.
@@ -8427,6 +8444,10 @@ spec:
                   The scale subresource shows it.
                 format: int32
                 type: integer
+              requestedVersion:
+                description: RequestedVersion is the last value of spec.version that
+                  no missing licence has held back.
+                type: string
               rolloutHistory:
                 description: |-
                   RolloutHistory names the DataPowerRollouts, which exist while peering is monitored or spec.rolloutGate is set.
@@ -8548,6 +8569,24 @@ spec:
                       change while an upgrade is verified, paused or rejected.
                     type: string
                 type: object
+              warnings:
+                description: Warnings has the first message of each kind in the condition
+                  Warning, the most urgent kind first.
+                items:
+                  description: Warning is something that needs attention.
+                  properties:
+                    kind:
+                      description: Kind groups warnings for alerts, for example CertificateExpired.
+                      type: string
+                    message:
+                      description: Message has the cause and the remedy.
+                      type: string
+                  required:
+                  - kind
+                  - message
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

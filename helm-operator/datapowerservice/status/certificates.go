@@ -3,10 +3,12 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 )
 
@@ -25,17 +27,27 @@ func certificatesOf(in Input) []certificate.Use {
 	return slices.Concat(in.Record.Stable.Certificates, in.Record.Desired.Certificates)
 }
 
-// certificateWarnings names the certificates that are not yet valid, expire soon or have expired.
-func certificateWarnings(in Input) []string {
-	var warnings []string
-	for _, use := range certificatesOf(in) {
-		problem := use.Problem(in.Now)
-		if warning := use.Place + ": " + problem; problem != "" && !slices.Contains(warnings, warning) {
-			warnings = append(warnings, warning)
+// certificateWarnings names the certificates that have expired, expire soon or are not yet valid.
+func certificateWarnings(in Input) (warnings problems) {
+	byExpiry := func(a, b certificate.Use) int { return cmp.Compare(a.NotAfter, b.NotAfter) }
+	for _, use := range slices.SortedStableFunc(slices.Values(certificatesOf(in)), byExpiry) {
+		found := problem{severity: severityWarning, cause: use.Problem(in.Now), place: use.Place}
+		isNew := in.Record.Stable != nil && !slices.Contains(in.Record.Stable.Certificates, use)
+		switch found.kind = datapower.WarningCertificateExpiring; {
+		case isNew && planOf(in).HoldsChange(): // No client gets this certificate, so nobody must be paged.
+			found.kind = datapower.WarningConfiguration
+		case use.IsExpired(in.Now):
+			found.kind = datapower.WarningCertificateExpired
+		case in.Now.Unix() < use.NotBefore:
+			found.kind = datapower.WarningCertificateNotYetValid
+		}
+		if found.cause != "" && !slices.Contains(warnings, found) {
+			warnings = append(warnings, found)
 		}
 	}
 	if more := len(warnings) - maxNamed; more > 0 {
-		return append(warnings[:maxNamed], fmt.Sprintf("the dates of %d more need attention too", more))
+		rest := warn(warnings[maxNamed].kind, fmt.Sprintf("the dates of %d more need attention too", more))
+		return append(warnings[:maxNamed], rest...)
 	}
 	return warnings
 }
@@ -50,7 +62,7 @@ func certificateRequeue(in Input) (requeue time.Duration) {
 
 // waitingSecrets names the changed Secrets of a rejected or blocked change. A renewal joins such a change silently.
 func waitingSecrets(in Input) []string {
-	if in.Record.Stable == nil || !rejectedBy(in).stopped() {
+	if in.Record.Stable == nil || !planOf(in).Verdict.Rejected() {
 		return nil
 	}
 	var changed []string

@@ -1,6 +1,9 @@
 package status
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -21,106 +24,116 @@ const (
 	restMgmtPort int32 = 5554
 )
 
+// maxSummary is the width of the column SUMMARY. With a name of 20 characters, a row of kubectl get then has at most
+// 171 characters.
+const maxSummary = 82
+
 // Compute computes the status. It is pure and deterministic, and computing again from its own result changes nothing.
 func Compute(in Input) Status {
-	rollout := rolloutOf(in)
-	found := problemsOf(in)
-	waits, faults := found.at(in.Now)
-	status := Status{
-		Phase:          phaseOf(rollout, waits, faults),
-		Replicas:       existingReplicas(in),
-		LabelSelector:  labelSelector(in),
-		Pods:           podNames(in.Pods),
-		Versions:       versionsOf(in),
-		MgmtPorts:      []v1beta3.MgmtPort{{Name: restMgmtName, Port: restMgmtPort}},
-		Firmware:       firmwareOf(in.Pods),
-		CustomImages:   in.Service.Spec.Image != "",
-		Generated:      generated(in),
-		RolloutHistory: historyOf(in),
-		RefusedObjects: in.RefusedObjects[:min(len(in.RefusedObjects), maxRefusedObjects)],
-		RequeueAfter:   sooner(sooner(waits.end(in.Now), stuckRequeue(in)), certificateRequeue(in)),
+	r := rolloutOf(in)
+	found := problemsOf(in, r)
+	stop := found.with(severityStopped)
+	r.complete = r.complete && len(stop) == 0
+	ready, pending := readiness(r, found)
+	situation, why := assess(in, r, found, pending)
+	shown := appearances[situation]
+	state := cmp.Or(shown.rollout, plannedState(in, r, found))
+	if state == stateStalled {
+		state = cmp.Or(stop.first().state, state)
 	}
-	if lacksPods(in.StatefulSet) && (status.RequeueAfter == 0 || status.RequeueAfter > missingPodsDelay) {
-		status.RequeueAfter = missingPodsDelay
+	available, faults := availability(in, r, found), found.with(severityError)
+	warnings := found.where(func(p problem) bool { return p.kind != "" })
+
+	status := factsOf(in)
+	status.Phase, status.RolloutState, status.RequeueAfter = shown.phase, string(state), requeueAfter(in, found)
+	status.Summary = text.OneLine(cmp.Or(found.first().brief(), r.message), maxSummary)
+	status.Warnings = firstOfEachKind(warnings)
+	add := func(conditionType string, holds bool, e explanation) {
+		c := metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: e.reason, Message: e.message}
+		if c.ObservedGeneration = in.Service.Generation; holds {
+			c.Status = metav1.ConditionTrue
+		}
+		if e.reason != "" { // Otherwise the condition is absent.
+			status.Conditions = append(status.Conditions, c)
+		}
 	}
-	headline := headlineOf(in, rollout, found)
-	status.Summary, status.RolloutState = columnSummary(in, rollout, headline), rolloutStateOf(in, rollout, faults)
-	if headline.complete != "" {
-		rollout.message += ": " + text.OneLine(headline.complete, maxTextBytes)
+	warning := explanation{reason: ReasonNoWarning}
+	if len(warnings) > 0 {
+		warning = explanation{datapower.ReasonReconcileWarning, join(warnings.texts())}
 	}
-	status.Conditions = []metav1.Condition{readyCondition(in.Service, rollout)}
-	if !rollout.complete || len(waits) > 0 {
-		status.Conditions = append(status.Conditions, pendingCondition(in, rollout, waits))
-	}
-	status.Conditions = append(status.Conditions,
-		errorCondition(in.Service.Generation, faults), warningCondition(in.Service.Generation, warningsOf(in, rollout)))
-	pending := find(status.Conditions, datapower.ConditionPending)
-	if progress := progressOf(in, rollout, faults, pending); progress != nil {
-		status.Conditions = append(status.Conditions, *progress)
-	}
+	add(datapower.ConditionReady, r.complete, ready)
+	status.Conditions[0].ObservedGeneration = deployedGeneration(in.Service)
+	add(datapower.ConditionPending, true, pending)
+	add(datapower.ConditionError, len(faults) > 0,
+		cmp.Or(faults.explain(), explanation{reason: datapower.ReasonNoError}))
+	add(datapower.ConditionWarning, len(warnings) > 0, warning)
+	add(shown.progress, true, why)
+	add(datapower.ConditionAvailable, status.ReadyReplicas > 0, available)
 	return status
 }
 
-func phaseOf(rollout rollout, waits, faults problems) datapower.Phase {
-	switch {
-	case len(faults) > 0:
-		return datapower.PhaseFailed
-	case rollout.complete && len(waits) == 0:
-		return datapower.PhaseRunning
-	default:
-		return datapower.PhasePending
+// factsOf returns the fields of the status that need no judgement.
+func factsOf(in Input) Status {
+	ready, desired := gatewaysOf(in)
+	return Status{
+		Replicas:         existingReplicas(in),
+		ReadyReplicas:    ready,
+		DesiredReplicas:  desired,
+		Gateways:         fmt.Sprintf("%d/%d", ready, desired),
+		LabelSelector:    labelSelector(in),
+		Pods:             podNames(in.Pods),
+		Versions:         versionsOf(in),
+		RequestedVersion: requestedVersion(in),
+		MgmtPorts:        []v1beta3.MgmtPort{{Name: restMgmtName, Port: restMgmtPort}},
+		Firmware:         firmwareOf(in.Pods),
+		CustomImages:     in.Service.Spec.Image != "",
+		Generated:        generated(in),
+		RolloutHistory:   historyOf(in),
+		RefusedObjects:   in.RefusedObjects[:min(len(in.RefusedObjects), maxRefusedObjects)],
 	}
 }
 
-func readyCondition(service *v1beta3.DataPowerService, rollout rollout) metav1.Condition {
-	ready := metav1.Condition{
-		Type: datapower.ConditionReady, Status: metav1.ConditionFalse, ObservedGeneration: deployedGeneration(service),
-		Reason: ReasonStatefulSetNotReady, Message: rollout.message,
-	}
-	if rollout.complete {
-		ready.Status, ready.Reason = metav1.ConditionTrue, datapower.ReasonStatefulSetReady
-	}
-	return ready
+// deviations are the kinds of warnings which say that the gateways do not match the spec.
+var deviations = []string{
+	datapower.WarningHibernated, datapower.WarningScaledToZero, datapower.WarningGateClosed,
+	datapower.WarningObjectsDown, datapower.WarningObjectsNotChecked, datapower.WarningVersionHeldBack,
 }
 
-func pendingCondition(in Input, rollout rollout, waits problems) metav1.Condition {
-	pending := metav1.Condition{
-		Type: datapower.ConditionPending, Status: metav1.ConditionTrue, ObservedGeneration: in.Service.Generation,
-		Reason: ReasonStatefulSetNotReady, Message: rollout.message,
+// readiness explains the conditions Ready and Pending. pending is the zero value if nothing is pending.
+func readiness(r rollout, found problems) (ready, pending explanation) {
+	ready = explanation{ReasonStatefulSetNotReady, r.message}
+	deviates := func(p problem) bool { return p.severity != severityWarning || slices.Contains(deviations, p.kind) }
+	if at := slices.IndexFunc(found, deviates); at >= 0 {
+		ready.message += ": " + text.OneLine(found[at].text(), maxTextBytes)
 	}
-	switch {
-	case len(waits) > 0:
-		pending.Reason, pending.Message = waits[0].reason, join(waits.texts())
-	case rollout.changing:
-		pending.Reason = ReasonStatefulSetChanging
+	switch pending = ready; {
+	case r.complete:
+		ready.reason, pending = datapower.ReasonStatefulSetReady, explanation{}
+	case r.changing:
+		pending.reason = ReasonStatefulSetChanging
 	}
-	return pending
+	return ready, cmp.Or(found.with(severityWaiting).explain(), pending)
 }
 
-func errorCondition(generation int64, problems problems) metav1.Condition {
-	condition := metav1.Condition{
-		Type: datapower.ConditionError, Status: metav1.ConditionFalse, ObservedGeneration: generation,
-		Reason: datapower.ReasonNoError,
+func firstOfEachKind(warnings problems) (first []v1beta3.Warning) {
+	for _, p := range warnings {
+		if !slices.ContainsFunc(first, func(w v1beta3.Warning) bool { return w.Kind == p.kind }) {
+			first = append(first, v1beta3.Warning{Kind: p.kind, Message: text.OneLine(p.text(), maxTextBytes)})
+		}
 	}
-	if len(problems) > 0 {
-		condition.Status = metav1.ConditionTrue
-		condition.Reason = problems[0].reason
-		condition.Message = join(problems.texts())
-	}
-	return condition
+	return first
 }
 
-func warningCondition(generation int64, warnings []string) metav1.Condition {
-	condition := metav1.Condition{
-		Type: datapower.ConditionWarning, Status: metav1.ConditionFalse, ObservedGeneration: generation,
-		Reason: ReasonNoWarning,
+// requeueAfter returns the time until the status changes without an event, or 0.
+func requeueAfter(in Input, found problems) time.Duration {
+	next := sooner(stuckRequeue(in), certificateRequeue(in))
+	for _, p := range found.with(severityWaiting) {
+		next = sooner(next, p.waitUntil.Sub(in.Now))
 	}
-	if len(warnings) > 0 {
-		condition.Status = metav1.ConditionTrue
-		condition.Reason = datapower.ReasonReconcileWarning
-		condition.Message = join(warnings)
+	if lacksPods(in.StatefulSet) {
+		return sooner(next, missingPodsDelay)
 	}
-	return condition
+	return next
 }
 
 // deployedGeneration returns the newest generation of the service that the helm-operator has deployed. If the last

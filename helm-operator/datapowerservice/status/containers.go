@@ -7,15 +7,12 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 )
 
-// Waiting reasons of the kubelet (k8s.io/kubernetes, pkg/kubelet/container and pkg/kubelet/images). The first two are
-// part of every healthy start. Any other reason is a problem.
-const (
-	waitingContainerCreating = "ContainerCreating"
-	waitingPodInitializing   = "PodInitializing"
-	waitingErrImagePull      = "ErrImagePull"
-)
+// waitingErrImagePull is the kubelet's reason just after it has failed to pull an image.
+const waitingErrImagePull = "ErrImagePull"
 
 // conditionReason matches valid condition reasons.
 var conditionReason = regexp.MustCompile(`^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$`)
@@ -37,25 +34,27 @@ func containersOf(pod corev1.Pod) []container {
 	return all
 }
 
-// waitingProblems reports containers that wait because of a problem.
-func waitingProblems(pod corev1.Pod) []problem {
-	var problems []problem
-	for _, c := range containersOf(pod) {
-		waiting := c.State.Waiting
-		if waiting == nil {
-			continue
+// startProblem describes what keeps a pod from starting.
+func startProblem(o gatewaypod.Obstacle) problem {
+	if o.Container == nil {
+		found := problem{reason: ReasonUnschedulable, waitUntil: o.FailsAt}
+		found.cause = "a pod cannot be scheduled: " + strings.TrimSuffix(o.Message, ". not found")
+		if strings.Contains(o.Message, "PersistentVolumeClaim") {
+			found.remedy = "check the StorageClass of spec.storage, and see kubectl describe pvc"
 		}
-		switch waiting.Reason {
-		case "", waitingContainerCreating, waitingPodInitializing:
-		case ReasonCrashLoopBackOff:
-			problems = append(problems, c.crashing())
-		case waitingErrImagePull, ReasonImagePullBackOff:
-			problems = append(problems, c.unpullable(waiting.Message))
-		default:
-			problems = append(problems, c.problem(waiting.Reason, waiting.Message))
-		}
+		return found
 	}
-	return problems
+	c := container{*o.Container, "container"}
+	if o.IsInit {
+		c.noun = "init container"
+	}
+	switch o.Reason {
+	case ReasonCrashLoopBackOff:
+		return c.crashing()
+	case waitingErrImagePull, ReasonImagePullBackOff:
+		return c.unpullable(o.Message)
+	}
+	return c.problem(o.Reason, o.Message)
 }
 
 // restartingProblems reports containers that exited before and are not ready yet.

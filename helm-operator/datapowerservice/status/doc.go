@@ -1,9 +1,13 @@
-// Package status computes the gateways' part of DataPowerService.status: phase, the conditions Ready, Pending, Error
-// and Warning, replicas, labelSelector, pods, versions, mgmtPorts, firmware, customImages, generated and rolloutHistory.
+// Package status computes the gateways' part of DataPowerService.status, with its conditions and columns.
 //
-// [Compute] is a pure function that computes the status. [Reporter] reads its inputs from caches.
+// [Compute] is a pure function that computes the status. [Reporter] reads its inputs from caches. The function
+// problemsOf ranks all problems, assess names the situation, and the table appearances says how a situation is shown.
+// The plugin and the alerts read that result.
 //
 // # Conditions
+//
+// Available is always present, and is True while at least one gateway gets traffic. Its reason distinguishes a stop,
+// hibernation and a planned start from an outage.
 //
 // Ready is always present. True (reason StatefulSetReady) means that the StatefulSet controller has acted on the newest
 // StatefulSet, that all pods which the update strategy updates are updated, and that exactly the desired number of pods
@@ -36,6 +40,6 @@
 //
 // # Columns
 //
-// The fields summary and rolloutState exist for kubectl get. The summary is short and begins with the cause. The
+// The fields summary, rolloutState and gateways exist for kubectl get. The summary begins with the cause. The
 // conditions have the complete text in the order cause, place, remedy.
 package status

@@ -41,6 +41,10 @@ func transitions(before, after []metav1.Condition, hasLostPod bool) []values.Eve
 		events = append(events, newEvent(eventType, EventNotReady, find(after, datapower.ConditionReady).Message))
 	}
 
+	available := find(after, datapower.ConditionAvailable)
+	if available.Reason == datapower.ReasonOutage && find(before, available.Type).Reason != available.Reason {
+		events = append(events, newEvent(corev1.EventTypeWarning, available.Reason, available.Message))
+	}
 	old, current := find(before, datapower.ConditionError), find(after, datapower.ConditionError)
 	hadError, hasError := old.Status == metav1.ConditionTrue, current.Status == metav1.ConditionTrue
 	switch {

@@ -11,69 +11,44 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// halt says why outdated pods are not replaced. The zero value means that nothing keeps the rollout from going on.
-type halt struct {
-	// reason is a reason of a DataPowerRollout's condition Progressing.
-	reason string
-	// message has the cause, followed by the remedy.
-	message string
-}
-
-func (h halt) paused() bool { return h.reason == datapower.ReasonRolloutPausedByUser }
-
-// stopped reports whether the rollout has a problem that the user must resolve.
-func (h halt) stopped() bool { return h != halt{} && !h.paused() }
-
-// text returns the message for the conditions Ready and Warning.
-func (h halt) text() string {
-	if h.stopped() {
-		return "the rollout is stopped: " + h.message
+// haltsOf returns why outdated pods are not replaced: one problem, or none.
+func haltsOf(in Input, r rollout) problems {
+	// A write of the StatefulSet that the cache lacks may have carried the correction.
+	if !replacedByOperator(in.StatefulSet) || in.Outdated {
+		return nil
 	}
-	return h.message
-}
-
-// haltedBy returns why the rollout is stopped or paused.
-func haltedBy(in Input) halt {
-	stop := stoppedBy(in)
-	if !stop.stopped() && rolloutstate.PauseRequested(in.Service) && replacedByOperator(in.StatefulSet) {
-		return halt{
-			reason:  datapower.ReasonRolloutPausedByUser,
-			message: "the rollout is paused by annotation " + datapower.PauseRolloutAnnotation,
+	plan := rolloutstate.PlanOf(in.StatefulSet)
+	switch reported, failure := progressingOf(in, plan), sidecarError(in); {
+	case plan.Verdict.Rejected():
+		plan.Verdict.Message = text.OneLine(plan.Verdict.Message, maxCauseBytes)
+		message := plan.Verdict.Advice(in.Service.Name)
+		if isStop(reported) && reported.Reason == plan.Verdict.Reason { // The sidecar also says why a pod is kept.
+			message = reported.Message
 		}
+		return newStop(plan.State, plan.Verdict.Reason, message)
+	case !r.updating:
+	case isStop(reported):
+		return newStop("", reported.Reason, cmp.Or(reported.Message, reported.Reason))
+	case failure != "":
+		return newStop("", datapower.ReasonClusterError, failure)
+	case r.changing && rolloutstate.PauseRequested(in.Service):
+		return problems{{
+			severity: severityPaused, kind: datapower.WarningRolloutPaused, reason: datapower.ReasonRolloutPausedByUser,
+			cause: "the rollout is paused by annotation " + datapower.PauseRolloutAnnotation,
+		}}
 	}
-	return stop
+	return nil
 }
 
-// stoppedBy returns why the rollout needs the user.
-func stoppedBy(in Input) halt {
-	if !replacedByOperator(in.StatefulSet) {
-		return halt{}
-	}
-	policy := rolloutstate.PlanOf(in.StatefulSet).Policy
+// progressingOf returns the condition Progressing of the unfinished DataPowerRollout, or nil.
+func progressingOf(in Input, plan rolloutstate.Plan) *metav1.Condition {
 	for _, rollout := range in.Rollouts {
-		if rolloutstate.VerdictOf(&rollout).IsRetried(policy) {
-			continue // The status still describes the previous check.
-		}
-		progressing := meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
-		if rollout.Name == in.StatefulSet.Status.UpdateRevision && !rollout.Status.WorkComplete && isStop(progressing) {
-			return newStop(progressing.Reason, cmp.Or(progressing.Message, progressing.Reason))
+		isOfEarlierCheck := rolloutstate.VerdictOf(&rollout).IsRetried(plan.Policy)
+		if rollout.Name == in.StatefulSet.Status.UpdateRevision && !rollout.Status.WorkComplete && !isOfEarlierCheck {
+			return meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
 		}
 	}
-	// A restored or stopped service has the verdict before it has a DataPowerRollout.
-	return cmp.Or(rejectedBy(in), failedBy(in))
-}
-
-// rejectedBy returns the verdict against the candidate, if there is one.
-func rejectedBy(in Input) halt {
-	if in.StatefulSet == nil {
-		return halt{}
-	}
-	verdict := rolloutstate.PlanOf(in.StatefulSet).Verdict
-	if !verdict.Rejected() {
-		return halt{}
-	}
-	verdict.Message = text.OneLine(verdict.Message, maxCauseBytes)
-	return newStop(verdict.Reason, verdict.Advice(in.Service.Name))
+	return nil
 }
 
 func isStop(progressing *metav1.Condition) bool {
@@ -86,9 +61,12 @@ func isStop(progressing *metav1.Condition) bool {
 const maxReason = 1024
 
 // newStop replaces a reason that the API server would refuse, because users can edit the annotation with the verdict.
-func newStop(reason, message string) halt {
+func newStop(state rolloutstate.State, reason, message string) problems {
 	if !conditionReason.MatchString(reason) || len(reason) > maxReason {
 		reason = ReasonStatefulSetNotReady
 	}
-	return halt{reason: reason, message: text.OneLine(message, maxTextBytes)}
+	return problems{{
+		severity: severityStopped, kind: datapower.WarningRolloutStopped, state: state, reason: reason,
+		cause: text.OneLine(message, maxTextBytes),
+	}}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -12,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 )
 
 // maxSecretTypes is the number of Secrets whose type is remembered.
@@ -69,4 +71,28 @@ func (r *Reporter) secretType(ctx context.Context, key client.ObjectKey) (corev1
 	}
 	r.secretTypes.known.Add(secret.UID, found)
 	return found, nil
+}
+
+// addressPatience is how long a load balancer may lack its address after the last change of its Service.
+const addressPatience = time.Minute
+
+func serviceMetadata() *metav1.PartialObjectMetadata {
+	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Service"}}
+}
+
+// addressWarning reports a load balancer without an address. It sends no request. The second result is the time until
+// the warning can change without an event, or 0.
+func (r *Reporter) addressWarning(ctx context.Context, svc *v1beta3.DataPowerService) (string, time.Duration, error) {
+	if svc.Spec.Expose == nil || svc.Spec.Expose.Type != corev1.ServiceTypeLoadBalancer || !deployedAsIs(svc) {
+		return "", 0, nil
+	}
+	cached := serviceMetadata()
+	err := r.Cached.Get(ctx, client.ObjectKeyFromObject(svc), cached)
+	since := apply.WithoutAddressSince(cached)
+	if since == nil {
+		return "", 0, client.IgnoreNotFound(err)
+	} else if wait := addressPatience - r.Clock.Since(since.Time); wait > 0 {
+		return "", wait, nil
+	}
+	return "the load balancer has no address: see kubectl describe service " + svc.Name, 0, nil
 }

@@ -19,7 +19,8 @@ type Input struct {
 	// Service is the DataPowerService with its effective spec. Its conditions are inputs, too: the result of the last
 	// deployment, and of the last [Compute].
 	Service *v1beta3.DataPowerService
-	// StatefulSet is the service's own StatefulSet; nil when there is none.
+	// StatefulSet is the service's own StatefulSet; nil when there is none. Its status describes the progress towards
+	// the desired revision: see [rolloutstate.TowardsDesired].
 	StatefulSet *appsv1.StatefulSet
 	// Outdated is true when the StatefulSet was written after it was read.
 	Outdated bool
@@ -37,7 +38,7 @@ type Input struct {
 	RefusedObjects []v1beta3.RefusedObject
 	// PodEvents has the last message of the kubelet about pods that do not start.
 	PodEvents map[types.UID]string
-	// Warnings are about the service's inputs, PVCs, Ingresses and routes.
+	// Warnings are about the service's inputs and PVCs.
 	Warnings []string
 	// Record is the rollout record. It describes the gateways also while their inputs are invalid.
 	Record rolloutstate.Record
@@ -50,4 +51,7 @@ type Input struct {
 	Now       time.Time
 	// StartTimeout is when a slow start becomes an error. 0 means the time of the chart's own startup probe.
 	StartTimeout time.Duration
+
+	// observed are the warnings about the peerings, the routes, the Ingresses and the load balancer.
+	observed problems
 }

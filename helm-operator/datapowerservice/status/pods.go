@@ -3,7 +3,6 @@ package status
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -18,21 +17,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// byOrdinal sorts the pods by ordinal. Pods without a number at the end of their name come last.
+// byOrdinal sorts the pods by ordinal.
 func byOrdinal(pods []corev1.Pod) []corev1.Pod {
 	sorted := slices.Clone(pods)
 	slices.SortFunc(sorted, func(a, b corev1.Pod) int {
-		return cmp.Or(cmp.Compare(ordinal(a.Name), ordinal(b.Name)), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(gatewaypod.Ordinal(a.Name), gatewaypod.Ordinal(b.Name)), cmp.Compare(a.Name, b.Name))
 	})
 	return sorted
-}
-
-func ordinal(name string) uint64 {
-	number, err := strconv.ParseUint(name[strings.LastIndex(name, "-")+1:], 10, 63)
-	if err != nil {
-		return 1 << 63
-	}
-	return number
 }
 
 // podProblems reports pods that cannot be scheduled, do not start or do not terminate. It merges the same problem of
@@ -41,12 +32,9 @@ func podProblems(in Input, others int) problems {
 	live := slices.DeleteFunc(byOrdinal(in.Pods), func(pod corev1.Pod) bool { return pod.DeletionTimestamp != nil })
 	var found podFindings
 	for _, pod := range live {
-		found.add(pod.Name, schedulingProblems(pod)...)
-	}
-	for _, pod := range live {
-		found.add(pod.Name, waitingProblems(pod)...)
-	}
-	for _, pod := range live {
+		for _, obstacle := range gatewaypod.Problems(&pod) {
+			found.add(pod.Name, startProblem(obstacle))
+		}
 		found.add(pod.Name, restoreProblems(&pod, in.Now)...)
 	}
 	if found.has(ReasonCrashLoopBackOff) || (len(found.order)+others == 0 && wasCrashing(in)) {
@@ -119,11 +107,10 @@ func outdatedPods(in Input) sets.Set[string] {
 	if in.StatefulSet == nil || datapower.PauseOf(in.Service.Annotations).Active() {
 		return names // No pod is replaced.
 	}
-	partition := int(rolloutstate.PolicyOf(in.Service, false).Partition)
+	partition := rolloutstate.PolicyOf(in.Service, false).Partition
 	for i := range in.Pods {
 		pod := rolloutstate.PodOf(&in.Pods[i])
-		ordinal, _ := strconv.Atoi(pod.Name[strings.LastIndexByte(pod.Name, '-')+1:])
-		if pod.Terminating || ordinal < partition {
+		if pod.Terminating || gatewaypod.Ordinal(pod.Name) < partition {
 			continue
 		}
 		if unprocessed(in) || pod.Revision != in.StatefulSet.Status.UpdateRevision {
@@ -144,24 +131,4 @@ func restoreProblems(pod *corev1.Pod, now time.Time) []problem {
 		remedy:    "see velero restore describe; if the restore has failed, delete the pod to start without its data",
 		waitUntil: now.Add(gracePeriod),
 	}}
-}
-
-// schedulingProblems reports the scheduler's message.
-func schedulingProblems(pod corev1.Pod) []problem {
-	for _, condition := range pod.Status.Conditions {
-		unschedulable := condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse &&
-			(condition.Reason == corev1.PodReasonUnschedulable || condition.Reason == corev1.PodReasonSchedulerError)
-		if unschedulable {
-			message, remedy := condition.Message, ""
-			if strings.Contains(message, "PersistentVolumeClaim") {
-				message, remedy = strings.TrimSuffix(message, ". not found"),
-					"check the StorageClass of spec.storage, and see kubectl describe pvc"
-			}
-			return []problem{{
-				reason: ReasonUnschedulable, cause: "a pod cannot be scheduled: " + message, remedy: remedy,
-				waitUntil: condition.LastTransitionTime.Add(gracePeriod),
-			}}
-		}
-	}
-	return nil
 }

@@ -3,6 +3,7 @@ package status
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -17,8 +19,24 @@ import (
 // service, a volume, a new node.
 const gracePeriod = 2 * time.Minute
 
-// problem is one reason why the service does not work.
+// severity says whether the user must act. The zero value is an error.
+type severity int
+
+const (
+	severityError   severity = iota // The user must act, unless a running rollout replaces the pod.
+	severityWaiting                 // The problem usually ends by itself, and becomes an error at waitUntil.
+	severityStopped                 // The rollout cannot go on without the user.
+	severityPaused                  // The user has paused the rollout.
+	severityWarning                 // The service needs attention, but nothing waits.
+)
+
+// problem is one thing that is wrong with a service.
 type problem struct {
+	severity severity
+	// kind is set for each problem that belongs into the condition Warning.
+	kind string
+	// state replaces Stalled in the column ROLLOUT if the rollout is stopped.
+	state rolloutstate.State
 	// reason is a condition reason in CamelCase.
 	reason string
 	// cause says what is wrong, place where, and remedy what the user can do. The last two may be empty. None of them
@@ -32,6 +50,12 @@ type problem struct {
 
 // text returns the complete message.
 func (p problem) text() string {
+	switch {
+	case p.severity == severityStopped:
+		return "the rollout is stopped: " + p.cause
+	case p.kind != "": // The cause of a warning ends with its remedy.
+		return strings.TrimPrefix(p.place+": ", ": ") + p.cause
+	}
 	message := text.OneLine(p.cause, maxCauseBytes)
 	if p.place != "" {
 		message += " (" + p.place + ")"
@@ -46,6 +70,11 @@ var preamble = regexp.MustCompile(
 
 // brief returns the cause, followed by the remedy if both fit into the column SUMMARY.
 func (p problem) brief() string {
+	if p.kind == datapower.WarningReconciliationPaused { // The cause has IBM's words, which lack the annotation.
+		return "reconciliation is paused by annotation " + datapower.PauseAnnotation
+	} else if p.kind != "" {
+		return p.cause
+	}
 	cause := preamble.ReplaceAllString(p.cause, "")
 	if both := cause + ": " + p.remedy; p.remedy != "" && len(both) <= maxSummary {
 		return both
@@ -63,36 +92,46 @@ func (p problems) texts() []string {
 	return all
 }
 
-// at separates the problems that may still resolve themselves from errors.
-func (p problems) at(now time.Time) (waits, faults problems) {
-	for _, one := range p {
-		if now.Before(one.waitUntil) {
-			waits = append(waits, one)
-		} else {
-			faults = append(faults, one)
-		}
-	}
-	return waits, faults
+func (p problems) where(matches func(problem) bool) problems {
+	return slices.DeleteFunc(slices.Clone(p), func(one problem) bool { return !matches(one) })
 }
 
-// end returns the time until the first problem counts as an error; 0 when there is none.
-func (p problems) end(now time.Time) time.Duration {
-	var end time.Duration
-	for _, one := range p {
-		if left := one.waitUntil.Sub(now); end == 0 || left < end {
-			end = left
-		}
-	}
-	return end
+func (p problems) with(s severity) problems {
+	return p.where(func(one problem) bool { return one.severity == s })
 }
 
-// problemsOf lists all problems, causes before effects: a missing Secret explains missing pods. The order is stable.
-func problemsOf(in Input) problems {
+// warn returns a warning of a kind for each message that is not empty.
+func warn(kind string, messages ...string) (found problems) {
+	for _, message := range messages {
+		if message != "" {
+			found = append(found, problem{severity: severityWarning, kind: kind, cause: message})
+		}
+	}
+	return found
+}
+
+// problemsOf runs all checks. This is the only ranking of problems, and the first problem appears in the column
+// SUMMARY. Causes precede their effects, because a missing Secret explains missing pods. Warnings follow by their harm.
+func problemsOf(in Input, r rollout) problems {
 	found := releaseProblems(in)
 	if in.Refusal != "" {
 		found = append(found, problem{reason: ReasonFailedCreate, cause: in.Refusal})
 	}
-	return append(found, podProblems(in, len(found))...)
+	halts, held := haltsOf(in, r), heldVersion(in)
+	found = slices.Concat(found, podProblems(in, len(found)), halts, held.with(severityStopped), controlWarnings(in),
+		objectWarnings(in), in.observed, certificateWarnings(in), sidecarWarnings(in, halts),
+		warn(datapower.WarningCRD, slices.Concat(foreignDefinitions(in), missingKinds(in))...),
+		held.with(severityWarning), pauseWarnings(in, halts),
+		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...),
+		warn(datapower.WarningInsecure, slices.Concat(advisories(in), peeringWarnings(in), cryptoWarnings(in))...),
+		warn(datapower.WarningConfiguration,
+			slices.Concat(ignoredFields(in), versionWarnings(in), licenseWarnings(in), in.Warnings)...))
+	for i := range found {
+		if in.Now.Before(found[i].waitUntil) {
+			found[i].severity = severityWaiting
+		}
+	}
+	return found
 }
 
 // releaseProblems lists the reasons why the service's objects do not match its spec.

@@ -51,8 +51,8 @@ func TestErrorNamesEveryProblemAndItsCause(t *testing.T) {
 			containerIs(0, waits("what is this?", "odd"))}, // no valid reason
 		`CreateContainerError: CreateContainerError (init container "prepare" of pod "gw-0")` + describe: {
 			pod(0, "status: {initContainerStatuses: [{name: prepare, state: {waiting: {reason: CreateContainerError}}}]}")},
-		`Unschedulable: a pod cannot be scheduled: full (pod "gw-1"); InvalidImageName` + inFirst +
-			`: correct the image's name`: {
+		`InvalidImageName: InvalidImageName` + inFirst +
+			`: correct the image's name; a pod cannot be scheduled: full (pod "gw-1")`: {
 			containerIs(0, waits("InvalidImageName", "")), unscheduled(1, "Unschedulable", "full")},
 	} {
 		t.Run(want, func(t *testing.T) {

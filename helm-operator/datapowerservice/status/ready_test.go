@@ -78,5 +78,6 @@ func TestReadySpeaksOfTheDeployedGeneration(t *testing.T) {
 
 func TestTheSummaryNamesAVersionThatIsHeldBack(t *testing.T) {
 	held := Compute(healthy(t, func(in *Input) { merge(in.Service, "spec: {version: 10.5.0.0}") })).Conditions[0].Message
-	assert.Contains(t, held, "3/3: version 10.5.0.0 is held back until spec.license.license names its licence")
+	assert.Contains(t, held,
+		"3/3: the rollout is stopped: version 10.5.0.0 is held back until spec.license.license names its licence")
 }

@@ -2,24 +2,19 @@ package status
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
-
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -29,10 +24,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // Reporter reads the inputs of [Compute].
@@ -93,9 +87,6 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 			return values.Report{}, err
 		}
 	}
-	if in.MonitorError, err = r.monitorError(ctx, service, objects); err != nil {
-		return values.Report{}, err
-	}
 	in.Outdated = in.StatefulSet != nil && objects.Outdated(appsv1.SchemeGroupVersion.WithKind("StatefulSet").GroupKind(), in.StatefulSet)
 	var sizes claims.Sizes
 	if r.Claims != nil && in.StatefulSet != nil && deployedAsIs(service) {
@@ -103,17 +94,18 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 			return values.Report{}, err
 		}
 	}
-	ingress, err := r.ingressWarnings(ctx, service)
-	if err != nil {
+	monitor, monitorErr := r.monitor(ctx, service, objects)
+	ingress, ingressErr := r.ingressWarnings(ctx, service)
+	ofRoutes, untilRoutesChange, routeErr := r.routeWarnings(ctx, service, objects)
+	ofAddress, untilAddressChanges, addressErr := r.addressWarning(ctx, service)
+	if err := errors.Join(monitorErr, ingressErr, routeErr, addressErr); err != nil {
 		return values.Report{}, err
 	}
-	ofRoutes, untilRoutesChange, err := r.routeWarnings(ctx, service, objects)
-	if err != nil {
-		return values.Report{}, err
-	}
-	in.Warnings = slices.Concat(sizes.Warnings, ingress, ofRoutes)
+	in.MonitorError, in.Warnings = MonitorError(monitor), sizes.Warnings
+	in.observed = slices.Concat(warn(datapower.WarningPeeringUnhealthy, PeeringFault(monitor)),
+		warn(datapower.WarningNotExposed, slices.Concat(ofRoutes, ingress, []string{ofAddress})...))
 	computed := Compute(withProblems(in, objects))
-	computed.RequeueAfter = sooner(computed.RequeueAfter, untilRoutesChange)
+	computed.RequeueAfter = sooner(computed.RequeueAfter, sooner(untilRoutesChange, untilAddressChanges))
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&computed)
 	if err != nil {
 		return values.Report{}, fmt.Errorf("encode the status: %w", err)
@@ -262,6 +254,7 @@ func newestRefusal(events []corev1.Event, pods []corev1.Pod) string {
 func (r *Reporter) Watches() []values.Watch {
 	return append([]values.Watch{
 		{Object: &appsv1.StatefulSet{}, Requests: requests("DataPowerService")},
+		{Object: serviceMetadata(), Requests: requests("DataPowerService")},
 		{Object: &corev1.Pod{}, Requests: requests("StatefulSet")}, // which has the name of its service
 		{Object: &v1beta1.DataPowerRollout{}, Requests: requests("DataPowerService"), Required: true},
 	}, routeWatches()...)
@@ -280,81 +273,4 @@ func requests(ownerKind string) func(before, after client.Object) []reconcile.Re
 		}
 		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: after.GetNamespace(), Name: owner.Name}}}
 	}
-}
-
-// CacheOptions limits the cache to the pods of services, by a label that users cannot override.
-func CacheOptions() (map[client.Object]cache.ByObject, error) {
-	ofService, err := labels.NewRequirement(datapower.ServiceLabel, selection.Exists, nil)
-	if err != nil {
-		return nil, fmt.Errorf("select the pods of services: %w", err)
-	}
-	return map[client.Object]cache.ByObject{&corev1.Pod{}: {Label: labels.NewSelector().Add(*ofService)}}, nil
-}
-
-// maxSelector is the length of the longest selector that is kept, in bytes. Longer ones would fill the memory, and select no
-// gateways.
-const maxSelector = 4 << 10
-
-// maxEnforced is the length of the longest list of enforced fields that is kept, in bytes. The operator writes less.
-const maxEnforced = 1 << 10
-
-// maxVerdict is the length of the longest verdict that is kept, in bytes. The sidecar writes less.
-const maxVerdict = 32 << 10
-
-// slimBudget keeps what is compared with the pods of services. Those who create budgets need no rights on services.
-func slimBudget(budget *unstructured.Unstructured) {
-	delete(budget.Object, "status")
-	if budget.GetLabels()[apply.OwnerUIDLabel] != "" {
-		return // rendered by a chart, and compared as a whole
-	}
-	budget.SetAnnotations(nil)
-	budget.SetLabels(nil)
-	selector, _, _ := unstructured.NestedFieldNoCopy(budget.Object, "spec", "selector")
-	if text, err := json.Marshal(selector); err != nil || len(text) > maxSelector {
-		selector = nil
-	}
-	budget.Object["spec"] = map[string]any{"selector": selector}
-}
-
-// Slim removes unused fields from StatefulSets, pods, PVCs, monitors, budgets, routes and rollouts, so that the cache
-// stays small.
-func Slim(object any) (any, error) {
-	switch o := object.(type) {
-	case *appsv1.StatefulSet:
-		enforced := o.Annotations[apply.EnforcedFieldsAnnotation]
-		if o.Annotations = rolloutstate.PlanAnnotations(o); enforced != "" && len(enforced) <= maxEnforced {
-			metav1.SetMetaDataAnnotation(&o.ObjectMeta, apply.EnforcedFieldsAnnotation, enforced)
-		}
-		o.Spec.Template = corev1.PodTemplateSpec{}
-		o.Spec.VolumeClaimTemplates = nil
-	case *corev1.Pod:
-		o.Annotations = gatewaypod.Annotations(o)
-		o.Spec = corev1.PodSpec{ReadinessGates: o.Spec.ReadinessGates, InitContainers: gatewaypod.InitContainers(o)}
-	case *v1beta1.DataPowerRollout:
-		o.Annotations = map[string]string{
-			datapower.RevisionAnnotation: o.Annotations[datapower.RevisionAnnotation],
-			datapower.VerdictAnnotation:  o.Annotations[datapower.VerdictAnnotation],
-		}
-		if len(o.Annotations[datapower.VerdictAnnotation]) > maxVerdict {
-			delete(o.Annotations, datapower.VerdictAnnotation)
-		}
-		o.Status.Gateways = nil
-	case *corev1.PersistentVolumeClaim:
-		claims.Slim(o)
-	case *unstructured.Unstructured:
-		if routes.IsKind(o.GroupVersionKind()) {
-			routes.Slim(o)
-			return o, nil // The managed fields that remain have the time of the last change.
-		}
-		switch o.GetKind() {
-		case "DataPowerService":
-			status, _ := o.Object["status"].(map[string]any)
-			shareAvailable(status)
-		case "DataPowerMonitor":
-			slimMonitor(o)
-		case "PodDisruptionBudget":
-			slimBudget(o)
-		}
-	}
-	return cache.TransformStripManagedFields()(object)
 }

@@ -2,8 +2,10 @@ package status
 
 import (
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -16,14 +18,12 @@ type rollout struct {
 	complete bool
 	// changing means that an intended change is in progress, so that pods which are not ready are no problem.
 	changing bool
-	// updating means that pods with a previous revision exist, and are to be replaced.
+	// updating means that a revision has not reached all gateways yet.
 	updating bool
 	// partitioned means that the user's partition keeps pods at a previous revision.
 	partitioned bool
 	// message is the beginning of the message of Ready.
 	message string
-	// halted says why outdated pods are not replaced.
-	halted halt
 }
 
 // rolloutOf reports a StatefulSet as "kubectl rollout status" does. It also waits until a scale-down has deleted all
@@ -44,9 +44,9 @@ func rolloutOf(in Input) rollout {
 	switch {
 	case unprocessed(in):
 		return rollout{changing: true, message: message + ", the latest change is not processed yet"}
-	case set.Status.UpdatedReplicas < target && hasOutdated(set):
+	case set.Status.UpdatedReplicas < target && hasOutdated(set, in.Pods):
 		return rollout{
-			changing: true, updating: true, halted: haltedBy(in),
+			changing: true, updating: true,
 			message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target),
 		}
 	case in.Orphaned:
@@ -54,16 +54,14 @@ func rolloutOf(in Input) rollout {
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
 	case desired == 0 && rolloutstate.PlanOf(set).HoldsChange():
-		return rollout{changing: true, halted: haltedBy(in), message: message + ", a change waits for the next start"}
+		return rollout{changing: true, updating: true, message: message + ", a change waits for the next start"}
 	case set.Status.ReadyReplicas != desired:
-		plan := rolloutstate.PlanOf(set)
-		if set.Status.CurrentRevision != set.Status.UpdateRevision || plan.Verdict.Rejected() {
-			return rollout{message: message, halted: stoppedBy(in)} // The only gateway may be the one that is stopped.
-		}
-		return rollout{message: message}
+		// No outdated pod is left while the last gateway is being replaced.
+		isUnfinished := in.Record.HasCandidate() || set.Status.CurrentRevision != set.Status.UpdateRevision
+		return rollout{updating: isUnfinished && target == desired, message: message}
 	case set.Status.UpdatedReplicas < target:
 		return rollout{message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target)}
-	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set):
+	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set, in.Pods):
 		message += fmt.Sprintf(", updated: %d/%d, partition: %d", set.Status.UpdatedReplicas, desired, desired-target)
 		return rollout{complete: true, partitioned: true, message: message}
 	default:
@@ -95,9 +93,10 @@ func updateTarget(set *appsv1.StatefulSet, desired int32) int32 {
 
 // hasOutdated reports whether pods have a previous revision. With OnDelete the StatefulSet controller never makes the
 // newest revision the current one.
-func hasOutdated(set *appsv1.StatefulSet) bool {
-	if replacedByOperator(set) {
-		return set.Status.UpdatedReplicas < set.Status.Replicas
+func hasOutdated(set *appsv1.StatefulSet, pods []corev1.Pod) bool {
+	if replacedByOperator(set) { // The numbers are not enough, because a terminating pod never counts as updated.
+		isOld := func(pod corev1.Pod) bool { return rolloutstate.PodOf(&pod).Revision != set.Status.UpdateRevision }
+		return set.Status.UpdatedReplicas < set.Status.Replicas && slices.ContainsFunc(pods, isOld)
 	}
 	return set.Status.CurrentRevision != set.Status.UpdateRevision
 }

@@ -5,6 +5,7 @@ package status
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -16,10 +17,11 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// errorField replaces the status of a cached monitor. It holds the message of the condition Error.
-const errorField = "cachedError"
+// These fields replace the status of a cached monitor. They hold the messages of the condition Error, and of the
+// condition PeeringHealthy while that condition is False.
+const errorField, peeringField = "cachedError", "cachedPeering"
 
-// slimMonitor keeps only the error from the status of a monitor. A second call changes nothing.
+// slimMonitor keeps only the problems from the status of a monitor. A second call changes nothing.
 func slimMonitor(monitor *unstructured.Unstructured) {
 	found, _, _ := unstructured.NestedFieldNoCopy(monitor.Object, "status", "conditions")
 	conditions, _ := found.([]any)
@@ -27,38 +29,46 @@ func slimMonitor(monitor *unstructured.Unstructured) {
 		fields, _ := condition.(map[string]any)
 		if message, _ := fields["message"].(string); fields["type"] == datapower.ConditionError {
 			monitor.Object[errorField] = text.OneLine(message, text.MaxNote)
+		} else if fields["type"] == datapower.ConditionPeeringHealthy && fields["status"] == "False" {
+			reason := fmt.Sprint(fields["reason"], ": ") // The reason moves to the front, where SUMMARY shows it.
+			monitor.Object[peeringField] = text.OneLine(reason+strings.ReplaceAll(message, reason, ""), text.MaxNote)
 		}
 	}
 	delete(monitor.Object, "status")
 }
 
 // MonitorError returns the error that the sidecar reports on a cached DataPowerMonitor, or "".
-func MonitorError(monitor client.Object) string {
+func MonitorError(monitor client.Object) string { return cachedField(monitor, errorField) }
+
+// PeeringFault returns what the sidecar has found wrong with the peerings of a cached DataPowerMonitor, or "".
+func PeeringFault(monitor client.Object) string { return cachedField(monitor, peeringField) }
+
+func cachedField(monitor client.Object, field string) string {
 	u, _ := monitor.(*unstructured.Unstructured)
 	if u == nil {
 		return ""
 	}
-	message, _ := u.Object[errorField].(string)
+	message, _ := u.Object[field].(string)
 	return message
 }
 
-// monitorError returns the [MonitorError] of a service's monitor.
-func (r *Reporter) monitorError(ctx context.Context, service client.Object, objects values.Objects) (string, error) {
+// monitor returns the cached monitor of a service. The monitor is nil or empty if it does not exist.
+func (r *Reporter) monitor(ctx context.Context, service client.Object, objects values.Objects) (client.Object, error) {
 	kind, isListed := objects.Listed(v1beta2.GroupVersion.WithKind("DataPowerMonitor").GroupKind())
 	if !isListed {
-		return "", nil
+		return nil, nil
 	}
 	monitor := &unstructured.Unstructured{}
 	monitor.SetGroupVersionKind(kind)
 	if err := r.Cached.Get(ctx, client.ObjectKeyFromObject(service), monitor); client.IgnoreNotFound(err) != nil {
-		return "", fmt.Errorf("read the monitor: %w", err)
+		return nil, fmt.Errorf("read the monitor: %w", err)
 	}
-	return MonitorError(monitor), nil
+	return monitor, nil
 }
 
-// failedBy returns the error that the sidecar keeps getting for the service, if there is one. A rollout has the error
-// even if the sidecar cannot write the status of the monitor.
-func failedBy(in Input) halt {
+// sidecarError returns the error that the sidecar keeps getting for the service, if there is one. A rollout has the
+// error even if the sidecar cannot write the status of the monitor.
+func sidecarError(in Input) string {
 	message := in.MonitorError
 	for _, rollout := range in.Rollouts {
 		if c := meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionError); c != nil {
@@ -66,15 +76,15 @@ func failedBy(in Input) halt {
 		}
 	}
 	if message == "" {
-		return halt{}
+		return ""
 	}
-	return newStop(datapower.ReasonClusterError, message+"; the sidecar container keeps trying")
+	return message + "; the sidecar container keeps trying"
 }
 
-// sidecarWarnings reports the sidecar's error, unless the warning about the rollout has it already.
-func sidecarWarnings(in Input, rollout rollout) []string {
-	if failure := failedBy(in); failure.stopped() && failure != rollout.halted {
-		return []string{failure.message}
+// sidecarWarnings reports the sidecar's error, unless that error has stopped the rollout.
+func sidecarWarnings(in Input, halts problems) problems {
+	if len(halts) > 0 && halts[0].reason == datapower.ReasonClusterError {
+		return nil
 	}
-	return nil
+	return warn(datapower.WarningClusterError, sidecarError(in))
 }

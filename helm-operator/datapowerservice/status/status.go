@@ -40,7 +40,7 @@ const maxRefusedObjects = 20
 // conditionTypes are the conditions of this package.
 var conditionTypes = []string{
 	datapower.ConditionReady, datapower.ConditionPending, datapower.ConditionError, datapower.ConditionWarning,
-	datapower.ConditionStalled, datapower.ConditionReconciling,
+	datapower.ConditionStalled, datapower.ConditionReconciling, datapower.ConditionAvailable,
 }
 
 // Status is this package's part of DataPowerService.status. Empty values are written too, so that they replace old
@@ -56,6 +56,14 @@ type Status struct {
 	Conditions []metav1.Condition `json:"-"`
 	// Replicas is the number of pods that exist, for the scale subresource.
 	Replicas int32 `json:"replicas"`
+	// ReadyReplicas and DesiredReplicas count gateways, and Gateways has both numbers for the column GATEWAYS.
+	ReadyReplicas   int32  `json:"readyReplicas"`
+	DesiredReplicas int32  `json:"desiredReplicas"`
+	Gateways        string `json:"gateways"`
+	// Warnings has the first warning of each kind.
+	Warnings []v1beta3.Warning `json:"warnings"`
+	// RequestedVersion is the last value of spec.version that was not held back.
+	RequestedVersion string `json:"requestedVersion"`
 	// LabelSelector selects these pods, for the scale subresource.
 	LabelSelector string `json:"labelSelector"`
 	// Pods are the names of the StatefulSet's pods by ordinal.

@@ -52,7 +52,7 @@ func stuckAt(pod *corev1.Pod) time.Time {
 	switch {
 	case pod.DeletionTimestamp != nil: // it is the end of the grace period
 		return pod.DeletionTimestamp.Add(terminationDelay)
-	case ready || gatewaypod.AwaitsData(pod) || len(schedulingProblems(*pod))+len(waitingProblems(*pod)) > 0:
+	case ready || gatewaypod.AwaitsData(pod) || len(gatewaypod.Problems(pod)) > 0:
 		return time.Time{}
 	}
 	if started := gatewaypod.Condition(pod, corev1.ContainersReady); containersReady(pod) && started.LastTransitionTime.After(since) {
@@ -127,7 +127,8 @@ func stuckProblems(pod *corev1.Pod, in Input) []problem {
 // gateObjection returns why the rollout gate keeps traffic from a gateway that has started, "" while it has found nothing.
 func gateObjection(pod *corev1.Pod) string {
 	gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate)
-	isChecked := containersReady(pod) && gate.Reason != datapower.ReasonGatewayStarting
+	isChecked := containersReady(pod) && gate.Reason != datapower.ReasonGatewayStarting &&
+		gate.Reason != datapower.ReasonWaitingForPeering
 	if pod.DeletionTimestamp != nil || gate.Status != corev1.ConditionFalse || !isChecked {
 		return ""
 	}

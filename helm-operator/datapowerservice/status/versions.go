@@ -3,6 +3,7 @@ package status
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"k8s.io/utils/ptr"
 
@@ -66,4 +67,25 @@ func availableLicense(in Input, license config.License) v1beta3.AvailableLicense
 		Link:               license.Link,
 		MatchesCurrentType: license.Covers(string(in.Service.Spec.License.Use)),
 	}
+}
+
+// requestedVersion returns the last value of spec.version that was not held back. An earlier release or a foreign CRD
+// leaves the status without that value. A channel then counts as unchanged if the gateways run its release line.
+func requestedVersion(in Input) string {
+	asked, known := in.Service.Spec.Version, in.Service.Status.RequestedVersion
+	line, _, _ := strings.Cut(asked, "-")
+	if heldBack(in) == "" || (known == "" && strings.HasPrefix(reconciledVersion(in), line+".")) {
+		return asked
+	}
+	return known
+}
+
+// heldVersion reports a version whose licence is not accepted. The user's own change is blocked, but a channel that has
+// moved by itself is only a warning.
+func heldVersion(in Input) problems {
+	held := heldBack(in)
+	if held == "" || requestedVersion(in) == in.Service.Spec.Version {
+		return warn(datapower.WarningVersionHeldBack, held)
+	}
+	return newStop(rolloutstate.Blocked, datapower.ReasonLicenseNotAccepted, held)
 }

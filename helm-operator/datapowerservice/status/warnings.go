@@ -19,35 +19,25 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// warningsOf lists settings that work differently from what the user may expect.
-func warningsOf(in Input, rollout rollout) []string {
-	return slices.Concat(foreignDefinitions(in), missingKinds(in), controlWarnings(in), rolloutWarnings(in, rollout), ignoredFields(in),
-		waitingSecrets(in), certificateWarnings(in),
-		objectWarnings(in), advisories(in), peeringWarnings(in), cryptoWarnings(in), versionWarnings(in),
-		licenseWarnings(in), sidecarWarnings(in, rollout), in.Warnings)
-}
-
-// objectFinding is what the sidecar has found out about the objects of one updated gateway.
-type objectFinding struct{ subject, cause string }
-
-func objectWarnings(in Input) []string {
-	var warnings []string
-	for _, found := range objectFindings(in) {
-		warnings = append(warnings, found.subject+": "+found.cause)
-	}
-	return warnings
-}
-
-func objectFindings(in Input) []objectFinding {
-	var found []objectFinding
+// objectWarnings repeats what the sidecar has found out about the objects of the gateways.
+func objectWarnings(in Input) (found problems) {
 	for _, pod := range byOrdinal(in.Pods) {
 		objects := gatewaypod.Condition(&pod, datapower.PodConditionObjectsUp)
+		if c := gatewaypod.Condition(&pod, datapower.PodConditionObjectsHealthy); c.Status == corev1.ConditionFalse {
+			objects = c
+		}
+		p := problem{severity: severityWarning, cause: objects.Message, place: fmt.Sprintf("Pod %q", pod.Name)}
 		switch objection := gateObjection(&pod); {
-		case pod.DeletionTimestamp != nil:
 		case objection != "":
-			found = append(found, objectFinding{fmt.Sprintf("Pod %q gets no traffic", pod.Name), objection})
-		case objects.Status == corev1.ConditionFalse, objects.Status == corev1.ConditionUnknown:
-			found = append(found, objectFinding{fmt.Sprintf("Pod %q", pod.Name), objects.Message})
+			p.kind, p.cause, p.place = datapower.WarningGateClosed, objection, p.place+" gets no traffic"
+		case objects.Status == corev1.ConditionFalse:
+			p.kind = datapower.WarningObjectsDown
+		case objects.Status == corev1.ConditionUnknown:
+			p.kind = datapower.WarningObjectsNotChecked
+		}
+		isKnown := slices.ContainsFunc(found, func(q problem) bool { return q.kind == p.kind && q.cause == p.cause })
+		if p.kind != "" && pod.DeletionTimestamp == nil && !isKnown {
+			found = append(found, p)
 		}
 	}
 	return found
@@ -109,46 +99,42 @@ func isStopped(in Input) bool {
 
 // controlWarnings lists annotations that stop the service from matching its spec. The messages about a pause are those
 // of IBM's operator.
-func controlWarnings(in Input) []string {
-	var warnings []string
+func controlWarnings(in Input) (warnings problems) {
 	annotations := in.Service.Annotations
 	switch pause := datapower.PauseOf(annotations); {
 	case pause.Expiration != "":
-		warnings = append(warnings, "Reconciliation is paused until "+pause.Expiration)
+		warnings = warn(datapower.WarningReconciliationPaused, "Reconciliation is paused until "+pause.Expiration)
 	case pause.Indefinite:
-		warnings = append(warnings, "Reconciliation is paused indefinitely")
+		warnings = warn(datapower.WarningReconciliationPaused, "Reconciliation is paused indefinitely")
 	}
 	if isStopped(in) {
-		warnings = append(warnings, stoppedText)
+		warnings = append(warnings, warn(datapower.WarningStopped, stoppedText)...)
 	} else if annotations[datapower.StopAnnotation] == "true" {
-		warnings = append(warnings, stoppingText)
+		warnings = append(warnings, warn(datapower.WarningStopped, stoppingText)...)
 	}
 	if leftAtZero(in) {
-		warnings = append(warnings, fmt.Sprintf(
-			"the StatefulSet has 0 replicas, and its autoscaler leaves it at that; 'kubectl scale statefulset %s --replicas=1' starts it", in.Service.Name))
+		warnings = append(warnings, warn(datapower.WarningScaledToZero, "the autoscaler does not start a service "+
+			"that has 0 replicas: run kubectl scale statefulset "+in.Service.Name+" --replicas=1")...)
 	}
 	if annotations[datapower.HibernateAnnotation] == "true" {
-		warnings = append(warnings, hibernatesText)
+		warnings = append(warnings, warn(datapower.WarningHibernated, hibernatesText)...)
 	}
 	return warnings
 }
 
-// rolloutWarnings reports why outdated pods are not replaced.
-func rolloutWarnings(in Input, rollout rollout) []string {
+// pauseWarnings reports an annotation pause-rollout that holds no change.
+func pauseWarnings(in Input, halts problems) problems {
+	const annotation = "annotation " + datapower.PauseRolloutAnnotation
 	switch pause := in.Service.Annotations[datapower.PauseRolloutAnnotation]; {
-	case rollout.halted != halt{}:
-		return []string{rollout.halted.text()}
-	case rejectedBy(in).stopped():
-		return []string{rejectedBy(in).text()}
-	case in.StatefulSet == nil || pause == "" || pause == "false":
+	case len(halts) > 0 || in.StatefulSet == nil || pause == "" || pause == "false":
 		return nil
 	case pause != "true":
-		return []string{"annotation " + datapower.PauseRolloutAnnotation + ` has no effect: only the value "true" pauses a rollout`}
+		return warn(datapower.WarningConfiguration, annotation+` has no effect: only the value "true" pauses a rollout`)
 	case rolloutstate.PauseRequested(in.Service):
-		return []string{"the next change reaches no gateway, because of annotation " + datapower.PauseRolloutAnnotation}
+		return warn(datapower.WarningRolloutPaused, "the next change reaches no gateway, because of "+annotation)
 	}
-	return []string{"annotation " + datapower.PauseRolloutAnnotation + " has no effect: Kubernetes updates the pods, " +
-		"because spec.updateStrategy.mode is manual"}
+	return warn(datapower.WarningConfiguration,
+		annotation+" has no effect: Kubernetes updates the pods, because spec.updateStrategy.mode is manual")
 }
 
 // leftAtZero reports whether an autoscaled StatefulSet was scaled to 0, which turns its autoscaler off.
@@ -218,11 +204,8 @@ func licenseWarnings(in Input) []string {
 		warnings = append(warnings, fmt.Sprintf("spec.license.license %q is not for spec.license.use %q", id, use))
 	}
 	ids := in.Catalogue.LicensesOf(spec.Version)
-	if len(ids) == 0 || slices.Contains(ids, id) {
+	if len(ids) == 0 || slices.Contains(ids, id) || heldBack(in) != "" {
 		return warnings
-	}
-	if held := heldBack(in); held != "" {
-		return append(warnings, held)
 	}
 	return append(warnings, fmt.Sprintf("spec.license.license %q is not for spec.version %q", id, spec.Version))
 }

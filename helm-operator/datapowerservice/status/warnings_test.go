@@ -20,7 +20,6 @@ func TestWarning(t *testing.T) {
 		"spec: {version: 99.0-cd}":                                                             "", // an error of the release
 		"spec: {version: 10.6-eus}":                                                            "", // an old name of a channel
 		"spec: {version: 10.0.1.0}":                                                            "", // the catalogue knows no licence of it
-		"spec: {version: 10.5.0.0}":                                                            "version 10.5.0.0 is held back until spec.license.license names its licence, L-OTHR-ABCDEF",
 		"spec: {version: 10.5.0.0, image: mine}":                                               `spec.license.license "L-ABCD-EFGHIJ" is not for spec.version "10.5.0.0"`,
 		"spec: {license: {license: L-NEWX-ABCDEF}}":                                            `spec.license.license "L-NEWX-ABCDEF" is not in the catalogue`,
 		"spec: {license: {license: L-OTHR-ABCDEF}}":                                            `spec.license.license "L-OTHR-ABCDEF" is not for spec.license.use "production"`,
@@ -32,6 +31,9 @@ func TestWarning(t *testing.T) {
 		`metadata: {annotations: {datapower.ibm.com/pause: 1h}}`:                                                             "", // it has not begun yet
 		`metadata: {annotations: {datapower.ibm.com/pause-expiration: "2026-01-02T03:04:05Z"}}`:                              "", // it is over
 		`metadata: {annotations: {datapower.ibm.com/hibernate: "true"}}`:                                                     "the service hibernates by annotation datapower.ibm.com/hibernate",
+
+		"{spec: {version: 10.5.0.0}, status: {requestedVersion: 10.5.0.0}}": "version 10.5.0.0 is held back until " +
+			"spec.license.license names its licence, L-OTHR-ABCDEF",
 	} {
 		t.Run(fields, func(t *testing.T) {
 			got := Compute(healthy(t, service(fields)))
@@ -63,7 +65,8 @@ func TestDefinitionsOfAnotherOperatorAreReported(t *testing.T) {
 func TestAnAutoscalerThatIsOffIsReported(t *testing.T) {
 	autoscaled, zero := service("spec: {replicas: null, podAutoScaling: {method: HPA}}"), set("{spec: {replicas: 0}, status: {replicas: 0, readyReplicas: 0, updatedReplicas: 0}}")
 	got := Compute(healthy(t, autoscaled, zero))
-	assert.Equal(t, "StatefulSet replicas ready: 0/0: the autoscaler does not start a service that has 0 replicas", summaryOf(t, got))
+	assert.Equal(t, "StatefulSet replicas ready: 0/0: the autoscaler does not start a service that has 0 replicas: "+
+		"run kubectl scale statefulset gw --replicas=1", summaryOf(t, got))
 	assert.Contains(t, computed(got, "Warning"), "kubectl scale statefulset gw --replicas=1")
 	got = Compute(healthy(t, autoscaled, zero, service(`metadata: {annotations: {datapower.ibm.com/stop: "true"}}`)))
 	assert.Equal(t, "StatefulSet replicas ready: 0/0", summaryOf(t, got))

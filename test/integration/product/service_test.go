@@ -41,7 +41,7 @@ func TestAServiceIsWhatTheDocumentsPromise(t *testing.T) {
 	assert.Equal(t, reconciled, s.Field("dp/gw", ".status.versions.available.versions[0].name"), "the short list")
 
 	lines := strings.Split(s.Kubectl("get", "dp"), "\n")
-	assert.Equal(t, []string{"NAME", "PHASE", "READY", "SUMMARY", "VERSION", "AGE", "ROLLOUT"},
+	assert.Equal(t, []string{"NAME", "PHASE", "READY", "SUMMARY", "VERSION", "AGE", "ROLLOUT", "GATEWAYS"},
 		strings.Fields(lines[0]))
 	assert.Regexp(t, "gw +Running .*StatefulSet replicas ready: 1/1", lines[1])
 	assert.Contains(t, s.Kubectl("get", "apic"), "gw", "the category of the existing operator")

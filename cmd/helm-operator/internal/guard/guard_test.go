@@ -20,7 +20,8 @@ func testGuard(t *testing.T) *Guard {
 	t.Helper()
 	source, err := render.Load("../../../../helm-charts/datapowerservice")
 	require.NoError(t, err)
-	service, err := config.NewService(source.Values(), map[string]any{"catalogue.channels.my-channel": `{version: "10.6.0.1"}`}, nil)
+	service, err := config.NewService(source.Values(),
+		map[string]any{"catalogue.channels.my-channel": `{version: "10.6.0.1"}`}, nil)
 	require.NoError(t, err)
 	g, err := New(service)
 	require.NoError(t, err)
@@ -36,8 +37,12 @@ func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
 		"a good one":                    {spec: "version: 10.6-lts"},
 		"a channel of the overrides":    {spec: "version: my-channel"},
 		"a limit below default request": {spec: "version: 10.6-lts, resources: {limits: {memory: 3Gi}}"},
-		"an unknown channel":            {spec: "version: hunter2", want: `spec.version: Invalid value: must be an exact version`},
-		"two problems":                  {spec: "version: hunter2, hostAliases: [{ip: x}]", want: `; spec.hostAliases[0].ip: Invalid value: must be`},
+		"an unknown channel": {
+			spec: "version: hunter2", want: `spec.version: Invalid value: must be an exact version`,
+		},
+		"two problems": {
+			spec: "version: hunter2, hostAliases: [{ip: x}]", want: `; spec.hostAliases[0].ip: Invalid value: must be`,
+		},
 
 		"a setting that does not fit the default type": {
 			spec: "version: 10.6-lts, expose: {externalTrafficPolicy: Local, ports: [{name: a, port: 80}]}",
@@ -50,7 +55,8 @@ func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			cr := &unstructured.Unstructured{}
-			require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService, metadata: {name: gw},
+			require.NoError(t, yaml.Unmarshal([]byte(`{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService,
+  metadata: {name: gw},
   spec: {license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC},
   users: [{name: admin, passwordSecret: s, accessLevel: privileged}], `+tc.spec+`}}`), &cr.Object))
 			before := cr.DeepCopy()
@@ -73,7 +79,8 @@ func TestTheEffectiveSpecIsValidated(t *testing.T) {
 	source, err := render.Load("../../../../helm-charts/datapowerservice")
 	require.NoError(t, err)
 	problems := func(storedVersion, override string) error {
-		service, err := config.NewService(source.Values(), map[string]any{"version": override}, nil)
+		service, err := config.NewService(source.Values(),
+			map[string]any{"version": override}, nil)
 		require.NoError(t, err)
 		g, err := New(service)
 		require.NoError(t, err)

@@ -40,7 +40,8 @@ type revision struct {
 	chosen []expose.Entry
 }
 
-// Arrange returns the arrangement for the result of [rolloutstate.Record.InUse].
+// Arrange returns the arrangement for the result of [rolloutstate.Record.InUse], which begins with the desired
+// revision.
 func Arrange(uses []rolloutstate.Use) (a Arrangement, err error) {
 	all := make([]revision, len(uses))
 	for i, use := range uses {

@@ -2,8 +2,8 @@
 
 // Package support makes the objects around the pods fit every revision that runs or can still start. [NeedsOf] returns
 // the settings that a revision depends on, and the rollout record keeps them. [Arrange] chooses among the settings of
-// all revisions in use, and [Arrangement.Apply] lets the chart render that choice. The record never holds an object,
-// because a tenant can forge the record. All functions are pure.
+// all revisions in use, and [Arrangement.Apply] lets the chart render that choice. The record holds none of these
+// objects, because a tenant can forge the record. All functions are pure.
 //
 // An entry of spec.expose.ports is held back or released as a whole, with its Ingress and its route. While revisions
 // need different entries, the client Service selects the pods of one revision, and changes its selector and its ports
@@ -29,8 +29,8 @@ type Needs struct {
 	expose.Listeners
 	// Classes is [lint.Ports.Classes].
 	Classes map[int32]string `json:"classes,omitempty"`
-	// Trusted are the open ports that only the spec vouches for. Former are the entries that the revision would have
-	// without that trust. See [Needs.Beside].
+	// Trusted are the target ports that the files prove neither open nor closed. Former are the entries that the
+	// revision would have without that trust. See [Needs.Beside].
 	Trusted []int32        `json:"trusted,omitempty"`
 	Former  []expose.Entry `json:"former,omitempty"`
 	// PullSecrets are those of the ServiceAccount. Kubernetes copies the list whenever it creates a pod.

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// gatewaysOf returns the numbers of ready and desired gateways.
+func gatewaysOf(in Input) (ready, desired int32) {
+	switch {
+	case isAsleep(in), isStopped(in):
+		return 0, 0
+	case in.StatefulSet != nil:
+		return in.StatefulSet.Status.ReadyReplicas, desiredReplicas(in.StatefulSet)
+	}
+	return 0, ptr.Deref(in.Service.Spec.Replicas, 1)
+}
+
+// isAsleep reports whether the service hibernates, and the user has not woken it.
+func isAsleep(in Input) bool {
+	return hibernated(in) && in.Service.Annotations[datapower.HibernateAnnotation] == "true"
+}
+
+// availability answers the question whether the gateways serve. Without a ready gateway, the previous answer
+// distinguishes a start from a loss.
+func availability(in Input, r rollout, found problems) explanation {
+	ready, desired := gatewaysOf(in)
+	count, state := fmt.Sprintf("%d of %d gateways are ready", ready, desired), plannedState(in, r, found)
+	before := find(in.Service.Status.Conditions, datapower.ConditionAvailable).Reason
+	isRollingOut := state == rolloutstate.Verifying || state == rolloutstate.Progressing
+	isPlanned := desired == 1 && (isRollingOut || (state == rolloutstate.Stable && r.changing))
+	isLost := before == datapower.ReasonOutage || (before == datapower.ReasonGatewaysReady && !isPlanned)
+	switch {
+	case ready > 0:
+		return explanation{datapower.ReasonGatewaysReady, count}
+	case isAsleep(in):
+		return explanation{datapower.ReasonHibernated, hibernatesText}
+	case desired == 0:
+		return explanation{datapower.ReasonStopped, "the service is stopped, or has 0 replicas"}
+	case isLost, hasFailedToStart(in, found):
+		return explanation{datapower.ReasonOutage, count}
+	}
+	return explanation{datapower.ReasonGatewaysStarting, count}
+}
+
+// hasFailedToStart reports whether a pod has failed or is overdue, or whether gateways that ran before cannot return.
+func hasFailedToStart(in Input, found problems) bool {
+	hasLostSet := in.StatefulSet == nil && reconciledVersion(in) != ""
+	isFailure := func(p problem) bool {
+		isAboutPods := p.place != "" || p.reason == ReasonFailedCreate || hasLostSet
+		return (p.severity == severityError && isAboutPods) || p.kind == datapower.WarningGateClosed
+	}
+	// The sidecar deletes a pod after spec.readinessTimeoutSeconds, which may be before the pod counts as an error.
+	timeout := float64(ptr.Deref(in.Service.Spec.ReadinessTimeoutSeconds, 0))
+	hasTimedOut := func(pod corev1.Pod) bool {
+		return timeout > 0 && pod.DeletionTimestamp != nil && gatewaypod.NeverReady(&pod) &&
+			pod.DeletionTimestamp.Sub(pod.CreationTimestamp.Time).Seconds() >= timeout
+	}
+	return slices.ContainsFunc(found, isFailure) || slices.ContainsFunc(in.Pods, hasTimedOut)
+}

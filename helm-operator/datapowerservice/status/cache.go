@@ -1,0 +1,100 @@
+package status
+
+import (
+	"encoding/json"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/selection"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// CacheOptions limits the cache to the pods of services, by a label that users cannot override.
+func CacheOptions() (map[client.Object]cache.ByObject, error) {
+	ofService, err := labels.NewRequirement(datapower.ServiceLabel, selection.Exists, nil)
+	if err != nil {
+		return nil, fmt.Errorf("select the pods of services: %w", err)
+	}
+	return map[client.Object]cache.ByObject{&corev1.Pod{}: {Label: labels.NewSelector().Add(*ofService)}}, nil
+}
+
+// maxSelector is the length of the longest selector that is kept, in bytes. Longer ones would fill the memory, and
+// select no gateways.
+const maxSelector = 4 << 10
+
+// maxEnforced is the length of the longest list of enforced fields that is kept, in bytes. The operator writes less.
+const maxEnforced = 1 << 10
+
+// maxVerdict is the length of the longest verdict that is kept, in bytes. The sidecar writes less.
+const maxVerdict = 32 << 10
+
+// slimBudget keeps what is compared with the pods of services. Those who create budgets need no rights on services.
+func slimBudget(budget *unstructured.Unstructured) {
+	delete(budget.Object, "status")
+	if budget.GetLabels()[apply.OwnerUIDLabel] != "" {
+		return // rendered by a chart, and compared as a whole
+	}
+	budget.SetAnnotations(nil)
+	budget.SetLabels(nil)
+	selector, _, _ := unstructured.NestedFieldNoCopy(budget.Object, "spec", "selector")
+	if text, err := json.Marshal(selector); err != nil || len(text) > maxSelector {
+		selector = nil
+	}
+	budget.Object["spec"] = map[string]any{"selector": selector}
+}
+
+// Slim removes unused fields from StatefulSets, pods, PVCs, monitors, budgets, routes and rollouts, so that the cache
+// stays small.
+func Slim(object any) (any, error) {
+	switch o := object.(type) {
+	case *appsv1.StatefulSet:
+		enforced := o.Annotations[apply.EnforcedFieldsAnnotation]
+		if o.Annotations = rolloutstate.PlanAnnotations(o); enforced != "" && len(enforced) <= maxEnforced {
+			metav1.SetMetaDataAnnotation(&o.ObjectMeta, apply.EnforcedFieldsAnnotation, enforced)
+		}
+		o.Spec.Template = corev1.PodTemplateSpec{}
+		o.Spec.VolumeClaimTemplates = nil
+	case *corev1.Pod:
+		o.Annotations = gatewaypod.Annotations(o)
+		o.Spec = corev1.PodSpec{ReadinessGates: o.Spec.ReadinessGates, InitContainers: gatewaypod.InitContainers(o)}
+	case *v1beta1.DataPowerRollout:
+		o.Annotations = map[string]string{
+			datapower.RevisionAnnotation: o.Annotations[datapower.RevisionAnnotation],
+			datapower.VerdictAnnotation:  o.Annotations[datapower.VerdictAnnotation],
+		}
+		if len(o.Annotations[datapower.VerdictAnnotation]) > maxVerdict {
+			delete(o.Annotations, datapower.VerdictAnnotation)
+		}
+		o.Status.Gateways = nil
+	case *corev1.PersistentVolumeClaim:
+		claims.Slim(o)
+	case *unstructured.Unstructured:
+		if routes.IsKind(o.GroupVersionKind()) {
+			routes.Slim(o)
+			return o, nil // The managed fields that remain have the time of the last change.
+		}
+		switch o.GetKind() {
+		case "DataPowerService":
+			status, _ := o.Object["status"].(map[string]any)
+			shareAvailable(status)
+		case "DataPowerMonitor":
+			slimMonitor(o)
+		case "PodDisruptionBudget":
+			slimBudget(o)
+		}
+	}
+	return cache.TransformStripManagedFields()(object)
+}
