@@ -25,6 +25,6 @@ func addGatewayMetrics(mgr ctrl.Manager, gateways *gatewayAccess, service *confi
 	log := mgr.GetLogger().WithName("gatewaymetrics")
 	inspector := gateways.inspector(mgr, gateway.Options{Log: log, KeepConnection: true, MaxAnswerBytes: maxStatus})
 	reconciler := gatewaymetrics.NewReconciler(mgr.GetClient(), inspector, collector, clock.RealClock{}, log)
-	reconciler.Config = service
+	reconciler.Config, reconciler.Pods = service, mgr.GetClient()
 	return reconciler.SetupWithManager(mgr)
 }

@@ -13,10 +13,8 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -36,6 +34,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -62,6 +62,8 @@ const (
 type Reconciler struct {
 	// Config has the chart values. If it is nil, the stored spec is the effective spec.
 	Config *config.Service
+	// Pods, unless nil, writes the pod condition that names the objects which are down.
+	Pods client.StatusClient
 
 	cached    client.Reader
 	inspector *inspection.Inspector
@@ -86,6 +88,8 @@ type memory struct {
 	// certificates is when they are read again.
 	certificates time.Time
 	failures     int
+	// down describes the objects that were down at the last read.
+	down string
 }
 
 // access is how the gateways of a service are reached, as its Secrets said at a time.
@@ -158,14 +162,18 @@ type subject struct {
 
 // Reconcile reads a gateway when its turn has come.
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
-	s, err := r.subject(ctx, request.NamespacedName)
+	pod := &corev1.Pod{}
+	if err := r.cached.Get(ctx, request.NamespacedName, pod); client.IgnoreNotFound(err) != nil {
+		return reconcile.Result{}, fmt.Errorf("read the pod: %w", err)
+	}
+	s, err := r.subject(ctx, pod)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
 	if s == nil {
 		r.gateways.Delete(request.NamespacedName)
 		r.collector.forget(request.NamespacedName)
-		return reconcile.Result{}, nil
+		return reconcile.Result{}, r.markObjects(ctx, pod, "") // No later read would end the warning.
 	}
 	known, _ := r.gateways.LoadOrStore(request.NamespacedName, &memory{})
 	m, now := known.(*memory), r.clock.Now() // the map has nothing else
@@ -184,38 +192,49 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	case ctx.Err() != nil:
 		return reconcile.Result{}, ctx.Err()
 	}
-	r.reschedule(s, m, err)
+	if r.reschedule(s, m, err); err == nil {
+		if err := r.markObjects(ctx, pod, m.down); err != nil && !apierrors.IsConflict(err) { // The next read retries.
+			return reconcile.Result{}, err
+		}
+	}
 	return reconcile.Result{RequeueAfter: m.next.Sub(r.clock.Now())}, nil
 }
 
-// subject returns nil when the pod has no gateway, or its monitor does not ask for metrics. Only pods of the service's StatefulSet
-// are gateways: any other could be there to learn the password.
-func (r *Reconciler) subject(ctx context.Context, name types.NamespacedName) (*subject, error) {
-	s := &subject{pod: &corev1.Pod{}, service: &v1beta3.DataPowerService{}, monitor: &v1beta2.DataPowerMonitor{}}
-	if err := r.cached.Get(ctx, name, s.pod); err != nil || runOf(s.pod) == "" {
-		return nil, client.IgnoreNotFound(err)
+// markObjects puts the objects that are down into a pod condition, which the service shows as a warning. A gateway that
+// is not ready may still be starting its objects.
+func (r *Reconciler) markObjects(ctx context.Context, pod *corev1.Pod, down string) error {
+	condition := corev1.PodCondition{Type: datapower.PodConditionObjectsHealthy, Message: down}
+	switch isReady, _ := gatewaypod.Ready(pod); {
+	case r.Pods == nil || runOf(pod) == "":
+		return nil
+	case down != "" && isReady:
+		condition.Status, condition.Reason = corev1.ConditionFalse, datapower.ReasonObjectsDown
+	case down == "" && gatewaypod.Condition(pod, condition.Type).Status == corev1.ConditionFalse:
+		condition.Status, condition.Reason = corev1.ConditionTrue, datapower.ReasonObjectsUp
+	default:
+		return nil
 	}
-	owner := types.NamespacedName{Namespace: name.Namespace, Name: s.pod.Labels[datapower.ServiceLabel]}
-	if err := r.cached.Get(ctx, owner, s.monitor); err != nil {
-		return nil, client.IgnoreNotFound(err)
-	}
-	settings := ptr.Deref(s.monitor.Spec.Metrics, v1beta2.GatewayMetrics{})
-	if !ptr.Deref(settings.Enabled, false) {
+	return client.IgnoreNotFound(owned.SetCondition(ctx, r.Pods, pod, condition, r.clock.Now()))
+}
+
+// subject returns nil if the pod runs no gateway, or its monitor does not ask for metrics.
+func (r *Reconciler) subject(ctx context.Context, pod *corev1.Pod) (*subject, error) {
+	monitor := &v1beta2.DataPowerMonitor{}
+	owner := types.NamespacedName{Namespace: pod.Namespace, Name: pod.Labels[datapower.ServiceLabel]}
+	if runOf(pod) == "" {
 		return nil, nil
 	}
-	s.interval = time.Duration(ptr.Deref(settings.IntervalSeconds, defaultInterval)) * time.Second
-	set := &appsv1.StatefulSet{}
-	if err := errors.Join(r.cached.Get(ctx, owner, s.service), r.cached.Get(ctx, owner, set)); err != nil {
+	err := r.cached.Get(ctx, owner, monitor)
+	settings := ptr.Deref(monitor.Spec.Metrics, v1beta2.GatewayMetrics{})
+	if err != nil || !ptr.Deref(settings.Enabled, false) {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if !metav1.IsControlledBy(set, s.service) || !metav1.IsControlledBy(s.pod, set) {
-		return nil, nil
+	found, err := owned.Read(ctx, r.cached, r.Config, owner)
+	if err != nil || !found.HasGateway(pod) {
+		return nil, client.IgnoreNotFound(err)
 	}
-	var err error
-	if s.service, err = r.Config.Effective(s.service); err != nil {
-		return nil, err
-	}
-	return s, nil
+	interval := time.Duration(ptr.Deref(settings.IntervalSeconds, defaultInterval)) * time.Second
+	return &subject{pod: pod, service: found.Service, monitor: monitor, interval: interval}, nil
 }
 
 // read asks the gateway, and hands its answers to the collector.
@@ -227,10 +246,12 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 	limited, cancel := context.WithTimeout(ctx, readTime)
 	defer cancel()
 	asked := reader{client: m.client, self: s.pod.Status.PodIP}
+	asked.ignore = ptr.Deref(s.service.Spec.RolloutGate, v1beta3.RolloutGate{}).Ignore
 	status, err := asked.read(limited)
 	if err != nil {
 		return err
 	}
+	m.down, status.down = objectstatus.Describe(status.down), nil
 	now, pod := r.clock.Now(), client.ObjectKeyFromObject(s.pod)
 	r.collector.update(pod, func(served *state) {
 		served.service, served.up = s.service.Name, true

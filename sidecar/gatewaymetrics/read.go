@@ -5,7 +5,9 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
 )
 
 // Bounds for one gateway, so that it can use up neither the operator's memory nor that of Prometheus.
@@ -29,6 +31,8 @@ type sample struct {
 	series  []series
 	// omitted counts what did not fit: series, and domains and certificates that were not asked for.
 	omitted int
+	// down are the objects that are down with an error, unless the user ignores them.
+	down []objectstatus.Finding
 
 	seen map[string]bool
 }
@@ -74,7 +78,8 @@ func truncate(text string) string {
 type reader struct {
 	client *gateway.Client
 	// self is the gateway's address.
-	self string
+	self   string
+	ignore []v1beta3.IgnoredObject
 }
 
 // read asks a gateway for all but its certificates. It fails when the gateway does not answer.
@@ -122,6 +127,7 @@ func (r reader) readDomain(ctx context.Context, domain string, found *sample) er
 		}
 		if at == 0 && len(rows) > 0 {
 			classes = enabledClasses(rows)
+			found.down = append(found.down, objectstatus.Faulty(truncate(domain), r.choose(p, rows), r.ignore)...)
 		}
 		found.rows(p, r.choose(p, rows), truncate(domain))
 	}

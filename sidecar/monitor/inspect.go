@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
@@ -48,7 +49,7 @@ func (r *Reconciler) inspect(ctx context.Context, s *subject) (*inspection.Inspe
 func (s *subject) show(found *inspection.Inspection, plan peering.Plan) {
 	shown := *found
 	shown.Problems = maps.Clone(found.Problems) // A missing peering must not delay the rollout that brings it.
-	addMissing(&shown, plan, s.service.Spec.Peering)
+	addMissing(&shown, plan, s.service)
 	s.status.Gateways, s.result = gatewaysOf(&shown, plan), resultOf(&shown, plan)
 }
 
@@ -81,16 +82,19 @@ func (r *Reconciler) conclude(ctx context.Context, s *subject, found *inspection
 	return pause, r.renewReplacements(ctx, s, found)
 }
 
-// addMissing gives a problem to each inspected gateway that lacks a peering of spec.peering. An update may still bring it.
-func addMissing(found *inspection.Inspection, plan peering.Plan, declared []v1beta3.Peering) {
+// addMissing gives a problem to each inspected gateway that lacks a peering of spec.peering. An outdated or
+// starting gateway may still get the peering.
+func addMissing(found *inspection.Inspection, plan peering.Plan, service *v1beta3.DataPowerService) {
+	ready := meta.FindStatusCondition(service.Status.Conditions, datapower.ConditionReady)
+	isDeployed := ready != nil && ready.ObservedGeneration == service.Generation
 	for _, gw := range found.Gateways {
-		for _, wanted := range declared {
+		for _, wanted := range service.Spec.Peering {
 			key := peering.Key{Domain: wanted.Domain, Name: wanted.Name}
 			if _, runs := plan.Findings[peering.Target{UID: gw.UID, Key: key}]; runs || gw.Terminating || found.Problems[gw.UID].Reason != "" {
 				continue
 			}
 			found.Problems[gw.UID] = peering.Problem{
-				Reason: datapower.ReasonPeeringMissing, Passing: true,
+				Reason: datapower.ReasonPeeringMissing, Passing: gw.Outdated || !gw.Ready || !isDeployed,
 				Message: "the gateway does not run the peering " + key.String() + " of spec.peering: " +
 					"if the pod is up to date, read the gateway's log, and check that the domain's " +
 					"configuration does not disable or delete the peering",

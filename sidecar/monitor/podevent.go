@@ -10,7 +10,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
 
 // Change is a kind of pod event, fit for the Reason of a log line and for a label of a metric.
@@ -163,22 +162,15 @@ func problemsOf(pod *corev1.Pod) []podProblem {
 		return nil
 	}
 	var problems []podProblem
-	for _, condition := range pod.Status.Conditions {
-		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse &&
-			condition.Reason != corev1.PodReasonSchedulingGated {
-			problems = append(problems, podProblem{
-				Text: msgScheduling, Reason: condition.Reason, Message: condition.Message,
-				// The service's status reports a volume that stays unbound.
-				Usual: strings.Contains(condition.Message, "unbound immediate PersistentVolumeClaims"),
-			})
+	for _, o := range gatewaypod.Obstacles(pod) {
+		p := podProblem{Text: msgScheduling, Reason: o.Reason, Message: o.Message}
+		// The service's status reports a volume that stays unbound.
+		p.Usual = o.IsUsual || strings.Contains(o.Message, "unbound immediate PersistentVolumeClaims")
+		if o.Container != nil {
+			p.Text, p.Container = msgWaiting, o.Container.Name
 		}
-	}
-	for _, status := range allContainers(pod) {
-		if waiting := status.State.Waiting; waiting != nil {
-			problems = append(problems, podProblem{
-				Text: msgWaiting, Container: status.Name, Reason: waiting.Reason, Message: waiting.Message,
-				Usual: waiting.Reason == "" || slices.Contains(inspection.StartReasons, waiting.Reason),
-			})
+		if o.Reason != corev1.PodReasonSchedulingGated {
+			problems = append(problems, p)
 		}
 	}
 	return problems

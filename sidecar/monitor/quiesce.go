@@ -7,9 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,8 +20,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -167,35 +165,18 @@ type podOwner struct {
 // ownerOf returns nil for a pod that is no gateway of a service, because such a pod must not get a password.
 func (r *Reconciler) ownerOf(ctx context.Context, pod *corev1.Pod) (*podOwner, error) {
 	key := client.ObjectKey{Namespace: pod.Namespace, Name: pod.Labels[datapower.ServiceLabel]}
-	service, monitor, set := &v1beta3.DataPowerService{}, &v1beta2.DataPowerMonitor{}, &appsv1.StatefulSet{}
-	if err := r.Client.Get(ctx, key, service); err != nil {
-		return nil, fmt.Errorf("read the service: %w", err)
-	}
+	monitor := &v1beta2.DataPowerMonitor{}
 	if err := r.Client.Get(ctx, key, monitor); err != nil {
 		return nil, fmt.Errorf("read the monitor: %w", err)
 	}
-	if err := r.Client.Get(ctx, key, set); client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("read the StatefulSet: %w", err)
-	}
-	isCurrent := metav1.IsControlledBy(set, service) && metav1.IsControlledBy(pod, set)
-	if !isCurrent && !outlivesStatefulSet(pod, set) {
-		return nil, nil
-	}
-	effective, err := r.Config.Effective(service)
-	if err != nil {
+	found, err := owned.Read(ctx, r.Client, r.Config, key)
+	set, isCurrent := found.Set, found.HasGateway(pod)
+	if err != nil || (!isCurrent && !found.HadGateway(pod)) {
 		return nil, err
 	}
 	return &podOwner{
-		service: effective, monitor: monitor,
+		service: found.Service, monitor: monitor,
 		monitored:    isCurrent && ptr.Deref(monitor.Spec.MonitorGatewayPeering, false),
 		keepsRunning: isCurrent && set.DeletionTimestamp == nil && ptr.Deref(set.Spec.Replicas, 1) > 0,
 	}, nil
-}
-
-// outlivesStatefulSet reports whether a pod has a revision of a service whose StatefulSet was deleted, as hibernation
-// does. set is the StatefulSet that has the service's name now. It is empty if there is none.
-func outlivesStatefulSet(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
-	former := metav1.GetControllerOf(pod)
-	return former != nil && former.Kind == "StatefulSet" && former.Name == pod.Labels[datapower.ServiceLabel] &&
-		former.UID != set.UID && pod.Annotations[revision.LoginAnnotation] != ""
 }

@@ -7,12 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,6 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
@@ -186,27 +184,14 @@ func (r *Reconciler) find(ctx context.Context, monitor *v1beta2.DataPowerMonitor
 	s.patience.StartTimeout = r.Config.StartTimeout()
 	s.monitor = s.newest(monitor)
 	s.status = s.monitor.Status.DeepCopy()
-	service := &v1beta3.DataPowerService{}
-	if err := r.Client.Get(ctx, key, service); err != nil || service.DeletionTimestamp != nil {
-		if client.IgnoreNotFound(err) != nil {
-			return s, fmt.Errorf("read the service: %w", err)
-		}
-		return s, nil
+	found, err := owned.Read(ctx, r.Client, r.Config, key)
+	if found.Service == nil || found.Service.DeletionTimestamp != nil {
+		return s, client.IgnoreNotFound(err)
 	}
-	var err error
-	if s.service, err = r.Config.Effective(service); err != nil {
-		return s, err
-	}
-	set := &appsv1.StatefulSet{}
-	if err := r.Client.Get(ctx, key, set); err != nil || !metav1.IsControlledBy(set, service) {
-		if client.IgnoreNotFound(err) != nil {
-			return s, fmt.Errorf("read the StatefulSet: %w", err)
-		}
+	s.service, s.set, s.pods = found.Service, found.Set, found.Pods
+	if err == nil && s.set == nil {
 		s.hasOrphans, err = r.anyPodRuns(ctx, key)
-		return s, err
 	}
-	pods, err := inspection.Pods(ctx, r.Client, set)
-	s.set, s.pods = rolloutstate.TowardsDesired(set, rolloutstate.PodsOf(pods)), pods
 	return s, err
 }
 

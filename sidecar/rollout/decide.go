@@ -13,7 +13,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -79,11 +78,7 @@ type Step struct {
 	Waits []peering.Wait
 }
 
-// ordinal returns the number at the end of the pod's name.
-func ordinal(pod *corev1.Pod) int32 {
-	number, _ := strconv.ParseInt(pod.Name[strings.LastIndex(pod.Name, "-")+1:], 10, 32)
-	return int32(number)
-}
+func ordinal(pod *corev1.Pod) int32 { return gatewaypod.Ordinal(pod.Name) }
 
 // Broken returns the outdated pod that can be deleted without harm, because its gateway does not run: nil when there is none
 // or another pod ends.
@@ -137,15 +132,12 @@ func failure(pod *corev1.Pod) string {
 
 // waitingFor returns what keeps a pod or one of its containers from running, or "".
 func waitingFor(pod *corev1.Pod) string {
-	for _, condition := range pod.Status.Conditions {
-		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse {
-			return strings.TrimSuffix(condition.Reason+": "+condition.Message, ": ")
+	if problems := gatewaypod.Problems(pod); len(problems) > 0 {
+		why := strings.TrimSuffix(problems[0].Reason+": "+problems[0].Message, ": ")
+		if problems[0].Container != nil {
+			return "container " + problems[0].Container.Name + ": " + why
 		}
-	}
-	for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		if waiting := status.State.Waiting; waiting != nil && waiting.Reason != "" && !slices.Contains(inspection.StartReasons, waiting.Reason) {
-			return strings.TrimSuffix(fmt.Sprintf("container %s: %s: %s", status.Name, waiting.Reason, waiting.Message), ": ")
-		}
+		return why
 	}
 	if pod.Status.Phase == corev1.PodFailed {
 		return "the pod failed: " + cmp.Or(pod.Status.Reason, pod.Status.Message)
@@ -217,7 +209,7 @@ func advance(state State) Step {
 				Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " is terminating",
 			}
 		case !gw.Ready && !inspection.Outdated(state.Set, pod):
-			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
+			return starting(state, pod)
 		}
 	}
 	next, nextReady := nextOutdated(state)
@@ -286,12 +278,13 @@ func missingPods(state State) int32 {
 }
 
 // starting describes a pod of the newest revision that is not ready.
-func starting(pod *corev1.Pod, overdue bool) Step {
-	why := failure(pod)
+func starting(state State, pod *corev1.Pod) Step {
+	why, overdue := failure(pod), state.Overdue(peering.Boot(pod.UID))
+	hasGrace := func(o gatewaypod.Obstacle) bool { return state.now.Before(o.FailsAt) }
 	if why == "" && overdue {
 		why = "the gateway is running, but did not become ready in time"
 	}
-	if why != "" {
+	if why != "" && !slices.ContainsFunc(gatewaypod.Problems(pod), hasGrace) {
 		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
 			"%s; pod %s cannot start, and the other gateways are kept: "+
 				"correct the DataPowerService, or run kubectl datapower rollout undo",
@@ -332,9 +325,10 @@ func replace(state State, next *corev1.Pod) Step {
 		step.Reason, step.Message = ReasonMovingPrimary, "switching the primaries over from pod "+next.Name
 		return step
 	}
-	step.Delete, step.Reason, step.Message = next, ReasonReplacingGateway, "replacing pod "+next.Name
+	step.Delete, step.Reason = next, ReasonReplacingGateway
+	step.Message = "pod " + next.Name + " has a previous revision"
 	if state.Unknown != "" {
-		step.Message += " without a switchover: " + state.Unknown
+		step.Message += ", and is replaced without a switchover: " + state.Unknown
 	}
 	return step
 }

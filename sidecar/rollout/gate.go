@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -19,9 +18,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -257,29 +256,6 @@ func (r *Roller) record(ctx context.Context, current *v1beta1.DataPowerRollout, 
 	return nil
 }
 
-// setCondition writes a condition of a pod if it has changed. Its transition time is when the reason first applied.
 func (r *Roller) setCondition(ctx context.Context, pod *corev1.Pod, condition corev1.PodCondition) error {
-	condition.Message, condition.LastTransitionTime = text.Cut(condition.Message, maxMessage), metav1.NewTime(r.Clock.Now())
-	if before := gatewaypod.Condition(pod, condition.Type); before.Status == condition.Status && before.Reason == condition.Reason {
-		if before.Message == condition.Message {
-			return nil
-		}
-		condition.LastTransitionTime = before.LastTransitionTime
-	}
-	encoded, err := json.Marshal(struct {
-		corev1.PodCondition
-		Message string `json:"message"` // also when empty, so that it replaces the previous one
-	}{condition, condition.Message})
-	if err != nil {
-		return fmt.Errorf("encode condition %s: %w", condition.Type, err)
-	}
-	// The version keeps the condition from a successor of the same name, which may have another revision.
-	patch := fmt.Appendf(nil, `{"metadata":{"resourceVersion":%q},"status":{"conditions":[%s]}}`, pod.ResourceVersion, encoded)
-	written := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name}}
-	owner := client.FieldOwner(datapower.SidecarPodFieldManager)
-	if err := r.Client.Status().Patch(ctx, written, client.RawPatch(types.StrategicMergePatchType, patch), owner); err != nil {
-		return fmt.Errorf("set condition %s of pod %s: %w", condition.Type, pod.Name, err)
-	}
-	pod.ResourceVersion, pod.Status.Conditions = written.ResourceVersion, written.Status.Conditions
-	return nil
+	return owned.SetCondition(ctx, r.Client, pod, condition, r.Clock.Now())
 }

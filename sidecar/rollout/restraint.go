@@ -12,7 +12,7 @@ import (
 func observeOnly(state State) Step {
 	for at, pod := range state.Pods {
 		if gw := state.Gateways[at]; !gw.Ready && !gw.Terminating && !inspection.Outdated(state.Set, pod) {
-			return starting(pod, state.Overdue(peering.Boot(pod.UID)))
+			return starting(state, pod)
 		}
 	}
 	step := advance(state)

@@ -330,6 +330,7 @@ func (r *Roller) delete(ctx context.Context, service *v1beta3.DataPowerService, 
 	if err != nil {
 		return fmt.Errorf("delete pod %s: %w", pod.Name, err)
 	}
+	why = strings.ReplaceAll(why, "pod "+pod.Name+" ", "the pod ")
 	r.Recorder.Eventf(service, pod, eventType, datapower.ReasonGatewayReplaced, "Rollout", "%s",
 		text.OneLine("deleted pod "+pod.Name+": "+why, text.MaxNote))
 	return nil

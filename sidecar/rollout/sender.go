@@ -25,7 +25,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 )
 
 const (
@@ -99,24 +99,19 @@ func (s *sender) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, 
 
 // find returns the job of a service, or nil. It reads only from caches.
 func (s *sender) find(ctx context.Context, key types.NamespacedName) (*job, error) {
-	set, service := &appsv1.StatefulSet{}, &v1beta3.DataPowerService{}
-	if err := s.Client.Get(ctx, key, set); err != nil {
-		return nil, fmt.Errorf("read the StatefulSet: %w", err)
-	}
-	plan := rolloutstate.PlanOf(set)
-	hasRequests := plan.Policy.Gate != nil && plan.Policy.Requests != ""
-	if !hasRequests || !plan.AwaitsVerdict() || set.Status.ObservedGeneration != set.Generation {
-		return nil, nil
-	}
-	if err := s.Client.Get(ctx, key, service); err != nil {
-		return nil, fmt.Errorf("read the service: %w", err)
-	}
-	pods, podsErr := inspection.Pods(ctx, s.Client, set)
-	history, historyErr := s.history(ctx, service)
-	if err := errors.Join(podsErr, historyErr); err != nil || !metav1.IsControlledBy(set, service) {
+	found, err := owned.Read(ctx, s.Client, nil, key)
+	if err != nil || found.Set == nil {
 		return nil, err
 	}
-	g := Gateways{Service: service, Set: rolloutstate.TowardsDesired(set, rolloutstate.PodsOf(pods)), Pods: pods}
+	g, plan := Gateways{Service: found.Service, Set: found.Set, Pods: found.Pods}, rolloutstate.PlanOf(found.Set)
+	hasRequests := plan.Policy.Gate != nil && plan.Policy.Requests != ""
+	if !hasRequests || !plan.AwaitsVerdict() || g.Set.Status.ObservedGeneration != g.Set.Generation {
+		return nil, nil
+	}
+	history, err := s.history(ctx, g.Service)
+	if err != nil {
+		return nil, err
+	}
 	j := &job{Gateways: g, policy: plan.Policy, rollout: rolloutOf(g.Set, history), canary: candidate(g)}
 	if !needsVerdict(plan, j.rollout) || j.canary == nil || !containersReady(j.canary) {
 		return nil, nil

@@ -70,8 +70,7 @@ func (c Check) Run(ctx context.Context) ([]Finding, error) {
 			if slices.Contains(existing, domain) {
 				all, err = c.domain(ctx, domain, slices.Contains(before, domain))
 			}
-			all = slices.DeleteFunc(all, func(f Finding) bool { return ignored(c.Ignore, f.Key) })
-			found[at] = slices.Clone(all[:min(len(all), maxFindings)])
+			found[at] = relevant(all, c.Ignore)
 			return err
 		})
 	}
@@ -123,6 +122,21 @@ func read(ctx context.Context, from Gateway, domain string) (objects, error) {
 	if err != nil && (domain == "default" || !gateway.IsHidden(err)) {
 		return nil, err
 	}
+	return objectsOf(domain, rows), nil
+}
+
+// Faulty returns the first objects of a domain that are down with an error. rows are those of ObjectStatus.
+func Faulty(domain string, rows []gateway.Row, ignore []v1beta3.IgnoredObject) []Finding {
+	return relevant(compare(objectsOf(domain, rows), nil, nil), ignore)
+}
+
+// relevant returns the first findings that are not ignored.
+func relevant(all []Finding, ignore []v1beta3.IgnoredObject) []Finding {
+	all = slices.DeleteFunc(all, func(f Finding) bool { return ignored(ignore, f.Key) })
+	return slices.Clone(all[:min(len(all), maxFindings)])
+}
+
+func objectsOf(domain string, rows []gateway.Row) objects {
 	found := make(objects, len(rows))
 	for _, row := range rows {
 		field := func(name string) string { return strings.Clone(text.Cut(row.Text(name), maxField)) }
@@ -131,5 +145,5 @@ func read(ctx context.Context, from Gateway, domain string) (objects, error) {
 			code: field("EventCode"), text: field("ErrorCode"),
 		}
 	}
-	return found, nil
+	return found
 }
