@@ -50,6 +50,7 @@ func NewManager(name string, scheme *runtime.Scheme, opts *Options) (manager.Man
 	if err != nil {
 		return nil, fmt.Errorf("making the manager: %w", err)
 	}
+	mgr = eventLogging{mgr}
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return nil, fmt.Errorf("adding the health check: %w", err)
 	}
