@@ -21,22 +21,27 @@ spec:
     - name: datapower-domain
       interval: 30s
       rules:
-        - alert: DataPowerServiceNotReady
+        # The scrape, the evaluation and the wait each take up to 30 seconds.
+        - alert: DataPowerServiceDown
           expr: |
-            max by (namespace, name, exported_namespace) (datapower_operator_service_condition{condition="Ready"}) == 0
-          for: 15m
+            max by (namespace, name, service, exported_namespace, exported_service) (datapower_operator_service_reason{condition="Available", reason="Outage"})
+          for: 30s
           labels:
-            severity: warning
+            severity: critical
           annotations:
-            summary: "A DataPowerService is not ready"
-            description: "DataPowerService {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has not been ready for 15 minutes."
-            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceNotReady.md
+            summary: "A DataPowerService has no ready gateway"
+            description: "No gateway of DataPowerService {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} gets traffic."
+            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceDown.md
+        # An outage and a failed release have their own alerts.
         - alert: DataPowerServiceError
           expr: |
             max by (namespace, name, exported_namespace) (datapower_operator_service_condition{condition="Error"}) == 1
+            unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason="Outage"}
+            unless on (namespace, name, exported_namespace) datapower_operator_release_state{kind="DataPowerService", state=~"Failed|Irreconcilable"} == 1
           for: 5m
           labels:
-            severity: critical
+            severity: warning
+            service: "{{ $labels.name }}"
           annotations:
             summary: "A DataPowerService has an error"
             description: "DataPowerService {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has had the condition Error for 5 minutes."
@@ -46,17 +51,27 @@ spec:
             max by (namespace, kind, name, state, exported_namespace) (datapower_operator_release_state{state=~"Failed|Irreconcilable"}) == 1
           for: 10m
           labels:
-            severity: critical
+            severity: warning
+            service: "{{ $labels.name }}"
           annotations:
             summary: "A Helm release failed"
             description: "The release of {{ $labels.kind }} {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has been {{ $labels.state }} for 10 minutes."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerReleaseFailed.md
+        # An API without a route and a service that is not ready have their own alerts.
         - alert: DataPowerReleasePending
           expr: |
             max by (namespace, kind, name, exported_namespace) (datapower_operator_release_state{state="Pending"}) == 1
+            unless on (namespace, kind, name, exported_namespace) (
+              datapower_operator_exposed_api_failing{condition="Routed"}
+              or label_replace(
+                datapower_operator_service_condition{condition="Ready"} == 0 or datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"},
+                "kind", "DataPowerService", "", ""
+              )
+            )
           for: 45m
           labels:
             severity: warning
+            service: "{{ $labels.name }}"
           annotations:
             summary: "A Helm release does not get done"
             description: "The release of {{ $labels.kind }} {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has been pending for 45 minutes."
@@ -79,6 +94,7 @@ spec:
           for: 5m
           labels:
             severity: warning
+            service: "{{ $labels.name }}"
           annotations:
             summary: "A DataPowerMonitor does not do its work"
             description: "Work of DataPowerMonitor {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has been pending for {{ $value | humanizeDuration }} since the last pod event."
@@ -90,14 +106,25 @@ spec:
             )
           for: 15m
           labels:
-            severity: critical
+            severity: warning
           annotations:
             summary: "Gateways list peers that are gone"
             description: "{{ $value }} gateways of {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} have listed stale peers for 15 minutes."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerPeeringStalePeers.md
+        - alert: DataPowerPeeringBroken
+          expr: |
+            max by (namespace, service, reason, exported_namespace, exported_service) (datapower_operator_peering_unhealthy_gateways{reason=~"SplitBrain|QuorumLost"}) > 0
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: "A peering has a split brain or no quorum"
+            description: "The peering of {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} has had the problem {{ $labels.reason }} for 2 minutes."
+            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerPeeringBroken.md
         - alert: DataPowerPeeringUnhealthy
           expr: |
-            max by (namespace, service, reason, exported_namespace, exported_service) (datapower_operator_peering_unhealthy_gateways{reason!~"StalePeers|ResetFailed"}) > 0
+            max by (namespace, service, reason, exported_namespace, exported_service) (datapower_operator_peering_unhealthy_gateways{reason!~"StalePeers|ResetFailed|PodNotReady"}) > 0
+            unless on (namespace, service, exported_namespace, exported_service) datapower_operator_peering_unhealthy_gateways{reason=~"SplitBrain|QuorumLost"}
           for: 30m
           labels:
             severity: warning
@@ -110,7 +137,7 @@ spec:
             sum by (namespace, strategy, result) (increase(datapower_operator_peering_resets_total{strategy="admin-state", result=~"failed|no-effect"}[30m])) > 0
           for: 0m
           labels:
-            severity: critical
+            severity: warning
           annotations:
             summary: "Resets of gateway peerings fail"
             description: "Resets by {{ $labels.strategy }} ended with {{ $labels.result }} within the last 30 minutes (operator in {{ $labels.namespace }})."
@@ -126,20 +153,56 @@ spec:
             summary: "Gateway peerings are reset very often"
             description: "{{ $value | humanize }} resets of peerings within an hour, more than 50 for each service (operator in {{ $labels.namespace }})."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerPeeringResetStorm.md
-        # A gateway that crashes again and again fails and starts in turn.
         - alert: DataPowerRolloutStopped
           expr: |
-            max by (namespace, service, reason, exported_namespace, exported_service) (
-              max_over_time(datapower_operator_rollout{reason="GatewayFailed"}[10m])
-              or datapower_operator_rollout{reason=~"PeeringNotHealthy|ObjectsDown|PortClosed|LintFailed|ManagementLost|GatewaysNotInspected|SuccessorRefused|RequestFailed|PeeringNotJoined|PeeringIncompatible"}
-            ) == 1
-          for: 15m
+            max by (namespace, name, service, reason, exported_namespace, exported_service) (datapower_operator_service_reason{condition="Stalled"})
+            unless on (namespace, name, exported_namespace) datapower_operator_service_condition{condition="Error"} == 1
+            unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+          for: 5m
           labels:
             severity: warning
           annotations:
             summary: "The update of a DataPowerService has stopped"
-            description: "The operator has replaced no gateway of {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} for 15 minutes: {{ $labels.reason }}."
+            description: "The update of {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} has been stopped for 5 minutes: {{ $labels.reason }}."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerRolloutStopped.md
+        # This alert covers what the alerts above do not report. It yields only to an alert that fires, because a cause
+        # that comes and goes would otherwise raise no alert at all.
+        - alert: DataPowerServiceNotReady
+          expr: |
+            (
+              max by (namespace, name, exported_namespace) (datapower_operator_service_condition{condition="Ready"}) == 0
+              or max by (namespace, name, exported_namespace) (datapower_operator_service_reason{condition="Reconciling"})
+            )
+            unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+            unless on (namespace, name, exported_namespace) ALERTS{
+              alertname=~"DataPower(ServiceDown|ServiceError|ReleaseFailed|RolloutStopped)", alertstate="firing", kind=~"DataPowerService|"
+            }
+          for: 15m
+          labels:
+            severity: warning
+            service: "{{ $labels.name }}"
+          annotations:
+            summary: "A DataPowerService is not ready"
+            description: "DataPowerService {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has not been ready for 15 minutes."
+            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceNotReady.md
+        # The second group of series can result from an unfinished change, which has its own alert.
+        - alert: DataPowerServiceWarning
+          expr: |
+            max by (namespace, service, kind, exported_namespace, exported_service) (
+              datapower_operator_service_warning{kind=~"NotExposed|ObjectsDown"}
+              or (
+                datapower_operator_service_warning{kind=~"CertificateNotYetValid|Unknown"}
+                unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition=~"Stalled|Reconciling"}
+              )
+            )
+            unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason!="GatewaysReady"}
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A DataPowerService has a warning that can affect clients"
+            description: "DataPowerService {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} has had a warning of kind {{ $labels.kind }} for 10 minutes."
+            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceWarning.md
         - alert: DataPowerGatewayRequestsFailing
           expr: |
             namespace:datapower_operator_gateway_requests_errors:ratio_rate10m > 0.5
@@ -165,25 +228,23 @@ spec:
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerNamespaceQuotaNearlyUsed.md
         - alert: DataPowerExposedAPINotReady
           expr: |
-            max by (namespace, kind) (
-              sum by (namespace, pod, kind) (datapower_operator_exposed_apis{condition="Ready", status="False"})
-            ) > 0
+            max by (namespace, kind, name, exported_namespace) (datapower_operator_exposed_api_failing{condition="Ready"})
           for: 30m
           labels:
             severity: warning
+            service: "{{ $labels.name }}"
           annotations:
-            summary: "Exposed APIs are not ready"
-            description: "{{ $value }} resources of kind {{ $labels.kind }} have not been ready for 30 minutes (operator in {{ $labels.namespace }})."
+            summary: "An exposed API is not ready"
+            description: "{{ $labels.kind }} {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has not been ready for 30 minutes."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerExposedAPINotReady.md
         - alert: DataPowerExposedAPINotRouted
           expr: |
-            max by (namespace, kind) (
-              sum by (namespace, pod, kind) (datapower_operator_exposed_apis{condition="Routed", status="False", reason!~"External|Internal"})
-            ) > 0
+            max by (namespace, kind, name, exported_namespace) (datapower_operator_exposed_api_failing{condition="Routed"})
           for: 15m
           labels:
             severity: warning
+            service: "{{ $labels.name }}"
           annotations:
-            summary: "Exposed APIs have no route"
-            description: "{{ $value }} resources of kind {{ $labels.kind }} have had no route for 15 minutes (operator in {{ $labels.namespace }})."
+            summary: "An exposed API has no route"
+            description: "{{ $labels.kind }} {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has had no route for 15 minutes."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerExposedAPINotRouted.md

@@ -34,6 +34,7 @@ spec:
             summary: "A gateway is short of memory"
             description: "Gateway {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_pod $labels.pod }} has used more than 90% of its memory for 15 minutes, now {{ $value | humanizePercentage }}."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayMemoryHigh.md
+        # One fault takes many objects down, so DataPowerServiceWarning is the one warning for all of them.
         - alert: DataPowerGatewayObjectDown
           expr: |
             count by (namespace, service, domain, class, object, exported_namespace, exported_service) (
@@ -41,7 +42,7 @@ spec:
             )
           for: 10m
           labels:
-            severity: warning
+            severity: info
           annotations:
             summary: "A service or another object of a gateway is down"
             description: "{{ $labels.class }} {{ $labels.object }} of domain {{ $labels.domain }} has been down for 10 minutes, on {{ $value }} gateways of {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }}."
@@ -56,13 +57,33 @@ spec:
             summary: "A log target of a gateway loses events"
             description: "Log target {{ $labels.logtarget }} of domain {{ $labels.domain }} in gateway {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_pod $labels.pod }} loses events."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayLogTargetFailing.md
+        # The alerts about certificates also read the status of the service, so they need no spec.metrics.
         - alert: DataPowerGatewayCertificateExpiring
           expr: |
-            min by (namespace, service, domain, certificate, exported_namespace, exported_service) (datapower_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+            (
+              min by (namespace, service, domain, certificate, exported_namespace, exported_service) (datapower_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+              unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_warning{kind="CertificateExpired"}
+            ) or (
+              max by (namespace, service, exported_namespace, exported_service) (datapower_operator_service_warning{kind="CertificateExpiring"})
+              unless on (namespace, service, exported_namespace, exported_service) datapower_certificate_expiry_timestamp_seconds
+              unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+            )
           for: 1h
           labels:
             severity: warning
           annotations:
             summary: "A certificate of a gateway expires soon"
-            description: "Certificate {{ $labels.certificate }} of domain {{ $labels.domain }} in {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} ends within 14 days, or has ended."
+            description: "{{ if $labels.certificate }}Certificate {{ $labels.certificate }} of domain {{ $labels.domain }}{{ else }}A certificate{{ end }} in {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} expires soon."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpiring.md
+        # The metrics of gateways do not count here, because they include certificates whose expiry is ignored.
+        - alert: DataPowerGatewayCertificateExpired
+          expr: |
+            max by (namespace, service, exported_namespace, exported_service) (datapower_operator_service_warning{kind="CertificateExpired"})
+            unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: "A certificate of a gateway has expired"
+            description: "A certificate in {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} has expired."
+            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpired.md

@@ -18,6 +18,8 @@ spec:
       port: https-helm
       path: /metrics
       scheme: https
+      # DataPowerServiceDown needs this interval to fire within two minutes.
+      interval: 30s
       # Metrics of resources keep their own label namespace.
       honorLabels: true
       # For a Prometheus that overrides honorLabels. OpenShift then enforces namespace again; exported_namespace stays.

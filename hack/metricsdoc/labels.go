@@ -64,4 +64,11 @@ var labelsOf = map[string]string{
 	"datapower_operator_admission_requests_total version":        "v1beta1, v1beta2, v1beta3, unknown",
 	"datapower_operator_admission_duration_seconds kind":         "DataPowerService, DataPowerMonitor",
 	"datapower_operator_storage_migration_objects_total outcome": "rewritten, gone, failed",
+
+	"datapower_operator_service_gateways state":        "ready, desired",
+	"datapower_operator_service_reason condition":      "Available, Stalled, Reconciling",
+	"datapower_operator_service_reason reason":         "that of the condition, such as Outage",
+	"datapower_operator_service_warning kind":          "that of status.warnings, or Unknown with a foreign CRD",
+	"datapower_operator_exposed_api_failing kind":      "ExposedAPI, API, api",
+	"datapower_operator_exposed_api_failing condition": "Ready, Routed",
 }

@@ -1,6 +1,9 @@
 package exposedapi
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -22,10 +25,13 @@ const (
 	resultError   = "error"
 )
 
+// maxFailingSeries bounds the series of single APIs in each namespace, so that no tenant hides the APIs of others.
+const maxFailingSeries = 100
+
 // Metrics counts the APIs by their conditions, and the writes to objects of others. Only the leader has APIs.
 type Metrics struct {
-	apis   *prometheus.Desc
-	writes *prometheus.CounterVec
+	apis, failing *prometheus.Desc
+	writes        *prometheus.CounterVec
 
 	mu         sync.Mutex
 	conditions map[oda.Key][]metav1.Condition
@@ -38,6 +44,10 @@ func NewMetrics(registry prometheus.Registerer) (*Metrics, error) {
 		apis: prometheus.NewDesc("datapower_operator_exposed_apis",
 			"APIs of the watched namespaces by kind, condition (Routed, Monitored, Ready, PoliciesEnforced), its status (True, False, Unknown) and its reason; an API without a condition is not counted for it.",
 			[]string{"kind", "condition", "status", "reason"}, nil),
+		failing: prometheus.NewDesc("datapower_operator_exposed_api_failing",
+			"1 for each API whose condition Ready or Routed is False, unless no route is wanted. "+
+				"At most 100 series for each namespace.",
+			[]string{"kind", "namespace", "name", "condition"}, nil),
 		writes: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "datapower_operator_exposed_api_writes_total",
 			Help: "Writes about APIs into objects of others, by the object (component, pod) and result (success, error).",
@@ -78,7 +88,10 @@ func (m *Metrics) countWrite(object string, err error) {
 }
 
 // Describe implements [prometheus.Collector].
-func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) { descriptions <- m.apis }
+func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) {
+	descriptions <- m.apis
+	descriptions <- m.failing
+}
 
 // Collect implements [prometheus.Collector].
 func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
@@ -87,14 +100,22 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 		status          metav1.ConditionStatus
 		reason          string
 	}
-	counts := map[series]int{}
+	counts, failing := map[series]int{}, map[string]int{}
+	byName := func(a, b oda.Key) int { return strings.Compare(a.String(), b.String()) }
 	m.mu.Lock()
-	for key, conditions := range m.conditions {
-		for _, c := range conditions {
+	defer m.mu.Unlock()
+	for _, key := range slices.SortedFunc(maps.Keys(m.conditions), byName) { // Each scrape omits the same APIs.
+		for _, c := range m.conditions[key] {
 			counts[series{key.Kind, c.Type, c.Status, c.Reason}]++
+			isIntended := c.Reason == oda.ReasonExternal || c.Reason == oda.ReasonInternal
+			isNeeded := c.Type == oda.ConditionReady || (c.Type == oda.ConditionRouted && !isIntended)
+			if isNeeded && c.Status == metav1.ConditionFalse && failing[key.Namespace] < maxFailingSeries {
+				failing[key.Namespace]++
+				metrics <- prometheus.MustNewConstMetric(m.failing, prometheus.GaugeValue, 1,
+					key.Kind, key.Namespace, key.Name, c.Type)
+			}
 		}
 	}
-	m.mu.Unlock()
 	for s, count := range counts {
 		metrics <- prometheus.MustNewConstMetric(m.apis, prometheus.GaugeValue, float64(count), s.kind, s.condition, string(s.status), s.reason)
 	}

@@ -53,6 +53,8 @@ type Collector struct {
 	synced atomic.Bool
 
 	resources, condition, pending, debounce, unhealthy, rollout, quota, omitted *prometheus.Desc
+
+	replicas, reason, warning *prometheus.Desc
 }
 
 // New makes a collector that reads cached. It reports nothing before [Collector.Synced], and only while acts returns true.
@@ -65,6 +67,12 @@ func New(cached client.Reader, acts func() bool) *Collector {
 		resources: desc("resources", "Resources of the watched namespaces by kind and phase; Unknown is one without a phase yet.", "kind", "phase"),
 		condition: desc("service_condition",
 			"1 while a condition of a DataPowerService is True, else 0. At most 2000 services have these series.", "namespace", "name", "condition"),
+		replicas: desc("service_gateways", "Ready and desired gateways. A stopped or hibernated service desires 0.",
+			"namespace", "name", "service", "state"),
+		reason: desc("service_reason", "1 for the current reason of a condition of a DataPowerService.",
+			"namespace", "name", "service", "condition", "reason"),
+		warning: desc("service_warning", "1 for each kind of warning of a DataPowerService, for at most 24 kinds.",
+			"namespace", "name", "service", "kind"),
 		pending: desc("monitor_work_pending_since_timestamp_seconds",
 			"When the last pod event came for which work is pending, in seconds since 1970; absent while none is. At most 2000 monitors have this series.",
 			"namespace", "name"),
@@ -87,7 +95,8 @@ func (c *Collector) Synced() { c.synced.Store(true) }
 
 // Describe implements [prometheus.Collector].
 func (c *Collector) Describe(descriptions chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{c.resources, c.condition, c.pending, c.debounce, c.unhealthy, c.rollout, c.quota, c.omitted} {
+	for _, d := range []*prometheus.Desc{c.resources, c.condition, c.pending, c.debounce, c.unhealthy, c.rollout,
+		c.quota, c.omitted, c.replicas, c.reason, c.warning} {
 		descriptions <- d
 	}
 }
@@ -122,6 +131,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 func (c *Collector) services(metrics chan<- prometheus.Metric, services []v1beta3.DataPowerService) {
 	count(c, metrics, "DataPowerService", services, func(s *v1beta3.DataPowerService) datapower.Phase { return s.Status.Phase })
 	for _, s := range bounded(c, metrics, "service_condition", services, maxResources, byName[*v1beta3.DataPowerService]) {
+		c.assessment(metrics, s)
 		for _, condition := range conditions {
 			value := 0.0
 			if meta.IsStatusConditionTrue(s.Status.Conditions, condition) {

@@ -28,6 +28,8 @@ import (
 const brokenBesideHealthy = `
 datapower_operator_service_condition{namespace="prod",name="gw",condition="Ready"} 0
 datapower_operator_service_condition{namespace="test",name="gw",condition="Ready"} 1
+datapower_operator_service_condition{namespace="down",name="gw",condition="Ready"} 0
+datapower_operator_service_reason{namespace="down",name="gw",service="gw",condition="Available",reason="Outage"} 1
 datapower_gateway_up{namespace="prod",service="gw",pod="gw-0"} 0
 datapower_gateway_up{namespace="prod",service="gw",pod="gw-1"} 1
 datapower_gateway_up{namespace="test",service="gw",pod="gw-0"} 1
@@ -69,6 +71,7 @@ scrape_configs:
 		"2 gateways of prod/gw have listed stale peers for 15 minutes.",
 		"DataPowerService prod/gw has not been ready for 15 minutes.",
 		"Gateway prod/gw-0 runs, but its management interface has not answered for 10 minutes.",
+		"No gateway of DataPowerService down/gw gets traffic.",
 	}
 	env.Until(t, "the alerts name what is broken", func() error {
 		got, err := firing(address)

@@ -31,3 +31,21 @@ func TestCommandsOfRunbooksFitEveryInstallation(t *testing.T) {
 		}
 	}
 }
+
+func TestEachAlertAboutAServiceNamesItAndItsRunbookBeginsWithItsStatus(t *testing.T) {
+	namesResource := regexp.MustCompile(`\$labels\.(name|service|pod)\b`)
+	for _, a := range append(alertsOf(t, "domain"), alertsOf(t, "gateways")...) {
+		if !namesResource.MatchString(a.Annotations["description"]) {
+			continue
+		}
+		if a.Labels["service"] == "" {
+			assert.Regexp(t, `^\(?\w+ by \(namespace, (name, )?service,`, a.Expr, a.Alert)
+		}
+		if !strings.Contains(a.Alert, "ExposedAPI") {
+			text, err := os.ReadFile(filepath.Join(root, "docs/runbooks", a.Alert+".md"))
+			require.NoError(t, err)
+			_, commands, _ := strings.Cut(string(text), "```sh\n")
+			assert.Regexp(t, "^kubectl datapower status NAME -n NAMESPACE", commands, a.Alert)
+		}
+	}
+}

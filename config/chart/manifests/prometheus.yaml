@@ -50,6 +50,7 @@ spec:
         name: datapower-operator-metrics-reader
       type: Bearer
     honorLabels: true
+    interval: 30s
     metricRelabelings:
     - action: replace
       regex: (.+)
@@ -81,6 +82,7 @@ spec:
         name: datapower-operator-metrics-reader
       type: Bearer
     honorLabels: true
+    interval: 30s
     metricRelabelings:
     - action: replace
       regex: (.+)
@@ -398,17 +400,17 @@ spec:
   - interval: 30s
     name: datapower-domain
     rules:
-    - alert: DataPowerServiceNotReady
+    - alert: DataPowerServiceDown
       annotations:
-        description: DataPowerService {{ or $labels.exported_namespace $labels.namespace
-          }}/{{ $labels.name }} has not been ready for 15 minutes.
-        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceNotReady.md
-        summary: A DataPowerService is not ready
+        description: No gateway of DataPowerService {{ or $labels.exported_namespace
+          $labels.namespace }}/{{ $labels.name }} gets traffic.
+        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceDown.md
+        summary: A DataPowerService has no ready gateway
       expr: |
-        max by (namespace, name, exported_namespace) (datapower_operator_service_condition{condition="Ready"}) == 0
-      for: 15m
+        max by (namespace, name, service, exported_namespace, exported_service) (datapower_operator_service_reason{condition="Available", reason="Outage"})
+      for: 30s
       labels:
-        severity: warning
+        severity: critical
     - alert: DataPowerServiceError
       annotations:
         description: DataPowerService {{ or $labels.exported_namespace $labels.namespace
@@ -417,9 +419,12 @@ spec:
         summary: A DataPowerService has an error
       expr: |
         max by (namespace, name, exported_namespace) (datapower_operator_service_condition{condition="Error"}) == 1
+        unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason="Outage"}
+        unless on (namespace, name, exported_namespace) datapower_operator_release_state{kind="DataPowerService", state=~"Failed|Irreconcilable"} == 1
       for: 5m
       labels:
-        severity: critical
+        service: '{{ $labels.name }}'
+        severity: warning
     - alert: DataPowerReleaseFailed
       annotations:
         description: The release of {{ $labels.kind }} {{ or $labels.exported_namespace
@@ -431,7 +436,8 @@ spec:
         max by (namespace, kind, name, state, exported_namespace) (datapower_operator_release_state{state=~"Failed|Irreconcilable"}) == 1
       for: 10m
       labels:
-        severity: critical
+        service: '{{ $labels.name }}'
+        severity: warning
     - alert: DataPowerReleasePending
       annotations:
         description: The release of {{ $labels.kind }} {{ or $labels.exported_namespace
@@ -440,8 +446,16 @@ spec:
         summary: A Helm release does not get done
       expr: |
         max by (namespace, kind, name, exported_namespace) (datapower_operator_release_state{state="Pending"}) == 1
+        unless on (namespace, kind, name, exported_namespace) (
+          datapower_operator_exposed_api_failing{condition="Routed"}
+          or label_replace(
+            datapower_operator_service_condition{condition="Ready"} == 0 or datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"},
+            "kind", "DataPowerService", "", ""
+          )
+        )
       for: 45m
       labels:
+        service: '{{ $labels.name }}'
         severity: warning
     - alert: DataPowerReleaseDriftLoop
       annotations:
@@ -468,6 +482,7 @@ spec:
         3 * max by (namespace, name, exported_namespace) (datapower_operator_monitor_debounce_seconds) + 300
       for: 5m
       labels:
+        service: '{{ $labels.name }}'
         severity: warning
     - alert: DataPowerPeeringStalePeers
       annotations:
@@ -482,6 +497,18 @@ spec:
         )
       for: 15m
       labels:
+        severity: warning
+    - alert: DataPowerPeeringBroken
+      annotations:
+        description: The peering of {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ or $labels.exported_service $labels.service }} has had the problem
+          {{ $labels.reason }} for 2 minutes.
+        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerPeeringBroken.md
+        summary: A peering has a split brain or no quorum
+      expr: |
+        max by (namespace, service, reason, exported_namespace, exported_service) (datapower_operator_peering_unhealthy_gateways{reason=~"SplitBrain|QuorumLost"}) > 0
+      for: 2m
+      labels:
         severity: critical
     - alert: DataPowerPeeringUnhealthy
       annotations:
@@ -491,7 +518,8 @@ spec:
         runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerPeeringUnhealthy.md
         summary: The peering of a DataPowerService is not healthy
       expr: |
-        max by (namespace, service, reason, exported_namespace, exported_service) (datapower_operator_peering_unhealthy_gateways{reason!~"StalePeers|ResetFailed"}) > 0
+        max by (namespace, service, reason, exported_namespace, exported_service) (datapower_operator_peering_unhealthy_gateways{reason!~"StalePeers|ResetFailed|PodNotReady"}) > 0
+        unless on (namespace, service, exported_namespace, exported_service) datapower_operator_peering_unhealthy_gateways{reason=~"SplitBrain|QuorumLost"}
       for: 30m
       labels:
         severity: warning
@@ -505,7 +533,7 @@ spec:
         sum by (namespace, strategy, result) (increase(datapower_operator_peering_resets_total{strategy="admin-state", result=~"failed|no-effect"}[30m])) > 0
       for: 0m
       labels:
-        severity: critical
+        severity: warning
     - alert: DataPowerPeeringResetStorm
       annotations:
         description: '{{ $value | humanize }} resets of peerings within an hour, more
@@ -520,17 +548,54 @@ spec:
         severity: warning
     - alert: DataPowerRolloutStopped
       annotations:
-        description: 'The operator has replaced no gateway of {{ or $labels.exported_namespace
-          $labels.namespace }}/{{ or $labels.exported_service $labels.service }} for
-          15 minutes: {{ $labels.reason }}.'
+        description: 'The update of {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ or $labels.exported_service $labels.service }} has been stopped for
+          5 minutes: {{ $labels.reason }}.'
         runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerRolloutStopped.md
         summary: The update of a DataPowerService has stopped
       expr: |
-        max by (namespace, service, reason, exported_namespace, exported_service) (
-          max_over_time(datapower_operator_rollout{reason="GatewayFailed"}[10m])
-          or datapower_operator_rollout{reason=~"PeeringNotHealthy|ObjectsDown|PortClosed|LintFailed|ManagementLost|GatewaysNotInspected|SuccessorRefused|RequestFailed|PeeringNotJoined|PeeringIncompatible"}
-        ) == 1
+        max by (namespace, name, service, reason, exported_namespace, exported_service) (datapower_operator_service_reason{condition="Stalled"})
+        unless on (namespace, name, exported_namespace) datapower_operator_service_condition{condition="Error"} == 1
+        unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+      for: 5m
+      labels:
+        severity: warning
+    - alert: DataPowerServiceNotReady
+      annotations:
+        description: DataPowerService {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ $labels.name }} has not been ready for 15 minutes.
+        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceNotReady.md
+        summary: A DataPowerService is not ready
+      expr: |
+        (
+          max by (namespace, name, exported_namespace) (datapower_operator_service_condition{condition="Ready"}) == 0
+          or max by (namespace, name, exported_namespace) (datapower_operator_service_reason{condition="Reconciling"})
+        )
+        unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+        unless on (namespace, name, exported_namespace) ALERTS{
+          alertname=~"DataPower(ServiceDown|ServiceError|ReleaseFailed|RolloutStopped)", alertstate="firing", kind=~"DataPowerService|"
+        }
       for: 15m
+      labels:
+        service: '{{ $labels.name }}'
+        severity: warning
+    - alert: DataPowerServiceWarning
+      annotations:
+        description: DataPowerService {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ or $labels.exported_service $labels.service }} has had a warning of
+          kind {{ $labels.kind }} for 10 minutes.
+        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceWarning.md
+        summary: A DataPowerService has a warning that can affect clients
+      expr: |
+        max by (namespace, service, kind, exported_namespace, exported_service) (
+          datapower_operator_service_warning{kind=~"NotExposed|ObjectsDown"}
+          or (
+            datapower_operator_service_warning{kind=~"CertificateNotYetValid|Unknown"}
+            unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition=~"Stalled|Reconciling"}
+          )
+        )
+        unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason!="GatewaysReady"}
+      for: 10m
       labels:
         severity: warning
     - alert: DataPowerGatewayRequestsFailing
@@ -561,29 +626,27 @@ spec:
         severity: info
     - alert: DataPowerExposedAPINotReady
       annotations:
-        description: '{{ $value }} resources of kind {{ $labels.kind }} have not been
-          ready for 30 minutes (operator in {{ $labels.namespace }}).'
+        description: '{{ $labels.kind }} {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ $labels.name }} has not been ready for 30 minutes.'
         runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerExposedAPINotReady.md
-        summary: Exposed APIs are not ready
+        summary: An exposed API is not ready
       expr: |
-        max by (namespace, kind) (
-          sum by (namespace, pod, kind) (datapower_operator_exposed_apis{condition="Ready", status="False"})
-        ) > 0
+        max by (namespace, kind, name, exported_namespace) (datapower_operator_exposed_api_failing{condition="Ready"})
       for: 30m
       labels:
+        service: '{{ $labels.name }}'
         severity: warning
     - alert: DataPowerExposedAPINotRouted
       annotations:
-        description: '{{ $value }} resources of kind {{ $labels.kind }} have had no
-          route for 15 minutes (operator in {{ $labels.namespace }}).'
+        description: '{{ $labels.kind }} {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ $labels.name }} has had no route for 15 minutes.'
         runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerExposedAPINotRouted.md
-        summary: Exposed APIs have no route
+        summary: An exposed API has no route
       expr: |
-        max by (namespace, kind) (
-          sum by (namespace, pod, kind) (datapower_operator_exposed_apis{condition="Routed", status="False", reason!~"External|Internal"})
-        ) > 0
+        max by (namespace, kind, name, exported_namespace) (datapower_operator_exposed_api_failing{condition="Routed"})
       for: 15m
       labels:
+        service: '{{ $labels.name }}'
         severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -637,7 +700,7 @@ spec:
         )
       for: 10m
       labels:
-        severity: warning
+        severity: info
     - alert: DataPowerGatewayLogTargetFailing
       annotations:
         description: Log target {{ $labels.logtarget }} of domain {{ $labels.domain
@@ -652,13 +715,33 @@ spec:
         severity: warning
     - alert: DataPowerGatewayCertificateExpiring
       annotations:
-        description: Certificate {{ $labels.certificate }} of domain {{ $labels.domain
-          }} in {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service
-          $labels.service }} ends within 14 days, or has ended.
+        description: '{{ if $labels.certificate }}Certificate {{ $labels.certificate
+          }} of domain {{ $labels.domain }}{{ else }}A certificate{{ end }} in {{
+          or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service
+          $labels.service }} expires soon.'
         runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpiring.md
         summary: A certificate of a gateway expires soon
       expr: |
-        min by (namespace, service, domain, certificate, exported_namespace, exported_service) (datapower_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+        (
+          min by (namespace, service, domain, certificate, exported_namespace, exported_service) (datapower_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+          unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_warning{kind="CertificateExpired"}
+        ) or (
+          max by (namespace, service, exported_namespace, exported_service) (datapower_operator_service_warning{kind="CertificateExpiring"})
+          unless on (namespace, service, exported_namespace, exported_service) datapower_certificate_expiry_timestamp_seconds
+          unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+        )
       for: 1h
       labels:
         severity: warning
+    - alert: DataPowerGatewayCertificateExpired
+      annotations:
+        description: A certificate in {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ or $labels.exported_service $labels.service }} has expired.
+        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpired.md
+        summary: A certificate of a gateway has expired
+      expr: |
+        max by (namespace, service, exported_namespace, exported_service) (datapower_operator_service_warning{kind="CertificateExpired"})
+        unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+      for: 5m
+      labels:
+        severity: critical

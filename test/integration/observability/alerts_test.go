@@ -171,7 +171,9 @@ func (p *prometheus) together(reader string, conversion *conversionWebhook) []st
 		append(story{{until: func() bool { return refused }}}, p.migrate()...),
 		needsWorkers(append(append(story{{until: func() bool { return refused }}}, p.obstruct()...), p.measure())...),
 		{{until: func() bool { return waiting == 0 }}, p.hang()},
-		needsWorkers(append(p.peering(), step{until: func() bool { return refused }}, p.stopRollout())...),
+		needsWorkers(slices.Concat(
+			p.peering(), story{{until: func() bool { return refused }}, p.split()}, p.stopRollout())...),
+		needsWorkers(slices.Concat(story{{until: func() bool { return refused }}, p.strand()}, p.neglect())...),
 		p.certificates(reader),
 		p.mistake(),
 		p.orphan(reader),
@@ -184,8 +186,8 @@ func (p *prometheus) together(reader string, conversion *conversionWebhook) []st
 			how:  "an ExposedAPI whose implementation does not exist, without Istio",
 			make: func() { p.apply(elsewhere, env.ExposedAPI("api", "/api", "implementation: missing")) },
 			fires: []firing{
-				fires("DataPowerExposedAPINotReady", "kind=ExposedAPI"), fires("DataPowerExposedAPINotRouted", "kind=ExposedAPI"),
-				fires("DataPowerReleasePending", "kind=ExposedAPI"),
+				fires("DataPowerExposedAPINotReady", "kind=ExposedAPI", "namespace="+elsewhere, "service=api"),
+				fires("DataPowerExposedAPINotRouted", "kind=ExposedAPI", "namespace="+elsewhere, "service=api"),
 			},
 		}},
 		needsWorkers(step{

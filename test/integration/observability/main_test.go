@@ -67,7 +67,9 @@ func install(t *testing.T) *installation {
 	t.Helper()
 	e := env.New(t, cluster.Options{Nodes: 8}, env.File(t, "config/crd/bases"), env.File(t, "config/crd/oda/bases"))
 	w := &installation{Env: e, whole: e, fleet: fleettest.Start(t, e.Cluster.RESTConfig(), gateway.FleetOptions{SharedCertificate: true})}
-	for _, name := range []string{system, gateways, peers, elsewhere, blocked, hung, stored, misdirected, measured} {
+	for _, name := range []string{
+		system, gateways, peers, elsewhere, blocked, hung, stored, misdirected, measured, gated, divided, neglected,
+	} {
 		w.Kubectl("create", "namespace", name)
 	}
 	for _, name := range []string{gateways, elsewhere} {

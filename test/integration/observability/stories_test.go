@@ -39,7 +39,7 @@ func (p *prometheus) lack() step {
 			p.apply(elsewhere, lacking+"---\n"+env.Service("homeless", "serviceAccountName: nobody"))
 		},
 		fires: []firing{
-			fires("DataPowerServiceNotReady", "namespace=elsewhere", "name=lacking"), fires("DataPowerServiceError", "namespace=elsewhere", "name=homeless"),
+			fires("DataPowerServiceDown", "namespace=elsewhere", "service=homeless"),
 			fires("DataPowerReleaseFailed", "namespace=elsewhere", "name=lacking", "state=Irreconcilable"),
 		},
 	}
@@ -141,19 +141,6 @@ func (p *prometheus) peering() story {
 // requestInspection also lets the operator send a refused password once more.
 func (p *prometheus) requestInspection() {
 	p.At(peers).Patch("dpm/gw", fmt.Sprintf(`{"metadata":{"annotations":{"datapower.ibm.com/inspect":"%d"}}}`, time.Now().UnixNano()))
-}
-
-// stopRollout changes a service so that the scheduler finds no node for the first gateway that is replaced.
-func (p *prometheus) stopRollout() step {
-	return step{
-		how: "a gateway of a changed service finds no node",
-		make: func() {
-			p.afflict(gateway.Faults{})
-			p.requestInspection()
-			p.At(peers).Patch("dp/gw", `{"spec":{"nodeSelector":{"any":"missing"}}}`)
-		},
-		fires: []firing{fires("DataPowerRolloutStopped", "namespace="+peers, "service=gw", "reason=GatewayFailed")},
-	}
 }
 
 // storm loses gateways with many peerings.

@@ -11,7 +11,7 @@ tests:
       - alertname: DataPowerServiceNotReady
         eval_time: 20m
         exp_alerts:
-          - exp_labels: {namespace: "prod", name: "gw", severity: "warning"}
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", severity: "warning"}
             exp_annotations:
               summary: "A DataPowerService is not ready"
               description: "DataPowerService prod/gw has not been ready for 15 minutes."
@@ -34,7 +34,7 @@ tests:
       - alertname: DataPowerServiceError
         eval_time: 10m
         exp_alerts:
-          - exp_labels: {namespace: "prod", name: "gw", severity: "critical"}
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", severity: "warning"}
             exp_annotations:
               summary: "A DataPowerService has an error"
               description: "DataPowerService prod/gw has had the condition Error for 5 minutes."
@@ -57,7 +57,7 @@ tests:
       - alertname: DataPowerReleaseFailed
         eval_time: 15m
         exp_alerts:
-          - exp_labels: {namespace: "prod", kind: "DataPowerService", name: "gw", state: "Failed", severity: "critical"}
+          - exp_labels: {namespace: "prod", kind: "DataPowerService", name: "gw", service: "gw", state: "Failed", severity: "warning"}
             exp_annotations:
               summary: "A Helm release failed"
               description: "The release of DataPowerService prod/gw has been Failed for 10 minutes."
@@ -82,7 +82,7 @@ tests:
       - alertname: DataPowerReleasePending
         eval_time: 50m
         exp_alerts:
-          - exp_labels: {namespace: "prod", kind: "DataPowerService", name: "gw", severity: "warning"}
+          - exp_labels: {namespace: "prod", kind: "DataPowerService", name: "gw", service: "gw", severity: "warning"}
             exp_annotations:
               summary: "A Helm release does not get done"
               description: "The release of DataPowerService prod/gw has been pending for 45 minutes."
@@ -130,7 +130,7 @@ tests:
       - alertname: DataPowerMonitorWorkOverdue
         eval_time: 20m
         exp_alerts:
-          - exp_labels: {namespace: "prod", name: "gw", severity: "warning"}
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", severity: "warning"}
             exp_annotations:
               summary: "A DataPowerMonitor does not do its work"
               description: "Work of DataPowerMonitor prod/gw has been pending for 20m 0s since the last pod event."
@@ -160,7 +160,7 @@ tests:
       - alertname: DataPowerPeeringStalePeers
         eval_time: 20m
         exp_alerts:
-          - exp_labels: {namespace: "prod", service: "gw", severity: "critical"}
+          - exp_labels: {namespace: "prod", service: "gw", severity: "warning"}
             exp_annotations:
               summary: "Gateways list peers that are gone"
               description: "2 gateways of prod/gw have listed stale peers for 15 minutes."
@@ -211,7 +211,7 @@ tests:
       - alertname: DataPowerPeeringResetFailing
         eval_time: 10m
         exp_alerts:
-          - exp_labels: {namespace: "datapower-system", strategy: "admin-state", result: "failed", severity: "critical"}
+          - exp_labels: {namespace: "datapower-system", strategy: "admin-state", result: "failed", severity: "warning"}
             exp_annotations:
               summary: "Resets of gateway peerings fail"
               description: "Resets by admin-state ended with failed within the last 30 minutes (operator in datapower-system)."
@@ -265,58 +265,6 @@ tests:
     alert_rule_test:
       - alertname: DataPowerPeeringResetStorm
         eval_time: 80m
-        exp_alerts: []
-  - name: DataPowerRolloutStopped fires when the gate or a check stops the rollout
-    interval: 1m
-    input_series:
-      - {series: 'datapower_operator_rollout{namespace="prod",service="a",reason="ObjectsDown"}', values: '1x30'}
-      - {series: 'datapower_operator_rollout{namespace="prod",service="b",reason="ManagementLost"}', values: '1x30'}
-      - {series: 'datapower_operator_rollout{namespace="prod",service="c",reason="GatewaysNotInspected"}', values: '1x30'}
-      - {series: 'datapower_operator_rollout{namespace="prod",service="d",reason="SuccessorRefused"}', values: '1x30'}
-      - {series: 'datapower_operator_rollout{namespace="prod",service="e",reason="RequestFailed"}', values: '1x30'}
-      - {series: 'datapower_operator_rollout{namespace="prod",service="f",reason="PeeringNotJoined"}', values: '1x30'}
-      - {series: 'datapower_operator_rollout{namespace="prod",service="g",reason="PeeringIncompatible"}', values: '1x30'}
-    promql_expr_test:
-      - expr: count(ALERTS{alertname="DataPowerRolloutStopped", alertstate="firing"})
-        eval_time: 20m
-        exp_samples: [{labels: '{}', value: 7}]
-  - name: DataPowerRolloutStopped fires
-    interval: 1m
-    input_series:
-      # The container crashes and is started again in turn.
-      - series: 'datapower_operator_rollout{namespace="prod",service="gw",pod="a",reason="GatewayFailed"}'
-        values: '1x3 stale _ 1x5 stale _x2 1x20'
-      - series: 'datapower_operator_rollout{namespace="prod",service="gw",pod="a",reason="GatewayStarting"}'
-        values: '_x4 1 1 stale _x5 1x2 stale _x20'
-      - series: 'datapower_operator_rollout{namespace="prod",service="other",pod="a",reason="PeeringNotHealthy"}'
-        values: '1x30'
-    alert_rule_test:
-      - alertname: DataPowerRolloutStopped
-        eval_time: 20m
-        exp_alerts:
-          - exp_labels: {namespace: "prod", service: "gw", reason: "GatewayFailed", severity: "warning"}
-            exp_annotations:
-              summary: "The update of a DataPowerService has stopped"
-              description: "The operator has replaced no gateway of prod/gw for 15 minutes: GatewayFailed."
-              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerRolloutStopped.md
-          - exp_labels: {namespace: "prod", service: "other", reason: "PeeringNotHealthy", severity: "warning"}
-            exp_annotations:
-              summary: "The update of a DataPowerService has stopped"
-              description: "The operator has replaced no gateway of prod/other for 15 minutes: PeeringNotHealthy."
-              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerRolloutStopped.md
-  - name: DataPowerRolloutStopped stays silent
-    interval: 1m
-    input_series:
-      # Between two gateways the peerings recover.
-      - series: 'datapower_operator_rollout{namespace="prod",service="gw",pod="a",reason="PeeringNotHealthy"}'
-        values: '1x2 stale _x4 1x2 stale _x4 1x2 stale _x4 1x2 stale _x4 1x2 stale _x4'
-      - series: 'datapower_operator_rollout{namespace="prod",service="gw",pod="a",reason="GatewayStarting"}'
-        values: '_x3 1x4 stale _x2 1x4 stale _x2 1x4 stale _x2 1x4 stale _x2 1x4'
-      - series: 'datapower_operator_rollout{namespace="prod",service="paused",pod="a",reason="Paused"}'
-        values: '1x40'
-    alert_rule_test:
-      - alertname: DataPowerRolloutStopped
-        eval_time: 35m
         exp_alerts: []
   - name: DataPowerGatewayRequestsFailing fires
     interval: 1m
@@ -376,29 +324,137 @@ tests:
       - alertname: DataPowerNamespaceQuotaNearlyUsed
         eval_time: 20m
         exp_alerts: []
+  - name: DataPowerServiceDown fires
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_reason{namespace="prod",name="gw",service="gw",condition="Available",reason="Outage"}'
+        values: '1x5'
+    alert_rule_test:
+      - alertname: DataPowerServiceDown
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", severity: "critical"}
+            exp_annotations:
+              summary: "A DataPowerService has no ready gateway"
+              description: "No gateway of DataPowerService prod/gw gets traffic."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceDown.md
+  - name: DataPowerServiceDown stays silent
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_reason{namespace="prod",name="gw",service="gw",condition="Available",reason="Outage"}'
+        values: '1 stale'
+    alert_rule_test:
+      - alertname: DataPowerServiceDown
+        eval_time: 1m
+        exp_alerts: []
+  - name: DataPowerRolloutStopped fires
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_reason{namespace="prod",name="gw",service="gw",condition="Stalled",reason="RequestFailed"}'
+        values: '1x20'
+    alert_rule_test:
+      - alertname: DataPowerRolloutStopped
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", reason: "RequestFailed", severity: "warning"}
+            exp_annotations:
+              summary: "The update of a DataPowerService has stopped"
+              description: "The update of prod/gw has been stopped for 5 minutes: RequestFailed."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerRolloutStopped.md
+  - name: DataPowerRolloutStopped stays silent
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_reason{namespace="prod",name="gw",service="gw",condition="Stalled",reason="RequestFailed"}'
+        values: '1x2 stale _x4 1x2'
+    alert_rule_test:
+      - alertname: DataPowerRolloutStopped
+        eval_time: 10m
+        exp_alerts: []
+  - name: DataPowerServiceNotReady fires while a gateway fails and starts in turn
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_condition{namespace="prod",name="gw",condition="Ready"}'
+        values: '0x20'
+      - series: 'datapower_operator_service_condition{namespace="prod",name="gw",condition="Error"}'
+        values: '1x3 0 1x3 0 1x3 0 1x3 0 1'
+      - series: 'datapower_operator_service_reason{namespace="prod",name="gw",service="gw",condition="Stalled",reason="GatewayFailed"}'
+        values: '1x3 stale 1x3 stale 1x3 stale 1x3 stale 1'
+    alert_rule_test:
+      - alertname: DataPowerServiceNotReady
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", severity: "warning"}
+            exp_annotations:
+              summary: "A DataPowerService is not ready"
+              description: "DataPowerService prod/gw has not been ready for 15 minutes."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceNotReady.md
+  - name: DataPowerServiceWarning fires
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_warning{namespace="prod",name="gw",service="gw",kind="NotExposed"}'
+        values: '1x20'
+    alert_rule_test:
+      - alertname: DataPowerServiceWarning
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", service: "gw", kind: "NotExposed", severity: "warning"}
+            exp_annotations:
+              summary: "A DataPowerService has a warning that can affect clients"
+              description: "DataPowerService prod/gw has had a warning of kind NotExposed for 10 minutes."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerServiceWarning.md
+  - name: DataPowerServiceWarning stays silent
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_warning{namespace="prod",name="gw",service="gw",kind="NotExposed"}'
+        values: '_x10 1x10'
+    alert_rule_test:
+      - alertname: DataPowerServiceWarning
+        eval_time: 15m
+        exp_alerts: []
+  - name: DataPowerPeeringBroken fires
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_peering_unhealthy_gateways{namespace="prod",service="gw",pod="gw-0",reason="QuorumLost"}'
+        values: '1x5'
+      - series: 'datapower_operator_peering_unhealthy_gateways{namespace="prod",service="gw",pod="gw-1",reason="QuorumLost"}'
+        values: '1x5'
+    alert_rule_test:
+      - alertname: DataPowerPeeringBroken
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", service: "gw", reason: "QuorumLost", severity: "critical"}
+            exp_annotations:
+              summary: "A peering has a split brain or no quorum"
+              description: "The peering of prod/gw has had the problem QuorumLost for 2 minutes."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerPeeringBroken.md
+  - name: DataPowerPeeringBroken stays silent
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_peering_unhealthy_gateways{namespace="prod",service="gw",pod="gw-0",reason="QuorumLost"}'
+        values: '1 stale 1 1'
+    alert_rule_test:
+      - alertname: DataPowerPeeringBroken
+        eval_time: 3m
+        exp_alerts: []
   - name: DataPowerExposedAPINotReady fires
     interval: 1m
     input_series:
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",pod="a",kind="ExposedAPI",condition="Ready",status="False"}'
-        values: '2x40'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",pod="a",kind="ExposedAPI",condition="Ready",status="True"}'
-        values: '5x40'
+      - series: 'datapower_operator_exposed_api_failing{namespace="prod",kind="ExposedAPI",name="orders",condition="Ready"}'
+        values: '1x40'
     alert_rule_test:
       - alertname: DataPowerExposedAPINotReady
         eval_time: 35m
         exp_alerts:
-          - exp_labels: {namespace: "datapower-system", kind: "ExposedAPI", severity: "warning"}
+          - exp_labels: {namespace: "prod", kind: "ExposedAPI", name: "orders", service: "orders", severity: "warning"}
             exp_annotations:
-              summary: "Exposed APIs are not ready"
-              description: "2 resources of kind ExposedAPI have not been ready for 30 minutes (operator in datapower-system)."
+              summary: "An exposed API is not ready"
+              description: "ExposedAPI prod/orders has not been ready for 30 minutes."
               runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerExposedAPINotReady.md
   - name: DataPowerExposedAPINotReady stays silent
     interval: 1m
     input_series:
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",pod="a",kind="ExposedAPI",condition="Ready",status="False"}'
-        values: '0x40'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",pod="a",kind="ExposedAPI",condition="Ready",status="True"}'
-        values: '5x40'
+      - series: 'datapower_operator_exposed_api_failing{namespace="prod",kind="ExposedAPI",name="orders",condition="Ready"}'
+        values: '_x25 1x15'
     alert_rule_test:
       - alertname: DataPowerExposedAPINotReady
         eval_time: 35m
@@ -406,36 +462,23 @@ tests:
   - name: DataPowerExposedAPINotRouted fires
     interval: 1m
     input_series:
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Routed",status="False",reason="PathConflict",pod="a"}'
-        values: '2x30'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Routed",status="False",reason="GatewayNotFound",pod="a"}'
-        values: '1x30'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Routed",status="False",reason="External",pod="a"}'
-        values: '7x30'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Ready",status="True",pod="a"}'
-        values: '2x30'
+      - series: 'datapower_operator_exposed_api_failing{namespace="prod",kind="ExposedAPI",name="orders",condition="Routed"}'
+        values: '1x40'
     alert_rule_test:
       - alertname: DataPowerExposedAPINotRouted
-        eval_time: 20m
+        eval_time: 35m
         exp_alerts:
-          - exp_labels: {namespace: "datapower-system", kind: "ExposedAPI", severity: "warning"}
+          - exp_labels: {namespace: "prod", kind: "ExposedAPI", name: "orders", service: "orders", severity: "warning"}
             exp_annotations:
-              summary: "Exposed APIs have no route"
-              description: "3 resources of kind ExposedAPI have had no route for 15 minutes (operator in datapower-system)."
+              summary: "An exposed API has no route"
+              description: "ExposedAPI prod/orders has had no route for 15 minutes."
               runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerExposedAPINotRouted.md
   - name: DataPowerExposedAPINotRouted stays silent
     interval: 1m
     input_series:
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Routed",status="False",reason="PathConflict",pod="a"}'
-        values: '2x10 0x30'
-      # As somebody wants it.
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Routed",status="False",reason="Internal",pod="a"}'
-        values: '1x40'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Routed",status="Unknown",pod="a"}'
-        values: '1x40'
-      - series: 'datapower_operator_exposed_apis{namespace="datapower-system",kind="ExposedAPI",condition="Ready",status="False",pod="a"}'
-        values: '2x40'
+      - series: 'datapower_operator_exposed_api_failing{namespace="prod",kind="ExposedAPI",name="orders",condition="Routed"}'
+        values: '_x25 1x15'
     alert_rule_test:
       - alertname: DataPowerExposedAPINotRouted
-        eval_time: 20m
+        eval_time: 35m
         exp_alerts: []

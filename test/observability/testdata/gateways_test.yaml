@@ -57,7 +57,7 @@ tests:
       - alertname: DataPowerGatewayObjectDown
         eval_time: 20m
         exp_alerts:
-          - exp_labels: {namespace: "prod", service: "gw", domain: "shop", class: "HTTPSourceProtocolHandler", object: "web", severity: "warning"}
+          - exp_labels: {namespace: "prod", service: "gw", domain: "shop", class: "HTTPSourceProtocolHandler", object: "web", severity: "info"}
             exp_annotations:
               summary: "A service or another object of a gateway is down"
               description: "HTTPSourceProtocolHandler web of domain shop has been down for 10 minutes, on 1 gateways of prod/gw."
@@ -106,7 +106,7 @@ tests:
           - exp_labels: {namespace: "prod", service: "gw", domain: "shop", certificate: "tls", severity: "warning"}
             exp_annotations:
               summary: "A certificate of a gateway expires soon"
-              description: "Certificate tls of domain shop in prod/gw ends within 14 days, or has ended."
+              description: "Certificate tls of domain shop in prod/gw expires soon."
               runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpiring.md
   - name: DataPowerGatewayCertificateExpiring stays silent
     interval: 1m
@@ -116,4 +116,41 @@ tests:
     alert_rule_test:
       - alertname: DataPowerGatewayCertificateExpiring
         eval_time: 80m
+        exp_alerts: []
+  - name: DataPowerGatewayCertificateExpiring fires without the metrics of gateways
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_warning{namespace="prod",name="gw",service="gw",kind="CertificateExpiring"}'
+        values: '1x90'
+    alert_rule_test:
+      - alertname: DataPowerGatewayCertificateExpiring
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", service: "gw", severity: "warning"}
+            exp_annotations:
+              summary: "A certificate of a gateway expires soon"
+              description: "A certificate in prod/gw expires soon."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpiring.md
+  - name: DataPowerGatewayCertificateExpired fires
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_warning{namespace="prod",name="gw",service="gw",kind="CertificateExpired"}'
+        values: '1x20'
+    alert_rule_test:
+      - alertname: DataPowerGatewayCertificateExpired
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", service: "gw", severity: "critical"}
+            exp_annotations:
+              summary: "A certificate of a gateway has expired"
+              description: "A certificate in prod/gw has expired."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerGatewayCertificateExpired.md
+  - name: DataPowerGatewayCertificateExpired stays silent
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_service_warning{namespace="prod",name="gw",service="gw",kind="CertificateExpired"}'
+        values: '1x2 stale'
+    alert_rule_test:
+      - alertname: DataPowerGatewayCertificateExpired
+        eval_time: 10m
         exp_alerts: []
