@@ -167,7 +167,7 @@ func StatefulSet(updateRevision string, strategy appsv1.StatefulSetUpdateStrateg
 		Spec: appsv1.StatefulSetSpec{
 			Replicas: new(int32(2)), UpdateStrategy: appsv1.StatefulSetUpdateStrategy{Type: strategy},
 		},
-		Status: appsv1.StatefulSetStatus{UpdateRevision: updateRevision},
+		Status: appsv1.StatefulSetStatus{UpdateRevision: updateRevision, ReadyReplicas: 2},
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -39,8 +38,6 @@ var variableParts = []struct {
 	// Which events are among the last ones, and whether the monitor is busy, depends on timing.
 	{regexp.MustCompile(`(?s)\n(LAST +TYPE|No events).*`), "\n<events>\n"},
 	{regexp.MustCompile(`(?m)^(Now|Last work) .*\n`), ""},
-	// The reasons of these conditions depend on how often the operator has reconciled.
-	{regexp.MustCompile(`(?m)^(Initialized|Deployed|(ReleaseFailed|Irreconcilable) +False) .*\n`), ""},
 	// These texts differ between versions of Kubernetes.
 	{regexp.MustCompile(`(affinity/selector\.) .*?( \(pods|\n)`), "$1 <preemption>$2"},
 	{regexp.MustCompile(`Create Pod`), "create Pod"},
@@ -55,15 +52,6 @@ var variableParts = []struct {
 	{regexp.MustCompile(`(?m) +$`), ""},
 }
 
-// conditionRows matches the table of conditions. Their order depends on when each condition first appeared.
-var conditionRows = regexp.MustCompile(`(?m)^CONDITION .*\n(.+\n)+`)
-
-func sortRows(table string) string {
-	lines := slices.Collect(strings.Lines(table))
-	slices.Sort(lines[1:])
-	return strings.Join(lines, "")
-}
-
 // read returns the output of kubectl get dp, and the normalised output of both commands.
 func read(e *env.Env) (table, both string) {
 	e.Helper()
@@ -76,7 +64,7 @@ func read(e *env.Env) (table, both string) {
 	for _, part := range variableParts {
 		both = part.pattern.ReplaceAllString(both, part.with)
 	}
-	return table, conditionRows.ReplaceAllStringFunc(both, sortRows)
+	return table, both
 }
 
 // matchesGolden waits until the output equals its golden file. Several controllers write the status, so the output may

@@ -67,3 +67,8 @@ func Dash(s string) string { return cmp.Or(s, "-") }
 
 // OneLine removes line breaks and control sequences from messages.
 func OneLine(s string) string { return text.ForTerminal(s) }
+
+// Explain puts a reason in front of a message, unless the message begins with that reason.
+func Explain(reason, message string) string {
+	return reason + ": " + strings.TrimPrefix(message, reason+": ")
+}

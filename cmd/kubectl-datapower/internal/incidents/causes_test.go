@@ -62,6 +62,7 @@ func held(state rolloutstate.State, reason, message string) cause {
 			Verdict: rolloutstate.Verdict{Reason: reason, Message: message},
 			Policy:  rolloutstate.Policy{Operated: true},
 		}
+		w.record.Stable = &rolloutstate.Revision{}
 		w.set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(plugintest.MustJSON(w.t, plan))}
 	}
 }
@@ -79,8 +80,9 @@ func unready(pods int, since time.Duration, fields string) cause {
 		for _, pod := range w.pods[:pods] {
 			pod.Status = corev1.PodStatus{Phase: corev1.PodRunning}
 			w.merge(&pod.Status, fields)
-			pod.Status.Conditions = append(pod.Status.Conditions,
-				corev1.PodCondition{Type: corev1.PodReady, Status: "False", LastTransitionTime: plugintest.Before(since)})
+			pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{
+				Type: corev1.PodReady, Status: "False", LastTransitionTime: plugintest.Before(since),
+			})
 		}
 	}
 }
@@ -90,8 +92,8 @@ func failProbe(pods int, since time.Duration) cause {
 }
 
 func crash(pods int) cause {
-	return unready(pods, time.Minute, `containerStatuses: [{name: datapower, state: {waiting: {reason: CrashLoopBackOff}},
-  lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]`)
+	return unready(pods, time.Minute, `containerStatuses: [{name: datapower,
+  state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]`)
 }
 
 func unschedulable(since time.Duration) cause {
@@ -111,18 +113,23 @@ func expireIn(d time.Duration) cause {
 }
 
 // peering is a fault that the sidecar reports on the monitor.
-func peering(phase, reason, message string) cause {
-	return func(w *world) {
-		w.merge(&w.monitor.Status, fmt.Sprintf(`{phase: %s, gateways: [{name: gw-1, reason: %s, message: %q}],
-  conditions: [{type: PeeringHealthy, status: "False", reason: %[2]s, message: "gw-1: %[3]s"}]}`, phase, reason, message))
-	}
+func peering(reason, message string) cause {
+	const status = `{phase: Failed, gateways: [{name: gw-1, reason: %s, message: %q}], conditions: [
+  {type: PeeringHealthy, status: "False", reason: %[1]s, message: "2 of 3 gateways healthy; gw-1: %[1]s: %[2]s"}]}`
+	return func(w *world) { w.merge(&w.monitor.Status, fmt.Sprintf(status, reason, message)) }
+}
+
+// repairPeering is the time in which the sidecar removes a stale peer without help.
+func repairPeering(w *world) {
+	w.merge(&w.monitor.Status, `{phase: Pending, workInProgress: true,
+  conditions: [{type: PeeringHealthy, status: Unknown, reason: StalePeers, message: 0 of 3 gateways healthy}]}`)
 }
 
 // takeObjectsDown is what the sidecar reports if the gateways lose a key, and spec.metrics is on.
 func takeObjectsDown(w *world) {
 	const metric = `datapower_object_down{namespace="prod",service="gw",pod=%q,domain="shop",class=%q,object="tls"} 1`
 	for _, pod := range w.pods {
-		w.series = append(w.series, fmt.Sprintf(metric, pod.Name, "CryptoKey"), fmt.Sprintf(metric, pod.Name, "Handler"))
+		series(fmt.Sprintf(metric, pod.Name, "CryptoKey"), fmt.Sprintf(metric, pod.Name, "Handler"))(w)
 		pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{
 			Type: "datapower.ibm.com/objects-healthy", Status: "False", Reason: "ObjectsDown",
 			Message: "File not found (CryptoKey shop/tls is down)",
@@ -134,7 +141,8 @@ func awaitAddress(w *world) {
 	var balancer *corev1.Service
 	w.merge(w.service, "spec: {expose: {type: LoadBalancer}}")
 	w.merge(&balancer, `{spec: {type: LoadBalancer},
-  metadata: {namespace: prod, name: gw, creationTimestamp: `+ago(time.Hour)+`}}`)
+  metadata: {namespace: prod, name: gw, managedFields: [{manager: operator, operation: Apply, apiVersion: v1,
+    fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:type": {}}}, time: `+ago(time.Hour)+`}]}}`)
 	w.others = append(w.others, balancer)
 }
 
@@ -148,4 +156,26 @@ func startAgain(w *world) {
 	pods := w.pods
 	all(annotate("stop", "true"), scale(0), (*world).report, annotate("stop", "false"), scale(3))(w)
 	w.pods = pods
+}
+
+// terminate deletes the first pod after it has run for ten minutes.
+func terminate(w *world) {
+	w.merge(w.pods[0], fmt.Sprintf("metadata: {finalizers: [kubelet], creationTimestamp: %s, deletionTimestamp: %s}",
+		ago(10*time.Minute), ago(-time.Minute)))
+}
+
+// evictOnlyGateway drains the node of a service whose pods the operator replaces.
+func evictOnlyGateway(w *world) {
+	w.set.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
+	all(scale(1), (*world).report, failProbe(1, time.Second), terminate)(w)
+}
+
+// missReadinessTimeout is the restart of a gateway that has never been ready.
+var missReadinessTimeout = all(edit("spec: {readinessTimeoutSeconds: 300}"), terminate, unready(1, 5*time.Minute,
+	"containerStatuses: [{name: datapower, state: {running: {startedAt: "+ago(5*time.Minute)+"}}}]"))
+
+func refuseWake(w *world) {
+	all(hibernate, (*world).report, annotate("hibernate", "false"))(w)
+	w.series = nil
+	release("ReleaseFailed", "True", "InstallError", "StatefulSet gw: exceeded quota", "Failed")(w)
 }

@@ -111,7 +111,7 @@ func (w *world) countPods() {
 		if isReady, _ := gatewaypod.Ready(pod); isReady {
 			s.ReadyReplicas++
 		}
-		if pod.Labels[appsv1.StatefulSetRevisionLabel] == s.UpdateRevision {
+		if pod.Labels[appsv1.StatefulSetRevisionLabel] == s.UpdateRevision && pod.DeletionTimestamp == nil {
 			s.UpdatedReplicas++
 		}
 	}
@@ -130,7 +130,7 @@ func (w *world) cluster() client.Client {
 	scheme, err := cli.Scheme()
 	require.NoError(w.t, err)
 	always := func(value string) client.IndexerFunc { return func(client.Object) []string { return []string{value} } }
-	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).
+	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithReturnManagedFields().
 		WithIndex(&corev1.Event{}, "involvedObject.uid", always("set")).
 		WithIndex(&corev1.Event{}, "reason", always("FailedCreate")).
 		WithInterceptorFuncs(interceptor.Funcs{Get: getTrimmed}).Build()

@@ -105,16 +105,3 @@ func (r Revisions) AwaitsRetry() bool {
 	plan := rolloutstate.PlanOf(r.Set)
 	return plan.AwaitsRetry(r.Service) || rolloutstate.VerdictOf(r.Current()).IsRetried(plan.Policy)
 }
-
-// SidecarError returns the error that keeps the sidecar from going on with the rollout, or nil.
-func (r Revisions) SidecarError() *metav1.Condition {
-	if current := r.Current(); current != nil {
-		return meta.FindStatusCondition(current.Status.Conditions, datapower.ConditionError)
-	}
-	// The error may be that the sidecar cannot create the DataPowerRollout.
-	stalled := r.Holds(datapower.ConditionStalled)
-	if stalled != nil && stalled.Reason == datapower.ReasonClusterError {
-		return stalled
-	}
-	return nil
-}

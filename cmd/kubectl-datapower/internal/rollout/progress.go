@@ -35,6 +35,7 @@ const (
 	stoppedReadings = 8
 	notApplied      = "the operator has not applied the latest change yet"
 	notRetried      = "the operator has not begun to repeat the check yet"
+	hibernates      = "Hibernated: to continue, remove the annotation " + datapower.HibernateAnnotation
 )
 
 func newStatus(o cli.Options) *cobra.Command {
@@ -114,63 +115,67 @@ type progress struct {
 	gateways []v1beta1.RolloutGateway // none while Kubernetes replaces them
 }
 
-// progressOf returns the progress. While the sidecar keeps failing, its last report of progress is outdated.
+// progressOf returns the progress of the user's latest change, which may not have reached the StatefulSet.
 func progressOf(r revisions.Revisions) progress {
-	p := reportedProgress(r)
-	if failure := r.SidecarError(); failure != nil && p.state == stateInProgress {
-		p.state, p.reason = stateStopped, failure.Reason+": "+failure.Message
-	}
-	return p
-}
-
-func reportedProgress(r revisions.Revisions) progress {
-	conditions := r.Service.Status.Conditions
-	if failure := r.Failure(); failure != nil {
-		return progress{state: stateStopped, reason: failure.Reason + ": " + failure.Message}
-	}
-	if !r.Applied() {
-		p := progress{state: stateInProgress, reason: notApplied}
-		if meta.IsStatusConditionTrue(conditions, datapower.ConditionError) {
-			p.reason += ": " + meta.FindStatusCondition(conditions, datapower.ConditionError).Message
-		}
-		return p
-	}
-	if r.AwaitsRetry() {
+	switch refusal := r.Failure(); {
+	case refusal != nil:
+		return progress{state: stateStopped, reason: cli.Explain(refusal.Reason, refusal.Message)}
+	case r.Service.Annotations[datapower.HibernateAnnotation] == "true":
+		return progress{state: statePaused, reason: hibernates}
+	case !r.Applied() && meta.IsStatusConditionTrue(r.Service.Status.Conditions, datapower.ConditionError):
+		problem := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionError)
+		return progress{state: stateInProgress, reason: notApplied + ": " + problem.Message}
+	case !r.Applied():
+		return progress{state: stateInProgress, reason: notApplied}
+	case r.AwaitsRetry():
 		return progress{state: stateInProgress, reason: notRetried}
 	}
-	ready := meta.FindStatusCondition(conditions, datapower.ConditionReady)
-	p := progress{state: stateInProgress, reason: ready.Message}
-	current := r.Current()
-	if current != nil && !r.ByKubernetes() {
-		p.gateways = current.Status.Gateways[:min(len(current.Status.Gateways), int(ptr.Deref(r.Set.Spec.Replicas, 1)))]
+	return appliedProgress(r)
+}
+
+// appliedProgress shows what the operator reports about a change that has reached the StatefulSet.
+func appliedProgress(r revisions.Revisions) progress {
+	ready := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionReady)
+	p, desired := progress{state: stateInProgress, reason: ready.Message}, ptr.Deref(r.Set.Spec.Replicas, 1)
+	var step metav1.Condition // The step is empty unless the sidecar is replacing gateways.
+	if current := r.Current(); current != nil && !r.ByKubernetes() {
+		p.gateways = current.Status.Gateways[:min(len(current.Status.Gateways), int(desired))]
 		if !current.Status.WorkComplete {
-			c := ptr.Deref(progressing(current), metav1.Condition{Reason: datapower.ReasonRolloutStarting})
-			p.state, p.reason = stateWhile(r, c), c.Reason+": "+c.Message
-			return p
+			step = ptr.Deref(progressing(current), metav1.Condition{Reason: datapower.ReasonRolloutStarting})
+			p.reason = cli.Explain(step.Reason, step.Message)
 		}
 	}
 	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
 	outdated := r.Set.Status.UpdatedReplicas < r.Set.Status.Replicas && !r.Manual()
-	switch problem := r.Holds(datapower.ConditionError); {
+	switch stall := stallOf(r, step); {
+	case stall != nil && stall.Reason == datapower.ReasonLicenseNotAccepted: // No gateway has the user's version.
+		remedy := ": accept the licence with kubectl edit dp " + r.Service.Name + " -n " + r.Service.Namespace
+		return progress{state: stateStopped, reason: cli.Explain(stall.Reason, stall.Message) + remedy}
+	case stall != nil:
+		p.state, p.reason = stateStopped, cli.Explain(stall.Reason, stall.Message)
+	case step.Reason == datapower.ReasonRolloutPausedByUser:
+		p.state = statePaused
+	case step.Reason != "":
 	case outdated && rolloutstate.PauseRequested(r.Service):
 		p.state, p.reason = statePaused, "Paused: to continue, run kubectl datapower rollout resume"
-	case ready.Status == metav1.ConditionTrue && !outdated:
+	case ready.Status == metav1.ConditionTrue && !outdated && r.Set.Status.ReadyReplicas >= desired:
 		p.state = stateComplete
-	case problem != nil && !awaitsNode(r):
-		p.state, p.reason = stateStopped, problem.Reason+": "+problem.Message
 	}
 	return p
 }
 
-// stateWhile returns the state of an incomplete rollout that has this condition Progressing.
-func stateWhile(r revisions.Revisions, c metav1.Condition) state {
+// stallOf returns the condition that says why the rollout needs the user, or nil.
+func stallOf(r revisions.Revisions, step metav1.Condition) *metav1.Condition {
+	isStop := step.Status == metav1.ConditionFalse && step.Reason != datapower.ReasonRolloutPausedByUser
 	switch {
-	case c.Status != metav1.ConditionFalse, c.Reason == datapower.ReasonGatewayFailed && awaitsNode(r):
-		return stateInProgress
-	case c.Reason == datapower.ReasonRolloutPausedByUser:
-		return statePaused
+	case awaitsNode(r) && (!isStop || step.Reason == datapower.ReasonGatewayFailed):
+		return nil
+	case isStop:
+		return &step
+	case step.Reason == "" && r.Holds(datapower.ConditionReconciling) == nil: // An earlier operator sets only Error.
+		return cmp.Or(r.Holds(datapower.ConditionStalled), r.Holds(datapower.ConditionError))
 	}
-	return stateStopped
+	return r.Holds(datapower.ConditionStalled)
 }
 
 // awaitsNode reports whether the only problem is a pod without a node. An autoscaler may add one.

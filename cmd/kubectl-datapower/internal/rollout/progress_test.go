@@ -108,3 +108,54 @@ func TestAPauseFailsOnlyAWatchWhateverTheMessageSays(t *testing.T) {
 		})
 	}
 }
+
+func TestAVersionWithoutItsLicenceFailsAndIsNotAccepted(t *testing.T) {
+	s := Running(2, "False")
+	s.Status.Conditions = append(s.Status.Conditions,
+		metav1.Condition{Type: "Stalled", Status: "True", Reason: "LicenseNotAccepted", Message: "why"})
+	u := newTerminal(t, s, StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType), Rollout(2, true))
+	assert.ErrorContains(t, u.Run("rollout", "status", "gw"), "the rollout is stopped: LicenseNotAccepted: why")
+	assert.NotContains(t, u.Out.String(), "Updated")
+
+	before := ServiceOf(t, u)
+	err := u.Run("rollout", "accept", "gw", "--yes")
+	assert.ErrorIs(t, err, ErrNotAcceptable)
+	assert.ErrorContains(t, err, "kubectl edit dp gw -n prod")
+	assert.Equal(t, before, ServiceOf(t, u))
+}
+
+func TestHibernationEndsAWatchBeforeItsTimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := Running(2, "False")
+		s.Annotations = map[string]string{datapower.HibernateAnnotation: "true"}
+		u := newTerminal(t, s)
+		require.NoError(t, u.Run("rollout", "status", "gw"))
+		assert.Contains(t, u.Out.String(), "stopped\nReason    Hibernated: ")
+		assert.ErrorIs(t, u.Run("rollout", "status", "gw", "--timeout", "1h"), ErrStopped)
+	})
+}
+
+func TestAnUngatedUpdateWithoutAReadyGatewayFollowsTheOperator(t *testing.T) {
+	for name, c := range map[string]struct {
+		ready   metav1.ConditionStatus
+		reasons map[string]string
+		want    string
+	}{
+		"Ready is outdated": {"True", nil, "in progress"},
+		"the gateway fails": {"False", map[string]string{"Error": "Bad", "Stalled": "Bad"}, "stopped"},
+		"a correction runs": {"False", map[string]string{"Error": "Bad", "Reconciling": "Changing"}, "in progress"},
+		"a node may be added": {
+			"False", map[string]string{"Error": "Unschedulable", "Stalled": "Unschedulable"}, "in progress",
+		},
+	} {
+		s, set := Running(2, c.ready), StatefulSet("gw-2", appsv1.RollingUpdateStatefulSetStrategyType)
+		set.Status.ReadyReplicas = 0
+		for conditionType, reason := range c.reasons {
+			s.Status.Conditions = append(s.Status.Conditions,
+				metav1.Condition{Type: conditionType, Status: "True", Reason: reason})
+		}
+		u := newTerminal(t, s, set)
+		assert.ErrorIs(t, u.Run("rollout", "status", "gw"), map[string]error{"stopped": ErrStopped}[c.want], name)
+		assert.Contains(t, u.Out.String(), "prod/gw: "+c.want+"\n", name)
+	}
+}

@@ -4,6 +4,7 @@ package status
 
 import (
 	"cmp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -21,24 +22,32 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 	type conditions = []metav1.Condition
 	for name, c := range map[string]struct {
 		conditions conditions
-		peering    string // The reason of PeeringHealthy=Unknown.
+		peering    string // The status and the reason of PeeringHealthy.
 		pause      string // The value of the annotation that pauses reconciliation.
 		want       []string
 		nextStep   string
 	}{
-		"a healthy service":  {conditions: conditions{{Type: "Error", Status: "False"}}, peering: "NotMonitored"},
-		"a starting service": {conditions: conditions{holds("Pending", "StatefulSetNotReady")}, peering: "PodNotReady"},
+		"a healthy service": {
+			conditions: conditions{{Type: "Error", Status: "False"}}, peering: "Unknown NotMonitored",
+		},
+		"a starting service": {
+			conditions: conditions{holds("Pending", "StatefulSetNotReady")}, peering: "Unknown PodNotReady",
+		},
 		"a missing Secret": {
 			conditions: conditions{holds("Pending", "ReferenceNotFound")},
 			want:       []string{"ReferenceNotFound"}, nextStep: "kubectl edit dp gw -n prod",
 		},
 		"a rejected change": {
-			conditions: conditions{warning, holds("Error", "Unschedulable"), holds("Stalled", "GatewayFailed")},
+			conditions: conditions{warning, holds("Stalled", "GatewayFailed")},
 			want:       []string{"GatewayFailed"}, nextStep: "kubectl datapower rollout undo gw -n prod",
+		},
+		"a rejected change beside a failed pod": {
+			conditions: conditions{holds("Error", "Unschedulable"), condition("Stalled", "GatewayFailed", "why")},
+			want:       []string{"Unschedulable", "GatewayFailed"}, nextStep: "kubectl edit dp gw -n prod",
 		},
 		"a failed request": {
 			conditions: conditions{holds("Stalled", "RequestFailed")},
-			want:       []string{"RequestFailed"}, nextStep: "kubectl datapower test gw -n prod",
+			want:       []string{"RequestFailed"}, nextStep: "kubectl datapower rollout undo gw -n prod",
 		},
 		"a canary outside of its peering": {
 			conditions: conditions{holds("Stalled", "PeeringNotJoined")},
@@ -49,7 +58,7 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			want:       []string{"PeeringIncompatible"}, nextStep: "kubectl datapower rollout undo gw -n prod",
 		},
 		"a pod that is not ready": {
-			conditions: conditions{holds("Error", "PodNotReady")}, peering: "PodNotReady",
+			conditions: conditions{holds("Error", "PodNotReady")}, peering: "Unknown PodNotReady",
 			want: []string{"PodNotReady"}, nextStep: "kubectl datapower logs gw -n prod",
 		},
 		"a pod that does not start": {
@@ -60,7 +69,7 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			conditions: conditions{holds("Error", "New")}, want: []string{"New"}, nextStep: "kubectl describe dp gw",
 		},
 		"a pause, and peering without access": {
-			conditions: conditions{warning, holds("Reconciling", "Paused")}, peering: "CredentialsRefused",
+			conditions: conditions{warning, holds("Reconciling", "Paused")}, peering: "False CredentialsRefused",
 			want: []string{"Paused", "CredentialsRefused"}, nextStep: "kubectl datapower rollout resume gw -n prod",
 		},
 		"a pause, and a lost revision": {
@@ -96,11 +105,15 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			s := Screen{Service: ServiceView{Namespace: "prod", Name: "gw", Conditions: c.conditions}}
 			s.Object = Service()
 			s.Object.Annotations = map[string]string{datapower.PauseAnnotation: cmp.Or(c.pause, "false")}
-			if c.peering != "" {
-				s.Peering.Conditions = conditions{{Type: "PeeringHealthy", Status: "Unknown", Reason: c.peering}}
+			if status, reason, isSet := strings.Cut(c.peering, " "); isSet {
+				s.Peering.Conditions = conditions{
+					{Type: "PeeringHealthy", Status: metav1.ConditionStatus(status), Reason: reason,
+						Message: "no access"},
+				}
 			}
 			var reasons []string
-			for i, problem := range diagnose(s) {
+			problems, _ := diagnose(s)
+			for i, problem := range problems {
 				if reasons = append(reasons, problem.Reason); i == 0 {
 					assert.Contains(t, problem.NextStep, c.nextStep)
 				}

@@ -28,15 +28,15 @@ func NewCommand(o cli.Options) *cobra.Command {
 func Write(w io.Writer, s Screen, now time.Time) {
 	writeService(w, s)
 	writePods(w, s.Pods, now)
-	writePeering(w, s.Peering, now)
-	writeEvents(w, s.Events, now)
+	writePeering(w, s.Peering, s.shown, now)
+	writeEvents(w, s.Events, s.shown, now)
 }
 
 func NewPeering(o cli.Options) *cobra.Command {
 	return newScreen(o, "peering NAME", "Show the state of gateway peering at the monitor's last inspection",
 		func(s Screen) any { return s.Peering },
 		func(w io.Writer, s Screen, now time.Time) {
-			writePeering(w, s.Peering, now)
+			writePeering(w, s.Peering, nil, now)
 			writeConditions(w, s.Peering.Conditions)
 		})
 }
@@ -70,9 +70,17 @@ func writeService(w io.Writer, s Screen) {
 		version += " (" + s.Service.Reconciled + ")"
 	}
 	fmt.Fprintf(w, "Service   %s/%s: %s, %d of %d gateways ready, version %s\n",
-		s.Service.Namespace, s.Service.Name, cmp.Or(s.Service.Phase, "no phase yet"), s.Service.Ready, s.Service.Desired, version)
+		s.Service.Namespace, s.Service.Name, cmp.Or(s.Service.Phase, "no phase yet"),
+		s.Service.Ready, s.Service.Desired, version)
+	serving := "no" // The pods decide, because the condition is outdated while the operator is down.
+	if available := s.condition(datapower.ConditionAvailable); s.Service.Ready > 0 {
+		serving = "yes"
+	} else if available.Status == metav1.ConditionFalse {
+		serving += " (" + available.Reason + ")"
+	}
+	fmt.Fprintln(w, "Serving   "+serving)
 	for _, p := range s.Problems {
-		fmt.Fprintf(w, "Problem   %s: %s\nNext step %s\n", p.Reason, p.Message, p.NextStep)
+		fmt.Fprintf(w, "Problem   %s\nNext step %s\n", cli.Explain(p.Reason, p.Message), p.NextStep)
 	}
 	fmt.Fprintln(w, "Rollout   "+cmp.Or(s.Rollout, "none"))
 	if s.Release != nil {
@@ -80,7 +88,6 @@ func writeService(w io.Writer, s Screen) {
 	} else {
 		fmt.Fprintln(w, "Release   none")
 	}
-	writeConditions(w, s.Service.Conditions)
 }
 
 func writeConditions(w io.Writer, conditions []metav1.Condition) {
@@ -106,38 +113,43 @@ func writePods(w io.Writer, pods []PodView, now time.Time) {
 	})
 }
 
-func writePeering(w io.Writer, p PeeringScreen, now time.Time) {
-	fmt.Fprintf(w, "\nMonitor   %s, peering monitored: %t, healthy: %s (%s)\n", p.Monitor, p.Monitoring, p.Healthy, cmp.Or(p.Reason, "no reason"))
+func writePeering(w io.Writer, p PeeringScreen, shown shownText, now time.Time) {
+	fmt.Fprintf(w, "\nMonitor   %s, peering monitored: %t, healthy: %s (%s)\n",
+		p.Monitor, p.Monitoring, p.Healthy, cmp.Or(p.Reason, "no reason"))
 	switch {
 	case p.InProgress:
 		fmt.Fprintln(w, "Now       inspecting the gateways")
 	case p.Pending:
 		fmt.Fprintln(w, "Now       waiting until the pods stop changing")
 	}
-	if work := p.LastWork; work != nil {
+	if work := p.LastWork; work != nil && !work.Completed.IsZero() {
 		fmt.Fprintf(w, "Last work %s, %s ago: %d stale peers, %d resets\n",
 			work.Result, cli.Age(work.Completed, now), work.StalePeersFound, work.ResetsDone)
 	}
 	if len(p.Gateways) > 0 {
 		cli.Table(w, "GATEWAY\tPEERING\tROLE\tSTATE\tPROBLEM", func(row func(...any)) {
 			for _, g := range p.Gateways {
-				if g.Reason != "" || len(g.Peerings) == 0 {
-					row(g.Name, "-", "-", cmp.Or(g.Reason, "NoPeerings"), cli.Dash(cli.OneLine(g.Message)))
-				}
-				for _, peering := range g.Peerings {
-					role := "replica"
-					if peering.Primary {
-						role = "primary"
-					}
-					state := "Healthy"
-					if peering.Message != "" { // without a reason, the monitor leaves it alone
-						state = datapower.ReasonNotManaged
-					}
-					row(g.Name, peering.Domain+"/"+peering.Name, role, cmp.Or(peering.Reason, state),
-						cli.Dash(problemOf(peering)))
-				}
+				writeGateway(row, g, shown)
 			}
 		})
+	}
+}
+
+func writeGateway(row func(...any), g v1beta2.MonitoredGateway, shown shownText) {
+	if g.Reason != "" || len(g.Peerings) == 0 {
+		row(g.Name, "-", "-", cmp.Or(g.Reason, "NoPeerings"), cli.Dash(shown.omitFrom(g.Message)))
+	}
+	for _, peering := range g.Peerings {
+		role := "replica"
+		if peering.Primary {
+			role = "primary"
+		}
+		state := "Healthy"
+		if peering.Message != "" { // without a reason, the monitor leaves it alone
+			state = datapower.ReasonNotManaged
+		}
+		row(g.Name, peering.Domain+"/"+peering.Name, role, cmp.Or(peering.Reason, state),
+			cli.Dash(shown.omitFrom(problemOf(peering))))
 	}
 }
 
@@ -152,17 +164,17 @@ func problemOf(p v1beta2.MonitoredPeering) string {
 	if p.Message != "" {
 		texts = append(texts, p.Message)
 	}
-	return cli.OneLine(strings.Join(texts, "; "))
+	return strings.Join(texts, "; ")
 }
 
-func writeEvents(w io.Writer, events []EventView, now time.Time) {
+func writeEvents(w io.Writer, events []EventView, shown shownText, now time.Time) {
 	if len(events) == 0 {
 		fmt.Fprintln(w, "\nNo events.")
 		return
 	}
 	cli.Table(w, "LAST\tTYPE\tREASON\tOBJECT\tMESSAGE", func(row func(...any)) {
 		for _, e := range events {
-			row(cli.Age(e.Last, now), e.Type, e.Reason, e.Object, cli.OneLine(e.Message))
+			row(cli.Age(e.Last, now), e.Type, e.Reason, e.Object, cli.Dash(shown.omitFrom(e.Message)))
 		}
 	})
 }

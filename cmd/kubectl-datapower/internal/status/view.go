@@ -40,6 +40,7 @@ type Screen struct {
 	Events  []EventView   `json:"events"`
 	// Object is the service that the screen describes.
 	Object *v1beta3.DataPowerService `json:"-"`
+	shown  shownText
 }
 
 // ServiceView is the summary of a DataPowerService.
@@ -149,12 +150,13 @@ func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 	out := Screen{
 		Service: ServiceView{
 			Namespace: svc.Namespace, Name: svc.Name, Phase: string(svc.Status.Phase), Version: svc.Spec.Version,
-			Desired: ptr.Deref(svc.Spec.Replicas, 1), Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
+			Desired: ptr.Deref(cmp.Or(svc.Status.DesiredReplicas, svc.Spec.Replicas), 1),
+			Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
 		},
 		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
 		Peering: peeringOf(monitor), Object: svc,
 	}
-	// An autoscaler or a stop overrides the spec. A user who may not read the StatefulSet sees the spec's number.
+	// An autoscaler or a stop overrides the spec, and an earlier operator does not report the desired gateways.
 	if set := (&appsv1.StatefulSet{}); c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), set) == nil {
 		out.Service.Desired = ptr.Deref(set.Spec.Replicas, 1)
 	}
@@ -177,7 +179,7 @@ func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 			Object: e.InvolvedObject.Kind + "/" + e.InvolvedObject.Name, Message: e.Message,
 		})
 	}
-	out.Problems = diagnose(out)
+	out.Problems, out.shown = diagnose(out)
 	return out, nil
 }
 

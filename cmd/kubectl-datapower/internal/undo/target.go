@@ -38,6 +38,13 @@ func (u *undo) findTarget(number int64) (undoTarget, error) {
 		"DataPowerService", ErrNoRevision, rolloutstate.RecordName(u.Service.Name))
 }
 
+// awaitsOnlyLicense reports whether the last change is a version whose licence is not accepted. Such a change has no
+// revision, so going back one revision would undo the good change before it.
+func (u *undo) awaitsOnlyLicense() bool {
+	stall, hasCandidate := u.Holds(datapower.ConditionStalled), u.Record != nil && u.Record.HasCandidate()
+	return stall != nil && stall.Reason == datapower.ReasonLicenseNotAccepted && !hasCandidate && !u.Undeployed()
+}
+
 // selects reports whether a rollout has the number. The number 0 selects complete rollouts before the last change.
 func (u *undo) selects(number int64, rollout *v1beta1.DataPowerRollout) bool {
 	if number != 0 {

@@ -4,6 +4,7 @@
 package undo
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -108,6 +109,10 @@ func planUndo(ctx context.Context, c cli.Clients, name string, number int64) (*u
 	}
 	if u.History, err = revisions.ReadHistory(ctx, c, r, sealKey); err != nil {
 		return nil, err
+	}
+	if number == 0 && u.awaitsOnlyLicense() {
+		return nil, fmt.Errorf("%w: the new version has reached no gateway: set spec.version back to %s",
+			ErrNoRevision, cmp.Or(u.Service.Status.RequestedVersion, "its previous value"))
 	}
 	if u.target, err = u.findTarget(number); err != nil {
 		return nil, err

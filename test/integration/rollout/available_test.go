@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestOnlyALostGatewayIsAnOutage(t *testing.T) {
+	for namespace, gate := range map[string]string{"available-gated": gated, "available-plain": "rolloutGate: null"} {
+		t.Run(namespace, func(t *testing.T) {
+			s := start(t, namespace, gate, "replicas: 1")
+			outages := func() string {
+				return s.Kubectl("get", "events", "--field-selector=reason=Outage", "--output=name")
+			}
+			s.promotes(s.desired())
+			s.runs(s.change("dp/gw", newEnv))
+			for annotation, reason := range map[string]string{"stop": "Stopped", "hibernate": "Hibernated"} {
+				s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/"+annotation+"=true")
+				s.Says("dp/gw", "Available", "False "+reason)
+				s.Gone("pod/gw-0")
+				assert.Equal(t, "0/0", s.Field("dp/gw", ".status.gateways"))
+				s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/"+annotation+"-")
+				s.Says("dp/gw", "Available", "True GatewaysReady")
+			}
+			s.Ready("gw")
+			assert.Empty(t, outages())
+
+			s.deny("CREATE", "pods", "false", "run", "probe", "--image=probe")
+			s.Kubectl("delete", "pod/gw-0")
+			s.Says("dp/gw", "Available", "False Outage", "0 of 1")
+			s.Eventually("an event reports the outage", func() bool { return outages() != "" })
+		})
+	}
+}
+
+func TestAVersionWithoutItsLicenceIsUnfinishedAndCannotBeAccepted(t *testing.T) {
+	s := start(t, "new-licence", gated, "replicas: 1")
+	version, pod := s.Field("dp/gw", ".spec.version"), s.uids("pod/gw-0")
+	s.Patch("dp/gw", `{"spec":{"version":"11.0.0.3"}}`)
+	s.Says("dp/gw", "Stalled", "True LicenseNotAccepted")
+	s.Says("dp/gw", "Ready", "False")
+	s.Says("dp/gw", "Available", "True")
+	assert.Contains(t, s.plugin("status gw", 1), "LicenseNotAccepted")
+	assert.Contains(t, s.plugin("accept gw", 1), "kubectl edit dp")
+	assert.Contains(t, s.plugin("undo gw --yes", 1), "set spec.version back to "+version)
+
+	s.Patch("dp/gw", `{"spec":{"version":"`+version+`"}}`)
+	s.Ready("gw")
+	assert.Equal(t, pod, s.uids("pod/gw-0"))
+}
+
+func TestALoadBalancerWithoutAnAddressIsAWarning(t *testing.T) {
+	s := start(t, "no-address", "replicas: 1", "expose: {type: LoadBalancer, ports: [{name: web, port: 8080}]}")
+	setAddresses := func(list string) {
+		s.Kubectl("patch", "service/gw", "--subresource=status", "--type=merge",
+			`--patch={"status":{"loadBalancer":{"ingress":`+list+`}}}`)
+	}
+	s.Says("dp/gw", "Warning", "True", "the load balancer has no address")
+	setAddresses(`[{"hostname":"shop.example"}]`)
+	s.Says("dp/gw", "Warning", "False")
+	setAddresses("null")
+	s.Says("dp/gw", "Warning", "True", "the load balancer has no address")
+}
