@@ -17,7 +17,8 @@ import (
 var ownFields = map[string][]string{
 	"datapowerservices": {
 		"spec.expose", "status.observedGeneration", "status.deployedRelease", "status.summary", "status.rolloutState",
-		"status.refusedObjects",
+		"status.refusedObjects", "status.readyReplicas", "status.desiredReplicas", "status.gateways",
+		"status.warnings", "status.requestedVersion",
 	},
 	"datapowermonitors": {"spec.restManagement", "spec.metrics", "status.observedGeneration", "status.lastWork", "status.gateways"},
 	"datapowerrollouts": {"status.observedGeneration", "status.gateways"},

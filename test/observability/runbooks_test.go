@@ -39,7 +39,7 @@ func TestEachAlertAboutAServiceNamesItAndItsRunbookBeginsWithItsStatus(t *testin
 			continue
 		}
 		if a.Labels["service"] == "" {
-			assert.Regexp(t, `^\(?\w+ by \(namespace, (name, )?service,`, a.Expr, a.Alert)
+			assert.Regexp(t, `^\(?\s*\w+ by \(namespace, (name, )?service,`, a.Expr, a.Alert)
 		}
 		if !strings.Contains(a.Alert, "ExposedAPI") {
 			text, err := os.ReadFile(filepath.Join(root, "docs/runbooks", a.Alert+".md"))
