@@ -34,7 +34,7 @@ func certificateWarnings(in Input) (warnings problems) {
 		found := problem{severity: severityWarning, cause: use.Problem(in.Now), place: use.Place}
 		isNew := in.Record.Stable != nil && !slices.Contains(in.Record.Stable.Certificates, use)
 		switch found.kind = datapower.WarningCertificateExpiring; {
-		case isNew && planOf(in).HoldsChange(): // No client gets this certificate, so nobody must be paged.
+		case isNew && planOf(in).HoldsChange(): // No client gets this certificate, so the alert is not critical.
 			found.kind = datapower.WarningConfiguration
 		case use.IsExpired(in.Now):
 			found.kind = datapower.WarningCertificateExpired

@@ -30,8 +30,8 @@ type Objects struct {
 	// Pods are the pods of Set, ordered by name.
 	Pods []*corev1.Pod
 
-	// namesake is the StatefulSet with the service's name, whoever controls that StatefulSet.
-	namesake types.UID
+	// setUID identifies the StatefulSet with the service's name, even if the service does not control it.
+	setUID types.UID
 }
 
 // Read returns the objects of a service. The error is NotFound only if the service does not exist. After any other
@@ -48,7 +48,7 @@ func Read(ctx context.Context, cache client.Reader, values *config.Service, key 
 	if err := cache.Get(ctx, key, set); client.IgnoreNotFound(err) != nil {
 		return Objects{Service: service}, fmt.Errorf("read the StatefulSet: %w", err)
 	}
-	found := Objects{Service: service, namesake: set.UID}
+	found := Objects{Service: service, setUID: set.UID}
 	if metav1.IsControlledBy(set, service) {
 		found.Pods, err = inspection.Pods(ctx, cache, set)
 		found.Set = rolloutstate.TowardsDesired(set, rolloutstate.PodsOf(found.Pods))
@@ -66,5 +66,5 @@ func (o Objects) HasGateway(pod *corev1.Pod) bool {
 func (o Objects) HadGateway(pod *corev1.Pod) bool {
 	former := metav1.GetControllerOf(pod)
 	return former != nil && former.Kind == "StatefulSet" && former.Name == o.Service.Name &&
-		former.UID != o.namesake && pod.Annotations[revision.LoginAnnotation] != ""
+		former.UID != o.setUID && pod.Annotations[revision.LoginAnnotation] != ""
 }

@@ -178,7 +178,7 @@ func danglingHost(view View) string {
 }
 
 // heldBack returns the desired paths that the operator may hold back, because a revision that can lead lacks their
-// listener. Without a ready pod, an observer cannot tell which revision leads.
+// listener. Without a ready pod, the checker does not know which revision the Service follows.
 func (c *Checker) heldBack() (paths []Entry) {
 	for _, path := range c.desiredPaths {
 		lacks := func(p *pod) bool { return !p.version.Listeners.serve(path) }
