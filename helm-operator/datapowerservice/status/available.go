@@ -57,7 +57,9 @@ func hasFailedToStart(in Input, found problems) bool {
 	hasLostSet := in.StatefulSet == nil && reconciledVersion(in) != ""
 	isFailure := func(p problem) bool {
 		isAboutPods := p.place != "" || p.reason == ReasonFailedCreate || hasLostSet
-		return (p.severity == severityError && isAboutPods) || p.kind == datapower.WarningGateClosed
+		// A starting gateway may fail the gate's first checks, so only the verdict counts.
+		isRejected := p.kind == datapower.WarningGateClosed && planOf(in).Verdict.Rejected()
+		return (p.severity == severityError && isAboutPods) || isRejected
 	}
 	// The sidecar deletes a pod after spec.readinessTimeoutSeconds, which may be before the pod counts as an error.
 	timeout := float64(ptr.Deref(in.Service.Spec.ReadinessTimeoutSeconds, 0))
