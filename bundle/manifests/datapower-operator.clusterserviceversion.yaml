@@ -2580,6 +2580,13 @@ spec:
           all pods are updated, one by one. Since 1.6.'
         displayName: Update Strategy
         path: updateStrategy
+      - description: 'MaxSurge is 1 to start an extra pod during an update, so that
+          the service keeps all its replicas. It cannot be combined with persistent
+          volumes, peering, an HPA or mode manual. Default: 0.'
+        displayName: Max Surge
+        path: updateStrategy.maxSurge
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
       - description: Mode is manual to hold back pods by partition, or automatic to
           update all pods, one by one.
         displayName: Mode

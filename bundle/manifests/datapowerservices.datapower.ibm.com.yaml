@@ -6820,6 +6820,15 @@ spec:
                   Default: all pods are updated, one by one.
                   Since 1.6.
                 properties:
+                  maxSurge:
+                    description: |-
+                      MaxSurge is 1 to start an extra pod during an update, so that the service keeps all its replicas.
+                      It cannot be combined with persistent volumes, peering, an HPA or mode manual.
+                      Default: 0.
+                    format: int32
+                    maximum: 1
+                    minimum: 0
+                    type: integer
                   mode:
                     description: Mode is manual to hold back pods by partition, or
                       automatic to update all pods, one by one.

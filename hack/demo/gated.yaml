@@ -63,10 +63,11 @@ metadata: {name: gated}
 spec:
   license: {accept: true, use: nonproduction, license: L-EYGU-PVGRBC}
   version: 10.6-lts
-  replicas: 2
+  replicas: 1
   resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {cpu: 500m, memory: 2Gi}}
   users: [{name: admin, passwordSecret: gated-admin, accessLevel: privileged}]
   domains: [{name: default, dpApp: {config: [gated], local: [gated-scripts]}}]
+  updateStrategy: {mode: automatic, maxSurge: 1}
   rolloutGate:
     timeoutSeconds: 8
     requests:

@@ -66,22 +66,22 @@ repair_peering() {
 
 reject_change() {
   local uid="$k get pod gated-0 -o 'jsonpath={.metadata.uid}'" before
-  local stable='^gated +Running +True .* 2/2 .*Stable'
+  local stable='^gated +Running +True .* 1/1 .*Stable'
   local script="$k patch configmap gated-scripts -p '{\"data\":{\"hello.js\":\"session.output.write(\\\"TEXT\\\")\"}}'"
-  step "A changed script gives a wrong response. The rollout gate notices that on one gateway, and restores it."
+  step "A changed script gives a wrong response. The gate notices that in an extra pod, and the only gateway serves on."
   show "$k apply -f hack/demo/gated.yaml >/dev/null"
-  show "grep -A3 rolloutGate: hack/demo/gated.yaml" 'bodyContains: hello'
+  show "grep -A4 updateStrategy: hack/demo/gated.yaml" 'maxSurge: 1' 'bodyContains: hello'
   eventually "$k get dp gated" "$stable"
   before=$(eval "$uid")
   show "${script/TEXT/oops}" patched
-  eventually "$k get dp gated -o 'jsonpath={.status.conditions[*].message}'" 'ready: 2/2, updated: 0/2.*is stopped'
+  eventually "$k get dp gated -o 'jsonpath={.status.conditions[*].message}'" 'ready: 1/1, updated: 0/1.*is stopped'
   show_eventually "$k get dp gated -o 'jsonpath={.status.rolloutState}'" '^Rejected$'
   show_eventually "$k get events --field-selector reason=RolloutStopped -o 'jsonpath={.items[0].message}'" \
     'greeting.*in pod gated-1'
-  show_eventually "kubectl datapower test gated -n $ns" '^gated-'{0,1}' +greeting +200 +Passed'
+  show_eventually "kubectl datapower test gated -n $ns" '^gated-0 +greeting +200 +Passed'
   show "kubectl datapower rollout undo gated -n $ns --yes" '^\+session.*hello'
   eventually "$k get dp gated" "$stable"
-  # The other gateway must still have its first pod.
+  # The gateway must still have its first pod.
   attempt 0 "$uid" "^$before$" || fail_step
 }
 

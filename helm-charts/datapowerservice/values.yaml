@@ -144,6 +144,7 @@ podManagementPolicy: Parallel
 
 # -- (object) `mode: manual` does not update pods below `partition`; `mode: automatic` updates all, one by one.
 # `rolloutHistoryLimit` (automatic only) is the number of DataPowerRollouts to keep. 0 keeps all.
+# `maxSurge: 1` (automatic only) starts an extra pod during an update, in each service that allows an extra pod.
 updateStrategy: null
 
 # -- (object) Keeps traffic from the first updated gateway until its objects are as healthy as an old gateway's, and

@@ -23,8 +23,8 @@ func (rules Ignored) pointers(kind string) []string {
 	return out
 }
 
-// covers reports whether a rule ignores the field at a JSON pointer.
-func (rules Ignored) covers(kind, pointer string) bool {
+// Covers reports whether a rule ignores the field at a JSON pointer.
+func (rules Ignored) Covers(kind, pointer string) bool {
 	return slices.ContainsFunc(rules.pointers(kind), func(p string) bool {
 		rule, steps := strings.Split(p, "/"), strings.Split(pointer, "/")
 		return slices.EqualFunc(rule, steps[:min(len(steps), len(rule))], func(r, step string) bool { return r == step || r == "*" })

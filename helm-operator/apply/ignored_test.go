@@ -12,14 +12,14 @@ import (
 func TestARuleCoversItsFieldAndWhatIsBelow(t *testing.T) {
 	rules := Ignored{{Kind: "A", Paths: []string{"/spec/replicas", "/data"}}, {Kind: "*", Paths: []string{"/metadata/labels"}}}
 	for _, pointer := range []string{"/spec/replicas", "/data", "/data/key", "/data/key/deep", "/metadata/labels/x"} {
-		assert.True(t, rules.covers("A", pointer), pointer)
+		assert.True(t, rules.Covers("A", pointer), pointer)
 	}
 	for _, pointer := range []string{"/spec", "/spec/replicasMax", "/database", "/metadata", ""} {
-		assert.False(t, rules.covers("A", pointer), pointer)
+		assert.False(t, rules.Covers("A", pointer), pointer)
 	}
-	assert.False(t, rules.covers("B", "/data"))
-	assert.True(t, rules.covers("B", "/metadata/labels"))
-	assert.False(t, Ignored(nil).covers("A", "/data"))
+	assert.False(t, rules.Covers("B", "/data"))
+	assert.True(t, rules.Covers("B", "/metadata/labels"))
+	assert.False(t, Ignored(nil).Covers("A", "/data"))
 }
 
 func object(t *testing.T, text string) *unstructured.Unstructured {

@@ -41,7 +41,7 @@ func (w Writer) KeepOverrides(desired, live *unstructured.Unstructured) error {
 		isOverridden := slices.ContainsFunc(overridden, func(pointer string) bool {
 			return isAtOrBelow(field, pointer)
 		})
-		isDeclared := fields.isDeclared(field) && w.Ignored.covers(live.GetKind(), field)
+		isDeclared := fields.isDeclared(field) && w.Ignored.Covers(live.GetKind(), field)
 		if isOverridden || isDeclared {
 			copyIfAbsent(desired, live, stepsOf(field))
 		}

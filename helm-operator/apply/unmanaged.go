@@ -130,7 +130,7 @@ func (w Writer) unmanaged(live *unstructured.Unstructured) ([]unmanagedField, er
 	var out []unmanagedField
 	for _, p := range paths {
 		pointer, found := pointerTo(live.Object, p)
-		if found && !w.Ignored.covers(live.GetKind(), pointer) {
+		if found && !w.Ignored.Covers(live.GetKind(), pointer) {
 			out = append(out, unmanagedField{pointer: pointer, display: strings.TrimPrefix(p.String(), ".")})
 		}
 	}

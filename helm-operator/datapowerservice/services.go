@@ -22,6 +22,13 @@ func (s services) Effective(cr *unstructured.Unstructured) (*v1beta3.DataPowerSe
 	return s.decode(cr)
 }
 
+func (s services) MonitorsPeering(
+	ctx context.Context, service *v1beta3.DataPowerService, cluster values.Cluster,
+) (bool, error) {
+	monitor, err := s.monitorOf(ctx, service, cluster)
+	return monitor["peering"] == true, err
+}
+
 // maxRecordedSecrets keeps the record within the size of a ConfigMap.
 const maxRecordedSecrets = 1000
 

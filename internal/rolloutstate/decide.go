@@ -26,15 +26,21 @@ func Decide(r Record, o Observation) Plan {
 				" accepts this change"
 		}
 	}
+	if needsExtraPod(r, o, plan) {
+		plan.ExtraPod = o.Replicas // A stopped service gets 0, which means no extra pod.
+	}
 	isFirstAndSelected := func(pod Pod) bool {
 		return strings.HasSuffix(pod.Name, "-0") && pod.runs(r.Selected) && pod.Ready
 	}
-	if o.Replicas > 1 && (r.Policy.Operated || slices.ContainsFunc(o.Pods, isFirstAndSelected)) {
+	hasSeveralPods := o.Replicas > 1 || plan.ExtraPod > 0
+	if hasSeveralPods && (r.Policy.Operated || slices.ContainsFunc(o.Pods, isFirstAndSelected)) {
 		plan.Selected = r.Selected
 	}
 	if !r.Policy.Operated && plan.Stage == UseDesired {
 		// Kubernetes updates the pods by itself. The StatefulSet is not written again only to show the progress.
-		return Plan{Policy: plan.Policy, Selected: plan.Selected, Splits: plan.Splits, Hash: plan.Hash}
+		return Plan{
+			Policy: plan.Policy, Selected: plan.Selected, Splits: plan.Splits, Hash: plan.Hash, ExtraPod: plan.ExtraPod,
+		}
 	}
 	return plan
 }
@@ -43,7 +49,7 @@ func stateOf(r Record, o Observation) (State, Verdict) {
 	unverified := r.Policy.Gate != nil && r.HasCandidate()
 	upToDate := !r.HasCandidate() && !o.anyOutdated(r.Desired.Name)
 	rejection, added := r.Rejection.Under(r.Policy), r.addedMistakes()
-	obstacle := cmp.Or(obstacleAmong(added, o.Replicas), r.expiryObstacle(o))
+	obstacle := cmp.Or(obstacleAmong(added, o.Replicas == 1 && !r.Policy.Surge), r.expiryObstacle(o))
 	split := r.peeringObstacle(o)
 	switch {
 	case rejection.Rejected():
@@ -135,5 +141,6 @@ func mayCreateCanary(r Record, o Observation, keep Stage) bool {
 		return false // Kubernetes needs only a moment for either. The template may also turn out to be the stable one.
 	}
 	isAllowedAlready := o.Set.Plan.Stage == UseDesired && o.Set.Plan.Hash == r.Desired.Hash
-	return (o.Set.InSync || isAllowedAlready) && o.Replicas <= o.Set.Replicas && o.terminating() <= 1
+	createsAtMostOnePod := o.Replicas <= o.Set.Replicas && o.terminating() <= 1
+	return (o.Set.InSync || isAllowedAlready) && createsAtMostOnePod && !wouldTakeCanaryRole(r, o, isAllowedAlready)
 }

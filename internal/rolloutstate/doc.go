@@ -36,6 +36,16 @@
 // gateways with an expired certificate. Without a gate, a change goes straight to Progressing. With or without a gate,
 // [Record.Refusal] keeps a change from being recorded if the change adds a key that does not match its certificate.
 //
+// # The extra pod
+//
+// With [Policy.Surge], the StatefulSet has one more replica while a rollout needs it: see [Plan.ExtraPod]. The replicas
+// rise once the stage UseDesired is in effect and all gateways serve, so the extra pod starts from the candidate, and
+// is the canary of step 2. [Plan.AwaitsExtraPod] keeps each ready gateway until enough others are ready. An outdated
+// gateway that is not ready is replaced without an extra pod.
+//
+// The extra pod is a count, and not a role. It may be the only gateway that serves, so a ready extra pod stays until
+// all lower ordinals are ready.
+//
 // # Peerings
 //
 // With or without a gate, a candidate is Blocked if its gateways could not join a group of a peering that has data. The

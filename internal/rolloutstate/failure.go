@@ -18,7 +18,7 @@ var failedChecks = []string{
 // followCanary remembers the check that the canary is failing, and rejects the candidate if that canary disappears.
 // After a scale-down, the next canary could otherwise replace the last gateway.
 func (r Record) followCanary(o Observation) Record {
-	last := r.Failure.Under(r.Policy)
+	last, lackedRoom := r.Failure.Under(r.Policy), r.Failure.LacksRoom
 	r.Failure = Verdict{}
 	if r.Policy.Gate == nil || !r.HasCandidate() || r.Rejection.Under(r.Policy).Rejected() {
 		return r
@@ -30,6 +30,8 @@ func (r Record) followCanary(o Observation) Record {
 		if pod.runs(r.Desired.Name) && slices.Contains(failedChecks, pod.GateReason) {
 			r.Failure = r.Policy.Reject(pod.GateReason,
 				pod.GateMessage+"; the rollout gate found this in pod "+pod.Name+", which was then deleted")
+			// After maxSurge: 0, the extra pod outlives its plan for a moment.
+			r.Failure.LacksRoom = (o.Set != nil && o.Set.Plan.LacksRoomFor(pod)) || (lackedRoom && pod.Unscheduled)
 		}
 	}
 	if r.Failure.Reason == datapower.ReasonPortClosed {

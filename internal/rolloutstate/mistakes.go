@@ -10,11 +10,11 @@ import (
 )
 
 // obstacleAmong returns why added mistakes keep a candidate from being tried on a canary, or "".
-func obstacleAmong(added []Mistake, replicas int32) string {
+func obstacleAmong(added []Mistake, replacesOnlyGateway bool) string {
 	if at := slices.IndexFunc(added, func(m Mistake) bool { return m.Hidden }); at >= 0 {
 		return added[at].causeFirst() + "; a canary would not show this mistake"
 	}
-	if len(added) > 0 && replicas == 1 {
+	if len(added) > 0 && replacesOnlyGateway {
 		return added[0].causeFirst() + "; the change would take objects of the only gateway down"
 	}
 	return ""

@@ -17,7 +17,7 @@ type Observation struct {
 	Set *Set
 	// Pods are all pods of the service, also those that a deleted StatefulSet has left behind.
 	Pods []Pod
-	// Replicas is the number of pods that the service should have.
+	// Replicas is the number of pods that the service should have, without the extra pod.
 	Replicas int32
 	// Paused is true if the user has paused the rollout.
 	Paused bool
@@ -34,7 +34,7 @@ type Observation struct {
 type Set struct {
 	// Plan is the plan that the StatefulSet was last written with.
 	Plan Plan
-	// Replicas is spec.replicas.
+	// Replicas is spec.replicas without the extra pod.
 	Replicas int32
 	// Current and Update are status.currentRevision and status.updateRevision.
 	Current, Update string
@@ -54,6 +54,8 @@ type Pod struct {
 	GateClosed bool
 	// GateReason and GateMessage say why the readiness gate is closed.
 	GateReason, GateMessage string
+	// Unscheduled is true if the scheduler has found no node for the pod.
+	Unscheduled bool
 	// AwaitsData is true if the pod was restored from a backup, and still waits for the data of its volumes.
 	AwaitsData bool
 	// Started is when the gateway's container last started. It is zero unless the container runs.
@@ -72,6 +74,7 @@ func PodOf(pod *corev1.Pod) Pod {
 		Name: pod.Name, Revision: pod.Labels[appsv1.ControllerRevisionHashLabelKey],
 		Ready: ready, Terminating: pod.DeletionTimestamp != nil, GateClosed: gatewaypod.GateClosed(pod),
 		AwaitsData: gatewaypod.AwaitsData(pod), Started: started, GateReason: gate.Reason, GateMessage: gate.Message,
+		Unscheduled: gatewaypod.Condition(pod, corev1.PodScheduled).Status == corev1.ConditionFalse,
 	}
 }
 
@@ -111,11 +114,6 @@ func (o Observation) anyOutdated(revision string) bool {
 	return slices.ContainsFunc(o.Pods, func(pod Pod) bool { return pod.Revision != revision })
 }
 
-func (o Observation) terminating() (count int) {
-	for _, pod := range o.Pods {
-		if pod.Terminating {
-			count++
-		}
-	}
-	return count
+func (o Observation) terminating() int32 {
+	return count(o.Pods, func(pod Pod) bool { return pod.Terminating })
 }

@@ -44,8 +44,8 @@ const (
 // HasStableTemplate reports whether the StatefulSet gets the stable template instead of the desired one.
 func (s Stage) HasStableTemplate() bool { return s == UseStable || s == AdvanceCurrent }
 
-// Plan is the result of [Decide]. While Kubernetes updates the pods by itself, only Policy, Selected, Splits and
-// Hash are set.
+// Plan is the result of [Decide]. While Kubernetes updates the pods by itself, only Policy, Selected, Splits,
+// ExtraPod and Hash are set.
 type Plan struct {
 	State State `json:"state,omitempty"`
 	Stage Stage `json:"stage,omitempty"`
@@ -66,6 +66,8 @@ type Plan struct {
 	IsNarrowed bool `json:"isNarrowed,omitempty"`
 	// Splits are the pairs of revisions in use that cannot peer. See [Plan.SameGroup].
 	Splits []Split `json:"splits,omitempty"`
+	// ExtraPod is the ordinal of the pod that the StatefulSet has in addition to the service's replicas, or 0 for none.
+	ExtraPod int32 `json:"extraPod,omitempty"`
 	// Hash identifies the template in the StatefulSet.
 	Hash string `json:"hash,omitempty"`
 }
@@ -100,7 +102,7 @@ func (p Plan) MayReplace(target string, pods []Pod) bool {
 
 // AwaitsService reports whether a pod must stay until the client Service selects the other ready pods.
 func (p Plan) AwaitsService(name string, pods []Pod) bool {
-	serving := slices.DeleteFunc(slices.Clone(pods), func(pod Pod) bool { return !pod.Ready || pod.Terminating })
+	serving := slices.DeleteFunc(slices.Clone(pods), func(pod Pod) bool { return !pod.serves() })
 	if p.IsNarrowed {
 		return slices.ContainsFunc(serving, func(pod Pod) bool { return pod.Name == name })
 	}

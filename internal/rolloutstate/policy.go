@@ -26,6 +26,10 @@ type Policy struct {
 	Retry string `json:"retry,omitempty"`
 	// Operated is true if the sidecar replaces the pods, and false if Kubernetes does.
 	Operated bool `json:"operated,omitempty"`
+	// Surge is true if an extra pod runs during a rollout, so that the service keeps all its replicas.
+	Surge bool `json:"surge,omitempty"`
+	// SurgeConflict says why the running service gets no extra pod, although its own spec asks for one.
+	SurgeConflict string `json:"surgeConflict,omitempty"`
 	// Manual is true if the user sets the partition.
 	Manual bool `json:"manual,omitempty"`
 	// Partition is the user's partition in manual mode.
@@ -33,18 +37,19 @@ type Policy struct {
 }
 
 // PolicyOf returns the policy of a service with its effective spec. operated says who replaces the pods if there is
-// neither a gate nor manual mode: the chart renders OnDelete for the sidecar exactly if the peering is monitored.
+// no gate, no extra pod and no manual mode: the chart then renders OnDelete exactly if the peering is monitored.
 func PolicyOf(service *v1beta3.DataPowerService, operated bool) Policy {
 	if Manual(service) {
 		return Policy{Manual: true, Partition: ptr.Deref(service.Spec.UpdateStrategy.Partition, 0)}
 	}
+	policy := Policy{Surge: AsksForSurge(&service.Spec) && len(SurgeConflicts(&service.Spec)) == 0}
 	if service.Spec.RolloutGate != nil {
 		gate := *service.Spec.RolloutGate
-		digest := RequestsDigest(gate.Requests)
-		gate.Requests = nil
-		return Policy{Gate: &gate, Requests: digest, Ports: expose.TargetPorts(&service.Spec), Operated: true}
+		policy.Requests, gate.Requests = RequestsDigest(gate.Requests), nil
+		policy.Gate, policy.Ports = &gate, expose.TargetPorts(&service.Spec)
 	}
-	return Policy{Operated: operated}
+	policy.Operated = operated || policy.Gate != nil || policy.Surge
+	return policy
 }
 
 // RequestsDigest identifies the requests of a rollout gate. It is empty if there are none.

@@ -9,7 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/successor"
@@ -55,6 +54,11 @@ func (r Record) StatefulSetFor(plan Plan) (*unstructured.Unstructured, error) {
 	strategy := plan.Stage.Strategy()
 	if plan.KeepsFirstPod() {
 		strategy = rolling(1)
+	} else if strategy == nil && plan.Policy.Surge { // An older copy of the chart does not know maxSurge.
+		strategy = UseStable.Strategy()
+	}
+	if plan.ExtraPod > 0 && err == nil {
+		err = unstructured.SetNestedField(set.Object, int64(plan.ExtraPod)+1, "spec", "replicas")
 	}
 	if strategy != nil && err == nil {
 		err = unstructured.SetNestedField(set.Object, strategy, "spec", "updateStrategy")
@@ -104,7 +108,7 @@ func NextRevision(set *appsv1.StatefulSet) string {
 // SetOf summarizes a StatefulSet.
 func SetOf(set *appsv1.StatefulSet) *Set {
 	return &Set{
-		Plan: PlanOf(set), Replicas: ptr.Deref(set.Spec.Replicas, 1),
+		Plan: PlanOf(set), Replicas: ReplicasOf(set),
 		Current: set.Status.CurrentRevision, Update: set.Status.UpdateRevision,
 		InSync: set.Status.ObservedGeneration == set.Generation,
 	}

@@ -28,6 +28,8 @@ type Verdict struct {
 	Retry string `json:"retry,omitempty"`
 	// Requests is the [Policy.Requests] under which the revision passed or was rejected.
 	Requests string `json:"requests,omitempty"`
+	// LacksRoom is true if the canary was the extra pod, and could not be created or scheduled.
+	LacksRoom bool `json:"lacksRoom,omitempty"`
 	// FirstInstallation is true if the rejected revision has no earlier revision to go back to.
 	FirstInstallation bool `json:"firstInstallation,omitempty"`
 }
@@ -40,6 +42,10 @@ func (v Verdict) Advice(service string) string {
 	if v.FirstInstallation {
 		return v.Message + ": correct the configuration or the request, or run kubectl datapower rollout retry " +
 			"(or accept) " + service
+	}
+	if v.LacksRoom {
+		return v.Message + ": make room and run kubectl datapower rollout retry " + service + ", or undo the change; " +
+			WithoutExtraPod
 	}
 	others := "retry, or accept"
 	if v.Reason == datapower.ReasonLintFailed || v.Reason == datapower.ReasonPeeringIncompatible {
@@ -70,15 +76,16 @@ func (p Policy) Reject(reason, message string) Verdict {
 }
 
 // Under returns the verdict as it applies under a policy. A rejection ends with a retry, when the settings of the gate
-// change, or when the closed port is no longer exposed. The revision is then verified again. A verdict holds only for
-// the requests that it was made with, even if the revision has passed.
+// change, when the closed port is no longer exposed, or when an extra pod without room is no longer needed. The
+// revision is then verified again. A verdict holds only for the requests that it was made with, even if the revision
+// has passed.
 func (v Verdict) Under(policy Policy) Verdict {
 	switch {
 	case policy.Gate == nil, v.Requests != policy.Requests:
 		return Verdict{}
 	case v.Passed:
 		return v
-	case v.IsRetried(policy), v.Ports != "" && v.Ports != fmt.Sprint(policy.Ports):
+	case v.IsRetried(policy), v.LacksRoom && !policy.Surge, v.Ports != "" && v.Ports != fmt.Sprint(policy.Ports):
 		return Verdict{}
 	case v.Settings != settingsOf(policy.Gate), v.Port != 0 && !slices.Contains(policy.Ports, v.Port):
 		return Verdict{}

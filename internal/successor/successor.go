@@ -36,7 +36,7 @@ func Check(ctx context.Context, live client.Reader, writer client.Writer, set *a
 		return checkQuotas(ctx, live, set, previous, "")
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), exceededQuota): // the last admission plugin
 		return checkQuotas(ctx, live, set, cmp.Or(previous, &set.Spec.Template.Spec), err.Error())
-	case strings.Contains(err.Error(), `cannot create resource "pods"`), strings.Contains(err.Error(), "does not support dry run"):
+	case isInconclusive(err):
 		return nil
 	case errors.As(err, &status) && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		switch status.Status().Code {
@@ -45,6 +45,21 @@ func Check(ctx context.Context, live client.Reader, writer client.Writer, set *a
 		}
 	}
 	return fmt.Errorf("create a pod of StatefulSet %s as a dry run: %w", set.Name, err)
+}
+
+// isInconclusive reports whether an error is about the dry run itself, and so says nothing about the pod.
+func isInconclusive(err error) bool {
+	return strings.Contains(err.Error(), `cannot create resource "pods"`) ||
+		strings.Contains(err.Error(), "does not support dry run")
+}
+
+// Objection returns why the namespace forbids one more pod of a StatefulSet, or "" if a dry run shows no reason.
+func Objection(ctx context.Context, writer client.Writer, set *appsv1.StatefulSet) string {
+	err := writer.Create(ctx, podOf(set), client.DryRunAll)
+	if !apierrors.IsForbidden(err) || isInconclusive(err) {
+		return ""
+	}
+	return strings.TrimPrefix(err.Error(), fmt.Sprintf("pods %q is forbidden: ", set.Name+"-0"))
 }
 
 func refusal(cause string) error {

@@ -1,6 +1,6 @@
 // Package rollout is the sidecar's side of the protocol in the package rolloutstate. It replaces outdated gateways one
-// by one if the service has monitored peering or spec.rolloutGate. The work that is left follows from the revisions of
-// the pods, so neither a newer template nor a new process needs special care.
+// by one if the service has monitored peering, spec.rolloutGate or an extra pod. The work that is left follows from the
+// revisions of the pods, so neither a newer template nor a new process needs special care.
 //
 // The rollout gate keeps the first updated gateway from becoming ready until its objects are up. See [Roller.Gate].
 //
@@ -293,10 +293,13 @@ func starting(state State, pod *corev1.Pod) Step {
 		why = "the gateway is running, but did not become ready in time"
 	}
 	if why != "" && !slices.ContainsFunc(gatewaypod.Problems(pod), hasGrace) {
+		remedy := "correct the DataPowerService, or run kubectl datapower rollout undo"
+		if state.Plan.LacksRoomFor(rolloutstate.PodOf(pod)) {
+			remedy += "; " + rolloutstate.WithoutExtraPod
+		}
 		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
-			"%s; pod %s cannot start, and the other gateways are kept: "+
-				"correct the DataPowerService, or run kubectl datapower rollout undo",
-			text.OneLine(why, maxUnknown), pod.Name)}
+			"%s; pod %s cannot start, and the other gateways are kept: %s",
+			text.OneLine(why, maxUnknown), pod.Name, remedy)}
 	}
 	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "pod " + pod.Name + " is not ready yet"}
 	if gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); gate.Status == corev1.ConditionFalse {
@@ -314,6 +317,8 @@ func replace(state State, next *corev1.Pod) Step {
 	switch {
 	case state.Reason != "":
 		return wait(state.Reason, state.Wait)
+	case state.Plan.AwaitsExtraPod(next.Name, state.Set, rolloutstate.PodsOf(state.Pods)):
+		return wait(ReasonReplacingGateway, "waiting for the extra pod")
 	case state.Plan.AwaitsService(next.Name, rolloutstate.PodsOf(state.Pods)):
 		return wait(ReasonReplacingGateway, "waiting until the Service selects the updated pods")
 	case awaitsLoadBalancer(state):

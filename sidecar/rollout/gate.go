@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -17,6 +18,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/successor"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
@@ -149,7 +152,7 @@ func (r *Roller) verify(
 ) (time.Duration, error) {
 	pod := candidate(g)
 	if pod == nil {
-		return r.awaitCanary(ctx, plan, current, memory)
+		return r.awaitCanary(ctx, g, plan, current, memory)
 	}
 	t := trial{
 		pod: pod, timeout: gateTimeout(plan.Policy.Gate), readiness: readinessTimeout(g.Service), start: r.StartTimeout,
@@ -191,7 +194,7 @@ func (r *Roller) verify(
 
 // awaitCanary rejects a candidate whose pod Kubernetes has not created within the gate's timeout.
 func (r *Roller) awaitCanary(
-	ctx context.Context, plan rolloutstate.Plan, current *v1beta1.DataPowerRollout, memory *GateMemory,
+	ctx context.Context, g Gateways, plan rolloutstate.Plan, current *v1beta1.DataPowerRollout, memory *GateMemory,
 ) (time.Duration, error) {
 	if memory.missingSince.IsZero() {
 		return 0, nil
@@ -199,8 +202,15 @@ func (r *Roller) awaitCanary(
 	if wait := max(gateTimeout(plan.Policy.Gate), creationTimeout) - r.Clock.Since(memory.missingSince); wait > 0 {
 		return wait, nil
 	}
-	return 0, r.record(ctx, current, plan.Policy.Reject(ReasonGatewayFailed,
-		"Kubernetes could not create the canary's pod; the StatefulSet's events name the cause"))
+	set, err := r.withTemplate(ctx, g.Set)
+	if err != nil {
+		return 0, err
+	}
+	cause := cmp.Or(successor.Objection(ctx, r.Client, set), "the StatefulSet's events name the cause")
+	verdict := plan.Policy.Reject(ReasonGatewayFailed,
+		"Kubernetes could not create the canary's pod; "+text.OneLine(cause, maxUnknown))
+	verdict.LacksRoom = plan.ExtraPod > 0
+	return 0, r.record(ctx, current, verdict)
 }
 
 // gateTimeout returns how long the canary may fail a check.
@@ -231,6 +241,7 @@ func (r *Roller) conclude(
 	}
 	verdict := policy.Reject(result.reason, message)
 	verdict.Port, verdict.FirstInstallation = result.port, plan.FirstInstallation
+	verdict.LacksRoom = plan.LacksRoomFor(rolloutstate.PodOf(pod))
 	return 0, r.record(ctx, current, verdict)
 }
 

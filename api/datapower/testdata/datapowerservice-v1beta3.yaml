@@ -134,7 +134,7 @@ spec:
           annotations: {example.com/a: b}
         ingress: {host: api.example.com, tlsSecret: api-tls, className: internal, annotations: {example.com/a: b}}
   createServiceBinding: automatic
-  updateStrategy: {mode: manual, partition: 0, rolloutHistoryLimit: 0}
+  updateStrategy: {mode: manual, partition: 0, maxSurge: 0, rolloutHistoryLimit: 0}
   cryptoMode: fips-140-3-l1
   rbm: {passwordHashAlgorithm: sha256}
   snmp:

@@ -260,6 +260,14 @@ type UpdateStrategy struct {
 	// +kubebuilder:validation:Minimum=0
 	Partition *int32 `json:"partition,omitempty"`
 
+	// MaxSurge is 1 to start an extra pod during an update, so that the service keeps all its replicas.
+	// It cannot be combined with persistent volumes, peering, an HPA or mode manual.
+	// Default: 0.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=1
+	MaxSurge *int32 `json:"maxSurge,omitempty"`
+
 	// RolloutHistoryLimit is the number of DataPowerRollouts to keep when mode is automatic; 0 keeps all.
 	// Default: 10.
 	// +optional

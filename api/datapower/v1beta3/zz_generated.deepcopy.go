@@ -1629,6 +1629,11 @@ func (in *UpdateStrategy) DeepCopyInto(out *UpdateStrategy) {
 		*out = new(int32)
 		**out = **in
 	}
+	if in.MaxSurge != nil {
+		in, out := &in.MaxSurge, &out.MaxSurge
+		*out = new(int32)
+		**out = **in
+	}
 	if in.RolloutHistoryLimit != nil {
 		in, out := &in.RolloutHistoryLimit, &out.RolloutHistoryLimit
 		*out = new(int32)

@@ -88,6 +88,15 @@ maximum is not scaled. The user's maximum is for the limit, which the autoscaler
 {{- toJson $bounds -}}
 {{- end -}}
 
+{{/* "true" when the operator starts an extra pod during an update, else "". Volumes and an HPA rule that out. */}}
+{{- define "datapowerservice.surge" -}}
+{{- $surge := and (gt (int64 (.Values.updateStrategy).maxSurge) 0) (ne (include "datapowerservice.autoscaling" .) "HPA") -}}
+{{- range .Values.storage -}}
+{{- $surge = and $surge (ne .type "persistent") -}}
+{{- end -}}
+{{- if $surge }}true{{ end -}}
+{{- end -}}
+
 {{/*
 Update strategy of the StatefulSet. With OnDelete the operator deletes the pods one by one, after it moved the primaries
 of their gateway peerings away, and as far as the rollout gate allows. operator.hold is deprecated: the operator stages
@@ -103,7 +112,7 @@ rollingUpdate:
 type: RollingUpdate
 rollingUpdate:
   partition: 2147483647
-{{- else if or (kindIs "map" .Values.rolloutGate) (include "datapowerservice.monitor.peering" .) -}}
+{{- else if or (kindIs "map" .Values.rolloutGate) (include "datapowerservice.monitor.peering" .) (include "datapowerservice.surge" .) -}}
 type: OnDelete
 {{- else -}}
 type: RollingUpdate

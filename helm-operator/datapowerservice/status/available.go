@@ -20,7 +20,7 @@ func gatewaysOf(in Input) (ready, desired int32) {
 	case isAsleep(in), isStopped(in):
 		return 0, 0
 	case in.StatefulSet != nil:
-		return in.StatefulSet.Status.ReadyReplicas, desiredReplicas(in.StatefulSet)
+		return withoutExtraPod(in.StatefulSet, in.StatefulSet.Status.ReadyReplicas), desiredReplicas(in.StatefulSet)
 	}
 	return 0, ptr.Deref(in.Service.Spec.Replicas, 1)
 }
@@ -37,7 +37,8 @@ func availability(in Input, r rollout, found problems) explanation {
 	count, state := fmt.Sprintf("%d of %d gateways are ready", ready, desired), plannedState(in, r, found)
 	before := find(in.Service.Status.Conditions, datapower.ConditionAvailable).Reason
 	isRollingOut := state == rolloutstate.Verifying || state == rolloutstate.Progressing
-	isPlanned := desired == 1 && (isRollingOut || (state == rolloutstate.Stable && r.changing))
+	restartsOnlyGateway := desired == 1 && !planOf(in).Policy.Surge
+	isPlanned := restartsOnlyGateway && (isRollingOut || (state == rolloutstate.Stable && r.changing))
 	isLost := before == datapower.ReasonOutage || (before == datapower.ReasonGatewaysReady && !isPlanned)
 	switch {
 	case ready > 0:

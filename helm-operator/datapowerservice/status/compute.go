@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -160,14 +161,15 @@ const missingPodsDelay = 5 * time.Second
 
 // lacksPods reports whether the StatefulSet controller still has to create pods.
 func lacksPods(set *appsv1.StatefulSet) bool {
-	return set != nil && set.Status.ObservedGeneration >= set.Generation && set.Status.Replicas < desiredReplicas(set)
+	return set != nil && set.Status.ObservedGeneration >= set.Generation &&
+		set.Status.Replicas < ptr.Deref(set.Spec.Replicas, 1)
 }
 
 func existingReplicas(in Input) int32 {
 	if in.StatefulSet == nil {
 		return 0
 	}
-	return in.StatefulSet.Status.Replicas
+	return withoutExtraPod(in.StatefulSet, in.StatefulSet.Status.Replicas)
 }
 
 func labelSelector(in Input) string {

@@ -33,7 +33,11 @@ func podProblems(in Input, others int) problems {
 	var found podFindings
 	for _, pod := range live {
 		for _, obstacle := range gatewaypod.Problems(&pod) {
-			found.add(pod.Name, startProblem(obstacle))
+			p := startProblem(obstacle)
+			if planOf(in).LacksRoomFor(rolloutstate.PodOf(&pod)) {
+				p.remedy = rolloutstate.WithoutExtraPod
+			}
+			found.add(pod.Name, p)
 		}
 		found.add(pod.Name, restoreProblems(&pod, in.Now)...)
 	}

@@ -115,7 +115,7 @@ func warn(kind string, messages ...string) (found problems) {
 func problemsOf(in Input, r rollout) problems {
 	found := releaseProblems(in)
 	if in.Refusal != "" {
-		found = append(found, problem{reason: ReasonFailedCreate, cause: in.Refusal})
+		found = append(found, refusalProblem(in))
 	}
 	halts, held := haltsOf(in, r), heldVersion(in)
 	found = slices.Concat(found, podProblems(in, len(found)), halts, held.with(severityStopped), controlWarnings(in),
@@ -125,7 +125,8 @@ func problemsOf(in Input, r rollout) problems {
 		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...),
 		warn(datapower.WarningInsecure, slices.Concat(advisories(in), peeringWarnings(in), cryptoWarnings(in))...),
 		warn(datapower.WarningConfiguration,
-			slices.Concat(ignoredFields(in), versionWarnings(in), licenseWarnings(in), in.Warnings)...))
+			slices.Concat(ignoredFields(in), surgeWarnings(in), versionWarnings(in), licenseWarnings(in),
+				in.Warnings)...))
 	for i := range found {
 		if in.Now.Before(found[i].waitUntil) {
 			found[i].severity = severityWaiting

@@ -35,7 +35,8 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
 	}
 	desired := desiredReplicas(set)
-	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d", set.Status.ReadyReplicas, desired)
+	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d",
+		withoutExtraPod(set, set.Status.ReadyReplicas), desired)
 	target := updateTarget(set, desired)
 	written := rolloutstate.PlanOf(set) // The mode in the spec may still wait for a missing input.
 	isManual := written.Policy.Manual || (written.Hash == "" && rolloutstate.Manual(in.Service))
@@ -45,6 +46,8 @@ func rolloutOf(in Input) rollout {
 	switch {
 	case unprocessed(in):
 		return rollout{changing: true, message: message + ", the latest change is not processed yet"}
+	case rolloutstate.ExtraPodOf(set) > 0:
+		return rollout{changing: true, updating: true, message: message + ", updating with an extra pod"}
 	case set.Status.UpdatedReplicas < target && hasOutdated(set, in.Pods):
 		return rollout{
 			changing: true, updating: true,
@@ -81,7 +84,7 @@ func hibernated(in Input) bool {
 }
 
 func desiredReplicas(set *appsv1.StatefulSet) int32 {
-	return ptr.Deref(set.Spec.Replicas, 1) // the API server's default
+	return rolloutstate.ReplicasOf(set)
 }
 
 // updateTarget returns the number of pods that are updated. Pods below the partition keep their revision.

@@ -32,6 +32,7 @@ var steps = []step{
 	{"update", "an update fails no request, and the gateways report their load", update},
 	{"ports", "a listener moves to another port, and no request fails", ports},
 	{"responses", "the requests of the rollout gate keep wrong responses from clients", responses},
+	{"surge", "one gateway with an extra pod takes good and bad changes, and no request fails", surge},
 	{"founder", "a peering that is added together with replicas has one group", founder},
 	{"users", "the spec decides who can log in", users},
 	{"domains", "the domain of the domains guide serves", domains},

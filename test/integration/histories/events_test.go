@@ -126,6 +126,8 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 		histories.OutsideScale:      func() { r.scaleFromOutside(number) },
 		histories.WebhookDown:       func() { r.failWebhook(event.Subject) },
 		histories.WebhookUp:         r.mendWebhook,
+		histories.SurgeOff:          func() { r.setMaxSurge(0) },
+		histories.SurgeOn:           func() { r.setMaxSurge(1) },
 		histories.Accept:            r.accept,
 		histories.Undo:              r.undo,
 		histories.Scale:             func() { r.Patch("dp/gw", fmt.Sprintf(`{"spec":{"replicas":%d}}`, number)) },
@@ -154,13 +156,23 @@ func (r *run) readWishes() {
 	r.checker.Desire(version)
 	r.checker.Expose(entriesIn(service))
 	r.checker.Scale(r.wishes.pods(r.setReplicas))
+	if !r.wishes.surges || (!r.inputsInvalid && r.outage == nil) { // Otherwise maxSurge: 1 may not be deployed yet.
+		r.checker.Surge(r.wishes.surges)
+	}
 	r.checker.Pause(service.Annotations[datapower.PauseRolloutAnnotation] == "true")
 }
 
 func (r *run) remove(object client.Object, name string, options ...client.DeleteOption) {
 	object.SetNamespace(r.Namespace)
 	object.SetName(name)
+	r.checker.Disturb()
 	require.NoError(r, client.IgnoreNotFound(r.Kube.Delete(r.Context(), object, options...)))
+}
+
+func (r *run) setMaxSurge(pods int) {
+	if r.history.Shape.Surge {
+		r.Patch("dp/gw", fmt.Sprintf(`{"spec":{"updateStrategy":{"maxSurge":%d}}}`, pods))
+	}
 }
 
 // writeFile changes a file of the ConfigMap shop, or without commands removes it. If the ConfigMap was deleted, the

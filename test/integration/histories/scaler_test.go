@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 const ignoreDriftAnnotation = "helm.sdk.operatorframework.io/ignore-drift"
@@ -25,6 +26,8 @@ type wishes struct {
 	stopped, hibernated bool
 	// leftToOthers means that an autoscaler or an outside scaler decides the number.
 	leftToOthers bool
+	// surges means that the spec asks for an extra pod, and that nothing rules that pod out.
+	surges bool
 	// wasZero means that the spec has had 0 replicas. The other program may then leave the StatefulSet empty.
 	wasZero bool
 }
@@ -35,6 +38,7 @@ func (w *wishes) read(service *v1beta3.DataPowerService) {
 	w.stopped = service.Annotations[datapower.StopAnnotation] == "true"
 	w.hibernated = service.Annotations[datapower.HibernateAnnotation] == "true"
 	w.leftToOthers = service.Spec.PodAutoScaling != nil || service.Annotations[ignoreDriftAnnotation] != ""
+	w.surges = rolloutstate.AsksForSurge(&service.Spec) && !w.leftToOthers
 }
 
 // pods returns how many pods the service must have while its StatefulSet has a number of replicas.

@@ -54,6 +54,7 @@ func (r *run) install() {
 		"expose: " + toJSON(exposeOf(door.Entries)):                                   shape.Exposed,
 		"podManagementPolicy: OrderedReady":                                           shape.OrderedReady,
 		fmt.Sprintf("updateStrategy: {mode: manual, partition: %d}", shape.Partition): shape.Manual(),
+		"updateStrategy: {mode: automatic, maxSurge: 1}":                              shape.Surge,
 	} {
 		if wanted {
 			spec = append(spec, field)

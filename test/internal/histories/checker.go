@@ -17,8 +17,8 @@ const (
 	// would notice, that the Service selects no unverified pod, and that no pod starts from a version that it must not
 	// have.
 	Safe Property = "safe"
-	// Available means that the operator takes at most one gateway out of service at a time, and that the Service
-	// selects all admitted gateways unless listeners differ.
+	// Available means that the operator takes at most one gateway out of service at a time, or none with an extra pod,
+	// and that the Service selects all admitted gateways unless listeners differ.
 	Available Property = "available"
 	// Live means that all pods get the desired version, or that the status says why not.
 	Live Property = "live"
@@ -78,6 +78,7 @@ type Checker struct {
 	operatorDown  bool
 	operatorSince time.Duration
 
+	surge
 	versions
 	responses
 	frontDoor
@@ -104,6 +105,7 @@ func NewChecker(shape Shape, grace time.Duration) *Checker {
 	return &Checker{
 		shape: shape, grace: grace, replicas: shape.Replicas, versions: newVersions(), responses: newResponses(shape),
 		pods: map[int]*pod{}, takenDown: map[int]bool{}, deletions: map[podOfVersion]int{}, kept: map[string]string{},
+		surge:     surge{keepsReplicas: shape.Surge},
 		frontDoor: frontDoor{answered: map[string]Entry{}, abandoned: map[int]bool{}},
 	}
 }
@@ -149,8 +151,11 @@ func (c *Checker) Pause(paused bool) {
 
 // Scale records how many pods the user wants. A service that is stopped or hibernated has 0.
 func (c *Checker) Scale(replicas int) {
+	if replicas != c.replicas {
+		c.Disturb()
+	}
 	c.replicas = replicas
-	for ordinal := replicas; ordinal < MaxReplicas; ordinal++ {
+	for ordinal := replicas; ordinal < MaxPods; ordinal++ {
 		delete(c.takenDown, ordinal)
 	}
 	c.newAttempt()

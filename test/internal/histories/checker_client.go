@@ -120,9 +120,9 @@ func (c *Checker) notOperated(view View) string {
 		return "" // Hibernation deletes no pod that the user has orphaned.
 	case !view.HasSet:
 		return "the StatefulSet is not created again"
-	case view.SetReplicas != c.replicas:
+	case !c.isWantedNumber(view.SetReplicas):
 		return fmt.Sprintf("the StatefulSet has %d replicas instead of %d", view.SetReplicas, c.replicas)
-	case len(c.pods) != c.replicas && c.readyPods() == len(c.pods):
+	case !c.isWantedNumber(len(c.pods)) && c.readyPods() == len(c.pods):
 		// With OrderedReady, a pod that is not ready keeps Kubernetes from creating and deleting others.
 		return "the StatefulSet is correct, but " + c.describePods()
 	}

@@ -40,7 +40,7 @@ func (c *Checker) checkPodOfCandidate(ordinal int, candidate Version) {
 	if !candidate.Gated || !c.desired.Gated {
 		return
 	}
-	for other := range MaxReplicas {
+	for other := range MaxPods {
 		if p := c.pods[other]; p != nil && other != ordinal && p.version == candidate && c.hadTime(p.created) {
 			c.secondCanaries = append(c.secondCanaries, secondCanary{podOfVersion{ordinal, candidate}, other, c.now})
 		}
@@ -106,6 +106,7 @@ func (c *Checker) PodDeleted(ordinal int, byOperator bool) {
 	}
 	delete(c.pods, ordinal)
 	c.promoteWhatAllPodsRun()
+	c.checkCapacity(ordinal, p, byOperator)
 	if !byOperator {
 		delete(c.takenDown, ordinal)
 		c.newAttempt()
@@ -119,7 +120,7 @@ func (c *Checker) PodDeleted(ordinal int, byOperator bool) {
 	if !p.ready || ordinal >= c.replicas {
 		return
 	}
-	for other := range MaxReplicas {
+	for other := range MaxPods {
 		if c.takenDown[other] {
 			c.violate(Available, "second-gateway-down",
 				"the operator deletes the ready pod %d before pod %d, which it also deleted, is back", ordinal, other)

@@ -15,6 +15,8 @@ const keptRevisions = 3
 type Rest struct {
 	// Explained is true if the service's conditions say why pods do not run the desired version.
 	Explained bool
+	// IsHindered is true if the operator cannot delete pods, for example because the user has orphaned them.
+	IsHindered bool
 	// Revisions is the number of revisions whose objects are stored.
 	Revisions int
 }
@@ -44,6 +46,9 @@ func (c *Checker) HasDesiredPod() (exists, ready bool) {
 func (c *Checker) AtRest(rest Rest) {
 	if !c.Converged() && !rest.Explained {
 		c.violate(Live, "unexplained", "the status gives no reason why %s", c.describePods())
+	}
+	if c.shape.Surge && len(c.pods) > c.replicas && c.readyPods() == len(c.pods) && !rest.IsHindered {
+		c.violate(Live, "extra-pod-stays", "all gateways serve, but %s", c.describePods())
 	}
 	running := map[Version]bool{}
 	for _, p := range c.pods {
@@ -83,7 +88,7 @@ func (c *Checker) Keep(name, fingerprint string) {
 
 func (c *Checker) describePods() string {
 	var pods []string
-	for ordinal := range MaxReplicas {
+	for ordinal := range MaxPods {
 		if p := c.pods[ordinal]; p != nil {
 			pods = append(pods, fmt.Sprintf("%d: %s, ready=%t", ordinal, p.version.Name, p.ready))
 		}

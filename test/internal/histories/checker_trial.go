@@ -40,7 +40,7 @@ func (c *Checker) admittedExcluded(view View) string {
 	if len(view.Ports) == 0 || view.Hibernated || c.listenersDiffer() {
 		return ""
 	}
-	for ordinal := range MaxReplicas {
+	for ordinal := range MaxPods {
 		if p := c.pods[ordinal]; p != nil && p.ready && !slices.Contains(view.Selected, ordinal) {
 			return fmt.Sprintf("the Service leaves out the admitted pod %d, and %s", ordinal, c.describePods())
 		}

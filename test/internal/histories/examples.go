@@ -2,7 +2,8 @@
 
 package histories
 
-// Example is a correct change of one field of the spec. It must fit every [Shape], and every other example.
+// Example is a correct change of one field of the spec. It must fit every other example, and every [Shape] for
+// which [Generate] draws it.
 type Example struct {
 	// Value is YAML that is merged into the field. The entries of a list are appended.
 	Value string

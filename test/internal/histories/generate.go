@@ -67,6 +67,8 @@ var allOdds = []odds{
 	{kind: WebhookUp, calm: 15, troubled: 15, ends: WebhookDown},
 	{kind: Resume, troubled: 4, ends: Pause},
 	{kind: Start, calm: 100, troubled: 80, ends: Stop},
+	{kind: SurgeOff, calm: 8, troubled: 8},
+	{kind: SurgeOn, calm: 8, troubled: 8, ends: SurgeOff},
 	{kind: Wake, calm: 100, troubled: 80, ends: Hibernate},
 }
 
@@ -90,7 +92,7 @@ func Generate(seed uint64) History {
 	g := generator{random: rand.New(rand.NewPCG(seed, 0)), inForce: map[Kind]bool{}}
 	h := History{Shape: g.shape()}
 	g.replicas, g.exposed, g.gated = h.Shape.Replicas, h.Shape.Exposed, h.Shape.Gate
-	g.door = h.Shape.FirstDoor()
+	g.door, g.surges = h.Shape.FirstDoor(), h.Shape.Surge
 	g.published = h.Shape.Ingress || h.Shape.Route
 	g.inForce[Expose] = g.exposed
 	for range 4 + g.random.IntN(4) {
@@ -106,6 +108,7 @@ type generator struct {
 	exposed   bool
 	published bool
 	gated     bool
+	surges    bool
 	inForce   map[Kind]bool
 	// door is the front door after the doorEvents that have edited it.
 	door       Door
@@ -129,6 +132,7 @@ func (g *generator) shape() Shape {
 	if s.Replicas > 1 && g.chance(12) {
 		s.Partition = 1 + g.random.IntN(s.Replicas-1)
 	}
+	s.Surge = !s.Peering && !s.Volumes && !s.Manual() && g.chance(60)
 	return s
 }
 
@@ -174,6 +178,9 @@ func (g *generator) subject(kind Kind) string {
 	}
 	if kind == Field && g.chance(50) {
 		subjects = slices.DeleteFunc(subjects, func(s string) bool { return fieldclass.Spec[s] != fieldclass.Support })
+	}
+	if g.surges { // The webhook refuses these two fields together with maxSurge.
+		subjects = slices.DeleteFunc(subjects, func(s string) bool { return s == "peering" || s == "podAutoScaling" })
 	}
 	return oneOf(g, subjects...)
 }
@@ -228,6 +235,8 @@ func (g *generator) weight(o odds) int {
 	case slices.Contains(moves, o.kind) && !g.exposed:
 		return 0
 	case slices.Contains([]Kind{BadResponse, EditRequests}, o.kind) && !g.gated:
+		return 0
+	case o.kind == SurgeOff && (!g.surges || inForce(SurgeOff)):
 		return 0
 	case o.operates && g.hindersOperations():
 		return 3 * o.troubled

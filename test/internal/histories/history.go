@@ -26,6 +26,9 @@ type History struct {
 // MaxReplicas is the largest number of gateways in a history.
 const MaxReplicas = 4
 
+// MaxPods is [MaxReplicas] and the extra pod of an update.
+const MaxPods = MaxReplicas + 1
+
 // Shape is the service at its installation.
 type Shape struct {
 	Replicas int
@@ -45,6 +48,8 @@ type Shape struct {
 	WrongStart bool
 	// Restricted means that the chart values ask for a NetworkPolicy in the mode Restricted.
 	Restricted bool
+	// Surge means that the spec has updateStrategy.maxSurge: 1. It excludes Peering, Volumes and a Partition.
+	Surge bool
 	// Partition is the partition of the manual update mode. With 0, the mode is automatic.
 	Partition int
 }
@@ -135,6 +140,9 @@ const (
 	Wake      Kind = "wake"
 	// Retry asks to repeat the check of a rejected change.
 	Retry Kind = "retry"
+	// SurgeOff sets maxSurge to 0 in a shape with Surge, and SurgeOn sets it to 1 again.
+	SurgeOff Kind = "surge-off"
+	SurgeOn  Kind = "surge-on"
 )
 
 // These events come from other programs in the cluster.

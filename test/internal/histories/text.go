@@ -20,7 +20,7 @@ func (s *Shape) options() []option {
 	return []option{
 		{"gate", &s.Gate}, {"peering", &s.Peering}, {"volumes", &s.Volumes}, {"ordered", &s.OrderedReady},
 		{"exposed", &s.Exposed}, {"restricted", &s.Restricted}, {"requests", &s.Requests},
-		{"ingress", &s.Ingress}, {"route", &s.Route}, {"wrong-start", &s.WrongStart},
+		{"ingress", &s.Ingress}, {"route", &s.Route}, {"wrong-start", &s.WrongStart}, {"surge", &s.Surge},
 	}
 }
 
@@ -64,7 +64,7 @@ func Parse(text string) (History, error) {
 	var h History
 	for word := range strings.FieldsSeq(shape) {
 		if !h.Shape.set(word) {
-			return History{}, fmt.Errorf("%q is not part of a shape: use replicas=N, partition=N, "+
+			return History{}, fmt.Errorf("%q is not part of a shape: use replicas=N, partition=N, surge, "+
 				"gate, peering, volumes, ordered, exposed, restricted, requests, ingress, route or wrong-start", word)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // Methods of autoscaling.
@@ -21,6 +22,7 @@ const (
 
 func (f *findings) scaling(spec *v1beta3.DataPowerServiceSpec) {
 	f.updateStrategy(spec.UpdateStrategy, specPath.Child("updateStrategy"))
+	f.surge(spec, specPath.Child("updateStrategy", "maxSurge"))
 	scaling, path := spec.PodAutoScaling, specPath.Child("podAutoScaling")
 	if scaling == nil {
 		return
@@ -70,5 +72,14 @@ func (f *findings) updateStrategy(strategy *v1beta3.UpdateStrategy, path *field.
 	}
 	if strategy.Mode == manual && strategy.RolloutHistoryLimit != nil {
 		f.warn(path.Child("rolloutHistoryLimit"), "has no effect: mode is manual")
+	}
+}
+
+func (f *findings) surge(spec *v1beta3.DataPowerServiceSpec, path *field.Path) {
+	if !rolloutstate.AsksForSurge(spec) {
+		return
+	}
+	for _, conflict := range rolloutstate.SurgeConflicts(spec) {
+		f.forbidden(path, "cannot be combined with "+conflict+": set maxSurge to 0")
 	}
 }

@@ -66,6 +66,10 @@ func (g *Guard) problems(cr *unstructured.Unstructured) field.ErrorList {
 	})
 	filled := cr.DeepCopy()
 	filled.Object["spec"] = runtime.DeepCopyJSON(spec)
+	if _, isOwn, _ := unstructured.NestedFieldNoCopy(stored, "updateStrategy", "maxSurge"); !isOwn {
+		// A chart value applies only to the services that allow it, so it makes no service invalid.
+		unstructured.RemoveNestedField(filled.Object, "spec", "updateStrategy", "maxSurge")
+	}
 	if err := defaults.Object(filled.Object, g.defaults); err != nil {
 		return nil
 	}

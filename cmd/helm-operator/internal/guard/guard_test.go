@@ -132,3 +132,22 @@ func TestRecordedPortsFollowTheRulesOfASpec(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExtraPodIsRefusedByNameUnlessAChartValueAsksForIt(t *testing.T) {
+	given := config.ChartValues{config.ServiceValuesKey: "updateStrategy: {mode: automatic, maxSurge: 1}"}
+	loaded, err := config.LoadWith("../../../../watches.yaml", nil, given)
+	require.NoError(t, err)
+	g, err := New(loaded.Service)
+	require.NoError(t, err)
+	for name, conflict := range map[string]string{
+		"persistent volumes": "storage: [{type: persistent, path: /data, size: 1Gi}]",
+		"spec.peering":       "peering: [{name: sessions}]",
+		"HPA":                "podAutoScaling: {method: HPA, hpa: {minReplicas: 1, maxReplicas: 2}}",
+		"mode manual":        "updateStrategy: {mode: manual, partition: 1}",
+	} {
+		cr := minimalService(t, "10.6-lts, "+conflict)
+		require.NoError(t, g.Validate(cr), name)
+		require.NoError(t, unstructured.SetNestedField(cr.Object, int64(1), "spec", "updateStrategy", "maxSurge"))
+		assert.Regexp(t, "spec.updateStrategy.maxSurge: Forbidden: cannot be combined with .*"+name, g.Validate(cr))
+	}
+}

@@ -23,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // shownEvents is the number of events on a screen.
@@ -158,7 +159,7 @@ func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 	}
 	// An autoscaler or a stop overrides the spec, and an earlier operator does not report the desired gateways.
 	if set := (&appsv1.StatefulSet{}); c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), set) == nil {
-		out.Service.Desired = ptr.Deref(set.Spec.Replicas, 1)
+		out.Service.Desired = rolloutstate.ReplicasOf(set)
 	}
 	if svc.Status.Versions != nil {
 		out.Service.Reconciled = svc.Status.Versions.Reconciled

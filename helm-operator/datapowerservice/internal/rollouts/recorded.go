@@ -51,7 +51,7 @@ func (s *Stager) StageRecorded(
 	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, revision rolloutstate.Revision,
 ) ([]*unstructured.Unstructured, func(context.Context) error, error) {
 	update := func(record rolloutstate.Record, at int, isNew bool) (rolloutstate.Record, error) {
-		record, err := s.desire(record, in, rendered[at], revision)
+		record, err := s.desire(ctx, record, in, rendered[at], revision)
 		if err != nil || !isNew {
 			return record, err
 		}

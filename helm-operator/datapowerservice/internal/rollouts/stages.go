@@ -31,6 +31,8 @@ var statefulSetKind = appsv1.SchemeGroupVersion.WithKind("StatefulSet").GroupKin
 type Services interface {
 	// Effective returns the service with its effective spec.
 	Effective(cr *unstructured.Unstructured) (*v1beta3.DataPowerService, error)
+	// MonitorsPeering reports whether the monitor of a service watches gateway peering.
+	MonitorsPeering(ctx context.Context, service *v1beta3.DataPowerService, cluster values.Cluster) (bool, error)
 	// Describe adds to a revision what the last assembly has found out about it.
 	Describe(cr metav1.Object, revision rolloutstate.Revision) rolloutstate.Revision
 	// Ports returns the ports on which the revision that was assembled last listens.
@@ -107,7 +109,7 @@ func (s *Stager) Stage(
 		if revision.Support, err = s.supportOf(record, in.Resource, rendered, revision.Hash); err != nil {
 			return record, err
 		}
-		return s.desire(record, in, rendered[at], revision)
+		return s.desire(ctx, record, in, rendered[at], revision)
 	})
 }
 
@@ -244,9 +246,10 @@ func keepScale(set *unstructured.Unstructured, pods []rolloutstate.Pod, ignored 
 
 // desire returns the record with a new desired revision. rendered is the StatefulSet, whose pod template is ignored.
 func (s *Stager) desire(
-	record rolloutstate.Record, in values.Staging, rendered *unstructured.Unstructured, revision rolloutstate.Revision,
+	ctx context.Context, record rolloutstate.Record, in values.Staging, rendered *unstructured.Unstructured,
+	revision rolloutstate.Revision,
 ) (rolloutstate.Record, error) {
-	service, err := s.Services.Effective(in.Resource)
+	policy, err := s.policyOf(ctx, in, rendered)
 	if err != nil {
 		return record, err
 	}
@@ -261,9 +264,7 @@ func (s *Stager) desire(
 		record.Stable = new(*record.Stable)
 		record.Stable.Support = revision.Support
 	}
-	strategy, _, _ := unstructured.NestedString(rest.Object, "spec", "updateStrategy", "type")
-	onDelete := strategy == string(appsv1.OnDeleteStatefulSetStrategyType)
 	revision.Spec = specJSON
 	record.Namespace, record.Inputs, record.StatefulSet = in.Resource.GetNamespace(), in.Inputs, restJSON
-	return record.Desire(revision, rolloutstate.PolicyOf(service, onDelete)), nil
+	return record.Desire(revision, policy), nil
 }

@@ -49,6 +49,7 @@ type system struct {
 	inputs, announced                                  inputs
 	replicas                                           int
 	invalid, inputLost, paused, isStopped, hibernating bool
+	surges                                             bool
 	killed                                             histories.Kind
 
 	// The operator writes these fields. rollout is the name of the newest DataPowerRollout.
@@ -58,7 +59,7 @@ type system struct {
 	verdict  rolloutstate.Verdict
 
 	set  *statefulSet
-	pods [histories.MaxReplicas]*pod
+	pods [histories.MaxPods]*pod
 	// revisions and specs have the inputs for each name of a revision, and for each spec in the record.
 	revisions, specs map[string]inputs
 }
@@ -112,14 +113,16 @@ func (s *system) rest() histories.Rest {
 	cannotStart := slices.ContainsFunc(s.pods[:], func(p *pod) bool { return p != nil && p.inputs.badNode })
 	isHalted := s.set != nil && (s.set.plan.Verdict.Rejected() || s.set.plan.State == rolloutstate.Paused)
 	hasOrphans := s.hibernating && s.set == nil // Hibernation deletes no pod that the user has orphaned.
-	return histories.Rest{Explained: cannotStart || isHalted || hasOrphans || s.invalid || s.inputLost}
+	return histories.Rest{
+		Explained: cannotStart || isHalted || hasOrphans || s.invalid || s.inputLost, IsHindered: hasOrphans,
+	}
 }
 
 func newSystem(t *testing.T, shape histories.Shape, seed uint64) *system {
 	s := &system{
 		t: t, shape: shape, checker: histories.NewChecker(shape, graceTicks), random: rand.New(rand.NewPCG(seed, 1)),
 		namespace: "team", replicas: shape.Replicas, inputs: inputs{gated: shape.Gate}, requests: shape.FirstRequests(),
-		advancesOnDelete: seed%2 == 0, lintFindsFlaws: seed%4 < 2,
+		surges: shape.Surge, advancesOnDelete: seed%2 == 0, lintFindsFlaws: seed%4 < 2,
 		revisions: map[string]inputs{}, specs: map[string]inputs{},
 	}
 	s.record.Namespace = s.namespace

@@ -21,12 +21,13 @@ import (
 // passTicks and rejectTicks are the ages of a canary at which the gate passes or rejects it.
 const passTicks, rejectTicks = startTicks + 2, startTicks + 9
 
-// deployment is what the helm-operator deploys: the inputs, the number of pods, and the requests of the gate.
+// deployment is what the helm-operator deploys: the inputs, the number of pods, and the policy.
 type deployment struct {
 	inputs    inputs
 	replicas  int
 	namespace string
 	requests  string
+	surges    bool
 }
 
 // requests has the requests of the gate for each subject of [histories.EditRequests].
@@ -47,7 +48,8 @@ func (s *system) observation() rolloutstate.Observation {
 	}
 	if set := s.set; set != nil {
 		o.Set = &rolloutstate.Set{
-			Plan: set.plan, Replicas: *set.Spec.Replicas, InSync: set.Status.ObservedGeneration == set.Generation,
+			Plan: set.plan, Replicas: *set.Spec.Replicas - min(set.plan.ExtraPod, 1),
+			InSync:  set.Status.ObservedGeneration == set.Generation,
 			Current: set.Status.CurrentRevision, Update: set.Status.UpdateRevision,
 		}
 	}
@@ -60,10 +62,10 @@ func (s *system) helmOperator() {
 		s.deleteStatefulSet(true)
 		return
 	}
-	desired := deployment{s.inputs, s.desiredReplicas(), s.namespace, s.requests}
+	desired := deployment{s.inputs, s.desiredReplicas(), s.namespace, s.requests, s.surges}
 	if s.invalid || s.inputLost {
 		// Operations go on with the recorded inputs.
-		desired.inputs, desired.requests = s.deployed.inputs, s.deployed.requests
+		desired.inputs, desired.requests, desired.surges = s.deployed.inputs, s.deployed.requests, s.deployed.surges
 	}
 	mustDeploy := s.set == nil || desired != s.deployed
 	if isInSync := s.set != nil && s.set.Status.ObservedGeneration == s.set.Generation; !mustDeploy && !isInSync {
@@ -74,6 +76,7 @@ func (s *system) helmOperator() {
 	if mustDeploy {
 		s.deployed = desired
 		s.announceInputs()
+		s.checker.Surge(desired.surges)
 		s.record = s.record.Desire(s.render(desired.inputs), s.policy()).Observe(s.observation())
 	}
 	if plan := rolloutstate.Decide(s.record, s.observation()); mustDeploy || !reflect.DeepEqual(plan, s.set.plan) {
@@ -103,6 +106,9 @@ func (s *system) policy() rolloutstate.Policy {
 	if s.deployed.inputs.gated {
 		service.Spec.RolloutGate = &v1beta3.RolloutGate{Requests: requests[s.deployed.requests]}
 	}
+	if s.deployed.surges {
+		service.Spec.UpdateStrategy = &v1beta3.UpdateStrategy{Mode: "automatic", MaxSurge: new(int32(1))}
+	}
 	if s.shape.Manual() {
 		service.Spec.UpdateStrategy = &v1beta3.UpdateStrategy{Mode: "manual", Partition: new(int32(s.shape.Partition))}
 	}
@@ -118,7 +124,8 @@ func (s *system) apply(plan rolloutstate.Plan) {
 	if plan.Stage.HasStableTemplate() {
 		template = *s.record.Stable
 	}
-	spec := appsv1.StatefulSetSpec{Replicas: new(int32(s.deployed.replicas)), UpdateStrategy: s.strategyOf(plan)}
+	replicas := int32(s.deployed.replicas) + min(plan.ExtraPod, 1)
+	spec := appsv1.StatefulSetSpec{Replicas: &replicas, UpdateStrategy: s.strategyOf(plan)}
 	if !s.shape.OrderedReady {
 		spec.PodManagementPolicy = appsv1.ParallelPodManagement
 	}
@@ -219,7 +226,7 @@ func (s *system) verify(plan rolloutstate.Plan, revision string) {
 			reason = datapower.ReasonRequestFailed
 		}
 		s.verdict = rolloutstate.Reject(plan.Policy.Gate, reason, "the canary has failed")
-		s.verdict.Retry = plan.Policy.Retry
+		s.verdict.Retry, s.verdict.LacksRoom = plan.Policy.Retry, plan.LacksRoomFor(rolloutstate.PodOf(&canary.Pod))
 	default:
 		s.active = s.now
 		return

@@ -116,6 +116,8 @@ func (s *system) command(event histories.Event) {
 		s.hibernating = kind == histories.Hibernate
 	case histories.Scale, histories.OutsideScale:
 		s.replicas = event.Number
+	case histories.SurgeOff, histories.SurgeOn:
+		s.surges = s.shape.Surge && kind == histories.SurgeOn
 	case histories.Accept:
 		if s.set != nil && s.set.plan.Verdict.Rejected() && s.rollout == s.set.plan.Desired {
 			s.accepted = s.rollout
@@ -146,8 +148,10 @@ func (s *system) undo() {
 func (s *system) lose(event histories.Event) {
 	switch kind := event.Kind; kind {
 	case histories.DeletePod:
+		s.checker.Disturb()
 		s.deletePod(event.Number, false)
 	case histories.DeleteStatefulSet, histories.OrphanStatefulSet:
+		s.checker.Disturb()
 		s.deleteStatefulSet(kind == histories.DeleteStatefulSet)
 	case histories.KillHelmOperator, histories.KillSidecar:
 		s.killed = kind
@@ -173,7 +177,7 @@ func (s *system) deleteStatefulSet(withPods bool) {
 // restore continues in a new namespace without pods and DataPowerRollouts. Half of the backups have the StatefulSet,
 // which loses its status. With a manual partition, the guide says to leave the StatefulSet out.
 func (s *system) restore() {
-	s.namespace, s.pods = fmt.Sprint("restored-", s.now), [histories.MaxReplicas]*pod{}
+	s.namespace, s.pods = fmt.Sprint("restored-", s.now), [histories.MaxPods]*pod{}
 	if s.set != nil && !s.shape.Manual() && s.random.IntN(2) == 0 {
 		s.set.Status = appsv1.StatefulSetStatus{}
 	} else {

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollouts
+
+import (
+	"context"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// policyOf returns the policy of the running service. rendered is the StatefulSet.
+func (s *Stager) policyOf(
+	ctx context.Context, in values.Staging, rendered *unstructured.Unstructured,
+) (rolloutstate.Policy, error) {
+	service, err := s.Services.Effective(in.Resource)
+	if err != nil {
+		return rolloutstate.Policy{}, err
+	}
+	strategy, _, _ := unstructured.NestedString(rendered.Object, "spec", "updateStrategy", "type")
+	onDelete := strategy == string(appsv1.OnDeleteStatefulSetStrategyType)
+	policy := rolloutstate.PolicyOf(service, onDelete)
+	if !policy.Surge {
+		return policy, nil
+	}
+	var conflict string
+	switch isMonitored, err := s.Services.MonitorsPeering(ctx, service, in.Cluster); {
+	case err != nil:
+		return policy, err
+	case isMonitored:
+		conflict = "the DataPowerMonitor has monitorGatewayPeering, and an extra member would change the quorum"
+	case in.Ignored.Covers(statefulSetKind.Kind, "/spec/replicas"):
+		conflict = "an ignore-drift rule leaves the replicas of the StatefulSet to another program"
+	default:
+		return policy, nil
+	}
+	policy.Surge, policy.Operated = false, onDelete
+	// A chart value is meant only for the services that allow it.
+	if own, _, _ := unstructured.NestedInt64(in.Resource.Object, "spec", "updateStrategy", "maxSurge"); own > 0 {
+		policy.SurgeConflict = conflict
+	}
+	return policy, nil
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutstate
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+)
+
+// WithoutExtraPod is the remedy if the cluster has no room for the extra pod.
+const WithoutExtraPod = "to update without an extra pod, set spec.updateStrategy.maxSurge: 0"
+
+// AsksForSurge reports whether a spec has updateStrategy.maxSurge: 1.
+func AsksForSurge(spec *v1beta3.DataPowerServiceSpec) bool {
+	return spec.UpdateStrategy != nil && ptr.Deref(spec.UpdateStrategy.MaxSurge, 0) > 0
+}
+
+// SurgeConflicts names the settings of a spec that make an extra pod unsafe, each with its reason.
+func SurgeConflicts(spec *v1beta3.DataPowerServiceSpec) (conflicts []string) {
+	isPersistent := func(s v1beta3.Storage) bool { return s.Type == v1beta3.StorageTypePersistent }
+	if slices.ContainsFunc(spec.Storage, isPersistent) {
+		conflicts = append(conflicts, "persistent volumes in spec.storage, because the extra pod would lack their data")
+	}
+	if len(spec.Peering) > 0 {
+		conflicts = append(conflicts, "spec.peering, because an extra member would change the quorum")
+	}
+	if spec.PodAutoScaling != nil && spec.PodAutoScaling.Method == "HPA" {
+		conflicts = append(conflicts, "spec.podAutoScaling.method HPA, because the autoscaler sets the number of pods")
+	}
+	if spec.UpdateStrategy != nil && spec.UpdateStrategy.Mode == "manual" {
+		conflicts = append(conflicts, "mode manual, because the partition decides which pods are updated")
+	}
+	return conflicts
+}
+
+// ExtraPodOf returns the ordinal of the extra pod that a StatefulSet's replicas include, or 0 if they include none.
+func ExtraPodOf(set *appsv1.StatefulSet) int32 {
+	if ordinal := PlanOf(set).ExtraPod; ptr.Deref(set.Spec.Replicas, 1) == ordinal+1 {
+		return ordinal
+	}
+	return 0
+}
+
+// ReplicasOf returns the replicas of a StatefulSet without the extra pod.
+func ReplicasOf(set *appsv1.StatefulSet) int32 {
+	return ptr.Deref(set.Spec.Replicas, 1) - min(ExtraPodOf(set), 1)
+}
+
+// AwaitsExtraPod reports whether a ready pod must stay, because too few other gateways would serve without that pod.
+// Pods that a scale-down is about to delete do not count.
+func (p Plan) AwaitsExtraPod(name string, set *appsv1.StatefulSet, pods []Pod) bool {
+	isKept := func(pod Pod) bool { return pod.ordinal() < ptr.Deref(set.Spec.Replicas, 1) }
+	others := count(pods, func(pod Pod) bool { return pod.Name != name && pod.serves() && isKept(pod) })
+	return p.Policy.Surge && others < ReplicasOf(set)
+}
+
+// LacksRoomFor reports whether a pod has no node while the extra pod takes room.
+func (p Plan) LacksRoomFor(pod Pod) bool { return p.ExtraPod > 0 && pod.Unscheduled }
+
+// needsExtraPod reports whether the StatefulSet gets one more replica with a plan.
+//
+// The extra pod comes, and a ready extra pod goes, only after the plan's template and stage are in effect. So the
+// namespace's quota cannot refuse the change itself, and the sidecar no longer deletes pods under an earlier plan.
+func needsExtraPod(r Record, o Observation, plan Plan) bool {
+	hasExtraPod, isWritten := r.Policy.Surge, false // A deleted StatefulSet may have left an extra pod behind.
+	if o.Set != nil {
+		written := o.Set.Plan
+		hasExtraPod, isWritten = written.ExtraPod > 0, written.Hash == plan.Hash && written.Stage == plan.Stage
+	}
+	isRegular := func(pod Pod) bool { return pod.ordinal() < o.Replicas }
+	isExtra := func(pod Pod) bool { return pod.ordinal() == o.Replicas && !pod.Terminating }
+	othersServe := count(o.Pods, func(pod Pod) bool { return isRegular(pod) && pod.serves() }) == o.Replicas
+	mayResize := isWritten && o.Set.InSync && othersServe
+
+	isOutdated := func(pod Pod) bool { return isRegular(pod) && pod.Revision != r.Desired.Name }
+	replacesPods := plan.Stage == UseDesired && slices.ContainsFunc(o.Pods, isOutdated)
+	hasCanary := plan.State == Verifying && anyRuns(o.Pods, r.Desired.Name)
+	extra := slices.IndexFunc(o.Pods, isExtra)
+	switch {
+	case !hasExtraPod:
+		return r.Policy.Surge && replacesPods && mayResize && r.Desired.Name != ""
+	case extra >= 0 && o.Pods[extra].Ready && !mayResize:
+		return true
+	case extra < 0 && !isWritten:
+		return false
+	}
+	return r.Policy.Surge && (replacesPods || hasCanary)
+}
+
+// wouldTakeCanaryRole reports whether a terminating gateway would return as the canary, although the extra pod should
+// be the canary. isAllowedAlready means that the sidecar may have deleted the gateway for that purpose.
+func wouldTakeCanaryRole(r Record, o Observation, isAllowedAlready bool) bool {
+	isExtra := func(pod Pod) bool { return pod.ordinal() == o.Set.Plan.ExtraPod }
+	lacksExtraPod := o.Set.Plan.ExtraPod > 0 && !slices.ContainsFunc(o.Pods, isExtra)
+	return r.Policy.Surge && o.terminating() > 0 && (!isAllowedAlready || lacksExtraPod)
+}
+
+func (p Pod) ordinal() int32 { return gatewaypod.Ordinal(p.Name) }
+
+func (p Pod) serves() bool { return p.Ready && !p.Terminating }
+
+func count(pods []Pod, matches func(Pod) bool) (n int32) {
+	for _, pod := range pods {
+		if matches(pod) {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutstate
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+)
+
+func TestAChartValueGivesNoExtraPodToAServiceWithAConflict(t *testing.T) {
+	for name, c := range map[string]struct {
+		spec   v1beta3.DataPowerServiceSpec
+		surges bool
+	}{
+		"no conflict":       {surges: true},
+		"ephemeral storage": {v1beta3.DataPowerServiceSpec{Storage: []v1beta3.Storage{{Type: "ephemeral"}}}, true},
+		"a volume":          {spec: v1beta3.DataPowerServiceSpec{Storage: []v1beta3.Storage{{Type: "persistent"}}}},
+		"a peering":         {spec: v1beta3.DataPowerServiceSpec{Peering: []v1beta3.Peering{{Name: "a"}}}},
+		"an HPA": {
+			spec: v1beta3.DataPowerServiceSpec{PodAutoScaling: &v1beta3.PodAutoScaling{Method: "HPA"}},
+		},
+	} {
+		c.spec.UpdateStrategy = &v1beta3.UpdateStrategy{Mode: "automatic", MaxSurge: new(int32(1))}
+		policy := PolicyOf(&v1beta3.DataPowerService{Spec: c.spec}, false)
+		assert.Equal(t, Policy{Surge: c.surges, Operated: c.surges}, policy, name)
+	}
+}
+
+func TestMaxSurgeZeroRejectsOnlyACanaryThatHasFailedOnANode(t *testing.T) {
+	for _, isUnscheduled := range []bool{true, false} {
+		old := Pod{Name: "gw-0", Revision: "a", Ready: true}
+		canary := Pod{
+			Name: "gw-1", Revision: "b", GateClosed: true, GateReason: datapower.ReasonGatewayFailed,
+			Unscheduled: isUnscheduled,
+		}
+		r := Record{Stable: new(named("a")), Desired: named("b")}
+		r.Policy = Policy{Gate: &v1beta3.RolloutGate{}, Surge: true}
+		r = r.Observe(Observation{Replicas: 1, Pods: []Pod{old, canary}, Set: &Set{Plan: Plan{ExtraPod: 1}}})
+		r.Policy.Surge = false
+		r = r.Observe(Observation{Replicas: 1, Pods: []Pod{old, canary}, Set: &Set{}})
+		r = r.Observe(Observation{Replicas: 1, Pods: []Pod{old}, Set: &Set{}})
+		assert.Equal(t, !isUnscheduled, r.Rejection.Under(r.Policy).Rejected())
+	}
+}
+
+// The sidecar may be deleting pod 0 under the written plan while the cache still shows that pod as ready.
+func TestAReadyExtraPodOutlastsTheWriteOfAnUndo(t *testing.T) {
+	r := Record{Stable: new(named("a")), Desired: named("a"), Policy: Policy{Surge: true, Operated: true}}
+	o := Observation{
+		Replicas: 1, Pods: []Pod{{Name: "gw-0", Revision: "a", Ready: true}, {Name: "gw-1", Revision: "b", Ready: true}},
+		Set: &Set{Plan: Plan{Hash: named("b").Hash, ExtraPod: 1}, Replicas: 1, Current: "a", InSync: true},
+	}
+	o.Set.Plan = Decide(r, o)
+	assert.EqualValues(t, 1, o.Set.Plan.ExtraPod)
+	assert.Zero(t, Decide(r, o).ExtraPod)
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/test/env"
+)
+
+const (
+	surging      = "updateStrategy: {mode: automatic, maxSurge: 1}"
+	withoutSurge = `{"spec":{"updateStrategy":{"maxSurge":0}}}`
+	counts       = "{.status.gateways} {.status.replicas} {.status.desiredReplicas} {.status.rolloutState}"
+)
+
+// watchOutage returns a value that becomes true if a change of a pod leaves no gateway that serves.
+func (s *service) watchOutage() *atomic.Bool {
+	s.Helper()
+	pods, err := env.Client(s, s.Config).Watch(s.Context(), &corev1.PodList{}, client.InNamespace(s.Namespace),
+		&client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
+	require.NoError(s, err)
+	wasDown := &atomic.Bool{}
+	go func() {
+		serving := map[string]bool{}
+		for event := range pods.ResultChan() {
+			if pod, isPod := event.Object.(*corev1.Pod); isPod {
+				if delete(serving, pod.Name); event.Type != watch.Deleted && gatewaypod.Serves(pod) {
+					serving[pod.Name] = true
+				}
+				wasDown.CompareAndSwap(false, len(serving) == 0)
+			}
+		}
+	}()
+	return wasDown
+}
+
+func TestOneGatewayServesThroughAWrongAndAGoodChange(t *testing.T) {
+	s := start(t, "surge-gated", gated, "replicas: 1", exposedWeb)
+	good, first, wasDown := s.desired(), s.uids("pod/gw-0"), s.watchOutage()
+	s.promotes(good)
+	s.Patch("dp/gw", `{"spec":{"updateStrategy":{"mode":"automatic","maxSurge":1}}}`)
+	bad := s.edit("shop", "b.cfg", missingFile)
+	s.Says("dpr/"+bad, "Progressing", "False ObjectsDown", "pod gw-1")
+	s.Gone("pod/gw-1")
+	s.Becomes("dp/gw", counts, "1/1 1 1 Rejected")
+	assert.Equal(t, first, s.uids("pod/gw-0"))
+
+	corrected := s.edit("shop", "b.cfg", "logging category new\n")
+	s.Becomes("pod/gw-0", podRevision, corrected)
+	s.Ready("gw")
+	assert.Nil(t, s.Get("pod/gw-1"))
+	assert.False(t, wasDown.Load())
+}
+
+func TestAnExtraPodWithoutANodeKeepsTheGatewayUntilTheUndo(t *testing.T) {
+	s := start(t, "surge-no-node", surging, "replicas: 1")
+	first, wasDown := s.uids("pod/gw-0"), s.watchOutage()
+	s.Patch("dp/gw", `{"spec":{"nodeSelector":{"pool":"absent"}}}`)
+	s.Says("dp/gw", "Ready", "False", "cannot be scheduled", "maxSurge: 0")
+	s.Becomes("dp/gw", counts, "1/1 1 1 Progressing")
+	s.Patch("dp/gw", `{"spec":{"nodeSelector":null}}`)
+	s.Gone("pod/gw-1")
+	s.Ready("gw")
+	assert.Equal(t, first, s.uids("pod/gw-0"))
+
+	s.Becomes("pod/gw-0", podRevision, s.change("dp/gw", newEnv))
+	s.Ready("gw")
+	assert.False(t, wasDown.Load())
+}
+
+func TestMaxSurgeZeroEndsTheWaitForRoom(t *testing.T) {
+	for namespace, gate := range map[string]string{"surge-quota": "debug: false", "surge-quota-gated": gated} {
+		t.Run(namespace, func(t *testing.T) {
+			s := start(t, namespace, surging, gate, "replicas: 1")
+			first := s.uids("pod/gw-0")
+			s.Apply(env.Manifest("v1", "ResourceQuota", "team", "hard: {pods: 1}"))
+			s.Becomes("resourcequota/team", ".status.used.pods", "1")
+			next := s.change("dp/gw", newEnv)
+			if gate == gated {
+				s.Becomes("dp/gw", counts, "1/1 1 1 Rejected")
+			}
+			s.Says("dp/gw", "Stalled", "True", "exceeded quota: team", "maxSurge: 0")
+			assert.Equal(t, first, s.uids("pod/gw-0"))
+
+			s.Patch("dp/gw", withoutSurge)
+			s.Becomes("pod/gw-0", podRevision, next)
+			s.Ready("gw")
+		})
+	}
+}
+
+func TestAConflictOfTheRunningServiceGivesAWarningAndNoExtraPod(t *testing.T) {
+	s := start(t, "surge-conflicts", surging, "replicas: 2")
+	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":true}}`)
+	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "monitorGatewayPeering")
+	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":false}}`)
+	s.Kubectl("annotate", "dp/gw", "helm.sdk.operatorframework.io/ignore-drift=StatefulSet:/spec/replicas")
+	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "ignore-drift")
+	s.runs(s.change("dp/gw", newEnv))
+	assert.NotContains(t, s.Kubectl("get", "events"), "gw-2")
+}
