@@ -317,6 +317,8 @@ func replace(state State, next *corev1.Pod) Step {
 	switch {
 	case state.Reason != "":
 		return wait(state.Reason, state.Wait)
+	case ordinal(next) >= ptr.Deref(state.Set.Spec.Replicas, 1):
+		return wait(ReasonReplacingGateway, "waiting for Kubernetes to remove the surplus pod "+next.Name)
 	case state.Plan.AwaitsExtraPod(next.Name, state.Set, rolloutstate.PodsOf(state.Pods)):
 		return wait(ReasonReplacingGateway, "waiting for the extra pod")
 	case state.Plan.AwaitsService(next.Name, rolloutstate.PodsOf(state.Pods)):
