@@ -2788,11 +2788,16 @@ spec:
       - description: Previous rollouts, newest first.
         displayName: Previous
         path: rolloutHistory.previous
-      - description: RolloutState is Stable, Verifying, Progressing, Paused, Rejected,
-          Blocked, Stalled or Hibernating. In the states Rejected, Blocked and Stalled,
-          the rollout needs your action.
+      - description: RolloutState is Stable, Verifying, Progressing, Waiting, Paused,
+          Rejected, Blocked, Stalled or Hibernating. In the states Rejected, Blocked
+          and Stalled, the rollout needs your action.
         displayName: Rollout State
         path: rolloutState
+      - description: SiteChange is Waiting while a change of the chart values or of
+          the operator waits for its turn. It is Updating while the service holds
+          one of the places for such a change.
+        displayName: Site Change
+        path: siteChange
       - description: Summary is the cause of the first problem, or the number of ready
           pods if there is no problem. It is shortened for kubectl get. The conditions
           have the complete text.

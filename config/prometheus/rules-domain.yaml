@@ -165,6 +165,17 @@ spec:
             summary: "The update of a DataPowerService has stopped"
             description: "The update of {{ or $labels.exported_namespace $labels.namespace }}/{{ or $labels.exported_service $labels.service }} has been stopped for 5 minutes: {{ $labels.reason }}."
             runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerRolloutStopped.md
+        - alert: DataPowerSiteChangeHeldUp
+          expr: |
+            max by (namespace, name, service, exported_namespace, exported_service) (datapower_operator_site_change_place)
+            and on () max(datapower_operator_site_change_waiting_services) > 0
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A site change is held up"
+            description: "The rollout of {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }} has held up a site change for 30 minutes, and other services wait."
+            runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerSiteChangeHeldUp.md
         # This alert covers what the alerts above do not report. It yields only to an alert that fires, because a cause
         # that comes and goes would otherwise raise no alert at all.
         - alert: DataPowerServiceNotReady

@@ -593,6 +593,13 @@ verticalPodAutoscaler:
   # `Off` only shows them.
   updateMode: Recreate
 
+# @section -- Changes of the whole site
+
+siteChanges:
+  # -- (int|string) How many services may have an unfinished rollout that a chart value or a new operator has caused: a
+  # number, or a percentage of the services that is rounded up. `0` holds all such rollouts, and `100%` holds none.
+  maxConcurrent: 10%
+
 # @section -- Set by the operator
 
 operator:

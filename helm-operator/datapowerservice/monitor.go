@@ -64,8 +64,19 @@ func (v Values) Watches() []values.Watch {
 	monitor.SetGroupVersionKind(MonitorKind)
 	return []values.Watch{
 		{Object: monitor, Requests: monitorChanged, Required: true}, watchBudgets(),
-		watchReplacements(revision.Secret), watchReplacements(revision.ConfigMap),
+		watchReplacements(revision.Secret), v.watchConfigMaps(),
 	}
+}
+
+// watchConfigMaps also wakes the services that wait for a place, because a kind can have only one watch.
+func (v Values) watchConfigMaps() values.Watch {
+	watch := watchReplacements(revision.ConfigMap)
+	if replaced := watch.Requests; v.stager != nil {
+		watch.Requests = func(before, after client.Object) []reconcile.Request {
+			return append(replaced(before, after), v.stager.Places.Wake(before, after)...)
+		}
+	}
+	return watch
 }
 
 // monitorChanged returns the service of a monitor if the result of monitorOf or a reported problem may have changed.

@@ -23,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
@@ -108,6 +109,7 @@ func (v Values) withStore(
 ) Values {
 	v.foreignCRDs = foreignCRDs
 	v.stager = &rollouts.Stager{Cached: cached, Live: live, Writer: writer}
+	v.stager.Places = places.New(cached, v.config.SiteLimit())
 	v.labeler = labeler{config: v.config, cached: cached, live: live, writer: writer, record: v.stager.Record}
 	if v.assembler != nil {
 		v.store = &store{

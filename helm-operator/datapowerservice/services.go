@@ -29,8 +29,8 @@ func (s services) MonitorsPeering(
 	return monitor["peering"] == true, err
 }
 
-// maxRecordedSecrets keeps the record within the size of a ConfigMap.
-const maxRecordedSecrets = 1000
+// maxRecordedInputs keeps the record within the size of a ConfigMap.
+const maxRecordedInputs = 1000
 
 func (s services) Describe(cr metav1.Object, described rolloutstate.Revision) rolloutstate.Revision {
 	return s.store.stateOf(cr).assembled.describe(described)
@@ -39,8 +39,11 @@ func (s services) Describe(cr metav1.Object, described rolloutstate.Revision) ro
 func (a assembled) describe(described rolloutstate.Revision) rolloutstate.Revision {
 	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.Mistakes, a.Certificates
 	described.Gaps, described.CryptoHash, described.Peerings = a.Gaps, a.CryptoHash, a.Peerings
-	if hashes := a.Hashes[revision.Secret]; len(hashes) <= maxRecordedSecrets {
+	if hashes := a.Hashes[revision.Secret]; len(hashes) <= maxRecordedInputs {
 		described.Secrets = hashes
+	}
+	if hashes := a.Hashes[revision.ConfigMap]; len(hashes) <= maxRecordedInputs {
+		described.ConfigMaps = hashes
 	}
 	return described
 }

@@ -21,12 +21,12 @@ import (
 
 // advance takes the next step of a rollout, and returns the new requeue time. A refused step causes an event and a
 // new deployment, which reports the refusal in the conditions.
-func (q *request) advance(ctx context.Context, requeue time.Duration, busy bool) (time.Duration, error) {
+func (q *request) advance(ctx context.Context, requeue time.Duration, action outcome) (time.Duration, error) {
 	if q.hooks.Rollout == nil || q.controller.Read.Missing() != "" {
 		return requeue, nil
 	}
 	staging := q.staging(ctx)
-	staging.Busy = busy
+	staging.Busy, staging.IsCurrent = action == busy, action == applied
 	step, err := q.hooks.Rollout.NextStep(ctx, staging)
 	switch err = errors.Join(err, q.takeStep(ctx, step)); {
 	case errors.Is(err, apply.ErrFormerOwner):

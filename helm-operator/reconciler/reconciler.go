@@ -102,7 +102,7 @@ func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
 	// A rollout goes on even if the deployment has failed, because a rollback must not depend on valid inputs.
 	if state.advancesRollout() && !errors.Is(err, errDeleted) {
 		var advanceErr error
-		result.requeue, advanceErr = q.advance(ctx, result.requeue, result.outcome == busy)
+		result.requeue, advanceErr = q.advance(ctx, result.requeue, result.outcome)
 		err = errors.Join(err, advanceErr)
 	}
 	if err == nil && result.outcome != busy && state != statePaused {

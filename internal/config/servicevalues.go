@@ -84,7 +84,8 @@ func validateServiceValues(defaults, merged map[string]any) error {
 			matches(digests, image, imageDigest, "sha256:<64 hexadecimal digits>")
 		}
 	}
-	problems = slices.Concat(problems, danglingAliases(defaults, merged), invalidPorts(merged), mistyped(merged))
+	problems = slices.Concat(problems, danglingAliases(defaults, merged), invalidPorts(merged), mistyped(merged),
+		invalidSiteLimit(merged))
 	if len(problems) == 0 {
 		return nil
 	}

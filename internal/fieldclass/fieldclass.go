@@ -52,6 +52,7 @@ var Spec = map[string]Class{
 var ChartValues = map[string]Class{
 	"defaults.monitor": Operation, "defaults.podAutoScaling": Operation, "defaults.updateStrategy": Operation,
 	"networkPolicy": Operation, "podDisruptionBudget": Operation, "verticalPodAutoscaler": Operation,
+	"siteChanges": Operation,
 
 	"defaults.imagePullSecret": Support, "service": Support,
 

@@ -33,6 +33,7 @@ var operations = map[string][]string{
 	"defaults.updateStrategy": {"defaults: {updateStrategy: {rolloutHistoryLimit: 3}}"},
 	"networkPolicy":           {"networkPolicy: {mode: Restricted}", "networkPolicy: {mode: AllowAll}"},
 	"podDisruptionBudget":     {"podDisruptionBudget: {enabled: false}"},
+	"siteChanges":             {"siteChanges: {maxConcurrent: 0}"},
 	"verticalPodAutoscaler":   {"verticalPodAutoscaler: {updateMode: Initial}"},
 }
 

@@ -144,8 +144,8 @@ func SecretsOf(ctx context.Context, reader client.Reader, namespace string, pod 
 	return names, nil
 }
 
-// snapshotHolders returns the ConfigMaps that may hold a pod's snapshot. Earlier releases named them in [Volume].
-func snapshotHolders(pod *corev1.PodSpec) []Ref {
+// SnapshotHolders returns the ConfigMaps that may hold a pod's snapshot. Earlier releases named them in [Volume].
+func SnapshotHolders(pod *corev1.PodSpec) []Ref {
 	var refs []Ref
 	for _, volume := range pod.Volumes {
 		if volume.Name == SnapshotVolume || volume.Name == Volume {
@@ -160,7 +160,7 @@ func readFiles(
 	ctx context.Context, reader client.Reader, namespace string, pod *corev1.PodSpec, prefix string,
 ) (map[string][]byte, error) {
 	files, size := map[string][]byte{}, 0
-	for _, ref := range snapshotHolders(pod) {
+	for _, ref := range SnapshotHolders(pod) {
 		configMap := &corev1.ConfigMap{}
 		switch err := reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, configMap); {
 		case apierrors.IsNotFound(err):

@@ -65,6 +65,8 @@ func stateOf(r Record, o Observation) (State, Verdict) {
 		return Blocked, Reject(r.Policy.Gate, datapower.ReasonLintFailed, obstacle)
 	case upToDate:
 		return Stable, Verdict{}
+	case r.Place == PlaceAwaited && r.HasCandidate():
+		return Waiting, Verdict{}
 	case isPaused(r, o):
 		return Paused, Verdict{}
 	case unverified:
@@ -84,6 +86,8 @@ func stageOf(r Record, o Observation, state State) Stage {
 	}
 	keep := keepStable(r, o)
 	switch {
+	case state == Waiting: // Kubernetes does not see the candidate, so the StatefulSet is complete.
+		return UseStable
 	case isRestoring(o.Pods):
 		return keep
 	case r.Policy.Manual:

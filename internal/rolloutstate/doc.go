@@ -46,6 +46,13 @@
 // The extra pod is a count, and not a role. It may be the only gateway that serves, so a ready extra pod stays until
 // all lower ordinals are ready.
 //
+// # Site changes
+//
+// A site change is a candidate that a chart value, a setting or a new operator has caused. [Record.Queue] decides the
+// cause when the template changes. The service is then Waiting until the helm-operator grants it one of a limited
+// number of places. The service keeps that [Place] until all its pods run the desired revision, so a wrong value stops
+// at the first services. A change of the user never waits, and takes the site change with it.
+//
 // # Peerings
 //
 // With or without a gate, a candidate is Blocked if its gateways could not join a group of a peering that has data. The

@@ -17,6 +17,8 @@ const (
 	Progressing State = "Progressing"
 	// Paused means that pods are outdated, but the user has paused the rollout.
 	Paused State = "Paused"
+	// Waiting means that the candidate is a site change that has no place yet. The service is healthy meanwhile.
+	Waiting State = "Waiting"
 	// Rejected means that the rollout gate has rejected the candidate.
 	Rejected State = "Rejected"
 	// Blocked means that the candidate has a new lint error that a canary cannot show, or that would take the only
@@ -72,15 +74,16 @@ type Plan struct {
 	Hash string `json:"hash,omitempty"`
 }
 
-// LacksDesiredTemplate reports whether the StatefulSet has the stable template although another one is desired.
+// LacksDesiredTemplate reports whether the StatefulSet has the stable template although another one is due.
+// A site change that waits is not due yet.
 func (p Plan) LacksDesiredTemplate() bool {
-	return p.Stage.HasStableTemplate() && p.Desired != p.Stable
+	return p.Stage.HasStableTemplate() && p.Desired != p.Stable && p.State != Waiting
 }
 
-// HoldsChange reports whether a change waits for the rollout gate or for the user, so that the gateways keep the
-// stable revision.
+// HoldsChange reports whether a change waits for the rollout gate, for a place or for the user, so that the gateways
+// keep the stable revision.
 func (p Plan) HoldsChange() bool {
-	return !p.FirstInstallation && slices.Contains([]State{Verifying, Paused, Rejected, Blocked}, p.State)
+	return !p.FirstInstallation && slices.Contains([]State{Verifying, Waiting, Paused, Rejected, Blocked}, p.State)
 }
 
 // MayReplace reports whether the sidecar may delete an outdated pod, so that the pod returns with the revision target.

@@ -30,6 +30,8 @@ type Policy struct {
 	Surge bool `json:"surge,omitempty"`
 	// SurgeConflict says why the running service gets no extra pod, although its own spec asks for one.
 	SurgeConflict string `json:"surgeConflict,omitempty"`
+	// HasForeignReplicas is true if Surge is false because another program sets the replicas.
+	HasForeignReplicas bool `json:"hasForeignReplicas,omitempty"`
 	// Manual is true if the user sets the partition.
 	Manual bool `json:"manual,omitempty"`
 	// Partition is the user's partition in manual mode.

@@ -22,9 +22,10 @@ func (r Record) Desire(rendered Revision, policy Policy) Record {
 }
 
 // Observe returns the record after an observation. It learns the names that Kubernetes gave to the templates, stores
-// a rejection, promotes the desired revision once that revision has worked, and notes the groups that are given up.
+// a rejection, promotes the desired revision once that revision has worked, notes the groups that are given up, and
+// frees the place of a finished site change.
 func (r Record) Observe(o Observation) Record {
-	return r.learnNames(o.Set).refreshStable().promote(o).followCanary(o).giveUpGroups(o)
+	return r.learnNames(o.Set).refreshStable().promote(o).followCanary(o).giveUpGroups(o).leavePlace(o)
 }
 
 func (r Record) promote(o Observation) Record {

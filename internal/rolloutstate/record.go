@@ -58,6 +58,8 @@ type Revision struct {
 	Certificates []certificate.Use `json:"certificates,omitempty"`
 	// Secrets has a keyed hash of each Secret that the revision was assembled from, by name. It may be empty.
 	Secrets map[string]string `json:"secrets,omitempty"`
+	// ConfigMaps has the same for each ConfigMap. It is nil if the hashes are unknown.
+	ConfigMaps map[string]string `json:"configMaps,omitzero"`
 	// Support is what the pods need from the objects around them, such as the ports of the Service. It is empty in the
 	// records of earlier versions, and for a revision that was recovered from running pods.
 	Support json.RawMessage `json:"support,omitempty"`
@@ -140,6 +142,8 @@ type Record struct {
 	Failure Verdict `json:"failure,omitzero"`
 	// GivenUp are the groups whose data may be lost, although the gateways of Desired cannot join them.
 	GivenUp []Group `json:"givenUp,omitempty"`
+	// Place says whether Desired is a site change that waits, or whether the service holds a place.
+	Place Place `json:"place,omitempty"`
 	// Policy is how Desired is rolled out.
 	Policy Policy `json:"policy"`
 	// StatefulSet is the rendered StatefulSet without its pod template. With it, a rollback needs no inputs.

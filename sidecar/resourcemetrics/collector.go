@@ -54,7 +54,7 @@ type Collector struct {
 
 	resources, condition, pending, debounce, unhealthy, rollout, quota, omitted *prometheus.Desc
 
-	replicas, reason, warning *prometheus.Desc
+	replicas, reason, warning, waiting, place *prometheus.Desc
 }
 
 // New makes a collector that reads cached. It reports nothing before [Collector.Synced], and only while acts returns true.
@@ -73,6 +73,9 @@ func New(cached client.Reader, acts func() bool) *Collector {
 			"namespace", "name", "service", "condition", "reason"),
 		warning: desc("service_warning", "1 for each kind of warning of a DataPowerService, for at most 24 kinds.",
 			"namespace", "name", "service", "kind"),
+		waiting: desc("site_change_waiting_services", "DataPowerServices whose site change waits for a place."),
+		place: desc("site_change_place", "1 for each DataPowerService that holds a place in a site change.",
+			"namespace", "name", "service"),
 		pending: desc("monitor_work_pending_since_timestamp_seconds",
 			"When the last pod event came for which work is pending, in seconds since 1970; absent while none is. At most 2000 monitors have this series.",
 			"namespace", "name"),
@@ -96,7 +99,7 @@ func (c *Collector) Synced() { c.synced.Store(true) }
 // Describe implements [prometheus.Collector].
 func (c *Collector) Describe(descriptions chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{c.resources, c.condition, c.pending, c.debounce, c.unhealthy, c.rollout,
-		c.quota, c.omitted, c.replicas, c.reason, c.warning} {
+		c.quota, c.omitted, c.replicas, c.reason, c.warning, c.waiting, c.place} {
 		descriptions <- d
 	}
 }
@@ -113,6 +116,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 		return
 	}
 	c.services(metrics, services.Items)
+	c.siteChange(metrics, services.Items)
 	var monitors v1beta2.DataPowerMonitorList
 	if err := c.cached.List(ctx, &monitors, client.UnsafeDisableDeepCopy); err == nil {
 		c.monitors(metrics, monitors.Items)

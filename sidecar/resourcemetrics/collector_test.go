@@ -85,6 +85,9 @@ datapower_operator_service_condition{condition="Ready",name="new",namespace="ns"
 datapower_operator_service_condition{condition="Ready",name="ready",namespace="ns"} 1
 datapower_operator_service_condition{condition="Warning",name="new",namespace="ns"} 0
 datapower_operator_service_condition{condition="Warning",name="ready",namespace="ns"} 0
+# HELP datapower_operator_site_change_waiting_services DataPowerServices whose site change waits for a place.
+# TYPE datapower_operator_site_change_waiting_services gauge
+datapower_operator_site_change_waiting_services 0
 `
 
 func TestWhatIsToldOfResources(t *testing.T) {

@@ -36,7 +36,8 @@ func remove(state State, pod *corev1.Pod, why string) Step {
 
 // switchOver returns the step for primaries that must move. The step moves them if the plan allows that.
 func switchOver(state State, moves []peering.Move, ordinal int32, where string) Step {
-	if !state.mayReplace() && state.Plan.State != rolloutstate.Stable {
+	isAtRest := state.Plan.State == rolloutstate.Stable || state.Plan.State == rolloutstate.Waiting
+	if !state.mayReplace() && !isAtRest {
 		return Step{Ordinal: ordinal, Reason: ReasonWaitingForPods, Message: messageAwaitsPlan}
 	}
 	message := "switching the primaries over " + where

@@ -174,6 +174,7 @@ spec:
 status:
   summary: "StatefulSet replicas ready: 3/3"
   rolloutState: Stable
+  siteChange: Waiting
   readyReplicas: 2
   desiredReplicas: 3
   gateways: 2/3

@@ -26,10 +26,15 @@ type DataPowerServiceStatus struct {
 	// +optional
 	Summary string `json:"summary,omitempty"`
 
-	// RolloutState is Stable, Verifying, Progressing, Paused, Rejected, Blocked, Stalled or Hibernating.
+	// RolloutState is Stable, Verifying, Progressing, Waiting, Paused, Rejected, Blocked, Stalled or Hibernating.
 	// In the states Rejected, Blocked and Stalled, the rollout needs your action.
 	// +optional
 	RolloutState string `json:"rolloutState,omitempty"`
+
+	// SiteChange is Waiting while a change of the chart values or of the operator waits for its turn.
+	// It is Updating while the service holds one of the places for such a change.
+	// +optional
+	SiteChange string `json:"siteChange,omitempty"`
 
 	// Conditions describe the gateways (Available, Ready, Pending, Error, Warning) and the Helm release (Initialized,
 	// Deployed, ReleaseFailed, Irreconcilable).

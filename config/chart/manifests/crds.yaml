@@ -8474,8 +8474,13 @@ spec:
                 type: object
               rolloutState:
                 description: |-
-                  RolloutState is Stable, Verifying, Progressing, Paused, Rejected, Blocked, Stalled or Hibernating.
+                  RolloutState is Stable, Verifying, Progressing, Waiting, Paused, Rejected, Blocked, Stalled or Hibernating.
                   In the states Rejected, Blocked and Stalled, the rollout needs your action.
+                type: string
+              siteChange:
+                description: |-
+                  SiteChange is Waiting while a change of the chart values or of the operator waits for its turn.
+                  It is Updating while the service holds one of the places for such a change.
                 type: string
               summary:
                 description: |-

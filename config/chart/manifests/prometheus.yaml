@@ -560,6 +560,19 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: DataPowerSiteChangeHeldUp
+      annotations:
+        description: The rollout of {{ or $labels.exported_namespace $labels.namespace
+          }}/{{ $labels.name }} has held up a site change for 30 minutes, and other
+          services wait.
+        runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerSiteChangeHeldUp.md
+        summary: A site change is held up
+      expr: |
+        max by (namespace, name, service, exported_namespace, exported_service) (datapower_operator_site_change_place)
+        and on () max(datapower_operator_site_change_waiting_services) > 0
+      for: 30m
+      labels:
+        severity: warning
     - alert: DataPowerServiceNotReady
       annotations:
         description: DataPowerService {{ or $labels.exported_namespace $labels.namespace

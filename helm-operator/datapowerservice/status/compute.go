@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -89,6 +90,7 @@ func factsOf(in Input) Status {
 		MgmtPorts:        []v1beta3.MgmtPort{{Name: restMgmtName, Port: restMgmtPort}},
 		Firmware:         firmwareOf(in.Pods),
 		CustomImages:     in.Service.Spec.Image != "",
+		SiteChange:       string(in.Record.Place),
 		Generated:        generated(in),
 		RolloutHistory:   historyOf(in),
 		RefusedObjects:   in.RefusedObjects[:min(len(in.RefusedObjects), maxRefusedObjects)],
@@ -132,6 +134,9 @@ func requeueAfter(in Input, found problems) time.Duration {
 	for _, p := range found.with(severityWaiting) {
 		next = delay.Soonest(next, p.waitUntil.Sub(in.Now))
 	}
+	if in.Record.Place == rolloutstate.PlaceAwaited {
+		next = delay.Soonest(next, placeDelay)
+	}
 	if lacksPods(in.StatefulSet) {
 		return delay.Soonest(next, missingPodsDelay)
 	}
@@ -154,6 +159,9 @@ func deployedGeneration(service *v1beta3.DataPowerService) int64 {
 	}
 	return 0
 }
+
+// placeDelay is the longest time until a waiting service asks for a place again. Not every free place causes an event.
+const placeDelay = time.Minute
 
 // missingPodsDelay is the delay until the next reconcile while pods are missing: only events have the reason, and they
 // are not watched.

@@ -57,12 +57,15 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: message + ", the StatefulSet is not adopted yet"}
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
-	case desired == 0 && rolloutstate.PlanOf(set).HoldsChange():
+	case written.State == rolloutstate.Waiting && set.Status.ReadyReplicas == desired:
+		return rollout{complete: true, message: message + ", a site change waits for its turn"}
+	case desired == 0 && written.HoldsChange():
 		return rollout{changing: true, updating: true, message: message + ", a change waits for the next start"}
 	case set.Status.ReadyReplicas != desired:
 		// No outdated pod is left while the last gateway is being replaced.
 		isUnfinished := in.Record.HasCandidate() || set.Status.CurrentRevision != set.Status.UpdateRevision
-		return rollout{updating: isUnfinished && target == desired, message: message}
+		isDue := target == desired && written.State != rolloutstate.Waiting
+		return rollout{updating: isUnfinished && isDue, message: message}
 	case set.Status.UpdatedReplicas < target:
 		return rollout{message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target)}
 	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set, in.Pods):

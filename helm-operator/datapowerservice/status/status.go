@@ -52,6 +52,8 @@ type Status struct {
 	Summary string `json:"summary"`
 	// RolloutState is the text of the column ROLLOUT.
 	RolloutState string `json:"rolloutState"`
+	// SiteChange is the place of the service in a site change.
+	SiteChange string `json:"siteChange"`
 	// Conditions are those of the package comment, as far as present, without transition times.
 	Conditions []metav1.Condition `json:"-"`
 	// Replicas is the number of pods that exist, for the scale subresource.

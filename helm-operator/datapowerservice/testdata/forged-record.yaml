@@ -26,6 +26,7 @@ stable: &revision
   cryptoHash: foreign
   certificates: &certificates [{url: foreign}]
   secrets: {foreign: foreign}
+  configMaps: {foreign: foreign}
   peerings: &peerings [{peering: foreign}]
   support:
     entries: &entries
@@ -66,6 +67,7 @@ dropped: [networkPolicy, operator]
 rejection: {reason: Foreign}
 failure: {reason: Foreign}
 givenUp: [{peering: foreign, revision: foreign}]
+place: foreign
 policy: {gate: {ignore: [{name: foreign}]}, operated: true}
 checkpoint:
   program: foreign

@@ -90,6 +90,8 @@ type Staging struct {
 	Deployed bool
 	// Busy is true if the deployment of this reconcile has ended with [ErrBusy], so that drift was not checked.
 	Busy bool
+	// IsCurrent is true if the recorded change was made from the present inputs.
+	IsCurrent bool
 	// Ignored are the rules of the watch and of the annotation ignore-drift.
 	Ignored apply.Ignored
 	// Unedited reports whether an object still has the spec that the reconciler wrote or checked last.

@@ -19,6 +19,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -81,7 +82,8 @@ func (f *fleet) startOperator() {
 		f.Start(env.Command{
 			Program: name, User: name,
 			Args: append(args, "--metrics-secure=false", "--metrics-bind-address="+address),
-			Env:  append(env.GatewayProxy(f.gateways.ProxyURL().String()), "GOMEMLIMIT=460MiB", "GOGC="),
+			Env: append(env.GatewayProxy(f.gateways.ProxyURL().String()), "GOMEMLIMIT=460MiB", "GOGC=",
+				"POD_NAMESPACE=datapower-system", chartvalues.Variable+"=datapower-operator-chart-values"),
 		})
 	}
 	f.Eventually("the webhooks refuse only an unknown version", func() bool {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/internal/histories"
 )
 
@@ -83,7 +84,8 @@ func namesOf(references []corev1.LocalObjectReference) (names []string) {
 	return names
 }
 
-// claimsReady reports whether a service says that it is Ready with its current spec, and that it refuses nothing.
+// claimsReady reports whether a service says that it is Ready with its current spec, and that it refuses nothing and
+// waits for no site change.
 func claimsReady(service *v1beta3.DataPowerService) bool {
 	conditions := service.Status.Conditions
 	ready := meta.FindStatusCondition(conditions, datapower.ConditionReady)
@@ -92,5 +94,5 @@ func claimsReady(service *v1beta3.DataPowerService) bool {
 		datapower.ConditionReleaseFailed, datapower.ConditionIrreconcilable,
 	}, func(name string) bool { return meta.IsStatusConditionTrue(conditions, name) })
 	return ready != nil && ready.Status == metav1.ConditionTrue && ready.ObservedGeneration == service.Generation &&
-		!refuses
+		!refuses && service.Status.SiteChange != string(rolloutstate.PlaceAwaited)
 }

@@ -39,6 +39,7 @@ func TestWithAnOperatorForEachNamespace(t *testing.T) {
 		"operations":    aServiceCanBeOperatedWhileItsChangeCannotBeDeployed,
 		"peering":       aChangeOfThePeeringOutlastsALostRecordAndRestarts,
 		"chartvalues":   aRunningServiceGetsItsRolloutGateFromTheChartValues,
+		"site":          aWrongChartValueStopsAtTheFirstServices,
 		"metadata":      commonMetadataFromTheChartValuesIsMergedAndARestartWritesNothing,
 		"networkpolicy": requestsOpenTheNetworkPolicyForTheOperatorAndRestartNoGateway,
 	} {

@@ -370,6 +370,38 @@ tests:
       - alertname: DataPowerRolloutStopped
         eval_time: 10m
         exp_alerts: []
+  - name: DataPowerSiteChangeHeldUp fires
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_site_change_place{namespace="prod",name="gw",service="gw"}'
+        values: '1x40'
+      - series: 'datapower_operator_site_change_waiting_services{namespace="datapower-system"}'
+        values: '5x40'
+    alert_rule_test:
+      - alertname: DataPowerSiteChangeHeldUp
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {namespace: "prod", name: "gw", service: "gw", severity: "warning"}
+            exp_annotations:
+              summary: "A site change is held up"
+              description: "The rollout of prod/gw has held up a site change for 30 minutes, and other services wait."
+              runbook_url: https://github.com/datapower-operator/datapower-operator/blob/main/docs/runbooks/DataPowerSiteChangeHeldUp.md
+  - name: DataPowerSiteChangeHeldUp stays silent
+    interval: 1m
+    input_series:
+      - series: 'datapower_operator_site_change_place{namespace="prod",name="first",service="first"}'
+        values: '1x20 stale'
+      - series: 'datapower_operator_site_change_place{namespace="prod",name="last",service="last"}'
+        values: '_x20 1x60'
+      - series: 'datapower_operator_site_change_waiting_services{namespace="datapower-system"}'
+        values: '1x40 0x40'
+    alert_rule_test:
+      - alertname: DataPowerSiteChangeHeldUp
+        eval_time: 35m
+        exp_alerts: []
+      - alertname: DataPowerSiteChangeHeldUp
+        eval_time: 70m
+        exp_alerts: []
   - name: DataPowerServiceNotReady fires while a gateway fails and starts in turn
     interval: 1m
     input_series:

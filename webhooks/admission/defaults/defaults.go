@@ -62,9 +62,9 @@ var specFields = map[string]map[string]bool{
 }
 
 // unwritten are the chart values that defaulting leaves out of a spec. These values are a site's policy, so a change
-// must reach the existing services. The values of expose also apply only to some types of Service.
+// must reach the existing services. The values of expose and maxSurge also apply only to some services.
 var unwritten = [][]string{
-	{"commonMetadata"},
+	{"commonMetadata"}, {"updateStrategy", "maxSurge"},
 	{"expose", "externalTrafficPolicy"}, {"expose", "loadBalancerClass"}, {"expose", "loadBalancerSourceRanges"},
 }
 

@@ -4,12 +4,16 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"reflect"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 
@@ -79,6 +83,7 @@ func Object(object map[string]any, d Defaults) error {
 // Update is Object for an update of the stored object old. It also recomputes defaults without a field manager when the
 // fields that they depend on change.
 func Update(object, old map[string]any, d Defaults) error {
+	d.plain = forEditedFields(d.plain, object, old)
 	fill, err := filler(object, d)
 	if err != nil {
 		return err
@@ -87,6 +92,21 @@ func Update(object, old map[string]any, d Defaults) error {
 		refresh(object, old, fill)
 	}
 	return Object(object, d)
+}
+
+// forEditedFields leaves out the chart values of those fields that an update does not change. Otherwise a pause or a
+// scaling during a site change would copy a wrong value into the spec, where no correction of the value arrives.
+func forEditedFields(plain map[string]map[string]any, object, old map[string]any) map[string]map[string]any {
+	kept := map[string]map[string]any{}
+	for version, values := range plain {
+		kept[version] = maps.Clone(values)
+		maps.DeleteFunc(kept[version], func(name string, _ any) bool {
+			isEdited := !reflect.DeepEqual(at(object, "spec", name), at(old, "spec", name))
+			wouldBeOverridden := at(object, "spec", name) == nil && slices.Contains(alwaysFilled, name)
+			return !isEdited && !wouldBeOverridden && fieldclass.Spec[name] != fieldclass.Operation
+		})
+	}
+	return kept
 }
 
 // filler returns the function that sets the defaults in the spec of this kind.

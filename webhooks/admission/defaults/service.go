@@ -5,6 +5,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
+// alwaysFilled are the fields that [fillService] sets even without a chart value of their name.
+var alwaysFilled = []string{"users", "affinity", "resources", "readinessProbe", "livenessProbe"}
+
 // fillService sets the defaults of a version in a spec. keepResources skips resources: they are preserved in an
 // annotation because this version cannot express them, and defaults would replace them.
 func fillService(version string, spec map[string]any, d Defaults, keepResources bool) {

@@ -141,7 +141,7 @@ func TestAnExtraPodIsRefusedByNameUnlessAChartValueAsksForIt(t *testing.T) {
 	require.NoError(t, err)
 	for name, conflict := range map[string]string{
 		"persistent volumes": "storage: [{type: persistent, path: /data, size: 1Gi}]",
-		"spec.peering":       "peering: [{name: sessions}]",
+		"spec.peering":       "peering: [{name: sessions, domain: default}]",
 		"HPA":                "podAutoScaling: {method: HPA, hpa: {minReplicas: 1, maxReplicas: 2}}",
 		"mode manual":        "updateStrategy: {mode: manual, partition: 1}",
 	} {

@@ -147,6 +147,7 @@ func appliedProgress(r revisions.Revisions) progress {
 	}
 	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
 	outdated := r.Set.Status.UpdatedReplicas < r.Set.Status.Replicas && !r.Manual()
+	waits := rolloutstate.PlanOf(r.Set).State == rolloutstate.Waiting
 	switch stall := stallOf(r, step); {
 	case stall != nil && stall.Reason == datapower.ReasonLicenseNotAccepted: // No gateway has the user's version.
 		remedy := ": accept the licence with kubectl edit dp " + r.Service.Name + " -n " + r.Service.Namespace
@@ -156,8 +157,10 @@ func appliedProgress(r revisions.Revisions) progress {
 	case step.Reason == datapower.ReasonRolloutPausedByUser:
 		p.state = statePaused
 	case step.Reason != "":
-	case outdated && rolloutstate.PauseRequested(r.Service):
+	case (outdated || waits) && rolloutstate.PauseRequested(r.Service):
 		p.state, p.reason = statePaused, "Paused: to continue, run kubectl datapower rollout resume"
+	case waits:
+		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
 	case ready.Status == metav1.ConditionTrue && !outdated && r.Set.Status.ReadyReplicas >= desired:
 		p.state = stateComplete
 	}

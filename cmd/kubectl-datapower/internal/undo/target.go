@@ -41,7 +41,7 @@ func (u *undo) findTarget(number int64) (undoTarget, error) {
 // awaitsOnlyLicense reports whether the last change is a version whose licence is not accepted. Such a change has no
 // revision, so going back one revision would undo the good change before it.
 func (u *undo) awaitsOnlyLicense() bool {
-	stall, hasCandidate := u.Holds(datapower.ConditionStalled), u.Record != nil && u.Record.HasCandidate()
+	stall, hasCandidate := u.Holds(datapower.ConditionStalled), u.Record != nil && u.Record.HasBegunChange()
 	return stall != nil && stall.Reason == datapower.ReasonLicenseNotAccepted && !hasCandidate && !u.Undeployed()
 }
 
@@ -60,12 +60,12 @@ func (u *undo) predatesRecord() bool {
 	hasEarlier := slices.ContainsFunc(u.Rollouts, func(rollout v1beta1.DataPowerRollout) bool {
 		return rollout.Status.WorkComplete && rollout.Name != u.Record.Desired.Name
 	})
-	return isRecovered && hasEarlier && !u.Record.HasCandidate() && !u.Undeployed()
+	return isRecovered && hasEarlier && !u.Record.HasBegunChange() && !u.Undeployed()
 }
 
 func (u *undo) targetInRecord() (undoTarget, error) {
 	earlier := u.Record.Previous
-	if u.Record.HasCandidate() || u.Undeployed() {
+	if u.Record.HasBegunChange() || u.Undeployed() {
 		earlier = cmp.Or(u.Record.Stable, &u.Record.Desired) // Stable is nil until a first gateway has become ready.
 	}
 	if earlier == nil {
@@ -119,7 +119,7 @@ func (u *undo) consequence(t undoTarget, exact bool) string {
 	}
 	accepted := rolloutstate.Accepted(u.Service, u.Record.Desired.Name)
 	rejected := u.Record.Rejection.Rejected() && !accepted
-	allRunStable := !u.Record.HasCandidate() || rejected
+	allRunStable := !u.Record.HasBegunChange() || rejected
 	switch {
 	case t.Hash != u.Record.Stable.Hash && t.Hash != u.Record.Desired.Hash:
 		return replacesGateways

@@ -25,6 +25,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -76,7 +77,7 @@ func (f *fixture) parse(text string) *unstructured.Unstructured {
 
 // restart replaces the stager with one that knows only the stored record.
 func (f *fixture) restart() {
-	f.stager = &Stager{Cached: f.server, Live: f.server, Writer: f.server, Services: &f.services}
+	f.stager = &Stager{Places: places.New(f.server, "100%"), Cached: f.server, Live: f.server, Writer: f.server, Services: &f.services}
 	require.NoError(f.t, f.stager.Load(f.t.Context(), f.in))
 }
 
@@ -220,3 +221,7 @@ type fakeObjects struct {
 func (o *fakeObjects) UID(schema.GroupKind, string) types.UID { return o.uid }
 
 func (o *fakeObjects) Outdated(schema.GroupKind, metav1.Object) bool { return o.isOutdated }
+
+func (*fakeServices) MonitorsPeering(context.Context, *v1beta3.DataPowerService, values.Cluster) (bool, error) {
+	return false, nil
+}

@@ -33,6 +33,9 @@ func (s *Stager) asInput(cr *unstructured.Unstructured, record rolloutstate.Reco
 	if _, err := support.Decode(record.Arranged); err != nil {
 		return record, err
 	}
+	if record.Place != rolloutstate.PlaceAwaited && record.Place != rolloutstate.PlaceHeld {
+		record.Place = rolloutstate.NoPlace // The value becomes a label.
+	}
 	record.Superseded = record.Superseded[:min(len(record.Superseded), maxSuperseded)]
 	effective := &v1beta3.DataPowerServiceSpec{} // A revision without a spec takes that of the revision before it.
 	return record.Edit(func(r *rolloutstate.Revision) (err error) {

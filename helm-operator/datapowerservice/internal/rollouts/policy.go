@@ -27,12 +27,13 @@ func (s *Stager) policyOf(
 		return policy, nil
 	}
 	var conflict string
+	policy.HasForeignReplicas = hasForeignReplicas(in)
 	switch isMonitored, err := s.Services.MonitorsPeering(ctx, service, in.Cluster); {
 	case err != nil:
 		return policy, err
 	case isMonitored:
 		conflict = "the DataPowerMonitor has monitorGatewayPeering, and an extra member would change the quorum"
-	case in.Ignored.Covers(statefulSetKind.Kind, "/spec/replicas"):
+	case policy.HasForeignReplicas:
 		conflict = "an ignore-drift rule leaves the replicas of the StatefulSet to another program"
 	default:
 		return policy, nil
@@ -43,4 +44,14 @@ func (s *Stager) policyOf(
 		policy.SurgeConflict = conflict
 	}
 	return policy, nil
+}
+
+func hasForeignReplicas(in values.Staging) bool {
+	return in.Ignored.Covers(statefulSetKind.Kind, "/spec/replicas")
+}
+
+// fitsIgnoreRules reports whether a policy still applies. A change of the rules is no input of the chart.
+func fitsIgnoreRules(policy rolloutstate.Policy, in values.Staging) bool {
+	dependsOnRules := policy.Surge || policy.HasForeignReplicas
+	return !dependsOnRules || policy.HasForeignReplicas == hasForeignReplicas(in)
 }

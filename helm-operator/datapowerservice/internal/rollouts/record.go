@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -116,6 +117,7 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 		record.Checkpoint = checkpoint
 	} else if !changes {
 		stored.current = true
+		s.Places.Stored(client.ObjectKeyFromObject(cr), record.Place)
 		return nil
 	}
 	data, err := record.Encode()
@@ -129,9 +131,11 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 		Annotations:     map[string]string{revision.SealAnnotation: rolloutstate.Seal(data, cr.GetName(), key)},
 		OwnerReferences: []metav1.OwnerReference{apply.OwnerOf(cr).Reference()},
 	}
+	desired.Labels[places.Label] = string(record.Place)
 	if err := s.write(ctx, cr, desired); err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", desired.Name, err)
 	}
+	s.Places.Stored(client.ObjectKeyFromObject(cr), record.Place)
 	stored.loaded, stored.current = true, true
 	stored.record, stored.version, stored.key = record, desired.ResourceVersion, key
 	return nil

@@ -19,6 +19,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
@@ -54,6 +55,7 @@ type Stager struct {
 	Cached, Live client.Reader
 	Writer       client.Writer
 	Services     Services
+	Places       *places.Places
 
 	records memory.Map[storedRecord]
 }
@@ -61,7 +63,10 @@ type Stager struct {
 var _ values.Rollout = (*Stager)(nil)
 
 // Forget implements [values.Stager].
-func (s *Stager) Forget(name types.NamespacedName) { s.records.Forget(name) }
+func (s *Stager) Forget(name types.NamespacedName) {
+	s.records.Forget(name)
+	s.Places.Stored(name, rolloutstate.NoPlace)
+}
 
 // Record returns the record of a service. It is empty before [Stager.Load], and for a new service.
 func (s *Stager) Record(cr metav1.Object) rolloutstate.Record { return s.records.Get(cr).record }
@@ -73,7 +78,8 @@ func (s *Stager) IsRecorded(ctx context.Context, in values.Staging) (bool, error
 		return true, nil
 	}
 	isArranged, err := s.isArranged(ctx, in.Resource)
-	return isArranged && s.Record(in.Resource).Inputs == in.DeployedInputs, err
+	record := s.Record(in.Resource)
+	return isArranged && record.Inputs == in.DeployedInputs && fitsIgnoreRules(record.Policy, in), err
 }
 
 // recordFor returns the record of a service. A record that this process has only read can be stale, and then counts as
@@ -96,6 +102,7 @@ func (s *Stager) recordFor(in values.Staging, set *appsv1.StatefulSet) rolloutst
 func (s *Stager) Stage(
 	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, isRepair bool,
 ) ([]*unstructured.Unstructured, func(context.Context) error, error) {
+	in.IsCurrent = !isRepair
 	return s.stage(ctx, in, rendered, func(record rolloutstate.Record, at int, _ bool) (rolloutstate.Record, error) {
 		if isRepair && record.StatefulSet != nil {
 			return record, nil
@@ -142,10 +149,14 @@ func (s *Stager) stage(
 		return nil, nil, err
 	}
 	observed.Replicas = desiredReplicas(record, set, in.Ignored)
+	record = s.queue(record, before, observed)
 	record = record.KeepSupport(before, observed.Pods).Observe(observed) // Observe needs the superseded peerings.
 	record = record.KeepSupport(before, observed.Pods).Retry(in.Resource, observed)
 	if record, err = correctSupport(record, before); err == nil && set == nil {
 		record, err = s.withoutUnusableStable(ctx, record)
+	}
+	if err == nil {
+		record, err = s.takePlace(ctx, in, record, observed)
 	}
 	if err != nil {
 		return nil, nil, err
@@ -182,14 +193,17 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 	if err == nil {
 		record, err = s.learnPeerings(ctx, in, record)
 	}
+	if err == nil {
+		record, err = s.takePlace(ctx, in, record.Retry(in.Resource, observed), observed)
+	}
 	if err != nil {
 		return step, err
 	}
-	record = record.Retry(in.Resource, observed)
 	plan := rolloutstate.Decide(record, observed)
 	step.Record = func(ctx context.Context) error { return s.save(ctx, in, record) }
-	// Only a promotion needs the record. Otherwise a quota could keep the pods from going back.
-	step.NeedsRecord = plan.Stable != written.Stable && plan.Stage == rolloutstate.UseDesired
+	// Only a promotion and a new place need the record. Otherwise a quota could keep the pods from going back.
+	isPromoted := plan.Stable != written.Stable && plan.Stage == rolloutstate.UseDesired
+	step.NeedsRecord = isPromoted || (record.Place == rolloutstate.PlaceHeld && s.Record(in.Resource).Place != record.Place)
 	// The pods of a candidate were not checked if the service had no pods at that time. So they are checked again
 	// before Kubernetes may create pods from the candidate.
 	entersUseDesired := plan.Stage == rolloutstate.UseDesired && written.Stage != rolloutstate.UseDesired

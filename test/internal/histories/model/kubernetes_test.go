@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -68,6 +69,9 @@ func (s *system) createPod(ordinal int, revision string) {
 	p.setCondition(corev1.PodScheduled, !p.inputs.badNode)
 	s.pods[ordinal], s.active = p, s.now
 	s.logf("pod %d is created with %s", ordinal, p.inputs.version().Name)
+	if s.set.plan.State == rolloutstate.Waiting {
+		require.Equal(s.t, s.inputsOf(*s.record.Stable), p.inputs, "a waiting service starts from the stable revision")
+	}
 	s.checker.PodCreated(ordinal, p.inputs.version())
 }
 

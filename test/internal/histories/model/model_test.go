@@ -112,6 +112,7 @@ func (s *system) rest() histories.Rest {
 	s.announceInputs()
 	cannotStart := slices.ContainsFunc(s.pods[:], func(p *pod) bool { return p != nil && p.inputs.badNode })
 	isHalted := s.set != nil && (s.set.plan.Verdict.Rejected() || s.set.plan.State == rolloutstate.Paused)
+	isHalted = isHalted || (s.paused && s.record.Place == rolloutstate.PlaceAwaited)
 	hasOrphans := s.hibernating && s.set == nil // Hibernation deletes no pod that the user has orphaned.
 	return histories.Rest{
 		Explained: cannotStart || isHalted || hasOrphans || s.invalid || s.inputLost, IsHindered: hasOrphans,

@@ -77,10 +77,23 @@ func (s *system) helmOperator() {
 		s.deployed = desired
 		s.announceInputs()
 		s.checker.Surge(desired.surges)
-		s.record = s.record.Desire(s.render(desired.inputs), s.policy()).Observe(s.observation())
+		before, o := s.record, s.observation()
+		s.record = before.Desire(s.render(desired.inputs), s.policy()).
+			Queue(before, o, s.inputsOf(before.Desired).ofUser() != desired.inputs.ofUser()).Observe(o)
 	}
+	s.takePlace()
 	if plan := rolloutstate.Decide(s.record, s.observation()); mustDeploy || !reflect.DeepEqual(plan, s.set.plan) {
 		s.apply(plan)
+	}
+}
+
+// takePlace lets other services hold all places most of the time.
+func (s *system) takePlace() {
+	if s.invalid || s.inputLost || !s.record.MayTakePlace(s.observation()) {
+		return
+	}
+	if s.active = s.now; s.random.IntN(8) == 0 {
+		s.record.Place = rolloutstate.PlaceHeld
 	}
 }
 

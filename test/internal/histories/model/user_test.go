@@ -21,6 +21,12 @@ func (in inputs) version() histories.Version {
 	return histories.Version{Name: fmt.Sprint(in), Gated: in.gated, Flaw: in.flaw, WrongResponse: in.response != ""}
 }
 
+// ofUser returns the inputs without those that chart values set.
+func (in inputs) ofUser() inputs {
+	in.values, in.gated = 0, false
+	return in
+}
+
 // render returns the revision of some inputs. Half of all flaws are mistakes that lint finds.
 func (s *system) render(in inputs) rolloutstate.Revision {
 	spec := fmt.Appendf(nil, "%q", in.version().Name)

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package places limits how many services have an unfinished site change. The package rolloutstate explains the terms.
+//
+// The rollout record of a service stores its place, and the record's ConfigMap repeats the place in [Label]. So a new
+// process counts the places from its cache, without reading any record.
+package places
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+// Label on the ConfigMap of a rollout record has the [rolloutstate.Place] of the service.
+const Label = datapower.Group + "/site-change"
+
+// wakeCount is how many waiting services are reconciled for each free place. One of them may have been paused.
+const wakeCount = 2
+
+// Places grants the places. It is safe for concurrent use.
+type Places struct {
+	cached client.Reader
+	limit  config.SiteLimit
+
+	mutex sync.Mutex
+	// granted are the services that got a place from this process. The cache may still lack their labels.
+	granted sets.Set[client.ObjectKey]
+	// denied are the services to reconcile when a place becomes free.
+	denied sets.Set[client.ObjectKey]
+}
+
+// New returns the places of a site. cached must have the services and the metadata of ConfigMaps.
+func New(cached client.Reader, limit config.SiteLimit) *Places {
+	return &Places{
+		cached: cached, limit: limit, granted: sets.New[client.ObjectKey](), denied: sets.New[client.ObjectKey](),
+	}
+}
+
+// IsUnlimited reports whether no site change waits.
+func (p *Places) IsUnlimited() bool { return p.limit.IsUnlimited() }
+
+// Grant reports whether a service gets a place. The caller must store the place before it uses the place.
+func (p *Places) Grant(ctx context.Context, service client.ObjectKey) (bool, error) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	if p.granted.Has(service) {
+		return true, nil
+	}
+	free, err := p.free(ctx)
+	if err != nil || free <= 0 {
+		p.denied.Insert(service)
+		return false, err
+	}
+	p.granted.Insert(service)
+	p.denied.Delete(service)
+	return true, nil
+}
+
+// free returns the number of free places. Only the records of existing services count, so a tenant cannot take more
+// places than the tenant has services.
+func (p *Places) free(ctx context.Context) (int, error) {
+	services := &unstructured.UnstructuredList{}
+	services.SetGroupVersionKind(v1beta3.GroupVersion.WithKind("DataPowerServiceList"))
+	if err := p.cached.List(ctx, services, client.UnsafeDisableDeepCopy); err != nil {
+		return 0, fmt.Errorf("list the services: %w", err)
+	}
+	free := p.limit.Of(len(services.Items))
+	for i := range services.Items {
+		service := client.ObjectKeyFromObject(&services.Items[i])
+		record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
+		key := client.ObjectKey{Namespace: service.Namespace, Name: rolloutstate.RecordName(service.Name)}
+		if err := p.cached.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
+			return 0, fmt.Errorf("read the rollout record of a service: %w", err)
+		}
+		if holdsPlace(record) || p.granted.Has(service) {
+			free--
+		}
+	}
+	return free, nil
+}
+
+// Stored notes the place that the record of a service has now. A grant that was not stored ends here.
+func (p *Places) Stored(service client.ObjectKey, place rolloutstate.Place) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	if place != rolloutstate.PlaceHeld {
+		p.granted.Delete(service)
+	}
+	if place != rolloutstate.PlaceAwaited {
+		p.denied.Delete(service)
+	}
+}
+
+// Wake returns waiting services to reconcile if a change of a ConfigMap frees a place. before and after may be nil.
+// A waiting service also asks again by itself, so a wasted wake only delays the site change.
+func (p *Places) Wake(before, after client.Object) (requests []reconcile.Request) {
+	if !holdsPlace(before) || holdsPlace(after) {
+		return nil
+	}
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	for range min(wakeCount, p.denied.Len()) {
+		service, _ := p.denied.PopAny()
+		requests = append(requests, reconcile.Request{NamespacedName: service})
+	}
+	return requests
+}
+
+func holdsPlace(record client.Object) bool {
+	return record != nil && record.GetLabels()[Label] == string(rolloutstate.PlaceHeld)
+}

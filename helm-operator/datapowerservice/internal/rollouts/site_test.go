@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollouts
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+)
+
+func TestOnlyAKnownEditOfTheSpecOrOfAnInputIsTheUsersChange(t *testing.T) {
+	template := func(snapshot string) []byte {
+		return fmt.Appendf(nil,
+			`{"spec":{"volumes":[{"name":"revision-inputs","projected":{"sources":[{"configMap":{"name":%q}}]}}]}}`, snapshot)
+	}
+	type change func(before, after *rolloutstate.Revision)
+	spec := func(text string) change { return func(_, after *rolloutstate.Revision) { after.Spec = []byte(text) } }
+	for name, c := range map[string]struct {
+		change  change
+		isUsers bool
+	}{
+		"nothing":      {spec(`{}`), false},
+		"scaling":      {spec(`{"replicas":3,"podAutoScaling":{"method":"HPA"}}`), false},
+		"a variable":   {spec(`{"env":[{"name":"TZ"}]}`), true},
+		"a pull field": {spec(`{"imagePullSecrets":["mirror"]}`), true},
+		"a VPA":        {spec(`{"podAutoScaling":{"method":"VPA"}}`), true},
+		"a renewal":    {func(_, after *rolloutstate.Revision) { after.Secrets["tls"] = "2" }, true},
+		"a file":       {func(_, after *rolloutstate.Revision) { after.ConfigMaps["shop"] = "2" }, true},
+		"a lost spec":  {func(before, after *rolloutstate.Revision) { before.Spec, after.Secrets["tls"] = nil, "2" }, false},
+		"an input of a chart value": {func(_, after *rolloutstate.Revision) {
+			after.Secrets["site"], after.Template = "1", template("other")
+		}, false},
+		"an upgrade from 8df96ac": {func(before, _ *rolloutstate.Revision) { before.ConfigMaps = nil }, false},
+		"a file during that upgrade": {func(before, after *rolloutstate.Revision) {
+			before.ConfigMaps, after.Template = nil, template("other")
+		}, true},
+	} {
+		revision := func(hash string) rolloutstate.Revision {
+			return rolloutstate.Revision{
+				Hash: hash, Template: template("snapshot"), Spec: []byte(`{}`),
+				Secrets: map[string]string{"tls": "1"}, ConfigMaps: map[string]string{"shop": "1"},
+			}
+		}
+		before, after := revision("a"), revision("b")
+		c.change(&before, &after)
+		assert.Equal(t, c.isUsers, isUsersChange(before, after), name)
+	}
+}

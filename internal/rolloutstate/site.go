@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutstate
+
+// Place says how a service takes part in a site change.
+type Place string
+
+// The places. The values appear in a label of the record, and in the status of the service.
+const (
+	// NoPlace means that the service has no unfinished site change, or that its change does not wait.
+	NoPlace Place = ""
+	// PlaceAwaited means that the candidate is a site change, and that no pod may start from the candidate yet.
+	PlaceAwaited Place = "Waiting"
+	// PlaceHeld means that the service is one of the few that may have an unfinished site change.
+	PlaceHeld Place = "Updating"
+)
+
+// Queue returns the record after [Record.Desire] with the place of a new revision. before is the record without that
+// revision. isUsers is true if the user has changed the spec or an input since before.
+//
+// A service keeps a place that it holds, so a correction does not wait, and no edit lets a wrong value go on.
+func (r Record) Queue(before Record, o Observation, isUsers bool) Record {
+	if r.Desired.Hash == before.Desired.Hash || before.Place == PlaceHeld {
+		return r
+	}
+	isUnderWay := before.Place == NoPlace && before.Desired.Hash != "" && before.isUnfinished(o)
+	isDown := o.Set != nil && o.Set.Replicas > 0 && count(o.Pods, Pod.serves) == 0
+	if r.Place = PlaceAwaited; isUsers || isUnderWay || isDown {
+		r.Place = NoPlace
+	}
+	return r
+}
+
+// leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout.
+func (r Record) leavePlace(o Observation) Record {
+	needsNoPlace := r.Place == PlaceAwaited && (!r.HasCandidate() || r.Policy.Manual)
+	if needsNoPlace || !r.isUnfinished(o) {
+		r.Place = NoPlace
+	}
+	return r
+}
+
+func (r Record) isUnfinished(o Observation) bool {
+	return r.HasCandidate() || o.anyOutdated(r.Desired.Name)
+}
+
+// HasBegunChange reports whether the record has a candidate that does not wait for a place.
+func (r Record) HasBegunChange() bool { return r.HasCandidate() && r.Place != PlaceAwaited }
+
+// MayTakePlace reports whether a waiting service would try its candidate at once if it got a place.
+func (r Record) MayTakePlace(o Observation) bool {
+	if r.Place != PlaceAwaited || o.Paused || o.Replicas == 0 || isRestoring(o.Pods) {
+		return false
+	}
+	state, _ := stateOf(r, o)
+	return state == Waiting
+}

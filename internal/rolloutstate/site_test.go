@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutstate
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+)
+
+func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
+	const atOnce, waits, asks, holds = "goes at once", "keeps waiting", "asks for a place", "keeps its place"
+	for name, c := range map[string]struct {
+		prepare func(*Record, *Observation)
+		want    string
+	}{
+		"healthy":     {func(*Record, *Observation) {}, asks},
+		"waking":      {func(_ *Record, o *Observation) { o.Set, o.Pods = nil, nil }, asks},
+		"paused":      {func(_ *Record, o *Observation) { o.Paused = true }, waits},
+		"stopped":     {func(_ *Record, o *Observation) { o.Replicas, o.Set.Replicas, o.Pods = 0, 0, nil }, waits},
+		"blocked":     {func(r *Record, _ *Observation) { r.Policy.Gate = &v1beta3.RolloutGate{} }, waits},
+		"manual":      {func(r *Record, _ *Observation) { r.Policy.Manual = true }, atOnce},
+		"down":        {func(_ *Record, o *Observation) { o.Pods[0].Ready = false }, atOnce},
+		"in a change": {func(r *Record, _ *Observation) { r.Desired = named("own") }, atOnce},
+		"failed": {func(r *Record, o *Observation) {
+			r.Desired, r.Place, o.Paused, o.Pods = named("wrong"), PlaceHeld, true, []Pod{{Revision: "wrong"}}
+		}, holds},
+	} {
+		stable, site := named("a"), named("site")
+		stable.Spec, site.Mistakes = []byte("{}"), []Mistake{{ID: "syntax", Hidden: true}}
+		before := Record{Stable: &stable, Desired: stable}
+		o := Observation{Replicas: 1, Pods: ready("a"), Set: &Set{Replicas: 1, Current: "a"}}
+		c.prepare(&before, &o)
+		r := before.Desire(site, before.Policy).Queue(before, o, false).Observe(o)
+		got := map[Place]string{NoPlace: atOnce, PlaceAwaited: waits, PlaceHeld: holds}[r.Place]
+		if r.MayTakePlace(o) {
+			got = asks
+		}
+		assert.Equal(t, c.want, got, name)
+	}
+}

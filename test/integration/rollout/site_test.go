@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/test/env"
+)
+
+// site is an operator with several services that have one gateway each.
+type site struct {
+	*env.Env
+	helmOperator env.Command
+	names        []string
+}
+
+func newSite(e *env.Env, services int) *site {
+	s := &site{Env: e}
+	for _, command := range namespaced(e) {
+		command.Env = append(command.Env,
+			"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
+		if e.Start(command); command.Program == "helm-operator" {
+			s.helmOperator = command
+		}
+	}
+	for i := range services {
+		s.names = append(s.names, fmt.Sprint("gw", i))
+		e.Apply(env.Service(s.names[i], "replicas: 1", "resources: {requests: {cpu: 100m, memory: 2Gi}}"))
+	}
+	e.Ready(s.names...)
+	return s
+}
+
+func (s *site) write(values string) {
+	s.Apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {%s: %q}}",
+		config.ChartValuesConfigMap, config.ServiceValuesKey, values))
+}
+
+// with returns the services that have a value in a field of their status.
+func (s *site) with(field, value string) []string {
+	return strings.Fields(s.Kubectl("get", "dp",
+		fmt.Sprintf(`--output=jsonpath={.items[?(@.status.%s==%q)].metadata.name}`, field, value)))
+}
+
+func (s *site) awaitCount(field, value string, count int) []string {
+	s.Helper()
+	var names []string
+	s.Eventually(fmt.Sprintf("%d services have %s %s", count, field, value), func() bool {
+		names = s.with(field, value)
+		return len(names) == count
+	})
+	return names
+}
+
+func (s *site) podUIDs() []string {
+	return strings.Fields(s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}"))
+}
+
+// lostSince counts the pods of an earlier list that no longer exist.
+func (s *site) lostSince(before []string) int {
+	now := s.podUIDs()
+	return len(slices.DeleteFunc(slices.Clone(before), func(uid string) bool { return slices.Contains(now, uid) }))
+}
+
+func aWrongChartValueStopsAtTheFirstServices(t *testing.T) {
+	const services, places, wrong = 20, 2, "nodeSelector: {pool: absent}"
+	s := newSite(withoutOperator.In(t, "site"), services)
+	before := s.podUIDs()
+	s.write(wrong)
+	// The kills meet the operator before, during and after its first grants.
+	for _, after := range []time.Duration{300, 600, 900, 1200, 1800} {
+		time.Sleep(after * time.Millisecond)
+		s.Program("helm-operator").Stop(syscall.SIGKILL)
+		s.Start(s.helmOperator)
+	}
+	waiting := s.awaitCount("rolloutState", "Waiting", services-places)
+	failed := s.awaitCount("gateways", "0/1", places)
+	s.Ready(waiting...)
+	s.StaysIdle(s.helmOperator.User, s.Idle(s.helmOperator.User))
+
+	s.Kubectl("annotate", "dp/"+failed[0], "datapower.ibm.com/pause-rollout=true")
+	s.Kubectl("annotate", "dp/"+failed[1], "datapower.ibm.com/hibernate=true")
+	s.Gone("statefulset/" + failed[1])
+	s.Kubectl("scale", "dp/"+waiting[0], "--replicas=2")
+	s.Becomes("dp/"+waiting[0], "{.status.gateways} {.status.rolloutState}", "2/2 Waiting")
+	s.Kubectl("annotate", "dp", "--all", "datapower.ibm.com/pause-rollout-", "datapower.ibm.com/hibernate-")
+	require.Equal(t, places, s.lostSince(before))
+
+	s.write("{}")
+	s.awaitCount("rolloutState", "Stable", services)
+	s.Ready(s.names...)
+	require.Equal(t, places, s.lostSince(before), "a revert restarts no other gateway")
+
+	before = s.podUIDs()
+	s.write("{annotations: {site: new}, siteChanges: {maxConcurrent: 0}}")
+	s.awaitCount("rolloutState", "Waiting", services)
+	s.Patch("dp/gw0", newEnv)
+	s.Becomes("pod/gw0-0", ".metadata.annotations.site", "new")
+	s.Patch("secret/gw1-admin", `{"stringData":{"password":"a-renewed-password"}}`)
+	s.Becomes("pod/gw1-0", ".metadata.annotations.site", "new")
+	assert.Len(t, s.with("siteChange", "Waiting"), services-2)
+
+	s.write("{annotations: {site: new}, siteChanges: {maxConcurrent: 25%}}")
+	s.awaitCount("rolloutState", "Stable", services)
+	assert.Equal(t, len(before), s.lostSince(before))
+}
