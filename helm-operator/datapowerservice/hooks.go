@@ -26,7 +26,7 @@ func NewHooks(cached cache.Cache, live client.Reader, writer client.Client, serv
 	}
 	own := NewValues(service).withStore(cached, live, writer, reporter.ForeignCRDs)
 	own.foreignCRDLacks = reporter.ForeignCRDLacks
-	reporter.Record = own.stager.Record
+	reporter.Record, reporter.Place = own.stager.Record, own.stager.Places.Of
 	all := kind{own, own, keeper, reporter}
 	hooks := values.Hooks{
 		ReferencedKinds: ReferencedKinds, References: own.References, Generated: all.Generated, Values: own.Values,

@@ -78,10 +78,10 @@ func (l workload) inUse() [][]revision.Ref {
 
 // forUndo returns the ConfigMaps that rollout undo needs.
 //
-// While there is a candidate, undo returns to the stable revision, so the previous one is not kept. The Secrets of the
-// previous revision are never kept, because a revoked password must not return.
+// While a change is unfinished, undo returns to the stable revision, so the previous one is not kept. The Secrets of
+// the previous revision are never kept, because a revoked password must not return.
 func (l workload) forUndo(service string) sets.Set[revision.Ref] {
-	if l.set == nil || l.record.HasCandidate() {
+	if l.set == nil || l.record.HasBegunChange() {
 		return nil
 	}
 	return sets.New(slices.DeleteFunc(namedByRecorded(l.record.Previous), func(ref revision.Ref) bool {

@@ -109,7 +109,7 @@ func (v Values) withStore(
 ) Values {
 	v.foreignCRDs = foreignCRDs
 	v.stager = &rollouts.Stager{Cached: cached, Live: live, Writer: writer}
-	v.stager.Places = places.New(cached, v.config.SiteLimit())
+	v.stager.Places = places.New(cached, v.config)
 	v.labeler = labeler{config: v.config, cached: cached, live: live, writer: writer, record: v.stager.Record}
 	if v.assembler != nil {
 		v.store = &store{

@@ -50,8 +50,8 @@
 //
 // A site change is a candidate that a chart value, a setting or a new operator has caused. [Record.Queue] decides the
 // cause when the template changes. The service is then Waiting until the helm-operator grants it one of a limited
-// number of places. The service keeps that [Place] until all its pods run the desired revision, so a wrong value stops
-// at the first services. A change of the user never waits, and takes the site change with it.
+// number of places. The service keeps that [Place] until all its pods serve the desired revision, so a wrong value
+// stops at the first services. A change of the user never waits, and takes the site change with it.
 //
 // # Peerings
 //

@@ -2,6 +2,8 @@
 
 package rolloutstate
 
+import "slices"
+
 // Place says how a service takes part in a site change.
 type Place string
 
@@ -18,12 +20,15 @@ const (
 // Queue returns the record after [Record.Desire] with the place of a new revision. before is the record without that
 // revision. isUsers is true if the user has changed the spec or an input since before.
 //
-// A service keeps a place that it holds, so a correction does not wait, and no edit lets a wrong value go on.
+// A service keeps a place that it holds, so a correction does not wait, and no edit lets a wrong value go on. But a
+// stopped service cannot try a correction, so that service gives its place to another one.
 func (r Record) Queue(before Record, o Observation, isUsers bool) Record {
-	if r.Desired.Hash == before.Desired.Hash || before.Place == PlaceHeld {
+	keepsPlace := before.Place == PlaceHeld && (o.Replicas > 0 || isUsers)
+	if r.Desired.Hash == before.Desired.Hash || keepsPlace {
 		return r
 	}
-	isUnderWay := before.Place == NoPlace && before.Desired.Hash != "" && before.isUnfinished(o)
+	isUnfinished := before.HasCandidate() || o.anyOutdated(before.Desired.Name)
+	isUnderWay := before.Place == NoPlace && before.Desired.Hash != "" && isUnfinished
 	isDown := o.Set != nil && o.Set.Replicas > 0 && count(o.Pods, Pod.serves) == 0
 	if r.Place = PlaceAwaited; isUsers || isUnderWay || isDown {
 		r.Place = NoPlace
@@ -33,15 +38,19 @@ func (r Record) Queue(before Record, o Observation, isUsers bool) Record {
 
 // leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout.
 func (r Record) leavePlace(o Observation) Record {
-	needsNoPlace := r.Place == PlaceAwaited && (!r.HasCandidate() || r.Policy.Manual)
-	if needsNoPlace || !r.isUnfinished(o) {
+	switch {
+	case r.Place == PlaceHeld && !r.HasCandidate() && o.allServe(r.Desired.Name):
+		r.Place = NoPlace
+	case r.Place == PlaceAwaited && (!r.HasCandidate() || r.Policy.Manual || r.isRestarted(o)):
 		r.Place = NoPlace
 	}
 	return r
 }
 
-func (r Record) isUnfinished(o Observation) bool {
-	return r.HasCandidate() || o.anyOutdated(r.Desired.Name)
+// isRestarted reports whether kubectl rollout restart has renamed the stable revision. That is the user's change.
+func (r Record) isRestarted(o Observation) bool {
+	isOutdated := func(pod Pod) bool { return pod.serves() && pod.Revision != r.Stable.Name }
+	return r.Stable.Name != "" && slices.ContainsFunc(o.Pods, isOutdated)
 }
 
 // HasBegunChange reports whether the record has a candidate that does not wait for a place.

@@ -24,6 +24,12 @@ func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
 		"manual":      {func(r *Record, _ *Observation) { r.Policy.Manual = true }, atOnce},
 		"down":        {func(_ *Record, o *Observation) { o.Pods[0].Ready = false }, atOnce},
 		"in a change": {func(r *Record, _ *Observation) { r.Desired = named("own") }, atOnce},
+		"corrected while stopped": {func(r *Record, o *Observation) {
+			r.Desired, r.Place, o.Replicas, o.Set.Replicas, o.Pods = named("wrong"), PlaceHeld, 0, 0, nil
+		}, waits},
+		"restarted": {func(r *Record, o *Observation) {
+			r.Desired, r.Place, o.Pods = named("earlier"), PlaceAwaited, ready("before-the-restart")
+		}, atOnce},
 		"failed": {func(r *Record, o *Observation) {
 			r.Desired, r.Place, o.Paused, o.Pods = named("wrong"), PlaceHeld, true, []Pod{{Revision: "wrong"}}
 		}, holds},
@@ -40,4 +46,12 @@ func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
 		}
 		assert.Equal(t, c.want, got, name)
 	}
+}
+
+func TestAPromotedServiceKeepsItsPlaceUntilAllGatewaysServe(t *testing.T) {
+	r := Record{Stable: new(named("site")), Desired: named("site"), Place: PlaceHeld}
+	for _, pods := range [][]Pod{ready("site", "a"), ready("site"), append(ready("site"), Pod{Revision: "site"})} {
+		assert.Equal(t, PlaceHeld, r.Observe(Observation{Replicas: 2, Pods: pods}).Place)
+	}
+	assert.Equal(t, NoPlace, r.Observe(Observation{Replicas: 2, Pods: ready("site", "site")}).Place)
 }

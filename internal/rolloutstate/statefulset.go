@@ -31,6 +31,21 @@ func (s Stage) Strategy() map[string]any {
 	}
 }
 
+// strategy returns the update strategy of a plan, or nil if the StatefulSet keeps the rendered strategy.
+func (p Plan) strategy() map[string]any {
+	switch {
+	case p.KeepsFirstPod():
+		return rolling(1)
+	case p.Stage != UseDesired:
+		return p.Stage.Strategy()
+	case p.Policy.Surge: // An older copy of the chart does not know maxSurge.
+		return UseStable.Strategy()
+	case p.Policy.HasForeignReplicas && !p.Policy.Operated: // The chart does not know that maxSurge has no effect.
+		return rolling(0)
+	}
+	return nil
+}
+
 func rolling(partition int64) map[string]any {
 	return map[string]any{"type": "RollingUpdate", "rollingUpdate": map[string]any{"partition": partition}}
 }
@@ -51,12 +66,7 @@ func (r Record) StatefulSetFor(plan Plan) (*unstructured.Unstructured, error) {
 		unstructured.SetNestedField(set.Object, template, "spec", "template"),
 		unstructured.SetNestedField(set.Object, string(annotation),
 			"metadata", "annotations", datapower.RolloutPlanAnnotation))
-	strategy := plan.Stage.Strategy()
-	if plan.KeepsFirstPod() {
-		strategy = rolling(1)
-	} else if strategy == nil && plan.Policy.Surge { // An older copy of the chart does not know maxSurge.
-		strategy = UseStable.Strategy()
-	}
+	strategy := plan.strategy()
 	if plan.ExtraPod > 0 && err == nil {
 		err = unstructured.SetNestedField(set.Object, int64(plan.ExtraPod)+1, "spec", "replicas")
 	}

@@ -12,8 +12,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 )
 
-// WithoutExtraPod is the remedy if the cluster has no room for the extra pod.
-const WithoutExtraPod = "to update without an extra pod, set spec.updateStrategy.maxSurge: 0"
+// WithoutExtraPod is the remedy if the cluster has no room for the extra pod. For a wrong change, it causes an outage.
+const WithoutExtraPod = "if the change is right and only the room for an extra pod is missing, " +
+	"set spec.updateStrategy.maxSurge: 0"
 
 // AsksForSurge reports whether a spec has updateStrategy.maxSurge: 1.
 func AsksForSurge(spec *v1beta3.DataPowerServiceSpec) bool {
@@ -59,7 +60,7 @@ func (p Plan) AwaitsExtraPod(name string, set *appsv1.StatefulSet, pods []Pod) b
 	return p.Policy.Surge && others < ReplicasOf(set)
 }
 
-// LacksRoomFor reports whether a pod has no node while the extra pod takes room.
+// LacksRoomFor reports whether a pod has no node while there is an extra pod. The change may also be the cause.
 func (p Plan) LacksRoomFor(pod Pod) bool { return p.ExtraPod > 0 && pod.Unscheduled }
 
 // needsExtraPod reports whether the StatefulSet gets one more replica with a plan.

@@ -43,15 +43,15 @@ func (v Verdict) Advice(service string) string {
 		return v.Message + ": correct the configuration or the request, or run kubectl datapower rollout retry " +
 			"(or accept) " + service
 	}
-	if v.LacksRoom {
-		return v.Message + ": make room and run kubectl datapower rollout retry " + service + ", or undo the change; " +
-			WithoutExtraPod
-	}
 	others := "retry, or accept"
 	if v.Reason == datapower.ReasonLintFailed || v.Reason == datapower.ReasonPeeringIncompatible {
 		others = "accept" // The same inputs always give the same result.
 	}
-	return v.Message + ": correct the change, or run kubectl datapower rollout undo (or " + others + ") " + service
+	advice := v.Message + ": correct the change, or run kubectl datapower rollout undo (or " + others + ") " + service
+	if v.LacksRoom {
+		advice += "; " + WithoutExtraPod
+	}
+	return advice
 }
 
 // because puts a lint error in front of the message, if the error can explain the rejection. The error names the file

@@ -90,7 +90,7 @@ func factsOf(in Input) Status {
 		MgmtPorts:        []v1beta3.MgmtPort{{Name: restMgmtName, Port: restMgmtPort}},
 		Firmware:         firmwareOf(in.Pods),
 		CustomImages:     in.Service.Spec.Image != "",
-		SiteChange:       string(in.Record.Place),
+		SiteChange:       string(in.Place),
 		Generated:        generated(in),
 		RolloutHistory:   historyOf(in),
 		RefusedObjects:   in.RefusedObjects[:min(len(in.RefusedObjects), maxRefusedObjects)],

@@ -42,6 +42,8 @@ type Input struct {
 	Warnings []string
 	// Record is the rollout record. It describes the gateways also while their inputs are invalid.
 	Record rolloutstate.Record
+	// Place is the place of the service in a site change.
+	Place rolloutstate.Place
 	// Generated has the names of the generated Secrets that exist.
 	Generated sets.Set[string]
 	// ForeignDefinitions names the CustomResourceDefinitions of this operator that another one has replaced.

@@ -44,6 +44,8 @@ type Reporter struct {
 	Claims *claims.Reconciler
 	// Record, unless nil, returns the rollout record of a service without a request.
 	Record func(metav1.Object) rolloutstate.Record
+	// Place, unless nil, returns the place of a service in a site change without a request.
+	Place func(context.Context, metav1.Object) (rolloutstate.Place, error)
 
 	definitions crds.Detector
 	secretTypes secretTypes
@@ -155,6 +157,12 @@ func (r *Reporter) observe(ctx context.Context, service *v1beta3.DataPowerServic
 	in.StartTimeout = r.Config.StartTimeout()
 	if r.Record != nil {
 		in.Record = r.Record(service)
+	}
+	if r.Place != nil {
+		var err error
+		if in.Place, err = r.Place(ctx, service); err != nil {
+			return in, err
+		}
 	}
 	for _, secret := range v1beta3.GeneratedSecrets(service) {
 		metadata := &metav1.PartialObjectMetadata{}

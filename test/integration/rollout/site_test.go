@@ -38,7 +38,7 @@ func newSite(e *env.Env, services int) *site {
 	}
 	for i := range services {
 		s.names = append(s.names, fmt.Sprint("gw", i))
-		e.Apply(env.Service(s.names[i], "replicas: 1", "resources: {requests: {cpu: 100m, memory: 2Gi}}"))
+		e.Apply(env.Service(s.names[i], "replicas: 1", "resources: {requests: {cpu: 500m, memory: 2Gi}}"))
 	}
 	e.Ready(s.names...)
 	return s
@@ -96,10 +96,12 @@ func aWrongChartValueStopsAtTheFirstServices(t *testing.T) {
 	s.Gone("statefulset/" + failed[1])
 	s.Kubectl("scale", "dp/"+waiting[0], "--replicas=2")
 	s.Becomes("dp/"+waiting[0], "{.status.gateways} {.status.rolloutState}", "2/2 Waiting")
-	s.Kubectl("annotate", "dp", "--all", "datapower.ibm.com/pause-rollout-", "datapower.ibm.com/hibernate-")
 	require.Equal(t, places, s.lostSince(before))
+	require.ElementsMatch(t, failed, s.with("siteChange", "Updating"))
 
 	s.write("{}")
+	s.Becomes("dp/"+failed[1], ".status.siteChange", "")
+	s.Kubectl("annotate", "dp", "--all", "datapower.ibm.com/pause-rollout-", "datapower.ibm.com/hibernate-")
 	s.awaitCount("rolloutState", "Stable", services)
 	s.Ready(s.names...)
 	require.Equal(t, places, s.lostSince(before), "a revert restarts no other gateway")

@@ -110,4 +110,5 @@ func TestAConflictOfTheRunningServiceGivesAWarningAndNoExtraPod(t *testing.T) {
 	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "ignore-drift")
 	s.runs(s.change("dp/gw", newEnv))
 	assert.NotContains(t, s.Kubectl("get", "events"), "gw-2")
+	assert.Equal(t, "RollingUpdate", s.Field("statefulset/gw", ".spec.updateStrategy.type"))
 }

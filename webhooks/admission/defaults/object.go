@@ -13,7 +13,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 
@@ -103,7 +102,7 @@ func forEditedFields(plain map[string]map[string]any, object, old map[string]any
 		maps.DeleteFunc(kept[version], func(name string, _ any) bool {
 			isEdited := !reflect.DeepEqual(at(object, "spec", name), at(old, "spec", name))
 			wouldBeOverridden := at(object, "spec", name) == nil && slices.Contains(alwaysFilled, name)
-			return !isEdited && !wouldBeOverridden && fieldclass.Spec[name] != fieldclass.Operation
+			return !isEdited && !wouldBeOverridden && name != "replicas" // The scale subresource needs replicas.
 		})
 	}
 	return kept

@@ -2,7 +2,7 @@
 
 // Package places limits how many services have an unfinished site change. The package rolloutstate explains the terms.
 //
-// The rollout record of a service stores its place, and the record's ConfigMap repeats the place in [Label]. So a new
+// The rollout record of a service stores its place, and the record's ConfigMap repeats the place in a label. So a new
 // process counts the places from its cache, without reading any record.
 package places
 
@@ -24,8 +24,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// Label on the ConfigMap of a rollout record has the [rolloutstate.Place] of the service.
-const Label = datapower.Group + "/site-change"
+// These labels on the ConfigMap of a rollout record have the [rolloutstate.Place] of the service, and a hash of the
+// chart values with which the record was written.
+const placeLabel, valuesLabel = datapower.Group + "/site-change", datapower.Group + "/site-values"
 
 // wakeCount is how many waiting services are reconciled for each free place. One of them may have been paused.
 const wakeCount = 2
@@ -34,6 +35,8 @@ const wakeCount = 2
 type Places struct {
 	cached client.Reader
 	limit  config.SiteLimit
+	// values is the hash of the present chart values.
+	values string
 
 	mutex sync.Mutex
 	// granted are the services that got a place from this process. The cache may still lack their labels.
@@ -43,10 +46,40 @@ type Places struct {
 }
 
 // New returns the places of a site. cached must have the services and the metadata of ConfigMaps.
-func New(cached client.Reader, limit config.SiteLimit) *Places {
+func New(cached client.Reader, site *config.Service) *Places {
 	return &Places{
-		cached: cached, limit: limit, granted: sets.New[client.ObjectKey](), denied: sets.New[client.ObjectKey](),
+		cached: cached, limit: site.SiteLimit(), values: datapower.ShortHash(fmt.Sprint(site.Values)),
+		granted: sets.New[client.ObjectKey](), denied: sets.New[client.ObjectKey](),
 	}
+}
+
+// AddLabels adds a place to the labels of a rollout record's ConfigMap.
+func (p *Places) AddLabels(labels map[string]string, place rolloutstate.Place) {
+	labels[placeLabel], labels[valuesLabel] = string(place), p.values
+}
+
+// Of returns the place of a service as it is counted. It sends no request.
+//
+// Nothing is rendered for a service that hibernates or whose reconciliation is paused, so no correction would free the
+// place of that service. Its place therefore counts only until the chart values change.
+func (p *Places) Of(ctx context.Context, service metav1.Object) (rolloutstate.Place, error) {
+	record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
+	key := client.ObjectKey{Namespace: service.GetNamespace(), Name: rolloutstate.RecordName(service.GetName())}
+	if err := p.cached.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
+		return rolloutstate.NoPlace, fmt.Errorf("read the rollout record of a service: %w", err)
+	}
+	if record.Labels[placeLabel] == string(rolloutstate.PlaceAwaited) {
+		return rolloutstate.PlaceAwaited, nil
+	}
+	if !holdsPlace(record) || (record.Labels[valuesLabel] != p.values && isAsleep(service)) {
+		return rolloutstate.NoPlace, nil
+	}
+	return rolloutstate.PlaceHeld, nil
+}
+
+func isAsleep(service metav1.Object) bool {
+	annotations := service.GetAnnotations()
+	return annotations[datapower.HibernateAnnotation] == "true" || datapower.PauseOf(annotations).Active()
 }
 
 // IsUnlimited reports whether no site change waits.
@@ -79,20 +112,19 @@ func (p *Places) free(ctx context.Context) (int, error) {
 	}
 	free := p.limit.Of(len(services.Items))
 	for i := range services.Items {
-		service := client.ObjectKeyFromObject(&services.Items[i])
-		record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
-		key := client.ObjectKey{Namespace: service.Namespace, Name: rolloutstate.RecordName(service.Name)}
-		if err := p.cached.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
-			return 0, fmt.Errorf("read the rollout record of a service: %w", err)
+		place, err := p.Of(ctx, &services.Items[i])
+		if err != nil {
+			return 0, err
 		}
-		if holdsPlace(record) || p.granted.Has(service) {
+		if place == rolloutstate.PlaceHeld || p.granted.Has(client.ObjectKeyFromObject(&services.Items[i])) {
 			free--
 		}
 	}
 	return free, nil
 }
 
-// Stored notes the place that the record of a service has now. A grant that was not stored ends here.
+// Stored notes the place that the record of a service has now. A grant that was not stored ends here. A deleted
+// service has no place.
 func (p *Places) Stored(service client.ObjectKey, place rolloutstate.Place) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
@@ -120,5 +152,5 @@ func (p *Places) Wake(before, after client.Object) (requests []reconcile.Request
 }
 
 func holdsPlace(record client.Object) bool {
-	return record != nil && record.GetLabels()[Label] == string(rolloutstate.PlaceHeld)
+	return record != nil && record.GetLabels()[placeLabel] == string(rolloutstate.PlaceHeld)
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -77,7 +78,7 @@ func (f *fixture) parse(text string) *unstructured.Unstructured {
 
 // restart replaces the stager with one that knows only the stored record.
 func (f *fixture) restart() {
-	f.stager = &Stager{Places: places.New(f.server, "100%"), Cached: f.server, Live: f.server, Writer: f.server, Services: &f.services}
+	f.stager = &Stager{Places: places.New(f.server, unlimited), Cached: f.server, Live: f.server, Writer: f.server, Services: &f.services}
 	require.NoError(f.t, f.stager.Load(f.t.Context(), f.in))
 }
 
@@ -225,3 +226,5 @@ func (o *fakeObjects) Outdated(schema.GroupKind, metav1.Object) bool { return o.
 func (*fakeServices) MonitorsPeering(context.Context, *v1beta3.DataPowerService, values.Cluster) (bool, error) {
 	return false, nil
 }
+
+var unlimited = &config.Service{Values: map[string]any{"siteChanges": map[string]any{"maxConcurrent": "100%"}}}

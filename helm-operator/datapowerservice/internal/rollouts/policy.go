@@ -28,7 +28,8 @@ func (s *Stager) policyOf(
 	}
 	var conflict string
 	policy.HasForeignReplicas = hasForeignReplicas(in)
-	switch isMonitored, err := s.Services.MonitorsPeering(ctx, service, in.Cluster); {
+	isMonitored, err := s.Services.MonitorsPeering(ctx, service, in.Cluster)
+	switch {
 	case err != nil:
 		return policy, err
 	case isMonitored:
@@ -38,7 +39,7 @@ func (s *Stager) policyOf(
 	default:
 		return policy, nil
 	}
-	policy.Surge, policy.Operated = false, onDelete
+	policy.Surge, policy.Operated = false, policy.Gate != nil || isMonitored
 	// A chart value is meant only for the services that allow it.
 	if own, _, _ := unstructured.NestedInt64(in.Resource.Object, "spec", "updateStrategy", "maxSurge"); own > 0 {
 		policy.SurgeConflict = conflict

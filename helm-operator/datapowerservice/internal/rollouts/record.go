@@ -15,7 +15,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -131,7 +130,7 @@ func (s *Stager) save(ctx context.Context, in values.Staging, record rolloutstat
 		Annotations:     map[string]string{revision.SealAnnotation: rolloutstate.Seal(data, cr.GetName(), key)},
 		OwnerReferences: []metav1.OwnerReference{apply.OwnerOf(cr).Reference()},
 	}
-	desired.Labels[places.Label] = string(record.Place)
+	s.Places.AddLabels(desired.Labels, record.Place)
 	if err := s.write(ctx, cr, desired); err != nil {
 		return fmt.Errorf("write the rollout record in ConfigMap %s: %w", desired.Name, err)
 	}

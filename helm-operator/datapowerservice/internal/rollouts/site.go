@@ -18,9 +18,13 @@ import (
 )
 
 // queue gives a new desired revision its place in a site change.
-func (s *Stager) queue(record, before rolloutstate.Record, o rolloutstate.Observation) rolloutstate.Record {
+// An update strategy that is left to the user counts as the manual mode.
+func (s *Stager) queue(
+	in values.Staging, record, before rolloutstate.Record, o rolloutstate.Observation,
+) rolloutstate.Record {
 	record = record.Queue(before, o, isUsersChange(before.Desired, record.Desired))
-	if record.Place == rolloutstate.PlaceAwaited && s.Places.IsUnlimited() {
+	hasOwnStrategy := !record.Policy.Operated && in.Ignored.Covers(statefulSetKind.Kind, "/spec/updateStrategy")
+	if record.Place == rolloutstate.PlaceAwaited && (hasOwnStrategy || s.Places.IsUnlimited()) {
 		record.Place = rolloutstate.NoPlace
 	}
 	return record
@@ -65,6 +69,7 @@ func podFieldsOf(spec map[string]any) map[string]any {
 }
 
 // anyDiffers compares the inputs that two revisions share. With the same spec, only a chart value adds or drops one.
+// The hashes cover the used keys, so a release that uses other keys would not wait for a place.
 func anyDiffers(before, after map[string]string) bool {
 	for name, hash := range before {
 		if other, isShared := after[name]; isShared && other != hash {

@@ -149,7 +149,7 @@ func (s *Stager) stage(
 		return nil, nil, err
 	}
 	observed.Replicas = desiredReplicas(record, set, in.Ignored)
-	record = s.queue(record, before, observed)
+	record = s.queue(in, record, before, observed)
 	record = record.KeepSupport(before, observed.Pods).Observe(observed) // Observe needs the superseded peerings.
 	record = record.KeepSupport(before, observed.Pods).Retry(in.Resource, observed)
 	if record, err = correctSupport(record, before); err == nil && set == nil {
