@@ -166,6 +166,7 @@ generate: $(BIN)/controller-gen $(BIN)/crd-ref-docs ## Regenerate deep copies, C
 	$(BIN)/controller-gen crd paths=./api/oda/v1 paths=./api/oda/v1beta3 paths=./api/oda/v1beta4 output:crd:artifacts:config=config/crd/oda/bases
 	$(GO) run ./hack/chartdoc
 	$(GO) run ./hack/metricsdoc
+	$(GO) run ./hack/ruledoc
 	$(API_REFERENCE) --source-path=api/datapower/v1beta3 --output-path=docs/reference/datapowerservice.md
 	$(API_REFERENCE) --source-path=api/datapower/v1beta2 --output-path=docs/reference/datapowermonitor.md
 	$(API_REFERENCE) --source-path=api/datapower/v1beta1 --output-path=docs/reference/datapowerrollout.md

@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/script"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/shapes"
@@ -29,7 +30,8 @@ type checkedService struct {
 func (s checkedService) revision(t *testing.T, name, hashKey string) rolloutstate.Revision {
 	t.Helper()
 	in := gatewayconfig.Input{
-		Name: "gw", Spec: &v1beta3.DataPowerServiceSpec{}, Secrets: gatewayconfig.Objects{"s": {"unused": {1}}},
+		ReadScript: script.Read,
+		Name:       "gw", Spec: &v1beta3.DataPowerServiceSpec{}, Secrets: gatewayconfig.Objects{"s": {"unused": {1}}},
 		ConfigMaps: gatewayconfig.Objects{"c": {"a": []byte(s.commands)}, "l": {"unused": {1}}},
 	}
 	require.NoError(t, yaml.UnmarshalStrict([]byte("domains: [{name: shop, certs: [{certType: usrcerts, secret: s}], "+
@@ -77,7 +79,7 @@ func TestAMistakeThatTheChecksMissedInTheStableRevisionStopsNoChange(t *testing.
 		"a malformed file": {checkedService{"", script, files{"a.js": "require('./b'); {", "b.js": "{"}, nil}, broken},
 		"a skipped file":   {checkedService{"", script, files{"a.js": strings.Repeat("[", 999)}, nil}, broken},
 		"an optional file": {checkedService{"", script, files{"a.js": "a&&require('./b')", "b.js": "{"}, nil}, broken},
-		"initCmds":         {checkedService{"initCmds: [a]", wrongKey.commands, nil, wrongKey.certs}, wrongKey},
+		"initCmds":         {checkedService{"initCmds: [./a]", wrongKey.commands, nil, wrongKey.certs}, wrongKey},
 		"an image":         {checkedService{spec: "image: own", commands: rule}, undefined},
 		"an include":       {checkedService{commands: "exec store:///a.cfg\n" + rule}, undefined},
 		"a condition":      {checkedService{commands: "%if% isfile temporary:///a\n" + rule + "%endif%"}, undefined},

@@ -8,13 +8,12 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// mistakesOf returns the findings that lint reports as errors although the gateway starts. It adds exposed ports
-// without a listener, because the gate cannot compare the ports of a single gateway.
+// mistakesOf returns the certain findings with which a gateway starts.
 func mistakesOf(findings finding.List) []rolloutstate.Mistake {
 	var mistakes []rolloutstate.Mistake
 	quotes := map[finding.Subject]int{}
 	for _, f := range findings {
-		if !f.Certain && f.Rule != finding.UnservedPort {
+		if !f.Certain {
 			continue
 		}
 		identity := fmt.Sprintf("%q %q %q %q", f.Rule, f.Subject.Domain, f.Subject.Class, f.Subject.Name)
@@ -25,7 +24,7 @@ func mistakesOf(findings finding.List) []rolloutstate.Mistake {
 		traits := finding.TraitsOf(f.Rule)
 		mistake := rolloutstate.Mistake{
 			ID: fmt.Sprintf("%.8x", sha256.Sum256([]byte(identity))), Place: f.Place.String(), Message: f.Text(),
-			Since: traits.Since, Hidden: traits.HiddenFromCanary, Refused: traits.Refused,
+			Since: traits.Since, Hidden: traits.Effect >= finding.Blocked, Refused: traits.Effect == finding.Refused,
 			Rule: f.Rule, Domain: f.Subject.Domain,
 		}
 		mistake.LegacyID, mistake.LegacyText = legacyIdentity(f)

@@ -77,7 +77,6 @@ var (
 	secretSetting = regexp.MustCompile(
 		`^([\w-]+-)?(pass(word|wd|phrase|code)?|pw|secret(-key)?)(-(hashed|encrypted|plaintext))?$|^(api-key|security-token)$`)
 	aliasSetting  = regexp.MustCompile(`^([\w-]+-)?(pass(word|phrase)?|pw)-alias$`)
-	secretName    = regexp.MustCompile(`(?i)(password|passwd|pwd|passphrase|secret|token|api[-_]?key|authorization)$`)
 	authorization = regexp.MustCompile(`^(Basic|Bearer) [\w.~+/-]+=*$`)
 	// indirect matches values that say where a secret is, or match any.
 	indirect = regexp.MustCompile(
@@ -94,7 +93,7 @@ type Scanner struct {
 	Aliases []string
 
 	mode string
-	// keys are the names of shared secret keys. A setting with such a name is a reference.
+	// keys are the names of key objects. A setting with such a name is a reference.
 	keys map[string]bool
 	// variable is the name that a later command "value" belongs to.
 	variable string
@@ -192,7 +191,7 @@ func (s *Scanner) track(name string, c command.Command) {
 		s.variable = c.Word(1)
 	case name == "modify":
 		s.policyVariables.addRule(ruleOfCommand(c))
-	case name == "sskey":
+	case name == "sskey", name == "key" && len(c.Words) > 2:
 		if s.keys == nil {
 			s.keys = map[string]bool{}
 		}

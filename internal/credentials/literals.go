@@ -15,17 +15,11 @@ import (
 // reach is the number of bytes before and after a name in which its value is searched.
 const reach = 400
 
-// nameParts are searched first, which spares most of a file the regular expressions.
-var nameParts = []string{"pass", "pwd", "secret", "token", "key", "authorization", "credential"}
-
 // quoted matches a string literal. The end of a long literal may be out of reach.
 const quoted = `(?:"([^"\n]*)(?:"|$)|'([^'\n]*)(?:'|$)|` + "`([^`\n]*)`)"
 
 // All patterns are for lower-case text. The groups of a pattern are the candidates for the value.
 var (
-	credentialName = regexp.MustCompile(`(passw(or)?d|pass(phrase|code)|(^|[_-]|db|user|auth|key|store)pass|pwd|` +
-		`secret|token|(api|access|secret|private|shared|signing|subscription|encryption|hmac|aes)[_-]?key|` +
-		`authorization|credentials)[_-]?(\d*|value|text|string|header|hash|b64|base64|prod|test|dev)$`)
 	loginToken = regexp.MustCompile(`access|auth|api|bearer|refresh|session|secret|security|jwt|admin|vault`)
 	// randomValue matches a login, a long word, or a word in which letters and digits alternate.
 	randomValue = regexp.MustCompile(`^[\w.@-]+:\S+$|^[a-z0-9+/]{20,}=*$|^\S*(\d[a-z]+\d|[a-z]\d{3}|\d{6})\S*$`)
@@ -148,7 +142,7 @@ func (m mention) isCredential(known map[string]bool) bool {
 	}
 	is, cached := known[m.name]
 	if !cached {
-		if is = credentialName.MatchString(m.name); len(known) < maxKnown {
+		if is = secretName.MatchString(m.name); len(known) < maxKnown {
 			known[m.name] = is
 		}
 	}

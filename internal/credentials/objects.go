@@ -74,3 +74,11 @@ func hasSecretName(parent, value *objectexport.Element) bool {
 func isSecretName(name string) bool {
 	return secretName.MatchString(name) || secretProperty.MatchString(name)
 }
+
+// keyObjectProperty matches the properties of the firmware that name a key or credentials object.
+var keyObjectProperty = regexp.MustCompile(`(Signing|Private|Shared|Encryption|Secret)Key$|Credentials?$`)
+
+// isSecretProperty reports whether a property of the firmware has a secret value.
+func isSecretProperty(name string) bool {
+	return isSecretName(name) && !keyObjectProperty.MatchString(name)
+}

@@ -34,7 +34,7 @@ func ruleOfElement(e *objectexport.Element) policyRule {
 }
 
 func (r policyRule) setsSecret() bool {
-	return isSecretName(r.property) || isSecretName(valueOf(matchedProperty, r.match)) ||
+	return isSecretProperty(r.property) || isSecretProperty(valueOf(matchedProperty, r.match)) ||
 		authorization.MatchString(policyVariable.ReplaceAllString(r.value, "x"))
 }
 
@@ -42,7 +42,7 @@ func (r policyRule) setsSecret() bool {
 func valuesInMatch(text string, start int) []Value {
 	match := text[start:]
 	at := matchedValue.FindStringSubmatchIndex(match)
-	if at == nil || !isSecretName(valueOf(matchedProperty, match)) || indirect.MatchString(match[at[2]:at[3]]) {
+	if at == nil || !isSecretProperty(valueOf(matchedProperty, match)) || indirect.MatchString(match[at[2]:at[3]]) {
 		return valuesInURL(text, start)
 	}
 	return []Value{{Start: start + at[2], End: start + at[3], Setting: "the value in a match"}}

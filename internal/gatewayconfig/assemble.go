@@ -5,6 +5,7 @@ package gatewayconfig
 import (
 	"cmp"
 	"context"
+	"maps"
 	"regexp"
 	"slices"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/syntax"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
@@ -37,7 +39,10 @@ type Input struct {
 	// Offline treats absent objects as unknown. The parts then have placeholders, and are only for review.
 	Offline bool
 	// Strict makes errors of certain mistakes in commands. Without it they are warnings, because the gateway still starts.
+	// It also parses the files that no command names, which can give only notes.
 	Strict bool
+	// ReadScript is script.Read, or nil if scripts need no check. A program that checks no files so lacks the parser.
+	ReadScript syntax.ScriptReader
 	// Now makes findings of the certificates that are invalid at this time, or expire soon. If it is zero, the result
 	// does not depend on the time, and the caller checks [Result.Certificates].
 	Now time.Time
@@ -97,17 +102,25 @@ func newAssembler(ctx context.Context, in Input, share int) *assembler {
 		tree:     &tree{work: newWork(ctx, share), Tree: filetree.New()},
 		accounts: map[string]bool{adminUser: true}, unsignalled: map[string]bool{},
 	}
+	var programs []string
+	for _, name := range in.Spec.ExtraExe {
+		programs = slices.AppendSeq(programs, maps.Keys(in.ConfigMaps[name]))
+	}
+	// Offline, the programs of an absent ConfigMap are unknown.
+	lacksPrograms := len(in.Spec.InitCmds) > 0 && len(in.Spec.ExtraExe) > 0 && len(programs) == 0
+	mayEditFiles := lacksPrograms || lint.MayEditFiles(in.Spec, programs)
 	a.linter = lint.New(lint.Options{
 		Spec: in.Spec, Service: a.service, Files: a.Tree, Report: a.Report, Strict: in.Strict,
-		HasOtherSources: a.mayHaveOtherSources(), MaxPackageBytes: importpackage.MaxBytes / a.share,
+		HasOtherSources: mayEditFiles || a.mayHaveOtherSources(), MayEditFiles: mayEditFiles,
+		MaxPackageBytes: importpackage.MaxBytes / a.share, ReadScript: in.ReadScript,
 		MaxParseCost: lint.MaxParseCost / a.share, Now: in.Now, Stopped: a.stopped,
 	})
 	return a
 }
 
-// mayHaveOtherSources reports whether a custom image, initCmds or a volume may add files or commands.
+// mayHaveOtherSources reports whether a custom image or a volume may add files or commands.
 func (a *assembler) mayHaveOtherSources() bool {
-	return a.Spec.Image != "" || len(a.Spec.InitCmds) > 0 || len(persistentFolders(a.Spec.Storage)) > 0
+	return a.Spec.Image != "" || len(persistentFolders(a.Spec.Storage)) > 0
 }
 
 // builtInPorts returns the ports that the spec opens without the user's commands.
@@ -148,6 +161,9 @@ func (a *assembler) assemble() Result {
 	}
 	if a.stopped() {
 		return Result{Findings: a.Findings}
+	}
+	if a.Strict {
+		a.linter.CheckOtherFiles()
 	}
 	ports := a.linter.CheckPorts(a.builtInPorts())
 	a.addScriptInput()

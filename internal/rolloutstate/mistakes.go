@@ -46,6 +46,22 @@ func (r Record) addedMistakes() (added []Mistake) {
 	return added
 }
 
+// withFirstEditions returns the mistakes with the edition that has found each one before. So a blocked change stays
+// blocked when a new release extends the rule.
+func withFirstEditions(mistakes, earlier []Mistake) []Mistake {
+	editions := map[string]int{}
+	for _, mistake := range earlier {
+		editions[mistake.ID] = mistake.Since
+	}
+	mistakes = slices.Clone(mistakes)
+	for i := range mistakes {
+		if since, isKnown := editions[mistakes[i].ID]; isKnown {
+			mistakes[i].Since = since
+		}
+	}
+	return mistakes
+}
+
 // closedGaps returns the gaps of the stable revision in which the desired revision may show old mistakes. A gap that
 // both have hides the same mistakes in both, except that any change can shift what a limit hides.
 func (r Record) closedGaps() []finding.Gap {

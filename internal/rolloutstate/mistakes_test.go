@@ -55,3 +55,11 @@ func TestOnlyAChangeThatAddsAMistakeIsRefused(t *testing.T) {
 	assert.Empty(t, known.Refusal(mismatch))
 	assert.Empty(t, upgraded.Refusal(mismatch))
 }
+
+func TestAnExtendedRuleNeitherBlocksAnOldMistakeNorReleasesABlockedOne(t *testing.T) {
+	blocked, old := Mistake{ID: "blocked", Since: 1}, Mistake{ID: "old", Since: 2}
+	r := Record{Stable: &Revision{Hash: "a", Spec: []byte("{}"), Checks: 1}}
+	r.Desired = Revision{Hash: "b", Checks: 1, Mistakes: []Mistake{blocked}}
+	r = r.Desire(Revision{Hash: "b", Checks: 2, Mistakes: []Mistake{{ID: blocked.ID, Since: 2}, old}}, Policy{})
+	assert.Equal(t, []Mistake{blocked}, r.addedMistakes())
+}

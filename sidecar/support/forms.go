@@ -4,14 +4,16 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/credentials"
 )
 
-// secretWords are parts of names whose values are secret.
-const secretWords = `(?:pass(?:word|phrase|wd|code)?|pwd|secret|token|credential|community|signature|[?&]sig|` +
-	`(?:api|access|account|private|shared|master|encryption|signing|hmac)[-_]?key)`
+// secretWords are parts of names whose values are secret. An archive may lose a harmless value, so more words count
+// here than in an import.
+const secretWords = `(?:` + credentials.SecretWords + `|pass|community|signature|[?&]sig)`
 
 // literals of secretWords. Each name has one of them in lower case.
-var literals = []string{"pass", "pwd", "secret", "token", "credential", "community", "sig", "key"}
+var literals = append(credentials.SecretWordParts(), "community", "sig")
 
 var (
 	secretName = regexp.MustCompile(`(?i)` + secretWords)

@@ -61,7 +61,7 @@ func TestEveryValueIsUsedByATemplate(t *testing.T) {
 	// The status uses the values of the catalogue, and the sidecar uses the timeout.
 	elsewhere := []string{
 		"catalogue.licenses", "catalogue.advisories", "catalogue.listOlderVersions", "readinessTimeoutSeconds",
-		"catalogue.unmaintained",
+		"catalogue.unmaintained", "siteChanges.maxConcurrent",
 	}
 	// The sidecar limits the number of DataPowerRollouts.
 	elsewhere = append(elsewhere, "defaults.updateStrategy.rolloutHistoryLimit")

@@ -38,12 +38,15 @@ func Mismatch(key, certificates File) bool {
 	return key.key != "" && len(certificates.certified) > 0 && !certificates.certified[key.key]
 }
 
-const pemStart = "-----BEGIN"
+// encodedStart is pemStart after another round of base64.
+const pemStart, encodedStart = "-----BEGIN", "LS0tLS1CRUdJT"
 
 // Read reads a file in PEM or DER. Its work is proportional to the size, plus the work for one private key.
 func Read(data []byte) File {
 	if text := textfile.DecodePEM(data); bytes.Contains(text, []byte(pemStart)) {
 		return readPEM(text)
+	} else if bytes.HasPrefix(bytes.TrimSpace(text), []byte(encodedStart)) {
+		return File{isUnderstood: true}
 	}
 	f := File{isUnderstood: true}
 	if f.addCertificate(data) || f.addKey(data) || isOtherText(data) {
@@ -53,10 +56,12 @@ func Read(data []byte) File {
 }
 
 func readPEM(text []byte) File {
-	if isTruncated(string(text)) {
-		return File{isUnderstood: true}
-	}
 	f, unread := File{isUnderstood: true}, bytes.Count(text, []byte(pemStart))
+	first, _ := pem.Decode(text)
+	isOnlyPublicKey := unread == 1 && first != nil && strings.HasSuffix(first.Type, "PUBLIC KEY")
+	if first == nil || isOnlyPublicKey || isTruncated(string(text)) {
+		return f
+	}
 	for block, rest := pem.Decode(text); block != nil && f.addBlock(block); block, rest = pem.Decode(rest) {
 		unread--
 	}

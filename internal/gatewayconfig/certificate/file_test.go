@@ -92,7 +92,6 @@ func unknownFiles() map[string]string {
 		"bare base64":       base64.StdEncoding.EncodeToString(block.Bytes),
 		"an unread leaf":    asPEM("CERTIFICATE", []byte{0x30, 0}) + certificate,
 		"an indented leaf":  " " + strings.ReplaceAll(certificate, "\n", "\n ") + "\n" + certificate,
-		"no last line":      certificate[:strings.Index(certificate, "-----END")],
 		"two keys":          key + secondKey,
 	}
 }
@@ -139,4 +138,17 @@ func FuzzRead(f *testing.F) {
 		both := read(text + "\n" + key + certificate)
 		assert.False(t, Mismatch(both, both))
 	})
+}
+
+func TestADamagedFileHasNeitherAKeyNorACertificate(t *testing.T) {
+	certificate, _ := shapes.KeyPair(start, end)
+	for name, text := range map[string]string{
+		"no last line": certificate[:strings.Index(certificate, "-----END")],
+		"base64 twice": base64.StdEncoding.EncodeToString([]byte(certificate)),
+		"folded":       strings.ReplaceAll(certificate, "\n", " "),
+		"escaped":      strings.ReplaceAll(certificate, "\n", `\n`),
+		"a public key": asPEM("PUBLIC KEY", []byte{0x30, 0}),
+	} {
+		assert.True(t, read(text).LacksKey() && read(text).LacksCertificate(), name)
+	}
 }

@@ -18,11 +18,11 @@ type Severity string
 const (
 	Error   Severity = "error"
 	Warning Severity = "warning"
-	// Note says that a check was skipped. The user has nothing to correct.
+	// Note is a doubt, or says that a check was skipped. It fails no command, and appears in no condition.
 	Note Severity = "note"
 )
 
-// The rules, which docs/configuration.md explains.
+// The rules, which [Rules] describes.
 const (
 	MissingObject   = "missing-object"
 	InvalidValue    = "invalid-value"
@@ -49,6 +49,7 @@ const (
 	InvalidNumber       = "invalid-number"
 	ConflictMarker      = "conflict-marker"
 	UnusualSpace        = "unusual-space"
+	PollingHandler      = "polling-handler"
 
 	InvalidCertificate  = "invalid-certificate"
 	KeyMismatch         = "key-mismatch"
@@ -65,7 +66,7 @@ type Finding struct {
 	Subject Subject
 	// Message says what is wrong. It also says what to do, unless Remedy does.
 	Message, Remedy string
-	// Certain marks a mistake that takes an object down although the gateway starts. lint reports it as an error.
+	// Certain marks a mistake that the inputs prove, although the gateway starts. It has the [Effect] of its rule.
 	Certain bool
 }
 

@@ -24,6 +24,7 @@ func BenchmarkReachedFiles(b *testing.B) {
 				"  }\n}\n", ""},
 		{"%d.json", "{", "\"item%d\": {\"type\": \"string\", \"maxLength\": 20},\n", `"last": {}}`},
 	}
+	settings := []string{"transform", "gatewayscript-location", "json-schema-url"}
 	var commands strings.Builder
 	local := files{}
 	for i := range count {
@@ -33,7 +34,7 @@ func BenchmarkReachedFiles(b *testing.B) {
 			text = fmt.Appendf(text, kind.part, i*len(text))
 		}
 		local[name] = string(text) + kind.tail
-		fmt.Fprintf(&commands, "action a%d\n  transform local:///%s\nexit\n", i, name)
+		fmt.Fprintf(&commands, "action a%d\n  %s local:///%s\nexit\n", i, settings[i%len(kinds)], name)
 	}
 	in := domainWith(b, "", commands.String(), local)
 	for b.Loop() {

@@ -102,7 +102,7 @@ func (d *Domain) fileOf(object objectName) cryptoFile {
 
 func (d *Domain) reportContent(file cryptoFile, class, expected string) {
 	d.mistakef(finding.Finding{
-		Rule: finding.InvalidCertificate, Place: file.from, Certain: !d.mayEditFiles(),
+		Rule: finding.InvalidCertificate, Place: file.from, Certain: true,
 		Subject: finding.Subject{Class: class, Name: file.path},
 		Remedy:  "store a complete one as PEM or DER, or correct the URL",
 	}, "%.200q has no %s", file.url, expected)
@@ -111,7 +111,7 @@ func (d *Domain) reportContent(file cryptoFile, class, expected string) {
 func (d *Domain) checkPair(name string, key, certificates cryptoFile) {
 	if certificate.Mismatch(key.File, certificates.File) {
 		d.mistakef(finding.Finding{
-			Rule: finding.KeyMismatch, Place: key.from, Certain: !d.mayEditFiles(),
+			Rule: finding.KeyMismatch, Place: key.from, Certain: true,
 			Subject: finding.Subject{Name: key.path + " " + certificates.path},
 			Remedy:  "store the certificate together with its own key",
 		}, "the key %.200q does not match the certificate %.200q in idcred %.200q of domain %s",
@@ -127,7 +127,7 @@ func (d *Domain) checkDates(file cryptoFile) {
 	d.certificates[file.path] = use
 	if problem := use.Problem(d.Now); problem != "" && !d.Now.IsZero() {
 		d.mistakef(finding.Finding{
-			Rule: finding.CertificateDates, Place: file.from, Certain: use.IsExpired(d.Now) && !d.mayEditFiles(),
+			Rule: finding.CertificateDates, Place: file.from, Certain: use.IsExpired(d.Now),
 			Subject: finding.Subject{Name: file.path},
 		}, "%s", problem)
 	}

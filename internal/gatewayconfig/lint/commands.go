@@ -47,12 +47,20 @@ type commandFile struct {
 	// doubtful counts the open conditions since the first one that may be false.
 	doubtful int
 	// disabled is true within a disabled object whose settings arrive as single commands.
-	disabled                     bool
+	disabled bool
+	// hasQuery is true within an action whose transform is a query.
+	hasQuery                     bool
 	hasConflict, hasUnusualSpace bool
 }
 
 func (f *commandFile) check(s command.Statement) {
-	f.names.define(s.Command)
+	if isSetting := !s.IsObject && s.Indented && s.Word(0) == passwordAlias; !isSetting {
+		f.names.define(s.Command)
+	}
+	f.hasQuery = isQuery(s.Value("transform-language"))
+	if !s.Disabled() {
+		f.notePolling(f.PlaceOf(s.Line), s.Word(0), s.Word(1))
+	}
 	if s.Word(0) == "import-package" && !f.readPackages[s.Word(1)] {
 		f.incomplete = true // The gateway may import the package without import-execute.
 		f.noteHiddenCommands(f.PlaceOf(s.Line))
@@ -123,7 +131,7 @@ func (f *commandFile) checkCommand(object, c command.Command, enabled bool) {
 		f.names.useAll(at, object, c)
 		f.checkNumberOfCommand(at, object, c)
 		for _, word := range c.Words[1:] {
-			f.reach(name, word.Text)
+			f.reach(name, word.Text, f.hasQuery)
 		}
 	}
 }

@@ -33,10 +33,10 @@ var commandMistakes = map[string]string{
 	"key k x password b password-alias on":                           "",
 	"password-map\n add b x\nexit\nkey k x password-alias b":         "",
 	"other o\n ldap-bind-password-alias b\nexit":                     undefinedAlias,
-	"exec store:///a.cfg\nrule r\n action a\nexit":                   "",
+	"exec store:///a.cfg\nrule r\n action a\nexit":                   "note unresolved-reference a",
 	"crypto\n Key k x\n cert c x\n idcred i k c\nexit":               "",
 	"crypto\n keygen CN a gen-object\n idcred i a a\nexit":           "",
-	"import-package p\n auto-execute\nexit\nrule r\n action a\nexit": "",
+	"import-package p\n auto-execute\nexit\nrule r\n action a\nexit": "note unresolved-reference a",
 
 	"action a\n type x\ncancel\naction b\n type x\nexit\nrule r\n action b\nexit": "",
 	"matching m\n urlmatch *\n\nrule r\n type request-rule\nexit":                 "error unclosed-object m",
@@ -54,6 +54,15 @@ var commandMistakes = map[string]string{
 	"source-http h\n local-address 0.0.0.0 ${PORT}\nexit": "error invalid-number h",
 
 	"wsdl-port {urn:a}b; wsdl-port ${b}; remote-port 0; timeout $(variable); transport tcp; summary ${A}": "",
+
+	"sql-source s\n password-alias b\nexit":                                      undefinedAlias,
+	"sql-source s\n password-alias a\nexit":                                      "",
+	"password-alias b\n password x\nexit\nsql-source s\n password-alias b\nexit": "",
+	"user-agent u\n basicauth * user \"\" b\nexit":                               undefinedAlias,
+	"action a\n rule r\nexit":                                                    unresolved + "r",
+	"action a\n rule var://context/rule\nexit":                                   "",
+	"action a\n condition /order b\nexit":                                        unresolved + "b",
+	"mpgw m\n backend-url http://${BACKEND}/\nexit":                              "error invalid-number m",
 
 	"<<<<<<< HEAD\na\n=======\nb\n>>>>>>> topic": "error conflict-marker a",
 	"# <<<<<<< HEAD":                            "",
@@ -75,7 +84,8 @@ func TestAnUndefinedAliasIsNotShownBecauseItMayBeAPassword(t *testing.T) {
 
 func TestOtherSourcesMayDefineObjectsAndReplacePlaceholders(t *testing.T) {
 	const commands = "rule r\n action a\nexit\nsource-http h\n port ${PORT}\nexit"
-	assert.Empty(t, subjects(domainWith(t, "initCmds: [edit]", commands, nil)))
+	assert.Equal(t, "note invalid-number h, note unresolved-reference a",
+		subjects(domainWith(t, "initCmds: [./edit]", commands, nil)))
 }
 
 func TestReferencesOfPackages(t *testing.T) {
@@ -86,6 +96,7 @@ func TestReferencesOfPackages(t *testing.T) {
 		{service, "", unresolved + "p"},
 		{service + `<StylePolicy name="p"/>`, "", ""},
 		{service, "stylepolicy p; exit", ""},
+		{`<HTTPSSourceProtocolHandler name="h"/><A><B class="HTTPSourceProtocolHandler">h</B></A>`, "", ""},
 		{`<A><B class="LaterClass">b</B></A>`, "", "warning unresolved-reference b"},
 		{`<A><B class="PasswordAlias">a</B><B class="PasswordAlias">b</B></A>`, "", undefinedAlias},
 		{`<A><mAdminState>disabled</mAdminState><B class="Matching">b</B></A>`, "", ""},

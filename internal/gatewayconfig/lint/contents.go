@@ -4,6 +4,7 @@ package lint
 
 import (
 	"fmt"
+	"maps"
 	"net/url"
 	"path"
 	"slices"
@@ -18,16 +19,6 @@ import (
 // MaxParseCost bounds the sum of [syntax.Result.Cost] for one service. Further files are not parsed.
 const MaxParseCost = 64 << 20
 
-// parsers are the settings and the properties whose scripts, JSON files and XML files a gateway parses. Other settings
-// may send such a file to a browser, or read it as a template.
-var parsers = []string{
-	"transform", "gatewayscript-location", "json-schema-url", "schema-url", "response-evaluator", "source",
-	"extract-identity", "authenticate", "map-credentials", "map-resource", "authorize", "post-process",
-	"Transform", "GatewayScriptLocation", "JSONSchemaURL", "SchemaURL", "Source",
-	"AUMapURL", "MCMapURL", "MRMapURL", "AZMapURL",
-	"EICustomURL", "AUCustomURL", "MCCustomURL", "MRCustomURL", "AZCustomURL", "PPCustomURL",
-}
-
 // reachedFile is a file of the domain's local: that a command reaches, directly or through other files.
 type reachedFile struct {
 	name   string
@@ -35,21 +26,23 @@ type reachedFile struct {
 }
 
 // reach queues the file that the value of a setting or a property names, if the gateway parses that file.
-func (d *Domain) reach(setting, value string) {
+func (d *Domain) reach(setting, value string, hasQuery bool) {
 	name := command.LocalPath(value)
 	if name == "" || slices.Contains(nonReaders, setting) {
 		return
 	}
-	mayBeData := slices.Contains([]string{".js", ".json", ".xml"}, strings.ToLower(path.Ext(name)))
-	if !mayBeData || slices.Contains(parsers, setting) {
-		d.enqueue(reachedFile{path.Clean(name), syntax.FormatOf(name)})
+	file := filetree.Local.Path(d.domain, name)
+	if hasQuery && strings.EqualFold(setting, "transform") {
+		d.named[file] = true
+	} else if format := formatFor(setting, name, d.Files.Entries[file].Data); format != syntax.Unknown {
+		d.enqueue(reachedFile{path.Clean(name), format})
 	}
 }
 
 func (d *Domain) enqueue(file reachedFile) {
-	entry, exists := d.Files.Entries[filetree.Local.Path(d.domain, file.name)]
-	if exists && !entry.Secret && isWithinLocal(file.name) && !d.reached[file] {
-		d.reached[file], d.queue = true, append(d.queue, file)
+	at := filetree.Local.Path(d.domain, file.name)
+	if entry, exists := d.Files.Entries[at]; exists && !entry.Secret && isWithinLocal(file.name) && !d.reached[file] {
+		d.reached[file], d.named[at], d.queue = true, true, append(d.queue, file)
 	}
 }
 
@@ -73,17 +66,11 @@ func (d *Domain) checkQueue() {
 
 func (d *Domain) checkContent(file reachedFile) {
 	entry, name := d.Files.Entries[filetree.Local.Path(d.domain, file.name)], localURL(file.name)
-	result := syntax.Read(file.format, entry.Data, d.MaxParseCost-d.parseCost)
-	note := finding.Finding{Severity: finding.Note, Rule: finding.UncheckedFile, Place: entry.From}
-	switch d.parseCost += result.Cost; {
-	case d.parseCost > d.MaxParseCost:
-		d.noteTooManyFiles(entry.From, name)
-	case result.Skipped != "":
-		d.Report.Addf(note, "%.200q is not checked, because %s", name, result.Skipped)
-	case result.Mistake.Line > 0:
+	result := d.parse(entry, file)
+	if result.Mistake.Line > 0 {
 		d.mistakef(finding.Finding{
 			Rule: finding.FileSyntax, Place: placeIn(entry, file, result.Mistake.Line),
-			Certain: !d.mayEditFiles() && !d.mayNotRun,
+			Certain: !d.mayNotRun,
 			Subject: finding.Subject{Domain: d.domain, Name: name}, Remedy: "correct the file",
 		}, "%.200q, line %d: %s", name, result.Mistake.Line, result.Mistake.Cause)
 	}
@@ -91,17 +78,46 @@ func (d *Domain) checkContent(file reachedFile) {
 		d.gaps.add(d.domain, name, finding.FileSyntax, finding.MissingImport)
 	}
 	for _, imported := range result.Imports {
-		switch missing := d.follow(file, imported); {
-		case missing == "":
-		case imported.Optional || d.mayNotRun:
-			d.gaps.add(d.domain, localURL(missing), finding.MissingImport)
-		default:
+		if missing := d.follow(file, imported); missing != "" {
+			isNeeded := !imported.Optional && !d.mayNotRun
+			mayGet := func(spelling string) bool { return d.mayGetFile(filetree.Local, spelling) }
 			d.mistakef(finding.Finding{
-				Rule: finding.MissingImport, Place: placeIn(entry, file, imported.Line), Certain: true,
+				Rule: finding.MissingImport, Place: placeIn(entry, file, imported.Line),
+				Certain: isNeeded && !slices.ContainsFunc(spellings(file.format, missing), mayGet),
 				Subject: finding.Subject{Domain: d.domain, Name: localURL(missing)},
 			}, "%.200q, line %d: %s", name, imported.Line, d.describeMissing(missing))
 		}
 	}
+}
+
+// CheckOtherFiles parses the files of local: that no command reaches, because the running gateway may choose them. Such
+// a file may also be a template or a leftover, so its mistakes are notes. Call it after all domains are finished.
+func (l *Linter) CheckOtherFiles() {
+	for _, at := range slices.Sorted(maps.Keys(l.Files.Entries)) {
+		entry := l.Files.Entries[at]
+		name, isLocal := strings.CutPrefix(at, filetree.Local.Path(entry.Domain, "")+"/")
+		if !isLocal || entry.Secret || l.named[at] || l.parseCost > l.MaxParseCost || l.Stopped() {
+			continue
+		}
+		file := reachedFile{name, syntax.FormatOf(name)}
+		if mistake := l.parse(entry, file).Mistake; mistake.Line > 0 {
+			at := placeIn(entry, file, mistake.Line)
+			l.Report.Addf(finding.Finding{Severity: finding.Note, Rule: finding.FileSyntax, Place: at},
+				"%.200q, line %d: %s; no command names this file", localURL(name), mistake.Line, mistake.Cause)
+		}
+	}
+}
+
+// parse reads a file within the limits, and notes a file that is past a limit.
+func (l *Linter) parse(entry filetree.Entry, file reachedFile) syntax.Result {
+	result := syntax.Read(file.format, entry.Data, l.MaxParseCost-l.parseCost, l.ReadScript)
+	if l.parseCost += result.Cost; l.parseCost > l.MaxParseCost {
+		l.noteTooManyFiles(entry.From, localURL(file.name))
+	} else if result.Skipped != "" {
+		l.Report.Addf(finding.Finding{Severity: finding.Note, Rule: finding.UncheckedFile, Place: entry.From},
+			"%.200q is not checked, because %s", localURL(file.name), result.Skipped)
+	}
+	return result
 }
 
 func (l *Linter) noteTooManyFiles(at finding.Place, url string) {
@@ -122,7 +138,7 @@ func placeIn(entry filetree.Entry, file reachedFile, line int) finding.Place {
 // apiConnectFolder has the files that API Connect installs at run time.
 const apiConnectFolder = "isp/"
 
-// follow queues the file that an import names. It returns the path of that file if the gateway certainly lacks it.
+// follow queues the file that an import names. It returns the path of that file if the domain's inputs lack it.
 func (d *Domain) follow(from reachedFile, imported syntax.Import) (missing string) {
 	location := imported.Location
 	name, isKnown := resolve(from, location)
@@ -146,8 +162,7 @@ func (d *Domain) follow(from reachedFile, imported syntax.Import) (missing strin
 	}
 	// No public record has the order in which a gateway searches for a module, so the top of local: counts too.
 	mayBeAtTop := from.format == syntax.Script && slices.ContainsFunc(spellings(from.format, location), has)
-	mayBeElsewhere := d.incomplete || d.Files.Unknown[filetree.Local.Path(d.domain, "")]
-	if mayBeAtTop || mayBeElsewhere || strings.HasPrefix(name, apiConnectFolder) {
+	if mayBeAtTop || d.Files.Unknown[filetree.Local.Path(d.domain, "")] || strings.HasPrefix(name, apiConnectFolder) {
 		return ""
 	}
 	return name

@@ -24,7 +24,7 @@ type files map[string]string
 
 func domainWith(t testing.TB, spec, commands string, local files) gatewayconfig.Input {
 	t.Helper()
-	members := []archive.File{{Path: "unused.js", Data: []byte("{")}}
+	members := []archive.File{{Path: "unused.txt", Data: []byte("{")}}
 	for name, text := range local {
 		members = append(members, archive.File{Path: name, Data: []byte(text)})
 	}
@@ -36,11 +36,14 @@ func domainWith(t testing.TB, spec, commands string, local files) gatewayconfig.
 	return in
 }
 
-// subjects returns the severity, the rule and the name of the subject of each finding.
+// subjects returns the severity, the rule and the name of the subject of each finding. It leaves out the files that no
+// command names.
 func subjects(in gatewayconfig.Input) string {
 	var all []string
 	for _, f := range gatewayconfig.Assemble(in).Findings {
-		all = append(all, strings.TrimSpace(fmt.Sprint(f.Severity, " ", f.Rule, " ", f.Subject.Name)))
+		if f.Rule != finding.FileSyntax || f.Severity != finding.Note {
+			all = append(all, strings.TrimSpace(fmt.Sprint(f.Severity, " ", f.Rule, " ", f.Subject.Name)))
+		}
 	}
 	return strings.Join(all, ", ")
 }
@@ -84,9 +87,9 @@ func TestImportsAreFollowed(t *testing.T) {
 	}
 	for script, want := range map[string]string{
 		"require('./ok'); require('local://x/ok.js'); require('./lib'); require('urlopen'); require('./top')": "",
-		"try { require('./b') } catch (e) {}":       "",
+		"try { require('./b') } catch (e) {}":       "note missing-import local:///x/b",
 		"a && require('../bad')":                    "warning file-syntax local:///bad.js",
-		"a && require('./mock')":                    "",
+		"a && require('./mock')":                    "note missing-import local:///x/absent",
 		"a && require('./mock'); require('./mock')": missing + "x/absent",
 		"require('./b')":                            missing + "x/b",
 		"require('../bad')":                         "error file-syntax local:///bad.js",
@@ -113,10 +116,65 @@ func TestAFindingNamesTheFileAndTheLine(t *testing.T) {
 
 func TestOtherSourcesMayAddOrChangeFiles(t *testing.T) {
 	local := files{"a.xsl": importing("absent.xsl"), "b.xsl": "<a>"}
-	for spec, want := range map[string]string{"image: own": "error", "initCmds: [edit]": "warning"} {
+	const certain = "error missing-import local:///absent.xsl, error file-syntax local:///b.xsl"
+	const doubtful = "note missing-import local:///absent.xsl, warning file-syntax local:///b.xsl"
+	for spec, want := range map[string]string{
+		"image: own": "note missing-import local:///absent.xsl, error file-syntax local:///b.xsl",
+		`initCmds: ["echo hello", "ulimit -n 4096; sleep 1", "echo $HOSTNAME >/tmp/name"]`: certain,
+		`initCmds: ["cp /mnt/a /opt/ibm/datapower/drouter/local"]`:                         doubtful,
+		`initCmds: ["sed -i s/a/b/ $LOCAL/a.xsl"]`:                                         doubtful,
+		`initCmds: ["true && ./prepare"]`:                                                  doubtful,
+		`initCmds: ["A=b /mnt/prepare"]`:                                                   doubtful,
+		`initCmds: ["curl https://example.com | sh"]`:                                      doubtful,
+		`initCmds: [". /mnt/prepare"]`:                                                     doubtful,
+		"initCmds: [prepare]\nextraExe: [tools]":                                           doubtful,
+		"initCmds: [date]\nextraExe: [tools]":                                              certain,
+	} {
 		in := domainWith(t, spec, "filter local:///a.xsl\nfilter local:///b.xsl", local)
-		assert.Equal(t, want+" file-syntax local:///b.xsl", subjects(in), spec)
+		in.ConfigMaps["tools"] = map[string][]byte{"prepare": []byte("true")}
+		assert.Equal(t, want, subjects(in), spec)
 	}
+}
+
+func TestTheSettingAndNotTheExtensionChoosesTheParser(t *testing.T) {
+	local := files{"a.jsv": "{,}", "a.gws": "(", "a.map": "<a>", "query.json": "{| a |}", "a.xq": "<a>{$a}</a>, 1"}
+	for commands, want := range map[string]string{
+		"json-schema-url local:///a.jsv":                                       "error file-syntax local:///a.jsv",
+		"gatewayscript-location local:///a.gws":                                "error file-syntax local:///a.gws",
+		"transform local:///a.map":                                             "error file-syntax local:///a.map",
+		"transform local:///query.json":                                        "",
+		"action a\n transform local:///a.xq\n transform-language xquery\nexit": "",
+	} {
+		assert.Equal(t, want, subjects(domainWith(t, "", commands, local)), commands)
+	}
+}
+
+func TestAFileThatNoCommandNamesGetsOnlyANoteFromLint(t *testing.T) {
+	in := domainWith(t, "", "transform var://context/map", files{"orders.xsl": "<a>"})
+	result := gatewayconfig.Assemble(in)
+	assert.Equal(t, []string{"note file-syntax l/a.tgz:0"}, places(result))
+	assert.Contains(t, result.Findings[0].Message, "local:///orders.xsl")
+	assert.Empty(t, result.Gaps)
+}
+
+func TestAFileOfAVisibleDomainIsDoubtful(t *testing.T) {
+	const spec = "domains: [{name: default, dpApp: {config: [top]}}, {name: shop, dpApp: {config: [c]}}, " +
+		"{name: common, dpApp: {local: [l]}}]"
+	for visible, want := range map[string]string{"common": "warning", "default": "error"} {
+		in := input(t, spec, keys{
+			"configmap/top/a": "domain shop\n visible-domain " + visible + "\nexit",
+			"configmap/c/a":   "transform local:///a.xsl", "configmap/l/a.xsl": "<a/>",
+		})
+		in.Strict = true
+		assert.Equal(t, want+" missing-file local:///a.xsl", subjects(in))
+	}
+}
+
+func TestAGatedServiceWithAPollingHandlerGetsANote(t *testing.T) {
+	const commands = "source-kafka a\nexit\nsource-sftp-poller b\nexit\nsource-idg-mq c\nexit\nsource-http d\nexit"
+	assert.Empty(t, subjects(domainWith(t, "", commands, nil)))
+	assert.Equal(t, "note polling-handler, note polling-handler, note polling-handler",
+		subjects(domainWith(t, "rolloutGate: {}", commands, nil)))
 }
 
 func TestTheFilesOfPackagesAreParsed(t *testing.T) {

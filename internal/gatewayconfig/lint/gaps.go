@@ -43,7 +43,7 @@ func (d *Domain) noteHiddenCommands(at finding.Place) {
 
 // Gaps says where the service may have mistakes that are not among the certain findings. Call it after all checks.
 func (l *Linter) Gaps() []finding.Gap {
-	if l.mayEditFiles() {
+	if l.MayEditFiles {
 		l.gaps.add("", "initCmds")
 	}
 	if l.HasOtherSources {

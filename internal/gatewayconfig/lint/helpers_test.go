@@ -13,6 +13,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/script"
 )
 
 const configSpec = "domains: [{name: shop, dpApp: {config: [c]}}]\n"
@@ -35,7 +36,7 @@ func input(t testing.TB, spec string, content keys) gatewayconfig.Input {
 	var values map[string]any
 	require.NoError(t, yaml.Unmarshal(data, &values))
 	in := gatewayconfig.Input{
-		Name: "gw", Seed: "uid", Spec: &v1beta3.DataPowerServiceSpec{},
+		Name: "gw", Seed: "uid", ReadScript: script.Read, Spec: &v1beta3.DataPowerServiceSpec{},
 		ConfigMaps: gatewayconfig.Objects{},
 		Secrets:    gatewayconfig.Objects{"admin-credentials": {"password": []byte("helloworld")}},
 	}

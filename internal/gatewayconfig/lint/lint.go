@@ -17,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/syntax"
 )
 
 // references has the settings that name another object, with the term for it in messages. Except for handlers, the
@@ -40,6 +41,10 @@ type Options struct {
 	Strict bool
 	// HasOtherSources is true if the gateway may get files or commands that no input shows.
 	HasOtherSources bool
+	// MayEditFiles is the result of [MayEditFiles]. It makes all mistakes doubtful.
+	MayEditFiles bool
+	// ReadScript is nil if scripts are not checked.
+	ReadScript syntax.ScriptReader
 	// MaxPackageBytes bounds the XML that is inspected. The objects of further packages count as unknown.
 	MaxPackageBytes int
 	// MaxParseCost is a share of [MaxParseCost].
@@ -70,7 +75,11 @@ type Linter struct {
 	certificates map[string]certificate.Use
 	// cryptoPaths has the files of local: that keys and certificates name.
 	cryptoPaths map[string]bool
-	gaps        gaps
+	// visible has the visible domains of each domain.
+	visible map[string][]string
+	// named has the paths of the files of local: that are parsed already, or that are known to be no program.
+	named map[string]bool
+	gaps  gaps
 }
 
 // New returns the linter of a service.
@@ -78,6 +87,7 @@ func New(o Options) *Linter {
 	return &Linter{
 		Options: o, ports: newPortSearch(expose.TargetPorts(o.Spec)),
 		cryptoFiles: map[string]certificate.File{}, certificates: map[string]certificate.Use{},
+		visible: map[string][]string{}, named: map[string]bool{},
 		cryptoPaths: map[string]bool{}, gaps: gaps{has: map[finding.Gap]bool{}, hiding: map[finding.Place]int{}},
 	}
 }
@@ -134,18 +144,6 @@ func Remembers(s command.Statement) bool {
 	return definedClass(s) != "" || command.TestedURL(s.Command) != ""
 }
 
-// mistakef reports a mistake with which the gateway still starts. f.Certain is false if the inputs cannot prove it.
-func (l *Linter) mistakef(f finding.Finding, format string, args ...any) {
-	f.Severity = finding.Warning
-	if l.Strict && f.Certain {
-		f.Severity = finding.Error
-	}
-	if !f.Certain {
-		l.gaps.add(f.Subject.Domain, "uncertain "+f.Subject.Name, f.Rule)
-	}
-	l.Report.Addf(f, format, args...)
-}
-
 // Check checks the next statement. placeOf returns the place of a line.
 func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place) {
 	if url := command.IncludedURL(s); url != "" && path.Base(url) != filetree.UsersFile {
@@ -188,6 +186,7 @@ func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place
 
 // define records the object that s may define.
 func (d *Domain) define(s command.Statement) {
+	d.noteVisibleDomains(s)
 	if class := definedClass(s); class != "" {
 		d.defined[objectName{class, s.Word(1)}] = true
 	}
@@ -239,7 +238,7 @@ func (d *Domain) checkFiles(at finding.Place, c command.Command) {
 			continue
 		}
 		if in != filetree.Config || c.Word(0) == "exec" || c.Word(0) == "config-url" {
-			d.checkFile(at, word.Text, command.IsKeyClass(c.Word(0)), !d.incomplete)
+			d.checkFile(at, word.Text, command.IsKeyClass(c.Word(0)), true)
 		}
 	}
 }
@@ -259,7 +258,8 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 		return
 	}
 	f := finding.Finding{
-		Rule: finding.MissingFile, Place: at, Certain: certain, Subject: finding.Subject{Domain: d.domain, Name: url},
+		Rule: finding.MissingFile, Place: at, Certain: certain && !d.mayGetFile(in, name),
+		Subject: finding.Subject{Domain: d.domain, Name: url},
 	}
 	if advice := d.adviceOnCase(in, url, name); advice != "" {
 		d.mistakef(f, "%s", advice)

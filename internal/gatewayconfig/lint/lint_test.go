@@ -46,7 +46,7 @@ func TestLint(t *testing.T) {
 }
 
 func TestMissingFilesMayComeFromElsewhere(t *testing.T) {
-	for _, spec := range []string{"image: own", "initCmds: [fetch]", volumes} {
+	for _, spec := range []string{"image: own", "initCmds: [./fetch]", volumes} {
 		in := input(t, configSpec+spec, keys{"configmap/c/a": "x local:///a.js"})
 		in.Strict = true
 		assert.Equal(t, []string{"warning missing-file c/a:1"}, places(gatewayconfig.Assemble(in)), spec)

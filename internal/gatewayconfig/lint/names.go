@@ -5,6 +5,7 @@ package lint
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
@@ -104,39 +105,69 @@ func (n *names) addObject(at finding.Place, object *objectexport.Element) {
 	}
 }
 
-// useAll records the objects that a command names. The positions are those of files that gateways have saved.
+// reference is an argument of a command that names an object.
+type reference struct {
+	// in are the objects in which the command has this meaning. "" stands for no object, and nil for every place.
+	in    []string
+	class string
+	// word is the position of the name. If keyword is set, each argument after that keyword is a name instead.
+	word    int
+	keyword string
+	// words is the exact number of the command's words, or 0 if that number varies.
+	words int
+}
+
+// referencesOf has the references of each command. The positions are those of files that gateways have saved.
+var referencesOf = map[string][]reference{
+	"action":    {{in: []string{"rule", "wsm-rule"}, class: "action", word: 1}},
+	"condition": {{in: []string{"action"}, class: "action", word: 2, words: 3}},
+	"rule":      {{in: []string{"action"}, class: "rule", word: 1, words: 2}},
+	"match": {
+		{in: []string{"stylepolicy"}, class: "matching", word: 1, words: 3},
+		{in: []string{"stylepolicy"}, class: "rule", word: 2, words: 3},
+		{in: []string{"wsm-stylepolicy"}, class: "matching", word: 3},
+		{in: []string{"wsm-stylepolicy"}, class: "rule", word: 4},
+	},
+	"stylesheet-policy": {{class: "stylepolicy", word: 1}},
+	"aaa-policy":        {{class: "aaapolicy", word: 1}},
+	"idcred": {
+		{in: []string{""}, class: "key", word: 2}, {in: []string{""}, class: "certificate", word: 3},
+		{in: []string{""}, class: "certificate", keyword: "ca"},
+	},
+	"certificate": {
+		{in: []string{"valcred"}, class: "certificate", word: 1, words: 2}, {class: passwordAlias, keyword: passwordAlias},
+	},
+	"key":         {{class: passwordAlias, keyword: passwordAlias}},
+	"basicauth":   {{class: passwordAlias, word: 4}},
+	passwordAlias: {{class: passwordAlias, word: 1}},
+}
+
+// useAll records the objects that a command names.
 func (n *names) useAll(at finding.Place, object, c command.Command) {
-	uses := func(class string, word int) {
-		name := objectName{class, c.Word(word)}
-		if name.name != "" && !command.IsFirmwareName(name.name) && !n.defined[name] && len(n.uses) < maxNames {
-			n.uses = append(n.uses, use{objectName: name, at: at})
+	setting := c.Word(0)
+	if strings.HasSuffix(setting, "-"+passwordAlias) {
+		setting = passwordAlias
+	}
+	for _, r := range referencesOf[setting] {
+		isInPlace := r.in == nil || slices.Contains(r.in, object.Word(0))
+		if !isInPlace || (r.words != 0 && r.words != len(c.Words)) {
+			continue
+		}
+		const firstOption = 4 // An object's name and two arguments precede each keyword.
+		for word := range c.Words {
+			followsKeyword := r.keyword != "" && word >= firstOption && c.Word(word-1) == r.keyword
+			if followsKeyword || (r.keyword == "" && word == r.word) {
+				n.use(use{objectName: objectName{r.class, c.Word(word)}, at: at})
+			}
 		}
 	}
-	switch in, name := object.Word(0), c.Word(0); {
-	case name == "action" && (in == "rule" || in == "wsm-rule"):
-		uses("action", 1)
-	case name == "match" && in == "stylepolicy" && len(c.Words) == 3:
-		uses("matching", 1)
-		uses("rule", 2)
-	case name == "match" && in == "wsm-stylepolicy" && len(c.Words) >= 5:
-		uses("matching", 3)
-		uses("rule", 4)
-	case name == "stylesheet-policy":
-		uses("stylepolicy", 1)
-	case name == "aaa-policy":
-		uses("aaapolicy", 1)
-	case name == "idcred" && in == "" && len(c.Words) >= 4:
-		uses("key", 2)
-		uses("certificate", 3)
-		for at := 4; c.Word(at) == "ca"; at += 2 {
-			uses("certificate", at+1)
-		}
-	case name == "certificate" && in == "valcred" && len(c.Words) == 2:
-		uses("certificate", 1)
-	case (name == "key" || name == "certificate") && c.Word(3) == passwordAlias:
-		uses(passwordAlias, 4)
-	case strings.HasSuffix(name, "-"+passwordAlias):
-		uses(passwordAlias, 1)
+}
+
+func (n *names) use(u use) {
+	isToggle := u.class == passwordAlias && (u.name == "on" || u.name == "off") // Early firmware has this form.
+	needsNoObject := u.name == "" || isToggle || strings.HasPrefix(u.name, "var://") || command.IsFirmwareName(u.name)
+	if !needsNoObject && !n.defined[u.objectName] && len(n.uses) < maxNames {
+		n.uses = append(n.uses, u)
 	}
 }
 
@@ -145,7 +176,7 @@ func (d *Domain) checkNames() {
 	if max(len(n.defined), len(n.uses)) >= maxNames {
 		d.gaps.add(d.domain, finding.Limit)
 	}
-	if d.incomplete || d.Files.Unknown[filetree.Config.Path(d.domain, "")] || len(n.defined) >= maxNames {
+	if d.Files.Unknown[filetree.Config.Path(d.domain, "")] || len(n.defined) >= maxNames {
 		return
 	}
 	for _, u := range n.uses {
@@ -154,14 +185,17 @@ func (d *Domain) checkNames() {
 			class = commandOf(u.class)
 		}
 		isMentioned := isInPackage && !n.unmentioned[u.name]
-		if isMentioned || n.defined[u.objectName] || n.unknown[class] {
+		isDefined := n.defined[u.objectName] || (class != "" && n.defined[objectName{class, u.name}])
+		if isMentioned || isDefined || n.unknown[class] {
 			continue
 		}
-		// Later firmware may make objects of other classes by itself.
 		f := finding.Finding{
-			Rule: finding.UnresolvedReference, Place: u.at, Certain: class != "",
+			Rule: finding.UnresolvedReference, Place: u.at, Certain: class != "" && !d.incomplete,
 			Subject: finding.Subject{Domain: d.domain, Class: cmp.Or(class, u.class), Name: u.name},
 			Remedy:  "define it, or correct the name",
+		}
+		if class == "" && !d.incomplete { // Later firmware may make objects of other classes by itself.
+			f.Severity = finding.Warning
 		}
 		d.reportUndefined(f, u)
 	}

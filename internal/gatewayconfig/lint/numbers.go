@@ -3,6 +3,7 @@
 package lint
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
@@ -28,6 +29,9 @@ type number struct {
 func (d *Domain) checkNumberOfCommand(at finding.Place, object, c command.Command) {
 	n := number{setting: c.Word(0), value: c.Word(1)}
 	switch kind := n.setting[strings.LastIndexByte(n.setting, '-')+1:]; {
+	case n.setting == "backend-url":
+		d.checkBackend(at, object.Word(1), n)
+		return
 	case n.setting == "local-address" && len(c.Words) == 3 && !placeholder.MatchString(n.value):
 		n.value, n.isPort = c.Word(2), true
 	case kind == "port" && n.setting != "wsdl-port":
@@ -41,9 +45,22 @@ func (d *Domain) checkNumberOfCommand(at finding.Place, object, c command.Comman
 func (d *Domain) checkNumbersOfObject(at finding.Place, object *objectexport.Element) {
 	for _, value := range object.Values {
 		isPort := value.Tag == "LocalPort" || value.Tag == "RemotePort"
-		if isPort || strings.HasSuffix(value.Tag, "Timeout") {
+		if value.Tag == "BackendUrl" {
+			d.checkBackend(at, object.Name(), number{setting: value.Tag, value: value.Text})
+		} else if isPort || strings.HasSuffix(value.Tag, "Timeout") {
 			d.checkNumber(at, object.Name(), number{setting: value.Tag, value: value.Text, isPort: isPort})
 		}
+	}
+}
+
+// checkBackend reports a URL whose host or port is a placeholder.
+func (d *Domain) checkBackend(at finding.Place, object string, url number) {
+	_, rest, _ := strings.Cut(url.value, "://")
+	if address, _, _ := strings.Cut(cmp.Or(rest, url.value), "/"); strings.Contains(address, "${") {
+		d.mistakef(finding.Finding{
+			Rule: finding.InvalidNumber, Place: at, Certain: true,
+			Subject: finding.Subject{Domain: d.domain, Class: url.setting, Name: object},
+		}, "the value of %s has a placeholder: replace it before you apply the file", url.setting)
 	}
 }
 
@@ -65,13 +82,8 @@ func (d *Domain) checkNumber(at finding.Place, object string, n number) {
 	}
 	switch isDecimal := strings.Trim(n.value, "0123456789") == ""; {
 	case placeholder.MatchString(n.value):
-		if !d.mayEditFiles() {
-			d.mistakef(f, "%.200s is a placeholder: replace it by a number before you apply the file", what)
-		}
-	case n.isPort && isDecimal, n.isHandlerPort && !d.mayEditFiles():
+		d.mistakef(f, "%.200s is a placeholder: replace it by a number before you apply the file", what)
+	case n.isPort && isDecimal, n.isHandlerPort:
 		d.mistakef(f, "%.200s is not a port: use a number up to 65535", what)
 	}
 }
-
-// mayEditFiles reports whether a program of the user may change the files before the gateway reads them.
-func (l *Linter) mayEditFiles() bool { return len(l.Spec.InitCmds) > 0 }

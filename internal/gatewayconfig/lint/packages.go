@@ -39,9 +39,11 @@ func (d *Domain) checkPackage(at finding.Place, p importpackage.Package) {
 			d.checkFile(at, url, command.IsKeyClass(object.Tag), false)
 		}
 		d.checkNumbersOfObject(at, object)
+		d.notePolling(at, object.Tag, object.Name())
+		hasQuery := isQuery(object.Value("TransformLanguage"))
 		for _, value := range object.Values {
 			d.noteCryptoFile(object.Tag, value.Text)
-			d.reach(value.Tag, value.Text)
+			d.reach(value.Tag, value.Text, hasQuery)
 		}
 	}
 }

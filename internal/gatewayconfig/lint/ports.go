@@ -189,7 +189,8 @@ func (l *Linter) CheckPorts(builtIn []int32) Ports {
 	slices.Sort(open)
 	open = slices.Compact(open)
 	ports := Ports{Open: slices.Clone(open[:min(len(open), maxOpenPorts)]), Classes: classes}
-	if l.listeners.IsComplete(listeners) && !l.HasOtherSources && len(l.Spec.ExtraExe) == 0 && !l.lacksCommands() {
+	mayRunServer := len(l.Spec.ExtraExe)+len(l.Spec.InitCmds) > 0
+	if l.listeners.IsComplete(listeners) && !l.HasOtherSources && !mayRunServer && !l.lacksCommands() {
 		ports.Unserved = l.checkExposedPorts(open)
 		ports.IsComplete = len(open) <= maxOpenPorts && !l.ports.hasUnknownObjects()
 	}
@@ -202,7 +203,7 @@ func (l *Linter) checkExposedPorts(open []int32) (unserved []int32) {
 		if !slices.Contains(open, port) && !l.ports.mayListen(port) {
 			unserved = append(unserved, port)
 			l.mistakef(finding.Finding{
-				Rule: finding.UnservedPort, Place: l.Service.WithField("spec.expose"),
+				Rule: finding.UnservedPort, Place: l.Service.WithField("spec.expose"), Certain: true,
 				Subject: finding.Subject{Name: strconv.Itoa(int(port))},
 			}, "spec.expose sends clients to port %d, but no command opens that port: "+
 				"add a handler with this port, or correct targetPort", port)

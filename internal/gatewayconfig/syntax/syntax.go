@@ -2,6 +2,7 @@
 
 // Package syntax finds the first syntax error and the imports of an XML file, a JSON file or a GatewayScript. It
 // executes nothing, opens no other file and expands no entity. It is silent about files that it does not understand.
+// The package script has the parser for GatewayScript.
 package syntax
 
 import (
@@ -30,7 +31,7 @@ func FormatOf(name string) Format {
 	switch strings.ToLower(path.Ext(name)) {
 	case ".xml", ".xsl", ".xslt", ".xsd", ".wsdl":
 		return XML
-	case ".json":
+	case ".json", ".jsv":
 		return JSON
 	case ".js":
 		return Script
@@ -77,10 +78,13 @@ type Import struct {
 	Optional bool
 }
 
-// Read parses a file, unless its [Result.Cost] exceeds the budget.
-func Read(format Format, data []byte, budget int) Result {
+// ScriptReader parses a script, unless its [Result.Cost] exceeds the budget.
+type ScriptReader func(text string, budget int) Result
+
+// Read parses a file, unless its [Result.Cost] exceeds the budget. If readScript is nil, no script is parsed.
+func Read(format Format, data []byte, budget int, readScript ScriptReader) Result {
 	limit, isKnown := maxBytes[format]
-	if !isKnown {
+	if !isKnown || (format == Script && readScript == nil) {
 		return Result{}
 	}
 	if len(data) > limit {
@@ -133,5 +137,20 @@ func readJSON(text string) Result {
 	if strings.Contains(wrong.Error(), "exceeded max depth") { // The library has no type for this error.
 		return Result{Skipped: tooDeep}
 	}
-	return mistakef(1+strings.Count(text[:max(0, wrong.Offset-1)], "\n"), "the text is not valid JSON")
+	at := max(0, wrong.Offset-1)
+	return mistakef(1+strings.Count(text[:at], "\n"), "the text is not valid JSON%s", jsonCause(text[:at], text[at:]))
+}
+
+// jsonCause names the common mistakes. after begins with the first wrong character.
+func jsonCause(before, after string) string {
+	followsComma := strings.HasSuffix(strings.TrimSpace(before), ",")
+	switch {
+	case followsComma && strings.IndexAny(after, "]}") == 0:
+		return ", because a comma precedes a closing bracket"
+	case strings.HasPrefix(after, "//"), strings.HasPrefix(after, "/*"):
+		return ", because it has a comment"
+	case strings.HasPrefix(after, "'"):
+		return ", because it has single quotes"
+	}
+	return ""
 }

@@ -19,11 +19,11 @@ const (
 	wsdl       = `<definitions xmlns="http://schemas.xmlsoap.org/wsdl/">`
 )
 
-func read(format Format, text string) Result { return Read(format, []byte(text), math.MaxInt) }
+func read(format Format, text string) Result { return Read(format, []byte(text), math.MaxInt, nil) }
 
 var correct = map[Format][]string{
 	XML: {
-		"<a/>", "\n<?xml version='1.1'?><!-- c --><a xml:lang='en'><![CDATA[<&]]></a>\n<?pi?>",
+		"<a/>", "<?xml version='1.1'?><!-- c --><a xml:lang='en'><![CDATA[<&]]></a>\n<?pi?>",
 		"<?xml version='1.0' encoding='ISO-8859-1'?><caf\xe9>\xe9</caf\xe9>",
 		"<?xml version='1.0' encoding='Shift_JIS'?><a>\x83\x5d</a>", "<?xml version='1.0' encoding='UTF-16'?><a/>",
 		`<!DOCTYPE a [<!ENTITY e "<b>&e;</b>">]><a b="&e;">&e;</a>`, `<!DOCTYPE a SYSTEM "a.dtd"><p:a>&nbsp;</p:a>`,
@@ -32,16 +32,6 @@ var correct = map[Format][]string{
 		"<?xml version='1.1'?><a\u0085b=''/>", "<!DOCTYPE a [<?pi it's?>]><a/>", "<a b=']]>'/>",
 	},
 	JSON: {`{"a": [1e999, "caf` + "\xe9" + `"]}`, "1"},
-	Script: {
-		"", "if (!a) return;", "#!/usr/bin/env node\nvar a;", "var a = 'caf\xe9'; // \xe9\nb();", "a() // the end",
-		"const a = `x ${`y ${b / 2}`} / z`;", "var await = 1;", "async function f() { for await (a of b) c?.d; }",
-		"if (a) /['(]/.test(b);", "a = (b) / 2 + '/';", "a++ / 2; b[0] / 2; c.return / 2; this / 2; d.if(e) / 2",
-		"function f() { return /[/\"]/g; }\n/'/.test(a)", "a /= 2; b = /=/;", "let f; { function f() {} }",
-		"const f = () => {}\n[1].map(f)",
-		"class A { #b = 1; c() { return this.#b / 2; } }",
-		`for (const m of /a"/.exec(s)) {}`, "x = {valueOf() { return 4 }} / 2", `++/"/.lastIndex`, "var a\n/'/.test(b)",
-		"x = function () {} / 2", "async function f() { for await (a of b) /'/.test(a) }",
-	},
 }
 
 func TestCorrectFilesPass(t *testing.T) {
@@ -73,18 +63,15 @@ var mistakes = []struct {
 	{XML, "<a>\n\xe9</a>", 2, "not valid UTF-8"},
 	{XML, "<a>\n<<<<<<< HEAD\n</a>", 2, "conflict marker"},
 	{XML, "<a\u00a0b=''/>", 1, "not well-formed"},
-	{Script, "new Date(2020, 01, 01)", 1, "syntax error"}, // Gateways run scripts in strict mode.
+	{XML, "\n<?xml version='1.0'?><a/>", 2, "declaration is not at the very start"},
+	{XML, "<!-- c -->\n<?xml version='1.0' encoding='ISO-8859-1'?><a/>", 2, "declaration is not at the very start"},
+	{XML, "<?xml version='1.0'?>\n<?xml version='1.0'?><a/>", 2, "declaration is not at the very start"},
+	{JSON, "[1,\n]", 2, "a comma precedes a closing bracket"},
+	{JSON, "{\n// secret\n}", 2, "it has a comment"},
+	{JSON, "{'secret': 1}", 1, "single quotes"},
 	{JSON, "", 1, "not valid JSON"},
 	{JSON, "{\n\"secret\": 1,\n}", 3, "not valid JSON"},
 	{JSON, "{\"a\": \"secret\n}", 1, "not valid JSON"},
-	{Script, "if (a) {\n  b();\n", 2, "ends too early"},
-	{Script, "a();\nif (session { b(); }", 2, "syntax error in column 13"},
-	{Script, "a();\n}", 2, "syntax error"},
-	{Script, "a = 1 'secret';", 1, "syntax error"},
-	{Script, "\na = 'secret;\nb();", 2, "syntax error"},
-	{Script, "\na = /secret;\nb();", 2, "syntax error"},
-	{Script, "const a = 1;\nconst a = 2;", 2, "declares a name twice"},
-	{Script, "a();\n<<<<<<< HEAD\nb();", 2, "conflict marker"},
 }
 
 func TestAMistakeHasItsLineAndNoValueOfTheFile(t *testing.T) {
@@ -129,49 +116,14 @@ func TestImportsOfXML(t *testing.T) {
 	}
 }
 
-func TestImportsOfScripts(t *testing.T) {
-	for text, want := range map[string]string{
-		"var a = require('./a'),\n b = require( /* c */ \"local:///b.js\" ).b;":   "1:./a 2:local:///b.js",
-		"// require('./a')\n'require(\"./a\")'; /require('a')/":                   "",
-		"require('./' + a); require(a); b.require('./a'); require('./\\x61')":     "",
-		"try { if (a) { require('local:///a'); } } catch (e) {} require('./b')":   "1:local:///a? 1:./b",
-		"(function (require) { require('./bundled'); require('local:///a'); })()": "1:./bundled? 1:local:///a?",
-		"require('./a'); }": "",
-	} {
-		assert.Equal(t, want, importsOf(Script, text), text)
-	}
-}
-
-func TestARequireThatMayNeverRunIsOptional(t *testing.T) {
-	for _, text := range []string{
-		"var m = a ? @ : b;", "if (a) { @ }", "if (a) var m = @", "if (a) b(); else @", "a || @", "a ??= @",
-		"f = () => @", "switch (a) { case 1: return } @",
-		"function f(a = @) {}", "while (a) @", "for (;a;) @", "if (a) return; @",
-	} {
-		assert.Equal(t, "1:./a?", importsOf(Script, strings.Replace(text, "@", "require('./a')", 1)), text)
-	}
-	for _, text := range []string{"a = b || c; @", "if (a) {} var m = @", "function f() { return } const {b} = @"} {
-		assert.Equal(t, "1:./a", importsOf(Script, strings.Replace(text, "@", "require('./a')", 1)), text)
-	}
-}
-
 func TestAFilePastALimitIsSkipped(t *testing.T) {
 	const deep = 100_000
-	var names strings.Builder
-	for i := range 20_000 {
-		fmt.Fprintf(&names, "a%d,", i)
-	}
 	for format, texts := range map[Format][]string{
 		XML: {
 			strings.Repeat("<a>", deep), strings.Repeat(" ", maxBytes[XML]+1),
 			"<a " + strings.Repeat(`a=""`, maxAttributes+1) + "/>",
 		},
 		JSON: {strings.Repeat("[", deep), strings.Repeat(" ", maxBytes[JSON]+1)},
-		Script: {
-			strings.Repeat(" ", maxBytes[Script]+1), "var " + strings.Repeat("[", deep), strings.Repeat("!", deep),
-			strings.Repeat("if (a) ", 2000), strings.Repeat("`${", deep), "var " + strings.Repeat("[a=/]/,", deep),
-			strings.Repeat("a=>", 100) + "[" + names.String(), strings.Repeat("for(;;)", 100) + names.String(),
-		},
 	} {
 		for _, text := range texts {
 			result := read(format, text)
@@ -184,8 +136,8 @@ func TestAFilePastALimitIsSkipped(t *testing.T) {
 func TestAFileThatCostsMoreThanTheBudgetIsNotParsed(t *testing.T) {
 	for _, c := range mistakes {
 		cost := read(c.format, c.text).Cost
-		assert.NotZero(t, Read(c.format, []byte(c.text), cost).Mistake, c.text)
-		result := Read(c.format, []byte(c.text), cost-1)
+		assert.NotZero(t, Read(c.format, []byte(c.text), cost, nil).Mistake, c.text)
+		result := Read(c.format, []byte(c.text), cost-1, nil)
 		assert.Zero(t, result.Mistake, c.text)
 		assert.GreaterOrEqual(t, result.Cost, cost, c.text)
 	}
@@ -201,10 +153,8 @@ func FuzzRead(f *testing.F) {
 		f.Add(uint8(c.format), c.text)
 	}
 	f.Add(uint8(XML), wsdl+"<import location='a'/></definitions>")
-	f.Add(uint8(Script), "try { require('./a') } finally {}")
 	f.Fuzz(func(t *testing.T, format uint8, text string) {
 		result := read(Format(format), text)
-		require.NotEqual(t, parserFailed, result.Skipped)
 		require.Equal(t, result.Mistake.Cause != "", result.Mistake.Line > 0)
 		require.LessOrEqual(t, result.Mistake.Line, len(text)+1)
 		if result.Mistake.Line > 0 || result.Skipped != "" {

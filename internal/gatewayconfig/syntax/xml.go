@@ -34,7 +34,7 @@ var locations = map[string]string{
 }
 
 var (
-	declaration     = regexp.MustCompile(`^\s*<\?xml\s[^>]*\?>`)
+	declaration     = regexp.MustCompile(`^<\?xml\s[^>]*\?>`)
 	declaredCharset = regexp.MustCompile(`encoding\s*=\s*["']([^"']*)`)
 	unicodeCharset  = regexp.MustCompile(`(?i)^utf-?(8|16)`)
 	westernCharset  = regexp.MustCompile(`(?i)^(iso-8859-1|latin-?1|windows-1252|cp1252)$`)
@@ -129,7 +129,7 @@ func readDocument(text string) Result {
 		line, _ := decoder.InputPos()
 		token, err := decoder.RawToken()
 		if err != nil {
-			return r.finish(err)
+			return r.finish(err, line)
 		}
 		if _, isDirective := token.(xml.Directive); isDirective && !r.hasDoctype {
 			r.hasDoctype, decoder.Entity = true, entitiesOf(text)
@@ -151,7 +151,7 @@ func entitiesOf(text string) map[string]string {
 	return entities
 }
 
-func (r *xmlReader) finish(err error) Result {
+func (r *xmlReader) finish(err error, line int) Result {
 	wrong, isWrong := errors.AsType[*xml.SyntaxError](err)
 	switch last := r.open[len(r.open)-1]; {
 	case isWrong && strings.Contains(wrong.Msg, "invalid UTF-8"):
@@ -160,8 +160,8 @@ func (r *xmlReader) finish(err error) Result {
 		return Result{}
 	case isWrong:
 		return mistakef(wrong.Line, "the XML is not well-formed; check the tags, the quotes and the characters & and <")
-	case !errors.Is(err, io.EOF): // The library does not support what a second declaration states.
-		return Result{}
+	case !errors.Is(err, io.EOF): // The library does not support what a later declaration states.
+		return mistakef(line, misplacedDeclaration)
 	case len(r.open) > 1:
 		return mistakef(last.line, "the element <%s> is not closed", written(last.name))
 	case !r.hasRoot:
@@ -176,7 +176,10 @@ func (r *xmlReader) isNewerName(message string) bool {
 	return !isUndeclaredEntity && utf8.ValidString(message) && newerName.MatchString(message)
 }
 
-const outsideOfRoot = "the XML has content outside of the root element"
+const (
+	outsideOfRoot        = "the XML has content outside of the root element"
+	misplacedDeclaration = "the XML declaration is not at the very start of the file"
+)
 
 // read returns a zero result unless the token is a mistake.
 func (r *xmlReader) read(token xml.Token, line int) Result {
@@ -188,6 +191,10 @@ func (r *xmlReader) read(token xml.Token, line int) Result {
 		return r.start(token, line)
 	case xml.EndElement:
 		return r.end(token.Name, line)
+	case xml.ProcInst:
+		if token.Target == "xml" {
+			return mistakef(line, misplacedDeclaration)
+		}
 	case xml.CharData:
 		if len(r.open) > 1 {
 			break

@@ -64,14 +64,14 @@ func TestAWrongResponseIsRejectedAndUndoneAndAGoodChangeRollsOut(t *testing.T) {
 	pod := e.Field("pod/gated-0", uid)
 
 	respond("oops")
-	e.Says("dp/gated", "Ready", "False", "request greeting failed", "ready: 2/2, updated: 0/2", "is stopped")
+	e.Says("dp/gated", "Ready", "False", "request greeting failed", "ready: 1/1, updated: 0/1", "is stopped")
 	assert.Equal(t, "Rejected", e.Field("dp/gated", ".status.rolloutState"))
 
 	plugin := filepath.Join(env.NeedPrograms(t), "kubectl-datapower")
 	_, err := e.Exec(exec.Command(plugin, "rollout", "undo", "gated", "--yes", "--namespace="+e.Namespace), "")
 	require.NoError(t, err)
 	e.Ready("gated")
-	assert.Equal(t, pod, e.Field("pod/gated-0", uid), "only the canary was replaced")
+	assert.Equal(t, pod, e.Field("pod/gated-0", uid), "the canary was an extra pod")
 
 	respond("hello again")
 	e.Changes("pod/gated-0", uid, pod)

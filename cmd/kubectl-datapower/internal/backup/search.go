@@ -73,10 +73,20 @@ func (b *Backup) search(in input) error {
 	default:
 		below.stated = below.loose
 	}
-	for _, found := range below.stated {
-		b.guessf("%s belongs to the service", found.origin)
+	return b.addFound(below.stated)
+}
+
+// addFound adds the configurations below a folder. It skips an empty export, unless the folder has nothing else.
+func (b *Backup) addFound(all []input) error {
+	empty := 0
+	for _, found := range all {
 		found.isFound = true
-		if err := b.addInput(found); err != nil {
+		b.guessf("%s belongs to the service", found.origin)
+		err := b.addInput(found)
+		if errors.Is(err, errEmptyExport) && empty < len(all)-1 {
+			delete(b.added, found.origin)
+			b.Skipped, b.Guesses, empty = append(b.Skipped, found.origin), b.Guesses[:len(b.Guesses)-1], empty+1
+		} else if err != nil {
 			return fmt.Errorf("%s: %w", found.origin, err)
 		}
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/script"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/text"
@@ -162,7 +163,7 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 	}
 	for _, f := range gatewayconfig.Assemble(gatewayconfig.Input{
 		Name: service.Name, Spec: &service.Spec, Settings: l.settings, Offline: true, Strict: true, Now: time.Now(),
-		ConfigMaps: content[v1beta3.KindConfigMap], Secrets: content[v1beta3.KindSecret],
+		ConfigMaps: content[v1beta3.KindConfigMap], Secrets: content[v1beta3.KindSecret], ReadScript: script.Read,
 	}).Findings {
 		at := object.Field(f.Field)
 		if source, known := sources[revision.Ref{Kind: f.Kind, Name: f.Name}]; known {

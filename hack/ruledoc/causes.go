@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import "github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+
+// causes explains each rule.
+var causes = map[string]string{
+	finding.MissingObject: "A ConfigMap or Secret does not exist.",
+	finding.PathConflict:  "A path is both a file and a folder.",
+	finding.Limit:         "The service exceeds a [limit](../configuration.md#limits).",
+	finding.KeyMismatch:   "The key of an `idcred` does not match its certificate.",
+	finding.FileSyntax:    "A stylesheet, schema, WSDL, script, JSON or XML file is malformed.",
+	finding.MissingImport: "Such a file imports a file that no input has.",
+	finding.InvalidNumber: "A port is invalid, or a port, timeout, size or backend URL has a placeholder " +
+		"such as `${PORT}`.",
+	finding.ConflictMarker:      "Commands have a marker of a merge.",
+	finding.ReplacedCertificate: "A second Secret replaces a file in use.",
+	finding.InvalidValue: "A file of `certs` is empty. Any other key that is missing, empty or malformed makes the " +
+		"service invalid.",
+	finding.InvalidFile: "A package is malformed. Commands that are not text, and a damaged or unsafe archive, make " +
+		"the service invalid. Empty configuration is only reported.",
+	finding.UnclosedQuote:   "A line ends within quotes.",
+	finding.MissingFile:     "A command names a file that no input has.",
+	finding.UndefinedObject: "A handler, policy, XML manager or TLS object is used before it is defined.",
+	finding.UnresolvedReference: "The domain lacks an action, rule, policy, key, certificate, password alias, or an " +
+		"object that a package uses.",
+	finding.UnclosedObject:     "An object lacks `exit`.",
+	finding.InvalidCertificate: "The file of a certificate or a key is damaged, or has other content.",
+	finding.UnservedPort: "No command opens a target port of `spec.expose`. Ports 22, 5550, 5554 and 9090 are not " +
+		"checked.",
+	finding.CertificateDates: "A certificate without `ignore-expiration` has expired. The finding is doubtful if the " +
+		"certificate expires soon, or is not yet valid.",
+	finding.DuplicatePath: "Two inputs have different files for one path. The later file wins.",
+	finding.SkippedFile:   "An archive has a symbolic link, a device or a name with a control character.",
+	finding.TopFolder:     "An archive's files would end up in `local:///local/`.",
+	finding.ValueLength: "A passphrase has a wrong length, or an alias's password exceeds 127 characters. For a " +
+		"peering, that makes the service invalid.",
+	finding.Overridden: "A command contradicts the spec.",
+	finding.DuplicatePort: "Two listeners have the same address and port. All domains and the management interfaces " +
+		"share the gateway's ports.",
+	finding.PeeringAddress: "A `gateway-peering` has no `local-address`.",
+	finding.UnusualSpace:   "A command has a no-break space or another invisible character outside of quotes.",
+	finding.UncheckedFile:  "A file is past a limit of the checks.",
+	finding.PollingHandler: "A gated service has a handler that fetches its own work, such as MQ, Kafka or a file " +
+		"poller. The canary then takes real messages.",
+}

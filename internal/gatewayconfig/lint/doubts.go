@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package lint
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+)
+
+// mistakef reports a mistake with which the gateway still starts. f.Certain is false if the inputs cannot prove it.
+// The table of rules gives the severity, unless a doubtful finding has one already.
+func (l *Linter) mistakef(f finding.Finding, format string, args ...any) {
+	traits := finding.TraitsOf(f.Rule)
+	switch f.Certain = f.Certain && !l.MayEditFiles; {
+	case !f.Certain:
+		f.Severity = cmp.Or(f.Severity, traits.Doubtful)
+		l.gaps.add(f.Subject.Domain, "uncertain "+f.Subject.Name, f.Rule)
+	case l.Strict:
+		f.Severity = traits.Certain
+	default:
+		f.Severity = finding.Warning
+	}
+	l.Report.Addf(f, format, args...)
+}
+
+var (
+	// gatewayFolder matches a part of the path of each folder that the gateway reads.
+	gatewayFolder = regexp.MustCompile(`(?i)/opt/ibm|drouter|root/secure|certs\b|\b(config|local)\b`)
+	// scriptCall matches an interpreter, or a command that begins with a path or a variable.
+	scriptCall = regexp.MustCompile(`\b(sh|bash|dash|source|eval|exec|xargs|node|perl|python[\d.]*)\b|` +
+		`(^|[;&|({\n` + "`" + `]|\b(then|do|else|env)\s)\s*(\w+=\S*\s+)*["']?([.$]|[\w.-]*/)`)
+)
+
+// MayEditFiles reports whether initCmds may change the files before the gateway reads them. That is the case if a
+// command names a folder of the gateway, or runs a script. programs are the names of the files of spec.extraExe.
+func MayEditFiles(spec *v1beta3.DataPowerServiceSpec, programs []string) bool {
+	return slices.ContainsFunc(spec.InitCmds, func(line string) bool {
+		runsProgram := slices.ContainsFunc(programs, func(name string) bool { return strings.Contains(line, name) })
+		return runsProgram || gatewayFolder.MatchString(line) || scriptCall.MatchString(line)
+	})
+}
+
+// noteVisibleDomains records the domains whose local: the domain of a statement may read.
+func (l *Linter) noteVisibleDomains(s command.Statement) {
+	const maxVisible = 100 // This bounds the work for each missing file.
+	for _, c := range s.Settings {
+		if name := s.Word(1); s.Is("domain") && c.Word(0) == "visible-domain" && len(l.visible[name]) < maxVisible {
+			l.visible[name] = append(l.visible[name], c.Word(1))
+		}
+	}
+}
+
+// mayGetFile reports whether the gateway may find a file that the domain's own inputs lack. IBM documents that a domain
+// can read the local: of a visible domain, but no record shows the form of such a URL.
+func (d *Domain) mayGetFile(in filetree.Area, name string) bool {
+	hasFile := func(domain string) bool { return d.Files.Has(in.Path(domain, name)) }
+	return d.incomplete || (in == filetree.Local && slices.ContainsFunc(d.visible[d.domain], hasFile))
+}
