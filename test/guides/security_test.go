@@ -18,20 +18,33 @@ var (
 )
 
 func TestEachSecurityClaimNamesATestThatExists(t *testing.T) {
-	text := read(t, filepath.Join(root, "SECURITY.md"))
-	_, section, _ := strings.Cut(text, "\n## What a tenant can't do\n")
+	_, section, _ := strings.Cut(read(t, filepath.Join(root, "SECURITY.md")), "\n## What a tenant can't do\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	rows := tableRow.FindAllString(section, -1)
-	const headerRows = 2
-	require.Greater(t, len(rows), headerRows, `the section "What a tenant can't do" has no table`)
-	for _, row := range rows[headerRows:] {
-		assert.Regexp(t, namedTest, row, "the row names no test")
-	}
+	claims, _ := claimsIn(t, section)
+	testedClaims, tests := claimsIn(t, read(t, filepath.Join(root, "test/SECURITY-TESTS.md")))
+	assert.Equal(t, claims, testedClaims, "test/SECURITY-TESTS.md needs one row for each claim of SECURITY.md")
 
 	declared := declaredTests(t)
-	for _, name := range namedTest.FindAllStringSubmatch(text, -1) {
-		assert.True(t, declared[name[1]], "SECURITY.md names %s, which does not exist", name[1])
+	for i, claim := range testedClaims {
+		names := namedTest.FindAllStringSubmatch(tests[i], -1)
+		assert.NotEmpty(t, names, "the row %q names no test", claim)
+		for _, name := range names {
+			assert.True(t, declared[name[1]], "test/SECURITY-TESTS.md names %s, which does not exist", name[1])
+		}
 	}
+}
+
+// claimsIn returns the first cell and the remainder of each row of the table in text.
+func claimsIn(t *testing.T, text string) (claims, details []string) {
+	t.Helper()
+	rows := tableRow.FindAllString(text, -1)
+	const headerRows = 2
+	require.Greater(t, len(rows), headerRows, "the table of claims is missing")
+	for _, row := range rows[headerRows:] {
+		claim, detail, _ := strings.Cut(strings.TrimPrefix(row, "|"), "|")
+		claims, details = append(claims, strings.TrimSpace(claim)), append(details, detail)
+	}
+	return claims, details
 }
 
 // declaredTests returns the names of all tests of the repository, with any build tag.
