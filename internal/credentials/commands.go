@@ -78,8 +78,8 @@ var (
 		`^([\w-]+-)?(pass(word|wd|phrase|code)?|pw|secret(-key)?)(-(hashed|encrypted|plaintext))?$|^(api-key|security-token)$`)
 	aliasSetting  = regexp.MustCompile(`^([\w-]+-)?(pass(word|phrase)?|pw)-alias$`)
 	authorization = regexp.MustCompile(`^(Basic|Bearer) [\w.~+/-]+=*$`)
-	// indirect matches values that say where a secret is, or match any.
-	indirect = regexp.MustCompile(
+	// indirect matches values that say where a secret is, match any secret, or are a switch.
+	indirect = regexp.MustCompile(`^(true|false|yes|no)$|` +
 		`^(var://|(local|cert|sharedcert|store):///|((Basic|Bearer) ?)?(\$\([\w.-]+\)|\$\{[\w.-]+\}|\$\d|\.?\*)$)`)
 	inURL = regexp.MustCompile(
 		`://[^/\s:@"]*(:[^/\s"]+)@|(?i:[?&;](?:password|passwd|pwd|\w*secret|\w*token|api_?key)=)([^&;\s"]+)`)
@@ -93,8 +93,8 @@ type Scanner struct {
 	Aliases []string
 
 	mode string
-	// keys are the names of key objects. A setting with such a name is a reference.
-	keys map[string]bool
+	// keys has the command that defines each key object, by the object's name.
+	keys map[string]string
 	// variable is the name that a later command "value" belongs to.
 	variable string
 	// policyVariables come from the deployment policies so far.
@@ -154,7 +154,7 @@ func (s *Scanner) command(line string, c command.Command) []Value {
 		case word.Text == "" || slices.Contains(toggles, word.Text):
 		case slices.Contains(positions.aliases, i):
 			s.Aliases = append(s.Aliases, word.Text)
-		case slices.Contains(positions.secrets, i) && !s.keys[word.Text]:
+		case slices.Contains(positions.secrets, i) && !s.namesKey(c, i):
 			found = append(found, Value{Start: word.Start, End: word.End, Setting: setting, Argument: true})
 		case strings.Contains(word.Text, "Property="):
 			found = append(found, valuesInMatch(line[:word.End], word.Start)...)
@@ -193,10 +193,17 @@ func (s *Scanner) track(name string, c command.Command) {
 		s.policyVariables.addRule(ruleOfCommand(c))
 	case name == "sskey", name == "key" && len(c.Words) > 2:
 		if s.keys == nil {
-			s.keys = map[string]bool{}
+			s.keys = map[string]string{}
 		}
-		s.keys[c.Word(1)] = true
+		s.keys[c.Word(1)] = name
 	}
+}
+
+// namesKey reports whether an argument refers to a key object. A password often equals the name of a private key, so
+// that name counts only after a word such as signing-key.
+func (s *Scanner) namesKey(c command.Command, at int) bool {
+	definedBy := s.keys[c.Word(at)]
+	return definedBy == "sskey" || (definedBy == "key" && strings.HasSuffix(strings.ToLower(c.Word(at-1)), "key"))
 }
 
 // layoutOf returns where a command has secrets and aliases, and what to call the secrets.

@@ -32,7 +32,8 @@ func (r Record) addedMistakes() (added []Mistake) {
 	closed := r.closedGaps()
 	unmatched := slices.Clone(r.Stable.Mistakes)
 	for _, mistake := range r.Desired.Mistakes {
-		if known[mistake.ID] || mistake.Since > r.Stable.Checks || slices.ContainsFunc(closed, mistake.mayBeIn) {
+		mayBeOld := mistake.Since > r.Stable.Checks || slices.ContainsFunc(closed, mistake.mayBeIn)
+		if known[mistake.ID] || (mayBeOld && !mistake.Added) {
 			continue
 		}
 		known[mistake.ID] = true
@@ -46,18 +47,16 @@ func (r Record) addedMistakes() (added []Mistake) {
 	return added
 }
 
-// withFirstEditions returns the mistakes with the edition that has found each one before. So a blocked change stays
-// blocked when a new release extends the rule.
-func withFirstEditions(mistakes, earlier []Mistake) []Mistake {
-	editions := map[string]int{}
-	for _, mistake := range earlier {
-		editions[mistake.ID] = mistake.Since
+// markAdded returns the mistakes of a rendered revision, with a mark on each mistake that an earlier edition of the
+// rules has found to be added. So a blocked change stays blocked when a new release changes the rules or their gaps.
+func (r Record) markAdded(rendered Revision) []Mistake {
+	marked := map[string]bool{}
+	for _, mistake := range r.addedMistakes() {
+		marked[mistake.ID] = mistake.Added || rendered.Checks != r.Desired.Checks
 	}
-	mistakes = slices.Clone(mistakes)
+	mistakes := slices.Clone(rendered.Mistakes)
 	for i := range mistakes {
-		if since, isKnown := editions[mistakes[i].ID]; isKnown {
-			mistakes[i].Since = since
-		}
+		mistakes[i].Added = marked[mistakes[i].ID]
 	}
 	return mistakes
 }

@@ -6,6 +6,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
@@ -56,10 +59,18 @@ func TestOnlyAChangeThatAddsAMistakeIsRefused(t *testing.T) {
 	assert.Empty(t, upgraded.Refusal(mismatch))
 }
 
-func TestAnExtendedRuleNeitherBlocksAnOldMistakeNorReleasesABlockedOne(t *testing.T) {
-	blocked, old := Mistake{ID: "blocked", Since: 1}, Mistake{ID: "old", Since: 2}
-	r := Record{Stable: &Revision{Hash: "a", Spec: []byte("{}"), Checks: 1}}
-	r.Desired = Revision{Hash: "b", Checks: 1, Mistakes: []Mistake{blocked}}
-	r = r.Desire(Revision{Hash: "b", Checks: 2, Mistakes: []Mistake{{ID: blocked.ID, Since: 2}, old}}, Policy{})
-	assert.Equal(t, []Mistake{blocked}, r.addedMistakes())
+func TestNewRulesNeitherBlockAnOldMistakeNorReleaseABlockedOne(t *testing.T) {
+	const rule = finding.MissingImport
+	blocked, old := Mistake{ID: "blocked", Rule: rule, Since: 1}, Mistake{ID: "old", Rule: rule, Since: 2}
+	renamed := []finding.Gap{{Cause: "an optional import", Rule: rule}}
+	require.True(t, blocked.mayBeIn(renamed[0]))
+	r := Record{Stable: &Revision{Hash: "a", Spec: []byte("{}"), Checks: 1, Gaps: renamed}}
+	r.Desired = Revision{Hash: "b", Checks: 1, Mistakes: []Mistake{blocked}, Gaps: renamed}
+	blocked.Since = 2
+	for range 2 {
+		r = r.Desire(Revision{Hash: "b", Checks: 2, Mistakes: []Mistake{blocked, old}}, Policy{})
+		added := r.addedMistakes()
+		require.Len(t, added, 1)
+		assert.Equal(t, blocked.ID, added[0].ID)
+	}
 }

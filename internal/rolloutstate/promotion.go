@@ -14,7 +14,7 @@ func (r Record) Desire(rendered Revision, policy Policy) Record {
 			rendered.Name = known.Name
 		}
 	}
-	rendered.Mistakes = withFirstEditions(rendered.Mistakes, r.Desired.Mistakes)
+	rendered.Mistakes = r.markAdded(rendered)
 	if policy.Gate != nil {
 		policy.Retry = r.Policy.Retry
 	}

@@ -80,6 +80,8 @@ type Mistake struct {
 	Domain string `json:"domain,omitempty"`
 	// Since is the first edition of the rules that finds the mistake.
 	Since int `json:"since,omitempty"`
+	// Added is true if an earlier edition has found that the stable revision lacks the mistake.
+	Added bool `json:"added,omitempty"`
 	// Hidden is true if the objects of the canary can be up despite the mistake.
 	Hidden bool `json:"hidden,omitempty"`
 	// Refused is true if a change that adds the mistake is not deployed, also without a gate.

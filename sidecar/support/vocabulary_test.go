@@ -46,8 +46,11 @@ func TestAReferenceToAKeyObjectIsNoSecret(t *testing.T) {
 	var scanner credentials.Scanner
 	for _, line := range []string{
 		`key "signer" "cert:///signer.pem"`, `parameter "signing-key" "signer"`,
-		`modify "*/*/*?Property=SigningKey" change "" "other"`,
+		`modify "*/*/*?Property=SigningKey" change "" "other"`, `inject front "Access-Control-Allow-Credentials" "true"`,
 	} {
 		assert.Empty(t, scanner.Line(line), line)
+	}
+	for _, line := range []string{`password "signer"`, `key "other" "cert:///other.pem" password "other"`} {
+		assert.Len(t, scanner.Line(line), 1, "a password may equal the name of a key: %s", line)
 	}
 }

@@ -126,6 +126,8 @@ func TestOtherSourcesMayAddOrChangeFiles(t *testing.T) {
 		`initCmds: ["true && ./prepare"]`:                                                  doubtful,
 		`initCmds: ["A=b /mnt/prepare"]`:                                                   doubtful,
 		`initCmds: ["curl https://example.com | sh"]`:                                      doubtful,
+		`initCmds: ["if sudo timeout 5 /mnt/prepare; then true; fi"]`:                      doubtful,
+		`initCmds: ["sed -i s/a/b/ $(find / -name '*.xsl')"]`:                              doubtful,
 		`initCmds: [". /mnt/prepare"]`:                                                     doubtful,
 		"initCmds: [prepare]\nextraExe: [tools]":                                           doubtful,
 		"initCmds: [date]\nextraExe: [tools]":                                              certain,
@@ -142,6 +144,8 @@ func TestTheSettingAndNotTheExtensionChoosesTheParser(t *testing.T) {
 		"json-schema-url local:///a.jsv":                                       "error file-syntax local:///a.jsv",
 		"gatewayscript-location local:///a.gws":                                "error file-syntax local:///a.gws",
 		"transform local:///a.map":                                             "error file-syntax local:///a.map",
+		"schema-url local:///a.jsv":                                            "error file-syntax local:///a.jsv",
+		"transform local:///a.xq":                                              "",
 		"transform local:///query.json":                                        "",
 		"action a\n transform local:///a.xq\n transform-language xquery\nexit": "",
 	} {

@@ -33,10 +33,13 @@ func (l *Linter) mistakef(f finding.Finding, format string, args ...any) {
 var (
 	// gatewayFolder matches a part of the path of each folder that the gateway reads.
 	gatewayFolder = regexp.MustCompile(`(?i)/opt/ibm|drouter|root/secure|certs\b|\b(config|local)\b`)
-	// scriptCall matches an interpreter, or a command that begins with a path or a variable.
-	scriptCall = regexp.MustCompile(`\b(sh|bash|dash|source|eval|exec|xargs|node|perl|python[\d.]*)\b|` +
-		`(^|[;&|({\n` + "`" + `]|\b(then|do|else|env)\s)\s*(\w+=\S*\s+)*["']?([.$]|[\w.-]*/)`)
+	// scriptCall matches a program that runs other programs, or a command that begins with a path or a variable.
+	scriptCall = regexp.MustCompile(`\b(sh|bash|dash|source|eval|exec|xargs|find|node|perl|python[\d.]*)\b|` +
+		`(^|[;&|({\n` + "`" + `]|(!|\b(` + beforeCommand + `))\s)\s*(\w+=\S*\s+)*["']?([.$]|[\w.-]*/)`)
 )
+
+// beforeCommand matches the words of a shell that a command follows.
+const beforeCommand = `if|then|else|while|until|do|env|sudo|nohup|time|timeout\s+\S+|command`
 
 // MayEditFiles reports whether initCmds may change the files before the gateway reads them. That is the case if a
 // command names a folder of the gateway, or runs a script. programs are the names of the files of spec.extraExe.

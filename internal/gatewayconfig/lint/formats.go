@@ -32,6 +32,8 @@ var parsers = map[string][]syntax.Format{
 	"AZCustomURL": program, "PPCustomURL": program,
 }
 
+var queryExtensions = []string{".xq", ".xqy", ".xquery"}
+
 // formatFor returns the format in which a gateway parses the file of a setting, or [syntax.Unknown]. The content and
 // the extension decide only among the formats that the setting accepts.
 func formatFor(setting, name string, data []byte) syntax.Format {
@@ -39,8 +41,12 @@ func formatFor(setting, name string, data []byte) syntax.Format {
 	switch {
 	case len(accepted) == 1:
 		return accepted[0]
+	case slices.Contains(queryExtensions, strings.ToLower(path.Ext(name))): // A query can begin like XML.
+		return syntax.Unknown
 	case len(accepted) > 1 && bytes.HasPrefix(bytes.TrimSpace(data), []byte("<")):
 		return syntax.XML
+	case slices.Contains(accepted, syntax.JSON) && bytes.HasPrefix(bytes.TrimSpace(data), []byte("{")):
+		return syntax.JSON
 	case slices.Contains(accepted, usual):
 		return usual
 	case usual == syntax.XML && !strings.EqualFold(path.Ext(name), ".xml"): // A stylesheet or a schema is never data.

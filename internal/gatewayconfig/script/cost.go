@@ -22,16 +22,22 @@ func parseCost(text string) int {
 	return max(len(text)*max(byteCost, 1<<min(doublings(text), enough)), errorCost*labelPairs(text))
 }
 
-// plainArrow matches the end of an arrow function's parameters if these cannot contain another arrow function.
-var plainArrow = regexp.MustCompile(`([\w$]|\([\w$ \t,.:={}\[\]]*\))[ \t]*=>`)
+var (
+	// plainArrow matches an arrow unless parameters that can contain another arrow function may come before it.
+	plainArrow   = regexp.MustCompile(`([\w$="'-]|\([\w$ \t,.:={}\[\]]*\))[ \t]*=>`)
+	yieldKeyword = regexp.MustCompile(`\byield\b`)
+)
 
-// doublings bounds how often the work doubles, because the parser reads the parameters of an arrow function twice.
-func doublings(text string) int {
-	arrows := strings.Count(text, "=>")
-	if arrows == 0 {
-		return 0
+// doublings bounds how often the work doubles. The parser reads the parameters of an arrow function twice, and also a
+// faulty operand of yield.
+func doublings(text string) (count int) {
+	if arrows := strings.Count(text, "=>"); arrows > 0 {
+		count = arrows - len(plainArrow.FindAllStringIndex(text, -1))
 	}
-	return arrows - len(plainArrow.FindAllStringIndex(text, -1))
+	if strings.Contains(text, "yield") {
+		count += len(yieldKeyword.FindAllStringIndex(text, -1))
+	}
+	return count
 }
 
 // labelPairs bounds the pairs of labels with the same name. The parser stores an error for each pair that is nested.

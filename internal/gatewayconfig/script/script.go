@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/dop251/goja"
+	"github.com/dop251/goja/ast"
 	"github.com/dop251/goja/parser"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/syntax"
@@ -55,6 +56,9 @@ func check(s source, budget int) syntax.Result {
 	if all, isList := errors.AsType[parser.ErrorList](err); isList {
 		return s.resultOf(all[0].Offset, all[0].Message)
 	}
+	if !isOneFunction(program) { // The script has closed the function that surrounds it.
+		return s.resultOf(len(s), "")
+	}
 	w := walker{source: s}
 	switch w.walkProgram(program); {
 	case w.cost > maxCost:
@@ -73,13 +77,25 @@ func check(s source, budget int) syntax.Result {
 	return result
 }
 
+func isOneFunction(program *ast.Program) bool {
+	statement, isExpression := program.Body[0].(*ast.ExpressionStatement)
+	if !isExpression || len(program.Body) > 1 {
+		return false
+	}
+	_, isFunction := statement.Expression.(*ast.FunctionLiteral)
+	return isFunction
+}
+
 // isLimitOfLibrary reports whether an error says nothing about the script. The library's errors have no types.
 func isLimitOfLibrary(message string) bool {
 	limits := []string{"not supported", "nsupported", "Maximum nesting", "Too many", "Compiler bug"}
 	return slices.ContainsFunc(limits, func(part string) bool { return strings.Contains(message, part) })
 }
 
-var moduleStatement = regexp.MustCompile(`^\s*(import|export)\b`)
+var (
+	moduleStatement = regexp.MustCompile(`^\s*(import|export)\b`)
+	importCall      = regexp.MustCompile(`^import\s*\(`)
+)
 
 // resultOf describes an error in our own words, because the library's messages quote the script.
 func (s source) resultOf(offset int, message string) syntax.Result {
@@ -89,8 +105,8 @@ func (s source) resultOf(offset int, message string) syntax.Result {
 	switch {
 	case isLimitOfLibrary(message):
 		return syntax.Result{Skipped: tooComplex}
-	case strings.HasPrefix(string(s[min(offset, len(s)):]), "import("):
-		return syntax.Result{} // The library lacks this form, and the call may never run.
+	case importCall.MatchString(string(s[min(offset, len(s)):])):
+		return syntax.Result{Skipped: "the parser does not support import()"}
 	case offset >= len(s)-len(suffix):
 		cause = "the script ends too early, or its brackets do not match"
 	case moduleStatement.MatchString(string(s[start:])):

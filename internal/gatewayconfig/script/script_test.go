@@ -29,7 +29,8 @@ var correct = []string{
 	`for (const m of /a"/.exec(s)) {}`, "x = {valueOf() { return 4 }} / 2", `++/"/.lastIndex`, "var a\n/'/.test(b)",
 	"x = function () {} / 2", "async function f() { for await (a of b) /'/.test(a) }",
 	"async function* f() { yield 1 }", "a = 9n ** 9n ** 9n ** 9n", `a = /\([(](?<b>c)/`,
-	"a()\n//# sourceMappingURL=absent.js.map", "f = (a = (b) => b) => a", "if (a) import('b')",
+	"a()\n//# sourceMappingURL=absent.js.map", "f = (a = (b) => b) => a", "a = 0" + strings.Repeat("||0", 200) + strings.Repeat("&&1", 200),
+	"a = null" + strings.Repeat("??null", 200), strings.Repeat("log('==> step');", 30),
 	"class A extends B { constructor() { super() } }",
 }
 
@@ -50,6 +51,8 @@ var mistakes = []struct {
 	{"if (a) {\n  b();\n", 2, "ends too early"},
 	{"a();\nif (session { b(); }", 2, "syntax error in column 13"},
 	{"a();\n}", 2, "brackets do not match"},
+	{"a(); }); b(function () {", 1, "brackets do not match"},
+	{"}, function () {", 1, "brackets do not match"},
 	{"a = 1 'secret';", 1, "syntax error"},
 	{"\na = 'secret;\nb();", 2, "syntax error"},
 	{"\na = /secret;\nb();", 2, "syntax error"},
@@ -116,6 +119,8 @@ func TestAScriptPastALimitIsSkipped(t *testing.T) {
 		strings.Repeat("if (a) ", deep) + ";", strings.Repeat("`${", deep), "a" + strings.Repeat(".a", deep),
 		"a" + strings.Repeat("+a", deep), strings.Repeat("a;", 5*deep),
 		strings.Repeat("a:", 4000) + ";", strings.Repeat(`\u0061:a/**/:`, 2000) + ";",
+		"function*g(){" + strings.Repeat("yield {a:", 50) + "a" + strings.Repeat("}.+", 50) + "}",
+		"if (a) import('b')", "if (a) import ('b')",
 		strings.Repeat("(a=", 50) + "1" + strings.Repeat(")=>1", 50),
 		strings.Repeat("(a=", 50) + "1" + strings.Repeat("//(\n)=>1", 50),
 		strings.Repeat("(a=", 50) + "1" + strings.Repeat(")/*a*/=>1", 50),

@@ -83,13 +83,18 @@ func (w *walker) walkNode(value reflect.Value, in scope) {
 		in.isConditional = in.isConditional || maySkipParts(node)
 	}
 	w.walk(value.Elem(), in)
+	// The compiler's work would double for each link of a constant chain such as 0 || 0 || 0. A call is not constant.
+	if node, isBinary := value.Interface().(*ast.BinaryExpression); isBinary && isLogical(node.Operator) {
+		node.Left = &ast.CallExpression{Callee: &ast.Identifier{Name: "f"}, ArgumentList: []ast.Expression{node.Left}}
+	}
+}
+
+func isLogical(t token.Token) bool {
+	return t == token.LOGICAL_AND || t == token.LOGICAL_OR || t == token.COALESCE
 }
 
 // maySkipParts reports whether a part of a node may not run, or may fail without ending the script.
 func maySkipParts(node any) bool {
-	isLogical := func(t token.Token) bool {
-		return t == token.LOGICAL_AND || t == token.LOGICAL_OR || t == token.COALESCE
-	}
 	switch node := node.(type) {
 	case *ast.IfStatement, *ast.SwitchStatement, *ast.TryStatement, *ast.WhileStatement, *ast.DoWhileStatement,
 		*ast.ForStatement, *ast.ForInStatement, *ast.ForOfStatement, *ast.LabelledStatement,
