@@ -495,6 +495,11 @@ images:
   developers: datapower-deved
   developers-limited: datapower-limited
 
+# -- (object) Pod annotations by `license.use`, by which IBM's License Service counts the gateways, for example
+# `{production: {productID: "...", productName: "...", productMetric: "..."}}`. Get the values from IBM. `annotations`
+# overrides them. A change restarts the gateways of that edition.
+metering: {}
+
 # @section -- Gateway container
 
 # -- The gateway's start program with its arguments. The init script executes it at the end. When empty, it is the first

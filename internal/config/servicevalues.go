@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/validation"
 )
 
 var (
@@ -39,7 +40,7 @@ func validateServiceValues(defaults, merged map[string]any) error {
 		}
 	}
 	uses := slices.Sorted(maps.Keys(mapAt(defaults, "images")))
-	for _, path := range []string{"registries", "images", "defaults/resources"} {
+	for _, path := range []string{"registries", "images", "metering", "defaults/resources"} {
 		only(path, uses...)
 	}
 	var images []string
@@ -47,6 +48,11 @@ func validateServiceValues(defaults, merged map[string]any) error {
 		images = append(images, fmt.Sprint(mapAt(merged, "images")[use]))
 		matches("registries", use, imagePath, "registry.example.com/datapower")
 		matches("images", use, imagePath, "datapower-prod")
+		for key := range mapAt(merged, "metering/"+use) {
+			if len(validation.IsQualifiedName(key)) > 0 {
+				report("metering/"+use+"/"+key, "the key must be the name of an annotation, such as productID")
+			}
+		}
 		only("defaults/resources/"+use, "limits", "requests")
 		for _, bound := range []string{"limits", "requests"} {
 			path := "defaults/resources/" + use + "/" + bound

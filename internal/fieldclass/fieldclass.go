@@ -60,8 +60,8 @@ var ChartValues = map[string]Class{
 	"defaults.drainSeconds": Revision, "defaults.healthCheck": Revision, "defaults.livenessProbe": Revision,
 	"defaults.readinessProbe": Revision, "defaults.resources": Revision, "defaults.snmp": Revision,
 	"defaults.startupProbe": Revision, "defaults.terminationGracePeriodSeconds": Revision, "defaults.users": Revision,
-	"healthCheckListener": Revision, "images": Revision, "registries": Revision, "securityContext": Revision,
-	"snmpAgent": Revision, "snmpExporter": Revision, "startCommand": Revision,
+	"healthCheckListener": Revision, "images": Revision, "metering": Revision, "registries": Revision,
+	"securityContext": Revision, "snmpAgent": Revision, "snmpExporter": Revision, "startCommand": Revision,
 }
 
 // Annotations has the class of each annotation that users set on a DataPowerService.

@@ -33,12 +33,13 @@ app.kubernetes.io/version: {{ include "datapowerservice.version" . | quote }}
 {{- toYaml $labels -}}
 {{- end -}}
 
-{{/* Annotations of the pods: the defaults, overridden by the user's, overridden by the content hashes. */}}
+{{/* Annotations of the pods: the defaults and metering, overridden by the user's, overridden by the content hashes. */}}
 {{- define "datapowerservice.podAnnotations" -}}
 {{- $annotations := dict -}}
 {{- $scrape := include "datapowerservice.snmp.annotations" . | fromYaml -}}
 {{- $hashes := include "datapowerservice.hashes" . | fromYaml -}}
-{{- range $source := list .Values.defaults.annotations $scrape (.Values.annotations | default dict) $hashes -}}
+{{- $metering := get (.Values.metering | default dict) (include "datapowerservice.use" .) | default dict -}}
+{{- range $source := list .Values.defaults.annotations $scrape $metering (.Values.annotations | default dict) $hashes -}}
 {{- range $key, $value := $source -}}
 {{- $_ := set $annotations $key $value -}}
 {{- end -}}

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 // minimumCores is the minimum CPU request of v1beta1, in cores.
@@ -11,7 +13,7 @@ const minimumCores = 4
 
 // fillResources sets requests and limits by license.use. Defaults never contradict the user's values: a default request
 // is at most the user's limit, a default limit is at least the request, and a limit without a default equals the
-// request.
+// request. Such a CPU limit is at least the minimum of the CRD.
 func fillResources(version string, spec map[string]any, d Defaults) {
 	use, _ := at(spec, "license", "use").(string)
 	defaults, known := at(d.raw, "resources", use).(map[string]any)
@@ -47,6 +49,10 @@ func pair(given, defaults map[string]any, name string) (request, limit any) {
 	}
 	if isUnset(limit) {
 		limit = at(defaults, "limits", name)
+		// The chart lacks this minimum, which would restart the services that were stored without the webhook.
+		if isUnset(limit) && name == "cpu" {
+			limit = config.MinimumCPULimit
+		}
 		if isUnset(limit) || less(limit, request) {
 			limit = request
 		}

@@ -171,6 +171,10 @@ var fieldTests = map[string]struct{ version, in, field, want string }{
 	"automatic updates keep a history": {
 		"v1beta3", `{updateStrategy: {mode: automatic}}`, "updateStrategy", `{mode: automatic, rolloutHistoryLimit: 10}`,
 	},
+	"a small CPU request gets the smallest valid limit": {
+		"v1beta3", `{license: {use: nonproduction}, resources: {requests: {cpu: 100m}}}`, "resources",
+		`{requests: {cpu: 100m, memory: 4Gi}, limits: {cpu: 500m, memory: 8Gi}}`,
+	},
 	"manual updates keep none":   {"v1beta3", `{updateStrategy: {mode: manual, partition: 1}}`, "updateStrategy", `{mode: manual, partition: 1}`},
 	"v1beta2 has no pull policy": {"v1beta2", `{}`, "imagePullPolicy", `null`},
 	"v1beta2 has no CPU limit": {
