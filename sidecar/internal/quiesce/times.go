@@ -38,8 +38,8 @@ const (
 	lastFinishingTime = 2 * time.Second
 )
 
-// quiesceAfter returns the time from the deletion of the pod until its gateway is quiesced. The switch is the table in
-// docs/guides/updates.md, "How a gateway starts and terminates". Each row leaves a part of the wait for open requests.
+// quiesceAfter returns the time from the deletion of the pod until its gateway is quiesced. Each case leaves a part of
+// the wait for open requests. docs/guides/updates.md, "How a gateway starts and terminates", has the usual times.
 func (t *termination) quiesceAfter(wait preStop, monitored bool) (after time.Duration) {
 	drainTime := rollout.DrainTime // A hook other than sleep may end at any time, so only the nodes get their time.
 	if wait.exact {

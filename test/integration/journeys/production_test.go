@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package journeys_test
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/test/cluster"
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+)
+
+// production is the service of docs/production.md. It has its own cluster, because the failures affect all namespaces.
+type production struct {
+	*env.Env
+	fleet    *gateway.Fleet
+	commands []env.Command
+}
+
+// TestTheProductionServiceSurvivesEachFailure has one step for each row of the table in docs/production.md.
+func TestTheProductionServiceSurvivesEachFailure(t *testing.T) {
+	p := startProduction(t)
+	for _, failure := range []struct {
+		name  string
+		cause func()
+	}{
+		{"a wrong script", p.wrongScript},
+		{"a wrong chart value", p.wrongChartValue},
+		{"a lost pod", p.lostPod},
+		{"a drained node", p.drainedNode},
+		{"the operator is down", p.operatorDown},
+		{"the API server is down", p.apiServerDown},
+		{"a lost node", p.lostNode},
+	} {
+		t.Log(failure.name)
+		failure.cause()
+		p.Ready("shop")
+		p.serve("shop-0", "shop-1", "shop-2")
+	}
+}
+
+func startProduction(t *testing.T) *production {
+	e := env.New(t, cluster.Options{Nodes: 4}).In(t, "datapower-system")
+	p := &production{Env: e, fleet: fleettest.Start(t, e.Config, gateway.FleetOptions{})}
+	settings := append(env.GatewayProxy(p.fleet.ProxyURL().String()),
+		"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
+	p.commands = []env.Command{{Program: "helm-operator", Env: settings}, {
+		Program: "sidecar", Env: settings,
+		Args: []string{
+			"--conversion=process", "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0", "--webhook-drain=0",
+		},
+	}}
+	p.startOperator()
+	p.Apply(guide.Inputs(e, "docs/guides/domains-and-certificates.md"))
+	p.Apply(env.Shown(t, "docs/production.md", "production.yaml"), "--warnings-as-errors")
+	p.Ready("shop")
+	p.Says("dp/shop", "Warning", "False")
+	zones := map[string]bool{}
+	for _, pod := range []string{"shop-0", "shop-1", "shop-2"} {
+		zones[p.Field(p.nodeOf(pod), `.metadata.labels.topology\.kubernetes\.io/zone`)] = true
+	}
+	assert.Len(t, zones, 3)
+	p.Patch("dp/shop", `{"spec":{"rolloutGate":{"timeoutSeconds":5}}}`) // The default would only lengthen the test.
+	return p
+}
+
+func (p *production) startOperator() {
+	for _, command := range p.commands {
+		p.Start(command)
+	}
+	p.Eventually("the webhooks validate", func() bool {
+		_, err := p.TryApply(env.Service("probe", "version: none"), "--dry-run=server")
+		return err != nil && strings.Contains(err.Error(), "10.6-lts")
+	})
+}
+
+func (p *production) nodeOf(pod string) string {
+	return "node/" + p.Field("pod/"+pod, ".spec.nodeName")
+}
+
+func (p *production) gatewayUIDs() string {
+	return p.Kubectl("get", "pods", "shop-0", "shop-1", "shop-2", "--output=jsonpath={..metadata.uid}")
+}
+
+// serve waits until exactly these pods are the endpoints of the Service, and checks the response of each pod.
+func (p *production) serve(pods ...string) {
+	p.Helper()
+	p.Eventually(fmt.Sprint("the endpoints are ", pods), func() bool {
+		return slices.EqualFunc(p.ReadyEndpoints("shop"), pods, func(endpoint, pod string) bool {
+			return endpoint == pod+":8443"
+		})
+	})
+	p.respond(pods...)
+}
+
+// respond checks the response of each gateway, without the API server.
+func (p *production) respond(pods ...string) {
+	p.Helper()
+	client := http.Client{Transport: &http.Transport{Proxy: http.ProxyURL(p.fleet.ProxyURL()), DisableKeepAlives: true}}
+	for _, pod := range pods {
+		response, err := client.Get("http://" + p.fleet.Instance(p.Namespace, pod).Address() + ":8080/hello")
+		require.NoError(p, err, pod)
+		body, err := io.ReadAll(response.Body)
+		require.NoError(p, err, pod)
+		require.NoError(p, response.Body.Close())
+		assert.Contains(p, string(body), "hello", pod)
+	}
+}
+
+// rejectsAndRecovers checks that a wrong change and its correction touch no gateway.
+func (p *production) rejectsAndRecovers(change, correct func()) {
+	p.Helper()
+	before := p.gatewayUIDs()
+	change()
+	p.Becomes("dp/shop", ".status.rolloutState", "Rejected")
+	p.serve("shop-0", "shop-1", "shop-2")
+	correct()
+	p.Becomes("dp/shop", ".status.rolloutState", "Stable")
+	assert.Equal(p, before, p.gatewayUIDs())
+}
+
+func (p *production) wrongScript() {
+	p.rejectsAndRecovers(
+		func() { p.Patch("configmap/shop-local", `{"data":{"hello.js":"session.output.write('oops')"}}`) },
+		func() { p.Patch("configmap/shop-local", `{"data":null}`) })
+}
+
+func (p *production) wrongChartValue() {
+	write := func(values string) func() {
+		return func() {
+			p.Apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {%s: %q}}",
+				config.ChartValuesConfigMap, config.ServiceValuesKey, values))
+		}
+	}
+	p.rejectsAndRecovers(write("nodeSelector: {pool: absent}"), write("{}"))
+}
+
+func (p *production) lostPod() {
+	const revision = ".metadata.labels.controller-revision-hash"
+	before := p.Field("pod/shop-1", uid)
+	p.Kubectl("delete", "pod/shop-1", "--force", "--wait=false")
+	p.respond("shop-0", "shop-2")
+	p.Changes("pod/shop-1", uid, before)
+	assert.Equal(p, p.Field("pod/shop-0", revision), p.Field("pod/shop-1", revision))
+}
+
+func (p *production) drainedNode() {
+	assert.Equal(p, "1", p.Field("pdb/shop", ".spec.maxUnavailable"))
+	node := p.nodeOf("shop-1")
+	p.Kubectl("drain", node, "--timeout=2m")
+	p.Eventually("the gateway runs on another node", func() bool {
+		return !slices.Contains([]string{"node/", node}, p.nodeOf("shop-1"))
+	})
+	p.Kubectl("uncordon", node)
+}
+
+func (p *production) operatorDown() {
+	for _, command := range p.commands {
+		p.Program(command.Program).Stop(syscall.SIGKILL)
+	}
+	_, err := p.TryKubectl("", "patch", "dp/shop", "--type=merge", `--patch={"spec":{"debug":true}}`)
+	require.ErrorContains(p, err, "failed calling webhook")
+	p.serve("shop-0", "shop-1", "shop-2")
+	p.lostPod()
+	p.Says("pod/shop-1", "ContainersReady", "True")
+	p.serve("shop-0", "shop-2")
+	p.startOperator()
+}
+
+func (p *production) apiServerDown() {
+	before, processes := p.gatewayUIDs(), p.Cluster.Processes()
+	apiServer := processes[slices.IndexFunc(processes, func(candidate *process.Process) bool {
+		return candidate.Name() == "kube-apiserver"
+	})]
+	func() {
+		require.NoError(p, syscall.Kill(apiServer.Pid(), syscall.SIGSTOP))
+		defer func() { assert.NoError(p, syscall.Kill(apiServer.Pid(), syscall.SIGCONT)) }()
+		for range 10 {
+			p.respond("shop-0", "shop-1", "shop-2")
+			time.Sleep(time.Second)
+		}
+	}()
+	p.DeleteRecreated("service/shop-headless")
+	p.There("service/shop-headless")
+	assert.Equal(p, before, p.gatewayUIDs())
+}
+
+// lostNode reports the pod as Kubernetes' node controller does, because a simulated node cannot fall silent.
+func (p *production) lostNode() {
+	node, before := p.nodeOf("shop-2"), p.Field("pod/shop-2", uid)
+	p.fleet.Instance(p.Namespace, "shop-2").SetFaults(gateway.Faults{Unreachable: true})
+	p.PatchStatus("pod/shop-2",
+		`{"status":{"reason":"NodeLost","conditions":[{"type":"Ready","status":"False","reason":"NodeLost"}]}}`)
+	p.serve("shop-0", "shop-1")
+	p.Says("dp/shop", "Available", "True")
+	assert.Equal(p, before, p.Field("pod/shop-2", uid))
+	p.Delete(node)
+	p.Changes("pod/shop-2", uid, before)
+}
