@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/util/validation"
 )
 
 var (
@@ -48,11 +47,6 @@ func validateServiceValues(defaults, merged map[string]any) error {
 		images = append(images, fmt.Sprint(mapAt(merged, "images")[use]))
 		matches("registries", use, imagePath, "registry.example.com/datapower")
 		matches("images", use, imagePath, "datapower-prod")
-		for key := range mapAt(merged, "metering/"+use) {
-			if len(validation.IsQualifiedName(key)) > 0 {
-				report("metering/"+use+"/"+key, "the key must be the name of an annotation, such as productID")
-			}
-		}
 		only("defaults/resources/"+use, "limits", "requests")
 		for _, bound := range []string{"limits", "requests"} {
 			path := "defaults/resources/" + use + "/" + bound
@@ -91,7 +85,7 @@ func validateServiceValues(defaults, merged map[string]any) error {
 		}
 	}
 	problems = slices.Concat(problems, danglingAliases(defaults, merged), invalidPorts(merged), mistyped(merged),
-		invalidSiteLimit(merged))
+		invalidSiteLimit(merged), invalidMetering(merged))
 	if len(problems) == 0 {
 		return nil
 	}

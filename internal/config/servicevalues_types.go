@@ -30,7 +30,7 @@ var valueTypes = map[string]func(value any) []error{
 	"labels":                             fits[map[string]string],
 	"lifecycle":                          fits[corev1.Lifecycle],
 	"livenessProbe":                      fits[corev1.Probe],
-	"metering":                           fits[map[string]map[string]string],
+	"metering":                           fits[map[string]map[string]any],
 	"networkPolicy/egress":               fits[[]networkingv1.NetworkPolicyEgressRule],
 	"networkPolicy/ingress":              fits[[]networkingv1.NetworkPolicyIngressRule],
 	"nodeSelector":                       fits[map[string]string],

@@ -18,19 +18,21 @@ const (
 )
 
 // Queue returns the record after [Record.Desire] with the place of a new revision. before is the record without that
-// revision. isUsers is true if the user has changed the spec or an input since before.
+// revision. byUser is true if the user has changed the spec or an input since before.
 //
 // A service keeps a place that it holds, so a correction does not wait, and no edit lets a wrong value go on. But a
-// stopped service cannot try a correction, so that service gives its place to another one.
-func (r Record) Queue(before Record, o Observation, isUsers bool) Record {
-	keepsPlace := before.Place == PlaceHeld && (o.Replicas > 0 || isUsers)
+// stopped service cannot try a correction, so that service gives its place to another one. A service does not
+// wait if its pods are being replaced anyway, or if no gateway serves.
+func (r Record) Queue(before Record, o Observation, byUser bool) Record {
+	keepsPlace := before.Place == PlaceHeld && (o.Replicas > 0 || byUser)
 	if r.Desired.Hash == before.Desired.Hash || keepsPlace {
 		return r
 	}
 	isUnfinished := before.HasCandidate() || o.anyOutdated(before.Desired.Name)
 	isUnderWay := before.Place == NoPlace && before.Desired.Hash != "" && isUnfinished
 	isDown := o.Set != nil && o.Set.Replicas > 0 && count(o.Pods, Pod.serves) == 0
-	if r.Place = PlaceAwaited; isUsers || isUnderWay || isDown {
+	r.Place = PlaceAwaited
+	if byUser || isUnderWay || isDown {
 		r.Place = NoPlace
 	}
 	return r

@@ -83,18 +83,19 @@ func needsExtraPod(r Record, o Observation, plan Plan) bool {
 	hasCanary := plan.State == Verifying && anyRuns(o.Pods, r.Desired.Name)
 	extra := slices.IndexFunc(o.Pods, isExtra)
 	switch {
-	case !hasExtraPod:
+	case !hasExtraPod: // The extra pod comes when a rollout needs it.
 		return r.Policy.Surge && replacesPods && mayResize && r.Desired.Name != ""
-	case extra >= 0 && o.Pods[extra].Ready && !mayResize:
+	case extra >= 0 && o.Pods[extra].Ready && !mayResize: // A serving extra pod stays until the other gateways serve.
 		return true
-	case extra < 0 && !isWritten:
+	case extra < 0 && !isWritten: // A missing extra pod must not start from the template of an earlier plan.
 		return false
 	}
 	return r.Policy.Surge && (replacesPods || hasCanary)
 }
 
 // wouldTakeCanaryRole reports whether a terminating gateway would return as the canary, although the extra pod should
-// be the canary. isAllowedAlready means that the sidecar may have deleted the gateway for that purpose.
+// be the canary. isAllowedAlready means that the sidecar may have deleted the gateway for that purpose. The
+// StatefulSet must exist.
 func wouldTakeCanaryRole(r Record, o Observation, isAllowedAlready bool) bool {
 	isExtra := func(pod Pod) bool { return pod.ordinal() == o.Set.Plan.ExtraPod }
 	lacksExtraPod := o.Set.Plan.ExtraPod > 0 && !slices.ContainsFunc(o.Pods, isExtra)

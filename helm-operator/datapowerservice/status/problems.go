@@ -42,6 +42,8 @@ type problem struct {
 	// cause says what is wrong, place where, and remedy what the user can do. The last two may be empty. None of them
 	// contains the content of a Secret.
 	cause, place, remedy string
+	// duringSiteChange is true if the chart values may be the cause, which no edit of the service would correct.
+	duringSiteChange bool
 	// outdated is true if only pods of a previous revision have the problem.
 	outdated bool
 	// waitUntil is the time after which the problem counts as an error.
@@ -51,6 +53,9 @@ type problem struct {
 // text returns the complete message.
 func (p problem) text() string {
 	switch {
+	case p.duringSiteChange:
+		p.duringSiteChange = false
+		return p.text() + "; this rollout is a site change, so first correct or revert the chart values"
 	case p.severity == severityStopped:
 		return "the rollout is stopped: " + p.cause
 	case p.kind != "": // The cause of a warning ends with its remedy.
@@ -131,6 +136,9 @@ func problemsOf(in Input, r rollout) problems {
 		if in.Now.Before(found[i].waitUntil) {
 			found[i].severity = severityWaiting
 		}
+	}
+	if len(found) > 0 && found[0].severity <= severityStopped {
+		found[0].duringSiteChange = in.Place == rolloutstate.PlaceHeld
 	}
 	return found
 }

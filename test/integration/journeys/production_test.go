@@ -5,8 +5,10 @@
 package journeys_test
 
 import (
+	"context"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -26,6 +28,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
+
+const podUID = ".metadata.uid"
 
 // production is the service of docs/production.md. It has its own cluster, because the failures affect all namespaces.
 type production struct {
@@ -113,9 +117,17 @@ func (p *production) serve(pods ...string) {
 // respond checks the response of each gateway, without the API server.
 func (p *production) respond(pods ...string) {
 	p.Helper()
-	client := http.Client{Transport: &http.Transport{Proxy: http.ProxyURL(p.fleet.ProxyURL()), DisableKeepAlives: true}}
 	for _, pod := range pods {
-		response, err := client.Get("http://" + p.fleet.Instance(p.Namespace, pod).Address() + ":8080/hello")
+		serve, err := p.fleet.Instance(p.Namespace, pod).Route(8080)
+		require.NoError(p, err, pod)
+		dial := func(context.Context, string, string) (net.Conn, error) {
+			near, far := net.Pipe()
+			go serve(far)
+			return near, nil
+		}
+		request, err := http.NewRequestWithContext(p.Context(), http.MethodGet, "http://shop/hello", nil)
+		require.NoError(p, err)
+		response, err := (&http.Transport{DialContext: dial, DisableKeepAlives: true}).RoundTrip(request)
 		require.NoError(p, err, pod)
 		body, err := io.ReadAll(response.Body)
 		require.NoError(p, err, pod)
@@ -137,9 +149,11 @@ func (p *production) rejectsAndRecovers(change, correct func()) {
 }
 
 func (p *production) wrongScript() {
+	const files, wrong = "configmap/shop-local", `{"hello.js":"session.output.write('oops')"}`
+	archive := p.Field(files, ".binaryData")
 	p.rejectsAndRecovers(
-		func() { p.Patch("configmap/shop-local", `{"data":{"hello.js":"session.output.write('oops')"}}`) },
-		func() { p.Patch("configmap/shop-local", `{"data":null}`) })
+		func() { p.Patch(files, `{"binaryData":null,"data":`+wrong+`}`) },
+		func() { p.Patch(files, `{"data":null,"binaryData":`+archive+`}`) })
 }
 
 func (p *production) wrongChartValue() {
@@ -149,15 +163,18 @@ func (p *production) wrongChartValue() {
 				config.ChartValuesConfigMap, config.ServiceValuesKey, values))
 		}
 	}
-	p.rejectsAndRecovers(write("nodeSelector: {pool: absent}"), write("{}"))
+	p.rejectsAndRecovers(write("nodeSelector: {pool: absent}"), func() {
+		p.Says("dp/shop", "Ready", "False", "revert the chart values")
+		write("{}")()
+	})
 }
 
 func (p *production) lostPod() {
 	const revision = ".metadata.labels.controller-revision-hash"
-	before := p.Field("pod/shop-1", uid)
+	before := p.Field("pod/shop-1", podUID)
 	p.Kubectl("delete", "pod/shop-1", "--force", "--wait=false")
 	p.respond("shop-0", "shop-2")
-	p.Changes("pod/shop-1", uid, before)
+	p.Changes("pod/shop-1", podUID, before)
 	assert.Equal(p, p.Field("pod/shop-0", revision), p.Field("pod/shop-1", revision))
 }
 
@@ -204,13 +221,13 @@ func (p *production) apiServerDown() {
 
 // lostNode reports the pod as Kubernetes' node controller does, because a simulated node cannot fall silent.
 func (p *production) lostNode() {
-	node, before := p.nodeOf("shop-2"), p.Field("pod/shop-2", uid)
+	node, before := p.nodeOf("shop-2"), p.Field("pod/shop-2", podUID)
 	p.fleet.Instance(p.Namespace, "shop-2").SetFaults(gateway.Faults{Unreachable: true})
 	p.PatchStatus("pod/shop-2",
 		`{"status":{"reason":"NodeLost","conditions":[{"type":"Ready","status":"False","reason":"NodeLost"}]}}`)
 	p.serve("shop-0", "shop-1")
 	p.Says("dp/shop", "Available", "True")
-	assert.Equal(p, before, p.Field("pod/shop-2", uid))
+	assert.Equal(p, before, p.Field("pod/shop-2", podUID))
 	p.Delete(node)
-	p.Changes("pod/shop-2", uid, before)
+	p.Changes("pod/shop-2", podUID, before)
 }

@@ -89,6 +89,7 @@ func aWrongChartValueStopsAtTheFirstServices(t *testing.T) {
 	waiting := s.awaitCount("rolloutState", "Waiting", services-places)
 	failed := s.awaitCount("gateways", "0/1", places)
 	s.Ready(waiting...)
+	s.Says("dp/"+failed[0], "Ready", "False", "revert the chart values")
 	s.StaysIdle(s.helmOperator.User, s.Idle(s.helmOperator.User))
 
 	s.Kubectl("annotate", "dp/"+failed[0], "datapower.ibm.com/pause-rollout=true")

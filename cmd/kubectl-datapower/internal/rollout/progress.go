@@ -160,6 +160,7 @@ func appliedProgress(r revisions.Revisions) progress {
 	case (outdated || waits) && rolloutstate.PauseRequested(r.Service):
 		p.state, p.reason = statePaused, "Paused: to continue, run kubectl datapower rollout resume"
 	case waits:
+		p.gateways = nil // The gateways belong to the previous rollout.
 		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
 	case ready.Status == metav1.ConditionTrue && !outdated && r.Set.Status.ReadyReplicas >= desired:
 		p.state = stateComplete

@@ -162,6 +162,10 @@ func stepFor(s Screen, p ProblemView, otherwise string) string {
 	if strings.Contains(p.Message, "unbound immediate PersistentVolumeClaims") {
 		step = "Read why the volumes are not bound: kubectl describe PVCS"
 	}
+	isFailure := p.Kind == "" && p.Reason != datapower.ReasonRolloutPausedByUser
+	if isFailure && s.Object.Status.SiteChange == string(rolloutstate.PlaceHeld) {
+		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. Otherwise: " + step
+	}
 	name := s.Service.Name + " -n " + s.Service.Namespace
 	selector := " -l " + datapower.ServiceLabel + "=" + name
 	return strings.NewReplacer("NAME", name, "PODS", "pods"+selector, "PVCS", "pvc"+selector).Replace(step)

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -120,5 +121,13 @@ func TestStatusNamesEachProblemOnceAndNothingThatIsNormal(t *testing.T) {
 			}
 			assert.Equal(t, c.want, reasons)
 		})
+	}
+}
+
+func TestTheNextStepAfterAFailedSiteChangeNamesTheChartValues(t *testing.T) {
+	failure := ProblemView{Reason: datapower.ReasonUnschedulable}
+	for place, namesValues := range map[string]bool{"Updating": true, "Waiting": false, "": false} {
+		screen := Screen{Object: &v1beta3.DataPowerService{Status: v1beta3.DataPowerServiceStatus{SiteChange: place}}}
+		assert.Equal(t, namesValues, strings.Contains(stepFor(screen, failure, ""), "chart values"), place)
 	}
 }
