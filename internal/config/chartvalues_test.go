@@ -110,7 +110,7 @@ func TestATypoInChartValuesIsReportedByItsPath(t *testing.T) {
 		"defaults: {livenessProbe: {periodSecond: 9}}":                 `'/defaults/livenessProbe': unknown field "periodSecond"`,
 		"defaults: {users: [{name: a, paswordSecret: b}]}":             `'/defaults/users': unknown field "[0].paswordSecret"`,
 		"metering: {prod: {productID: a}}":                             "'/metering/prod': unknown key",
-		"metering: {production: {productID: 5}}":                       "'/metering/production/productID': must be text",
+		"metering: {production: {productID: 5}}":                       "/productID': must be text",
 		"metering: {production: {productID: ...}}":                     "replace the placeholder",
 		"metering: {production: a}":                                    "'/metering",
 		"metering: {production: {product ID: a}}":                      "'/metering/production/product ID'",

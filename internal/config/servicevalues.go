@@ -58,11 +58,6 @@ func validateServiceValues(defaults, merged map[string]any) error {
 			}
 		}
 	}
-	for name := range mapAt(defaults, "catalogue") {
-		if mapAt(merged, "catalogue")[name] == nil {
-			report("catalogue/"+name, "must not be empty; remove the key to keep the chart's entries")
-		}
-	}
 	for channel, entry := range mapAt(merged, "catalogue/channels") {
 		if entry == nil { // removes the channel
 			continue
@@ -85,12 +80,22 @@ func validateServiceValues(defaults, merged map[string]any) error {
 		}
 	}
 	problems = slices.Concat(problems, danglingAliases(defaults, merged), invalidPorts(merged), mistyped(merged),
-		invalidSiteLimit(merged), invalidMetering(merged))
+		invalidSiteLimit(merged), invalidMetering(merged), emptyCatalogueSections(defaults, merged))
 	if len(problems) == 0 {
 		return nil
 	}
 	slices.Sort(problems)
 	return errors.New(strings.Join(problems, "; "))
+}
+
+func emptyCatalogueSections(defaults, merged map[string]any) (problems []string) {
+	const problem = "at '/catalogue/%s': must not be empty; remove the key to keep the chart's entries"
+	for name := range mapAt(defaults, "catalogue") {
+		if mapAt(merged, "catalogue")[name] == nil {
+			problems = append(problems, fmt.Sprintf(problem, name))
+		}
+	}
+	return problems
 }
 
 func danglingAliases(defaults, merged map[string]any) (problems []string) {

@@ -7,9 +7,10 @@ import (
 	"slices"
 )
 
-// SecretWords is the vocabulary of names whose values are secret, as a regular expression for lower-case text. Commands,
-// exports, scripts and must-gather all use it.
-const SecretWords = `(?:passw(?:or)?d|pass(?:phrase|code)|(?:db|user|auth|key|store)pass|pwd|secret|token|credentials?|` +
+// SecretWords is the vocabulary of names whose values are secret, as a regular expression for lower-case text.
+// Commands, exports, scripts and must-gather all use it.
+const SecretWords = `(?:passw(?:or)?d|pass(?:phrase|code)|(?:db|user|auth|key|store)pass|pwd|secret|token|` +
+	`credentials?|` +
 	`(?:api|access|account|secret|private|shared|master|signing|subscription|encryption|hmac|aes)[_-]?key)`
 
 // SecretWordParts returns texts of which each secret name has one. A search for them spares most of a file the regular

@@ -51,8 +51,9 @@ func TestMaxSurgeZeroRejectsOnlyACanaryThatHasFailedOnANode(t *testing.T) {
 func TestAReadyExtraPodOutlastsTheWriteOfAnUndo(t *testing.T) {
 	r := Record{Stable: new(named("a")), Desired: named("a"), Policy: Policy{Surge: true, Operated: true}}
 	o := Observation{
-		Replicas: 1, Pods: []Pod{{Name: "gw-0", Revision: "a", Ready: true}, {Name: "gw-1", Revision: "b", Ready: true}},
-		Set: &Set{Plan: Plan{Hash: named("b").Hash, ExtraPod: 1}, Replicas: 1, Current: "a", InSync: true},
+		Replicas: 1,
+		Pods:     []Pod{{Name: "gw-0", Revision: "a", Ready: true}, {Name: "gw-1", Revision: "b", Ready: true}},
+		Set:      &Set{Plan: Plan{Hash: named("b").Hash, ExtraPod: 1}, Replicas: 1, Current: "a", InSync: true},
 	}
 	o.Set.Plan = Decide(r, o)
 	assert.EqualValues(t, 1, o.Set.Plan.ExtraPod)

@@ -21,7 +21,8 @@ func (c *Collector) siteChange(metrics chan<- prometheus.Metric, services []v1be
 		}
 	}
 	gauge(metrics, c.waiting, waiting)
-	for _, s := range bounded(c, metrics, "site_change_place", holders, maxResources, byName[*v1beta3.DataPowerService]) {
+	shown := bounded(c, metrics, "site_change_place", holders, maxResources, byName[*v1beta3.DataPowerService])
+	for _, s := range shown {
 		gauge(metrics, c.place, 1, s.Namespace, s.Name, s.Name)
 	}
 }

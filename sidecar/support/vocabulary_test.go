@@ -46,7 +46,8 @@ func TestAReferenceToAKeyObjectIsNoSecret(t *testing.T) {
 	var scanner credentials.Scanner
 	for _, line := range []string{
 		`key "signer" "cert:///signer.pem"`, `parameter "signing-key" "signer"`,
-		`modify "*/*/*?Property=SigningKey" change "" "other"`, `inject front "Access-Control-Allow-Credentials" "true"`,
+		`modify "*/*/*?Property=SigningKey" change "" "other"`,
+		`inject front "Access-Control-Allow-Credentials" "true"`,
 	} {
 		assert.Empty(t, scanner.Line(line), line)
 	}

@@ -29,10 +29,10 @@ type Traits struct {
 	Rule   string
 	Effect Effect
 	// Certain is the severity that lint gives to a certain finding. Doubtful is that of a doubtful finding, and is
-	// empty if the rule has none. A rule that was once silent about doubts has notes, so that no pipeline begins to fail.
+	// empty if the rule has none. A rule that was once silent about doubts has notes, so that no pipeline fails.
 	Certain, Doubtful Severity
-	// Since is the first [Edition] that finds all of the rule's mistakes. A revision that an earlier edition has checked
-	// may have such mistakes although its record lists none.
+	// Since is the first [Edition] that finds all of the rule's mistakes. A revision that an earlier edition has
+	// checked may have such mistakes although its record lists none.
 	Since int
 }
 

@@ -135,7 +135,8 @@ var referencesOf = map[string][]reference{
 		{in: []string{""}, class: "certificate", keyword: "ca"},
 	},
 	"certificate": {
-		{in: []string{"valcred"}, class: "certificate", word: 1, words: 2}, {class: passwordAlias, keyword: passwordAlias},
+		{in: []string{"valcred"}, class: "certificate", word: 1, words: 2},
+		{class: passwordAlias, keyword: passwordAlias},
 	},
 	"key":         {{class: passwordAlias, keyword: passwordAlias}},
 	"basicauth":   {{class: passwordAlias, word: 4}},

@@ -10,8 +10,9 @@ import (
 
 // pollingHandler matches the commands and the exported classes of the handlers that fetch their own work. The names
 // follow the management schema of the firmware.
-var pollingHandler = regexp.MustCompile(`^source-(\w+-poller|(idg-)?mq(fte|mft)?|kafka|amqp|tibems|wasjms|ims-callout)$|` +
-	`^(\w+Poller|MQ\w*|Kafka|AMQP|TibcoEMS|WebSphereJMS|IMSCallout)SourceProtocolHandler$`)
+var pollingHandler = regexp.MustCompile(
+	`^source-(\w+-poller|(idg-)?mq(fte|mft)?|kafka|amqp|tibems|wasjms|ims-callout)$|` +
+		`^(\w+Poller|MQ\w*|Kafka|AMQP|TibcoEMS|WebSphereJMS|IMSCallout)SourceProtocolHandler$`)
 
 // notePolling tells the user of a rollout gate that the canary takes real messages. class is a command or a class.
 func (l *Linter) notePolling(at finding.Place, class, name string) {

@@ -52,7 +52,7 @@ func labelPairs(text string) (pairs int) {
 		switch {
 		case name == "" && strings.ContainsRune(`"')]`, last): // This is a quoted key, or a part of a condition.
 			continue
-		case name == "" || strings.ContainsRune(`\}`, last) || last >= utf8.RuneSelf: // A comment or an escape hides it.
+		case name == "" || strings.ContainsRune(`\}`, last) || last >= utf8.RuneSelf: // A comment or escape hides it.
 			pairs, unreadable = pairs+all, unreadable+1
 		default:
 			pairs += byName[name] + unreadable

@@ -29,7 +29,8 @@ var correct = []string{
 	`for (const m of /a"/.exec(s)) {}`, "x = {valueOf() { return 4 }} / 2", `++/"/.lastIndex`, "var a\n/'/.test(b)",
 	"x = function () {} / 2", "async function f() { for await (a of b) /'/.test(a) }",
 	"async function* f() { yield 1 }", "a = 9n ** 9n ** 9n ** 9n", `a = /\([(](?<b>c)/`,
-	"a()\n//# sourceMappingURL=absent.js.map", "f = (a = (b) => b) => a", "a = 0" + strings.Repeat("||0", 200) + strings.Repeat("&&1", 200),
+	"a()\n//# sourceMappingURL=absent.js.map", "f = (a = (b) => b) => a",
+	"a = 0" + strings.Repeat("||0", 200) + strings.Repeat("&&1", 200),
 	"a = null" + strings.Repeat("??null", 200), strings.Repeat("log('==> step');", 30),
 	"class A extends B { constructor() { super() } }",
 }

@@ -23,7 +23,8 @@ func BenchmarkAChartValueChanges(b *testing.B) {
 	for i, limit := range []string{"100%", "10%"} {
 		old, before, begin := f.revisions(), f.usage(), time.Now()
 		values := fmt.Sprintf("{siteChanges: {maxConcurrent: %s}, annotations: {change: '%d'}}", limit, i)
-		f.At("datapower-system").Apply(fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {%s: %q}}",
+		f.At("datapower-system").Apply(fmt.Sprintf(
+			"{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {%s: %q}}",
 			config.ChartValuesConfigMap, config.ServiceValuesKey, values))
 		f.awaitReplacement(old)
 		b.ReportMetric(time.Since(begin).Seconds(), limit+"-change-s")

@@ -68,7 +68,8 @@ func startProduction(t *testing.T) *production {
 	p.commands = []env.Command{{Program: "helm-operator", Env: settings}, {
 		Program: "sidecar", Env: settings,
 		Args: []string{
-			"--conversion=process", "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0", "--webhook-drain=0",
+			"--conversion=process", "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0",
+			"--webhook-drain=0",
 		},
 	}}
 	p.startOperator()

@@ -164,7 +164,8 @@ func stepFor(s Screen, p ProblemView, otherwise string) string {
 	}
 	isFailure := p.Kind == "" && p.Reason != datapower.ReasonRolloutPausedByUser
 	if isFailure && s.Object.Status.SiteChange == string(rolloutstate.PlaceHeld) {
-		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. Otherwise: " + step
+		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. " +
+			"Otherwise: " + step
 	}
 	name := s.Service.Name + " -n " + s.Service.Namespace
 	selector := " -l " + datapower.ServiceLabel + "=" + name

@@ -78,7 +78,10 @@ func (f *fixture) parse(text string) *unstructured.Unstructured {
 
 // restart replaces the stager with one that knows only the stored record.
 func (f *fixture) restart() {
-	f.stager = &Stager{Places: places.New(f.server, unlimited), Cached: f.server, Live: f.server, Writer: f.server, Services: &f.services}
+	f.stager = &Stager{
+		Places: places.New(f.server, unlimited),
+		Cached: f.server, Live: f.server, Writer: f.server, Services: &f.services,
+	}
 	require.NoError(f.t, f.stager.Load(f.t.Context(), f.in))
 }
 

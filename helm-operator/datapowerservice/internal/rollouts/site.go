@@ -48,7 +48,8 @@ func (s *Stager) takePlace(
 // isUsersChange reports whether the spec or an input is known to differ between two revisions.
 func isUsersChange(before, after rolloutstate.Revision) bool {
 	var old, present map[string]any
-	if before.Hash == after.Hash || json.Unmarshal(before.Spec, &old) != nil || json.Unmarshal(after.Spec, &present) != nil {
+	if before.Hash == after.Hash ||
+		json.Unmarshal(before.Spec, &old) != nil || json.Unmarshal(after.Spec, &present) != nil {
 		return false
 	}
 	if !reflect.DeepEqual(podFieldsOf(old), podFieldsOf(present)) {

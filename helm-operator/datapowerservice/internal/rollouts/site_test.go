@@ -14,7 +14,8 @@ import (
 func TestOnlyAKnownEditOfTheSpecOrOfAnInputIsTheUsersChange(t *testing.T) {
 	template := func(snapshot string) []byte {
 		return fmt.Appendf(nil,
-			`{"spec":{"volumes":[{"name":"revision-inputs","projected":{"sources":[{"configMap":{"name":%q}}]}}]}}`, snapshot)
+			`{"spec":{"volumes":[{"name":"revision-inputs","projected":{"sources":[{"configMap":{"name":%q}}]}}]}}`,
+			snapshot)
 	}
 	type change func(before, after *rolloutstate.Revision)
 	spec := func(text string) change { return func(_, after *rolloutstate.Revision) { after.Spec = []byte(text) } }
@@ -29,7 +30,9 @@ func TestOnlyAKnownEditOfTheSpecOrOfAnInputIsTheUsersChange(t *testing.T) {
 		"a VPA":        {spec(`{"podAutoScaling":{"method":"VPA"}}`), true},
 		"a renewal":    {func(_, after *rolloutstate.Revision) { after.Secrets["tls"] = "2" }, true},
 		"a file":       {func(_, after *rolloutstate.Revision) { after.ConfigMaps["shop"] = "2" }, true},
-		"a lost spec":  {func(before, after *rolloutstate.Revision) { before.Spec, after.Secrets["tls"] = nil, "2" }, false},
+		"a lost spec": {func(before, after *rolloutstate.Revision) {
+			before.Spec, after.Secrets["tls"] = nil, "2"
+		}, false},
 		"an input of a chart value": {func(_, after *rolloutstate.Revision) {
 			after.Secrets["site"], after.Template = "1", template("other")
 		}, false},

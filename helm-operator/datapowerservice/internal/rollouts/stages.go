@@ -201,9 +201,7 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 	}
 	plan := rolloutstate.Decide(record, observed)
 	step.Record = func(ctx context.Context) error { return s.save(ctx, in, record) }
-	// Only a promotion and a new place need the record. Otherwise a quota could keep the pods from going back.
-	isPromoted := plan.Stable != written.Stable && plan.Stage == rolloutstate.UseDesired
-	step.NeedsRecord = isPromoted || (record.Place == rolloutstate.PlaceHeld && s.Record(in.Resource).Place != record.Place)
+	step.NeedsRecord = needsRecord(plan, written, record.Place, s.Record(in.Resource).Place)
 	// The pods of a candidate were not checked if the service had no pods at that time. So they are checked again
 	// before Kubernetes may create pods from the candidate.
 	entersUseDesired := plan.Stage == rolloutstate.UseDesired && written.Stage != rolloutstate.UseDesired
@@ -220,6 +218,13 @@ func (s *Stager) NextStep(ctx context.Context, in values.Staging) (step values.S
 		"state", plan.State, "stage", plan.Stage, "stable", plan.Stable, "desired", plan.Desired)
 	step.Workload, err = statefulSetFor(record, plan, set, in.Ignored)
 	return step, err
+}
+
+// needsRecord reports whether a step must wait until the record is saved. Only a promotion and a new place need the
+// record. Otherwise a quota could keep the pods from going back.
+func needsRecord(plan, written rolloutstate.Plan, place, saved rolloutstate.Place) bool {
+	isPromoted := plan.Stable != written.Stable && plan.Stage == rolloutstate.UseDesired
+	return isPromoted || (place == rolloutstate.PlaceHeld && saved != place)
 }
 
 // isSettled reports whether a cached StatefulSet belongs to the service, and shows the effect of the last write.
