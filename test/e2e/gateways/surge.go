@@ -18,7 +18,9 @@ rolloutGate:
 // surge changes a service with one gateway under load.
 func surge(r *Run) {
 	const uid = ".metadata.uid"
-	r.createShop("replicas: 1", exposed, surgingGate)
+	r.createShopInputs()
+	r.setShopResponse(shopResponse) // The correction below then restores exactly these files.
+	r.createShopService("replicas: 1", exposed, surgingGate)
 	r.Ready("shop")
 	r.startLoad()
 	first := r.Field("pod/shop-0", uid)
