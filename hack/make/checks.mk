@@ -171,5 +171,5 @@ bench-inputs: test-programs ## Measure helm-operator while ten services have inp
 	$(TEST_ENV) $(GO) test -tags=manual -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/largeinputs
 
 .PHONY: bench-fleet
-bench-fleet: test-programs ## Time a change of 100 services with and without the rollout gate; BENCH_FLAGS="-services 10 -boot 0s -stop 0s"
+bench-fleet: test-programs ## Time a change of 100 services with and without the rollout gate, and a site change; BENCH_FLAGS="-services 10 -boot 0s -stop 0s"
 	$(TEST_ENV) $(GO) test -tags=manual -run '^$$' -bench . -benchtime 1x -timeout 120m ./test/integration/fleet $(BENCH_FLAGS)
