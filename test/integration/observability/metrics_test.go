@@ -223,8 +223,9 @@ func (p *prometheus) sawNothingTwice() {
 
 // unseen are metrics that a rule or panel names and that are not in any scrape of this test, with the reason.
 var unseen = map[string]string{
-	"datapower_operator_series_omitted": "there only while there are more than 2000 resources of a kind",
-	"datapower_gateway_series_omitted":  "there only while a gateway has more series than are served",
+	"datapower_operator_site_change_place": "no service has a site change here",
+	"datapower_operator_series_omitted":    "there only while there are more than 2000 resources of a kind",
+	"datapower_gateway_series_omitted":     "there only while a gateway has more series than are served",
 }
 
 func (p *prometheus) sawAllThatIsNamed() {
