@@ -24,7 +24,9 @@ import (
 type site struct {
 	*env.Env
 	helmOperator env.Command
-	names        []string
+	// running is this test's own helm-operator. Other tests run their operators in the same cluster.
+	running *env.Program
+	names   []string
 }
 
 func newSite(e *env.Env, services int) *site {
@@ -32,8 +34,8 @@ func newSite(e *env.Env, services int) *site {
 	for _, command := range namespaced(e) {
 		command.Env = append(command.Env,
 			"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
-		if e.Start(command); command.Program == "helm-operator" {
-			s.helmOperator = command
+		if program := e.Start(command); command.Program == "helm-operator" {
+			s.helmOperator, s.running = command, program
 		}
 	}
 	for i := range services {
@@ -83,8 +85,8 @@ func aWrongChartValueStopsAtTheFirstServices(t *testing.T) {
 	// The kills meet the operator before, during and after its first grants.
 	for _, after := range []time.Duration{300, 600, 900, 1200, 1800} {
 		time.Sleep(after * time.Millisecond)
-		s.Program("helm-operator").Stop(syscall.SIGKILL)
-		s.Start(s.helmOperator)
+		s.running.Stop(syscall.SIGKILL)
+		s.running = s.Start(s.helmOperator)
 	}
 	waiting := s.awaitCount("rolloutState", "Waiting", services-places)
 	failed := s.awaitCount("gateways", "0/1", places)
