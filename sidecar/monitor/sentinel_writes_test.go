@@ -8,6 +8,7 @@ package monitor
 // with a switchover need the variant switch=pause, because the other mechanisms lose writes by themselves.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -98,6 +99,13 @@ func scaleDownAndUp(l *lab) {
 func frozenPrimaryThaws(l *lab) {
 	w, frozen := l.startWriter(), l.snapshot()[0].instance
 	w.inject(func() {
+		// Sentinel elects a replica by its priority, so each replica must have all entries.
+		l.await(time.Minute, func() error {
+			if len(w.missing(1))+len(w.missing(2)) > 0 {
+				return errors.New("a replica lacks acknowledged entries")
+			}
+			return nil
+		})
 		w.unrouted.Insert(0)
 		frozen.SetFaults(simulator.Faults{Unreachable: true})
 	})
