@@ -13,8 +13,8 @@ const SecretWords = `(?:passw(?:or)?d|pass(?:phrase|code)|(?:db|user|auth|key|st
 	`credentials?|` +
 	`(?:api|access|account|secret|private|shared|master|signing|subscription|encryption|hmac|aes)[_-]?key)`
 
-// SecretWordParts returns texts of which each secret name has one. A search for them spares most of a file the regular
-// expressions.
+// SecretWordParts returns substrings, and each secret name contains at least one of them. Callers search for these
+// substrings first, because that is much faster than the regular expressions.
 func SecretWordParts() []string { return slices.Clone(nameParts) }
 
 var nameParts = []string{"pass", "pwd", "secret", "token", "key", "authorization", "credential"}

@@ -14,7 +14,8 @@ var pollingHandler = regexp.MustCompile(
 	`^source-(\w+-poller|(idg-)?mq(fte|mft)?|kafka|amqp|tibems|wasjms|ims-callout)$|` +
 		`^(\w+Poller|MQ\w*|Kafka|AMQP|TibcoEMS|WebSphereJMS|IMSCallout)SourceProtocolHandler$`)
 
-// notePolling tells the user of a rollout gate that the canary takes real messages. class is a command or a class.
+// notePolling adds a note if a gated service has a polling handler, because the canary then consumes real messages.
+// class is the handler's command in a configuration file, or the handler's class in an export.
 func (l *Linter) notePolling(at finding.Place, class, name string) {
 	if l.Spec.RolloutGate != nil && pollingHandler.MatchString(class) {
 		l.Report.Addf(finding.Finding{Severity: finding.Note, Rule: finding.PollingHandler, Place: at},
