@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
@@ -87,10 +88,17 @@ func Update(object, old map[string]any, d Defaults) error {
 	if err != nil {
 		return err
 	}
+	keepsLimitUnset := keepsSmallCPULimit(object, old)
 	if object["kind"] == serviceKind && object["apiVersion"] == old["apiVersion"] {
 		refresh(object, old, fill)
 	}
-	return Object(object, d)
+	if spec, ok := object["spec"].(map[string]any); ok {
+		fill(spec)
+	}
+	if keepsLimitUnset {
+		unstructured.RemoveNestedField(object, "spec", "resources", "limits", "cpu")
+	}
+	return nil
 }
 
 // forEditedFields leaves out the chart values of those fields that an update does not change. Otherwise a pause or a

@@ -187,3 +187,18 @@ func toHub(t *testing.T, object map[string]any) map[string]any {
 	require.NoError(t, err)
 	return parse(t, string(raw))
 }
+
+// A service without a CPU limit was stored through v1beta2, or without the webhook.
+func TestAnUpdateThatKeepsTheSpecKeepsTheRenderedObjects(t *testing.T) {
+	t.Parallel()
+	for _, resources := range []string{
+		`{}`, `{requests: {cpu: 100m}}`, `{requests: {cpu: 0.25}, limits: {memory: 5Gi}}`, `{requests: {cpu: 500m}}`,
+		`{requests: {cpu: 100m}, limits: {cpu: 500m}}`, `{limits: {cpu: 600m}}`,
+	} {
+		stored := service(t, "v1beta3", `{`+license+`, resources: `+resources+`}`)
+		updated := runtime.DeepCopyJSON(stored)
+		require.NoError(t, defaults.Update(updated, stored, chartDefaults(t)))
+		before, after := stored["spec"].(map[string]any), updated["spec"].(map[string]any)
+		assert.Equal(t, render(t, before), render(t, after), resources)
+	}
+}

@@ -13,7 +13,7 @@ const minimumCores = 4
 
 // fillResources sets requests and limits by license.use. Defaults never contradict the user's values: a default request
 // is at most the user's limit, a default limit is at least the request, and a limit without a default equals the
-// request. Such a CPU limit is at least the minimum of the CRD.
+// request. The default limit for a user's CPU request is at least the minimum of the CRD.
 func fillResources(version string, spec map[string]any, d Defaults) {
 	use, _ := at(spec, "license", "use").(string)
 	defaults, known := at(d.raw, "resources", use).(map[string]any)
@@ -41,6 +41,7 @@ func pair(given, defaults map[string]any, name string) (request, limit any) {
 	if !quantityOrUnset(request) || !quantityOrUnset(limit) {
 		return nil, nil
 	}
+	isUsersCPURequest := name == "cpu" && !isUnset(request)
 	if isUnset(request) {
 		request = at(defaults, "requests", name)
 		if !isUnset(limit) && less(limit, request) {
@@ -49,15 +50,24 @@ func pair(given, defaults map[string]any, name string) (request, limit any) {
 	}
 	if isUnset(limit) {
 		limit = at(defaults, "limits", name)
-		// The chart lacks this minimum, which would restart the services that were stored without the webhook.
-		if isUnset(limit) && name == "cpu" {
-			limit = config.MinimumCPULimit
-		}
 		if isUnset(limit) || less(limit, request) {
 			limit = request
 		}
+		if isUsersCPURequest && less(limit, config.MinimumCPULimit) {
+			limit = config.MinimumCPULimit
+		}
 	}
 	return request, limit
+}
+
+// keepsSmallCPULimit reports whether an update must leave the CPU limit unset. The chart gives a stored service without
+// a limit the value of its request, even below the minimum of the CRD. Writing that minimum would restart the gateways.
+func keepsSmallCPULimit(object, old map[string]any) bool {
+	cpu := func(service map[string]any, half string) any { return at(service, "spec", "resources", half, "cpu") }
+	request := cpu(object, "requests")
+	isUnchanged := textOf(request) == textOf(cpu(old, "requests"))
+	hasLimit := cpu(object, "limits") != nil || cpu(old, "limits") != nil
+	return isUnchanged && !hasLimit && less(request, config.MinimumCPULimit)
 }
 
 // setResource sets an absent request or limit in the form of the version. If the version cannot express it, the chart

@@ -44,3 +44,15 @@ func TestDefaultResourcesAreRejectedOnlyForKeysThatTheAdministratorHasSet(t *tes
 		})
 	}
 }
+
+func TestASmallCPURequestGetsAValidLimitUnderAnyDefaultLimit(t *testing.T) {
+	for defaultLimit, want := range map[string]string{"null": "500m", "200m": "500m", "700m": "700m"} {
+		site, err := defaults.FromValues(parse(t, `defaults: {resources: {production: {limits: {cpu: `+defaultLimit+`}}}}`))
+		require.NoError(t, err)
+		stored := service(t, "v1beta3", `{`+license+`, resources: {requests: {cpu: 200m}}}`)
+		edited := service(t, "v1beta3", `{`+license+`, resources: {requests: {cpu: 100m}}}`)
+		require.NoError(t, defaults.Update(edited, stored, site))
+		limit, _, _ := unstructured.NestedString(edited, "spec", "resources", "limits", "cpu")
+		assert.Equal(t, want, limit, defaultLimit)
+	}
+}
