@@ -21,6 +21,10 @@ func TestPodsGetTheMeteringAnnotationsOfTheirEdition(t *testing.T) {
 	assert.Equal(t, "own", got.at(annotations+"productID"))
 	assert.Equal(t, "Gateway", got.at(annotations+"productName"))
 
+	const copied = `annotations: {productID: paid, productName: Gateway}`
+	assert.Equal(t, render(t, values(t, minimal, production, copied)).objects,
+		render(t, values(t, minimal, production, metering)).objects, "a move out of the spec restarts no gateway")
+
 	const unmetered = `license: {accept: true, use: nonproduction}`
 	assert.Equal(t, render(t, values(t, minimal, unmetered)).objects,
 		render(t, values(t, minimal, unmetered, metering)).objects, "another edition's annotations restart no gateway")
