@@ -74,8 +74,11 @@ func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 			return err == nil && record.HasCandidate() && record.Stable.Name == e.Field("pod/"+name+"-0", podRevision)
 		})
 	}
-	e.Says("dp/paused", "Ready", "False", "the rollout is paused")
-	if r.hasRevisions {
+	if !r.hasRevisions { // The service has no change of the user, so its only change is the upgrade's site change.
+		e.Becomes("dp/paused", ".status.rolloutState", "Waiting")
+		e.Says("dp/paused", "Ready", "True", "ready: 2/2")
+	} else {
+		e.Says("dp/paused", "Ready", "False", "the rollout is paused")
 		e.Eventually("the gate has rejected the candidate of this version", func() bool {
 			key := client.ObjectKey{Namespace: e.Namespace, Name: "rejected"}
 			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, key, "")
