@@ -28,14 +28,21 @@ func (r Record) Queue(before Record, o Observation, byUser bool) Record {
 	if r.Desired.Hash == before.Desired.Hash || keepsPlace {
 		return r
 	}
-	isUnfinished := before.HasCandidate() || o.anyOutdated(before.Desired.Name)
-	isUnderWay := before.Place == NoPlace && before.Desired.Hash != "" && isUnfinished
 	isDown := o.Set != nil && o.Set.Replicas > 0 && count(o.Pods, Pod.serves) == 0
 	r.Place = PlaceAwaited
-	if byUser || isUnderWay || isDown {
+	if byUser || before.isUnderWay(o) || isDown {
 		r.Place = NoPlace
 	}
 	return r
+}
+
+// isUnderWay reports whether a rollout that needs no place is unfinished. The StatefulSet shows that if the record has
+// no desired revision, as after an upgrade from a release without records.
+func (r Record) isUnderWay(o Observation) bool {
+	if r.Desired.Hash == "" {
+		return o.Set != nil && o.Set.Update != "" && o.anyOutdated(o.Set.Update)
+	}
+	return r.Place == NoPlace && (r.HasCandidate() || o.anyOutdated(r.Desired.Name))
 }
 
 // leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout.

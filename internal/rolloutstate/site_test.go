@@ -16,14 +16,18 @@ func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
 		prepare func(*Record, *Observation)
 		want    string
 	}{
-		"healthy":     {func(*Record, *Observation) {}, asks},
-		"waking":      {func(_ *Record, o *Observation) { o.Set, o.Pods = nil, nil }, asks},
-		"paused":      {func(_ *Record, o *Observation) { o.Paused = true }, waits},
-		"stopped":     {func(_ *Record, o *Observation) { o.Replicas, o.Set.Replicas, o.Pods = 0, 0, nil }, waits},
-		"blocked":     {func(r *Record, _ *Observation) { r.Policy.Gate = &v1beta3.RolloutGate{} }, waits},
-		"manual":      {func(r *Record, _ *Observation) { r.Policy.Manual = true }, atOnce},
-		"down":        {func(_ *Record, o *Observation) { o.Pods[0].Ready = false }, atOnce},
-		"in a change": {func(r *Record, _ *Observation) { r.Desired = named("own") }, atOnce},
+		"healthy":          {func(*Record, *Observation) {}, asks},
+		"waking":           {func(_ *Record, o *Observation) { o.Set, o.Pods = nil, nil }, asks},
+		"paused":           {func(_ *Record, o *Observation) { o.Paused = true }, waits},
+		"stopped":          {func(_ *Record, o *Observation) { o.Replicas, o.Set.Replicas, o.Pods = 0, 0, nil }, waits},
+		"blocked":          {func(r *Record, _ *Observation) { r.Policy.Gate = &v1beta3.RolloutGate{} }, waits},
+		"manual":           {func(r *Record, _ *Observation) { r.Policy.Manual = true }, atOnce},
+		"down":             {func(_ *Record, o *Observation) { o.Pods[0].Ready = false }, atOnce},
+		"in a change":      {func(r *Record, _ *Observation) { r.Desired = named("own") }, atOnce},
+		"without a record": {func(r *Record, o *Observation) { r.Desired, o.Set.Update = Revision{}, "a" }, asks},
+		"in a change without a record": {func(r *Record, o *Observation) {
+			r.Desired, o.Set.Update, o.Paused = Revision{}, "own", true
+		}, atOnce},
 		"corrected while stopped": {func(r *Record, o *Observation) {
 			r.Desired, r.Place, o.Replicas, o.Set.Replicas, o.Pods = named("wrong"), PlaceHeld, 0, 0, nil
 		}, waits},

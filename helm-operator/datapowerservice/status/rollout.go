@@ -58,6 +58,9 @@ func rolloutOf(in Input) rollout {
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
 	case written.State == rolloutstate.Waiting && set.Status.ReadyReplicas == desired:
+		if rolloutstate.PauseRequested(in.Service) {
+			return rollout{complete: true, message: message + ", a site change waits because the rollout is paused"}
+		}
 		return rollout{complete: true, message: message + ", a site change waits for its turn"}
 	case desired == 0 && written.HoldsChange():
 		return rollout{changing: true, updating: true, message: message + ", a change waits for the next start"}

@@ -76,7 +76,7 @@ func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 	}
 	if !r.hasRevisions { // The service has no change of the user, so its only change is the upgrade's site change.
 		e.Becomes("dp/paused", ".status.rolloutState", "Waiting")
-		e.Says("dp/paused", "Ready", "True", "ready: 2/2")
+		e.Says("dp/paused", "Ready", "True", "a site change waits because the rollout is paused")
 	} else {
 		e.Says("dp/paused", "Ready", "False", "the rollout is paused")
 		e.Eventually("the gate has rejected the candidate of this version", func() bool {
