@@ -28,6 +28,8 @@ func (w *journey) upgrade(to tree, services ...string) {
 		w.Patch("dp/"+service, fmt.Sprintf(`{"spec":{"createServiceBinding":%q}}`, map[bool]string{true: "never", false: "automatic"}[to == w.now]))
 		w.Ready(service)
 		if to == w.now {
+			w.Becomes("dp/"+service, ".status.rolloutState", "Stable") // A service is Ready while it waits for a place.
+			w.Ready(service)
 			assert.Empty(w, gateways.CommandErrors(w.Kubectl("logs", service+"-0")), service)
 		}
 	}
