@@ -56,7 +56,8 @@ func TestNoRuleTakesTheStrategyOrThePlanFromARollout(t *testing.T) {
 
 func TestAFightOverAFieldGivesAWarningThatNamesTheOtherManager(t *testing.T) {
 	s := start(t, "fight", "replicas: 1")
-	for range 3 {
+	// Three repairs cause the warning. The last steps of the installation also revert the field, but are no repairs.
+	for range 6 {
 		s.scaleFromOutside(2)
 		s.Becomes("statefulset/gw", ".spec.replicas", "1")
 	}
