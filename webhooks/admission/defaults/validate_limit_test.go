@@ -47,7 +47,8 @@ func TestDefaultResourcesAreRejectedOnlyForKeysThatTheAdministratorHasSet(t *tes
 
 func TestASmallCPURequestGetsAValidLimitUnderAnyDefaultLimit(t *testing.T) {
 	for defaultLimit, want := range map[string]string{"null": "500m", "200m": "500m", "700m": "700m"} {
-		site, err := defaults.FromValues(parse(t, `defaults: {resources: {production: {limits: {cpu: `+defaultLimit+`}}}}`))
+		values := parse(t, `defaults: {resources: {production: {limits: {cpu: `+defaultLimit+`}}}}`)
+		site, err := defaults.FromValues(values)
 		require.NoError(t, err)
 		stored := service(t, "v1beta3", `{`+license+`, resources: {requests: {cpu: 200m}}}`)
 		edited := service(t, "v1beta3", `{`+license+`, resources: {requests: {cpu: 100m}}}`)
