@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -128,6 +129,15 @@ func TestAStatefulSetWithVolumesBecomesReady(t *testing.T) {
 	assert.Len(t, addresses, 3, "each pod has its own address")
 	assert.Len(t, nodes, 3, "the scheduler spreads them")
 	require.Eventually(t, func() bool { return assert.ObjectsAreEqual(addresses, ready(t, k, "web-headless")) }, eventually, tick)
+
+	stale := []byte(`{"status":{"conditions":[{"type":"PodScheduled","status":"False","reason":"SchedulerError"}]}}`)
+	_, err = k.CoreV1().Pods("default").
+		Patch(ctx, "web-1", types.StrategicMergePatchType, stale, metav1.PatchOptions{}, "status")
+	require.NoError(t, err)
+	require.Eventually(t, func() bool {
+		pod, err := k.CoreV1().Pods("default").Get(ctx, "web-1", metav1.GetOptions{})
+		return err == nil && !strings.Contains(pod.Status.String(), "SchedulerError")
+	}, eventually, tick, "the node corrects a late error of the scheduler")
 
 	failing := []byte(`{"status":{"conditions":[{"type":"Ready","status":"False","reason":"Test"}]}}`)
 	_, err = k.CoreV1().Pods("default").Patch(ctx, "web-0", types.StrategicMergePatchType, failing, metav1.PatchOptions{}, "status")

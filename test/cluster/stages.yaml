@@ -167,6 +167,37 @@ spec:
               startedAt: {{ $now | Quote }}
         {{ end }}
 ---
+# The scheduler sometimes handles a pod twice, and then reports an error for a pod that already has a node. A kubelet
+# corrects that condition.
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata:
+  name: pod-scheduled
+spec:
+  resourceRef:
+    apiGroup: v1
+    kind: Pod
+  selector:
+    matchExpressions:
+    - jq:
+        key: .metadata.deletionTimestamp
+        operator: DoesNotExist
+    - jq:
+        key: '.status.conditions.[] | select( .type == "PodScheduled" ) | .reason'
+        operator: In
+        values: [SchedulerError]
+  steps:
+  - patch:
+      root: status
+      subresource: status
+      type: strategic
+      template: |
+        conditions:
+        - type: PodScheduled
+          status: "True"
+          reason: ""
+          message: ""
+---
 # A pod with readiness gates becomes Ready once their conditions are True.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
