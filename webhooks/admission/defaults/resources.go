@@ -60,8 +60,8 @@ func pair(given, defaults map[string]any, name string) (request, limit any) {
 	return request, limit
 }
 
-// keepsSmallCPULimit reports whether an update must leave the CPU limit unset. The chart gives a stored service without
-// a limit the value of its request, even below the minimum of the CRD. Writing that minimum would restart the gateways.
+// keepsSmallCPULimit reports whether an update must leave the CPU limit unset. The chart sets a missing limit to the
+// request, even below the minimum of the CRD. Writing that minimum into a stored service would restart its gateways.
 func keepsSmallCPULimit(object, old map[string]any) bool {
 	cpu := func(service map[string]any, half string) any { return at(service, "spec", "resources", half, "cpu") }
 	request := cpu(object, "requests")
