@@ -59,25 +59,25 @@ func (s Source) KeptKinds() []schema.GroupKind { return kind{}.KeptKinds() }
 //
 // Deprecated: Use [NewHooks].
 func (v Values) WithStore(cached, live client.Reader, writer client.Writer) Values {
-	return v.withStore(cached, live, writer, (&status.Reporter{Cached: cached, Live: live}).ForeignCRDs)
+	return v.inOperator(&status.Reporter{Cached: cached, Live: live}, writer)
 }
 
 // Store implements [values.Storer].
 //
 // Deprecated: Use [NewHooks].
 func (v Values) Store() values.Store {
-	if v.store == nil {
+	if v.operator == nil || !v.takesRevision() {
 		return nil
 	}
-	return v.store
+	return v.operator
 }
 
 // Stager implements [values.Staged]. It returns nil before [Values.WithStore].
 //
 // Deprecated: Use [NewHooks].
 func (v Values) Stager() values.Stager {
-	if v.stager == nil {
+	if v.operator == nil {
 		return nil
 	}
-	return v.stager
+	return v.operator
 }

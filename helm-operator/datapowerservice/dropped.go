@@ -16,14 +16,14 @@ import (
 // restoreDropped is the hook Complete. The API server drops the fields of the spec that a foreign CRD lacks, and the
 // user has not asked for that. So such a field keeps its recorded value until the user sets the field again, also after
 // the operator's CRD has returned.
-func (v Values) restoreDropped(ctx context.Context, cr *unstructured.Unstructured) error {
-	record := v.stager.Record(cr)
-	lacks, err := v.foreignCRDLacks(ctx)
+func (o *operator) restoreDropped(ctx context.Context, cr *unstructured.Unstructured) error {
+	record := o.Record(cr)
+	lacks, err := o.reporter.ForeignCRDLacks(ctx)
 	if err != nil || len(record.Desired.Spec) == 0 {
 		return err
 	}
 	if lacks == nil && len(record.Dropped) == 0 {
-		v.stager.SetDropped(cr, nil)
+		o.SetDropped(cr, nil)
 		return nil
 	}
 	var recorded map[string]any
@@ -38,7 +38,7 @@ func (v Values) restoreDropped(ctx context.Context, cr *unstructured.Unstructure
 			spec[field], dropped = recorded[field], append(dropped, field)
 		}
 	}
-	v.stager.SetDropped(cr, dropped)
+	o.SetDropped(cr, dropped)
 	return nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -24,17 +25,17 @@ func NewHooks(cached cache.Cache, live client.Reader, writer client.Client, serv
 		Cached: cached, Live: live, Catalogue: service.Catalogue, Clock: clock.RealClock{}, Claims: keeper,
 		Config: service,
 	}
-	own := NewValues(service).withStore(cached, live, writer, reporter.ForeignCRDs)
-	own.foreignCRDLacks = reporter.ForeignCRDLacks
-	reporter.Record, reporter.Place = own.stager.Record, own.stager.Places.Of
+	own := NewValues(service).inOperator(reporter, writer)
+	o := own.operator
+	reporter.Record, reporter.Place = o.Record, o.Places.Of
 	all := kind{own, own, keeper, reporter}
 	hooks := values.Hooks{
 		ReferencedKinds: ReferencedKinds, References: own.References, Generated: all.Generated, Values: own.Values,
-		KindRequirer: own, Watcher: all, Preparer: keeper, Rollout: own.stager, Hibernator: all, Reporter: reporter,
-		Complete: own.restoreDropped, Fallbacks: own.fallbacks, Labeler: own.labeler,
+		KindRequirer: own, Watcher: all, Preparer: keeper, Rollout: o, Hibernator: all, Reporter: reporter,
+		Complete: o.restoreDropped, Fallbacks: services{own, o}.fallbacks, Labeler: o.labeler,
 	}
-	if own.store != nil {
-		hooks.Store, hooks.Restorer, hooks.EventSource = own.store, own.store, own.store
+	if own.takesRevision() {
+		hooks.Store, hooks.Restorer, hooks.EventSource = o, o, o
 	}
 	return hooks
 }
@@ -68,7 +69,7 @@ func (k kind) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecret
 			secrets[i].Outlives = outlives
 		}
 	}
-	return append(secrets, hashKeyOf(cr.GetName())), nil
+	return append(secrets, assembly.HashKeyOf(cr.GetName())), nil
 }
 
 // KeptKinds implements [values.Hibernator]. Users keep their settings in the default monitor.

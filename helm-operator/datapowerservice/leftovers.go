@@ -33,16 +33,16 @@ func unwanted(svc *v1beta3.DataPowerService) []revision.Ref {
 
 // leftovers returns the value operator.revision.leftovers: the kinds of the unwanted objects that the chart must still
 // render, because a partition or a hold may create pods from an earlier template.
-func (s *store) leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([]string, error) {
+func (o *operator) leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([]string, error) {
 	var kinds []string
 	for _, ref := range unwanted(svc) {
 		object := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: ref.Kind}}
-		err := s.cached.Get(ctx, client.ObjectKey{Namespace: svc.Namespace, Name: ref.Name}, object)
+		err := o.Cached.Get(ctx, client.ObjectKey{Namespace: svc.Namespace, Name: ref.Name}, object)
 		if client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("read %s: %w", ref, err)
 		}
 		isOurs := err == nil && metav1.IsControlledBy(object, svc)
-		if wasHibernated := err != nil; (isOurs || wasHibernated) && s.stableNeeds(svc, ref) {
+		if wasHibernated := err != nil; (isOurs || wasHibernated) && o.stableNeeds(svc, ref) {
 			kinds = append(kinds, ref.Kind)
 			continue
 		}
@@ -50,7 +50,7 @@ func (s *store) leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([
 			continue
 		}
 		// The cache has no pod template. So it shows only that an update is under way.
-		for _, from := range []client.Reader{s.cached, s.live} {
+		for _, from := range []client.Reader{o.Cached, o.Live} {
 			set := &appsv1.StatefulSet{}
 			if err := from.Get(ctx, client.ObjectKeyFromObject(svc), set); client.IgnoreNotFound(err) != nil {
 				return nil, fmt.Errorf("read the StatefulSet: %w", err)
@@ -61,23 +61,23 @@ func (s *store) leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([
 			}
 		}
 	}
-	if len(svc.Spec.Peering) == 0 && s.stableHasPeering(svc) {
+	if len(svc.Spec.Peering) == 0 && o.stableHasPeering(svc) {
 		kinds = append(kinds, MonitorKind.Kind)
 	}
 	return kinds, nil
 }
 
 // stableHasPeering reports whether the default monitor must go on healing the peering of the stable revision.
-func (s *store) stableHasPeering(svc *v1beta3.DataPowerService) bool {
+func (o *operator) stableHasPeering(svc *v1beta3.DataPowerService) bool {
 	var spec struct{ Peering []struct{} }
-	record := s.record(svc)
+	record := o.Record(svc)
 	return record.Policy.Operated && record.Stable != nil &&
 		json.Unmarshal(record.Stable.Spec, &spec) == nil && len(spec.Peering) > 0
 }
 
 // stableNeeds reports whether pods of the stable revision need an object that the spec no longer asks for.
-func (s *store) stableNeeds(svc *v1beta3.DataPowerService, ref revision.Ref) bool {
-	stable := s.record(svc).Stable
+func (o *operator) stableNeeds(svc *v1beta3.DataPowerService, ref revision.Ref) bool {
+	stable := o.Record(svc).Stable
 	if stable == nil || (ref.Kind == serviceAccountKind && ref.Name == svc.Spec.ServiceAccountName) {
 		return false
 	}

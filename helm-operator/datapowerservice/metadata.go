@@ -25,6 +25,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -172,7 +174,7 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 	case revision.ConfigMap:
 		isRecord := name == rolloutstate.RecordName(cr.GetName())
 		return metav1.IsControlledBy(object, cr) &&
-			(isRecord || isStored(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
+			(isRecord || store.Has(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
 	case revision.Secret:
 		owner, isRelease := objectLabels[apply.OwnerUIDLabel], objectLabels["owner"] == "helm"
 		// A generated Secret that has outlived an earlier service of the same name has the UID of that service.
@@ -185,7 +187,7 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 
 // generatedNames returns the names of the service's generated Secrets, as far as its spec can be read.
 func (l labeler) generatedNames(cr *unstructured.Unstructured) sets.Set[string] {
-	names := sets.New(hashKeyOf(cr.GetName()).Name)
+	names := sets.New(assembly.HashKeyOf(cr.GetName()).Name)
 	if svc, err := l.config.Decode(cr); err == nil {
 		for _, g := range v1beta3.GeneratedSecrets(svc) {
 			names.Insert(g.Name)

@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
@@ -31,9 +32,9 @@ func (v Values) monitorOf(
 ) (map[string]any, error) {
 	implied := len(svc.Spec.Peering) > 0
 	monitor, err := cluster.Get(ctx, values.Reference{GroupVersionKind: MonitorKind, Name: svc.Name}, svc.Namespace)
-	if err == nil && monitor != nil && isClaimed(monitor, svc.UID) && v.labeler.live != nil {
+	if err == nil && monitor != nil && isClaimed(monitor, svc.UID) {
 		// The cache may not show yet that the labeler has given the monitor up. A deployment would take it back.
-		err = v.labeler.live.Get(ctx, client.ObjectKeyFromObject(svc), monitor)
+		err = v.environment().refresh(ctx, monitor)
 	}
 	if err != nil || monitor == nil {
 		return map[string]any{"external": false, "peering": implied || v.config.MonitorsPeering()}, err
@@ -99,17 +100,16 @@ func (v Values) Watches() []values.Watch {
 	monitor.SetGroupVersionKind(MonitorKind)
 	return []values.Watch{
 		{Object: monitor, Requests: monitorChanged, Required: true}, watchBudgets(),
-		watchReplacements(revision.Secret), v.watchConfigMaps(),
+		store.WatchReplacements(revision.Secret), v.watchConfigMaps(),
 	}
 }
 
 // watchConfigMaps also wakes the services that wait for a place, because a kind can have only one watch.
 func (v Values) watchConfigMaps() values.Watch {
-	watch := watchReplacements(revision.ConfigMap)
-	if replaced := watch.Requests; v.stager != nil {
-		watch.Requests = func(before, after client.Object) []reconcile.Request {
-			return append(replaced(before, after), v.stager.Places.Wake(before, after)...)
-		}
+	watch := store.WatchReplacements(revision.ConfigMap)
+	replaced := watch.Requests
+	watch.Requests = func(before, after client.Object) []reconcile.Request {
+		return append(replaced(before, after), v.environment().wake(before, after)...)
 	}
 	return watch
 }

@@ -1,32 +1,38 @@
-// Package datapowerservice adds values from the cluster to the chart of DataPowerService: the revision that it assembles
-// from referenced Secrets and ConfigMaps, what the DataPowerMonitor of the same name says, and the version that a licence
-// holds back.
+// Package datapowerservice connects the parts that the reconciler needs for a DataPowerService. Data flows one way:
+//
+//  1. The package assembly turns the spec and its Secrets and ConfigMaps into a revision. [Values] names that revision
+//     in the chart's values, with a few facts from the cluster.
+//  2. The package store writes the objects of the revision.
+//  3. The package rollouts records the revision, and changes the rendered objects for the stage of the rollout.
+//
+// No part calls an earlier part. operator.go hands each result on.
 package datapowerservice
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
-
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // Values implements values.Source for DataPowerService.
@@ -34,18 +40,10 @@ type Values struct {
 	// config computes the effective spec.
 	config    *config.Service
 	catalogue config.Catalogue
-	// assembler is nil for a chart that takes no revision.
-	assembler *assembler
-	// store is nil outside of the operator.
-	store *store
-	// stager is nil outside of the operator.
-	stager *rollouts.Stager
-	// labeler is unset outside of the operator.
-	labeler labeler
-	// foreignCRDs returns the names of the CRDs that were replaced. It is nil outside of the operator.
-	foreignCRDs func(context.Context) ([]string, error)
-	// foreignCRDLacks is [status.Reporter.ForeignCRDLacks]. Only [NewHooks] sets it.
-	foreignCRDLacks func(context.Context) (func(field string) bool, error)
+	// settings is nil for a chart that takes no revision: an administrator's copy that mounts the inputs itself.
+	settings func() (gatewayconfig.Settings, error)
+	// operator is nil in a preview. Only [Values.environment] and the deprecated methods read it.
+	operator *operator
 }
 
 var (
@@ -56,8 +54,16 @@ var (
 
 // NewValues returns the source of values. It names a revision without storing it: see [NewHooks].
 func NewValues(service *config.Service) Values {
-	return Values{config: service, catalogue: *service.Catalogue, assembler: newAssembler(service)}
+	v := Values{config: service, catalogue: *service.Catalogue}
+	if _, found, _ := unstructured.NestedFieldNoCopy(service.Values, values.Key, "revision"); found {
+		v.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) {
+			return gatewayconfig.SettingsFrom(service.Values)
+		})
+	}
+	return v
 }
+
+func (v Values) takesRevision() bool { return v.settings != nil }
 
 // ReferencedKinds implements values.Source.
 func (v Values) ReferencedKinds() []schema.GroupVersionKind { return ReferencedKinds }
@@ -75,21 +81,21 @@ func (v Values) References(cr *unstructured.Unstructured) ([]values.Reference, e
 	}
 	var refs []values.Reference
 	for _, ref := range v1beta3.References(svc) {
-		refs = append(refs, reference(ref.Kind, ref.Name))
+		refs = append(refs, assembly.Reference(ref.Kind, ref.Name))
 	}
 	for _, g := range v1beta3.GeneratedSecrets(svc) {
-		refs = append(refs, reference("Secret", g.Name))
+		refs = append(refs, assembly.Reference("Secret", g.Name))
 	}
 	for _, port := range ptr.Deref(svc.Spec.Expose, v1beta3.Expose{}).Ports {
 		if port.Ingress != nil && port.Ingress.TLSSecret != "" { // no input of the pods, but the status warns while it is missing
-			refs = append(refs, reference("Secret", port.Ingress.TLSSecret))
+			refs = append(refs, assembly.Reference("Secret", port.Ingress.TLSSecret))
 		}
 	}
 	for _, name := range svc.Spec.ImagePullSecrets { // The status also warns while a pull Secret is missing.
-		refs = append(refs, reference("Secret", name))
+		refs = append(refs, assembly.Reference("Secret", name))
 	}
-	refs = append(refs, reference("ConfigMap", rolloutstate.RecordName(cr.GetName())))
-	return append(refs, reference("Secret", hashKeyOf(cr.GetName()).Name)), nil
+	refs = append(refs, assembly.Reference("ConfigMap", rolloutstate.RecordName(cr.GetName())))
+	return append(refs, assembly.Reference("Secret", assembly.HashKeyOf(cr.GetName()).Name)), nil
 }
 
 // RequiredKinds implements [values.KindRequirer]. All other kinds are built into Kubernetes or installed with the
@@ -116,7 +122,7 @@ func (v Values) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecr
 	if err != nil {
 		return nil, err
 	}
-	if err := checkCount(references(svc, false)); err != nil {
+	if err := assembly.CheckCount(svc); err != nil {
 		return nil, err
 	}
 	var out []values.GeneratedSecret
@@ -133,18 +139,20 @@ func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, clust
 	if err != nil {
 		return nil, err
 	}
-	if err := checkCount(references(svc, false)); err != nil {
+	if err := assembly.CheckCount(svc); err != nil {
 		return nil, err
 	}
-	key, err := hashKey(ctx, svc, cluster)
+	key, err := SealKey(ctx, svc, cluster)
 	if err != nil {
 		return nil, err
 	}
-	valuesOfInputs := v.revisionValues
-	if v.assembler == nil {
-		valuesOfInputs = v.hashValues
+	if key == "" && svc.UID != "" { // In a preview, a new service has no key.
+		message := fmt.Sprintf("Secret %q is being generated", assembly.HashKeyOf(svc.Name).Name)
+		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message, Waits: true}
 	}
-	ofInputs, err := valuesOfInputs(ctx, inputs{service: svc, key: key, cluster: cluster, preview: v.preview()})
+	ofInputs, err := v.inputValues(ctx, assembly.Inputs{
+		Service: svc, Key: key, Cluster: cluster, Settings: v.settings, Enter: assembly.Unlimited,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -175,8 +183,8 @@ func (v Values) clusterValues(
 	if err != nil {
 		return nil, err
 	}
-	if v.foreignCRDs != nil && len(v.config.MonitorDefaults()) > 0 {
-		foreign, err := v.foreignCRDs(ctx)
+	if len(v.config.MonitorDefaults()) > 0 {
+		foreign, err := v.environment().foreignCRDs(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -195,7 +203,7 @@ func (v Values) clusterValues(
 	if gate := svc.Spec.RolloutGate; gate != nil && len(gate.Requests) > 0 && v.config.OperatorNamespace != "" {
 		out["namespace"] = v.config.OperatorNamespace
 	}
-	if v.assembler != nil {
+	if v.takesRevision() {
 		if out["legacyVolumes"], err = v.hasLegacyVolumes(ctx, svc, cluster); err != nil {
 			return nil, err
 		}
@@ -203,22 +211,33 @@ func (v Values) clusterValues(
 	return out, nil
 }
 
-// hashValues returns the value operator.references for a chart that takes no revision.
-func (v Values) hashValues(ctx context.Context, in inputs) (map[string]any, error) {
-	contents, err := v.contentsOf(ctx, in.service, in.cluster)
+// inputValues returns the values operator.references and operator.revision.
+func (v Values) inputValues(ctx context.Context, in assembly.Inputs) (_ map[string]any, err error) {
+	var out struct {
+		Revision   *assembly.Names              `json:"revision,omitempty"`
+		References map[string]map[string]string `json:"references"`
+	}
+	var result assembly.Result
+	if !v.takesRevision() {
+		result.Hashes, err = assembly.Hashes(ctx, in)
+	} else if result, err = v.environment().assemble(ctx, in); err == nil {
+		out.Revision = &result.Names
+		out.Revision.Leftovers, err = v.environment().leftovers(ctx, in.Service)
+	}
 	if err != nil {
 		return nil, err
 	}
-	hashes := map[string]map[string]any{"Secret": {}, "ConfigMap": {}}
-	for ref, content := range contents {
-		hashes[ref.Kind][ref.Name] = keyed(in.key, content.Hash)
+	out.References = map[string]map[string]string{
+		"secrets": result.Hashes[revision.Secret], "configMaps": result.Hashes[revision.ConfigMap],
 	}
-	byKind := map[string]any{"secrets": hashes["Secret"], "configMaps": hashes["ConfigMap"]}
-	return map[string]any{"references": byKind}, nil
+	return runtime.DefaultUnstructuredConverter.ToUnstructured(&out)
 }
 
-// preview reports whether nothing creates the generated Secrets, as in `kubectl datapower render`.
-func (v Values) preview() bool { return v.assembler != nil && v.store == nil }
+// SealKey returns the key with which the operator seals the objects of a service. It is empty until the operator has
+// generated the service's hash key.
+func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
+	return assembly.SealKey(ctx, cr, cluster)
+}
 
 // heldVersion returns the version that a service keeps because it does not name the licence of the next one, else "". An
 // image of the user's own is the user's choice.
@@ -228,40 +247,6 @@ func (v Values) heldVersion(svc *v1beta3.DataPowerService) string {
 		return running
 	}
 	return ""
-}
-
-// hashKeyOf returns the generated Secret with the key for the hashes of a service. It belongs to the service: with a key of
-// the operator's own, a new installation of the operator would restart all gateways.
-func hashKeyOf(service string) values.GeneratedSecret {
-	return values.GeneratedSecret{Name: service + "-hash-key", Key: "key"}
-}
-
-// hashKey returns the key for the hashes of a service. It is empty for a service that does not exist yet, as in
-// `kubectl datapower render`.
-func hashKey(ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster) (string, error) {
-	name := hashKeyOf(svc.Name).Name
-	content, err := cluster.Content(ctx, reference("Secret", name), svc.Namespace)
-	switch {
-	case err != nil:
-		return "", err
-	case content != nil:
-		return content.Hash, nil
-	case svc.UID != "":
-		return "", &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: fmt.Sprintf("Secret %q is being generated", name), Waits: true}
-	}
-	return "", nil
-}
-
-// keyed hides contents. Pods carry the hashes as annotations, and a user who may read pods but no Secrets must not see that
-// two services share a password, or test passwords until one fits.
-func keyed(key, hash string) string {
-	sum := hmac.New(sha256.New, []byte(key))
-	sum.Write([]byte(hash))
-	return hex.EncodeToString(sum.Sum(nil)[:8])
-}
-
-func reference(kind, name string) values.Reference {
-	return values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind(kind), Name: name}
 }
 
 // decode returns the service with its effective spec.

@@ -25,6 +25,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -88,7 +89,8 @@ func (f *fixture) restart() {
 // record stages a revision and saves the record. It returns the StatefulSet without writing it.
 func (f *fixture) record(image string) *unstructured.Unstructured {
 	f.in.Inputs = fmt.Sprint(image, f.targetPort)
-	staged, save, err := f.stager.Stage(f.t.Context(), f.in, []*unstructured.Unstructured{
+	assembled := assembly.Result{Ports: f.services.ports}
+	staged, save, err := f.stager.Stage(f.t.Context(), f.in, assembled, []*unstructured.Unstructured{
 		f.parse(fmt.Sprintf(`{apiVersion: v1, kind: Service, metadata: {name: gw},
 			spec: {selector: {app: gw}, ports: [{name: web, port: 80, targetPort: %d}]}}`, f.targetPort)),
 		f.parse(fmt.Sprintf(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: gw}, spec: {replicas: 2,
@@ -203,12 +205,6 @@ func (s *fakeServices) Effective(*unstructured.Unstructured) (*v1beta3.DataPower
 
 func (s *fakeServices) SealKey(context.Context, metav1.Object, values.Cluster) (string, error) {
 	return s.key, nil
-}
-
-func (s *fakeServices) Ports(metav1.Object) lint.Ports { return s.ports }
-
-func (*fakeServices) Describe(_ metav1.Object, r rolloutstate.Revision) rolloutstate.Revision {
-	return r
 }
 
 func (*fakeServices) Checkpoint(metav1.Object, json.RawMessage, bool) json.RawMessage { return nil }

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
@@ -51,7 +52,7 @@ func (s *Stager) learnPeerings(
 		if err != nil {
 			return err
 		}
-		peerings, err := gatewayconfig.ReadPeerings(ctx, parts, s.Services.Hasher(key))
+		peerings, err := gatewayconfig.ReadPeerings(ctx, parts, assembly.Hasher(key))
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

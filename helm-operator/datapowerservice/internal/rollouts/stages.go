@@ -20,10 +20,10 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -35,12 +35,8 @@ type Services interface {
 	Effective(cr *unstructured.Unstructured) (*v1beta3.DataPowerService, error)
 	// MonitorsPeering reports whether the monitor of a service watches gateway peering.
 	MonitorsPeering(ctx context.Context, service *v1beta3.DataPowerService, cluster values.Cluster) (bool, error)
-	// Describe adds to a revision what the last assembly has found out about it.
-	Describe(cr metav1.Object, revision rolloutstate.Revision) rolloutstate.Revision
 	// IsLicensed reports whether the licence of an effective spec belongs to its version.
 	IsLicensed(spec *v1beta3.DataPowerServiceSpec) bool
-	// Ports returns the ports on which the revision that was assembled last listens.
-	Ports(cr metav1.Object) lint.Ports
 	// Checkpoint returns the new [rolloutstate.Record.Checkpoint], or nil to keep the stored one. recordChanges is true
 	// if the record is written in any case.
 	Checkpoint(cr metav1.Object, stored json.RawMessage, recordChanges bool) json.RawMessage
@@ -48,22 +44,20 @@ type Services interface {
 	SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error)
 	// AddMetadata gives a new object the common metadata of the service.
 	AddMetadata(cr *unstructured.Unstructured, object metav1.Object) error
-	// Hasher returns the keyed hash function for such a key.
-	Hasher(key string) func(string) string
 }
 
-// Stager implements [values.Rollout] for DataPowerService.
+// Stager keeps the rollout record, and changes the rendered objects for the present stage of a rollout.
 type Stager struct {
 	// Cached reads from the manager's cache, and Live from the API server.
 	Cached, Live client.Reader
 	Writer       client.Writer
 	Services     Services
 	Places       *places.Places
+	// Site is the [rolloutstate.Revision.Site] of the present chart values.
+	Site string
 
 	records memory.Map[storedRecord]
 }
-
-var _ values.Rollout = (*Stager)(nil)
 
 // Forget implements [values.Stager].
 func (s *Stager) Forget(name types.NamespacedName) {
@@ -101,9 +95,10 @@ func (s *Stager) recordFor(in values.Staging, set *appsv1.StatefulSet) rolloutst
 	return record
 }
 
-// Stage implements [values.Stager].
+// Stage is [values.Stager.Stage] for objects that were rendered from an assembly.
 func (s *Stager) Stage(
-	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, isRepair bool,
+	ctx context.Context, in values.Staging, assembled assembly.Result, rendered []*unstructured.Unstructured,
+	isRepair bool,
 ) ([]*unstructured.Unstructured, func(context.Context) error, error) {
 	in.IsCurrent = !isRepair
 	return s.stage(ctx, in, rendered, func(record rolloutstate.Record, at int, _ bool) (*rolloutstate.Revision, error) {
@@ -115,8 +110,9 @@ func (s *Stager) Stage(
 		if err != nil {
 			return nil, fmt.Errorf("encode the rendered pod template: %w", err)
 		}
-		revision := withFirmware(s.Services.Describe(in.Resource, rolloutstate.NewRevision(encoded)))
-		revision.Support, err = s.supportOf(record, in.Resource, rendered, revision.Hash)
+		revision := withFirmware(assembled.Describe(rolloutstate.NewRevision(encoded)))
+		revision.Site = s.Site
+		revision.Support, err = s.supportOf(record, in.Resource, rendered, revision.Hash, assembled.Ports)
 		return &revision, err
 	})
 }

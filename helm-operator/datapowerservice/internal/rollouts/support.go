@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -25,6 +26,7 @@ import (
 // of the revision.
 func (s *Stager) supportOf(
 	record rolloutstate.Record, cr *unstructured.Unstructured, rendered []*unstructured.Unstructured, hash string,
+	ports lint.Ports,
 ) (json.RawMessage, error) {
 	uses := record.InUse(nil)
 	if previous := record.Previous; previous != nil && previous.Hash == hash { // The user has undone a change.
@@ -42,7 +44,7 @@ func (s *Stager) supportOf(
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(support.NeedsOf(service, rendered, s.Services.Ports(cr), earlier...))
+	return json.Marshal(support.NeedsOf(service, rendered, ports, earlier...))
 }
 
 // editSupport changes the needs of a revision, if the revision has any.

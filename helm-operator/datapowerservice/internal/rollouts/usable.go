@@ -10,10 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -50,7 +50,7 @@ func (s *Stager) missingFor(
 	if err != nil {
 		return "", err
 	}
-	if volume := missingVolume(&template.Spec, set.Spec.VolumeClaimTemplates); volume != "" {
+	if volume := gatewaypod.MissingVolume(&template.Spec, set.Spec.VolumeClaimTemplates); volume != "" {
 		return "volume " + volume, nil
 	}
 	// Pods start without the snapshot and without the copies of the generated Secrets.
@@ -73,16 +73,6 @@ func (s *Stager) missingFor(
 	return "", nil
 }
 
-// StableWithClaims returns the pod of the stable revision if that pod mounts claims, and otherwise an empty pod.
-func StableWithClaims(record rolloutstate.Record) *corev1.PodSpec {
-	if record.Stable != nil {
-		if template, err := record.Stable.PodTemplate(); err == nil && missingVolume(&template.Spec, nil) != "" {
-			return &template.Spec
-		}
-	}
-	return &corev1.PodSpec{}
-}
-
 // fitsClaims reports whether the recorded StatefulSet has the claim templates that a revision mounts.
 func fitsClaims(r rolloutstate.Revision, record rolloutstate.Record) bool {
 	var set appsv1.StatefulSet
@@ -90,23 +80,5 @@ func fitsClaims(r rolloutstate.Revision, record rolloutstate.Record) bool {
 	if err != nil || json.Unmarshal(record.StatefulSet, &set) != nil {
 		return err == nil // No StatefulSet has been recorded yet.
 	}
-	return missingVolume(&template.Spec, set.Spec.VolumeClaimTemplates) == ""
-}
-
-func missingVolume(pod *corev1.PodSpec, claims []corev1.PersistentVolumeClaim) string {
-	volumes := sets.New[string]()
-	for _, volume := range pod.Volumes {
-		volumes.Insert(volume.Name)
-	}
-	for _, claim := range claims {
-		volumes.Insert(claim.Name)
-	}
-	for _, container := range pod.Containers {
-		for _, mount := range container.VolumeMounts {
-			if !volumes.Has(mount.Name) {
-				return mount.Name
-			}
-		}
-	}
-	return ""
+	return gatewaypod.MissingVolume(&template.Spec, set.Spec.VolumeClaimTemplates) == ""
 }

@@ -1,4 +1,4 @@
-package datapowerservice
+package assembly
 
 import (
 	"context"
@@ -24,8 +24,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// revisionNames is the chart's value operator.revision.
-type revisionNames struct {
+// Names is the chart's value operator.revision.
+type Names struct {
 	// Sources and ExtraExe are those of the pod's two projected volumes.
 	Sources  []corev1.VolumeProjection `json:"sources"`
 	ExtraExe []corev1.VolumeProjection `json:"extraExe,omitempty"`
@@ -42,10 +42,9 @@ type revisionNames struct {
 	Leftovers []string `json:"leftovers,omitempty"`
 }
 
-// assembled describes the revision for some inputs. It holds no content, so that it can be kept between reconciles.
-// The [checkpoint] stores the exported fields.
-type assembled struct {
-	Names revisionNames `json:"names"`
+// Result describes the revision for some inputs. It holds no content, so that it can be kept between reconciles.
+type Result struct {
+	Names Names `json:"names"`
 	// Hashes has the keyed hashes of the used keys of the inputs, by kind and name.
 	Hashes       map[string]map[string]string `json:"hashes"`
 	Warnings     []string                     `json:"warnings,omitempty"`
@@ -57,23 +56,42 @@ type assembled struct {
 	CryptoHash string                `json:"cryptoHash,omitempty"`
 	Peerings   []membership.Settings `json:"peerings,omitzero"`
 
-	refs []revision.Ref
+	// Refs are the objects of the revision.
+	Refs []revision.Ref `json:"-"`
+	// Versions is the [Inputs.VersionsDigest] of the inputs. It is empty if the inputs are unusable.
+	Versions string `json:"versions"`
 	// With problems there is no revision.
 	problems []string
+}
+
+// maxRecordedInputs keeps the record within the size of a ConfigMap.
+const maxRecordedInputs = 1000
+
+// Describe adds to a recorded revision what the assembly has found out about it.
+func (a Result) Describe(described rolloutstate.Revision) rolloutstate.Revision {
+	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.Mistakes, a.Certificates
+	described.Gaps, described.CryptoHash, described.Peerings = a.Gaps, a.CryptoHash, a.Peerings
+	if hashes := a.Hashes[revision.Secret]; len(hashes) <= maxRecordedInputs {
+		described.Secrets = hashes
+	}
+	if hashes := a.Hashes[revision.ConfigMap]; len(hashes) <= maxRecordedInputs {
+		described.ConfigMaps = hashes
+	}
+	return described
 }
 
 // assemble returns the revision for the inputs, and its objects. secretHashes are keyed.
 func assemble(
 	ctx context.Context, packer revision.Packer, in gatewayconfig.Input, secretHashes map[string]string,
-) (assembled, []revision.Object, error) {
+) (Result, []revision.Object, error) {
 	var scripts script.Reader
 	defer func() { _ = scripts.Close() }() // This call matters only after a panic.
 	in.ReadScript = scripts.Read
 	result, err := gatewayconfig.AssembleContext(ctx, in)
 	if err = errors.Join(err, scripts.Close()); err != nil {
-		return assembled{}, nil, err
+		return Result{}, nil, err
 	}
-	out := assembled{Warnings: firstFindings(result.Findings.Warnings().Strings())}
+	out := Result{Warnings: firstFindings(result.Findings.Warnings().Strings())}
 	out.Mistakes, out.Ports, out.Certificates = mistakesOf(result.Findings), result.Ports, result.Certificates
 	out.Gaps, out.CryptoHash = result.Gaps, keyed(string(packer.Key), result.CryptoDigest)
 	copies, problems := copiesOf(in)
@@ -99,7 +117,7 @@ func assemble(
 	if err := errors.Join(c.addSnapshot(snapshot), c.addGenerated(generatedOf(in))); err != nil {
 		return out, nil, err
 	}
-	out.Names, out.refs = c.names, c.refs
+	out.Names, out.Refs = c.names, c.refs
 	return out, c.objects, nil
 }
 
@@ -116,13 +134,13 @@ func peeringsOf(
 			maps.Copy(data, part.Data)
 		}
 	}
-	return gatewayconfig.ReadPeerings(ctx, data, services{}.Hasher(key))
+	return gatewayconfig.ReadPeerings(ctx, data, Hasher(key))
 }
 
 // collector gathers the objects of a revision and their names.
 type collector struct {
 	packer  revision.Packer
-	names   revisionNames
+	names   Names
 	refs    []revision.Ref
 	objects []revision.Object
 }
@@ -284,8 +302,8 @@ func loginOf(users []v1beta3.User, passwords map[string]string) (revision.Creden
 	return revision.Credentials{}, false
 }
 
-// maxFindings keeps a condition readable.
-const maxFindings = 10
+// MaxFindings keeps a condition readable.
+const MaxFindings = 10
 
 // firstFindings shortens a list for a message.
-func firstFindings(all []string) []string { return text.First(all, maxFindings) }
+func firstFindings(all []string) []string { return text.First(all, MaxFindings) }

@@ -1,4 +1,4 @@
-package datapowerservice
+package store
 
 import (
 	"context"
@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
@@ -20,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/successor"
@@ -111,16 +110,16 @@ func namedByRevision(r appsv1.ControllerRevision) []revision.Ref {
 
 type storedObjects map[revision.Ref]*metav1.PartialObjectMetadata
 
-// Prune implements [values.Store]. The cache says when to look, and the API server what to delete: the cache has no pod
-// specs, and may lack a new pod.
-func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists values.ExistenceCheck, hibernating bool) error {
-	w := s.writerFor(cr, exists)
+// Prune deletes the objects that nothing needs. The cache says when to look, and the API server what to delete: the
+// cache has no pod specs, and may lack a new pod.
+func (s *Store) Prune(ctx context.Context, in Service, hibernating bool) error {
+	w := s.writerFor(in)
 	// Without the hash key, neither the record nor the seals say what to keep, and a copy of the key must stay.
-	err := s.cached.Get(ctx, w.key(hashKeyOf(cr.GetName()).Name), metadataOf(revision.Secret))
-	if err != nil || s.awaitsKey(cr) {
+	err := s.Cached.Get(ctx, w.key(assembly.HashKeyOf(w.owner.Name).Name), metadataOf(revision.Secret))
+	if err != nil || in.AwaitsKey {
 		return client.IgnoreNotFound(err)
 	}
-	cached, err := w.workload(ctx, s.cached, s.record(cr))
+	cached, err := w.workload(ctx, s.Cached, in.Record)
 	if err != nil || !cached.decided(hibernating) {
 		return err
 	}
@@ -128,7 +127,7 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 	if err != nil {
 		return err
 	}
-	situation := situationOf(cached, stored, w.state.desired.refs)
+	situation := situationOf(cached, stored, w.Desired.Refs)
 	if situation == w.state.pruned && !w.hasReappeared(ctx) {
 		return nil
 	}
@@ -136,19 +135,19 @@ func (s *store) Prune(ctx context.Context, cr *unstructured.Unstructured, exists
 		w.state.pruned, w.state.lost = situation, nil
 		return nil
 	}
-	live, err := w.workload(ctx, s.live, cached.record)
+	live, err := w.workload(ctx, s.Live, cached.record)
 	if err != nil || !live.decided(hibernating) {
 		return err
 	}
 	history := &appsv1.ControllerRevisionList{}
-	if err := s.live.List(ctx, history, w.ofService()...); err != nil {
+	if err := s.Live.List(ctx, history, w.ofService()...); err != nil {
 		return fmt.Errorf("list the revisions of the StatefulSet: %w", err)
 	}
 	live.history = history.Items
 	if err := w.prune(ctx, live, stored); err != nil {
 		return err
 	}
-	w.state.pruned = situationOf(live, stored, w.state.desired.refs)
+	w.state.pruned = situationOf(live, stored, w.Desired.Refs)
 	return nil
 }
 
@@ -159,7 +158,7 @@ func (w revisionWriter) hasExactlyTheRecorded(l workload, stored storedObjects) 
 	if previous := l.record.Previous; previous != nil && (workload{pods: l.pods}).revisions().Has(previous.Name) {
 		inUse = append(inUse, previous)
 	}
-	needed, forUndo := sets.New(w.state.desired.refs...), l.forUndo(w.owner.Name)
+	needed, forUndo := sets.New(w.Desired.Refs...), l.forUndo(w.owner.Name)
 	for _, r := range inUse {
 		needed.Insert(namedByRecorded(r)...)
 		unknown.Delete(ptr.Deref(r, rolloutstate.Revision{}).Name)
@@ -171,9 +170,9 @@ func (w revisionWriter) hasExactlyTheRecorded(l workload, stored storedObjects) 
 			return false
 		}
 	}
-	isLost := func(ref revision.Ref) bool { return stored[ref] == nil && isStored(w.owner.Name, ref) }
+	isLost := func(ref revision.Ref) bool { return stored[ref] == nil && Has(w.owner.Name, ref) }
 	areKnown := unknown.Len() == 0 || l.revisions().Len() == 1
-	return w.state.desired.written && areKnown && !slices.ContainsFunc(needed.UnsortedList(), isLost)
+	return w.state.isWritten && areKnown && !slices.ContainsFunc(needed.UnsortedList(), isLost)
 }
 
 // situationOf changes whenever pruning may have another result.
@@ -200,7 +199,7 @@ func (w revisionWriter) prune(ctx context.Context, live workload, stored storedO
 	if err := w.verifyInUse(ctx, inUse, stored); err != nil {
 		return err
 	}
-	needed, desired := sets.New(slices.Concat(inUse...)...), sets.New(w.state.desired.refs...)
+	needed, desired := sets.New(slices.Concat(inUse...)...), sets.New(w.Desired.Refs...)
 	for ref, m := range stored {
 		switch {
 		case desired.Has(ref):
@@ -209,7 +208,7 @@ func (w revisionWriter) prune(ctx context.Context, live workload, stored storedO
 				return fmt.Errorf("adopt %s: %w", ref, err)
 			}
 		case w.owner.Owns(m) && !needed.Has(ref) && !forUndo.Has(ref):
-			if err := w.writer.Delete(ctx, m, client.Preconditions{UID: &m.UID}); client.IgnoreNotFound(err) != nil {
+			if err := w.Writer.Delete(ctx, m, client.Preconditions{UID: &m.UID}); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("delete %s: %w", ref, err)
 			}
 			delete(stored, ref)
@@ -220,14 +219,14 @@ func (w revisionWriter) prune(ctx context.Context, live workload, stored storedO
 		return !desired.Has(ref) && !needed.Has(ref)
 	})
 	w.state.lost = slices.DeleteFunc(needed.UnsortedList(), func(ref revision.Ref) bool {
-		return desired.Has(ref) || stored[ref] != nil || !isStored(w.owner.Name, ref)
+		return desired.Has(ref) || stored[ref] != nil || !Has(w.owner.Name, ref)
 	})
 	return nil
 }
 
 // adopt gives a sealed orphan its owner back, so that it is deleted in its turn.
 func (w revisionWriter) adopt(ctx context.Context, ref revision.Ref) error {
-	live, sealed, err := w.read(ctx, w.state.desired.packer, ref)
+	live, sealed, err := w.read(ctx, w.Desired.Packer, ref)
 	if err == nil && sealed {
 		err = w.claim(ctx, ref, live)
 	}
@@ -262,15 +261,15 @@ func (w revisionWriter) workload(
 // stored returns the cached objects that have the service's label and the name of a revision's object.
 func (w revisionWriter) stored(ctx context.Context) (storedObjects, error) {
 	stored := storedObjects{}
-	for _, kind := range ReferencedKinds {
+	for _, kind := range []string{revision.Secret, revision.ConfigMap} {
 		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := w.cached.List(ctx, list, w.ofService()...); err != nil {
-			return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
+		list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(kind + "List"))
+		if err := w.Cached.List(ctx, list, w.ofService()...); err != nil {
+			return nil, fmt.Errorf("list %s: %w", kind, err)
 		}
 		for _, m := range list.Items {
-			if ref := (revision.Ref{Kind: kind.Kind, Name: m.Name}); isStored(w.owner.Name, ref) {
-				m.SetGroupVersionKind(kind)
+			if ref := (revision.Ref{Kind: kind, Name: m.Name}); Has(w.owner.Name, ref) {
+				m.TypeMeta = metadataOf(kind).TypeMeta
 				stored[ref] = &m
 			}
 		}

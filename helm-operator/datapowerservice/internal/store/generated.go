@@ -1,4 +1,4 @@
-package datapowerservice
+package store
 
 import (
 	"cmp"
@@ -16,8 +16,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -39,18 +40,16 @@ func regenerationWarnings(cr metav1.Object) []string {
 		"deleted: remove the annotation when they have been replaced"}
 }
 
-// Restore implements [values.Restorer]. It sends no request for a new service.
+// Restore returns the former data of missing generated Secrets. It sends no request for a new service.
 //
 // The content comes only from Secrets. ConfigMaps, which more users may write, can at most make the service wait.
-func (s *store) Restore(
-	ctx context.Context, cr *unstructured.Unstructured, missing []string,
-) (map[string]map[string][]byte, error) {
-	w, record := s.writerFor(cr, nil), s.record(cr)
+func (s *Store) Restore(ctx context.Context, in Service, missing []string) (map[string]map[string][]byte, error) {
+	w, cr, record := s.writerFor(in), in.Resource, in.Record
 	holders, err := w.copyHolders(ctx)
 	if err != nil {
 		return nil, err
 	}
-	cached, err := w.workload(ctx, s.cached, record)
+	cached, err := w.workload(ctx, s.Cached, record)
 	if err != nil {
 		return nil, err
 	}
@@ -61,12 +60,12 @@ func (s *store) Restore(
 	if missing, err = w.unintended(ctx, missing); err != nil || len(missing) == 0 {
 		return nil, err
 	}
-	live, err := w.workload(ctx, s.live, record)
+	live, err := w.workload(ctx, s.Live, record)
 	if err != nil {
 		return nil, err
 	}
 	restored, err := w.copiesOf(ctx, missing, byPreference(holders, live))
-	if key := hashKeyOf(cr.GetName()).Name; s.awaitsKey(cr) && restored[key] != nil {
+	if key := assembly.HashKeyOf(cr.GetName()).Name; in.AwaitsKey && restored[key] != nil {
 		// Only the rollout record says which copies are the newest, and reading the record needs the hash key.
 		return map[string]map[string][]byte{key: restored[key]}, values.ErrBusy
 	}
@@ -87,7 +86,7 @@ func lostError(cr metav1.Object, lost []string) error {
 	if len(lost) == 0 {
 		return nil
 	}
-	named := lost[:min(len(lost), maxFindings)] // The next message names the others.
+	named := lost[:min(len(lost), assembly.MaxFindings)] // The next message names the others.
 	message := fmt.Sprintf("generated Secret %s not found. Gateways or their volumes still depend on its content, and "+
 		"the operator has no copy. Restore the Secret from a backup. To get new content instead, which replaces the "+
 		"gateways, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
@@ -102,7 +101,7 @@ func lostError(cr metav1.Object, lost []string) error {
 func (w revisionWriter) unintended(ctx context.Context, missing []string) ([]string, error) {
 	service := &unstructured.Unstructured{}
 	service.SetGroupVersionKind(w.owner.GroupVersionKind)
-	if err := w.live.Get(ctx, w.key(w.owner.Name), service); err != nil && !apierrors.IsNotFound(err) {
+	if err := w.Live.Get(ctx, w.key(w.owner.Name), service); err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read the service again: %w", err)
 	}
 	intended := sets.New(toRegenerate(service)...)
@@ -111,7 +110,7 @@ func (w revisionWriter) unintended(ctx context.Context, missing []string) ([]str
 		if intended.Has(name) {
 			continue
 		}
-		if err := w.live.Get(ctx, w.key(name), metadataOf(revision.Secret)); apierrors.IsNotFound(err) {
+		if err := w.Live.Get(ctx, w.key(name), metadataOf(revision.Secret)); apierrors.IsNotFound(err) {
 			names = append(names, name)
 		} else if err != nil {
 			return nil, fmt.Errorf("read Secret %s: %w", name, err)
@@ -155,7 +154,7 @@ func (w revisionWriter) copiesOf(ctx context.Context, missing, holders []string)
 	found, wanted := map[string]map[string][]byte{}, sets.New(missing...)
 	for _, name := range holders {
 		holder := &corev1.Secret{}
-		if err := w.live.Get(ctx, w.key(name), holder); err != nil && !apierrors.IsNotFound(err) {
+		if err := w.Live.Get(ctx, w.key(name), holder); err != nil && !apierrors.IsNotFound(err) {
 			return nil, fmt.Errorf("read Secret %s: %w", name, err)
 		}
 		copies, _ := revision.GeneratedIn(holder.Data) // A holder that is gone or damaged has no copies.
@@ -172,7 +171,7 @@ func (w revisionWriter) copiesOf(ctx context.Context, missing, holders []string)
 // hasOwnRecord reports whether the cache has a rollout record that does not belong to a deleted service.
 func (w revisionWriter) hasOwnRecord(ctx context.Context) bool {
 	record := metadataOf(revision.ConfigMap)
-	if w.cached.Get(ctx, w.key(rolloutstate.RecordName(w.owner.Name)), record) != nil {
+	if w.Cached.Get(ctx, w.key(rolloutstate.RecordName(w.owner.Name)), record) != nil {
 		return false
 	}
 	controller := metav1.GetControllerOf(record)
@@ -190,7 +189,7 @@ func (w revisionWriter) secretsInUse(ctx context.Context, pods []corev1.Pod, has
 		specs[fmt.Sprint(refs)] = &pods[i].Spec
 		for _, ref := range refs {
 			if revision.IsName(w.owner.Name, ref.Name) {
-				inUse.Insert(hashKeyOf(w.owner.Name).Name)
+				inUse.Insert(assembly.HashKeyOf(w.owner.Name).Name)
 			} else if ref.Kind == revision.Secret { // A pod without a revision mounts its inputs.
 				inUse.Insert(ref.Name)
 			}
@@ -204,7 +203,7 @@ func (w revisionWriter) secretsInUse(ctx context.Context, pods []corev1.Pod, has
 		specs["stable"] = stable
 	}
 	for _, spec := range specs {
-		names, err := revision.SecretsOf(ctx, w.live, w.owner.Namespace, spec)
+		names, err := revision.SecretsOf(ctx, w.Live, w.owner.Namespace, spec)
 		if err != nil {
 			return nil, err
 		}
@@ -217,12 +216,16 @@ func (w revisionWriter) secretsInUse(ctx context.Context, pods []corev1.Pod, has
 // not check the seal of the record, because the hash key may be lost too.
 func (w revisionWriter) stableWithVolumes(ctx context.Context) (*corev1.PodSpec, error) {
 	stored := &corev1.ConfigMap{}
-	err := w.live.Get(ctx, w.key(rolloutstate.RecordName(w.owner.Name)), stored)
+	err := w.Live.Get(ctx, w.key(rolloutstate.RecordName(w.owner.Name)), stored)
 	if err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read the rollout record: %w", err)
 	}
-	if record, err := rolloutstate.DecodeRecord(stored.BinaryData[rolloutstate.RecordKey]); err == nil {
-		return rollouts.StableWithClaims(record), nil
+	record, err := rolloutstate.DecodeRecord(stored.BinaryData[rolloutstate.RecordKey])
+	if err == nil && record.Stable != nil {
+		template, err := record.Stable.PodTemplate()
+		if err == nil && gatewaypod.MissingVolume(&template.Spec, nil) != "" {
+			return &template.Spec, nil
+		}
 	}
 	return &corev1.PodSpec{}, nil
 }

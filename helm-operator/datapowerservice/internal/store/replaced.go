@@ -1,11 +1,9 @@
-package datapowerservice
+package store
 
 import (
 	"context"
 	"fmt"
 	"slices"
-
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -14,7 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	readers "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
@@ -24,9 +24,9 @@ func metadataOf(kind string) *metav1.PartialObjectMetadata {
 	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: kind}}
 }
 
-// watchReplacements reconciles a service when an object appears under the name of an object of its revisions. Such an
+// WatchReplacements reconciles a service when an object appears under the name of an object of its revisions. Such an
 // object need not have the labels or the owner by which the other watches find the service.
-func watchReplacements(kind string) values.Watch {
+func WatchReplacements(kind string) values.Watch {
 	return values.Watch{Object: metadataOf(kind), Requests: func(before, after client.Object) []reconcile.Request {
 		if after == nil || (before != nil && before.GetUID() == after.GetUID()) {
 			return nil
@@ -40,7 +40,7 @@ func watchReplacements(kind string) values.Watch {
 }
 
 // TakeEvents implements [values.EventSource].
-func (s *store) TakeEvents(cr metav1.Object) []values.Event {
+func (s *Store) TakeEvents(cr metav1.Object) []values.Event {
 	state := s.stateOf(cr)
 	events := state.events
 	state.events = nil
@@ -50,24 +50,24 @@ func (s *store) TakeEvents(cr metav1.Object) []values.Event {
 // discard deletes an object that has the name of an object of a revision, but not its seal. The name is a keyed hash,
 // so no object of a user has it by accident. Finalizers would keep the object available to pods.
 func (w revisionWriter) discard(ctx context.Context, ref revision.Ref, live *metav1.PartialObjectMetadata) error {
-	if err := w.exists(); err != nil {
+	if err := w.Exists(); err != nil {
 		return err
 	}
 	uid := live.UID
 	if len(live.Finalizers) > 0 {
 		patch := client.MergeFromWithOptions(live.DeepCopy(), client.MergeFromWithOptimisticLock{})
 		live.Finalizers = nil
-		if err := w.writer.Patch(ctx, live, patch, client.FieldOwner(apply.FieldManager)); err != nil {
+		if err := w.Writer.Patch(ctx, live, patch, client.FieldOwner(apply.FieldManager)); err != nil {
 			return client.IgnoreNotFound(err)
 		}
 	}
 	object := metadataOf(ref.Kind)
 	object.Namespace, object.Name = w.owner.Namespace, ref.Name
-	if err := w.writer.Delete(ctx, object, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
+	if err := w.Writer.Delete(ctx, object, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete %s, which is not what the operator stored: %w", ref, err)
 	}
 	outcome := "cannot rebuild the original from the present inputs"
-	if slices.Contains(w.state.desired.refs, ref) {
+	if slices.Contains(w.Desired.Refs, ref) {
 		outcome = "restores the original"
 	}
 	w.state.events = append(w.state.events, values.Event{
@@ -81,7 +81,7 @@ func (w revisionWriter) discard(ctx context.Context, ref revision.Ref, live *met
 // hasReappeared reports whether the cache has an object that was lost at the last pruning.
 func (w revisionWriter) hasReappeared(ctx context.Context) bool {
 	return slices.ContainsFunc(w.state.lost, func(ref revision.Ref) bool {
-		return w.cached.Get(ctx, w.key(ref.Name), metadataOf(ref.Kind)) == nil
+		return w.Cached.Get(ctx, w.key(ref.Name), metadataOf(ref.Kind)) == nil
 	})
 }
 
@@ -94,14 +94,14 @@ func (w revisionWriter) verifyInUse(ctx context.Context, revisions [][]revision.
 			continue // Many pods have the same revision.
 		}
 		seen.Insert(fmt.Sprint(refs))
-		named, desired := sets.New(refs...), sets.New(w.state.desired.refs...)
+		named, desired := sets.New(refs...), sets.New(w.Desired.Refs...)
 		if err := w.ensureUnwritten(ctx, named.Intersection(desired)); err != nil {
 			return err
 		}
 		earlier := slices.DeleteFunc(named.Difference(desired).UnsortedList(), func(ref revision.Ref) bool {
 			return !revision.IsName(w.owner.Name, ref.Name)
 		})
-		if err := w.verifyEarlier(ctx, earlier, named.HasAny(w.state.desired.refs...), stored); err != nil {
+		if err := w.verifyEarlier(ctx, earlier, named.HasAny(w.Desired.Refs...), stored); err != nil {
 			return err
 		}
 	}
@@ -110,7 +110,7 @@ func (w revisionWriter) verifyInUse(ctx context.Context, revisions [][]revision.
 
 // ensureUnwritten repairs objects of the desired revision if the release was refused before the store was written.
 func (w revisionWriter) ensureUnwritten(ctx context.Context, refs sets.Set[revision.Ref]) error {
-	if w.state.desired.written {
+	if w.state.isWritten {
 		return nil
 	}
 	for ref := range refs {
@@ -164,10 +164,10 @@ func (w revisionWriter) verifyEarlier(
 
 // presentPacker reads the hash key if this reconcile has no desired revision.
 func (w revisionWriter) presentPacker(ctx context.Context) (revision.Packer, error) {
-	if len(w.state.desired.refs) > 0 {
-		return w.state.desired.packer, nil
+	if len(w.Desired.Refs) > 0 {
+		return w.Desired.Packer, nil
 	}
 	service := &metav1.ObjectMeta{Namespace: w.owner.Namespace, Name: w.owner.Name}
-	key, err := SealKey(ctx, service, readers.NewReader(w.cached, w.live))
+	key, err := assembly.SealKey(ctx, service, readers.NewReader(w.Cached, w.Live))
 	return revision.Packer{Service: w.owner.Name, Key: []byte(key)}, err
 }

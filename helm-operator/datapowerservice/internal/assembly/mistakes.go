@@ -1,4 +1,4 @@
-package datapowerservice
+package assembly
 
 import (
 	"crypto/sha256"

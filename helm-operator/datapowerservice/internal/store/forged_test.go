@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package datapowerservice
+package store
 
 import (
 	"encoding/json"
@@ -18,7 +18,7 @@ import (
 )
 
 func TestTheForgedRecordFillsEveryField(t *testing.T) {
-	text, err := os.ReadFile("testdata/forged-record.yaml")
+	text, err := os.ReadFile("../../testdata/forged-record.yaml")
 	require.NoError(t, err)
 	var (
 		record   rolloutstate.Record
@@ -32,7 +32,8 @@ func TestTheForgedRecordFillsEveryField(t *testing.T) {
 
 	for _, part := range []any{record, record.Desired, needs, needs.Entries[0], arranged, cache, cache.Names} {
 		for _, field := range reflect.VisibleFields(reflect.TypeOf(part)) {
-			assert.False(t, field.IsExported() && reflect.ValueOf(part).FieldByIndex(field.Index).IsZero(),
+			isStored := field.IsExported() && field.Tag.Get("json") != "-"
+			assert.False(t, isStored && reflect.ValueOf(part).FieldByIndex(field.Index).IsZero(),
 				"give %T.%s a foreign value in testdata/forged-record.yaml", part, field.Name)
 		}
 	}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package datapowerservice
+package assembly
 
 import (
 	"fmt"
@@ -45,7 +45,7 @@ func (s checkedService) revision(t *testing.T, name, hashKey string) rolloutstat
 	a, _, err := assemble(t.Context(), revision.Packer{Key: []byte(hashKey)}, in, nil)
 	require.NoError(t, err)
 	require.Empty(t, a.problems)
-	return a.describe(rolloutstate.Revision{Name: name, Hash: name, Template: []byte("1"), Spec: []byte("{}")})
+	return a.Describe(rolloutstate.Revision{Name: name, Hash: name, Template: []byte("1"), Spec: []byte("{}")})
 }
 
 // isStopped reports whether a change is refused or blocked. The only gateway has run since the year 1970.

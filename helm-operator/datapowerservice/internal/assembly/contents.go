@@ -1,4 +1,4 @@
-package datapowerservice
+package assembly
 
 import (
 	"context"
@@ -12,19 +12,30 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
+// Hashes returns the keyed hashes of the inputs by kind and name, for a chart that mounts the inputs itself.
+func Hashes(ctx context.Context, in Inputs) (map[string]map[string]string, error) {
+	contents, err := new(Cache).contentsOf(ctx, in, unusable)
+	hashes := map[string]map[string]string{revision.Secret: {}, revision.ConfigMap: {}}
+	for ref, content := range contents {
+		hashes[ref.Kind][ref.Name] = keyed(in.Key, content.Hash)
+	}
+	return hashes, err
+}
+
 // contentsOf describes the content of all referenced objects. It returns a *values.BlockedError when one of them is
-// missing or unusable, or when they exceed a limit.
-func (v Values) contentsOf(
-	ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster,
+// missing or fails a check, or when they exceed a limit.
+func (c *Cache) contentsOf(
+	ctx context.Context, in Inputs,
+	checks ...func(*v1beta3.DataPowerService, map[values.Reference]values.Content) []string,
 ) (map[values.Reference]values.Content, error) {
-	refs := references(svc, v.preview())
-	contents, err := v.readContents(ctx, svc, refs, cluster)
+	refs := references(in.Service, in.Offline)
+	contents, err := c.readContents(ctx, in, refs)
 	if err != nil {
 		return nil, err
 	}
 	faults := missingKeys(refs, contents)
-	if v.assembler == nil {
-		faults = append(faults, unusable(svc, contents)...)
+	for _, check := range checks {
+		faults = append(faults, check(in.Service, contents)...)
 	}
 	if len(faults) > 0 {
 		return nil, unusableError(strings.Join(firstFindings(faults), "; "))
@@ -36,8 +47,9 @@ func unusableError(message string) error {
 	return &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: message}
 }
 
-// checkCount refuses a service with too many objects before the operator reads or generates any of them.
-func checkCount(refs []v1beta3.Reference) error {
+// CheckCount refuses a service with too many objects before the operator reads or generates any of them.
+func CheckCount(svc *v1beta3.DataPowerService) error {
+	refs := references(svc, false)
 	if len(refs) <= revision.MaxInputObjects {
 		return nil
 	}
@@ -48,25 +60,25 @@ func checkCount(refs []v1beta3.Reference) error {
 
 // readContents describes all referenced objects, and reads those that have changed. It enters a lane as soon as the
 // changed objects exceed the size of a small service.
-func (v Values) readContents(
-	ctx context.Context, svc *v1beta3.DataPowerService, refs []v1beta3.Reference, cluster values.Cluster,
+func (c *Cache) readContents(
+	ctx context.Context, in Inputs, refs []v1beta3.Reference,
 ) (map[values.Reference]values.Content, error) {
-	state := v.store.stateOf(svc)
-	if err := v.store.enter(svc, state.unread.classFor(svc.Generation)); err != nil {
+	svc := in.Service
+	if _, err := in.Enter(c.unread.classFor(svc.Generation)); err != nil {
 		return nil, err
 	}
-	state.unread = neededLane[int64]{}
-	contents, known := map[values.Reference]values.Content{}, state.contents
-	state.contents = map[values.Reference]*values.Content{}
+	c.unread = neededLane[int64]{}
+	contents, known := map[values.Reference]values.Content{}, c.contents
+	c.contents = map[values.Reference]*values.Content{}
 	var total, read revision.InputSize
 	var missing []string
 	for _, ref := range refs {
-		object := reference(ref.Kind, ref.Name)
-		content, err := cluster.Content(ctx, object, svc.Namespace)
+		object := Reference(ref.Kind, ref.Name)
+		content, err := in.Cluster.Content(ctx, object, svc.Namespace)
 		if err != nil {
 			return nil, err
 		}
-		state.contents[object] = content
+		c.contents[object] = content
 		size := revision.InputSize{Objects: 1}
 		if content != nil {
 			contents[object], size.Keys, size.Bytes = *content, content.Keys, content.Size
@@ -80,11 +92,11 @@ func (v Values) readContents(
 		if err := total.Check(); err != nil {
 			return nil, unusableError(fmt.Sprintf("with %s %q %v (%s)", ref.Kind, ref.Name, err, ref.Path))
 		}
-		if len(missing) == maxFindings {
+		if len(missing) == MaxFindings {
 			break // Each missing object costs a request in every reconcile.
 		}
-		if err := v.store.enter(svc, lanes.ClassOf(read)); err != nil {
-			state.unread = neededLane[int64]{svc.Generation, lanes.ClassOf(read)}
+		if _, err := in.Enter(lanes.ClassOf(read)); err != nil {
+			c.unread = neededLane[int64]{svc.Generation, lanes.ClassOf(read)}
 			return nil, err
 		}
 	}
@@ -96,11 +108,11 @@ func (v Values) readContents(
 }
 
 // references returns the references of the spec and the Secrets that the operator generates.
-func references(svc *v1beta3.DataPowerService, preview bool) []v1beta3.Reference {
+func references(svc *v1beta3.DataPowerService, offline bool) []v1beta3.Reference {
 	refs := v1beta3.References(svc)
 	for _, g := range v1beta3.GeneratedSecrets(svc) {
 		refs = append(refs, v1beta3.Reference{
-			Kind: "Secret", Name: g.Name, Path: g.Path, Key: g.Key, Optional: preview,
+			Kind: "Secret", Name: g.Name, Path: g.Path, Key: g.Key, Optional: offline,
 		})
 	}
 	return refs
@@ -110,7 +122,7 @@ func references(svc *v1beta3.DataPowerService, preview bool) []v1beta3.Reference
 func missingKeys(refs []v1beta3.Reference, contents map[values.Reference]values.Content) []string {
 	var out []string
 	for _, ref := range refs {
-		content := contents[reference(ref.Kind, ref.Name)]
+		content := contents[Reference(ref.Kind, ref.Name)]
 		if ref.Key == "" || ref.Optional || content.KeysOmitted { // The assembly then finds a missing key.
 			continue
 		}
@@ -129,7 +141,7 @@ func missingKey(ref v1beta3.Reference) string {
 func unusable(svc *v1beta3.DataPowerService, contents map[values.Reference]values.Content) []string {
 	var out []string
 	for i, user := range svc.Spec.Users {
-		secret := contents[reference("Secret", user.PasswordSecret)]
+		secret := contents[Reference("Secret", user.PasswordSecret)]
 		if !secret.KeysOmitted && !secret.SingleLine["password-hashed"] && !secret.SingleLine["password"] {
 			out = append(out, fmt.Sprintf(
 				"Secret %q needs the key password or password-hashed with one line of text "+
@@ -142,7 +154,7 @@ func unusable(svc *v1beta3.DataPowerService, contents map[values.Reference]value
 			continue
 		}
 		for j, name := range domain.DPApp.Config {
-			for _, key := range contents[reference("ConfigMap", name)].Binary {
+			for _, key := range contents[Reference("ConfigMap", name)].Binary {
 				out = append(out, fmt.Sprintf("ConfigMap %q: %s is no text in UTF-8; convert the file, "+
 					"for example with iconv -f UTF-16 -t UTF-8 "+
 					"(spec.domains[%d].dpApp.config[%d])", name, key, i, j))

@@ -1,4 +1,4 @@
-package datapowerservice
+package assembly
 
 import (
 	"crypto/sha256"
@@ -53,7 +53,7 @@ func snapshotOf(in gatewayconfig.Input, secretHashes map[string]string) revision
 
 // generatedOf returns the copies of the generated Secrets, in the order of their importance.
 func generatedOf(in gatewayconfig.Input) []revision.GeneratedSecret {
-	hashKey := hashKeyOf(in.Name).Name
+	hashKey := HashKeyOf(in.Name).Name
 	copies := []revision.GeneratedSecret{{Name: hashKey, Data: in.Secrets[hashKey]}}
 	// The spec of an Input names the Secrets of its peerings, so GeneratedSecrets does not list them.
 	tls, password := v1beta3.Peering{}.Secrets(in.Name)

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package store writes, verifies and prunes the immutable objects of revisions. It also restores generated Secrets from
+// their copies in those objects.
+package store
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/text"
+)
+
+// Store keeps the objects of the revisions of all services.
+type Store struct {
+	// Cached reads from the manager's cache, and Live from the API server.
+	Cached, Live client.Reader
+	Writer       client.Writer
+	// AddMetadata gives a new object the common metadata of its service.
+	AddMetadata func(cr *unstructured.Unstructured, object metav1.Object) error
+
+	services memory.Map[serviceState]
+}
+
+// Service is what one reconcile knows about a service.
+type Service struct {
+	Resource *unstructured.Unstructured
+	// Desired is the zero value while the inputs are unusable.
+	Desired assembly.Revision
+	// Record names the revisions to keep. AwaitsKey is true if it could not be read, because the hash key was missing.
+	Record    rolloutstate.Record
+	AwaitsKey bool
+	Exists    values.ExistenceCheck
+}
+
+// serviceState is what the store remembers about a service.
+type serviceState struct {
+	// isWritten is true once this reconcile has made sure that all objects of the desired revision exist.
+	isWritten bool
+	// verified has the UIDs of the objects whose content is known to be ours. They are immutable.
+	verified map[revision.Ref]types.UID
+	// pruned describes the cluster at the last pruning.
+	pruned [sha256.Size]byte
+	// lost are the objects that were needed and absent then.
+	lost []revision.Ref
+	// events have not been recorded yet.
+	events []values.Event
+}
+
+func (s *Store) stateOf(cr metav1.Object) *serviceState {
+	state := s.services.Get(cr)
+	if state.verified == nil {
+		state.verified = map[revision.Ref]types.UID{}
+	}
+	return state
+}
+
+// Forget drops the state of a service that is gone.
+func (s *Store) Forget(name types.NamespacedName) { s.services.Forget(name) }
+
+// Finish ends a reconcile, and returns the warnings about the stored objects.
+func (s *Store) Finish(cr metav1.Object) []string {
+	state := s.stateOf(cr)
+	state.isWritten = false
+	return append(lossWarnings(state.lost), regenerationWarnings(cr)...)
+}
+
+func lossWarnings(lost []revision.Ref) []string {
+	if len(lost) == 0 {
+		return nil
+	}
+	var names []string
+	for _, ref := range lost {
+		names = append(names, ref.String())
+	}
+	slices.Sort(names)
+	return []string{fmt.Sprintf("a revision in use has lost %s, which was deleted or replaced, so its gateways may "+
+		"not start again, or rollout undo may not work: restore the inputs that the gateways started from, or let "+
+		"the update replace the gateways",
+		strings.Join(text.First(names, assembly.MaxFindings), ", "))}
+}
+
+// Has reports whether an object of a service belongs to the store.
+func Has(service string, ref revision.Ref) bool {
+	return isLegacy(service, ref) || (ref.Kind == revision.Secret || ref.Kind == revision.ConfigMap) && revision.IsName(service, ref.Name)
+}
+
+// isLegacy reports whether pods without a revision start from the object. It stays as it is until they are replaced.
+func isLegacy(service string, ref revision.Ref) bool {
+	return ref.Kind == revision.ConfigMap && (ref.Name == service+"-init" || ref.Name == service+"-user-commands")
+}
