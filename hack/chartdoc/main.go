@@ -104,7 +104,11 @@ func (src source) generate(root string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("while making the schema: %w", err)
 	}
-	readme, err := renderReadme(src.readme, inputs[1], entries)
+	edits, err := readEdits(root)
+	if err != nil {
+		return nil, fmt.Errorf("while reading the edits after rendering: %w", err)
+	}
+	readme, err := renderReadme(src.readme, inputs[1], entries, edits...)
 	if err != nil {
 		return nil, fmt.Errorf("while making the README: %w", err)
 	}

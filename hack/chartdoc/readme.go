@@ -6,6 +6,8 @@ import (
 	"bytes"
 	"embed"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"text/template"
 
@@ -29,8 +31,22 @@ type row struct {
 	Key, Kind, Default, Description string
 }
 
+// edit names fields that the operator changes after rendering.
+type edit struct {
+	Kinds, Fields []string
+	Cause         string
+}
+
+func readEdits(root string) (edits []edit, _ error) {
+	text, err := os.ReadFile(filepath.Join(root, "helm-operator/datapowerservice/edits.yaml"))
+	if err == nil {
+		err = yaml.Unmarshal(text, &edits)
+	}
+	return edits, err
+}
+
 // renderReadme returns the README of a chart: a template with the metadata of Chart.yaml and a table per section.
-func renderReadme(name string, chart []byte, entries []entry) ([]byte, error) {
+func renderReadme(name string, chart []byte, entries []entry, edits ...edit) ([]byte, error) {
 	var metadata map[string]any
 	if err := yaml.Unmarshal(chart, &metadata); err != nil {
 		return nil, fmt.Errorf("while reading Chart.yaml: %w", err)
@@ -44,7 +60,8 @@ func renderReadme(name string, chart []byte, entries []entry) ([]byte, error) {
 		return nil, fmt.Errorf("while parsing the template: %w", err)
 	}
 	var text bytes.Buffer
-	if err := parsed.Execute(&text, map[string]any{"Chart": metadata, "Sections": sections}); err != nil {
+	data := map[string]any{"Chart": metadata, "Sections": sections, "Edits": edits}
+	if err := parsed.Execute(&text, data); err != nil {
 		return nil, err
 	}
 	return text.Bytes(), nil

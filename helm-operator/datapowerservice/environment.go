@@ -23,8 +23,8 @@ type environment interface {
 	assemble(ctx context.Context, in assembly.Inputs) (assembly.Result, error)
 	// leftovers returns the value operator.revision.leftovers.
 	leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([]string, error)
-	// foreignCRDs returns the names of the CRDs that were replaced.
-	foreignCRDs(ctx context.Context) ([]string, error)
+	// addForeignCRD adds the value operator.monitor.foreignCRD if it is known.
+	addForeignCRD(ctx context.Context, monitor map[string]any) error
 	// claimsAreLegacy reports whether the PersistentVolumeClaims of a service were written by user 101.
 	claimsAreLegacy(ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster) (bool, error)
 	// refresh reads an object again if it came from a cache.
@@ -70,6 +70,6 @@ func (preview) claimsAreLegacy(ctx context.Context, svc *v1beta3.DataPowerServic
 func (preview) leftovers(context.Context, *v1beta3.DataPowerService) ([]string, error) {
 	return nil, nil
 }
-func (preview) foreignCRDs(context.Context) ([]string, error) { return nil, nil }
-func (preview) refresh(context.Context, client.Object) error  { return nil }
-func (preview) wake(_, _ client.Object) []reconcile.Request   { return nil }
+func (preview) addForeignCRD(context.Context, map[string]any) error { return nil }
+func (preview) refresh(context.Context, client.Object) error        { return nil }
+func (preview) wake(_, _ client.Object) []reconcile.Request         { return nil }

@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
@@ -141,8 +142,10 @@ func (o *operator) Forget(name types.NamespacedName) {
 	o.Stager.Forget(name)
 }
 
-func (o *operator) foreignCRDs(ctx context.Context) ([]string, error) {
-	return o.reporter.ForeignCRDs(ctx)
+func (o *operator) addForeignCRD(ctx context.Context, monitor map[string]any) error {
+	foreign, err := o.reporter.ForeignCRDs(ctx)
+	monitor["foreignCRD"] = slices.Contains(foreign, crds.Monitors)
+	return err
 }
 
 func (o *operator) claimsAreLegacy(ctx context.Context, svc *v1beta3.DataPowerService, _ values.Cluster) (bool, error) {

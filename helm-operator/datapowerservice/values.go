@@ -5,7 +5,7 @@
 //  2. The package store writes the objects of the revision.
 //  3. The package rollouts records the revision, and changes the rendered objects for the stage of the rollout.
 //
-// No part calls an earlier part. operator.go hands each result on.
+// operator.go hands each result on. edits.yaml lists the fields that the third step changes.
 package datapowerservice
 
 import (
@@ -13,7 +13,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
@@ -26,7 +25,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -40,8 +38,7 @@ type Values struct {
 	// config computes the effective spec.
 	config    *config.Service
 	catalogue config.Catalogue
-	// settings is nil for a chart that takes no revision: an administrator's copy that mounts the inputs itself.
-	settings func() (gatewayconfig.Settings, error)
+	settings  func() (gatewayconfig.Settings, error)
 	// operator is nil in a preview. Only [Values.environment] and the deprecated methods read it.
 	operator *operator
 }
@@ -55,15 +52,21 @@ var (
 // NewValues returns the source of values. It names a revision without storing it: see [NewHooks].
 func NewValues(service *config.Service) Values {
 	v := Values{config: service, catalogue: *service.Catalogue}
-	if _, found, _ := unstructured.NestedFieldNoCopy(service.Values, values.Key, "revision"); found {
-		v.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) {
-			return gatewayconfig.SettingsFrom(service.Values)
-		})
-	}
+	v.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) {
+		return gatewayconfig.SettingsFrom(service.Values)
+	})
 	return v
 }
 
-func (v Values) takesRevision() bool { return v.settings != nil }
+// chartTakes reports whether the chart has a value below the key operator. The schema of an administrator's older copy
+// of the chart refuses a value that the copy lacks.
+func (v Values) chartTakes(value string) bool {
+	_, found, _ := unstructured.NestedFieldNoCopy(ptr.Deref(v.config, config.Service{}).Values, values.Key, value)
+	return found
+}
+
+// takesRevision is false for an administrator's copy of the chart that mounts the inputs itself.
+func (v Values) takesRevision() bool { return v.chartTakes("revision") }
 
 // ReferencedKinds implements values.Source.
 func (v Values) ReferencedKinds() []schema.GroupVersionKind { return ReferencedKinds }
@@ -184,11 +187,9 @@ func (v Values) clusterValues(
 		return nil, err
 	}
 	if len(v.config.MonitorDefaults()) > 0 {
-		foreign, err := v.environment().foreignCRDs(ctx)
-		if err != nil {
+		if err := v.environment().addForeignCRD(ctx, monitor); err != nil {
 			return nil, err
 		}
-		monitor["foreignCRD"] = slices.Contains(foreign, crds.Monitors)
 	}
 	isBudgeted, err := budgeted(ctx, svc, cluster)
 	if err != nil {
@@ -199,6 +200,9 @@ func (v Values) clusterValues(
 		"stopped":     svc.Annotations[datapower.StopAnnotation] == "true",
 		"heldVersion": v.heldVersion(svc),
 		"budgeted":    isBudgeted,
+	}
+	if v.chartTakes("surge") {
+		out["surge"] = rolloutstate.UsesSurge(&svc.Spec) && monitor["peering"] != true
 	}
 	if gate := svc.Spec.RolloutGate; gate != nil && len(gate.Requests) > 0 && v.config.OperatorNamespace != "" {
 		out["namespace"] = v.config.OperatorNamespace

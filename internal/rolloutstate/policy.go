@@ -44,7 +44,7 @@ func PolicyOf(service *v1beta3.DataPowerService, operated bool) Policy {
 	if Manual(service) {
 		return Policy{Manual: true, Partition: ptr.Deref(service.Spec.UpdateStrategy.Partition, 0)}
 	}
-	policy := Policy{Surge: AsksForSurge(&service.Spec) && len(SurgeConflicts(&service.Spec)) == 0}
+	policy := Policy{Surge: UsesSurge(&service.Spec)}
 	if service.Spec.RolloutGate != nil {
 		gate := *service.Spec.RolloutGate
 		policy.Requests, gate.Requests = RequestsDigest(gate.Requests), nil

@@ -21,6 +21,11 @@ func AsksForSurge(spec *v1beta3.DataPowerServiceSpec) bool {
 	return spec.UpdateStrategy != nil && ptr.Deref(spec.UpdateStrategy.MaxSurge, 0) > 0
 }
 
+// UsesSurge reports whether a spec asks for an extra pod and allows it.
+func UsesSurge(spec *v1beta3.DataPowerServiceSpec) bool {
+	return AsksForSurge(spec) && len(SurgeConflicts(spec)) == 0
+}
+
 // SurgeConflicts names the settings of a spec that make an extra pod unsafe, each with its reason.
 func SurgeConflicts(spec *v1beta3.DataPowerServiceSpec) (conflicts []string) {
 	isPersistent := func(s v1beta3.Storage) bool { return s.Type == v1beta3.StorageTypePersistent }

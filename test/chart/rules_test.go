@@ -101,6 +101,8 @@ func TestTheChartAndTheOperatorAgreeOnWhoReplacesThePods(t *testing.T) {
 		peering        = "peering: [{name: a, domain: default}]\n"
 		gate           = "rolloutGate: {}\n"
 		manual         = "updateStrategy: {mode: manual, partition: 1}"
+		autoscaled     = "podAutoScaling: {method: HPA, hpa: {maxReplicas: 3}}"
+		surge          = "updateStrategy: {mode: automatic, maxSurge: 1}"
 	)
 	bySidecar := map[string]any{"type": "OnDelete"}
 	byKubernetes := func(partition int64) map[string]any {
@@ -124,6 +126,8 @@ func TestTheChartAndTheOperatorAgreeOnWhoReplacesThePods(t *testing.T) {
 		"a gate":                          {"", gate, false, bySidecar},
 		"a gate in the chart values":      {gate, "", false, bySidecar},
 		"a gate and manual updates":       {"", gate + manual, false, byKubernetes(1)},
+		"an extra pod":                    {surge, "", false, bySidecar},
+		"an extra pod and an autoscaler":  {surge, autoscaled, false, byKubernetes(0)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cr, configuration := resourceWith(t, c.spec), configWith(t, c.chartValues)
@@ -133,7 +137,7 @@ func TestTheChartAndTheOperatorAgreeOnWhoReplacesThePods(t *testing.T) {
 
 			alone := values(t, minimal, c.chartValues, c.spec)
 			withOperator := maps.Clone(alone)
-			withOperator["operator"] = map[string]any{"monitor": added["monitor"]}
+			withOperator["operator"] = map[string]any{"monitor": added["monitor"], "surge": added["surge"]}
 			for _, m := range []*manifest{render(t, alone), render(t, withOperator)} {
 				assert.Equal(t, c.monitored, m.at("DataPowerMonitor|spec|monitorGatewayPeering") == true)
 				assert.Equal(t, c.strategy, m.at("StatefulSet|spec|updateStrategy"))
@@ -149,6 +153,20 @@ func TestTheChartAndTheOperatorAgreeOnWhoReplacesThePods(t *testing.T) {
 			}
 			assert.Equal(t, policy, rolloutstate.PolicyOf(service, onDelete), "the helm-operator passes the strategy")
 		})
+	}
+}
+
+func TestAChartValueForAnExtraPodHasNoEffectOnAServiceThatDoesNotAllowIt(t *testing.T) {
+	const surge, peering = "updateStrategy: {mode: automatic, maxSurge: 1}", "peering: [{name: a, domain: default}]"
+	added, err := datapowerservice.NewValues(configWith(t, surge)).
+		WithoutInputs(t.Context(), resourceWith(t, peering), anyInputs{})
+	require.NoError(t, err)
+	assert.Equal(t, false, added["surge"])
+	for _, given := range []string{
+		peering + "\noperator: {monitor: {external: true, peering: false}}", "operator: {surge: false}",
+	} {
+		m := render(t, values(t, minimal, surge, given))
+		assert.Equal(t, "RollingUpdate", m.at("StatefulSet|spec|updateStrategy|type"), given)
 	}
 }
 

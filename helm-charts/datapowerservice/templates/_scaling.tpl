@@ -88,11 +88,17 @@ maximum is not scaled. The user's maximum is for the limit, which the autoscaler
 {{- toJson $bounds -}}
 {{- end -}}
 
-{{/* "true" when the operator starts an extra pod during an update, else "". Volumes and an HPA rule that out. */}}
+{{/*
+"true" when the operator starts an extra pod during an update, else "". The operator decides that. Without its value,
+volumes, peering and an HPA rule the extra pod out.
+*/}}
 {{- define "datapowerservice.surge" -}}
-{{- $surge := and (gt (int64 (.Values.updateStrategy).maxSurge) 0) (ne (include "datapowerservice.autoscaling" .) "HPA") -}}
+{{- $surge := (.Values.operator).surge -}}
+{{- if not (kindIs "bool" $surge) -}}
+{{- $surge = and (gt (int64 (.Values.updateStrategy).maxSurge) 0) (not .Values.peering) (ne (include "datapowerservice.autoscaling" .) "HPA") -}}
 {{- range .Values.storage -}}
 {{- $surge = and $surge (ne .type "persistent") -}}
+{{- end -}}
 {{- end -}}
 {{- if $surge }}true{{ end -}}
 {{- end -}}

@@ -1,0 +1,40 @@
+# The fields that Go changes after the chart has rendered them. The chart's README is generated from this table, and
+# TestTheOperatorChangesOnlyTheListedFieldsAfterRendering fails if an applied object differs in any other field.
+- kinds: [StatefulSet]
+  fields: [spec.template]
+  cause: A rollout keeps or restores the template of the stable revision, for example after a rejection.
+- kinds: [StatefulSet]
+  fields: [spec.updateStrategy]
+  cause: The stage of a rollout decides which revision Kubernetes creates pods from.
+- kinds: [StatefulSet]
+  fields: [spec.replicas]
+  cause: An extra pod runs, or a new StatefulSet takes the pods of an autoscaled predecessor over.
+- kinds: [StatefulSet]
+  fields: [metadata.annotations.datapower.ibm.com/rollout-plan]
+  cause: The sidecar reads the plan of the rollout there.
+- kinds: [StatefulSet]
+  fields: [spec.revisionHistoryLimit, spec.volumeClaimTemplates]
+  cause: An existing StatefulSet keeps its value, because Kubernetes refuses a change.
+- kinds: [Service]
+  fields: [spec.selector]
+  cause: Clients reach only one revision while no port fits all revisions in use.
+- kinds: [Service]
+  fields: [spec.ports]
+  cause: An entry of `expose` waits for gateways that listen on its port. Its node port is reserved meanwhile.
+- kinds: [Ingress, HTTPRoute, TLSRoute]
+  fields: [spec, metadata.annotations]
+  cause: While an entry of `expose` waits, the chart is rendered again with the entries that are in effect.
+- kinds: [NetworkPolicy]
+  fields: [spec.ingress]
+  cause: The ports of all revisions in use are admitted.
+- kinds: [PodDisruptionBudget]
+  fields: [spec.minAvailable, spec.maxUnavailable]
+  cause: A fixed number of pods must stay, so that a missing extra pod does not use up the budget.
+- kinds: [ServiceAccount]
+  fields: [imagePullSecrets]
+  cause: Pods of an earlier revision need their pull Secrets. If they run as root, the RoleBinding stays too.
+- fields:
+    - metadata.ownerReferences
+    - metadata.labels.helm.sdk.operatorframework.io/owner-uid
+    - metadata.annotations.helm.sh/resource-policy
+  cause: The object belongs to the service, and Helm must not delete it.
