@@ -631,7 +631,8 @@ operator:
   # -- True if a PodDisruptionBudget of another owner selects the pods. The chart then renders none, because Kubernetes
   # evicts no pod with two.
   budgeted: false
-  # -- (bool) True if the operator starts an extra pod during an update. When absent, the chart decides from the spec.
+  # -- (bool) True if the spec asks for an extra pod, and the spec and the monitor allow it. When absent, the chart
+  # decides from the spec.
   surge: null
   # -- (string) Namespace of the operator. The NetworkPolicy admits `rolloutGate.requests` only from this namespace.
   # When absent, it admits them from the operator's pods in any namespace.

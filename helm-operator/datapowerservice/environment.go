@@ -25,11 +25,12 @@ type environment interface {
 	leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([]string, error)
 	// addForeignCRD adds the value operator.monitor.foreignCRD if it is known.
 	addForeignCRD(ctx context.Context, monitor map[string]any) error
-	// claimsAreLegacy reports whether the PersistentVolumeClaims of a service were written by user 101.
+	// claimsAreLegacy reports whether the PersistentVolumeClaims of a service were written by user 101. The operator
+	// also labels such claims.
 	claimsAreLegacy(ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster) (bool, error)
 	// refresh reads an object again if it came from a cache.
 	refresh(ctx context.Context, object client.Object) error
-	// wake returns the services for which the change of a ConfigMap has freed a place.
+	// wake returns the waiting services that may begin their site change after the change of a ConfigMap.
 	wake(before, after client.Object) []reconcile.Request
 }
 

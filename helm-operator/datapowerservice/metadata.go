@@ -174,7 +174,7 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 	case revision.ConfigMap:
 		isRecord := name == rolloutstate.RecordName(cr.GetName())
 		return metav1.IsControlledBy(object, cr) &&
-			(isRecord || store.Has(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
+			(isRecord || store.Keeps(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
 	case revision.Secret:
 		owner, isRelease := objectLabels[apply.OwnerUIDLabel], objectLabels["owner"] == "helm"
 		// A generated Secret that has outlived an earlier service of the same name has the UID of that service.

@@ -31,28 +31,29 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
-// operator hands the result of the assembly to the store and to the stager. The reconciler calls assemble through
-// [Values.Values], then Stage, Write and Prune, and Finish at the end of each reconcile.
+// operator passes the assembled revision to [store.Store] and to [rollouts.Stager]. The reconciler reaches assemble
+// through [Values.Values]. A deployment then calls Stage and Write. Prune follows, and Finish ends each reconcile.
 //
 // operator implements [values.Store], [values.Restorer], [values.EventSource] and [values.Rollout].
 type operator struct {
 	*rollouts.Stager
+	labeler
 	store    *store.Store
-	labeler  labeler
 	reporter *status.Reporter
 	lanes    *lanes.Lanes
-	services memory.Map[serviceState]
+	states   memory.Map[serviceState]
 }
 
 // serviceState carries the assembly of a service from one hook to the next.
 type serviceState struct {
+	// cache outlives the reconcile. Its last assembly may be one that was refused.
 	cache assembly.Cache
 	// desired is set during a reconcile whose inputs are usable. ticket has the lane that this reconcile occupies.
 	desired assembly.Revision
 	ticket  lanes.Ticket
 }
 
-// inOperator returns Values that store the revisions that they name.
+// inOperator creates the operator, and returns Values that assemble through it.
 func (v Values) inOperator(reporter *status.Reporter, writer client.Writer) Values {
 	cached, live := reporter.Cached, reporter.Live
 	o := &operator{reporter: reporter, lanes: lanes.New(clock.RealClock{})}
@@ -62,12 +63,12 @@ func (v Values) inOperator(reporter *status.Reporter, writer client.Writer) Valu
 		Site: datapower.ShortHash(fmt.Sprint(fieldclass.PodFields(v.config.Values))),
 	}
 	o.labeler = labeler{config: v.config, cached: cached, live: live, writer: writer, record: o.Record}
-	o.store = &store.Store{Cached: cached, Live: live, Writer: writer, AddMetadata: o.labeler.AddMetadata}
+	o.store = &store.Store{Cached: cached, Live: live, Writer: writer, AddMetadata: o.AddMetadata}
 	return v
 }
 
 func (o *operator) assemble(ctx context.Context, in assembly.Inputs) (assembly.Result, error) {
-	state, record := o.services.Get(in.Service), o.Record(in.Service)
+	state, record := o.states.Get(in.Service), o.Record(in.Service)
 	in.Enter = func(class lanes.Class) (lanes.Class, error) {
 		err := o.lanes.Enter(&state.ticket, in.Service.Namespace, class)
 		return state.ticket.Class(), err
@@ -93,12 +94,12 @@ func (o *operator) assemble(ctx context.Context, in assembly.Inputs) (assembly.R
 func (o *operator) Stage(
 	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, isRepair bool,
 ) ([]*unstructured.Unstructured, func(context.Context) error, error) {
-	return o.Stager.Stage(ctx, in, o.services.Get(in.Resource).cache.Last, rendered, isRepair)
+	return o.Stager.Stage(ctx, in, o.states.Get(in.Resource).cache.Last, rendered, isRepair)
 }
 
 func (o *operator) forStore(cr *unstructured.Unstructured, exists values.ExistenceCheck) store.Service {
 	return store.Service{
-		Resource: cr, Desired: o.services.Get(cr).desired, Record: o.Record(cr), AwaitsKey: o.AwaitsKey(cr),
+		Resource: cr, Desired: o.states.Get(cr).desired, Record: o.Record(cr), AwaitsKey: o.AwaitsKey(cr),
 		Exists: exists,
 	}
 }
@@ -120,13 +121,13 @@ func (o *operator) Restore(
 }
 
 func (o *operator) Has(cr metav1.Object, object *metav1.PartialObjectMetadata) bool {
-	return store.Has(cr.GetName(), revision.Ref{Kind: object.Kind, Name: object.Name})
+	return store.Keeps(cr.GetName(), revision.Ref{Kind: object.Kind, Name: object.Name})
 }
 
 func (o *operator) TakeEvents(cr metav1.Object) []values.Event { return o.store.TakeEvents(cr) }
 
 func (o *operator) Finish(cr metav1.Object) []string {
-	state := o.services.Get(cr)
+	state := o.states.Get(cr)
 	state.desired = assembly.Revision{}
 	o.lanes.Leave(&state.ticket)
 	var needs support.Needs
@@ -137,7 +138,7 @@ func (o *operator) Finish(cr metav1.Object) []string {
 }
 
 func (o *operator) Forget(name types.NamespacedName) {
-	o.services.Forget(name)
+	o.states.Forget(name)
 	o.store.Forget(name)
 	o.Stager.Forget(name)
 }

@@ -36,19 +36,15 @@ func (s services) IsLicensed(spec *v1beta3.DataPowerServiceSpec) bool {
 	return len(licenses) == 0 || slices.Contains(licenses, spec.License.License)
 }
 
-// Checkpoint asks for a write of its own only once after an upgrade of the operator. Otherwise each annotation on a
-// shared Secret would cause a write for every service.
+// Checkpoint returns nil unless the record is written anyway, or another executable has written the stored checkpoint.
+// Otherwise each annotation on a shared Secret would cause a write for every service.
 func (s services) Checkpoint(cr metav1.Object, stored json.RawMessage, recordChanges bool) json.RawMessage {
 	if !recordChanges && store.IsOfThisProgram(stored) {
 		return nil
 	}
-	return s.store.Checkpoint(cr, s.services.Get(cr).cache.Last)
+	return s.store.Checkpoint(cr, s.states.Get(cr).cache.Last)
 }
 
 func (s services) SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
 	return SealKey(ctx, cr, cluster)
-}
-
-func (s services) AddMetadata(cr *unstructured.Unstructured, object metav1.Object) error {
-	return s.labeler.AddMetadata(cr, object)
 }

@@ -5,7 +5,8 @@
 //  2. The package store writes the objects of the revision.
 //  3. The package rollouts records the revision, and changes the rendered objects for the stage of the rollout.
 //
-// operator.go hands each result on. edits.yaml lists the fields that the third step changes.
+// operator.go passes each result on. In time, a deployment stages and checks the objects first. It then stores the
+// revision, saves the record, and writes the StatefulSet. edits.yaml lists the fields that staging changes.
 package datapowerservice
 
 import (
@@ -39,7 +40,7 @@ type Values struct {
 	config    *config.Service
 	catalogue config.Catalogue
 	settings  func() (gatewayconfig.Settings, error)
-	// operator is nil in a preview. Only [Values.environment] and the deprecated methods read it.
+	// operator is nil in a preview. Methods reach it through [Values.environment].
 	operator *operator
 }
 
@@ -49,7 +50,7 @@ var (
 	_ values.Watcher      = Values{}
 )
 
-// NewValues returns the source of values. It names a revision without storing it: see [NewHooks].
+// NewValues returns the source of values for a preview, which stores nothing. The operator uses [NewHooks].
 func NewValues(service *config.Service) Values {
 	v := Values{config: service, catalogue: *service.Catalogue}
 	v.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) {

@@ -89,7 +89,7 @@ maximum is not scaled. The user's maximum is for the limit, which the autoscaler
 {{- end -}}
 
 {{/*
-"true" when the operator starts an extra pod during an update, else "". The operator decides that. Without its value,
+"true" when an update may start an extra pod, else "". The operator decides that. Without its value,
 volumes, peering and an HPA rule the extra pod out.
 */}}
 {{- define "datapowerservice.surge" -}}

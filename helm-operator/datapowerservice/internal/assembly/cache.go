@@ -37,10 +37,10 @@ type Cache struct {
 
 	// content is the digest of the content that Last was made from. It is empty if Last is from a checkpoint.
 	content string
-	// unread is the lane that was busy when the inputs were last read. work is the lane that their assembly needs. The
-	// next attempt asks for these lanes first, so that it does not repeat work before it is refused again.
-	unread neededLane[int64]
-	work   neededLane[string]
+	// readLane is the lane that was busy when the inputs were last read. buildLane is the lane that their assembly
+	// needs. The next attempt asks for these lanes first, so that it does not repeat work before it is refused again.
+	readLane  neededLane[int64]
+	buildLane neededLane[string]
 	// contents describes the inputs as they were last read.
 	// The reader returns the same pointer again while an object is unchanged.
 	contents map[values.Reference]*values.Content
@@ -81,7 +81,7 @@ func (c *Cache) Assemble(ctx context.Context, in Inputs, versions string) (_ Rev
 
 // update reads the inputs. It assembles them, and returns objects, only if their content has changed.
 func (c *Cache) update(ctx context.Context, in Inputs) ([]revision.Object, error) {
-	in, err := c.readInputs(ctx, in)
+	in, err := c.describeInputs(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (c *Cache) update(ctx context.Context, in Inputs) ([]revision.Object, error
 
 // rebuild returns the objects of the last assembly.
 func (c *Cache) rebuild(ctx context.Context, in Inputs) ([]revision.Object, error) {
-	in, err := c.readInputs(ctx, in)
+	in, err := c.describeInputs(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -113,8 +113,8 @@ func (c *Cache) rebuild(ctx context.Context, in Inputs) ([]revision.Object, erro
 	return objects, err
 }
 
-// readInputs returns in with its contents and their digests.
-func (c *Cache) readInputs(ctx context.Context, in Inputs) (_ Inputs, err error) {
+// describeInputs returns in with its contents and their digests.
+func (c *Cache) describeInputs(ctx context.Context, in Inputs) (_ Inputs, err error) {
 	if in.contents, err = c.contentsOf(ctx, in); err != nil {
 		return in, err
 	}
@@ -131,7 +131,7 @@ func (c *Cache) readInputs(ctx context.Context, in Inputs) (_ Inputs, err error)
 // build reads the inputs and assembles them. Small inputs can need much work, for example an archive of zeros. So an
 // assembly that exceeds the share of its class starts again in the next lane.
 func (c *Cache) build(ctx context.Context, in Inputs) (Result, []revision.Object, error) {
-	class, err := in.Enter(max(lanes.ClassOf(in.size()), c.work.classFor(in.contentDigest)))
+	class, err := in.Enter(max(lanes.ClassOf(in.size()), c.buildLane.classFor(in.contentDigest)))
 	if err != nil {
 		return Result{}, nil, err
 	}
@@ -149,7 +149,7 @@ func (c *Cache) build(ctx context.Context, in Inputs) (Result, []revision.Object
 			return result, objects, err
 		}
 		class++ // The share of the last class is the whole, which cannot be exceeded.
-		c.work = neededLane[string]{in.contentDigest, class}
+		c.buildLane = neededLane[string]{in.contentDigest, class}
 		if _, err := in.Enter(class); err != nil {
 			return Result{}, nil, err
 		}

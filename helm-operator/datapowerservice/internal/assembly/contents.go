@@ -64,10 +64,10 @@ func (c *Cache) readContents(
 	ctx context.Context, in Inputs, refs []v1beta3.Reference,
 ) (map[values.Reference]values.Content, error) {
 	svc := in.Service
-	if _, err := in.Enter(c.unread.classFor(svc.Generation)); err != nil {
+	if _, err := in.Enter(c.readLane.classFor(svc.Generation)); err != nil {
 		return nil, err
 	}
-	c.unread = neededLane[int64]{}
+	c.readLane = neededLane[int64]{}
 	contents, known := map[values.Reference]values.Content{}, c.contents
 	c.contents = map[values.Reference]*values.Content{}
 	var total, read revision.InputSize
@@ -96,7 +96,7 @@ func (c *Cache) readContents(
 			break // Each missing object costs a request in every reconcile.
 		}
 		if _, err := in.Enter(lanes.ClassOf(read)); err != nil {
-			c.unread = neededLane[int64]{svc.Generation, lanes.ClassOf(read)}
+			c.readLane = neededLane[int64]{svc.Generation, lanes.ClassOf(read)}
 			return nil, err
 		}
 	}

@@ -30,7 +30,7 @@ type Inputs struct {
 	// Enter admits inputs of a class, or returns [values.ErrBusy]. It returns the largest class that is admitted.
 	Enter func(lanes.Class) (lanes.Class, error)
 
-	// [Cache.readInputs] sets the following fields.
+	// [Cache.describeInputs] sets the following fields.
 	contents map[values.Reference]values.Content
 	// contentDigest changes whenever the revision may change. versionsDigest also changes with the inputs' metadata.
 	contentDigest, versionsDigest string

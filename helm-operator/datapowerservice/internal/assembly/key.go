@@ -14,8 +14,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
-// HashKeyOf returns the generated Secret with the key for the hashes of a service. It belongs to the service: with a key of
-// the operator's own, a new installation of the operator would restart all gateways.
+// HashKeyOf returns the generated Secret with the key for the hashes of a service. It belongs to the service: with a
+// key of the operator's own, a new installation of the operator would restart all gateways.
 func HashKeyOf(service string) values.GeneratedSecret {
 	return values.GeneratedSecret{Name: service + "-hash-key", Key: "key"}
 }
@@ -30,8 +30,8 @@ func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (str
 	return content.Hash, nil
 }
 
-// keyed hides contents. Pods carry the hashes as annotations, and a user who may read pods but no Secrets must not see that
-// two services share a password, or test passwords until one fits.
+// keyed hides contents. Pods carry the hashes as annotations, and a user who may read pods but no Secrets must not see
+// that two services share a password, or test passwords until one fits.
 func keyed(key, hash string) string {
 	sum := hmac.New(sha256.New, []byte(key))
 	sum.Write([]byte(hash))

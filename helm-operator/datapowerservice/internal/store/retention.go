@@ -170,7 +170,7 @@ func (w revisionWriter) hasExactlyTheRecorded(l workload, stored storedObjects) 
 			return false
 		}
 	}
-	isLost := func(ref revision.Ref) bool { return stored[ref] == nil && Has(w.owner.Name, ref) }
+	isLost := func(ref revision.Ref) bool { return stored[ref] == nil && Keeps(w.owner.Name, ref) }
 	areKnown := unknown.Len() == 0 || l.revisions().Len() == 1
 	return w.state.isWritten && areKnown && !slices.ContainsFunc(needed.UnsortedList(), isLost)
 }
@@ -219,7 +219,7 @@ func (w revisionWriter) prune(ctx context.Context, live workload, stored storedO
 		return !desired.Has(ref) && !needed.Has(ref)
 	})
 	w.state.lost = slices.DeleteFunc(needed.UnsortedList(), func(ref revision.Ref) bool {
-		return desired.Has(ref) || stored[ref] != nil || !Has(w.owner.Name, ref)
+		return desired.Has(ref) || stored[ref] != nil || !Keeps(w.owner.Name, ref)
 	})
 	return nil
 }
@@ -268,7 +268,7 @@ func (w revisionWriter) stored(ctx context.Context) (storedObjects, error) {
 			return nil, fmt.Errorf("list %s: %w", kind, err)
 		}
 		for _, m := range list.Items {
-			if ref := (revision.Ref{Kind: kind, Name: m.Name}); Has(w.owner.Name, ref) {
+			if ref := (revision.Ref{Kind: kind, Name: m.Name}); Keeps(w.owner.Name, ref) {
 				m.TypeMeta = metadataOf(kind).TypeMeta
 				stored[ref] = &m
 			}

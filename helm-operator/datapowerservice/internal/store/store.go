@@ -51,9 +51,9 @@ type serviceState struct {
 	isWritten bool
 	// verified has the UIDs of the objects whose content is known to be ours. They are immutable.
 	verified map[revision.Ref]types.UID
-	// pruned describes the cluster at the last pruning.
+	// pruned is a digest of what the last pruning saw.
 	pruned [sha256.Size]byte
-	// lost are the objects that were needed and absent then.
+	// lost are the needed objects that the last pruning did not find.
 	lost []revision.Ref
 	// events have not been recorded yet.
 	events []values.Event
@@ -92,9 +92,11 @@ func lossWarnings(lost []revision.Ref) []string {
 		strings.Join(text.First(names, assembly.MaxFindings), ", "))}
 }
 
-// Has reports whether an object of a service belongs to the store.
-func Has(service string, ref revision.Ref) bool {
-	return isLegacy(service, ref) || (ref.Kind == revision.Secret || ref.Kind == revision.ConfigMap) && revision.IsName(service, ref.Name)
+// Keeps reports whether an object of a service has the kind and the name of a stored object.
+func Keeps(service string, ref revision.Ref) bool {
+	isOfKind := ref.Kind == revision.Secret || ref.Kind == revision.ConfigMap
+	isOfRevision := isOfKind && revision.IsName(service, ref.Name)
+	return isOfRevision || isLegacy(service, ref)
 }
 
 // isLegacy reports whether pods without a revision start from the object. It stays as it is until they are replaced.

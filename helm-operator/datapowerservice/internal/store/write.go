@@ -147,7 +147,8 @@ func (w revisionWriter) claim(ctx context.Context, ref revision.Ref, live *metav
 		}
 		patch := client.MergeFromWithOptions(live.DeepCopy(), client.MergeFromWithOptimisticLock{})
 		live.Labels = labels.Merge(live.Labels, w.labels())
-		others := slices.DeleteFunc(live.OwnerReferences, func(r metav1.OwnerReference) bool { return r.UID == w.owner.UID })
+		isOwner := func(r metav1.OwnerReference) bool { return r.UID == w.owner.UID }
+		others := slices.DeleteFunc(live.OwnerReferences, isOwner)
 		live.SetOwnerReferences(append(others, w.owner.Reference()))
 		if err := w.Writer.Patch(ctx, live, patch, client.FieldOwner(apply.FieldManager)); err != nil {
 			return err
@@ -174,6 +175,6 @@ func (w revisionWriter) read(
 		err = w.Live.Get(ctx, w.key(ref.Name), configMap)
 		m.ObjectMeta, object.Data, isImmutable = configMap.ObjectMeta, revision.DataOf(configMap), configMap.Immutable
 	}
-	seal := packer.Seal(object)
-	return m, ptr.Deref(isImmutable, false) && hmac.Equal([]byte(seal), []byte(m.Annotations[revision.SealAnnotation])), err
+	hasSeal := hmac.Equal([]byte(packer.Seal(object)), []byte(m.Annotations[revision.SealAnnotation]))
+	return m, ptr.Deref(isImmutable, false) && hasSeal, err
 }
