@@ -87,20 +87,19 @@ func TestTheOperatorChangesOnlyTheListedFieldsAfterRendering(t *testing.T) {
 			return isOfKind && slices.ContainsFunc(row.Fields, covers)
 		})
 	}
-	s := start(t, "edits", slowGate, surging, "replicas: 2", "imagePullSecrets: [old]",
-		"networkPolicy: {mode: Restricted}", "expose: {ports: [{name: web, port: 80, targetPort: 8080}]}")
+	s := start(t, "edits", slowGate, surging, "replicas: 2",
+		"expose: {ports: [{name: web, port: 80, targetPort: 8080}]}")
 	s.promotes(s.desired())
 	changed := s.edits()
 
 	// The gate holds the canary, so both revisions stay in use.
 	s.edit("shop", "a.cfg", config.WebService("web", 8008)+missingFile)
-	s.change("dp/gw", `{"spec":{"imagePullSecrets":["new"],
-		"expose":{"ports":[{"name":"web","port":80,"targetPort":8008}]}}}`)
+	s.Patch("dp/gw", `{"spec":{"expose":{"ports":[{"name":"web","port":80,"targetPort":8008}]}}}`)
 	s.There("pod/gw-2")
 	changed = append(changed, s.edits()...)
 
 	for _, edit := range []string{
-		"StatefulSet.spec.replicas", "Service.spec.ports.0.targetPort", "ServiceAccount.imagePullSecrets",
+		"StatefulSet.spec.replicas", "Service.spec.ports.0.targetPort", "StatefulSet.spec.updateStrategy.type",
 		"PodDisruptionBudget.spec.minAvailable",
 	} {
 		assert.Contains(t, changed, edit, "the test must cause this edit")
