@@ -49,22 +49,31 @@ func (o *operator) leftovers(ctx context.Context, svc *v1beta3.DataPowerService)
 		if !isOurs {
 			continue
 		}
-		// The cache has no pod template. So it shows only that an update is under way.
-		for _, from := range []client.Reader{o.Cached, o.Live} {
-			set := &appsv1.StatefulSet{}
-			if err := from.Get(ctx, client.ObjectKeyFromObject(svc), set); client.IgnoreNotFound(err) != nil {
-				return nil, fmt.Errorf("read the StatefulSet: %w", err)
-			}
-			if isUpdating(set) || slices.Contains(neededBy(&set.Spec.Template), ref) {
-				kinds = append(kinds, ref.Kind)
-				break
-			}
+		if isNeeded, err := o.setMayNeed(ctx, svc, ref); err != nil {
+			return nil, err
+		} else if isNeeded {
+			kinds = append(kinds, ref.Kind)
 		}
 	}
 	if len(svc.Spec.Peering) == 0 && o.stableHasPeering(svc) {
 		kinds = append(kinds, MonitorKind.Kind)
 	}
 	return kinds, nil
+}
+
+// setMayNeed reports whether the StatefulSet may still create a pod that needs an object.
+func (o *operator) setMayNeed(ctx context.Context, svc *v1beta3.DataPowerService, ref revision.Ref) (bool, error) {
+	// The cache has no pod template. So it shows only that an update is under way.
+	for _, from := range []client.Reader{o.Cached, o.Live} {
+		set := &appsv1.StatefulSet{}
+		if err := from.Get(ctx, client.ObjectKeyFromObject(svc), set); client.IgnoreNotFound(err) != nil {
+			return false, fmt.Errorf("read the StatefulSet: %w", err)
+		}
+		if isUpdating(set) || slices.Contains(neededBy(&set.Spec.Template), ref) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // stableHasPeering reports whether the default monitor must go on healing the peering of the stable revision.

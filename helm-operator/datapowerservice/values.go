@@ -91,7 +91,7 @@ func (v Values) References(cr *unstructured.Unstructured) ([]values.Reference, e
 		refs = append(refs, assembly.Reference("Secret", g.Name))
 	}
 	for _, port := range ptr.Deref(svc.Spec.Expose, v1beta3.Expose{}).Ports {
-		if port.Ingress != nil && port.Ingress.TLSSecret != "" { // no input of the pods, but the status warns while it is missing
+		if port.Ingress != nil && port.Ingress.TLSSecret != "" { // The status warns while this Secret is missing.
 			refs = append(refs, assembly.Reference("Secret", port.Ingress.TLSSecret))
 		}
 	}
@@ -131,14 +131,17 @@ func (v Values) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecr
 	}
 	var out []values.GeneratedSecret
 	for _, g := range v1beta3.GeneratedSecrets(svc) {
-		out = append(out, values.GeneratedSecret{Name: g.Name, Key: g.Key, Certificate: g.Key == corev1.TLSPrivateKeyKey})
+		isCertificate := g.Key == corev1.TLSPrivateKeyKey
+		out = append(out, values.GeneratedSecret{Name: g.Name, Key: g.Key, Certificate: isCertificate})
 	}
 	return out, nil
 }
 
 // Values implements [values.Source]. A missing reference blocks the release. Without the referenced object, a rolling
 // update would replace running gateways by pods that cannot start.
-func (v Values) Values(ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster) (map[string]any, error) {
+func (v Values) Values(
+	ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster,
+) (map[string]any, error) {
 	svc, err := v.decode(cr)
 	if err != nil {
 		return nil, err
@@ -244,8 +247,8 @@ func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (str
 	return assembly.SealKey(ctx, cr, cluster)
 }
 
-// heldVersion returns the version that a service keeps because it does not name the licence of the next one, else "". An
-// image of the user's own is the user's choice.
+// heldVersion returns the version that a service keeps because it does not name the licence of the next one, else "".
+// An image of the user's own is the user's choice.
 func (v Values) heldVersion(svc *v1beta3.DataPowerService) string {
 	running := ptr.Deref(svc.Status.Versions, v1beta3.Versions{}).Reconciled
 	if svc.Spec.Image == "" && v.catalogue.HoldsBack(running, svc.Spec.Version, svc.Spec.License.License) {

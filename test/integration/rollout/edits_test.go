@@ -31,12 +31,7 @@ func changedFields(path string, rendered, live any, owned map[string]any) (chang
 			inner, _ := owned["f:"+name].(map[string]any)
 			changed = append(changed, changedFields(path+"."+name, value, live[name], inner)...)
 		}
-		isAtomic := owned != nil && len(owned) == 0
-		for name := range live {
-			if isOurs := isAtomic || owned["f:"+name] != nil; isOurs && fields[name] == nil {
-				changed = append(changed, path+"."+name)
-			}
-		}
+		changed = append(changed, addedFields(path, fields, live, owned)...)
 	case []any:
 		items, _ := rendered.([]any)
 		if len(items) != len(live) {
@@ -49,6 +44,17 @@ func changedFields(path string, rendered, live any, owned map[string]any) (chang
 		isOmitted := live == nil && slices.Contains([]string{"map[]", "[]", "", "0", "false"}, fmt.Sprint(rendered))
 		if fmt.Sprint(rendered) != fmt.Sprint(live) && !isOmitted {
 			return []string{path}
+		}
+	}
+	return changed
+}
+
+// addedFields returns the fields of a map that the operator owns, and that the chart has not rendered.
+func addedFields(path string, fields, live, owned map[string]any) (changed []string) {
+	isAtomic := owned != nil && len(owned) == 0
+	for name := range live {
+		if isOurs := isAtomic || owned["f:"+name] != nil; isOurs && fields[name] == nil {
+			changed = append(changed, path+"."+name)
 		}
 	}
 	return changed

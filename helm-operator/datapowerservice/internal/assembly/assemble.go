@@ -98,7 +98,8 @@ func assemble(
 	if len(problems) == 0 && len(result.Findings.Errors()) == 0 {
 		problems = lackingKeys(in)
 	}
-	if out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...)); len(out.problems) > 0 {
+	out.problems = firstFindings(append(withFields(result.Findings.Errors(), in.Spec), problems...))
+	if len(out.problems) > 0 {
 		return out, nil, nil
 	}
 	if out.Peerings, err = peeringsOf(ctx, in.Spec, result.Parts, string(packer.Key)); err != nil {
@@ -229,8 +230,8 @@ func projection(ref revision.Ref) corev1.VolumeProjection {
 	return corev1.VolumeProjection{ConfigMap: optional}
 }
 
-// copiesOf returns the data that the kubelet reads whenever a container starts, by their origin: the keys that env names,
-// and the files of the SNMP generator. An optional key that is absent stays absent for the life of the revision.
+// copiesOf returns the data that the kubelet reads whenever a container starts, by their origin: the keys that env
+// names, and the files of the SNMP generator. An absent optional key stays absent for the life of the revision.
 func copiesOf(in gatewayconfig.Input) (copies map[revision.Ref]map[string][]byte, problems []string) {
 	copies = map[revision.Ref]map[string][]byte{}
 	if name := revision.SNMPGeneratorConfig(in.Spec); name != "" {
@@ -244,15 +245,17 @@ func copiesOf(in gatewayconfig.Input) (copies map[revision.Ref]map[string][]byte
 			}
 			switch value, found := from[ref.Name][key]; {
 			case found && !isText(value):
-				problems = append(problems, fmt.Sprintf("%s %q, key %q: a variable must be UTF-8 without zero bytes; convert the value "+
-					"(spec.env[%d].valueFrom)", ref.Kind, ref.Name, key, i))
+				problems = append(problems, fmt.Sprintf("%s %q, key %q: a variable must be UTF-8 without zero bytes; "+
+					"convert the value (spec.env[%d].valueFrom)", ref.Kind, ref.Name, key, i))
 			case found && len(variable.Name)+len(value) > maxVariableBytes:
-				problems = append(problems, fmt.Sprintf("%s %q, key %q: Linux starts no program with a variable of 128 KiB or more; "+
-					"make it a file of dpApp.local or certs (spec.env[%d].valueFrom)", ref.Kind, ref.Name, key, i))
+				problems = append(problems, fmt.Sprintf("%s %q, key %q: Linux starts no program with a variable "+
+					"of 128 KiB or more; make it a file of dpApp.local or certs (spec.env[%d].valueFrom)",
+					ref.Kind, ref.Name, key, i))
 			case found:
 				copies[ref][key] = value
 			case !ptr.Deref(optional, false):
-				problems = append(problems, fmt.Sprintf("%s %q has no key %q (spec.env[%d].valueFrom)", ref.Kind, ref.Name, key, i))
+				problems = append(problems,
+					fmt.Sprintf("%s %q has no key %q (spec.env[%d].valueFrom)", ref.Kind, ref.Name, key, i))
 			}
 		}
 		if s := variable.From.SecretKeyRef; s != nil {
@@ -294,7 +297,8 @@ func isText(data []byte) bool { return utf8.Valid(data) && !slices.Contains(data
 func loginOf(users []v1beta3.User, passwords map[string]string) (revision.Credentials, bool) {
 	for _, privileged := range []bool{true, false} {
 		for _, user := range users {
-			if password := passwords[user.Name]; password != "" && privileged == (user.AccessLevel == v1beta3.AccessLevelPrivileged) {
+			password := passwords[user.Name]
+			if password != "" && privileged == (user.AccessLevel == v1beta3.AccessLevelPrivileged) {
 				return revision.Credentials{Username: user.Name, Password: password}, true
 			}
 		}

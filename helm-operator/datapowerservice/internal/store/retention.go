@@ -237,7 +237,9 @@ func (w revisionWriter) adopt(ctx context.Context, ref revision.Ref) error {
 }
 
 func (w revisionWriter) ofService() []client.ListOption {
-	return []client.ListOption{client.InNamespace(w.owner.Namespace), client.MatchingLabels{datapower.ServiceLabel: w.owner.Name}}
+	return []client.ListOption{
+		client.InNamespace(w.owner.Namespace), client.MatchingLabels{datapower.ServiceLabel: w.owner.Name},
+	}
 }
 
 // workload reads the StatefulSet before the pods. So a pod that it misses has a revision that the status names.
