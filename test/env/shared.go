@@ -4,6 +4,9 @@ package env
 
 import (
 	"context"
+	"fmt"
+	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -31,6 +34,8 @@ type sharing struct {
 	users int
 	// failed is true if the set-up or the cleanup of any shared cluster has failed.
 	failed bool
+	// errors are the messages of those failures.
+	errors []string
 }
 
 var (
@@ -46,6 +51,8 @@ func Main(m *testing.M) int {
 	code := m.Run()
 	current.stop()
 	if current.failed {
+		// A cluster may stop during a test that passes, and the output of such a test is not shown.
+		fmt.Fprintf(os.Stderr, "a shared cluster has failed:\n%s\n", strings.Join(current.errors, "\n"))
 		return max(code, 1)
 	}
 	return code
@@ -113,6 +120,7 @@ func (s *sharing) stop() {
 	if s.cluster != nil {
 		s.setup.end()
 		s.failed = s.failed || s.setup.failed
+		s.errors = append(s.errors, s.setup.errors...)
 		s.cluster, s.setup, s.env = nil, nil, nil
 	}
 }

@@ -19,6 +19,8 @@ type suite struct {
 	ctx      context.Context
 	cleanups []func()
 	failed   bool
+	// errors are the messages of the failures.
+	errors []string
 }
 
 // run calls a function in a goroutine of its own, which FailNow may end.
@@ -47,8 +49,13 @@ func (s *suite) Log(args ...any) {
 		_, _ = fmt.Fprintln(os.Stderr, args...)
 	}
 }
-func (s *suite) Logf(format string, args ...any)   { s.Log(fmt.Sprintf(format, args...)) }
-func (s *suite) Error(args ...any)                 { s.failed = true; s.Log(args...) }
+func (s *suite) Logf(format string, args ...any) { s.Log(fmt.Sprintf(format, args...)) }
+
+func (s *suite) Error(args ...any) {
+	s.failed, s.errors = true, append(s.errors, fmt.Sprint(args...))
+	s.Log(args...)
+}
+
 func (s *suite) Errorf(format string, args ...any) { s.Error(fmt.Sprintf(format, args...)) }
 func (s *suite) Fatal(args ...any)                 { s.Error(args...); s.FailNow() }
 func (s *suite) Fatalf(format string, args ...any) { s.Errorf(format, args...); s.FailNow() }
