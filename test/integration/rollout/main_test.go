@@ -116,8 +116,15 @@ func (s *service) statefulSet() *appsv1.StatefulSet {
 	return set
 }
 
-// desired returns the revision that the rollout is heading for. It is empty until Kubernetes has named it.
-func (s *service) desired() string {
+// desired returns the revision that the rollout is heading for. It waits until Kubernetes has named that revision,
+// which may happen after the service is Ready.
+func (s *service) desired() (name string) {
+	s.Helper()
+	s.Eventually("the desired revision has a name", func() bool { name = s.desiredIfNamed(); return name != "" })
+	return name
+}
+
+func (s *service) desiredIfNamed() string {
 	s.Helper()
 	set := s.statefulSet()
 	if plan := rolloutstate.PlanOf(set); plan.State != "" {
@@ -132,8 +139,7 @@ func (s *service) desired() string {
 // change patches an object and returns the revision that follows.
 func (s *service) change(object, patch string) string {
 	s.Helper()
-	var before, after string
-	s.Eventually("the desired revision has a name", func() bool { before = s.desired(); return before != "" })
+	before, after := s.desired(), ""
 	s.Patch(object, patch)
 	s.Eventually("the desired revision changes", func() bool {
 		after = s.desired()
