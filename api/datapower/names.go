@@ -71,6 +71,8 @@ const InspectAnnotation = "datapower.ibm.com/inspect"
 const (
 	// RevisionAnnotation has the number of the rollout: the newest has the highest.
 	RevisionAnnotation = "datapower.ibm.com/revision"
+	// CauseAnnotation says what has caused the rollout. The label [VersionLabel] has the version that it brings.
+	CauseAnnotation = "datapower.ibm.com/cause"
 	// ServiceSpecAnnotation has the spec of the DataPowerService that the rollout brings, as JSON of ServiceSpecVersion.
 	ServiceSpecAnnotation = "datapower.ibm.com/service-spec"
 )

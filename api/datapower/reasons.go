@@ -88,6 +88,8 @@ const (
 	ReasonInvalidAnnotation = "InvalidAnnotation"
 	// ReasonRolloutStepRefused says that the API server refused the next step of a rollout.
 	ReasonRolloutStepRefused = "RolloutStepRefused"
+	// ReasonChangeDetected names the cause of a change that replaces gateways.
+	ReasonChangeDetected = "ChangeDetected"
 	// ReasonReleaseNotRecorded says that helm list does not show the resource.
 	ReasonReleaseNotRecorded = "ReleaseNotRecorded"
 )

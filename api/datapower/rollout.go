@@ -18,7 +18,8 @@ const (
 	// PodConditionRolloutGate is the readiness gate of spec.rolloutGate.
 	PodConditionRolloutGate = "datapower.ibm.com/rollout-gate"
 	// PodConditionObjectsUp is False on a gateway that gets traffic although a change took some of its objects down, and
-	// Unknown on one that the rollout gate could not check.
+	// Unknown on one that the rollout gate could not check. The reason is PortClosed if an exposed port has no
+	// listener.
 	PodConditionObjectsUp = "datapower.ibm.com/objects-up"
 	// PodConditionObjectsHealthy is False on a ready gateway whose metrics show objects that are down with an error. A
 	// gateway that never had such objects lacks the condition.

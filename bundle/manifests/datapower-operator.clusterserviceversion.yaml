@@ -642,6 +642,32 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       statusDescriptors:
+      - description: Canary has the results of the rollout gate. It is absent if the
+          rollout gate has not checked the revision.
+        displayName: Canary
+        path: canary
+      - description: Checks are the check of the objects, followed by the requests
+          of spec.rolloutGate.
+        displayName: Checks
+        path: canary.checks
+      - description: Message says why the check has not passed.
+        displayName: Message
+        path: canary.checks[0].message
+      - description: Name is "objects", or "request" followed by the name of a request.
+        displayName: Name
+        path: canary.checks[0].name
+      - description: Result is Pending, Retrying, Passed, Failed or Skipped. A check
+          that is Retrying may still pass before the deadline. A check is Skipped
+          if the verdict came without its result.
+        displayName: Result
+        path: canary.checks[0].result
+      - description: Deadline is when the rollout gate rejects the change, unless
+          the canary makes progress.
+        displayName: Deadline
+        path: canary.deadline
+      - description: Pod is the name of the canary. It is empty after the verdict.
+        displayName: Pod
+        path: canary.pod
       - description: CompletionTimestamp is when the rollout was complete (RFC 3339).
         displayName: Completion Timestamp
         path: completionTimestamp
@@ -2649,6 +2675,48 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
+      - description: Canary has the results of the rollout gate. It is absent once
+          the rollout is complete.
+        displayName: Canary
+        path: canary
+      - description: Checks are the check of the objects, followed by the requests
+          of spec.rolloutGate.
+        displayName: Checks
+        path: canary.checks
+      - description: Message says why the check has not passed.
+        displayName: Message
+        path: canary.checks[0].message
+      - description: Name is "objects", or "request" followed by the name of a request.
+        displayName: Name
+        path: canary.checks[0].name
+      - description: Result is Pending, Retrying, Passed, Failed or Skipped. A check
+          that is Retrying may still pass before the deadline. A check is Skipped
+          if the verdict came without its result.
+        displayName: Result
+        path: canary.checks[0].result
+      - description: Deadline is when the rollout gate rejects the change, unless
+          the canary makes progress.
+        displayName: Deadline
+        path: canary.deadline
+      - description: Pod is the name of the canary. It is empty after the verdict.
+        displayName: Pod
+        path: canary.pod
+      - description: Change describes the newest change that replaces gateways. It
+          is absent after the installation.
+        displayName: Change
+        path: change
+      - description: CanUndo is true while an edit of the spec or of a ConfigMap has
+          not become the stable revision. kubectl datapower rollout undo takes that
+          edit back.
+        displayName: Can Undo
+        path: change.canUndo
+      - description: Cause names the fields, files and Secrets that have changed,
+          for example "shop-local/hello.js, spec.env".
+        displayName: Cause
+        path: change.cause
+      - description: ID differs between two successive changes.
+        displayName: Id
+        path: change.id
       - description: Conditions describe the gateways (Available, Ready, Pending,
           Error, Warning) and the Helm release (Initialized, Deployed, ReleaseFailed,
           Irreconcilable). Reconciling is present while the operator works on the
@@ -2798,8 +2866,19 @@ spec:
           one of the places for such a change.
         displayName: Site Change
         path: siteChange
-      - description: Summary is the cause of the first problem, or the number of ready
-          pods if there is no problem. It is shortened for kubectl get. The conditions
+      - description: Step is what the rollout does or waits for. It is absent unless
+          a rollout is running.
+        displayName: Step
+        path: step
+      - description: Message describes the step, for example "checking shop-3" or
+          "updated 2/3, replacing pod shop-0".
+        displayName: Message
+        path: step.message
+      - description: Reason names the step, for example GatewayStarting.
+        displayName: Reason
+        path: step.reason
+      - description: Summary is the cause of the first problem, the step of a rollout,
+          or else the number of ready pods. It is shortened for kubectl get. The conditions
           have the complete text.
         displayName: Summary
         path: summary

@@ -6990,6 +6990,71 @@ spec:
               Status is the observed state.
               Only the operator writes it.
             properties:
+              canary:
+                description: Canary has the results of the rollout gate. It is absent
+                  once the rollout is complete.
+                properties:
+                  checks:
+                    description: Checks are the check of the objects, followed by
+                      the requests of spec.rolloutGate.
+                    items:
+                      description: Check is one check of the rollout gate.
+                      properties:
+                        message:
+                          description: Message says why the check has not passed.
+                          maxLength: 300
+                          type: string
+                        name:
+                          description: Name is "objects", or "request" followed by
+                            the name of a request.
+                          maxLength: 80
+                          type: string
+                        result:
+                          description: |-
+                            Result is Pending, Retrying, Passed, Failed or Skipped. A check that is Retrying may still pass before the
+                            deadline. A check is Skipped if the verdict came without its result.
+                          enum:
+                          - Pending
+                          - Retrying
+                          - Passed
+                          - Failed
+                          - Skipped
+                          type: string
+                      required:
+                      - name
+                      - result
+                      type: object
+                    maxItems: 11
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  deadline:
+                    description: Deadline is when the rollout gate rejects the change,
+                      unless the canary makes progress.
+                    format: date-time
+                    type: string
+                  pod:
+                    description: Pod is the name of the canary. It is empty after
+                      the verdict.
+                    maxLength: 253
+                    type: string
+                type: object
+              change:
+                description: Change describes the newest change that replaces gateways.
+                  It is absent after the installation.
+                properties:
+                  canUndo:
+                    description: |-
+                      CanUndo is true while an edit of the spec or of a ConfigMap has not become the stable revision.
+                      kubectl datapower rollout undo takes that edit back.
+                    type: boolean
+                  cause:
+                    description: Cause names the fields, files and Secrets that have
+                      changed, for example "shop-local/hello.js, spec.env".
+                    type: string
+                  id:
+                    description: ID differs between two successive changes.
+                    type: string
+                type: object
               conditions:
                 description: |-
                   Conditions describe the gateways (Available, Ready, Pending, Error, Warning) and the Helm release (Initialized,
@@ -7271,9 +7336,24 @@ spec:
                   SiteChange is Waiting while a change of the chart values or of the operator waits for its turn.
                   It is Updating while the service holds one of the places for such a change.
                 type: string
+              step:
+                description: Step is what the rollout does or waits for. It is absent
+                  unless a rollout is running.
+                properties:
+                  message:
+                    description: Message describes the step, for example "checking
+                      shop-3" or "updated 2/3, replacing pod shop-0".
+                    type: string
+                  reason:
+                    description: Reason names the step, for example GatewayStarting.
+                    type: string
+                required:
+                - message
+                - reason
+                type: object
               summary:
                 description: |-
-                  Summary is the cause of the first problem, or the number of ready pods if there is no problem.
+                  Summary is the cause of the first problem, the step of a rollout, or else the number of ready pods.
                   It is shortened for kubectl get. The conditions have the complete text.
                 type: string
               versions:

@@ -1,6 +1,8 @@
 package config
 
-import "fmt"
+import (
+	"fmt"
+)
 
 // advisory is a critical vulnerability of DataPower, as values.yaml lists it.
 type advisory struct {
@@ -33,18 +35,41 @@ func (r versionRange) contains(exact string) bool {
 func (c *Catalogue) Advisories(name string) []string {
 	exact, _ := c.Resolve(name)
 	var found []string
+	for _, v := range c.Vulnerabilities(exact) {
+		found = append(found, fmt.Sprintf("%s has %s (%s): update to %s", exact, v.ID, v.Summary, v.Fixed))
+	}
+	if successor := c.SuccessorOf(exact); successor != "" {
+		found = append(found, fmt.Sprintf(
+			"%s belongs to a release that gets no more security fixes: update to %s", exact, successor))
+	}
+	return found
+}
+
+// Vulnerability is a known critical vulnerability of a version. Fixed is the version that fixes it.
+type Vulnerability struct {
+	ID      string `json:"id"`
+	Summary string `json:"summary"`
+	Fixed   string `json:"fixed"`
+}
+
+// Vulnerabilities returns those of an exact version.
+func (c *Catalogue) Vulnerabilities(exact string) (found []Vulnerability) {
 	for _, id := range names(c.advisories) {
 		for _, affected := range c.advisories[id].Affected {
 			if affected.contains(exact) {
-				found = append(found, fmt.Sprintf("%s has %s (%s): update to %s", exact, id, c.advisories[id].Summary, affected.Fixed))
+				found = append(found, Vulnerability{id, c.advisories[id].Summary, affected.Fixed})
 			}
 		}
 	}
+	return found
+}
+
+// SuccessorOf returns the channel to move to if an exact version gets no more security fixes, and otherwise "".
+func (c *Catalogue) SuccessorOf(exact string) string {
 	for _, release := range c.unmaintained {
 		if release.contains(exact) {
-			found = append(found, fmt.Sprintf(
-				"%s belongs to a release that gets no more security fixes: update to %s", exact, release.Successor))
+			return release.Successor
 		}
 	}
-	return found
+	return ""
 }

@@ -118,5 +118,5 @@ func (r Request) dialFailure(err error) Result {
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return Result{Outcome: NoResponse, Problem: fmt.Sprintf("port %d refused the connection", r.spec.Port)}
 	}
-	return Result{Outcome: NoResponse, Problem: fmt.Sprintf("the connection to port %d failed", r.spec.Port)}
+	return Result{Outcome: NoResponse, Problem: fmt.Sprintf("port %d cannot be reached", r.spec.Port)}
 }

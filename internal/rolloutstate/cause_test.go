@@ -1,43 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+
 package rolloutstate
 
 import (
-	"encoding/base64"
+	"fmt"
+	"strings"
 	"testing"
+	"unicode"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
-func TestARejectionBeginsWithTheLintErrorThatExplainsIt(t *testing.T) {
-	gate := &v1beta3.RolloutGate{}
-	stable, desired := NewRevision([]byte("stable")), NewRevision([]byte("desired"))
-	stable.Spec = []byte("{}")
-	desired.Mistakes = []Mistake{{ID: "a", Place: "shop.cfg, line 3", Message: "shopp is not defined"}}
-	for reason, expected := range map[string]string{
-		"ObjectsDown":   "shopp is not defined (shop.cfg, line 3); the gate's finding",
-		"GatewayFailed": "the gate's finding",
+func describedRevision(version, spec, script string) Revision {
+	r := NewRevision(fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q},"name":%q}}`,
+		datapower.VersionLabel, version, spec+script))
+	r.Spec, r.Site, r.Secrets = []byte(spec), "site", map[string]string{"admin": "a"}
+	r.ConfigMaps = map[string]string{"shop-local": script, "shop": "a"}
+	r.Files = map[string]map[string]string{"shop-local": {"hello.js": script, "other.js": "a"}}
+	return r
+}
+
+func TestACauseNamesWhatHasChanged(t *testing.T) {
+	const old, env = "10.6.0.11", `{"env":[{"name":"PASSWORD","value":"hush"}]}`
+	before := describedRevision(old, "{}", "a")
+	edited := func(edit func(*Revision)) Revision {
+		r := describedRevision(old, "{}", "b")
+		edit(&r)
+		return r
+	}
+	for want, after := range map[string]Revision{
+		"shop-local/hello.js":           describedRevision(old, "{}", "b"),
+		"spec.env, shop-local/hello.js": describedRevision(old, env, "b"),
+		SiteCause:                       describedRevision(old, `{"replicas":3}`, "a"),
+
+		"spec.version 10.6.0.11 to 11.0.0.3": describedRevision("11.0.0.3", `{"license":{"license":"new"}}`, "a"),
+
+		"ConfigMap shop-local":              edited(func(r *Revision) { r.Files = nil }),
+		"shop-local/hello.js, Secret admin": edited(func(r *Revision) { r.Secrets["admin"] = "b" }),
+		"shop-local/hello.js, " + SiteCause: edited(func(r *Revision) { r.Site = "other" }),
+		"":                                  edited(func(r *Revision) { r.Spec = nil }),
 	} {
-		record := Record{
-			Stable: &stable, Desired: desired, Policy: Policy{Gate: gate},
-			Rejection: Reject(gate, reason, "the gate's finding"),
-		}
-		assert.Equal(t, expected, Decide(record, Observation{Replicas: 2}).Verdict.Message, reason)
+		assert.Equal(t, want, CauseOf(before, after))
 	}
 }
 
-// The code of release 88d292a has encoded and sealed this record. Its mistake has the place within the message.
-func TestARecordOfRelease88d292aKeepsItsSealAndNamesItsMistake(t *testing.T) {
-	encoded, err := base64.StdEncoding.DecodeString("" +
-		"H4sIAAAAAAAA/0zOMU5DMRAE0J5TrKbeAigAuaXmBIhi4z/5seLY5q9TRJbvjtxRvxnNDBS70ZtFIgCKjZ4ObggDF/MLAk5Q3JJ3" +
-		"u9IRvgfShoCPl/c3PvO8kO62r/5nLee0f1mTqHLlQ0wlp0J5DWLye6+dklxK7RJzdW6YP1Ph3U6Z/yYNCm+MCGNORas5xcfy3frK" +
-		"TUVtPKyvo/24c86nvwAAAP//TfncfcoAAAA=")
-	require.NoError(t, err)
-	assert.Equal(t, "62b272ff725d1a9bb9d9903afcbc31449e35d315754f2ed2b2d525e348cb9c8d", Seal(encoded, "gw", "key"))
-	record, err := DecodeRecord(encoded)
-	require.NoError(t, err)
-	assert.Equal(t,
-		"ConfigMap c, key a, line 2: a quote is not closed; the change would take objects of the only gateway down",
-		Decide(record, Observation{Replicas: 1}).Verdict.Message)
+func TestACauseIsBoundedAndHasNoControlCharacters(t *testing.T) {
+	after := describedRevision("", "{}", "b")
+	for i := range 50 {
+		after.Files["shop-local"][fmt.Sprint("\x1b[2J\u009b", strings.Repeat("a", i*50))] = "new"
+	}
+	cause := CauseOf(describedRevision("", "{}", "a"), after)
+	assert.LessOrEqual(t, len(cause), maxCauseBytes)
+	assert.False(t, strings.ContainsFunc(cause, unicode.IsControl), "%q", cause)
+}
+
+func TestTheCauseCoversAllEditsSinceTheStableRevision(t *testing.T) {
+	stable := describedRevision("", "{}", "a")
+	r := Record{Stable: &stable, Desired: stable}
+	next := func(spec, script string) string {
+		r = r.Next(Observation{}, &Change{Revision: describedRevision("", spec, script)})
+		return r.Cause
+	}
+	assert.Empty(t, next("{}", "a"))
+	assert.Equal(t, "shop-local/hello.js", next("{}", "b"))
+	assert.Equal(t, "spec.debug, shop-local/hello.js", next(`{"debug":true}`, "b"))
+	assert.Equal(t, "spec.debug, shop-local/hello.js", next(`{"debug":true}`, "b"))
+	assert.Equal(t, "spec.debug", next(`{"debug":true}`, "a"))
+	assert.Equal(t, "revert of spec.debug", next("{}", "a"))
+}
+
+func TestTheCauseNamesTheFileOfAConfigMapThatKustomizeHasRenamed(t *testing.T) {
+	revision := func(name, hash string) Revision {
+		return Revision{
+			Spec:       []byte(`{"domains": [{"name": "shop", "dpApp": {"local": ["` + name + `"]}}]}`),
+			ConfigMaps: map[string]string{name: hash},
+			Files:      map[string]map[string]string{name: {"hello.js": hash, "other.js": "same"}},
+		}
+	}
+	assert.Equal(t, "files/hello.js", CauseOf(revision("files-5h7k2m9t4b", "a"), revision("files-c8d6f2g4h5", "b")))
 }

@@ -13,6 +13,7 @@ func Decide(r Record, o Observation) Plan {
 	r = r.due(o)
 	plan := Plan{Policy: r.Policy, Desired: r.Desired.Name, Hash: r.Desired.Hash, FirstInstallation: r.Stable == nil}
 	plan.State, plan.Verdict = stateOf(r, o)
+	plan.Cause = CleanCause(r.Cause)
 	plan.Stage, plan.Splits, plan.IsNarrowed = stageOf(r, o, plan.State), r.splits(o), r.IsNarrowed
 	if r.Stable != nil {
 		plan.Stable = r.Stable.Name

@@ -23,7 +23,7 @@ func (r Record) Next(o Observation, change *Change) Record {
 		earlier := o
 		earlier.Replicas = change.PreviousReplicas
 		before := r.observe(earlier).keepSupport(r, o.Pods)
-		r = before.desire(change.Revision, change.Policy).updateStable(before)
+		r = before.desire(change.Revision, change.Policy).updateStable(before).explain(before)
 		r = r.keepRejection(before, o).queue(before, o).keepSupport(before, o.Pods)
 	}
 	return r.observe(o).keepSupport(r, o.Pods).retry(o)

@@ -54,6 +54,8 @@ type Plan struct {
 	// Stable and Desired are the names of the revisions. A name is empty until Kubernetes has observed the template.
 	Stable  string `json:"stable,omitempty"`
 	Desired string `json:"desired,omitempty"`
+	// Cause is [Record.Cause], for the DataPowerRollout.
+	Cause string `json:"cause,omitempty"`
 	// Withheld is the hash of a stopped candidate while the StatefulSet must keep the stable template. Such a candidate
 	// gets neither a name nor a DataPowerRollout, so the user accepts it by this hash.
 	Withheld string `json:"withheld,omitempty"`

@@ -64,6 +64,8 @@ type Revision struct {
 	Secrets map[string]string `json:"secrets,omitempty"`
 	// ConfigMaps has the same for each ConfigMap. It is nil if the hashes are unknown.
 	ConfigMaps map[string]string `json:"configMaps,omitzero"`
+	// Files has a short keyed hash of each file, by ConfigMap and path. It lacks the ConfigMaps with many files.
+	Files map[string]map[string]string `json:"files,omitempty"`
 	// Support is what the pods need from the objects around them, such as the ports of the Service. It is empty in the
 	// records of earlier versions, and for a revision that was recovered from running pods.
 	Support json.RawMessage `json:"support,omitempty"`
@@ -137,6 +139,10 @@ type Record struct {
 	Inputs string `json:"inputs,omitempty"`
 	// Desired is the revision of the last valid spec and inputs. It is the candidate while it differs from Stable.
 	Desired Revision `json:"desired"`
+	// Cause is the [CauseOf] the newest change of Desired. It is empty after an installation, and in older records.
+	Cause string `json:"cause,omitempty"`
+	// HasEdit is true if the cause of the last candidate includes the spec or a ConfigMap, which an undo can restore.
+	HasEdit bool `json:"hasEdit,omitempty"`
 	// Stable is the newest revision that was promoted. It is nil until a first gateway has become ready.
 	Stable *Revision `json:"stable,omitempty"`
 	// Previous is the revision that was stable before Stable, or nil. Its ConfigMaps are kept for rollout undo.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -88,7 +89,7 @@ func TestTheUserEndsARejectionThatHasOutlastedASiteChange(t *testing.T) {
 
 	s = keptUnder(Policy{})
 	assert.False(t, s.InUse(nil)[0].IsNext, "the client Service must not follow the rejected revision")
-	assert.NotContains(t, s.Rejection.Advice("gw"), "retry")
+	assert.NotContains(t, s.Rejection.Advice(&metav1.ObjectMeta{Namespace: "ns", Name: "gw"}), "retry")
 	s.o.Accepted = s.Desired.Name
 	assert.Equal(t, "bad+new", s.Next(s.o, nil).Stable.Name)
 }

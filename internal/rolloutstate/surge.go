@@ -52,6 +52,17 @@ func ExtraPodOf(set *appsv1.StatefulSet) int32 {
 	return 0
 }
 
+// GatewaysAmong returns a number of pods without the extra pod, which counts only in place of another pod. The extra
+// pod outlasts the StatefulSet's request for it.
+func GatewaysAmong(set *appsv1.StatefulSet, pods int32) int32 {
+	replicas := ReplicasOf(set)
+	mayBeLeaving := pods == replicas+1 && replicas > 0 && PlanOf(set).Policy.Surge
+	if ExtraPodOf(set) > 0 || mayBeLeaving {
+		return min(pods, replicas)
+	}
+	return pods
+}
+
 // ReplicasOf returns the replicas of a StatefulSet without the extra pod.
 func ReplicasOf(set *appsv1.StatefulSet) int32 {
 	return ptr.Deref(set.Spec.Replicas, 1) - min(ExtraPodOf(set), 1)

@@ -33,13 +33,13 @@ func usersPartDiffers(a, b Revision) bool {
 	if fieldsA["version"] != fieldsB["version"] && a.Firmware() != "" && a.Firmware() == b.Firmware() {
 		fieldsA["version"] = fieldsB["version"] // A channel and its exact version give the same pods.
 	}
-	if !reflect.DeepEqual(fieldsA, fieldsB) || anyDiffers(a.Secrets, b.Secrets) {
+	if !reflect.DeepEqual(fieldsA, fieldsB) || len(changedInputs(a.Secrets, b.Secrets)) > 0 {
 		return true
 	}
 	if a.ConfigMaps == nil || b.ConfigMaps == nil { // Release 0.1.0 has stored only the snapshot's names.
 		return !slices.Equal(snapshotOf(a), snapshotOf(b))
 	}
-	return anyDiffers(a.ConfigMaps, b.ConfigMaps)
+	return len(changedInputs(a.ConfigMaps, b.ConfigMaps)) > 0
 }
 
 // HasSitePart reports whether chart values, settings or a new operator have caused a part of the candidate.
@@ -88,17 +88,6 @@ func podFieldsOf(r Revision) map[string]any {
 	fields := fieldclass.PodFields(all)
 	fields["rolloutGate"] = spec.RolloutGate != nil
 	return fields
-}
-
-// anyDiffers compares the inputs that two revisions share. With the same spec, only a chart value adds or drops one.
-// The hashes cover the used keys, so a release that uses other keys would not wait for a place.
-func anyDiffers(before, after map[string]string) bool {
-	for name, hash := range before {
-		if other, isShared := after[name]; isShared && other != hash {
-			return true
-		}
-	}
-	return false
 }
 
 func snapshotOf(r Revision) []revision.Ref {

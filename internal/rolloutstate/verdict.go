@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -15,6 +16,8 @@ import (
 // Verdict is the result of the rollout gate for one revision. The zero value means that there is no result yet.
 type Verdict struct {
 	Passed bool `json:"passed,omitempty"`
+	// ObjectsUp is true if the last reading of the canary's objects succeeded, and found nothing.
+	ObjectsUp bool `json:"objectsUp,omitempty"`
 	// Reason and Message explain a rejection.
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
@@ -40,22 +43,30 @@ type Verdict struct {
 // Rejected reports whether the revision must get no traffic.
 func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 
-// Advice returns the message of a rejection, followed by what the user can do about it.
-func (v Verdict) Advice(service string) string {
-	if v.FirstInstallation {
-		return v.Message + ": correct the configuration or the request, or run kubectl datapower rollout retry " +
-			"(or accept) " + service
-	}
-	others := "retry, or accept"
-	hasNoGate := v.IsKept && v.Settings == ""
-	if hasNoGate || v.Reason == datapower.ReasonLintFailed || v.Reason == datapower.ReasonPeeringIncompatible {
-		others = "accept" // A retry would give the same result.
-	}
-	advice := v.Message + ": correct the change, or run kubectl datapower rollout undo (or " + others + ") " + service
+// Advice returns the message of a rejection, followed by what the user can do about it. It ends with a command.
+func (v Verdict) Advice(service metav1.Object) string {
+	message := v.Message
 	if v.LacksRoom {
-		advice += "; " + WithoutExtraPod
+		message += "; " + WithoutExtraPod
 	}
-	return advice
+	switch {
+	case v.FirstInstallation:
+		return message + ": correct or accept the configuration, or run " + Command("retry", service)
+	case v.MayPassLater():
+		return message + ": correct, retry or accept the change, or run " + Command("undo", service)
+	}
+	return message + ": correct or accept the change, or run " + Command("undo", service)
+}
+
+// MayPassLater reports whether a retry could give another result.
+func (v Verdict) MayPassLater() bool {
+	hasNoGate := v.IsKept && v.Settings == ""
+	return !hasNoGate && v.Reason != datapower.ReasonLintFailed && v.Reason != datapower.ReasonPeeringIncompatible
+}
+
+// Command returns a rollout command of the plugin that users can paste.
+func Command(verb string, service metav1.Object) string {
+	return fmt.Sprintf("kubectl datapower rollout %s %s -n %s", verb, service.GetName(), service.GetNamespace())
 }
 
 // because puts a lint error in front of the message, if the error can explain the rejection. The error names the file

@@ -190,7 +190,7 @@ func nextStep(state State, discarded *corev1.Pod) Step {
 			Message: "pod " + pod.Name + " is the extra pod, and another pod needs its room"}
 	case state.Verdict.Rejected():
 		return Step{Delete: discarded, Ordinal: max(0, ptr.Deref(state.Set.Spec.Replicas, 1)-1), Stopped: true,
-			Reason: state.Verdict.Reason, Message: state.Verdict.Advice(state.Set.Name)}
+			Reason: state.Verdict.Reason, Message: state.Verdict.Advice(state.Set)}
 	case discarded != nil:
 		return Step{Delete: discarded, Ordinal: ordinal(discarded), Reason: ReasonReplacingGateway,
 			Message: "returning pod " + discarded.Name + " from an unverified revision to the stable revision"}
@@ -218,9 +218,7 @@ func advance(state State) Step {
 	for at, pod := range state.Pods {
 		switch {
 		case state.Gateways[at].Terminating:
-			return Step{
-				Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "pod " + pod.Name + " is terminating",
-			}
+			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "replacing pod " + pod.Name}
 		case state.isStarting(pod):
 			return starting(state, pod)
 		}
@@ -233,7 +231,7 @@ func advance(state State) Step {
 	switch first, missing := firstMissing(state.Set, state.Pods); {
 	case missing > 0:
 		return Step{Ordinal: first, Reason: ReasonReplacingGateway,
-			Message: fmt.Sprintf("waiting for Kubernetes to create missing pods: %d", missing)}
+			Message: fmt.Sprintf("waiting for Kubernetes to create pod %s-%d", state.Set.Name, first)}
 	case next == nil:
 		return finish(state)
 	case state.Paused:
@@ -300,43 +298,39 @@ func starting(state State, pod *corev1.Pod) Step {
 		why = "the gateway is running, but did not become ready in time"
 	}
 	if why != "" && !slices.ContainsFunc(gatewaypod.Problems(pod), hasGrace) {
-		remedy := "correct the DataPowerService, or run kubectl datapower rollout undo"
+		remedy := "correct the DataPowerService, or run " + rolloutstate.Command("undo", state.Set)
 		if state.Plan.LacksRoomFor(rolloutstate.PodOf(pod)) {
-			remedy += "; " + rolloutstate.WithoutExtraPod
+			remedy = rolloutstate.WithoutExtraPod + "; otherwise " + remedy
 		}
 		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
 			"%s; pod %s cannot start, and the other gateways are kept: %s",
 			text.OneLine(why, maxUnknown), pod.Name, remedy)}
 	}
-	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "pod " + pod.Name + " is not ready yet"}
-	if gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); gate.Status == corev1.ConditionFalse {
-		step.Message += ": " + gate.Message
+	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "starting pod " + pod.Name}
+	switch gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); {
+	case state.Plan.AwaitsVerdict(): // The status has the results of the checks.
+		step.Message = "checking " + pod.Name
+	case gate.Status == corev1.ConditionFalse && gate.Reason == datapower.ReasonPeeringNotJoined:
+		step.Message = "waiting for pod " + pod.Name + " to join the peerings"
 	}
 	return step
 }
 
 // replace decides about a running gateway with a previous revision.
 func replace(state State, next *corev1.Pod) Step {
-	wait := func(reason, message string) Step {
-		return Step{Ordinal: ordinal(next), Reason: reason, Message: message}
+	if state.Reason != "" {
+		return Step{Ordinal: ordinal(next), Reason: state.Reason, Message: state.Wait}
 	}
+	step, mustWait := waitAt(beforeSwitchover, state, next)
 	needed := peering.MayEnd(state.Gateways, next.UID)
 	switch {
-	case state.Reason != "":
-		return wait(state.Reason, state.Wait)
-	case ordinal(next) >= ptr.Deref(state.Set.Spec.Replicas, 1):
-		return wait(ReasonReplacingGateway, "waiting for Kubernetes to remove the surplus pod "+next.Name)
-	case state.Plan.AwaitsExtraPod(next.Name, state.Set, rolloutstate.PodsOf(state.Pods)):
-		return wait(ReasonReplacingGateway, "waiting for the extra pod")
-	case state.Plan.AwaitsService(next.Name, rolloutstate.PodsOf(state.Pods)):
-		return wait(ReasonReplacingGateway, "waiting until the Service selects the updated pods")
-	case awaitsLoadBalancer(state):
-		return wait(ReasonReplacingGateway, "waiting a minute for the load balancer to add the canary")
+	case mustWait:
+		return step
 	case state.Unknown != "" && len(state.Pods) > 1 && !state.MayMendAccess && !state.Accepted:
 		return Step{Ordinal: ordinal(next), Stopped: true, Reason: ReasonGatewaysNotInspected, Message: fmt.Sprintf(
 			"the peerings cannot be inspected: %s; to continue and risk losing their data, run "+
-				"kubectl annotate --overwrite dp %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
-			state.Set.Name, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)}
+				"kubectl annotate --overwrite dp %s -n %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
+			state.Set.Name, state.Set.Namespace, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)}
 	case needed != "":
 		return awaitPeering(state, next, needed)
 	}

@@ -154,9 +154,7 @@ func (r *Roller) verify(
 	if pod == nil {
 		return r.awaitCanary(ctx, g, plan, current, memory)
 	}
-	t := trial{
-		pod: pod, timeout: gateTimeout(plan.Policy.Gate), readiness: readinessTimeout(g.Service), start: r.StartTimeout,
-	}
+	t := r.newTrial(g.Service, plan.Policy.Gate, pod)
 	requests := requestCheckOf(current, plan.Policy, pod)
 	if gatewaypod.ContainersReady(pod) {
 		if wait := memory.next.Sub(r.Clock.Now()); wait > 0 {
@@ -180,9 +178,11 @@ func (r *Roller) verify(
 	t.now, t.clean = r.Clock.Now(), memory.clean
 	result := requests.restrict(t.decide())
 	memory.clean = result.clean
+	isRead := gatewaypod.ContainersReady(pod) && t.reading.problem.Reason == ""
+	result.objectsUp = isRead && len(t.reading.down) == 0 && len(t.reading.closedPorts) == 0
 	switch {
 	case result.passed:
-		memory.verified = t.reading.problem.Reason == "" && len(t.reading.down) == 0
+		memory.verified = result.objectsUp
 	case result.wait > 0:
 	case result.reason == ReasonObjectsDown:
 		result.message = objectstatus.Describe(r.withReferences(ctx, g, pod, t.reading.down))
@@ -226,7 +226,8 @@ func (r *Roller) conclude(
 	isHealthy := result.clean != "" && result.reason != datapower.ReasonRequestFailed
 	switch {
 	case result.passed:
-		return 0, r.record(ctx, current, rolloutstate.Verdict{Passed: true, Requests: policy.Requests})
+		verdict := rolloutstate.Verdict{Passed: true, Requests: policy.Requests, ObjectsUp: result.objectsUp}
+		return 0, r.record(ctx, current, verdict)
 	case isHealthy && !gatewaypod.GateClosed(pod):
 		// A gateway that already serves keeps its traffic while it is healthy.
 		return result.wait, nil
@@ -240,7 +241,7 @@ func (r *Roller) conclude(
 		message += "; " + result.comparison
 	}
 	verdict := policy.Reject(result.reason, message)
-	verdict.Port, verdict.FirstInstallation = result.port, plan.FirstInstallation
+	verdict.Port, verdict.FirstInstallation, verdict.ObjectsUp = result.port, plan.FirstInstallation, result.objectsUp
 	verdict.LacksRoom = plan.LacksRoomFor(rolloutstate.PodOf(pod))
 	return 0, r.record(ctx, current, verdict)
 }

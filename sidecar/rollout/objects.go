@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -190,8 +191,8 @@ func (r *Roller) warn(ctx context.Context, g Gateways, memory *GateMemory) (time
 		return readingPause, nil
 	case len(found.down) > 0:
 		if len(memory.down) > 0 || marked { // after the first reading they may still be coming up
-			condition.Status, condition.Reason = corev1.ConditionFalse, ReasonObjectsDown
-			condition.Message = objectstatus.Describe(found.down)
+			condition.Status = corev1.ConditionFalse
+			condition.Reason, condition.Message = describeDown(ctx, g, pod, found.down)
 		}
 		memory.changed, memory.down = true, slices.Clone(found.down[:min(len(found.down), maxRemembered)])
 	case found.problem.Reason == "":
@@ -217,6 +218,22 @@ func (r *Roller) warn(ctx context.Context, g Gateways, memory *GateMemory) (time
 	}
 	memory.readings, memory.next = memory.readings+1, r.Clock.Now().Add(wait)
 	return wait, nil
+}
+
+// describeDown returns the reason and the message for a gateway that serves although objects are down. If exposed
+// ports have no listener, the last sentence names these ports.
+func describeDown(ctx context.Context, g Gateways, pod *corev1.Pod, down []objectstatus.Finding) (string, string) {
+	message := objectstatus.Describe(down)
+	connection, problem := g.Connect(ctx, pod)
+	if problem.Reason != "" {
+		return ReasonObjectsDown, message
+	}
+	defer connection.Close()
+	ports := objectstatus.PortCheck{Updated: connection, Ports: expose.TargetPorts(&g.Service.Spec)}.Missing(ctx)
+	if len(ports) == 0 {
+		return ReasonObjectsDown, message
+	}
+	return ReasonPortClosed, message + "; nothing listens on exposed " + namePorts(ports)
 }
 
 // witness returns the ready pod that stands for the newest revision, or nil, and whether it carries a warning.

@@ -1,8 +1,8 @@
 package rollout
 
 import (
-	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/text"
@@ -13,12 +13,15 @@ const ReasonPortClosed = datapower.ReasonPortClosed
 
 // describeClosedPorts returns the message for [ReasonPortClosed].
 func describeClosedPorts(ports []int32) string {
+	return "the gateway no longer listens on " + namePorts(ports) + ", to which spec.expose sends clients " +
+		"(restore the listener, or correct spec.expose)"
+}
+
+func namePorts(ports []int32) string {
 	const maxNamed = 10
 	names := make([]string, len(ports))
 	for at, port := range ports {
 		names[at] = "port " + strconv.Itoa(int(port))
 	}
-	return fmt.Sprintf("the gateway no longer listens on %s, to which spec.expose sends clients "+
-		"(restore the listener, or correct spec.expose)",
-		text.Join(names, maxNamed, text.MaxNote))
+	return strings.Join(text.First(names, maxNamed), ", ")
 }

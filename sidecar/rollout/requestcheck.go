@@ -44,6 +44,8 @@ type requestCheck struct {
 	// Message names a request that has not passed, and Comparison says how an old gateway responds to that request.
 	Message    string `json:"message,omitempty"`
 	Comparison string `json:"comparison,omitempty"`
+	// Problems says for each request that has not passed what is wrong.
+	Problems map[string]string `json:"problems,omitempty"`
 }
 
 // requestCheckOf returns the check that a rollout has stored, as far as the check applies to the canary now. A gate

@@ -186,6 +186,14 @@ func (b *bench) send(key types.NamespacedName) {
 
 // gate runs the gate once, and returns the verdict.
 func (b *bench) gate(key types.NamespacedName) rolloutstate.Verdict {
+	g, _ := b.read(key)
+	_, err := b.sender.Gate(b.Context(), g, &b.memory)
+	require.NoError(b, err)
+	_, current := b.read(key)
+	return rolloutstate.VerdictOf(current)
+}
+
+func (b *bench) read(key types.NamespacedName) (Gateways, *v1beta1.DataPowerRollout) {
 	g := Gateways{Service: &v1beta3.DataPowerService{}, Set: &appsv1.StatefulSet{}}
 	g.Connect = func(context.Context, *corev1.Pod) (*gateway.Client, peering.Problem) { return nil, b.problem }
 	require.NoError(b, b.Get(b.Context(), key, g.Service))
@@ -193,11 +201,9 @@ func (b *bench) gate(key types.NamespacedName) rolloutstate.Verdict {
 	var err error
 	g.Pods, err = inspection.Pods(b.Context(), b.Client, g.Set)
 	require.NoError(b, err)
-	_, err = b.sender.Gate(b.Context(), g, &b.memory)
-	require.NoError(b, err)
 	current := &v1beta1.DataPowerRollout{}
 	require.NoError(b, b.Get(b.Context(), client.ObjectKey{Namespace: key.Namespace, Name: key.Name + "-new"}, current))
-	return rolloutstate.VerdictOf(current)
+	return g, current
 }
 
 // decide runs both controllers every second until there is a verdict, and returns how long that took.

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -70,15 +71,15 @@ func TestAFailingRequestIsRejectedAtTheTimeout(t *testing.T) {
 
 func TestOnlyARejectedChangeSuggestsAnUndo(t *testing.T) {
 	for isFirst, advice := range map[bool]string{
-		false: ": correct the change, or run kubectl datapower rollout undo (or retry, or accept) gw",
-		true:  ": correct the configuration or the request, or run kubectl datapower rollout retry (or accept) gw",
+		false: ": correct, retry or accept the change, or run kubectl datapower rollout undo gw -n ns",
+		true:  ": correct or accept the configuration, or run kubectl datapower rollout retry gw -n ns",
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			b := newBench(t, func(string, string, int) int { return 503 })
 			key := b.verifying("shop", "gw", get("/a"))
 			b.editPlan(func(plan *rolloutstate.Plan) { plan.FirstInstallation = isFirst })
 			verdict, _ := b.decide(key)
-			assert.Equal(t, verdict.Message+advice, verdict.Advice("gw"))
+			assert.Equal(t, verdict.Message+advice, verdict.Advice(&metav1.ObjectMeta{Namespace: "ns", Name: "gw"}))
 		})
 	}
 }

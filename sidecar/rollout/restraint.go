@@ -10,27 +10,22 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// messageAwaitsPlan describes a step that the plan does not allow yet.
-const messageAwaitsPlan = "waiting for the helm-operator container to allow the next step of the rollout"
+// messagePaused is followed by the name of a pod.
+const messagePaused = "paused by the user before pod "
+
+func (s State) pods() []rolloutstate.Pod { return rolloutstate.PodsOf(s.Pods) }
 
 // mayReplace reports whether the plan lets outdated pods be deleted.
 func (s State) mayReplace() bool {
-	return s.Plan.MayReplace(s.Set.Status.UpdateRevision, rolloutstate.PodsOf(s.Pods))
+	return s.Plan.MayReplace(s.Set.Status.UpdateRevision, s.pods())
 }
 
 // remove returns the step for an outdated pod whose turn has come. The step deletes the pod if the plan allows that.
 // why completes a sentence about the pod.
 func remove(state State, pod *corev1.Pod, why string) Step {
-	switch {
-	case !state.mayReplace() && state.Paused:
-		return pausedBefore(pod)
-	case !state.mayReplace():
-		return Step{Ordinal: ordinal(pod), Reason: ReasonWaitingForPods, Message: messageAwaitsPlan}
-	case state.Plan.TriesExtraPod && ordinal(pod) < state.Plan.ExtraPod:
-		return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "waiting for the extra pod"}
-	case awaitsBaseline(state, pod):
-		return Step{Ordinal: ordinal(pod), Reason: ReasonWaitingForPods,
-			Message: "waiting for pod " + pod.Name + " to start with the stable revision before verifying the change"}
+	step, mustWait := waitAt(beforeDeletion, state, pod)
+	if mustWait {
+		return step
 	}
 	return Step{Delete: pod, Ordinal: ordinal(pod), Reason: ReasonReplacingGateway,
 		Message: "pod " + pod.Name + " " + why}
@@ -47,7 +42,7 @@ func switchOver(state State, moves []peering.Move, ordinal int32, where string) 
 }
 
 func pausedBefore(pod *corev1.Pod) Step {
-	return Step{Ordinal: ordinal(pod), Reason: ReasonPaused, Message: "paused by the user before pod " + pod.Name}
+	return Step{Ordinal: ordinal(pod), Reason: ReasonPaused, Message: messagePaused + pod.Name}
 }
 
 // awaitsBaseline reports whether the canary must wait, because the first gateways of the stable revision are still
@@ -64,7 +59,7 @@ func discard(state State) (discarded *corev1.Pod, kept string) {
 	if rolloutstate.OnHold(state.Set) && state.Set.Status.CurrentRevision != state.Plan.Stable {
 		return nil, "" // The StatefulSet was restored from a backup, and the helm-operator has not corrected it yet.
 	}
-	names := state.Plan.Discards(state.Set.Status.UpdateRevision, rolloutstate.PodsOf(state.Pods))
+	names := state.Plan.Discards(state.Set.Status.UpdateRevision, state.pods())
 	for _, pod := range state.Pods {
 		if !slices.Contains(names, pod.Name) {
 			continue

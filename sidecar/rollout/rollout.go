@@ -164,7 +164,15 @@ func (r *Roller) create(
 		return nil, fmt.Errorf("record the spec of the service: %w", err)
 	}
 	annotations := map[string]string{datapower.RevisionAnnotation: strconv.FormatInt(number, 10)}
-	if wasManageable && rolloutstate.PlanOf(set).Policy.Gate != nil {
+	plan := rolloutstate.PlanOf(set)
+	if plan.Cause != "" {
+		annotations[datapower.CauseAnnotation] = rolloutstate.CleanCause(plan.Cause)
+	}
+	labels := map[string]string{datapower.ServiceLabel: service.Name}
+	if version := set.Labels[datapower.VersionLabel]; version != "" {
+		labels[datapower.VersionLabel] = version
+	}
+	if wasManageable && plan.Policy.Gate != nil {
 		annotations[manageableAnnotation] = "true"
 	}
 	if len(spec) <= maxSpec {
@@ -173,7 +181,7 @@ func (r *Roller) create(
 	created := &v1beta1.DataPowerRollout{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: service.Namespace, Name: set.Status.UpdateRevision,
-			Labels:          map[string]string{datapower.ServiceLabel: service.Name},
+			Labels:          labels,
 			Annotations:     annotations,
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(service, v1beta3.GroupVersion.WithKind("DataPowerService"))},
 		},
@@ -275,6 +283,7 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 		current = wanted.DeepCopy()
 	}
 	wanted.Status = statusOf(current, state, step, r.Clock.Now())
+	wanted.Status.Canary = r.canaryOf(Gateways{Service: service, Set: state.Set, Pods: state.Pods}, current)
 	if err := r.Upgradeable.Report(ctx, client.ObjectKeyFromObject(service).String(), wanted.Status.WorkInProgress && r.Clock.Since(current.CreationTimestamp.Time) < holdTime); err != nil {
 		return err
 	}

@@ -46,6 +46,7 @@ func (s *sender) round(ctx context.Context, j job) (requestCheck, error) {
 			return check, err
 		}
 	}
+	check.Problems = problemsOf(failed)
 	switch {
 	case len(specs) == 0:
 		check.Message = "no request was sent, because spec.rolloutGate.requests differs from the deployed requests"
@@ -64,6 +65,18 @@ func (s *sender) round(ctx context.Context, j job) (requestCheck, error) {
 		check.Since = s.Clock.Now()
 	}
 	return check, nil
+}
+
+// problemsOf returns nil if no request has failed.
+func problemsOf(failed []failedRequest) map[string]string {
+	if len(failed) == 0 {
+		return nil
+	}
+	problems := map[string]string{}
+	for _, one := range failed {
+		problems[one.result.Name] = one.result.Problem
+	}
+	return problems
 }
 
 // planned returns the requests that the plan names, or nil. They are normally those of the spec. While the spec cannot

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -87,7 +88,7 @@ func (s *sender) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, 
 	}
 	defer func() { s.turns.end(req.NamespacedName, s.Clock.Now()) }()
 	check, err := s.round(ctx, *j)
-	if err == nil && check != j.check {
+	if err == nil && !reflect.DeepEqual(check, j.check) {
 		// The write needs no lock, because a check names its pod and its policy, and counts for no others.
 		err = client.IgnoreNotFound(s.annotate(ctx, j.rollout, requestsAnnotation, check))
 	}

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -57,16 +58,36 @@ type outcome struct {
 	reason, message string
 	// clean is the run of the container if its reading found nothing.
 	clean string
+	// objectsUp is [rolloutstate.Verdict.ObjectsUp].
+	objectsUp bool
 	// port is the closed port that rejects the revision, or 0.
 	port int32
 	// comparison says how an old gateway responds to the request that rejects the revision. It may be empty.
 	comparison string
 }
 
+// newTrial returns the trial of a canary, without a reading.
+func (r *Roller) newTrial(service *v1beta3.DataPowerService, gate *v1beta3.RolloutGate, pod *corev1.Pod) trial {
+	return trial{pod: pod, timeout: gateTimeout(gate), readiness: readinessTimeout(service), start: r.StartTimeout}
+}
+
+// limit returns how long a reason may last.
+func (t trial) limit(reason string) time.Duration {
+	switch reason {
+	case datapower.ReasonWaitingForPeering:
+		return max(t.timeout, cmp.Or(t.start, gatewaypod.DefaultStartTimeout))
+	case ReasonGatewayStarting:
+		return max(t.timeout, cmp.Or(t.readiness, t.start, gatewaypod.DefaultStartTimeout))
+	case ReasonManagementLost:
+		return max(t.timeout, managementTimeout)
+	}
+	return t.timeout
+}
+
 // decide passes a gateway after two clean readings in a row, and rejects it when one reason has lasted for the timeout.
 func (t trial) decide() outcome {
 	before := gatewaypod.Condition(t.pod, datapower.PodConditionRolloutGate)
-	result, limit := outcome{wait: readingPause}, t.timeout
+	result := outcome{wait: readingPause}
 	switch why := startFailure(t.pod); {
 	case gatewaypod.AwaitsData(t.pod): // The reason differs from all others, so no timeout runs during a restore.
 		return outcome{
@@ -74,18 +95,16 @@ func (t trial) decide() outcome {
 		}
 	case why != "":
 		result = outcome{
-			wait: limit, reason: ReasonGatewayFailed,
+			wait: t.timeout, reason: ReasonGatewayFailed,
 			message: "the gateway cannot start: " + text.OneLine(why, text.MaxNote),
 		}
 	case !gatewaypod.ContainersReady(t.pod) && peeringstart.PodOf(t.pod).Sign.Word == peeringstart.Wait:
 		// The reason differs from the next one, so the time for the start counts from the sign that permits it.
-		limit = max(limit, cmp.Or(t.start, gatewaypod.DefaultStartTimeout))
 		result.reason, result.message = datapower.ReasonWaitingForPeering, "the gateway waits for its turn to start"
 	case !gatewaypod.ContainersReady(t.pod):
-		limit = max(limit, cmp.Or(t.readiness, t.start, gatewaypod.DefaultStartTimeout))
-		result = outcome{wait: limit, reason: ReasonGatewayStarting, message: "the containers are not ready"}
+		result.reason, result.message = ReasonGatewayStarting, "the containers are not ready"
+		result.wait = t.limit(result.reason)
 	case t.reading.lost:
-		limit = max(limit, managementTimeout)
 		result.reason, result.message = ReasonManagementLost, "REST management does not work any more: "+
 			text.OneLine(t.reading.problem.Message, text.MaxNote)
 	// Objects that are down come first, because they may be why a port is closed. But once a closed port is the
@@ -105,6 +124,7 @@ func (t trial) decide() outcome {
 		}
 		return result
 	}
+	limit := t.limit(result.reason)
 	if before.Reason == result.reason {
 		limit -= t.now.Sub(before.LastTransitionTime.Time)
 	}

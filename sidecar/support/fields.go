@@ -25,7 +25,7 @@ var namingFields = fieldSet(`
 	tlsSecret topologyKey type unhealthyPodEvictionPolicy updateRevision use version volumeMode volumeName whenDeleted
 	whenScaled whenUnsatisfiable rolloutState gateways requestedVersion caSecret clientSecret
 	appProtocol controllerName hostnames loadBalancerClass loadBalancerSourceRanges nodeAffinityPolicy nodeTaintsPolicy
-	sectionName siteChange
+	sectionName siteChange pod deadline
 `)
 
 // quantityFields are maps from resources to quantities.
@@ -44,7 +44,7 @@ var pathParents = fieldSet("httpGet paths " + gateRequests)
 const gateRequests = "requests[]"
 
 // messageFields have sentences. They are kept without what looks like a secret.
-var messageFields = fieldSet("message note summary")
+var messageFields = fieldSet("message note summary cause")
 
 func fieldSet(names string) map[string]bool {
 	set := map[string]bool{}

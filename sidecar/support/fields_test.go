@@ -22,7 +22,7 @@ var redactedFields = []string{
 	"ExposedIngress.Annotations", "ExposedRoute.Annotations", "CommonMetadata.Annotations", "TracingEnvVar.Value",
 	"GateRequest.Path", "GateRequest.Body", "RequestHeader.Value", "ExpectedResponse.BodyContains",
 	// These fields are derived from Secrets, or can contain Secrets.
-	"DeployedRelease.InventoryDigest", "DeployedRelease.Manifest",
+	"DeployedRelease.InventoryDigest", "DeployedRelease.Manifest", "Change.ID",
 	// These fields describe passwords and keys.
 	"Cert.CertType", "Cert.SubPath", "GeneratedContext.Alias", "PasswordMapEntry.Alias", "RBM.PasswordHashAlgorithm",
 	// The catalogue has the link too.

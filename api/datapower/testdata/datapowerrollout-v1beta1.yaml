@@ -23,3 +23,7 @@ status:
   gateways:
     - name: complete-0
       state: Waiting
+  canary:
+    pod: complete-1
+    deadline: "2026-01-02T03:06:05Z"
+    checks: [{name: request greeting, result: Retrying, message: the status is 503 instead of 2xx}]

@@ -175,6 +175,12 @@ status:
   summary: "StatefulSet replicas ready: 3/3"
   rolloutState: Stable
   siteChange: Waiting
+  change: {id: 0a1b2c3d, cause: spec.env, canUndo: true}
+  step: {reason: GatewayStarting, message: checking complete-1}
+  canary:
+    pod: complete-1
+    deadline: "2026-01-02T03:06:05Z"
+    checks: [{name: request greeting, result: Retrying, message: the status is 503 instead of 2xx}]
   readyReplicas: 2
   desiredReplicas: 3
   gateways: 2/3

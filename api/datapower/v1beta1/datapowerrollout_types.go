@@ -4,6 +4,8 @@ package v1beta1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
 // DataPowerRollout is the rollout of one revision of a DataPowerService.
@@ -99,6 +101,10 @@ type DataPowerRolloutStatus struct {
 	// +listType=map
 	// +listMapKey=name
 	Gateways []RolloutGateway `json:"gateways,omitempty"`
+
+	// Canary has the results of the rollout gate. It is absent if the rollout gate has not checked the revision.
+	// +optional
+	Canary *v1beta3.Canary `json:"canary,omitempty"`
 }
 
 // RolloutGateway is the progress of one gateway.

@@ -21,7 +21,7 @@ type DataPowerServiceStatus struct {
 	// +optional
 	Phase datapower.Phase `json:"phase,omitempty"`
 
-	// Summary is the cause of the first problem, or the number of ready pods if there is no problem.
+	// Summary is the cause of the first problem, the step of a rollout, or else the number of ready pods.
 	// It is shortened for kubectl get. The conditions have the complete text.
 	// +optional
 	Summary string `json:"summary,omitempty"`
@@ -30,6 +30,18 @@ type DataPowerServiceStatus struct {
 	// In the states Rejected, Blocked and Stalled, the rollout needs your action.
 	// +optional
 	RolloutState string `json:"rolloutState,omitempty"`
+
+	// Change describes the newest change that replaces gateways. It is absent after the installation.
+	// +optional
+	Change *Change `json:"change,omitempty"`
+
+	// Step is what the rollout does or waits for. It is absent unless a rollout is running.
+	// +optional
+	Step *Step `json:"step,omitempty"`
+
+	// Canary has the results of the rollout gate. It is absent once the rollout is complete.
+	// +optional
+	Canary *Canary `json:"canary,omitempty"`
 
 	// SiteChange is Waiting while a change of the chart values or of the operator waits for its turn.
 	// It is Updating while the service holds one of the places for such a change.

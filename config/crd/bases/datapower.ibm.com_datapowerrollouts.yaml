@@ -96,6 +96,54 @@ spec:
               Status is the observed state.
               Only the operator writes it.
             properties:
+              canary:
+                description: Canary has the results of the rollout gate. It is absent
+                  if the rollout gate has not checked the revision.
+                properties:
+                  checks:
+                    description: Checks are the check of the objects, followed by
+                      the requests of spec.rolloutGate.
+                    items:
+                      description: Check is one check of the rollout gate.
+                      properties:
+                        message:
+                          description: Message says why the check has not passed.
+                          maxLength: 300
+                          type: string
+                        name:
+                          description: Name is "objects", or "request" followed by
+                            the name of a request.
+                          maxLength: 80
+                          type: string
+                        result:
+                          description: |-
+                            Result is Pending, Retrying, Passed, Failed or Skipped. A check that is Retrying may still pass before the
+                            deadline. A check is Skipped if the verdict came without its result.
+                          enum:
+                          - Pending
+                          - Retrying
+                          - Passed
+                          - Failed
+                          - Skipped
+                          type: string
+                      required:
+                      - name
+                      - result
+                      type: object
+                    maxItems: 11
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  deadline:
+                    description: Deadline is when the rollout gate rejects the change,
+                      unless the canary makes progress.
+                    format: date-time
+                    type: string
+                  pod:
+                    description: Pod is the name of the canary. It is empty after
+                      the verdict.
+                    maxLength: 253
+                    type: string
+                type: object
               completionTimestamp:
                 description: CompletionTimestamp is when the rollout was complete
                   (RFC 3339).

@@ -3,6 +3,7 @@
 package status
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -20,7 +22,8 @@ func gatewaysOf(in Input) (ready, desired int32) {
 	case isAsleep(in), isStopped(in):
 		return 0, 0
 	case in.StatefulSet != nil:
-		return withoutExtraPod(in.StatefulSet, in.StatefulSet.Status.ReadyReplicas), desiredReplicas(in.StatefulSet)
+		set := in.StatefulSet
+		return rolloutstate.GatewaysAmong(set, set.Status.ReadyReplicas), desiredReplicas(set)
 	}
 	return 0, ptr.Deref(in.Service.Spec.Replicas, 1)
 }
@@ -40,17 +43,35 @@ func availability(in Input, r rollout, found problems) explanation {
 	restartsOnlyGateway := desired == 1 && !planOf(in).Policy.Surge
 	isPlanned := restartsOnlyGateway && (isRollingOut || (state == rolloutstate.Stable && r.changing))
 	isLost := before == datapower.ReasonOutage || (before == datapower.ReasonGatewaysReady && !isPlanned)
+	isUnselected := ready > 0 && selectsNoGateway(in)
+	if isUnselected {
+		count += ", but the Service selects none of them"
+	}
+	// The operator widens the selector at once, unless it is paused or cannot write the Service.
+	isStuck := len(releaseProblems(in)) > 0 || datapower.PauseOf(in.Service.Annotations).Active()
 	switch {
-	case ready > 0:
+	case ready > 0 && !isUnselected:
 		return explanation{datapower.ReasonGatewaysReady, count}
 	case isAsleep(in):
 		return explanation{datapower.ReasonHibernated, hibernatesText}
 	case desired == 0:
 		return explanation{datapower.ReasonStopped, "the service is stopped, or has 0 replicas"}
-	case isLost, hasFailedToStart(in, found):
+	case isLost, isUnselected && isStuck, hasFailedToStart(in, found):
 		return explanation{datapower.ReasonOutage, count}
 	}
 	return explanation{datapower.ReasonGatewaysStarting, count}
+}
+
+// selectsNoGateway reports whether the deployed client Service selects only a revision that no ready pod runs.
+func selectsNoGateway(in Input) bool {
+	var deployed support.Arrangement
+	if json.Unmarshal(in.Record.Arranged, &deployed) != nil || deployed.Selected == "" {
+		return false
+	}
+	return !slices.ContainsFunc(in.Pods, func(pod corev1.Pod) bool {
+		isReady, _ := gatewaypod.Ready(&pod)
+		return isReady && gatewaypod.Revision(&pod) == deployed.Selected
+	})
 }
 
 // hasFailedToStart reports whether a pod has failed or is overdue, or whether gateways that ran before cannot return.
@@ -58,9 +79,8 @@ func hasFailedToStart(in Input, found problems) bool {
 	hasLostSet := in.StatefulSet == nil && reconciledVersion(in) != ""
 	isFailure := func(p problem) bool {
 		isAboutPods := p.place != "" || p.reason == ReasonFailedCreate || hasLostSet
-		// A starting gateway may fail the gate's first checks, so only the verdict counts.
-		isRejected := p.kind == datapower.WarningGateClosed && planOf(in).Verdict.Rejected()
-		return (p.severity == severityError && isAboutPods) || isRejected
+		isPodError := p.severity == severityError && isAboutPods
+		return isPodError || p.kind == datapower.WarningGateClosed
 	}
 	// The sidecar deletes a pod after spec.readinessTimeoutSeconds, which may be before the pod counts as an error.
 	timeout := float64(ptr.Deref(in.Service.Spec.ReadinessTimeoutSeconds, 0))

@@ -34,9 +34,12 @@ const maxSummary = 82
 // Compute computes the status. It is pure and deterministic, and computing again from its own result changes nothing.
 func Compute(in Input) Status {
 	r := rolloutOf(in)
-	found := problemsOf(in, r)
+	found, mayPass := problemsOf(in, r)
 	stop := found.with(severityStopped)
 	r.complete = r.complete && len(stop) == 0
+	if len(haltsOf(in, r)) == 0 { // A held version stops no other change.
+		r.step = stepOf(in, r)
+	}
 	ready, pending := readiness(r, found)
 	situation, why := assess(in, r, found, pending)
 	shown := appearances[situation]
@@ -48,8 +51,9 @@ func Compute(in Input) Status {
 	warnings := found.where(func(p problem) bool { return p.kind != "" })
 
 	status := factsOf(in)
-	status.Phase, status.RolloutState, status.RequeueAfter = shown.phase, string(state), requeueAfter(in, found)
-	status.Summary = text.OneLine(cmp.Or(found.first().brief(), r.message), maxSummary)
+	status.Phase, status.RolloutState, status.Step = shown.phase, string(state), r.step
+	status.RequeueAfter = requeueAfter(in, slices.Concat(found.with(severityWaiting), mayPass))
+	status.Summary = text.OneLine(headlineOf(r, found), maxSummary)
 	status.Warnings = firstOfEachKind(warnings)
 	add := func(conditionType string, holds bool, e explanation) {
 		c := metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: e.reason, Message: e.message}
@@ -71,7 +75,7 @@ func Compute(in Input) Status {
 		cmp.Or(faults.explain(), explanation{reason: datapower.ReasonNoError}))
 	add(datapower.ConditionWarning, len(warnings) > 0, warning)
 	add(shown.progress, true, why)
-	add(datapower.ConditionAvailable, status.ReadyReplicas > 0, available)
+	add(datapower.ConditionAvailable, available.reason == datapower.ReasonGatewaysReady, available)
 	return status
 }
 
@@ -90,6 +94,8 @@ func factsOf(in Input) Status {
 		MgmtPorts:        []v1beta3.MgmtPort{{Name: restMgmtName, Port: restMgmtPort}},
 		Firmware:         firmwareOf(in.Pods),
 		CustomImages:     in.Service.Spec.Image != "",
+		Change:           changeOf(in),
+		Canary:           canaryOf(in),
 		SiteChange:       string(in.Place),
 		Generated:        generated(in),
 		RolloutHistory:   historyOf(in),
@@ -103,11 +109,23 @@ var deviations = []string{
 	datapower.WarningObjectsDown, datapower.WarningObjectsNotChecked, datapower.WarningVersionHeldBack,
 }
 
+// deviates reports whether a problem means that the gateways do not match the spec.
+func (p problem) deviates() bool {
+	return p.severity != severityWarning || slices.Contains(deviations, p.kind)
+}
+
+// headlineOf returns the first problem. The step of a rollout comes before a warning that has nothing to do with it.
+func headlineOf(r rollout, found problems) string {
+	if r.step != nil && !slices.ContainsFunc(found, problem.deviates) {
+		return r.step.Message
+	}
+	return cmp.Or(found.first().brief(), r.message)
+}
+
 // readiness explains the conditions Ready and Pending. pending is the zero value if nothing is pending.
 func readiness(r rollout, found problems) (ready, pending explanation) {
 	ready = explanation{ReasonStatefulSetNotReady, r.message}
-	deviates := func(p problem) bool { return p.severity != severityWarning || slices.Contains(deviations, p.kind) }
-	if at := slices.IndexFunc(found, deviates); at >= 0 {
+	if at := slices.IndexFunc(found, problem.deviates); at >= 0 {
 		ready.message += ": " + text.OneLine(found[at].text(), maxTextBytes)
 	}
 	switch pending = ready; {
@@ -129,9 +147,9 @@ func firstOfEachKind(warnings problems) (first []v1beta3.Warning) {
 }
 
 // requeueAfter returns the time until the status changes without an event, or 0.
-func requeueAfter(in Input, found problems) time.Duration {
+func requeueAfter(in Input, waiting problems) time.Duration {
 	next := delay.Soonest(stuckRequeue(in), certificateRequeue(in))
-	for _, p := range found.with(severityWaiting) {
+	for _, p := range waiting {
 		next = delay.Soonest(next, p.waitUntil.Sub(in.Now))
 	}
 	if in.Record.Place == rolloutstate.PlaceAwaited {
@@ -177,7 +195,7 @@ func existingReplicas(in Input) int32 {
 	if in.StatefulSet == nil {
 		return 0
 	}
-	return withoutExtraPod(in.StatefulSet, in.StatefulSet.Status.Replicas)
+	return rolloutstate.GatewaysAmong(in.StatefulSet, in.StatefulSet.Status.Replicas)
 }
 
 func labelSelector(in Input) string {

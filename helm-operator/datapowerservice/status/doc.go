@@ -32,7 +32,7 @@
 //
 // Stalled and Reconciling follow the conventions of kstatus. Stalled is present while the user must act: there is an
 // error that the running rollout does not resolve, or the rollout is stopped. Otherwise Reconciling is present until
-// the gateways match the spec.
+// the gateways match the spec and the rollout is complete. Its message is then the rollout's step.
 //
 // All conditions except Ready describe the state that was observed at metadata.generation.
 //

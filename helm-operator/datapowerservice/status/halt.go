@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
@@ -21,7 +22,7 @@ func haltsOf(in Input, r rollout) problems {
 	switch reported, failure := progressingOf(in, plan), sidecarError(in); {
 	case plan.Verdict.Rejected():
 		plan.Verdict.Message = text.OneLine(plan.Verdict.Message, maxCauseBytes)
-		message := plan.Verdict.Advice(in.Service.Name)
+		message := plan.Verdict.Advice(in.Service)
 		if isStop(reported) && reported.Reason == plan.Verdict.Reason { // The sidecar also says why a pod is kept.
 			message = reported.Message
 		}
@@ -40,13 +41,21 @@ func haltsOf(in Input, r rollout) problems {
 	return nil
 }
 
+// unfinishedRollout returns the DataPowerRollout of the newest revision, or nil if it is complete.
+func unfinishedRollout(in Input, plan rolloutstate.Plan) *v1beta1.DataPowerRollout {
+	for i, rollout := range in.Rollouts {
+		isNewest := in.StatefulSet != nil && rollout.Name == in.StatefulSet.Status.UpdateRevision
+		if isNewest && !rollout.Status.WorkComplete && !rolloutstate.VerdictOf(&rollout).IsRetried(plan.Policy) {
+			return &in.Rollouts[i]
+		}
+	}
+	return nil
+}
+
 // progressingOf returns the condition Progressing of the unfinished DataPowerRollout, or nil.
 func progressingOf(in Input, plan rolloutstate.Plan) *metav1.Condition {
-	for _, rollout := range in.Rollouts {
-		isOfEarlierCheck := rolloutstate.VerdictOf(&rollout).IsRetried(plan.Policy)
-		if rollout.Name == in.StatefulSet.Status.UpdateRevision && !rollout.Status.WorkComplete && !isOfEarlierCheck {
-			return meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
-		}
+	if current := unfinishedRollout(in, plan); current != nil {
+		return meta.FindStatusCondition(current.Status.Conditions, datapower.ConditionProgressing)
 	}
 	return nil
 }
@@ -60,13 +69,17 @@ func isStop(progressing *metav1.Condition) bool {
 // maxReason is the API's limit of a condition's reason.
 const maxReason = 1024
 
-// newStop replaces a reason that the API server would refuse, because users can edit the annotation with the verdict.
-func newStop(state rolloutstate.State, reason, message string) problems {
+// validReason replaces a reason that the API server would refuse, because users can edit the verdict's annotation.
+func validReason(reason string) string {
 	if !conditionReason.MatchString(reason) || len(reason) > maxReason {
-		reason = ReasonStatefulSetNotReady
+		return ReasonStatefulSetNotReady
 	}
+	return reason
+}
+
+func newStop(state rolloutstate.State, reason, message string) problems {
 	return problems{{
-		severity: severityStopped, kind: datapower.WarningRolloutStopped, state: state, reason: reason,
+		severity: severityStopped, kind: datapower.WarningRolloutStopped, state: state, reason: validReason(reason),
 		cause: text.OneLine(message, maxTextBytes),
 	}}
 }

@@ -3,7 +3,11 @@ package status
 import (
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -21,4 +25,23 @@ func historyOf(in Input) *v1beta3.RolloutHistory {
 		return nil
 	}
 	return &v1beta3.RolloutHistory{Current: names[0], Previous: names[1:min(len(names), maxHistory)]}
+}
+
+// changeOf returns nil if the record knows no cause.
+func changeOf(in Input) *v1beta3.Change {
+	if in.Record.Cause == "" {
+		return nil
+	}
+	return &v1beta3.Change{
+		ID: datapower.ShortHash(in.Record.Desired.Hash), Cause: rolloutstate.CleanCause(in.Record.Cause),
+		CanUndo: in.Record.HasEdit && in.Record.HasCandidate(),
+	}
+}
+
+// changeEvents announces a change once.
+func changeEvents(before, after *v1beta3.Change) []values.Event {
+	if after == nil || (before != nil && before.ID == after.ID) {
+		return nil
+	}
+	return []values.Event{newEvent(corev1.EventTypeNormal, datapower.ReasonChangeDetected, "Changed: "+after.Cause)}
 }

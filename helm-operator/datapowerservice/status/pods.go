@@ -28,7 +28,7 @@ func byOrdinal(pods []corev1.Pod) []corev1.Pod {
 
 // podProblems reports pods that cannot be scheduled, do not start or do not terminate. It merges the same problem of
 // several pods into one. others is the number of other problems.
-func podProblems(in Input, others int) problems {
+func podProblems(in Input, r rollout, others int) problems {
 	live := slices.DeleteFunc(byOrdinal(in.Pods), func(pod corev1.Pod) bool { return pod.DeletionTimestamp != nil })
 	var found podFindings
 	for _, pod := range live {
@@ -48,7 +48,7 @@ func podProblems(in Input, others int) problems {
 	}
 	for _, pod := range byOrdinal(in.Pods) {
 		if pod.DeletionTimestamp != nil || !found.has(ReasonCrashLoopBackOff) || len(restartingProblems(pod)) == 0 {
-			found.add(pod.Name, stuckProblems(&pod, in)...)
+			found.add(pod.Name, stuckProblems(&pod, in, r)...)
 		}
 	}
 	return found.problems(outdatedPods(in))

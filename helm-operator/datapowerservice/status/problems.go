@@ -48,6 +48,8 @@ type problem struct {
 	outdated bool
 	// waitUntil is the time after which the problem counts as an error.
 	waitUntil time.Time
+	// mayPass is true if a good change can look the same until waitUntil. The problem is not reported before that time.
+	mayPass bool
 }
 
 // text returns the complete message.
@@ -118,21 +120,25 @@ func warn(kind string, messages ...string) (found problems) {
 
 // problemsOf runs all checks. This is the only ranking of problems, and the first problem appears in the column
 // SUMMARY. Causes precede their effects, because a missing Secret explains missing pods. Warnings follow by their harm.
-func problemsOf(in Input, r rollout) problems {
-	found := releaseProblems(in)
+// The second result has the problems that are not reported yet.
+func problemsOf(in Input, r rollout) (found, mayPass problems) {
+	found = releaseProblems(in)
 	if in.Refusal != "" {
 		found = append(found, refusalProblem(in))
 	}
 	halts, held := haltsOf(in, r), heldVersion(in)
-	found = slices.Concat(found, podProblems(in, len(found)), halts, held.with(severityStopped), controlWarnings(in),
+	found = slices.Concat(found, podProblems(in, r, len(found)), halts, held.with(severityStopped), controlWarnings(in),
 		objectWarnings(in), in.observed, certificateWarnings(in), sidecarWarnings(in, halts),
 		warn(datapower.WarningCRD, slices.Concat(foreignDefinitions(in), missingKinds(in))...),
 		held.with(severityWarning), pauseWarnings(in, halts),
 		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...),
 		warn(datapower.WarningInsecure, slices.Concat(advisories(in), peeringWarnings(in), cryptoWarnings(in))...),
 		warn(datapower.WarningConfiguration,
-			slices.Concat(ignoredFields(in), surgeWarnings(in), versionWarnings(in), licenseWarnings(in),
-				in.Warnings)...))
+			slices.Concat(firmwareWarnings(in), ignoredFields(in), surgeWarnings(in), versionWarnings(in),
+				licenseWarnings(in), in.Warnings)...))
+	isEarly := func(p problem) bool { return p.mayPass && in.Now.Before(p.waitUntil) }
+	mayPass = found.where(isEarly)
+	found = slices.DeleteFunc(found, isEarly)
 	for i := range found {
 		if in.Now.Before(found[i].waitUntil) {
 			found[i].severity = severityWaiting
@@ -141,7 +147,7 @@ func problemsOf(in Input, r rollout) problems {
 	if len(found) > 0 && found[0].severity <= severityStopped {
 		found[0].sitePart = sitePartOf(in)
 	}
-	return found
+	return found, mayPass
 }
 
 // sitePartOf names the site's part of a running rollout. It is empty if the rollout has none.

@@ -10,7 +10,7 @@ import (
 func TestReady(t *testing.T) {
 	const (
 		ready, notReady, changing = "", "StatefulSetNotReady", "StatefulSetChanging" // reason of Pending
-		unprocessed               = ", the latest change is not processed yet"
+		unprocessed               = ", applying the change"
 		onDelete                  = "spec: {updateStrategy: {type: OnDelete}}\n"
 	)
 	for name, test := range map[string]struct{ set, pending, want string }{

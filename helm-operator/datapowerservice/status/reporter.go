@@ -121,6 +121,9 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 		RequeueAfter: delay.Soonest(computed.RequeueAfter, sizes.RequeueAfter),
 		Events:       transitions(service.Status.Conditions, computed.Conditions, lostPod(in)),
 	}
+	if len(in.ForeignDefinitions) == 0 { // A foreign CRD drops status.change, so the event would be repeated.
+		report.Events = append(changeEvents(service.Status.Change, computed.Change), report.Events...)
+	}
 	if sizes.RequeueAfter > 0 {
 		report.AfterWrite = func(ctx context.Context) error { return r.Claims.Expand(ctx, sizes) }
 	}

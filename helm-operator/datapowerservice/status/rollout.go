@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/successor"
 )
@@ -25,7 +26,12 @@ type rollout struct {
 	partitioned bool
 	// message is the beginning of the message of Ready.
 	message string
+	// step is nil unless the rollout is running.
+	step *v1beta3.Step
 }
+
+// applying describes the time in which Kubernetes has not processed the StatefulSet yet.
+const applying = "applying the change"
 
 // rolloutOf reports a StatefulSet as "kubectl rollout status" does. It also waits until a scale-down has deleted all
 // pods.
@@ -36,7 +42,7 @@ func rolloutOf(in Input) rollout {
 	}
 	desired := desiredReplicas(set)
 	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d",
-		withoutExtraPod(set, set.Status.ReadyReplicas), desired)
+		rolloutstate.GatewaysAmong(set, set.Status.ReadyReplicas), desired)
 	target := updateTarget(set, desired)
 	written := rolloutstate.PlanOf(set) // The mode in the spec may still wait for a missing input.
 	isManual := written.Policy.Manual || (written.Hash == "" && rolloutstate.Manual(in.Service))
@@ -45,7 +51,7 @@ func rolloutOf(in Input) rollout {
 	}
 	switch {
 	case unprocessed(in):
-		return rollout{changing: true, message: message + ", the latest change is not processed yet"}
+		return rollout{changing: true, message: message + ", " + applying}
 	case rolloutstate.ExtraPodOf(set) > 0:
 		return rollout{changing: true, updating: true, message: message + ", updating with an extra pod"}
 	case set.Status.UpdatedReplicas < target && hasOutdated(set, in.Pods):

@@ -15,6 +15,7 @@ type situation int
 const (
 	settled      situation = iota // The gateways match the spec.
 	undeployed                    // The operator has not applied the newest spec yet.
+	finishing                     // The gateways match the spec, but the sidecar has not completed the rollout.
 	converging                    // Pods start, stop or are replaced, or the operator waits for an object or a resume.
 	recovering                    // Only outdated pods have failed, and the rollout replaces them.
 	hibernating                   // The user has asked to delete the objects.
@@ -35,6 +36,7 @@ var appearances = map[situation]struct {
 }{
 	settled:      {datapower.PhaseRunning, "", ""},
 	undeployed:   {datapower.PhaseRunning, datapower.ConditionReconciling, ""},
+	finishing:    {datapower.PhaseRunning, datapower.ConditionReconciling, ""},
 	converging:   {datapower.PhasePending, datapower.ConditionReconciling, ""},
 	recovering:   {datapower.PhaseFailed, datapower.ConditionReconciling, ""},
 	hibernating:  {datapower.PhasePending, "", "Hibernating"},
@@ -77,17 +79,22 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 		return converging, pause.explain()
 	case len(faults) > 0:
 		return recovering, pending
+	case pending != explanation{} && r.step != nil && len(found.with(severityWaiting)) == 0:
+		return converging, explanation{pending.reason, r.step.Message}
 	case pending != explanation{}:
 		return converging, pending
 	case deployedGeneration(in.Service) < in.Service.Generation:
 		const message = "the operator has not applied the newest spec yet"
 		return undeployed, explanation{datapower.ReasonSpecNotDeployed, message}
+	case r.step != nil:
+		return finishing, explanation{ReasonStatefulSetChanging, r.step.Message}
 	}
 	return settled, explanation{}
 }
 
 // plannedState returns the state of a rollout that nothing has stopped. It is empty before the StatefulSet exists.
 func plannedState(in Input, r rollout, found problems) rolloutstate.State {
+	isRollout := in.StatefulSet != nil && (!unprocessed(in) || wasProgressing(in)) // Scaling is no rollout.
 	switch plan := planOf(in); {
 	case in.StatefulSet == nil:
 		return ""
@@ -95,7 +102,7 @@ func plannedState(in Input, r rollout, found problems) rolloutstate.State {
 		return plan.ShownState()
 	case r.partitioned, len(found.with(severityPaused)) > 0:
 		return rolloutstate.Paused
-	case r.updating, plan.State == rolloutstate.Progressing:
+	case r.updating, plan.State == rolloutstate.Progressing, r.step != nil && isRollout:
 		return rolloutstate.Progressing
 	}
 	return rolloutstate.Stable

@@ -52,6 +52,11 @@ type Status struct {
 	Summary string `json:"summary"`
 	// RolloutState is the text of the column ROLLOUT.
 	RolloutState string `json:"rolloutState"`
+	// Change describes the newest change that replaces gateways.
+	Change *v1beta3.Change `json:"change"`
+	// Step is what a running rollout does, and Canary has the results of its gate.
+	Step   *v1beta3.Step   `json:"step"`
+	Canary *v1beta3.Canary `json:"canary"`
 	// SiteChange is the place of the service in a site change.
 	SiteChange string `json:"siteChange"`
 	// Conditions are those of the package comment, as far as present, without transition times.

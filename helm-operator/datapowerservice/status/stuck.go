@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -91,7 +92,7 @@ func stuckRequeue(in Input) time.Duration {
 }
 
 // stuckProblems reports a pod that neither becomes ready nor terminates, with cause and remedy.
-func stuckProblems(pod *corev1.Pod, in Input) []problem {
+func stuckProblems(pod *corev1.Pod, in Input, r rollout) []problem {
 	if waits := peeringWait(pod, in); len(waits) > 0 {
 		return waits
 	}
@@ -119,6 +120,8 @@ func stuckProblems(pod *corev1.Pod, in Input) []problem {
 		found.reason, found.cause, found.remedy = ReasonPodNotStarting, "a pod does not start: "+why, remedy
 	default:
 		found.cause, found.remedy = whyUnready(pod), "see kubectl logs and kubectl describe pod"
+		gateway := gatewaypod.Container(pod)
+		found.mayPass = r.updating && gateway.RestartCount == 0 && !ptr.Deref(gateway.Started, true)
 	}
 	return []problem{found}
 }

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -30,6 +31,7 @@ func objectWarnings(in Input) (found problems) {
 		switch objection := gateObjection(&pod); {
 		case objection != "":
 			p.kind, p.cause, p.place = datapower.WarningGateClosed, objection, p.place+" gets no traffic"
+			p.mayPass, p.waitUntil = true, objectionTime(in, &pod)
 		case objects.Status == corev1.ConditionFalse:
 			p.kind = datapower.WarningObjectsDown
 		case objects.Status == corev1.ConditionUnknown:
@@ -43,11 +45,22 @@ func objectWarnings(in Input) (found problems) {
 	return found
 }
 
-// advisories names the known critical vulnerabilities of the version in use.
-func advisories(in Input) []string {
-	var warnings []string
-	for _, advisory := range in.Catalogue.Advisories(cmp.Or(reconciledVersion(in), in.Service.Spec.Version)) {
-		warnings = append(warnings, "version "+advisory)
+// advisories names the known critical vulnerabilities of the firmware that the gateways report. Without a report, the
+// version in use counts.
+func advisories(in Input) (warnings []string) {
+	versions := sets.New[string]()
+	for i := range in.Pods {
+		if reported := reportedVersion(&in.Pods[i]); reported != "" {
+			versions.Insert(reported)
+		}
+	}
+	if len(versions) == 0 {
+		versions.Insert(cmp.Or(reconciledVersion(in), in.Service.Spec.Version))
+	}
+	for _, version := range sets.List(versions) {
+		for _, advisory := range in.Catalogue.Advisories(version) {
+			warnings = append(warnings, "version "+advisory)
+		}
 	}
 	return warnings
 }

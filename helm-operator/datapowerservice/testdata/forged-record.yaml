@@ -2,6 +2,8 @@
 # forged_test.go fails if a field is missing, and test/integration/rollout gives the record to the operator.
 namespace: foreign
 inputs: foreign
+cause: "foreign\e[2J"
+hasEdit: true
 statefulSet: &binding
   apiVersion: rbac.authorization.k8s.io/v1
   kind: RoleBinding
@@ -28,6 +30,7 @@ stable: &revision
   certificates: &certificates [{url: foreign}]
   secrets: {foreign: foreign}
   configMaps: {foreign: foreign}
+  files: &files {foreign: {foreign: foreign}}
   peerings: &peerings [{peering: foreign}]
   support:
     entries: &entries
@@ -88,6 +91,7 @@ checkpoint:
   objects: [{Kind: Pod, Name: foreign, UID: foreign}]
   hashes: {Secret: {foreign: INJECTION}}
   warnings: [foreign]
+  files: *files
   mistakes: *mistakes
   ports: {open: [1], classes: {"1": ClusterRole}}
   certificates: *certificates

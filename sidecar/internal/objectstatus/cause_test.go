@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -26,7 +25,8 @@ func TestTheRootCauseComesFirstHoweverManyObjectsFollow(t *testing.T) {
 	}
 	const cause = "SSLServerProfile,z,enabled,down,0x00330019,Cannot read the file cert:///z.pem;"
 	described := run(t, Check{Updated: domains{"api": effects.String(), "shop": effects.String() + cause}})
-	assert.Regexp(t, `^Cannot read the file cert:///z.pem \(SSLServerProfile shop/z is down\); A dependent`, described)
+	assert.Regexp(t, `^Cannot read the file cert:///z.pem \(SSLServerProfile shop/z is down\); `+
+		`99 more objects are down$`, described)
 }
 
 func TestAMissingDependencyIsNamedWithItsLine(t *testing.T) {
@@ -40,5 +40,6 @@ func TestAMissingDependencyIsNamedWithItsLine(t *testing.T) {
 		map[string]map[string][]byte{"files": {"a.cfg": []byte(file)}})
 	assert.Equal(t, `no earlier command of domain shop defines the processing policy "shopp", `+
 		"which ConfigMap files uses in key a.cfg, line 5 (MultiProtocolGateway shop/web is down); "+
-		"A dependent object could not be found (APIGateway shop/other is down)", Describe(found))
+		"1 more object is down", Describe(found))
+	assert.Equal(t, errorNoDependency, found[1].Error)
 }

@@ -81,7 +81,7 @@ func TestOnlyWhatTheChangeTookDownIsFound(t *testing.T) {
 		},
 		"causes come first": {
 			old: web + up + handler + up, updated: web + failed + handler + silent,
-			want: webFailed + "; HTTPSourceProtocolHandler shop/web is down",
+			want: webFailed + "; 1 more object is down",
 		},
 	} {
 		declared := Declared([]v1beta3.Domain{{Name: "default"}, {Name: "shop", DPApp: &v1beta3.DPApp{Config: []string{"files"}}}},

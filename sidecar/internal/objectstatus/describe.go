@@ -34,23 +34,27 @@ func causesFirst(findings []Finding) []Finding {
 	return findings
 }
 
-// Limits of a description: the number of objects, and the bytes of each.
-const (
-	maxNamed     = 10
-	maxNameBytes = 400
-)
+// maxCauseBytes limits the description of one object.
+const maxCauseBytes = 400
 
-// Describe returns the first findings as one message. Each error comes before the name of its object.
+// Describe names the first finding, and counts the rest. The error comes before the name of its object.
 func Describe(findings []Finding) string {
-	texts := make([]string, len(findings))
-	for at, f := range findings {
-		object := fmt.Sprintf("%s %s/%s", f.Class, f.Domain, f.Name)
-		switch f.Error {
-		case errorMissing, errorNotCreated, errorNone:
-			texts[at] = object + " is " + f.Error
-		default:
-			texts[at] = f.Error + " (" + object + " is down)"
-		}
+	if len(findings) == 0 {
+		return ""
 	}
-	return text.Join(texts, maxNamed, maxNameBytes)
+	first := findings[0]
+	object := fmt.Sprintf("%s %s/%s", first.Class, first.Domain, first.Name)
+	message := first.Error + " (" + object + " is down)"
+	if slices.Contains([]string{errorMissing, errorNotCreated, errorNone}, first.Error) {
+		message = object + " is " + first.Error
+	}
+	message = text.OneLine(message, maxCauseBytes)
+	switch more := len(findings) - 1; more {
+	case 0:
+		return message
+	case 1:
+		return message + "; 1 more object is down"
+	default:
+		return fmt.Sprintf("%s; %d more objects are down", message, more)
+	}
 }

@@ -31,14 +31,7 @@ type PortCheck struct {
 // Run returns the ports on which the old gateway listens and the updated gateway does not, in ascending order. It
 // returns none if a gateway does not report its listeners, because a missing status must not reject a revision.
 func (c PortCheck) Run(ctx context.Context) []int32 {
-	if len(c.Ports) == 0 {
-		return nil
-	}
-	updated, err := c.Updated.Listeners(ctx)
-	if err != nil {
-		return nil
-	}
-	missing := slices.DeleteFunc(slices.Clone(c.Ports), func(port int32) bool { return find(updated, port) != nil })
+	missing := c.Missing(ctx)
 	if len(missing) == 0 {
 		return nil // The old gateway has traffic, so its response is large. It is read only when necessary.
 	}
@@ -54,6 +47,18 @@ func (c PortCheck) Run(ctx context.Context) []int32 {
 		}
 	}
 	return closed
+}
+
+// Missing returns the ports on which the updated gateway does not listen, or none if it does not report its listeners.
+func (c PortCheck) Missing(ctx context.Context) []int32 {
+	if len(c.Ports) == 0 {
+		return nil
+	}
+	updated, err := c.Updated.Listeners(ctx)
+	if err != nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(c.Ports), func(port int32) bool { return find(updated, port) != nil })
 }
 
 // find returns a listener on a port that clients outside of the pod can reach, or nil.

@@ -56,6 +56,9 @@ type Result struct {
 	CryptoHash string                `json:"cryptoHash,omitempty"`
 	Peerings   []membership.Settings `json:"peerings,omitzero"`
 
+	// Files is [rolloutstate.Revision.Files].
+	Files map[string]map[string]string `json:"files,omitempty"`
+
 	// Refs are the objects of the revision.
 	Refs []revision.Ref `json:"-"`
 	// Versions is the [Inputs.VersionsDigest] of the inputs. It is empty if the inputs are unusable.
@@ -70,6 +73,7 @@ const maxRecordedInputs = 1000
 // Describe adds to a recorded revision what the assembly has found out about it.
 func (a Result) Describe(described rolloutstate.Revision) rolloutstate.Revision {
 	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.Mistakes, a.Certificates
+	described.Files = a.Files
 	described.Gaps, described.CryptoHash, described.Peerings = a.Gaps, a.CryptoHash, a.Peerings
 	if hashes := a.Hashes[revision.Secret]; len(hashes) <= maxRecordedInputs {
 		described.Secrets = hashes
@@ -109,6 +113,7 @@ func assemble(
 	out.Hashes = map[string]map[string]string{
 		revision.Secret: secretHashes, revision.ConfigMap: hashesOf(string(packer.Key), snapshot.ConfigMaps),
 	}
+	out.Files = fileHashes(string(packer.Key), snapshot.ConfigMaps)
 	c := &collector{packer: packer}
 	c.addParts(result.Parts)
 	c.addCopies(copies)

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+)
+
+// moment is a point in the replacement of a pod at which the rollout may have to wait.
+type moment int
+
+const (
+	beforeSwitchover moment = iota // A running gateway is about to give its primaries away.
+	beforeDeletion                 // A pod is about to be deleted. Its gateway may be broken.
+)
+
+// messageAwaitsPlan describes a step that the plan does not allow yet.
+const messageAwaitsPlan = "preparing the next step"
+
+// waits lists in order what keeps the outdated pod whose turn has come. POD stands for the name of that pod. The
+// peerings come before and between the two moments: see [replace].
+var waits = []struct {
+	moment          moment
+	reason, message string
+	applies         func(State, *corev1.Pod) bool
+}{
+	{beforeSwitchover, ReasonReplacingGateway, "waiting for Kubernetes to remove the surplus pod POD",
+		func(s State, pod *corev1.Pod) bool { return ordinal(pod) >= ptr.Deref(s.Set.Spec.Replicas, 1) }},
+	{beforeSwitchover, ReasonReplacingGateway, "waiting for the extra pod",
+		func(s State, pod *corev1.Pod) bool { return s.Plan.AwaitsExtraPod(pod.Name, s.Set, s.pods()) }},
+	{beforeSwitchover, ReasonReplacingGateway, "waiting until the Service selects the updated pods",
+		func(s State, pod *corev1.Pod) bool { return s.Plan.AwaitsService(pod.Name, s.pods()) }},
+	{beforeSwitchover, ReasonReplacingGateway, "waiting a minute for the load balancer to add the canary",
+		func(s State, _ *corev1.Pod) bool { return awaitsLoadBalancer(s) }},
+	{beforeDeletion, ReasonPaused, messagePaused + "POD",
+		func(s State, _ *corev1.Pod) bool { return !s.mayReplace() && s.Paused }},
+	{beforeDeletion, ReasonWaitingForPods, messageAwaitsPlan,
+		func(s State, _ *corev1.Pod) bool { return !s.mayReplace() }},
+	{beforeDeletion, ReasonReplacingGateway, "waiting for the extra pod",
+		func(s State, pod *corev1.Pod) bool { return s.Plan.TriesExtraPod && ordinal(pod) < s.Plan.ExtraPod }},
+	{beforeDeletion, ReasonWaitingForPods,
+		"waiting for pod POD to start with the stable revision before verifying the change", awaitsBaseline},
+}
+
+// waitAt returns the first wait of a moment that applies to a pod.
+func waitAt(now moment, state State, pod *corev1.Pod) (step Step, mustWait bool) {
+	for _, wait := range waits {
+		if wait.moment == now && wait.applies(state, pod) {
+			message := strings.ReplaceAll(wait.message, "POD", pod.Name)
+			return Step{Ordinal: ordinal(pod), Reason: wait.reason, Message: message}, true
+		}
+	}
+	return Step{}, false
+}
