@@ -167,6 +167,7 @@ generate: $(BIN)/controller-gen $(BIN)/crd-ref-docs ## Regenerate deep copies, C
 	$(GO) run ./hack/chartdoc
 	$(GO) run ./hack/metricsdoc
 	$(GO) run ./hack/ruledoc
+	$(GO) run ./hack/reasondoc
 	$(API_REFERENCE) --source-path=api/datapower/v1beta3 --output-path=docs/reference/datapowerservice.md
 	$(API_REFERENCE) --source-path=api/datapower/v1beta2 --output-path=docs/reference/datapowermonitor.md
 	$(API_REFERENCE) --source-path=api/datapower/v1beta1 --output-path=docs/reference/datapowerrollout.md
