@@ -92,7 +92,7 @@ func ConnectWith(flags *genericclioptions.ConfigFlags) (Clients, error) {
 	if err != nil {
 		return Clients{}, err
 	}
-	objects, err := client.New(config, client.Options{Scheme: s})
+	objects, err := client.NewWithWatch(config, client.Options{Scheme: s})
 	if err != nil {
 		return Clients{}, fmt.Errorf("create a Kubernetes client: %w", err)
 	}

@@ -57,7 +57,11 @@ func (i incident) checkStatus(t *testing.T, w *world) {
 	assert.Equal(t, i.available, available.Reason)
 	assert.Equal(t, i.available == serves, available.Status == "True")
 	assert.Equal(t, i.available == outage, slices.Contains(w.events, outage))
-	assert.Contains(t, w.service.Status.Summary, cmp.Or(i.problem, "replicas ready: "+i.gateways))
+	count := "replicas ready: " + i.gateways
+	if w.service.Status.Step != nil {
+		count = "updated " + i.gateways
+	}
+	assert.Contains(t, w.service.Status.Summary, cmp.Or(i.problem, count))
 	if slices.Contains([]string{"Stalled", "Rejected", "Blocked"}, w.service.Status.RolloutState) {
 		assert.True(t, w.is(datapower.ConditionStalled))
 	}

@@ -67,7 +67,7 @@ var incidents = []incident{
 	{"password differs from its hash", held("Rejected", "ManagementLost", "the gateway refuses the password"),
 		"3/3", serves, "refuses the password", "rollout undo", stopped},
 	{"wrong password accepted", peering("CredentialsRefused", "the gateway refuses the password"),
-		"3/3", serves, "the gateway refuses", "datapower peering", "PeeringUnhealthy warning"},
+		"3/3", serves, "the gateway refuses", "right plain password", "PeeringUnhealthy warning"},
 	{"route without CRD", release("Deployed", "False", "KindNotServed", "HTTPRoute gw-web has no CRD", "Pending"),
 		"3/3", serves, "has no CRD", "Follow the message", "ReleasePending warning"},
 	{"ExposedAPI without Istio", series(

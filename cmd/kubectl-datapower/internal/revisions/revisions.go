@@ -101,7 +101,7 @@ func NextStep(service *v1beta3.DataPowerService) string {
 	if rolloutstate.PauseRequested(service) {
 		next = "resume"
 	}
-	return fmt.Sprintf("Go on with kubectl datapower rollout %s %s -n %s", next, service.Name, service.Namespace)
+	return "Go on with " + rolloutstate.Command(next, service)
 }
 
 // AwaitsRetry reports whether the user has asked to repeat the check, and the statuses still describe the rejection.

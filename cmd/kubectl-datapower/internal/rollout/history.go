@@ -9,17 +9,22 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // superseded is the state of an earlier revision that is neither stable nor rejected.
 const superseded rolloutstate.State = "Superseded"
 
+// maxReason is the width of the column REASON. rollout status has the whole text for the newest revision.
+const maxReason = 80
+
 // whenRecorded says why a service has no DataPowerRollouts.
-const whenRecorded = "The operator numbers revisions only with spec.rolloutGate or monitored peering"
+const whenRecorded = "The operator numbers revisions only with spec.rolloutGate, an extra pod or monitored peering"
 
 func newHistory(o cli.Options) *cobra.Command {
 	const short = "List the revisions, and show which are stable or rejected"
@@ -32,11 +37,14 @@ func newHistory(o cli.Options) *cobra.Command {
 			fmt.Fprintf(o.Out, "No revisions. %s. rollout undo still takes back the last change.\n", whenRecorded)
 			return nil
 		}
-		cli.Table(o.Out, "REVISION\tNAME\tCOMPLETE\tAGE\tSTATE\tREASON", func(row func(...any)) {
+		cli.Table(o.Out, "REVISION\tNAME\tCOMPLETE\tAGE\tSTATE\tREASON\tVERSION\tCAUSE", func(row func(...any)) {
 			for _, rollout := range slices.Backward(r.Rollouts) {
 				state, reason := stateOf(r, &rollout)
 				row(rolloutstate.Number(&rollout), rollout.Name, rollout.Status.WorkComplete,
-					cli.Age(rollout.CreationTimestamp, o.Clock.Now()), state, cli.Dash(cli.OneLine(reason)))
+					cli.Age(rollout.CreationTimestamp, o.Clock.Now()), state,
+					cli.Dash(text.Cut(cli.OneLine(reason), maxReason)),
+					cli.Dash(rollout.Labels[datapower.VersionLabel]),
+					cli.Dash(rolloutstate.CleanCause(rollout.Annotations[datapower.CauseAnnotation])))
 			}
 		})
 		return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
@@ -70,7 +71,7 @@ func TestTheHistoryShowsWhichRevisionsAreStableOrRejected(t *testing.T) {
 			require.NoError(t, u.Run("rollout", "history", "gw"))
 			var got []string
 			for _, line := range strings.Split(strings.TrimSpace(u.Out.String()), "\n")[1:] {
-				got = append(got, strings.Join(strings.Fields(line)[4:], " "))
+				got = append(got, strings.TrimSuffix(strings.Join(strings.Fields(line)[4:], " "), " - -"))
 			}
 			assert.Equal(t, c.want, got)
 		})
@@ -84,4 +85,13 @@ func TestTheHistoryListsTheRolloutsOfTheService(t *testing.T) {
 	u = newTerminal(t, Service())
 	require.NoError(t, u.Run("rollout", "history", "gw"))
 	assert.Contains(t, u.Out.String(), whenRecorded)
+}
+
+func TestTheHistoryNamesTheVersionAndTheCause(t *testing.T) {
+	rollout := Rollout(1, true)
+	metav1.SetMetaDataLabel(&rollout.ObjectMeta, datapower.VersionLabel, "10.6.0.11")
+	rollout.Annotations[datapower.CauseAnnotation] = "shop-local/hello.js\x1b[2J"
+	u := newTerminal(t, Service(), StatefulSet("gw-1", appsv1.OnDeleteStatefulSetStrategyType), rollout)
+	require.NoError(t, u.Run("rollout", "history", "gw"))
+	assert.Contains(t, u.Out.String(), "10.6.0.11  shop-local/hello.js [2J\n")
 }

@@ -145,6 +145,9 @@ func appliedProgress(r revisions.Revisions) progress {
 			p.reason = cli.Explain(step.Reason, step.Message)
 		}
 	}
+	if shown := r.Service.Status.Step; shown != nil { // An earlier operator has no step in the service's status.
+		p.reason = cli.Explain(shown.Reason, shown.Message)
+	}
 	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
 	outdated := r.Set.Status.UpdatedReplicas < r.Set.Status.Replicas && !r.Manual()
 	waits := rolloutstate.PlanOf(r.Set).State == rolloutstate.Waiting
@@ -158,7 +161,7 @@ func appliedProgress(r revisions.Revisions) progress {
 		p.state = statePaused
 	case step.Reason != "":
 	case (outdated || waits) && rolloutstate.PauseRequested(r.Service):
-		p.state, p.reason = statePaused, "Paused: to continue, run kubectl datapower rollout resume"
+		p.state, p.reason = statePaused, "Paused: to continue, run "+rolloutstate.Command("resume", r.Service)
 	case waits:
 		p.gateways = nil // The gateways belong to the previous rollout.
 		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"

@@ -34,7 +34,7 @@ func newRetry(o cli.Options) *cobra.Command {
 		}
 		if plan.Policy.Gate == nil {
 			return fmt.Errorf("%w, because the service no longer has a rollout gate: correct or undo the change, "+
-				"or run kubectl datapower rollout accept %s", ErrNotRetryable, name)
+				"or run %s", ErrNotRetryable, rolloutstate.Command("accept", r.Service))
 		}
 		now := time.Now().UTC().Format(time.RFC3339Nano)
 		if err := c.Annotate(ctx, r.Service, datapower.RetryRolloutAnnotation, now); err != nil {

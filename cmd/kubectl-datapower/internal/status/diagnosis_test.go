@@ -128,6 +128,21 @@ func TestTheNextStepAfterAFailedSiteChangeNamesTheChartValues(t *testing.T) {
 	failure := ProblemView{Reason: datapower.ReasonUnschedulable}
 	for place, namesValues := range map[string]bool{"Updating": true, "Waiting": false, "": false} {
 		screen := Screen{Object: &v1beta3.DataPowerService{Status: v1beta3.DataPowerServiceStatus{SiteChange: place}}}
-		assert.Equal(t, namesValues, strings.Contains(stepFor(screen, failure, ""), "chart values"), place)
+		assert.Equal(t, namesValues, strings.Contains(stepFor(screen, failure, true), "chart values"), place)
+	}
+}
+
+func TestAnOutageThatAnEditHasCausedOffersUndoFirst(t *testing.T) {
+	for _, c := range []struct {
+		available metav1.ConditionStatus
+		canUndo   bool
+		want      string
+	}{{"False", true, "^[^;]*rollout undo gw -n prod; Add a node"}, {"False", false, "^Add"}, {"True", true, "^Add"}} {
+		service := serviceWith(metav1.Condition{Type: datapower.ConditionAvailable, Status: c.available})
+		service.Status.Change = &v1beta3.Change{CanUndo: c.canUndo}
+		screen := Screen{
+			Object: service, Service: ServiceView{Namespace: "prod", Name: "gw", Conditions: service.Status.Conditions},
+		}
+		assert.Regexp(t, c.want, stepFor(screen, ProblemView{Reason: datapower.ReasonUnschedulable}, true), c)
 	}
 }

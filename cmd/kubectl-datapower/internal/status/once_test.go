@@ -95,8 +95,7 @@ func TestEachKindOfWarningHasItsCommand(t *testing.T) {
 		"datapower peering gw":        {"PeeringUnhealthy"},
 		"edit dpm gw":                 {"ObjectsNotChecked"},
 		"edit dp gw":                  {"NotExposed", "VersionHeldBack", "Insecure", "Configuration"},
-		"apply -f":                    {"CertificateExpired", "CertificateExpiring", "CertificateNotYetValid"},
-		"describe dp gw":              {"CRD", "ClusterError", "OfANewerOperator"},
+		"describe dp gw":              {"CRD", "OfANewerOperator"},
 	} {
 		for _, kind := range kinds {
 			s := serviceWith()

@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,13 +21,19 @@ import (
 )
 
 func NewCommand(o cli.Options) *cobra.Command {
-	return newScreen(o, "status NAME", "Show a service's problem and next step, rollout, pods, peering and events",
-		func(s Screen) any { return s }, Write)
+	var watch bool
+	cmd := newScreen(o, "status NAME", "Show a service's problem and next step, rollout, pods, peering and events",
+		&watch, func(s Screen) any { return s }, Write)
+	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "show a live view of the rollout and the gateways until Ctrl-C")
+	return cmd
 }
 
 // Write prints a screen as text.
 func Write(w io.Writer, s Screen, now time.Time) {
-	writeService(w, s)
+	lines := slices.Concat(serviceLines(s), problemLines(s, false), rolloutLines(s))
+	for _, text := range slices.Concat(align(lines, now), align(checkLines(s), now)) {
+		fmt.Fprintln(w, text)
+	}
 	writePods(w, s.Pods, now)
 	writePeering(w, s.Peering, s.shown, now)
 	writeEvents(w, s.Events, s.shown, now)
@@ -34,21 +41,26 @@ func Write(w io.Writer, s Screen, now time.Time) {
 
 func NewPeering(o cli.Options) *cobra.Command {
 	return newScreen(o, "peering NAME", "Show the state of gateway peering at the monitor's last inspection",
-		func(s Screen) any { return s.Peering },
+		new(false), func(s Screen) any { return s.Peering },
 		func(w io.Writer, s Screen, now time.Time) {
 			writePeering(w, s.Peering, nil, now)
 			writeConditions(w, s.Peering.Conditions)
 		})
 }
 
-// newScreen returns a command that prints a service as text or as JSON.
+// newScreen returns a command that prints a service as text or as JSON, or shows the live view.
 func newScreen(
-	o cli.Options, use, short string, pick func(Screen) any, write func(io.Writer, Screen, time.Time),
+	o cli.Options, use, short string, watch *bool, pick func(Screen) any, write func(io.Writer, Screen, time.Time),
 ) *cobra.Command {
 	var output cli.Format
 	cmd := o.Command(use, short, func(ctx context.Context, c cli.Clients, name string) error {
 		if err := output.Check(); err != nil {
 			return err
+		}
+		if *watch && output != "" {
+			return fmt.Errorf("%w: --watch has no --output: use kubectl get dp %s --watch -o json", cli.ErrUsage, name)
+		} else if *watch {
+			return follow(ctx, c, name, liveView(o))
 		}
 		screen, err := Read(ctx, c, name)
 		if err != nil {
@@ -62,32 +74,6 @@ func newScreen(
 	})
 	output.Bind(cmd)
 	return cmd
-}
-
-func writeService(w io.Writer, s Screen) {
-	version := s.Service.Version
-	if s.Service.Reconciled != "" && s.Service.Reconciled != version {
-		version += " (" + s.Service.Reconciled + ")"
-	}
-	fmt.Fprintf(w, "Service   %s/%s: %s, %d of %d gateways ready, version %s\n",
-		s.Service.Namespace, s.Service.Name, cmp.Or(s.Service.Phase, "no phase yet"),
-		s.Service.Ready, s.Service.Desired, version)
-	serving := "no" // The pods decide, because the condition is outdated while the operator is down.
-	if available := s.condition(datapower.ConditionAvailable); s.Service.Ready > 0 {
-		serving = "yes"
-	} else if available.Status == metav1.ConditionFalse {
-		serving += " (" + available.Reason + ")"
-	}
-	fmt.Fprintln(w, "Serving   "+serving)
-	for _, p := range s.Problems {
-		fmt.Fprintf(w, "Problem   %s\nNext step %s\n", cli.Explain(p.Reason, p.Message), p.NextStep)
-	}
-	fmt.Fprintln(w, "Rollout   "+cmp.Or(s.Rollout, "none"))
-	if s.Release != nil {
-		fmt.Fprintf(w, "Release   %s, revision %d, chart %s\n", s.Release.Name, s.Release.Revision, s.Release.Chart)
-	} else {
-		fmt.Fprintln(w, "Release   none")
-	}
 }
 
 func writeConditions(w io.Writer, conditions []metav1.Condition) {

@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,13 +35,21 @@ type Screen struct {
 	Service  ServiceView   `json:"service"`
 	Problems []ProblemView `json:"problems"`
 	// Rollout is the state of the rollout. It is empty until the service has a StatefulSet.
-	Rollout string        `json:"rollout,omitempty"`
-	Release *ReleaseView  `json:"release,omitempty"`
-	Pods    []PodView     `json:"pods"`
-	Peering PeeringScreen `json:"peering"`
-	Events  []EventView   `json:"events"`
+	Rollout string `json:"rollout,omitempty"`
+	// Revision is the newest revision of the pods, if it is known.
+	Revision string `json:"revision,omitempty"`
+	// Cause is that of the newest change.
+	Cause string `json:"cause,omitempty"`
+	// Step and Canary are those of the service's status.
+	Step    *v1beta3.Step   `json:"step,omitempty"`
+	Canary  *v1beta3.Canary `json:"canary,omitempty"`
+	Release *ReleaseView    `json:"release,omitempty"`
+	Pods    []PodView       `json:"pods"`
+	Peering PeeringScreen   `json:"peering"`
+	Events  []EventView     `json:"events"`
 	// Object is the service that the screen describes.
 	Object *v1beta3.DataPowerService `json:"-"`
+	plan   rolloutstate.Plan
 	shown  shownText
 }
 
@@ -73,6 +82,11 @@ type PodView struct {
 	IP       string      `json:"ip"`
 	Node     string      `json:"node"`
 	Created  metav1.Time `json:"created"`
+	Revision string      `json:"revision,omitempty"`
+	// Traffic is true if the pod is ready, is not terminating, and is not excluded from the client Service.
+	Traffic bool `json:"traffic"`
+	// Listeners names the exposed ports on which the gateway is known not to listen.
+	Listeners string `json:"listenersDown,omitempty"`
 }
 
 // PeeringScreen is the state that the monitor reports.
@@ -98,7 +112,7 @@ type EventView struct {
 }
 
 // eventsOf returns the events of the service, its monitor, its StatefulSet and its pods, oldest first.
-func eventsOf(all []corev1.Event, name string, pods []corev1.Pod) []corev1.Event {
+func eventsOf(all []corev1.Event, name string, pods []PodView) []corev1.Event {
 	ours := sets.New("DataPowerService/"+name, "DataPowerMonitor/"+name, "StatefulSet/"+name)
 	for i := range pods {
 		ours.Insert("Pod/" + pods[i].Name)
@@ -130,11 +144,31 @@ func lastSeen(e corev1.Event) time.Time {
 
 // Read reads the objects of a service, and returns their summary.
 func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
+	out, err := readState(ctx, c, name)
+	if err != nil {
+		return Screen{}, err
+	}
+	all := &corev1.EventList{}
+	if err := c.Objects.List(ctx, all, client.InNamespace(c.Namespace)); err != nil {
+		return Screen{}, fmt.Errorf("list events in %s: %w", c.Namespace, err)
+	}
+	events := eventsOf(all.Items, name, out.Pods)
+	for _, e := range events[max(0, len(events)-shownEvents):] {
+		out.Events = append(out.Events, EventView{
+			Last: metav1.NewTime(lastSeen(e)), Type: e.Type, Reason: e.Reason,
+			Object: e.InvolvedObject.Kind + "/" + e.InvolvedObject.Name, Message: e.Message,
+		})
+	}
+	return out, nil
+}
+
+// readState returns a screen without events.
+func readState(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 	svc, err := c.ReadService(ctx, name)
 	if err != nil {
 		return Screen{}, err
 	}
-	monitor, allEvents := &v1beta2.DataPowerMonitor{}, &corev1.EventList{}
+	monitor := &v1beta2.DataPowerMonitor{}
 	if err := c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), monitor); apierrors.IsNotFound(err) {
 		monitor = nil
 	} else if err != nil {
@@ -144,10 +178,6 @@ func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 	if err != nil {
 		return Screen{}, err
 	}
-	if err := c.Objects.List(ctx, allEvents, client.InNamespace(c.Namespace)); err != nil {
-		return Screen{}, fmt.Errorf("list events in %s: %w", c.Namespace, err)
-	}
-	events := eventsOf(allEvents.Items, name, pods)
 	out := Screen{
 		Service: ServiceView{
 			Namespace: svc.Namespace, Name: svc.Name, Phase: string(svc.Status.Phase), Version: svc.Spec.Version,
@@ -155,11 +185,17 @@ func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 			Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
 		},
 		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
-		Peering: peeringOf(monitor), Object: svc,
+		Peering: peeringOf(monitor), Object: svc, Step: svc.Status.Step, Canary: svc.Status.Canary,
+		Cause: rolloutstate.CleanCause(ptr.Deref(svc.Status.Change, v1beta3.Change{}).Cause),
 	}
+	set, front := &appsv1.StatefulSet{}, &corev1.Service{}
 	// An autoscaler or a stop overrides the spec, and an earlier operator does not report the desired gateways.
-	if set := (&appsv1.StatefulSet{}); c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), set) == nil {
-		out.Service.Desired = rolloutstate.ReplicasOf(set)
+	if c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), set) == nil {
+		out.Service.Desired, out.plan = rolloutstate.ReplicasOf(set), rolloutstate.PlanOf(set)
+		out.Revision = rolloutstate.TowardsDesired(set, nil).Status.UpdateRevision
+	}
+	if c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), front) != nil || !metav1.IsControlledBy(front, svc) {
+		front.Spec.Selector = nil // Without a client Service, all ready pods count.
 	}
 	if svc.Status.Versions != nil {
 		out.Service.Reconciled = svc.Status.Versions.Reconciled
@@ -169,17 +205,14 @@ func Read(ctx context.Context, c cli.Clients, name string) (Screen, error) {
 	}
 	for i := range pods {
 		view := podView(pods[i])
+		isSelected := labels.SelectorFromValidatedSet(front.Spec.Selector).Matches(labels.Set(pods[i].Labels))
+		view.Traffic = isSelected && gatewaypod.Serves(&pods[i])
 		if view.Ready {
 			out.Service.Ready++
 		}
 		out.Pods = append(out.Pods, view)
 	}
-	for _, e := range events[max(0, len(events)-shownEvents):] {
-		out.Events = append(out.Events, EventView{
-			Last: metav1.NewTime(lastSeen(e)), Type: e.Type, Reason: e.Reason,
-			Object: e.InvolvedObject.Kind + "/" + e.InvolvedObject.Name, Message: e.Message,
-		})
-	}
+	out.Service.Ready = int(rolloutstate.GatewaysAmong(set, int32(out.Service.Ready))) //nolint:gosec // It counts pods.
 	out.Problems, out.shown = diagnose(out)
 	return out, nil
 }
@@ -190,7 +223,12 @@ func podView(pod corev1.Pod) PodView {
 	}
 	container := gatewaypod.Container(&pod)
 	out.Ready, _ = gatewaypod.Ready(&pod)
-	out.Restarts = container.RestartCount
+	out.Restarts, out.Revision = container.RestartCount, gatewaypod.Revision(&pod)
+	objects := gatewaypod.Condition(&pod, datapower.PodConditionObjectsUp)
+	if objects.Status == corev1.ConditionFalse && objects.Reason == datapower.ReasonPortClosed {
+		all := sentences(objects.Message)
+		out.Listeners = all[len(all)-1]
+	}
 	if container.State.Waiting != nil {
 		out.State = container.State.Waiting.Reason
 	}

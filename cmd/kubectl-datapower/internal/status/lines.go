@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/reasons"
+)
+
+// colour is the ANSI code of a colour. The zero value is the terminal's own colour.
+type colour int
+
+const (
+	red colour = iota + 31
+	green
+	yellow
+)
+
+// labelWidth is the width of the labels in front of the lines.
+const labelWidth = 10
+
+// line is one fact about a service.
+type line struct {
+	label  string
+	colour colour
+	// cells are the columns after the label.
+	cells []string
+	// deadline adds a countdown, unless it is nil.
+	deadline *metav1.Time
+}
+
+func newLine(label string, c colour, cells ...string) line {
+	for i := range cells {
+		cells[i] = cli.OneLine(cells[i]) // Users can forge each text.
+	}
+	return line{label: label, colour: c, cells: cells}
+}
+
+// text returns the line with a separator between its cells.
+func (l line) text(separator string, now time.Time) string {
+	text := fmt.Sprintf("%-*s%s", labelWidth, l.label, strings.Join(l.cells, separator))
+	if l.deadline != nil {
+		text += fmt.Sprintf(", %.0f s left", max(0, l.deadline.Sub(now)).Seconds())
+	}
+	return text
+}
+
+// serviceLines say whether clients are served.
+func serviceLines(s Screen) []line {
+	version := s.Service.Version
+	if s.Service.Reconciled != "" && s.Service.Reconciled != version {
+		version += " (" + s.Service.Reconciled + ")"
+	}
+	return []line{newLine("Service", 0, fmt.Sprintf("%s/%s: %s, %d of %d gateways ready, version %s",
+		s.Service.Namespace, s.Service.Name, cmp.Or(s.Service.Phase, "no phase yet"),
+		s.Service.Ready, s.Service.Desired, version)), servingLine(s)}
+}
+
+// problemLines has each problem with its next steps. A brief problem has only its first sentence, which is the cause.
+func problemLines(s Screen, isBrief bool) (lines []line) {
+	for _, p := range s.Problems {
+		if isBrief {
+			p.Message = sentences(p.Message)[0]
+		}
+		lines = append(lines, newLine("Problem", red, cli.Explain(p.Reason, p.Message)))
+		for step := range strings.SplitSeq(p.NextStep, reasons.Separator) { // Each command ends a line.
+			lines = append(lines, newLine("Next step", 0, step))
+		}
+	}
+	return lines
+}
+
+// rolloutLines say what the rollout does, and why.
+func rolloutLines(s Screen) []line {
+	lines := []line{newLine("Rollout", 0, cmp.Or(s.Rollout, "none"))}
+	if s.Cause != "" {
+		lines = append(lines, newLine("Change", 0, s.Cause))
+	}
+	if s.Step != nil {
+		step := newLine("Step", yellow, s.Step.Message)
+		step.deadline = ptr.Deref(s.Canary, v1beta3.Canary{}).Deadline
+		lines = append(lines, step)
+	}
+	return lines
+}
+
+// servingLine is based on the pods, because the condition Available is outdated while the operator is down.
+func servingLine(s Screen) line {
+	serving := slices.DeleteFunc(slices.Clone(s.Pods), func(pod PodView) bool { return !pod.Traffic })
+	deaf := slices.IndexFunc(serving, func(pod PodView) bool { return pod.Listeners != "" })
+	switch available := s.condition(datapower.ConditionAvailable); {
+	case deaf >= 0:
+		return newLine("Serving", red, serving[deaf].Listeners+" of pod "+serving[deaf].Name)
+	case len(serving) > 0:
+		return newLine("Serving", green, "yes")
+	case available.Status == metav1.ConditionFalse:
+		return newLine("Serving", red, "no ("+available.Reason+")")
+	}
+	return newLine("Serving", red, "no")
+}
+
+var checkColours = map[v1beta3.CheckResult]colour{
+	v1beta3.CheckRetrying: yellow, v1beta3.CheckPassed: green, v1beta3.CheckFailed: red,
+}
+
+// checkLines has the result of each check of the canary.
+func checkLines(s Screen) (lines []line) {
+	for _, check := range ptr.Deref(s.Canary, v1beta3.Canary{}).Checks {
+		result := strings.TrimSuffix(string(check.Result)+": "+check.Message, ": ")
+		lines = append(lines, newLine("Check", checkColours[check.Result], check.Name, result))
+	}
+	return lines
+}
+
+// gatewayLines has the revision, the role and the traffic of each gateway.
+func gatewayLines(s Screen) (lines []line) {
+	for _, pod := range s.Pods {
+		revision, traffic, c := strings.TrimPrefix(pod.Revision, s.Service.Name+"-"), "gets traffic", green
+		if pod.Revision == s.Revision {
+			revision += " (newest)"
+		}
+		if !pod.Traffic {
+			traffic, c = "no traffic ("+cmp.Or(pod.State, "Pending")+")", yellow
+		}
+		lines = append(lines, newLine("Gateway", c, pod.Name, revision, roleOf(s, pod.Name), traffic))
+	}
+	return lines
+}
+
+// roleOf returns the role of a pod in the rollout, or else its role in the peerings.
+func roleOf(s Screen, pod string) string {
+	var peerings []v1beta2.MonitoredPeering
+	for _, gateway := range s.Peering.Gateways {
+		if gateway.Name == pod {
+			peerings = gateway.Peerings
+		}
+	}
+	switch {
+	case pod == ptr.Deref(s.Canary, v1beta3.Canary{}).Pod:
+		return "canary"
+	case s.plan.ExtraPod > 0 && gatewaypod.Ordinal(pod) == s.plan.ExtraPod:
+		return "extra"
+	case slices.ContainsFunc(peerings, func(p v1beta2.MonitoredPeering) bool { return p.Primary }):
+		return "primary"
+	case len(peerings) > 0:
+		return "replica"
+	}
+	return "-"
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package versions has the command that lists the firmware versions of the catalogue.
+package versions
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+)
+
+// version is one row of the command, also as JSON.
+type version struct {
+	Version  string   `json:"version"`
+	Channels []string `json:"channels,omitempty"`
+	Licenses []string `json:"licenses"`
+	// Successor is the channel to move to if the version gets no more security fixes.
+	Successor       string                 `json:"successor,omitempty"`
+	Vulnerabilities []config.Vulnerability `json:"vulnerabilities,omitempty"`
+}
+
+// NewCommand returns the command versions. It needs no cluster.
+func NewCommand(o cli.Options) *cobra.Command {
+	var output cli.Format
+	var use string
+	cmd := &cobra.Command{
+		Use: "versions", Short: "List the firmware versions with their licence, support and known vulnerabilities",
+		Args: cobra.NoArgs,
+		RunE: func(*cobra.Command, []string) error {
+			if err := output.Check(); err != nil {
+				return err
+			}
+			loaded, err := chart.Load("", chart.Site{})
+			if err != nil {
+				return err
+			}
+			all := versionsOf(loaded.Catalogue, use)
+			if !slices.ContainsFunc(all, func(v version) bool { return len(v.Licenses) > 0 }) {
+				return fmt.Errorf("%w: --use %q has no licence: write a value of spec.license.use, "+
+					"such as production or nonproduction", cli.ErrUsage, use)
+			}
+			if output == "json" {
+				return cli.WriteJSON(o.Out, all)
+			}
+			write(o.Out, all, use)
+			return nil
+		},
+	}
+	output.Bind(cmd)
+	cmd.Flags().StringVar(&use, "use", "production", "show the licences for this value of spec.license.use")
+	return cmd
+}
+
+// versionsOf returns the newest version first.
+func versionsOf(catalogue *config.Catalogue, use string) (all []version) {
+	for _, name := range slices.Backward(catalogue.Versions()) {
+		leadsElsewhere := func(channel string) bool {
+			exact, _ := catalogue.Resolve(channel)
+			return exact != name
+		}
+		all = append(all, version{
+			Version: name, Channels: slices.DeleteFunc(catalogue.Channels(), leadsElsewhere),
+			Licenses: catalogue.LicensesFor(name, use), Successor: catalogue.SuccessorOf(name),
+			Vulnerabilities: catalogue.Vulnerabilities(name),
+		})
+	}
+	return all
+}
+
+func write(w io.Writer, all []version, use string) {
+	fmt.Fprintf(w, "The licences are those for spec.license.use: %s.\n", use)
+	cli.Table(w, "VERSION\tCHANNEL\tLICENCE\tSECURITY FIXES\tCRITICAL VULNERABILITIES", func(row func(...any)) {
+		for _, v := range all {
+			fixes := "yes"
+			if v.Successor != "" {
+				fixes = "ended, use " + v.Successor
+			}
+			var known []string
+			for _, vulnerability := range v.Vulnerabilities {
+				known = append(known, vulnerability.ID+" (fixed in "+vulnerability.Fixed+")")
+			}
+			if v.Successor != "" && known == nil {
+				known = []string{"not tracked"}
+			}
+			row(v.Version, list(v.Channels), list(v.Licenses), fixes, list(known))
+		}
+	})
+}
+
+func list(items []string) string { return cli.Dash(strings.Join(items, ", ")) }
