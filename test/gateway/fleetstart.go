@@ -3,7 +3,9 @@
 package gateway
 
 import (
+	"cmp"
 	"crypto/tls"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/startscript"
@@ -100,6 +103,23 @@ func isolate(instance *Instance, isolated bool) {
 	}
 }
 
+// versionTag matches the tag of an image that is named after its firmware.
+var versionTag = regexp.MustCompile(`:(\d+(?:\.\d+){3})[^:/]*(?:@.*)?$`)
+
+// firmwareOf returns the firmware in the tag of a gateway's image. With another tag, the pod's version counts.
+func firmwareOf(pod *corev1.Pod) string {
+	names := []string{":" + pod.Labels[datapower.VersionLabel]}
+	if len(pod.Spec.Containers) > 0 {
+		names = []string{pod.Spec.Containers[0].Image, names[0]}
+	}
+	for _, name := range names {
+		if match := versionTag.FindStringSubmatch(name); match != nil {
+			return "IDG." + match[1]
+		}
+	}
+	return ""
+}
+
 // launch makes the gateway of a pod, unless the pod lacks its files or has to wait. It also reports whether the pod
 // discovers its peers.
 func (f *Fleet) launch(p *pod, limits startscript.Limits) (instance *Instance, discovers bool) {
@@ -115,6 +135,7 @@ func (f *Fleet) launch(p *pod, limits startscript.Limits) (instance *Instance, d
 		Name: p.name.String(), Address: p.address, Files: files, Peering: p.peering, Settings: f.options.Settings,
 		BeforeReset: func(domain, name string) { f.noteReset(p, domain, name) },
 	}
+	options.Settings.Firmware = cmp.Or(options.Settings.Firmware, firmwareOf(p.object))
 	switch {
 	case f.options.Authority != nil:
 		options.Certificate = f.issuer(p)

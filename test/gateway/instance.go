@@ -17,7 +17,7 @@ const (
 	// DefaultHealthPort answers health probes.
 	DefaultHealthPort = 7879
 	// DefaultFirmware is the version that FirmwareVersion3 returns.
-	DefaultFirmware = "IDG.10.6.0.1"
+	DefaultFirmware = "IDG.10.6.0.11"
 )
 
 // Settings are what instances have in common. Zero values mean the defaults.

@@ -34,7 +34,7 @@ var resourceTests = []struct {
 	{"none are a text", "10.0.0.3", "GET /mgmt/status/apiconnect/GatewayPeeringStatus", 200, []any{"result"}, "No status retrieved."},
 	{"none of a domain without peerings", "10.0.0.1", "GET /mgmt/status/default/GatewayPeeringStatus", 200, []any{"result"}, "No status retrieved."},
 	{"status links to its documentation", "10.0.0.1", "GET /mgmt/status/default/FirmwareVersion3", 200, []any{"_links", "doc", "href"}, "/mgmt/docs/status/FirmwareVersion3"},
-	{"the firmware", "10.0.0.1", "GET /mgmt/status/default/FirmwareVersion3", 200, []any{"FirmwareVersion3", "Version"}, "IDG.10.6.0.1"},
+	{"the firmware", "10.0.0.1", "GET /mgmt/status/default/FirmwareVersion3", 200, []any{"FirmwareVersion3", "Version"}, "IDG.10.6.0.11"},
 	{"a crypto mode that the configuration sets holds from the next boot", "10.0.0.1",
 		"GET /mgmt/status/default/CryptoModeStatus", 200, []any{"CryptoModeStatus", "ActualMode"}, "permissive"},
 	{"an unknown class of status", "10.0.0.1", "GET /mgmt/status/default/Weather", 404, []any{"error", 0}, "Resource not found."},

@@ -114,7 +114,7 @@ func (s situation) input(t *testing.T) status.Input {
 		Catalogue: catalogue, Now: now,
 	}
 	merge(in.Service, `{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService,
-		metadata: {name: shop, generation: 2}, spec: {version: 10.6.0.11sr1, replicas: 3},
+		metadata: {namespace: prod, name: shop, generation: 2}, spec: {version: 10.6.0.11sr1, replicas: 3},
 		status: {observedGeneration: 2, conditions: [{type: Deployed, status: "True", observedGeneration: 2}]}}`)
 	merge(in.StatefulSet, `{metadata: {generation: 1, labels: {app.kubernetes.io/version: 10.6.0.11sr1}},
 		spec: {replicas: 3}, status: {observedGeneration: 1, replicas: 3, readyReplicas: 3, updatedReplicas: 3,

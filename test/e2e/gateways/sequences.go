@@ -90,7 +90,7 @@ func secondEvents(r *Run) {
 
 	r.Check("a pod that is lost during the check returns with the stable revision", func() {
 		r.nameMissingFile()
-		r.Says("dp/shop", "Ready", "False", `Pod "shop-2" gets no traffic`)
+		r.Becomes("dp/shop", "{.status.canary.pod} {.status.canary.checks[*].result}", "shop-2 Retrying")
 		r.replace("shop-0")
 		assert.Equal(r, stable, r.Field("pod/shop-0", podRevision))
 		r.Says("dp/shop", "Ready", "False", "ready: 3/3", "the rollout is stopped")

@@ -257,7 +257,9 @@ func TestAPIConnectFindsWhatItExpects(t *testing.T) {
 		}
 
 		s.Kubectl("apply", "--server-side", "--force-conflicts", "--kustomize="+env.File(t, "config", "crd"))
-		s.Says("dp/gwv6", "Warning", "False")
+		// API Connect's image is older than the channel, so the warnings about the firmware remain.
+		s.Becomes("dp/gwv6", "{.status.warnings[*].kind}", "Insecure Configuration")
+		s.Says("dp/gwv6", "Warning", "True", "reports firmware 10.6.0.6")
 		s.Becomes("dp/gwv6", ".status.observedGeneration", s.Field("dp/gwv6", ".metadata.generation"))
 		s.drain("gwv6-0")
 		assert.NotEmpty(t, s.Field("dpm/gwv6", ".status.gateways"))

@@ -55,7 +55,7 @@ func TestARuleThatComesDuringARolloutStopsIt(t *testing.T) {
 	s := start(t, "late-rule", small, "rolloutGate: {timeoutSeconds: 600}", "replicas: 2")
 	pod := s.uids("pod/gw-0")
 	next := s.edit("shop", "b.cfg", missingFile)
-	s.Says("dp/gw", "Ready", "False", `Pod "gw-1" gets no traffic: `, " is down")
+	s.retriesObjects("gw-1")
 	s.Apply(limitRange("3Gi"))
 	s.accept(next)
 	s.Says("dpr/"+next, "Progressing", "False SuccessorRefused", "maximum memory usage")

@@ -175,6 +175,12 @@ func (s *service) rejects(revision, previous, reason string, cause ...string) {
 	assert.True(s, served, "the watch sees ready pods")
 }
 
+// retriesObjects waits until the rollout gate has found objects of a canary down.
+func (s *service) retriesObjects(canary string) {
+	s.Helper()
+	s.Becomes("dp/gw", "{.status.canary.pod} {.status.canary.checks[*].result}", canary+" Retrying")
+}
+
 func (s *service) accept(revision string) {
 	s.Helper()
 	s.Patch("dp/gw", fmt.Sprintf(`{"metadata":{"annotations":{"datapower.ibm.com/accept-revision":%q}}}`, revision))

@@ -18,7 +18,7 @@ func TestARollbackNeedsNoInputsAndALostPodStartsFromTheStableRevision(t *testing
 	s := start(t, "no-inputs", "rolloutGate: {timeoutSeconds: 15}", "replicas: 2")
 	good := s.desired()
 	bad := s.edit("shop", "b.cfg", missingFile)
-	s.Says("dp/gw", "Ready", "False", `Pod "gw-1" gets no traffic: `, " is down")
+	s.retriesObjects("gw-1")
 	s.Delete("configmap/shop")
 	s.Says("dp/gw", "Irreconcilable", "True ReferenceNotFound")
 	assert.Equal(t, good, s.losePod("gw-0"))

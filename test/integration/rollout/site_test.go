@@ -140,7 +140,7 @@ func aHeldSiteChangeEndsNoRejectionAndDelaysNoUndo(t *testing.T) {
 
 	operator.write("{" + held + ", annotations: {site: new}}")
 	s.Eventually("the site change is rendered", func() bool { return !slices.Contains([]string{"", bad}, s.desired()) })
-	s.Says("dp/gw", "Stalled", "True", "shop/partner", "undo (or accept)")
+	s.Says("dp/gw", "Stalled", "True", "shop/partner", "correct or accept the change")
 	assert.Contains(t, s.plugin("retry gw", 1), "no longer has a rollout gate")
 
 	s.plugin("undo gw --yes", 0)

@@ -21,7 +21,8 @@ func TestAFailingCanaryIsNoMemberOfTheServiceAndIsNotRepeatedOnTheLastGateway(t 
 	good, first := s.desired(), s.uids("pod/gw-0")
 	s.promotes(good)
 	bad := s.edit("shop", "b.cfg", missingFile)
-	s.Says("dpr/"+bad, "Progressing", "True", "shop/partner")
+	s.retriesObjects("gw-1")
+	assert.Contains(t, s.Field("dpr/"+bad, ".status.canary.checks[0].message"), "shop/partner")
 	s.Eventually("the canary is no endpoint, ready or not", func() bool {
 		return s.Kubectl("get", "endpointslices", "--selector=kubernetes.io/service-name=gw",
 			"--output=jsonpath={.items[*].endpoints[*].targetRef.name}") == "gw-0"

@@ -42,7 +42,6 @@ var variableParts = []struct {
 	{regexp.MustCompile(`(affinity/selector\.) .*?( \(pods|\n)`), "$1 <preemption>$2"},
 	{regexp.MustCompile(`Create Pod`), "create Pod"},
 	// The rest are numbers, hashes, addresses and ages.
-	{regexp.MustCompile(`(?m)^(Release .* revision )\d+`), "$1<number>"},
 	{regexp.MustCompile(`\bshop-[b-df-hj-np-tv-z2-9]{6,10}\b`), "shop-<hash>"},
 	{regexp.MustCompile(`(?m)^(shop-\d+ .* )[\d.]{7,} +\S+( +\S+)$`), "$1<address>  <node>$2"},
 	{regexp.MustCompile(`\b\d+(\.\d+){3}(:\d+)`), "<address>$2"},

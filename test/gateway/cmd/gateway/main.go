@@ -82,6 +82,8 @@ func parse(arguments []string) (options, error) {
 	flags.StringVar(&o.name, "name", cmp.Or(os.Getenv("HOSTNAME"), "gateway"), "the gateway's name in the request log")
 	variant := flags.String("peering", os.Getenv("GATEWAY_PEERING"), "behaviour of peerings, such as own=always,switch=pause")
 	start := flags.String("start", os.Getenv("GATEWAY_START"), "behaviour at the start, such as mkdir=refused")
+	flags.StringVar(&o.settings.Firmware, "firmware", os.Getenv("GATEWAY_FIRMWARE"),
+		"firmware that the gateways report, such as IDG.10.6.0.1; in a fleet, empty means that of the image's tag")
 	flags.DurationVar(&o.loadTime, "load-time", 0, "time that the gateway takes to load its application domains")
 	flags.StringVar(&o.tlsCert, "tls-cert", "", "file with the one gateway's certificate; empty means one that it signs itself")
 	flags.StringVar(&o.tlsKey, "tls-key", "", "file with the key of --tls-cert")

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package rollout_test
+
+import (
+	"bufio"
+	"errors"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+)
+
+// fault matches the words and numbers that no good change may show.
+var fault = regexp.MustCompile(`Problem|Next step|[Ff]ail|Stalled|not processed|Serving +no|4/3|4 of 3|Outdated`)
+
+// recording has the lines that a command has printed so far.
+type recording struct {
+	*env.Env
+	mutex sync.Mutex
+	lines []string
+}
+
+func (s *service) recordOutput(program string, args ...string) *recording {
+	s.Helper()
+	cmd := exec.CommandContext(s.Context(), program, append(args, "--kubeconfig", s.Kubeconfig, "-n", s.Namespace)...)
+	out, err := cmd.StdoutPipe()
+	require.NoError(s, err)
+	require.NoError(s, cmd.Start())
+	r := &recording{Env: s.Env}
+	go func() {
+		for lines := bufio.NewScanner(out); lines.Scan(); {
+			r.mutex.Lock()
+			r.lines = append(r.lines, lines.Text())
+			r.mutex.Unlock()
+		}
+		_ = cmd.Wait() // The end of the test kills the command.
+	}()
+	return r
+}
+
+// until waits for lines that match the patterns in their order. It returns and forgets all lines up to the last match.
+func (r *recording) until(patterns ...string) (text string) {
+	r.Helper()
+	for _, pattern := range patterns {
+		r.Until("a line matches "+pattern, func() error {
+			r.mutex.Lock()
+			defer r.mutex.Unlock()
+			at := slices.IndexFunc(r.lines, regexp.MustCompile(pattern).MatchString)
+			if at < 0 {
+				return errors.New("the lines are:\n" + text + strings.Join(r.lines, "\n"))
+			}
+			text, r.lines = text+strings.Join(r.lines[:at+1], "\n")+"\n", r.lines[at+1:]
+			return nil
+		})
+	}
+	r.Log(text)
+	return text
+}
+
+// watch records the rows of kubectl get and the frames of the live view, beginning at rest.
+func (s *service) watch() (rows, frames *recording) {
+	s.Helper()
+	s.Becomes("dp/gw", "{.status.rolloutState}{.status.step}", "Stable")
+	rows = s.recordOutput(s.KubectlPath(), "get", "dp", "gw", "--watch", "--no-headers")
+	frames = s.recordOutput(filepath.Join(env.NeedPrograms(s), "kubectl-datapower"), "status", "gw", "--watch")
+	rows.until("Stable")
+	frames.until("Gateway +gw-2")
+	return rows, frames
+}
+
+func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
+	t.Parallel()
+	const gate = "rolloutGate: {timeoutSeconds: 8, " +
+		"requests: [{name: greeting, port: 8081, expect: {bodyContains: hi}}]}"
+	s := createGreeter(shared.In(t, "visible"), "hi", gate, surging)
+	s.Ready("gw")
+	rows, frames := s.watch()
+
+	good := s.edit("script", "greeter.js", config.Script("hi again"))
+	assert.NotRegexp(t, fault, rows.until("checking gw-3", `updated [12]/3`, "Running +True .* Stable"))
+	assert.NotRegexp(t, fault, frames.until("Change +script/greeter.js", "checking gw-3", "gw-3 .* canary +no traffic",
+		"request greeting +Passed", `Step +updated [12]/3`, "Rollout +Stable"))
+	s.Event("gw", "ChangeDetected", "script/greeter.js")
+	assert.Regexp(t, good+` .* 10\.6\.0\.\d+ +script/greeter.js`, s.plugin("history gw", 0))
+
+	s.edit("script", "greeter.js", config.Script("wrong"))
+	assert.NotRegexp(t, fault, rows.until("checking gw-3"))
+	rows.until("request greeting failed.* Rejected +3/3")
+	assert.NotRegexp(t, fault, frames.until(`checking gw-3, \d s left`,
+		"request greeting +Retrying: the status is 200"))
+	frames.until("Problem +RequestFailed", "Next step .* rollout undo gw -n visible$", "rollout retry gw -n visible$",
+		"request greeting +Failed")
+	s.plugin("undo gw --yes", 0)
+	rows.until("Running +True .* Stable")
+
+	s.plugin("pause gw", 0)
+	s.Patch("dp/gw", newEnv)
+	assert.NotContains(t, rows.until("the rollout is paused .* Paused +3/3"), "Failed")
+	frames.until("Rollout +Paused", "Problem +Paused")
+	s.Becomes("dp/gw", "{.status.change.cause}{.status.step}", "spec.env")
+	s.plugin("resume gw", 0)
+	frames.until(`Step +updated [12]/3`, "Rollout +Stable")
+}
+
+func TestAChangeOfAPeeredServiceHasOneAnswerUntilItsEnd(t *testing.T) {
+	t.Parallel()
+	s := createPeered(shared.In(t, "visible-peered"), fleet, anyTLS(), slowGate)
+	rows, frames := s.watch()
+	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":4000}}`)
+	s.change("dp/gw", newEnv)
+	assert.NotRegexp(t, fault, rows.until("updated 1/3, waiting for lifecycleDebounceMs",
+		"Running +True +updated 3/3, .* Progressing", "Running +True .* Stable"))
+	assert.Contains(t, s.plugin("status gw", 0), ": complete")
+	assert.NotRegexp(t, fault, frames.until("Change +spec.env", `gw-2 .*\(newest\) +replica`, "Rollout +Stable"))
+}
+
+func TestAChangeThatKubernetesRollsOutIsVisible(t *testing.T) {
+	s := start(t, "visible-plain")
+	rows, _ := s.watch()
+	s.change("dp/gw", newEnv)
+	assert.NotRegexp(t, fault, rows.until(`updated [12]/3`, "Running +True .* Stable"))
+	s.Event("gw", "ChangeDetected", "spec.env")
+}
