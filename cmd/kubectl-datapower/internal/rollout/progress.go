@@ -166,7 +166,7 @@ func appliedProgress(r revisions.Revisions) progress {
 		p.gateways = nil // The gateways belong to the previous rollout.
 		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
 	case ready.Status == metav1.ConditionTrue && !outdated && r.Set.Status.ReadyReplicas >= desired:
-		p.state = stateComplete
+		p.state, p.reason = stateComplete, ready.Message // The service may still show the last step.
 	}
 	return p
 }

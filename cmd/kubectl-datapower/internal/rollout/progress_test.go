@@ -159,3 +159,11 @@ func TestAnUngatedUpdateWithoutAReadyGatewayFollowsTheOperator(t *testing.T) {
 		assert.Contains(t, u.Out.String(), "prod/gw: "+c.want+"\n", name)
 	}
 }
+
+func TestACompleteRolloutShowsNoStepThatTheServiceStillHas(t *testing.T) {
+	s := Running(2, "True")
+	s.Status.Step = &v1beta3.Step{Reason: "GatewayStarting", Message: "starting pod gw-1"}
+	u := newTerminal(t, s, StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType), Rollout(2, true))
+	require.NoError(t, u.Run("rollout", "status", "gw"))
+	assert.Contains(t, u.Out.String(), "complete\nReason    StatefulSet replicas ready: 2/2\n")
+}
