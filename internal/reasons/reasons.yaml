@@ -16,6 +16,7 @@ steps:
   correctGateway: Correct the Istio Gateway or its Service, or the operator's setting that names the Gateway.
   correctImage: "Create the pull Secret, or correct the image with: kubectl edit dp NAME"
   correctInput: "Correct the file that the message names, or the field with: kubectl edit dp NAME"
+  correctNamed: "Correct what the message names, or the spec with: kubectl edit dp NAME"
   correctPeering: "Follow the message. For the state of each gateway, run: kubectl datapower peering NAME"
   correctRefusal: "Correct the object or the limit that the message names, or the spec with: kubectl edit dp NAME"
   correctTrust: "Correct spec.restManagement.tls of the monitor: kubectl edit dpm NAME"
@@ -119,7 +120,7 @@ service:
     meaning: Kubernetes cannot create a pod, for example because of a quota.
     next: [correctRefusal]
   FieldConflict:
-    meaning: Another program keeps changing a field, and that the operator keeps reverting it.
+    meaning: Another program keeps changing a field, and the operator keeps reverting it.
     next: [stopFight]
   Forbidden:
     meaning: The operator may not replace an object of another operator.
@@ -358,7 +359,7 @@ service:
   StatefulSetChanging:
     meaning: A rollout or a scale-down is in progress.
   StatefulSetNotReady:
-    meaning: Pods are not ready, or that there is no StatefulSet.
+    meaning: Pods are not ready, or there is no StatefulSet.
   StatefulSetReady:
     meaning: All desired pods are ready.
   Stopped:
@@ -431,7 +432,7 @@ warnings:
     next: [repairCluster]
   Configuration:
     meaning: A field, a file or a chart value has no effect or looks wrong.
-    next: [correctInput]
+    next: [correctNamed]
   GateClosed:
     meaning: The rollout gate keeps traffic from a gateway that has started.
     next: [readLogs]
@@ -480,7 +481,7 @@ api:
     meaning: The annotations of the pods belong to another metrics API.
     next: [resolveConflict]
   BasicAuthIncomplete:
-    meaning: Spec.basicAuth lacks the user name or the password.
+    meaning: The field spec.basicAuth lacks the user name or the password.
     next: [correctAPI]
   EndpointReady:
     meaning: The implementation has a ready endpoint.
