@@ -6,7 +6,7 @@ package rollout_test
 
 import (
 	"bufio"
-	"errors"
+	"fmt"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -50,23 +50,34 @@ func (s *service) recordOutput(program string, args ...string) *recording {
 	return r
 }
 
-// until waits for lines that match the patterns in their order. It returns and forgets all lines up to the last match.
+// until waits until each pattern matches a line. The order is free, because the facts of one step come from several
+// objects. The function returns and forgets all lines up to the last match.
 func (r *recording) until(patterns ...string) (text string) {
 	r.Helper()
-	for _, pattern := range patterns {
-		r.Until("a line matches "+pattern, func() error {
-			r.mutex.Lock()
-			defer r.mutex.Unlock()
+	r.Until("the expected lines are printed", func() error {
+		r.mutex.Lock()
+		defer r.mutex.Unlock()
+		end := 0
+		for _, pattern := range patterns {
 			at := slices.IndexFunc(r.lines, regexp.MustCompile(pattern).MatchString)
 			if at < 0 {
-				return errors.New("the lines are:\n" + text + strings.Join(r.lines, "\n"))
+				return fmt.Errorf("no line matches %s:\n%s", pattern, strings.Join(r.lines, "\n"))
 			}
-			text, r.lines = text+strings.Join(r.lines[:at+1], "\n")+"\n", r.lines[at+1:]
-			return nil
-		})
-	}
+			end = max(end, at+1)
+		}
+		text, r.lines = strings.Join(r.lines[:end], "\n"), r.lines[end:]
+		return nil
+	})
 	r.Log(text)
 	return text
+}
+
+// holdSecondPod stops the next rollout after its first gateway, until release is called. Simulated pods start so fast
+// that the step might otherwise never be shown.
+func (s *service) holdSecondPod() (release func()) {
+	s.Helper()
+	s.Patch("pod/gw-1", `{"metadata":{"finalizers":["example.com/slow"]}}`)
+	return func() { s.Patch("pod/gw-1", `{"metadata":{"finalizers":null}}`) }
 }
 
 // watch records the rows of kubectl get and the frames of the live view, beginning at rest.
@@ -88,17 +99,21 @@ func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
 	s.Ready("gw")
 	rows, frames := s.watch()
 
+	release := s.holdSecondPod()
 	good := s.edit("script", "greeter.js", config.Script("hi again"))
-	assert.NotRegexp(t, fault, rows.until("checking gw-3", `updated [12]/3`, "Running +True .* Stable"))
-	assert.NotRegexp(t, fault, frames.until("Change +script/greeter.js", "checking gw-3", "gw-3 .* canary +no traffic",
-		"request greeting +Passed", `Step +updated [12]/3`, "Rollout +Stable"))
+	assert.NotRegexp(t, fault, rows.until("updated 1/3"))
+	assert.NotRegexp(t, fault, frames.until("Change +script/greeter.js", "objects +Passed", "request greeting +Passed",
+		"Step +updated 1/3", "gw-3 .* extra +gets traffic"))
+	release()
+	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
+	assert.NotRegexp(t, fault, frames.until("Rollout +Stable"))
 	s.Event("gw", "ChangeDetected", "script/greeter.js")
 	assert.Regexp(t, good+` .* 10\.6\.0\.\d+ +script/greeter.js`, s.plugin("history gw", 0))
 
 	s.edit("script", "greeter.js", config.Script("wrong"))
 	assert.NotRegexp(t, fault, rows.until("checking gw-3"))
 	rows.until("request greeting failed.* Rejected +3/3")
-	assert.NotRegexp(t, fault, frames.until(`checking gw-3, \d s left`,
+	assert.NotRegexp(t, fault, frames.until(`checking gw-3, \d s left`, "gw-3 .* canary +no traffic",
 		"request greeting +Retrying: the status is 200"))
 	frames.until("Problem +RequestFailed", "Next step .* rollout undo gw -n visible$", "rollout retry gw -n visible$",
 		"request greeting +Failed")
@@ -111,7 +126,7 @@ func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
 	frames.until("Rollout +Paused", "Problem +Paused")
 	s.Becomes("dp/gw", "{.status.change.cause}{.status.step}", "spec.env")
 	s.plugin("resume gw", 0)
-	frames.until(`Step +updated [12]/3`, "Rollout +Stable")
+	frames.until("Rollout +Stable")
 }
 
 func TestAChangeOfAPeeredServiceHasOneAnswerUntilItsEnd(t *testing.T) {
@@ -121,7 +136,8 @@ func TestAChangeOfAPeeredServiceHasOneAnswerUntilItsEnd(t *testing.T) {
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":4000}}`)
 	s.change("dp/gw", newEnv)
 	assert.NotRegexp(t, fault, rows.until("updated 1/3, waiting for lifecycleDebounceMs",
-		"Running +True +updated 3/3, .* Progressing", "Running +True .* Stable"))
+		"Running +True +updated 3/3, .* Progressing"))
+	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
 	assert.Contains(t, s.plugin("status gw", 0), ": complete")
 	assert.NotRegexp(t, fault, frames.until("Change +spec.env", `gw-2 .*\(newest\) +replica`, "Rollout +Stable"))
 }
@@ -129,7 +145,10 @@ func TestAChangeOfAPeeredServiceHasOneAnswerUntilItsEnd(t *testing.T) {
 func TestAChangeThatKubernetesRollsOutIsVisible(t *testing.T) {
 	s := start(t, "visible-plain")
 	rows, _ := s.watch()
+	release := s.holdSecondPod()
 	s.change("dp/gw", newEnv)
-	assert.NotRegexp(t, fault, rows.until(`updated [12]/3`, "Running +True .* Stable"))
+	assert.NotRegexp(t, fault, rows.until("updated 1/3"))
+	release()
+	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
 	s.Event("gw", "ChangeDetected", "spec.env")
 }
