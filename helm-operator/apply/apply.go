@@ -78,6 +78,8 @@ type Plan struct {
 	live *unstructured.Unstructured
 	// unchanged is true when the live object matches desired.
 	unchanged bool
+	// paths are the fields that the apply would change.
+	paths []string
 	// switchesUnions is true if the apply needs the patch of [switchedUnions] first.
 	switchesUnions bool
 	// unadmitted is the result of the dry run, if its pods need an account that may be among the objects applied before it.
@@ -86,6 +88,14 @@ type Plan struct {
 
 // Exists reports whether the object existed when it was checked.
 func (p Plan) Exists() bool { return p.live != nil }
+
+// Changes reports whether the apply would write a field whose path has a prefix, such as "spec.template". The empty
+// prefix stands for any write.
+func (p Plan) Changes(prefix string) bool {
+	hasPrefix := func(path string) bool { return strings.HasPrefix(path, prefix) }
+	isAnyWrite := prefix == "" && !p.unchanged
+	return !p.Exists() || isAnyWrite || slices.ContainsFunc(p.paths, hasPrefix)
+}
 
 // Verb is the effect of a write.
 type Verb string
@@ -192,8 +202,8 @@ func (w Writer) compare(ctx context.Context, plan Plan) (Plan, error) {
 		return plan, err
 	}
 	unmanaged, err := w.unmanaged(result)
-	plan.unchanged = err == nil && !plan.switchesUnions && len(unmanaged) == 0 &&
-		len(changedPaths(live.Object, result.Object)) == 0
+	plan.paths = changedPaths(live.Object, result.Object)
+	plan.unchanged = err == nil && !plan.switchesUnions && len(unmanaged) == 0 && len(plan.paths) == 0
 	if err != nil || plan.unchanged || !w.mayRefusePods(plan.desired) {
 		return plan, err
 	}

@@ -17,10 +17,18 @@ import (
 // user has not asked for that. So such a field keeps its recorded value until the user sets the field again, also after
 // the operator's CRD has returned.
 func (o *operator) restoreDropped(ctx context.Context, cr *unstructured.Unstructured) error {
-	record := o.Record(cr)
 	lacks, err := o.reporter.ForeignCRDLacks(ctx)
-	if err != nil || len(record.Desired.Spec) == 0 {
+	if err != nil {
 		return err
+	}
+	return o.restoreFields(cr, lacks)
+}
+
+// restoreFields restores the fields that were dropped before, and those that the CRD lacks. lacks may be nil.
+func (o *operator) restoreFields(cr *unstructured.Unstructured, lacks func(field string) bool) error {
+	record := o.Record(cr)
+	if len(record.Desired.Spec) == 0 {
+		return nil
 	}
 	if lacks == nil && len(record.Dropped) == 0 {
 		o.SetDropped(cr, nil)

@@ -21,6 +21,8 @@ import (
 type environment interface {
 	// assemble returns the revision of the inputs.
 	assemble(ctx context.Context, in assembly.Inputs) (assembly.Result, error)
+	// generatesKey reports whether a missing hash key is about to exist. A new or paused service has none in a preview.
+	generatesKey() bool
 	// leftovers returns the value operator.revision.leftovers.
 	leftovers(ctx context.Context, svc *v1beta3.DataPowerService) ([]string, error)
 	// addForeignCRD adds the value operator.monitor.foreignCRD if it is known.
@@ -36,7 +38,7 @@ type environment interface {
 
 func (v Values) environment() environment {
 	if v.operator == nil {
-		return preview{}
+		return preview{v.previewed}
 	}
 	return v.operator
 }
@@ -51,12 +53,17 @@ func (v Values) hasLegacyVolumes(
 	return v.environment().claimsAreLegacy(ctx, svc, cluster)
 }
 
-// preview is the environment of `kubectl datapower render`. It remembers nothing and writes nothing.
-type preview struct{}
+// preview is the environment of `kubectl datapower render` and `plan`. It writes nothing.
+type preview struct{ last *assembly.Result }
 
-func (preview) assemble(ctx context.Context, in assembly.Inputs) (assembly.Result, error) {
+func (preview) generatesKey() bool { return false }
+
+func (p preview) assemble(ctx context.Context, in assembly.Inputs) (assembly.Result, error) {
 	in.Offline = true
 	assembled, err := new(assembly.Cache).Assemble(ctx, in, "")
+	if p.last != nil {
+		*p.last = assembled.Result
+	}
 	return assembled.Result, err
 }
 

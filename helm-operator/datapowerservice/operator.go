@@ -29,6 +29,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // operator passes the assembled revision to [store.Store] and to [rollouts.Stager]. The reconciler reaches assemble
@@ -84,12 +85,22 @@ func (o *operator) assemble(ctx context.Context, in assembly.Inputs) (assembly.R
 	if err != nil {
 		return assembly.Result{}, err
 	}
-	if cause := record.Refusal(desired.Mistakes, desired.Gaps...); cause != "" {
-		return assembly.Result{}, &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
+	if err := refusalOf(record, desired.Result); err != nil {
+		return assembly.Result{}, err
 	}
 	state.desired = desired
 	return desired.Result, nil
 }
+
+// refusalOf returns an error if an assembly adds a mistake that is refused with or without the gate.
+func refusalOf(record rolloutstate.Record, assembled assembly.Result) error {
+	if cause := record.Refusal(assembled.Mistakes, assembled.Gaps...); cause != "" {
+		return &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
+	}
+	return nil
+}
+
+func (o *operator) generatesKey() bool { return true }
 
 func (o *operator) Stage(
 	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, isRepair bool,

@@ -42,6 +42,8 @@ type Values struct {
 	settings  func() (gatewayconfig.Settings, error)
 	// operator is nil in a preview. Methods reach it through [Values.environment].
 	operator *operator
+	// previewed gets the last assembly of a preview, unless it is nil.
+	previewed *assembly.Result
 }
 
 var (
@@ -153,7 +155,7 @@ func (v Values) Values(
 	if err != nil {
 		return nil, err
 	}
-	if key == "" && svc.UID != "" { // In a preview, a new service has no key.
+	if key == "" && v.environment().generatesKey() {
 		message := fmt.Sprintf("Secret %q is being generated", assembly.HashKeyOf(svc.Name).Name)
 		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message, Waits: true}
 	}

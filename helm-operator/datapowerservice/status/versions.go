@@ -83,6 +83,13 @@ func requestedVersion(in Input) string {
 	return known
 }
 
+// HeldVersion says why the gateways of a service keep their version, or returns "". isBlocked is true if the user has
+// asked for the other version.
+func HeldVersion(service *v1beta3.DataPowerService, catalogue *config.Catalogue) (why string, isBlocked bool) {
+	held := heldVersion(Input{Service: service, Catalogue: catalogue}).first()
+	return held.cause, held.severity == severityStopped
+}
+
 // heldVersion reports a version whose licence is not accepted. The user's own change is blocked, but a channel that has
 // moved by itself is only a warning.
 func heldVersion(in Input) problems {

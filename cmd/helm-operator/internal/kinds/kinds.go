@@ -9,7 +9,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/cmd/helm-operator/internal/guard"
+	"github.com/datapower-operator/datapower-operator/cmd/internal/guard"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"

@@ -65,7 +65,8 @@ func (s *Stager) StageRecorded(
 		}
 		return &revision, err
 	}
-	return s.stage(ctx, in, rendered, desired)
+	staged, err := s.stage(ctx, in, rendered, desired)
+	return staged.Objects, staged.save, err
 }
 
 func workloadIn(rendered []*unstructured.Unstructured, service string) int {

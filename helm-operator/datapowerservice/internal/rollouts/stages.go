@@ -101,10 +101,44 @@ func (s *Stager) Stage(
 	isRepair bool,
 ) ([]*unstructured.Unstructured, func(context.Context) error, error) {
 	in.IsCurrent = !isRepair
-	return s.stage(ctx, in, rendered, func(record rolloutstate.Record, at int, _ bool) (*rolloutstate.Revision, error) {
-		if isRepair && record.StatefulSet != nil {
-			return nil, nil
-		}
+	desired := s.revisionOf(in, assembled, rendered)
+	staged, err := s.stage(ctx, in, rendered,
+		func(record rolloutstate.Record, at int, isNew bool) (*rolloutstate.Revision, error) {
+			if isRepair && record.StatefulSet != nil {
+				return nil, nil
+			}
+			return desired(record, at, isNew)
+		})
+	return staged.Objects, staged.save, err
+}
+
+// Predict returns what [Stager.Stage] would decide. It takes no place, and the result cannot be saved.
+func (s *Stager) Predict(
+	ctx context.Context, in values.Staging, assembled assembly.Result, rendered []*unstructured.Unstructured,
+) (Staged, error) {
+	return s.stage(ctx, in, rendered, s.revisionOf(in, assembled, rendered))
+}
+
+// Staged has the objects for the present stage of a rollout, and what they were decided from.
+type Staged struct {
+	Objects     []*unstructured.Unstructured
+	Record      rolloutstate.Record
+	Observation rolloutstate.Observation
+	// Set is the live StatefulSet, or nil.
+	Set *appsv1.StatefulSet
+
+	save func(context.Context) error
+}
+
+// desire returns the new desired revision, or nil to keep the recorded one. It gets the index of the rendered
+// StatefulSet, and whether that StatefulSet is new.
+type desire func(record rolloutstate.Record, at int, isNew bool) (*rolloutstate.Revision, error)
+
+// revisionOf desires the revision of the rendered objects.
+func (s *Stager) revisionOf(
+	in values.Staging, assembled assembly.Result, rendered []*unstructured.Unstructured,
+) desire {
+	return func(record rolloutstate.Record, at int, _ bool) (*rolloutstate.Revision, error) {
 		template, _, _ := unstructured.NestedFieldNoCopy(rendered[at].Object, "spec", "template")
 		encoded, err := json.Marshal(template)
 		if err != nil {
@@ -114,30 +148,27 @@ func (s *Stager) Stage(
 		revision.Site = s.Site
 		revision.Support, err = s.supportOf(record, in.Resource, rendered, revision.Hash, assembled.Ports)
 		return &revision, err
-	})
+	}
 }
 
-// stage returns the objects for the present stage of the rollout, and the function that saves the record. desired gets
-// the index of the rendered StatefulSet, and whether that StatefulSet is new. desired returns the new desired revision,
-// or nil to keep the recorded one.
+// stage decides the present stage of the rollout. It writes nothing.
 func (s *Stager) stage(
-	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured,
-	desired func(record rolloutstate.Record, at int, isNew bool) (*rolloutstate.Revision, error),
-) ([]*unstructured.Unstructured, func(context.Context) error, error) {
+	ctx context.Context, in values.Staging, rendered []*unstructured.Unstructured, desired desire,
+) (Staged, error) {
 	at := workloadIn(rendered, in.Resource.GetName())
 	if at < 0 { // An administrator's copy of the chart may name its workload differently.
-		return rendered, func(context.Context) error { return nil }, nil
+		return Staged{Objects: rendered, save: func(context.Context) error { return nil }}, nil
 	}
 	if err := s.Load(ctx, in); err != nil { // The key of a new service did not exist at the first attempt.
-		return nil, nil, err
+		return Staged{}, err
 	}
 	set, err := s.newestSet(ctx, in)
 	if err != nil {
-		return nil, nil, err
+		return Staged{}, err
 	}
 	before, observed, err := s.observe(ctx, in, set)
 	if err != nil {
-		return nil, nil, err
+		return Staged{}, err
 	}
 	record, change := before, (*rolloutstate.Change)(nil)
 	revision, err := desired(before, at, set == nil)
@@ -159,18 +190,19 @@ func (s *Stager) stage(
 		record, err = s.takePlace(ctx, in, record, observed)
 	}
 	if err != nil {
-		return nil, nil, err
+		return Staged{}, err
 	}
 	staged, err := s.arrange(&record, in, observed.Pods, rendered)
 	if err != nil {
-		return nil, nil, err
+		return Staged{}, err
 	}
 	at = workloadIn(staged, in.Resource.GetName())
 	staged[at], err = statefulSetFor(record, rolloutstate.Decide(record, observed), set, in.Ignored)
 	if err == nil && set == nil {
 		err = keepScale(staged[at], observed.Pods, in.Ignored)
 	}
-	return staged, func(ctx context.Context) error { return s.save(ctx, in, record) }, err
+	save := func(ctx context.Context) error { return s.save(ctx, in, record) }
+	return Staged{Objects: staged, Record: record, Observation: observed, Set: set, save: save}, err
 }
 
 // NextStep implements [values.Rollout]. It sends no request while the plan and the record stay the same.

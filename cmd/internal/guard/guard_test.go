@@ -18,7 +18,7 @@ import (
 
 func testGuard(t *testing.T) *Guard {
 	t.Helper()
-	source, err := render.Load("../../../../helm-charts/datapowerservice")
+	source, err := render.Load("../../../helm-charts/datapowerservice")
 	require.NoError(t, err)
 	service, err := config.NewService(source.Values(),
 		map[string]any{"catalogue.channels.my-channel": `{version: "10.6.0.1"}`}, nil)
@@ -76,7 +76,7 @@ func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
 }
 
 func TestTheEffectiveSpecIsValidated(t *testing.T) {
-	source, err := render.Load("../../../../helm-charts/datapowerservice")
+	source, err := render.Load("../../../helm-charts/datapowerservice")
 	require.NoError(t, err)
 	problems := func(storedVersion, override string) error {
 		service, err := config.NewService(source.Values(),
@@ -95,7 +95,7 @@ func TestAnEmptyMapInTheChartValuesBlocksNoService(t *testing.T) {
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[v1beta3.DataPowerServiceSpec]()) {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		given := config.ChartValues{config.ServiceValuesKey: name + ": {}"}
-		loaded, err := config.LoadWith("../../../../watches.yaml", nil, given)
+		loaded, err := config.LoadWith("../../../watches.yaml", nil, given)
 		if err != nil {
 			require.ErrorIs(t, err, config.ErrMalformed)
 			continue
@@ -135,7 +135,7 @@ func TestRecordedPortsFollowTheRulesOfASpec(t *testing.T) {
 
 func TestAnExtraPodIsRefusedByNameUnlessAChartValueAsksForIt(t *testing.T) {
 	given := config.ChartValues{config.ServiceValuesKey: "updateStrategy: {mode: automatic, maxSurge: 1}"}
-	loaded, err := config.LoadWith("../../../../watches.yaml", nil, given)
+	loaded, err := config.LoadWith("../../../watches.yaml", nil, given)
 	require.NoError(t, err)
 	g, err := New(loaded.Service)
 	require.NoError(t, err)

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package datapowerservice
+
+import (
+	"cmp"
+	"context"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/forecast"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+)
+
+// Forecast is the result of [Plan].
+type Forecast = forecast.Forecast
+
+// Effects are the values of [Forecast.Effect], from the harmless to the worst.
+var Effects = []string{
+	forecast.Nothing, forecast.Update, forecast.Restart, forecast.Outage, forecast.Blocked, forecast.Refused,
+	forecast.Unknown,
+}
+
+// PlanInput is a service after a change, and the operator that would deploy the service.
+type PlanInput struct {
+	// Failure is why the service could not be read or stored. If it is set, no other field is used.
+	Failure error
+	// Resource is the service as the API server would store it. A new service has no UID.
+	Resource *unstructured.Unstructured
+	Config   *config.Service
+	// Cluster reads the objects as they would be after the change.
+	Cluster client.Reader
+	// Writer makes the dry runs. Its owner is Resource.
+	Writer apply.Writer
+	// Validate is the hook of that name in [values.Hooks].
+	Validate func(*unstructured.Unstructured) error
+	// Render renders the chart with the value operator, and with settings merged over the spec. settings may be nil.
+	Render func(operator, settings map[string]any) ([]*unstructured.Unstructured, error)
+	// Deleted returns the objects of the service that are not among the rendered objects.
+	Deleted func(rendered []*unstructured.Unstructured) ([]metav1.PartialObjectMetadata, error)
+}
+
+// Plan predicts what the operator would do with a service. It takes the operator's own steps up to the dry runs, and
+// stores nothing. A paused service is treated as after its pause.
+func Plan(ctx context.Context, in PlanInput) Forecast {
+	if in.Failure != nil {
+		return forecast.OfError(in.Failure, nil)
+	}
+	facts, err := factsOf(ctx, in)
+	if err != nil {
+		return forecast.OfError(err, facts.Service)
+	}
+	return forecast.Of(facts)
+}
+
+// factsOf follows the order of a reconcile: load the record, validate, assemble, render, stage and check.
+func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
+	v, cluster := NewValues(in.Config), references.NewReader(in.Cluster, in.Cluster)
+	v.previewed = &assembly.Result{}
+	o := v.inOperator(&status.Reporter{Cached: in.Cluster, Live: in.Cluster}, nil).operator
+	staging := values.Staging{
+		Resource: in.Resource, Cluster: cluster, Objects: noObjects{}, Ignored: in.Writer.Ignored,
+		Unedited: func(schema.GroupKind, metav1.Object) bool { return true },
+	}
+	if err := o.Load(ctx, staging); err != nil {
+		return f, err
+	}
+	if err := o.restoreFields(in.Resource, nil); err != nil {
+		return f, err
+	}
+	if f.Service, err = v.decode(in.Resource); err != nil {
+		return f, err
+	}
+	if err := in.Validate(in.Resource); err != nil {
+		return f, err
+	}
+	f.HeldVersion, f.IsVersionBlocked = status.HeldVersion(f.Service, in.Config.Catalogue)
+	operator, err := v.Values(ctx, in.Resource, cluster)
+	if err = cmp.Or(err, refusalOf(o.Record(in.Resource), *v.previewed)); err != nil {
+		return f, err
+	}
+	f.IsMonitored, _, _ = unstructured.NestedBool(operator, "monitor", "peering")
+	staging.Render = func(settings map[string]any) ([]*unstructured.Unstructured, error) {
+		return in.Render(operator, settings)
+	}
+	if f.Rendered, err = staging.Render(nil); err != nil {
+		return f, &values.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
+	}
+	if f.Staged, err = o.Predict(ctx, staging, *v.previewed, f.Rendered); err != nil {
+		return f, err
+	}
+	deleted, err := in.Deleted(f.Staged.Objects)
+	if err == nil {
+		err = f.Check(ctx, in.Writer, deleted)
+	}
+	return f, err
+}
+
+// noObjects is the [values.Objects] of a process that has written nothing.
+type noObjects struct{}
+
+func (noObjects) Conditions() []metav1.Condition                { return nil }
+func (noObjects) Outdated(schema.GroupKind, metav1.Object) bool { return false }
+func (noObjects) UID(schema.GroupKind, string) types.UID        { return "" }
+
+func (noObjects) Listed(schema.GroupKind) (schema.GroupVersionKind, bool) {
+	return schema.GroupVersionKind{}, false
+}
