@@ -128,7 +128,7 @@ func TestThePluginAgainstARealAPIServer(t *testing.T) {
 	secret.Data["password"] = []byte("hush-hush")
 	require.NoError(t, u.objects.Update(ctx, secret))
 	assert.Equal(t, rendered, u.must("render", "-f", u.file("2"), "-o", "json"), "no hash lets a reader test passwords")
-	assert.Contains(t, u.must("render", "--diff", "-f", u.file("2")), "+++ rendered/StatefulSet/gw")
+	assert.Contains(t, u.must("render", "--diff", "-f", u.file("2")), "+++ rendered/default/StatefulSet/gw")
 
 	_, err = u.run("status", "gw")
 	require.ErrorContains(t, err, `no DataPowerService "gw" in namespace "default"`, "a dry run must store nothing")
@@ -137,7 +137,7 @@ func TestThePluginAgainstARealAPIServer(t *testing.T) {
 	assert.Equal(t, "No differences.\n", u.must("render", "--diff", "-f", u.file("2")))
 	diff := u.must("render", "--diff", "-f", u.file("3"))
 	assert.Contains(t, diff, "-  replicas: 2\n+  replicas: 3\n")
-	assert.NotContains(t, diff, "live/ConfigMap", "an object that stays as it is")
+	assert.NotContains(t, diff, "/ConfigMap/", "an object that stays as it is")
 
 	monitor := &v1beta2.DataPowerMonitor{}
 	key := client.ObjectKey{Namespace: "default", Name: "gw"}

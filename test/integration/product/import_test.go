@@ -94,6 +94,6 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 
 	edit("datapowerservice.yaml", extras, "")
 	removals := run(diff)
-	assert.Regexp(t, `(?s)live/StatefulSet/shop\n.*\n- +- name: EXTRA\n`, removals)
+	assert.Regexp(t, `(?s)live/appliance/StatefulSet/shop\n.*\n- +- name: EXTRA\n`, removals)
 	assert.Contains(t, removals, "\n-kind: Service\n")
 }

@@ -43,6 +43,7 @@ func TestWithAnOperatorForEachNamespace(t *testing.T) {
 		"held":          aHeldSiteChangeEndsNoRejectionAndDelaysNoUndo,
 		"pool":          aServiceThatWakesOnARemovedNodePoolStopsWaiting,
 		"refused":       aServiceWhoseStablePodsAreRefusedStopsWaiting,
+		"plan":          thePlanPredictsWhatTheOperatorDoes,
 		"metadata":      commonMetadataFromTheChartValuesIsMergedAndARestartWritesNothing,
 		"networkpolicy": requestsOpenTheNetworkPolicyForTheOperatorAndRestartNoGateway,
 	} {

@@ -5,6 +5,8 @@
 package takeover_test
 
 import (
+	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -49,6 +51,11 @@ func restartsNoGateway(t *testing.T, r release) {
 	kept, created, keptPorts := snapshot(e, fields), recordNewPods(e), watchPorts(e)
 	peerings := stableRevision(e, "peered").Peerings
 	require.NotEmpty(t, peerings)
+
+	plugin := filepath.Join(env.NeedPrograms(e), "kubectl-datapower")
+	predicted, err := e.Exec(exec.CommandContext(e.Context(), plugin, "plan", "--all-namespaces"), "")
+	require.NoError(e, err)
+	assert.Regexp(e, `peered +(nothing|update) +0 of 3 .*\n.* plain +(nothing|update) `, predicted)
 
 	upgradeWith(e, proxy)
 	for _, name := range services { // Only the new operator runs with the short list of versions.

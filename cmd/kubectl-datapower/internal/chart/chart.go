@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	operator "github.com/datapower-operator/datapower-operator"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
@@ -80,6 +81,11 @@ func Load(path string, site Site) (*Chart, error) {
 // Version returns the version of the chart of services.
 func (c *Chart) Version() string { return c.watches[Kind.GroupKind()].templates.Version() }
 
+// Name returns the chart of services as status.deployedRelease names it.
+func (c *Chart) Name() string {
+	return c.watches[Kind.GroupKind()].templates.Name() + "-" + c.Version()
+}
+
 // Renders reports whether an object is a service or an API.
 func (c *Chart) Renders(u *unstructured.Unstructured) bool { return c.watchOf(u).templates != nil }
 
@@ -111,6 +117,8 @@ func (c *Chart) Convert(service *unstructured.Unstructured) (*unstructured.Unstr
 type Cluster struct {
 	Values       map[string]any
 	Capabilities *chartutil.Capabilities
+	// Settings are merged over the spec, as for a stage of a rollout.
+	Settings map[string]any
 }
 
 // optionalKinds are the kinds that a preview without a cluster assumes to be installed.
@@ -144,6 +152,11 @@ func (c *Chart) Render(resource *unstructured.Unstructured, cluster Cluster) ([]
 	}
 	if request.Values, err = c.watchOf(resource).overrides.Merge(spec, mapped); err != nil {
 		return nil, err
+	}
+	if cluster.Settings != nil {
+		if request.Values, err = c.watchOf(resource).overrides.Merge(request.Values, cluster.Settings); err != nil {
+			return nil, err
+		}
 	}
 	out, err := c.watchOf(resource).templates.Render(request)
 	if err != nil {

@@ -21,22 +21,25 @@ type Site struct {
 	Values config.ChartValues
 	// Settings are the operator's environment variables.
 	Settings map[string]string
+	// IsInstalled is true if the operator's namespace has one of the two ConfigMaps.
+	IsInstalled bool
 }
 
 // ReadSite returns the configuration of the operator in a namespace. Tenants may not be allowed to read it, so the
 // result is usable despite an error: it then stands for the built-in defaults.
 func ReadSite(ctx context.Context, objects client.Reader, namespace string) (Site, error) {
 	var failure error
+	var isInstalled bool
 	read := func(name string) map[string]string {
 		object, texts := &corev1.ConfigMap{}, map[string]string{}
 		err := objects.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, object)
-		failure = cmp.Or(failure, client.IgnoreNotFound(err))
+		failure, isInstalled = cmp.Or(failure, client.IgnoreNotFound(err)), isInstalled || err == nil
 		for key, data := range revision.DataOf(object) { // A file in UTF-16 is in binaryData.
 			texts[key] = string(data)
 		}
 		return texts
 	}
 	site := Site{Values: read(config.AcceptedValuesConfigMap), Settings: read(settingsConfigMap)}
-	site.Settings[config.PodNamespaceVariable] = namespace
+	site.Settings[config.PodNamespaceVariable], site.IsInstalled = namespace, isInstalled
 	return site, failure
 }

@@ -5,6 +5,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -45,9 +46,9 @@ func (f *FileFlags) LoadChart(site chart.Site) (loaded *chart.Chart, err error) 
 	if f.Values == "" && f.apiValues == "" {
 		return chart.Load(f.chart, site)
 	}
-	if site.Values == nil {
-		site.Values = config.ChartValues{}
-	}
+	installed := site.Values
+	site.Values = config.ChartValues{}
+	maps.Copy(site.Values, installed)
 	// The files are added one at a time, so that an error names the right file.
 	for _, file := range []valuesFile{
 		{"--values", f.Values, config.ServiceValuesKey}, {"--api-values", f.apiValues, config.APIValuesKey},

@@ -7,11 +7,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
@@ -71,4 +73,13 @@ func OneLine(s string) string { return text.ForTerminal(s) }
 // Explain puts a reason in front of a message, unless the message begins with that reason.
 func Explain(reason, message string) string {
 	return reason + ": " + strings.TrimPrefix(message, reason+": ")
+}
+
+// TerminalSize returns the size of a terminal that can redraw its screen, and otherwise zeros.
+func TerminalSize(w io.Writer) (width, height int) {
+	file, isFile := w.(*os.File)
+	if isFile && os.Getenv("TERM") != "dumb" {
+		width, height, _ = term.GetSize(int(file.Fd())) // A pipe has no size.
+	}
+	return max(width, 0), max(height, 0)
 }

@@ -33,8 +33,10 @@ func (p Previewer) admit(ctx context.Context) (changes []Change, err error) {
 		var c Change
 		if p.Client == nil || !p.Chart.Renders(object.Unstructured) {
 			c.resource = linter.Spec(object)
-		} else if c, err = p.admitInCluster(ctx, object.Unstructured); err != nil {
-			return nil, err
+		} else if admitted, err := p.admitInCluster(ctx, object.Unstructured); err != nil {
+			c = Change{resource: object.Unstructured, failure: err}
+		} else {
+			c = admitted
 		}
 		if c.resource != nil {
 			changes = append(changes, c)

@@ -3,7 +3,9 @@
 package preview
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -28,6 +30,14 @@ type renderFlags struct {
 	namespace, operator string
 }
 
+// bind adds the flags that render and plan share.
+func (f *renderFlags) bind(cmd *cobra.Command) {
+	f.Bind(cmd)
+	f.output.Bind(cmd)
+	cmd.Flags().StringVar(&f.operator, "operator-namespace", datapower.DefaultOperatorNamespace,
+		"namespace to read the operator's chart values from")
+}
+
 func NewCommand(o cli.Options) *cobra.Command {
 	var flags renderFlags
 	cmd := &cobra.Command{
@@ -40,12 +50,9 @@ DataPowerMonitors in the files take priority over those in the cluster.
 With --local, no cluster is needed, and each spec is checked as "lint" checks it.`,
 		Args: cobra.NoArgs,
 	}
-	flags.Bind(cmd)
-	flags.output.Bind(cmd)
+	flags.bind(cmd)
 	cmd.Flags().BoolVar(&flags.local, "local", false, "render without a cluster")
 	cmd.Flags().BoolVar(&flags.diff, "diff", false, "print how the live objects would change")
-	cmd.Flags().StringVar(&flags.operator, "operator-namespace", datapower.DefaultOperatorNamespace,
-		"namespace to read the operator's chart values from")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		switch {
 		case flags.output.Check() != nil:
@@ -64,44 +71,44 @@ With --local, no cluster is needed, and each spec is checked as "lint" checks it
 }
 
 func runRender(ctx context.Context, o cli.Options, flags renderFlags) error {
-	files, err := manifest.Read(manifest.Sources{Files: flags.Paths(), Recursive: flags.Recursive, Stdin: o.In})
-	if err != nil {
-		return err
-	}
 	p, err := newPreviewer(ctx, o, flags)
 	if err != nil {
 		return err
 	}
-	p.Files = files
-	changes, err := p.Changes(ctx)
-	if err != nil {
-		return err
+	if p.siteErr != nil && flags.Values == "" {
+		fmt.Fprintf(o.ErrOut,
+			"Warning: using the chart's defaults; name your installation's values with --values: %v\n", p.siteErr)
 	}
+	changes, failures := p.Changes(ctx)
 	if len(changes) == 0 {
-		return fmt.Errorf("%w to render in %s, and no ExposedAPI", cli.ErrNoService, strings.Join(flags.Paths(), ", "))
+		none := fmt.Errorf("%w to render in %s, and no ExposedAPI", cli.ErrNoService, strings.Join(flags.Paths(), ", "))
+		return cmp.Or(failures, none)
 	}
 	objects := []*unstructured.Unstructured{}
 	var diff strings.Builder
 	for _, change := range changes {
-		if !flags.diff {
-			objects = append(objects, change.Objects...)
-		} else if err := p.WriteDiffs(ctx, change, &diff); err != nil {
-			return err
+		if flags.diff {
+			failures = errors.Join(failures, p.WriteDiffs(ctx, change, &diff))
 		}
+		objects = append(objects, change.Objects...)
 	}
 	if !flags.diff {
-		return writeObjects(o.Out, objects, flags.output)
+		return errors.Join(failures, writeObjects(o.Out, objects, flags.output))
 	}
-	if diff.Len() == 0 {
+	if diff.Len() == 0 && failures == nil {
 		diff.WriteString("No differences.\n")
 	}
 	fmt.Fprint(o.Out, diff.String())
-	return nil
+	return failures
 }
 
-// newPreviewer connects to the cluster unless the preview is local, and loads the charts.
+// newPreviewer reads the files, connects to the cluster unless the preview is local, and loads the charts.
 func newPreviewer(ctx context.Context, o cli.Options, flags renderFlags) (p Previewer, err error) {
 	p.Namespace, p.Warnings = flags.namespace, o.ErrOut
+	p.Files, err = manifest.Read(manifest.Sources{Files: flags.Paths(), Recursive: flags.Recursive, Stdin: o.In})
+	if err != nil {
+		return p, err
+	}
 	if flags.local {
 		p.Chart, err = flags.LoadChart(chart.Site{})
 		return p, err
@@ -114,13 +121,8 @@ func newPreviewer(ctx context.Context, o cli.Options, flags renderFlags) (p Prev
 	if p.Capabilities, err = discovery.NewCapabilities(clients.Discovery).Get(); err != nil {
 		return p, fmt.Errorf("discover the APIs of the cluster: %w", err)
 	}
-	site, err := chart.ReadSite(ctx, p.Client, flags.operator)
-	if err != nil && flags.Values == "" {
-		fmt.Fprintf(o.ErrOut,
-			"Warning: using the chart's defaults; name your installation's values with --values: %v\n",
-			err)
-	}
-	p.Chart, err = flags.LoadChart(site)
+	p.site, p.siteErr = chart.ReadSite(ctx, p.Client, flags.operator)
+	p.Chart, err = flags.LoadChart(p.site)
 	return p, err
 }
 

@@ -48,7 +48,7 @@ func (p Previewer) WriteDiffs(ctx context.Context, c Change, out io.Writer) erro
 }
 
 func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer) error {
-	text, err := diff.Objects(c.resource.GetKind()+"/"+c.resource.GetName(), c.live, c.resource)
+	text, err := diff.Objects(nameOf(c.resource), c.live, c.resource)
 	fmt.Fprint(out, text)
 	if err != nil || !chart.IsService(c.resource) {
 		return err
@@ -67,7 +67,8 @@ func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer)
 		key := client.ObjectKey{Namespace: service.Namespace, Name: manifest.Predecessor(before, ref.Name)}
 		data, err := manifest.Data(object.Unstructured)
 		if err = errors.Join(err, client.IgnoreNotFound(p.Client.Get(ctx, key, live))); err == nil {
-			text, err = diff.Content("live/ConfigMap/"+key.Name, "file/ConfigMap/"+ref.Name,
+			text, err = diff.Content("live/"+key.Namespace+"/ConfigMap/"+key.Name,
+				"file/"+key.Namespace+"/ConfigMap/"+ref.Name,
 				revision.DataOf(live), data)
 		}
 		if err != nil {
@@ -78,39 +79,59 @@ func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer)
 	return nil
 }
 
-// writePruned prints the objects of the service that are no longer rendered. Those of revisions stay while pods use
-// them.
+// writePruned prints the objects that would be deleted.
 func (p Previewer) writePruned(ctx context.Context, c Change, out io.Writer) error {
-	selector, err := labels.Parse(fmt.Sprintf("%s=%s,!%s", apply.OwnerUIDLabel, c.live.GetUID(), revision.Label))
+	pruned, err := p.pruned(ctx, p.Client, c)
+	for _, object := range pruned {
+		live := &unstructured.Unstructured{}
+		live.SetGroupVersionKind(object.GroupVersionKind())
+		if err := p.Client.Get(ctx, client.ObjectKeyFromObject(&object), live); err != nil {
+			return fmt.Errorf("read %s %s: %w", object.Kind, object.Name, err)
+		}
+		text, err := diff.Objects(nameOf(live), live, &unstructured.Unstructured{})
+		if err != nil {
+			return err
+		}
+		fmt.Fprint(out, text)
+	}
+	return err
+}
+
+// pruned returns the objects of a resource that are no longer rendered. Those of revisions stay while pods use them.
+func (p Previewer) pruned(
+	ctx context.Context, from client.Reader, c Change,
+) (found []metav1.PartialObjectMetadata, err error) {
+	selector, err := labels.Parse(apply.OwnerUIDLabel + ",!" + revision.Label)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, kind := range p.Chart.Watch(c.resource).Kinds {
-		list := &unstructured.UnstructuredList{}
+		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		err := p.Client.List(ctx, list, client.InNamespace(c.live.GetNamespace()),
+		err := from.List(ctx, list, client.InNamespace(c.live.GetNamespace()),
 			client.MatchingLabelsSelector{Selector: selector})
 		if apierrors.IsForbidden(err) {
 			fmt.Fprintf(p.Warnings, "Warning: you may not list the kind %s, so its deletions are not shown.\n",
 				kind.Kind)
 		} else if err != nil && !meta.IsNoMatchError(err) {
-			return fmt.Errorf("list %s: %w", kind.Kind, err)
+			return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
 		}
 		for _, live := range list.Items {
 			same := func(u *unstructured.Unstructured) bool {
-				return u.GetKind() == kind.Kind && u.GetName() == live.GetName()
+				return u.GetKind() == kind.Kind && u.GetName() == live.Name
 			}
-			if !metav1.IsControlledBy(&live, c.live) || slices.ContainsFunc(c.Objects, same) {
-				continue
+			if metav1.IsControlledBy(&live, c.live) && !slices.ContainsFunc(c.Objects, same) {
+				live.SetGroupVersionKind(kind)
+				found = append(found, live)
 			}
-			text, err := diff.Objects(kind.Kind+"/"+live.GetName(), &live, &unstructured.Unstructured{})
-			if err != nil {
-				return err
-			}
-			fmt.Fprint(out, text)
 		}
 	}
-	return nil
+	return found, nil
+}
+
+// nameOf names an object in the heading of a diff.
+func nameOf(u *unstructured.Unstructured) string {
+	return u.GetNamespace() + "/" + u.GetKind() + "/" + u.GetName()
 }
 
 func (p Previewer) diffOf(ctx context.Context, owner, desired *unstructured.Unstructured) (string, error) {
@@ -137,5 +158,5 @@ func (p Previewer) diffOf(ctx context.Context, owner, desired *unstructured.Unst
 	if err != nil {
 		return "", fmt.Errorf("apply it as a dry run: %w", err)
 	}
-	return diff.Objects(desired.GetKind()+"/"+desired.GetName(), live, after)
+	return diff.Objects(nameOf(desired), live, after)
 }

@@ -51,10 +51,12 @@ func (o overlay) Get(ctx context.Context, key client.ObjectKey, into client.Obje
 	return json.Unmarshal(raw, into)
 }
 
-// List implements [client.Reader] for unstructured lists of one namespace.
+// List implements [client.Reader] for one namespace. Only an unstructured list has the objects of the files.
 func (o overlay) List(ctx context.Context, into client.ObjectList, options ...client.ListOption) error {
 	list, isUnstructured := into.(*unstructured.UnstructuredList)
-	if !isUnstructured {
+	if !isUnstructured && o.cluster != nil {
+		return o.cluster.List(ctx, into, options...)
+	} else if !isUnstructured {
 		return fmt.Errorf("list %T: %w", into, errors.ErrUnsupported)
 	}
 	files := o.filesOf(list.GroupVersionKind().GroupKind(), new(client.ListOptions).ApplyOptions(options).Namespace)

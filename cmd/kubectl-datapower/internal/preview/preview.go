@@ -7,6 +7,7 @@ package preview
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -32,6 +33,10 @@ type Previewer struct {
 	Client       client.Client
 	Capabilities *chartutil.Capabilities
 	Warnings     io.Writer
+
+	// site is the operator's present configuration, as far as siteErr has let the plugin read it.
+	site    chart.Site
+	siteErr error
 }
 
 // Change is a resource before and after the files are applied.
@@ -41,10 +46,12 @@ type Change struct {
 
 	live     *unstructured.Unstructured // nil for a new resource
 	resource *unstructured.Unstructured
+	// failure is why the API server does not take the resource.
+	failure error
 }
 
-// Changes returns the changes of all services in the files, and then those of all APIs.
-func (p Previewer) Changes(ctx context.Context) ([]Change, error) {
+// overlay gives the files their namespaces, and returns the cluster with the files applied.
+func (p Previewer) overlay() overlay {
 	objects := overlay{cluster: p.Client}
 	for _, file := range p.Files {
 		// As in lint, a Secret or ConfigMap without a namespace is an input of the services in all namespaces.
@@ -53,6 +60,13 @@ func (p Previewer) Changes(ctx context.Context) ([]Change, error) {
 		}
 		objects.files = append(objects.files, file.Unstructured)
 	}
+	return objects
+}
+
+// Changes returns the changes of all services in the files, and then those of all APIs. If a resource cannot be
+// rendered, the other changes are returned together with the error.
+func (p Previewer) Changes(ctx context.Context) (_ []Change, failures error) {
+	objects := p.overlay()
 	admitted, err := p.admit(ctx)
 	if err != nil {
 		return nil, err
@@ -60,12 +74,15 @@ func (p Previewer) Changes(ctx context.Context) ([]Change, error) {
 	var services, apis []Change
 	withRendered := objects // An API can lead to the Service of a gateway.
 	for _, c := range admitted {
-		if !chart.IsService(c.resource) {
+		if c.failure == nil && !chart.IsService(c.resource) {
 			apis = append(apis, c)
 			continue
+		} else if c.failure == nil {
+			c.Objects, c.failure = p.renderService(ctx, c, objects)
 		}
-		if c.Objects, err = p.renderService(ctx, c, objects); err != nil {
-			return nil, err
+		if c.failure != nil {
+			failures = errors.Join(failures, c.failure)
+			continue
 		}
 		use, _, _ := unstructured.NestedString(c.resource.Object, "spec", "license", "use")
 		for _, warning := range p.Chart.IgnoredValues(v1beta3.LicenseUse(use)) {
@@ -74,9 +91,9 @@ func (p Previewer) Changes(ctx context.Context) ([]Change, error) {
 		services, withRendered.files = append(services, c), slices.Concat(withRendered.files, c.owned())
 	}
 	if err := p.renderAPIs(ctx, apis, withRendered); err != nil {
-		return nil, err
+		return services, errors.Join(failures, err)
 	}
-	return append(services, apis...), nil
+	return append(services, apis...), failures
 }
 
 // owned returns the rendered objects with the namespace and the owner that the operator gives them.

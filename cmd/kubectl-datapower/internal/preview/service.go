@@ -28,18 +28,30 @@ func (p Previewer) renderService(ctx context.Context, c Change, objects overlay)
 	if p.Client == nil {
 		valuesOf = source.WithoutInputs
 	}
-	values, err := valuesOf(ctx, c.resource, references.NewReader(objects, objects))
-	if monitor, found := values["monitor"].(map[string]any); found && p.hasForeignMonitorCRD(ctx, c) {
-		monitor["foreignCRD"] = true
-	}
-	if err == nil && c.live == nil {
-		addLegacyMonitor(values, c.resource)
+	cluster := references.NewReader(objects, objects)
+	values, err := valuesOf(ctx, c.resource, cluster)
+	key, _ := datapowerservice.SealKey(ctx, c.resource, cluster) // The values have reported an error.
+	lacksKey := key == "" || c.live == nil
+	if err == nil && lacksKey {
 		values, err = withoutHashes(values)
 	}
 	if err != nil {
 		return nil, c.cannotBeRendered(err)
 	}
-	return p.Chart.Render(c.resource, chart.Cluster{Values: values, Capabilities: p.Capabilities})
+	return p.render(ctx, c, values, nil)
+}
+
+// render completes the value operator, and renders a service.
+func (p Previewer) render(
+	ctx context.Context, c Change, values, settings map[string]any,
+) ([]*unstructured.Unstructured, error) {
+	if monitor, found := values["monitor"].(map[string]any); found && p.hasForeignMonitorCRD(ctx, c) {
+		monitor["foreignCRD"] = true
+	}
+	if c.live == nil {
+		addLegacyMonitor(values, c.resource)
+	}
+	return p.Chart.Render(c.resource, chart.Cluster{Values: values, Capabilities: p.Capabilities, Settings: settings})
 }
 
 // addLegacyMonitor anticipates that the sidecar copies datapowerMonitor of a v1beta1 service into the default monitor.
@@ -54,8 +66,8 @@ func addLegacyMonitor(values map[string]any, service *unstructured.Unstructured)
 // hashInJSON matches a hash at the end of a value.
 var hashInJSON = regexp.MustCompile(`\b[0-9a-f]{16}"[,\]}]`)
 
-// withoutHashes numbers the hashes of content. A new service has no key for them yet, so they would
-// let readers test passwords.
+// withoutHashes numbers the hashes of content. A new or paused service has no key for them yet, so they
+// would let readers test passwords.
 func withoutHashes(values map[string]any) (map[string]any, error) {
 	data, err := json.Marshal(values)
 	if err != nil {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/mitchellh/go-wordwrap"
-	"golang.org/x/term"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/text"
@@ -38,8 +37,8 @@ func liveView(o cli.Options) func(Screen, error) {
 		if failure != nil {
 			sections = slices.Insert(sections, 0, []line{newLine("Outdated", red, "trying again: "+failure.Error())})
 		}
-		width, height, isTerminal := sizeOf(o.Out)
-		if !isTerminal {
+		width, height := cli.TerminalSize(o.Out)
+		if width <= 2*labelWidth || height <= 2 {
 			printed = printChanges(o.Out, slices.Concat(sections...), printed, o.Clock.Now())
 			return
 		}
@@ -54,16 +53,6 @@ func liveView(o cli.Options) func(Screen, error) {
 // sectionsOf begins with the lines that matter most, because a low terminal loses the last lines.
 func sectionsOf(s Screen) [][]line {
 	return [][]line{append(serviceLines(s), rolloutLines(s)...), problemLines(s, true), checkLines(s), gatewayLines(s)}
-}
-
-// sizeOf returns the size of a terminal that can redraw its screen.
-func sizeOf(w io.Writer) (width, height int, isTerminal bool) {
-	file, isFile := w.(*os.File)
-	if !isFile || os.Getenv("TERM") == "dumb" {
-		return 0, 0, false
-	}
-	width, height, err := term.GetSize(int(file.Fd()))
-	return width, height, err == nil && width > 2*labelWidth && height > 2
 }
 
 // printChanges prints the lines that the previous frame lacked. It returns the lines without their countdowns.
