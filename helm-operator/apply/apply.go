@@ -78,8 +78,8 @@ type Plan struct {
 	live *unstructured.Unstructured
 	// unchanged is true when the live object matches desired.
 	unchanged bool
-	// paths are the fields that the apply would change.
-	paths []string
+	// paths are the fields that the apply would change. The pointer keeps a Plan comparable.
+	paths *[]string
 	// switchesUnions is true if the apply needs the patch of [switchedUnions] first.
 	switchesUnions bool
 	// unadmitted is the result of the dry run, if its pods need an account that may be among the objects applied before it.
@@ -94,7 +94,7 @@ func (p Plan) Exists() bool { return p.live != nil }
 func (p Plan) Changes(prefix string) bool {
 	hasPrefix := func(path string) bool { return strings.HasPrefix(path, prefix) }
 	isAnyWrite := prefix == "" && !p.unchanged
-	return !p.Exists() || isAnyWrite || slices.ContainsFunc(p.paths, hasPrefix)
+	return !p.Exists() || isAnyWrite || slices.ContainsFunc(ptr.Deref(p.paths, nil), hasPrefix)
 }
 
 // Verb is the effect of a write.
@@ -202,8 +202,8 @@ func (w Writer) compare(ctx context.Context, plan Plan) (Plan, error) {
 		return plan, err
 	}
 	unmanaged, err := w.unmanaged(result)
-	plan.paths = changedPaths(live.Object, result.Object)
-	plan.unchanged = err == nil && !plan.switchesUnions && len(unmanaged) == 0 && len(plan.paths) == 0
+	plan.paths = new(changedPaths(live.Object, result.Object))
+	plan.unchanged = err == nil && !plan.switchesUnions && len(unmanaged) == 0 && len(*plan.paths) == 0
 	if err != nil || plan.unchanged || !w.mayRefusePods(plan.desired) {
 		return plan, err
 	}
