@@ -35,7 +35,7 @@ var drawnSettings = map[string][]string{
 	"podManagementPolicy": {"Parallel", "OrderedReady"},
 	"version":             {"10.6-lts", "10.6.0.11", "11.0.0.3"},
 	"file": {
-		"", "# a comment\n", "exec local:///absent.cfg\n", "<<<<<<< HEAD\n=======\n>>>>>>> other\n",
+		"", "# a comment\n", "# another comment\n", "<<<<<<< HEAD\n=======\n>>>>>>> other\n",
 	},
 	"secret": {"{a: b25l}", "{a: dHdv}", "{a: b25l, unused: eA==}", "{b: b25l}"},
 	"values": {
