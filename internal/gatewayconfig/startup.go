@@ -23,6 +23,10 @@ const (
 	healthCheckName = "datapower-operator-health-check"
 )
 
+// IsHealthObject reports whether a name is that of an object of the operator's health service. These objects may be
+// down on a working gateway, because IBM's health check then answers the probes.
+func IsHealthObject(name string) bool { return strings.HasPrefix(name, healthCheckName) }
+
 // ifAvailable guards commands as the gateway does in the files that it saves.
 func ifAvailable(class, commands string) string {
 	return "\n%if% available " + command.Quote(class) + commands + "%endif%\n"

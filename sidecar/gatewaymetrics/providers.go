@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 )
 
@@ -179,6 +180,9 @@ const neverConfigured = "350022"
 func downObjects(rows []gateway.Row, _ string) []gateway.Row {
 	var found []gateway.Row
 	for _, row := range rows {
+		if gatewayconfig.IsHealthObject(row.Text("Name")) {
+			continue
+		}
 		code := strings.TrimLeft(strings.TrimPrefix(row.Text("EventCode"), "0x"), "0")
 		if row.Text("AdminState") == string(gateway.Enabled) && row.Text("OpState") != "up" && code != "" && code != neverConfigured {
 			found = append(found, row)

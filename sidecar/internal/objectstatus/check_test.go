@@ -56,6 +56,10 @@ func TestOnlyWhatTheChangeTookDownIsFound(t *testing.T) {
 		"without an error": {
 			old: web + up, updated: web + silent, want: "MultiProtocolGateway shop/web is down",
 		},
+		"the operator's health service is down": {
+			updated: "MultiProtocolGateway,datapower-operator-health-check," + failed +
+				"StylePolicyAction,datapower-operator-health-check-answer," + failed,
+		},
 		"it is down on all gateways": {old: web + failed, updated: web + failed},
 		"a new object is down":       {updated: web + failed, want: webFailed},
 		"it is enabled and fails":    {old: web + disabled, updated: web + failed, want: webFailed},
