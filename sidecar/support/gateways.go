@@ -2,12 +2,10 @@ package support
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -23,9 +21,6 @@ const (
 	maxDomains  = 50
 	maxLogFiles = 20 // of a folder
 )
-
-// errorReport is where the action ErrorReport puts its file.
-const errorReport = "temporary:///error-report.txt.gz"
 
 // Status providers of the whole gateway, and of each domain.
 var (
@@ -76,7 +71,8 @@ type interview struct {
 // run returns the error that ended it, and notes others in the archive.
 func (i *interview) run(ctx context.Context, domains []string) error {
 	i.AddText(i.archive, i.folder+"domains.txt", strings.Join(domains, "\n")+"\n")
-	steps := []func() error{func() error { return i.report(ctx) }}
+	i.report(ctx)
+	var steps []func() error
 	for _, provider := range gatewayStatus {
 		steps = append(steps, func() error { return i.status(ctx, gateway.DefaultDomain, provider) })
 	}
@@ -102,25 +98,15 @@ func (i *interview) run(ctx context.Context, domains []string) error {
 	return nil
 }
 
-// report makes the gateway write its error report.
-func (i *interview) report(ctx context.Context) error {
-	if _, err := i.Action(ctx, gateway.DefaultDomain, json.RawMessage(`{"ErrorReport":{}}`)); err != nil {
-		return err
-	}
-	zipped, err := i.File(ctx, gateway.DefaultDomain, errorReport)
+// report adds the gateway's error report, or names its absence.
+func (i *interview) report(ctx context.Context) {
+	name := i.folder + "error-report.txt"
+	text, err := i.ErrorReport(ctx, maxFile)
 	if err != nil {
-		return err
+		i.archive.problem(fmt.Errorf("%s is missing: %w", name, err))
+		return
 	}
-	zip, err := gzip.NewReader(bytes.NewReader(zipped))
-	if err != nil {
-		return fmt.Errorf("open %s: %w", errorReport, err)
-	}
-	text, err := io.ReadAll(io.LimitReader(zip, maxFile))
-	if err != nil {
-		return fmt.Errorf("open %s: %w", errorReport, err)
-	}
-	i.AddText(i.archive, i.folder+"error-report.txt", string(text))
-	return nil
+	i.AddText(i.archive, name, string(text))
 }
 
 func (i *interview) status(ctx context.Context, domain, provider string) error {

@@ -42,6 +42,9 @@ func viewCertificate(c *call, args arguments) (any, error) {
 // errorReportFile is where the error report is (ibm-apiconnect/v10-postmortem, generate_postmortem.sh).
 const errorReportFile = "temporary:///error-report.txt.gz"
 
+// reportDelay is the time that the error report takes.
+const reportDelay = 200 * time.Millisecond
+
 // errorReport makes the error report, in the default domain only.
 func errorReport(c *call, _ arguments) (any, error) {
 	if c.path[1] != config.DefaultDomain {
@@ -59,6 +62,8 @@ func errorReport(c *call, _ arguments) (any, error) {
 	if err := errors.Join(err, zipped.Close()); err != nil {
 		return nil, err
 	}
-	c.addFile(fileAt(config.DefaultDomain, errorReportFile), report.Bytes())
+	// The action only starts the report. IBM's script waits for 30 seconds before it reads the file.
+	instance := c.Instance
+	time.AfterFunc(reportDelay, func() { instance.addFile(fileAt(config.DefaultDomain, errorReportFile), report.Bytes()) })
 	return nil, nil
 }

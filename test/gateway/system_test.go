@@ -106,6 +106,8 @@ func TestErrorReport(t *testing.T) {
 	const file = "GET /mgmt/filestore/default/temporary/error-report.txt.gz"
 	require.Equal(t, 404, w.ask(t, "10.0.0.1", admin, adminPassword, file, "").status)
 	w.finish(t, "default", `{"ErrorReport":{}}`)
+	require.Eventually(t, func() bool { return w.ask(t, "10.0.0.1", admin, adminPassword, file, "").status == 200 },
+		time.Minute, reportDelay)
 	content, err := base64.StdEncoding.DecodeString(w.ask(t, "10.0.0.1", admin, adminPassword, file, "").at("file").(string))
 	require.NoError(t, err)
 	unzipped, err := gzip.NewReader(bytes.NewReader(content))
