@@ -3,6 +3,7 @@
 package gatewaymetrics
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -16,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
 )
 
 const missingKey = "top; configure terminal;\ncrypto\n  key \"lost\" \"cert:///lost.pem\"\nexit\n"
@@ -58,5 +60,25 @@ func TestObjectsThatAreDownAreMarkedOnceAndNeverLeftBehind(t *testing.T) {
 
 		require.NoError(t, s.client.Patch(t.Context(), object, client.RawPatch(types.MergePatchType, []byte(patch))))
 		assert.Equal(t, corev1.ConditionTrue, gatewaypod.Condition(s.readPod(), condition.Type).Status, patch)
+	}
+}
+
+func TestTheOperatorsHealthServiceIsNoObjectThatIsDown(t *testing.T) {
+	s := newShop(t, on(), "", "gw-0")
+	s.gateway["gw-0"].SetStatus("default", "ObjectStatus", map[string]any{
+		"Class": "MultiProtocolGateway", "Name": "datapower-operator-health-check",
+		"AdminState": "enabled", "OpState": "down", "EventCode": "0x00b30002",
+	})
+	s.makeReady()
+	assert.Zero(t, gatewaypod.Condition(s.readPod(), datapower.PodConditionObjectsHealthy))
+	require.NotEmpty(t, s.served())
+	for series := range s.served() {
+		assert.NotContains(t, series, "object_down")
+	}
+}
+
+func TestTheConformanceRunAsksEachProvider(t *testing.T) {
+	for _, p := range slices.Concat(ofGateway, ofDomain) {
+		assert.Contains(t, recording.Providers(), p.name)
 	}
 }

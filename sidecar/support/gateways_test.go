@@ -12,6 +12,8 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,6 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
+	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
 )
 
 // leaky is what a gateway's error report and logs can have.
@@ -36,12 +39,17 @@ hush4
 unmarked hush-of-the-admin in the middle
 harmless`
 
-// asked returns the archive of a gateway with the given answers.
-func asked(t *testing.T, answers map[string]string) map[string]string {
+// asked returns the archive of a gateway with the given answers. The reads of the error report get the reports in
+// their order, and then the last one again. An empty text stands for a missing file.
+func asked(t *testing.T, answers map[string]string, reports ...string) map[string]string {
 	t.Helper()
+	var reads atomic.Int64
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		answer, known := answers[r.Method+" "+r.URL.Path]
-		if !known {
+		answer := answers[r.Method+" "+r.URL.Path]
+		if r.URL.Path == "/mgmt/filestore/default/temporary/error-report.txt.gz" {
+			answer = reports[min(int(reads.Add(1)), len(reports))-1]
+		}
+		if answer == "" {
 			w.WriteHeader(http.StatusNotFound)
 			answer = `{"error":["Resource not found."]}`
 		}
@@ -51,6 +59,7 @@ func asked(t *testing.T, answers map[string]string) map[string]string {
 	connect := func(context.Context, *corev1.Pod) (*gateway.Client, error) {
 		return gateway.New(gateway.Options{
 			Address: server.URL, Username: "admin", Password: "hush-of-the-admin", RetryWait: time.Millisecond,
+			PollInterval: time.Millisecond, ActionTimeout: 2 * time.Second,
 			TLS: gateway.TLSOptions{Pinned: []*x509.Certificate{server.Certificate()}},
 		})
 	}
@@ -81,23 +90,61 @@ func unpack(t *testing.T, archive io.Reader) map[string]string {
 	}
 }
 
-func TestOfAGatewayComeItsReportStatusAndLogsWithoutSecrets(t *testing.T) {
-	var report bytes.Buffer
-	zip := gzip.NewWriter(&report)
-	_, err := io.WriteString(zip, leaky)
+func zipped(t *testing.T, text string) []byte {
+	t.Helper()
+	var out bytes.Buffer
+	zip := gzip.NewWriter(&out)
+	_, err := io.WriteString(zip, text)
 	require.NoError(t, errors.Join(err, zip.Close()))
-	file := func(content []byte) string {
-		return fmt.Sprintf(`{"file":%q}`, base64.StdEncoding.EncodeToString(content))
+	return out.Bytes()
+}
+
+func file(content []byte) string {
+	return fmt.Sprintf(`{"file":%q}`, base64.StdEncoding.EncodeToString(content))
+}
+
+func TestAnArchiveHasTheNewErrorReportOrNamesItsAbsence(t *testing.T) {
+	const action, completed = "POST /mgmt/actionqueue/default", `{"ErrorReport":"Operation completed."}`
+	old, fresh, half := file(zipped(t, "old")), file(zipped(t, "new")), file(zipped(t, "new")[:15])
+	for name, c := range map[string]struct {
+		action, want string
+		reports      []string
+	}{
+		"it comes late":            {completed, "new", []string{"", "", "", fresh}},
+		"it replaces another":      {completed, "new", []string{old, old, old, fresh}},
+		"it is read while written": {completed, "new", []string{old, file(nil), half, fresh}},
+		"it never comes":           {completed, "", []string{""}},
+		"the old one stays":        {completed, "", []string{old}},
+		"the action is unknown":    {"", "", []string{old}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			files := asked(t, map[string]string{
+				"GET /mgmt/domains/config/": `{"domain":{"name":"default"}}`, action: c.action,
+			}, c.reports...)
+			assert.Equal(t, c.want, files["datapower-must-gather/gateways/gw-0/error-report.txt"])
+			if problems := files["datapower-must-gather/errors.txt"]; c.want == "" {
+				assert.Contains(t, problems, "gateways/gw-0/error-report.txt is missing")
+			} else {
+				assert.Empty(t, problems)
+			}
+		})
 	}
+}
+
+func TestTheConformanceRunAsksEachProvider(t *testing.T) {
+	assert.Subset(t, recording.Providers(), slices.Concat(gatewayStatus, domainStatus))
+}
+
+func TestOfAGatewayComeItsReportStatusAndLogsWithoutSecrets(t *testing.T) {
 	files := asked(t, map[string]string{
-		"GET /mgmt/domains/config/":                                 `{"domain":[{"name":"default"},{"name":"shop"}]}`,
-		"POST /mgmt/actionqueue/default":                            `{"ErrorReport":"Operation completed."}`,
-		"GET /mgmt/filestore/default/temporary/error-report.txt.gz": file(report.Bytes()),
-		"GET /mgmt/status/default/MemoryStatus":                     `{"MemoryStatus":{"Usage":42}}`,
-		"GET /mgmt/status/shop/LogTargetStatus":                     `{"LogTargetStatus":{"ErrorInfo":"token=hush"}}`,
-		"GET /mgmt/filestore/shop/logtemp":                          `{"filestore":{"location":{"name":"logtemp:","file":{"name":"default-log"}}}}`,
-		"GET /mgmt/filestore/shop/logtemp/default-log":              file([]byte(leaky)),
-	})
+		"GET /mgmt/domains/config/":                    `{"domain":[{"name":"default"},{"name":"shop"}]}`,
+		"POST /mgmt/actionqueue/default":               `{"ErrorReport":"Operation completed."}`,
+		"GET /mgmt/status/default/MemoryStatus":        `{"MemoryStatus":{"Usage":42}}`,
+		"GET /mgmt/status/shop/LogTargetStatus":        `{"LogTargetStatus":{"ErrorInfo":"token=hush"}}`,
+		"GET /mgmt/filestore/shop/logtemp":             `{"filestore":{"location":{"name":"logtemp:","file":{"name":"default-log"}}}}`,
+		"GET /mgmt/filestore/shop/logtemp/default-log": file([]byte(leaky)),
+	}, "", file(zipped(t, leaky)))
 	const folder = "datapower-must-gather/gateways/gw-0/"
 	for name, content := range files {
 		assert.NotContains(t, content, "hush", name)
