@@ -100,7 +100,8 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	assert.Contains(t, written["domains/default/default.cfg"],
 		"# NOT IMPORTED: a container lacks this object\n# ethernet \"eth0\"\n")
 	require.NoError(t, u.Run("lint", "gw"), u.Out.String())
-	assert.Regexp(t, `^gw/datapowerservice.yaml:\d+: warning: .*\[license\]\ngw/domains/my-shop/My_Shop.cfg:\d+: .*\[removed-value\]\n`+
+	assert.Regexp(t, `^gw/datapowerservice.yaml:\d+: warning: .*\[license\]\n.*\[metering\]\n`+
+		`gw/domains/my-shop/My_Shop.cfg:\d+: .*\[removed-value\]\n`+
 		`gw/domains/my-shop/local.tgz: warning: "partners.xml" .*\[removed-value\]\nErrors: 0`, u.Out.String())
 	require.ErrorIs(t, u.Run("lint", "gw", "--strict"), lint.ErrFindings)
 

@@ -36,6 +36,7 @@ const (
 	RuleLicense         = "license"
 	RuleRemovedValue    = "removed-value"
 	RuleOutdatedArchive = "outdated-archive"
+	RuleMetering        = "metering"
 )
 
 // Finding is a problem at a place in a file. It contains no secret value.
@@ -76,6 +77,10 @@ func (l *Linter) warn(at manifest.Position, rule, message string) {
 	l.findings = append(l.findings, Finding{at, finding.Warning, rule, message})
 }
 
+func (l *Linter) note(at manifest.Position, rule, message string) {
+	l.findings = append(l.findings, Finding{at, finding.Note, rule, message})
+}
+
 // Findings returns each finding once, by file and line.
 func (l *Linter) Findings() []Finding {
 	slices.SortFunc(l.findings, func(a, b Finding) int {
@@ -89,7 +94,8 @@ func (l *Linter) Findings() []Finding {
 func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 	for _, object := range objects {
 		if l.chart.Renders(object.Unstructured) || object.GroupVersionKind().GroupKind() == monitorKind {
-			l.check(object, objects)
+			stored, rendered := l.check(object, objects)
+			l.advise(object, stored, rendered)
 			checked++
 		}
 	}
@@ -99,14 +105,17 @@ func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 // Spec checks one resource without its ConfigMaps and Secrets. It returns a valid service or API as the API server
 // would store it, and otherwise nil.
 func (l *Linter) Spec(object manifest.Object) *unstructured.Unstructured {
-	stored := l.check(object, nil)
+	stored, _ := l.check(object, nil)
 	l.findings = slices.DeleteFunc(l.findings, func(f Finding) bool {
 		return f.Rule == finding.MissingObject
 	})
 	return stored
 }
 
-func (l *Linter) check(object manifest.Object, all []manifest.Object) (stored *unstructured.Unstructured) {
+// check returns a valid service or API as the API server would store it, and the objects that the chart renders for it.
+func (l *Linter) check(
+	object manifest.Object, all []manifest.Object,
+) (stored *unstructured.Unstructured, rendered []*unstructured.Unstructured) {
 	switch {
 	case chart.IsService(object.Unstructured):
 		var service *v1beta3.DataPowerService
@@ -120,13 +129,14 @@ func (l *Linter) check(object manifest.Object, all []manifest.Object) (stored *u
 		l.admitMonitor(object)
 	}
 	if stored == nil {
-		return nil
+		return nil, nil
 	}
-	if _, err := l.chart.Render(stored, chart.Cluster{}); err != nil {
+	rendered, err := l.chart.Render(stored, chart.Cluster{})
+	if err != nil {
 		l.Error(object.Field(pathIn(err.Error())), RuleAdmission, err.Error())
-		return nil
+		return nil, nil
 	}
-	return stored
+	return stored, rendered
 }
 
 // inputs checks the ConfigMaps and Secrets of a service. Secrets are rarely in a repository, so an absent one is no finding.
