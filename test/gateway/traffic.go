@@ -19,8 +19,13 @@ const EntriesPath = "/gateway-peering/"
 // The parameter "take" says how long a transaction takes, such as 50ms.
 func (i *Instance) serveHTTP(w http.ResponseWriter, r *http.Request, handler service) {
 	running := i.Config()
-	if object := running.Domain(handler.domain).Handler(handler.name); object != nil && !object.Allows(r.Method) {
+	switch object := running.Domain(handler.domain).Handler(handler.name); {
+	case object == nil:
+	case !object.Allows(r.Method):
 		http.Error(w, "the method is not among the allowed-features", http.StatusMethodNotAllowed)
+		return
+	case r.URL.RawQuery != "" && !object.Allows("QueryString"):
+		http.Error(w, "QueryString is not among the allowed-features", http.StatusBadRequest)
 		return
 	}
 	defer i.end(handler, i.begin(handler))
