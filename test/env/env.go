@@ -45,6 +45,8 @@ type Env struct {
 	Namespace string
 	// Patience bounds every wait.
 	Patience time.Duration
+	// Canceled, unless nil, ends every wait and every command as soon as it returns an error.
+	Canceled func() error
 
 	kubectl string
 	// kubectlCache replaces the user's, which may know the kinds of an earlier cluster on the same port.
@@ -141,15 +143,36 @@ func (e *Env) Diagnose() {
 	for _, command := range []string{
 		"get all,configmaps,secrets,pvc -o wide " + scope, "get datapowerservices,datapowermonitors -o yaml " + scope,
 		"get events --sort-by=.lastTimestamp " + scope,
-		"logs --all-namespaces --prefix --tail=40 --all-containers --selector=app.kubernetes.io/name=datapower-operator",
 	} {
 		if output, err := e.command("", strings.Fields(command)...); err == nil {
 			e.Logf("$ kubectl %s\n%s", command, output)
 		}
 	}
+	if output := e.OperatorLog("--tail=40"); output != "" {
+		e.Logf("the log of the operator's pods:\n%s", output)
+	}
 	for name, program := range e.programs.Range {
 		e.Logf("%s:\n%s", name, program.(*Program).Log(logLines))
 	}
+}
+
+// OperatorPods selects the operator's pods.
+const OperatorPods = "--selector=app.kubernetes.io/name=datapower-operator"
+
+// OperatorLog returns the logs of the operator's pods in all namespaces. The flag is one of kubectl logs.
+func (e *Env) OperatorLog(flag string) string {
+	pods, _ := e.command("", "get", "pods", "--all-namespaces", OperatorPods,
+		`--output=jsonpath={range .items[*]}{.metadata.namespace} {.metadata.name}{"\n"}{end}`)
+	var logs strings.Builder
+	for line := range strings.Lines(pods) {
+		namespace, pod, _ := strings.Cut(strings.TrimSpace(line), " ")
+		output, err := e.command("", "logs", pod, "--namespace="+namespace, "--prefix", "--all-containers", flag)
+		if err != nil {
+			output = err.Error()
+		}
+		logs.WriteString(output + "\n")
+	}
+	return logs.String()
 }
 
 // Start starts a program of the operator, by default with the roles of config/rbac.
@@ -184,7 +207,19 @@ func (e *Env) KubeconfigFor(user string, groups ...string) string {
 // Until waits until a check returns no error.
 func (e *Env) Until(what string, check func() error) {
 	e.Helper()
-	until(e, e.Patience, what, check)
+	until(e, e.Patience, what, func() error {
+		if err := e.canceled(); err != nil {
+			e.Fatal(err)
+		}
+		return check()
+	})
+}
+
+func (e *Env) canceled() error {
+	if e.Canceled == nil {
+		return nil
+	}
+	return e.Canceled()
 }
 
 // Eventually waits until a check is true.

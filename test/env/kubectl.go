@@ -121,7 +121,7 @@ func (e *Env) run(cmd *exec.Cmd) error {
 		case err := <-ended:
 			return err
 		case <-time.After(Quiet):
-			if fault := faultFor(e); fault != nil || time.Now().After(deadline) {
+			if fault := errors.Join(faultFor(e), e.canceled()); fault != nil || time.Now().After(deadline) {
 				_ = cmd.Process.Kill()
 				return errors.Join(fault, <-ended)
 			}

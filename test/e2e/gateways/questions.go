@@ -3,9 +3,11 @@
 package gateways
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -47,20 +49,17 @@ data:
 ---
 `
 
-func questions(r *Run) { r.askQuestions() }
-
-// askQuestions starts the README's gateway with the domain of the domains guide, and reports the image's answers.
-// Texts replace fields of the service's spec.
-func (r *Run) askQuestions(fields ...string) []string {
+// questions starts the README's gateway with the domain of the domains guide, and reports the image's answers.
+func questions(r *Run) {
 	const pod = "gateway-0"
 	inputs := guide.Basics(r.Env) + guide.Inputs(r.Env, domainsGuide) + "---" + withoutCiphers
-	r.Create(inputs+env.Shown(r, "README.md", "gateway.yaml"), append(fields, noDrain, `
+	r.Create(inputs+env.Shown(r, "README.md", "gateway.yaml"), noDrain, `
 users: [{name: admin, passwordSecret: shop-admin, accessLevel: privileged}]
 domains:
 - {name: default, dpApp: {config: [management]}}
 - name: shop
   dpApp: {config: [shop-config, without-ciphers], local: [shop-local]}
-  certs: [{certType: usrcerts, secret: shop-tls}]`)...)
+  certs: [{certType: usrcerts, secret: shop-tls}]`)
 	r.Becomes("pod/"+pod, podReady, "True")
 	r.Check("the domain serves as soon as the pod is Ready", func() {
 		status, body := r.Fetch(pod, 8080, "/")
@@ -68,17 +67,46 @@ domains:
 	})
 	r.Ready("gateway")
 	r.Check("it is Ready without a restart", func() { assert.Equal(r, "0", r.Field("pod/"+pod, restarts)) })
+	r.noteAnswers(pod)
+}
+
+// noteAnswers reports the answers of a gateway whose domain shop has the TLS server profiles shop and without-ciphers.
+func (r *Run) noteAnswers(pod string) {
 	objects, err := rows[objectStatus](r, pod, "shop", "ObjectStatus")
-	require.NoError(r, err)
-	r.Check("the guide's TLS server profile is up", func() { assert.True(r, profileIsUp(objects, "shop")) })
+	r.Check("a TLS server profile with ciphers is up", func() {
+		require.NoError(r, err)
+		assert.True(r, profileIsUp(objects, "shop"), "ObjectStatus has no SSLServerProfile shop that is up")
+	})
 
 	log := r.Kubectl("logs", pod, "--container="+datapower.ContainerName)
 	_, probeResponse := r.Fetch(pod, 7879, "/")
-	answers := []string{programsAnswer(log), healthAnswer(log, probeResponse), mkdirAnswer(log), ciphersAnswer(objects)}
-	for _, answer := range answers {
+	for _, answer := range []string{
+		programsAnswer(log), healthAnswer(log, probeResponse), r.checkerAnswer(pod), mkdirAnswer(log),
+		ciphersAnswer(objects),
+	} {
 		r.Note("%s", answer)
 	}
-	return answers
+}
+
+// checkerAnswer starts IBM's health check on a free port of a running gateway, and asks both of its known paths.
+func (r *Run) checkerAnswer(pod string) string {
+	const program, port, startTime = "/usr/local/bin/datapower-health-check", 17879, 10 * time.Second
+	start := fmt.Sprintf("if [ -x %[1]s ]; then %[1]s -port=%[2]d </dev/null >/dev/null 2>&1 & echo started; fi",
+		program, port)
+	if r.Shell(pod, start) == "" {
+		return "health check: the image lacks datapower-health-check"
+	}
+	deadline := time.Now().Add(startTime)
+	var healthz int
+	r.Eventually("the health check has had time to start", func() bool {
+		healthz, _ = r.Fetch(pod, port, "/healthz")
+		return healthz != 0 || time.Now().After(deadline)
+	})
+	root, _ := r.Fetch(pod, port, "/")
+	if root+healthz == 0 {
+		return "health check: datapower-health-check does not respond"
+	}
+	return fmt.Sprintf("health check: datapower-health-check responds to / with %d, and to /healthz with %d", root, healthz)
 }
 
 func programsAnswer(log string) string {

@@ -1,20 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+
 package gateways
 
 import (
-	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sync"
+	"time"
 )
+
+// unfinished is the verdict while a step runs. It remains in the report of a run that was killed.
+const unfinished = "...."
 
 func verdict(passed bool) string {
 	if passed {
@@ -23,67 +23,120 @@ func verdict(passed bool) string {
 	return "FAIL"
 }
 
-// finish saves the records of a step, while its Secrets still tell what to remove from them.
-func (r *Run) finish() {
-	for pod := range strings.FieldsSeq(r.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.name}")) {
-		if log, err := r.TryKubectl("", "logs", pod, "--all-containers"); err == nil && log != "" {
-			r.records[pod+".log"] = log
-		}
-	}
-	if r.Failed() {
-		r.records["events.txt"] = r.Kubectl("get", "events", "--sort-by=.lastTimestamp")
-		r.Diagnose()
-	}
-	r.collectSecrets()
-	folder := filepath.Join(r.options.Report, r.step)
-	require.NoError(r, os.MkdirAll(folder, 0o750))
-	for name, text := range r.records {
-		require.NoError(r, os.WriteFile(filepath.Join(folder, name), []byte(redact(text, r.secrets)+"\n"), 0o600))
-	}
+// report is the file report.txt. It is written after each line, so that a killed run leaves a report too.
+type report struct {
+	options  Options
+	versions string
+	// stopped returns why the run has stopped, or nil.
+	stopped func() error
+
+	mutex    sync.Mutex
+	sections []*section
+	// secrets are the values that no file of the report may have.
+	secrets  []string
+	start    time.Time
+	isClosed bool
 }
 
-func (r *Run) collectSecrets() {
-	var secrets corev1.SecretList
-	require.NoError(r, r.Kube.List(context.Background(), &secrets, client.InNamespace(r.Namespace)))
-	for _, secret := range secrets.Items {
-		for key, value := range secret.Data {
-			if len(value) > 0 && key != "username" && key != "method" {
-				r.secrets = append(r.secrets, string(value), base64.StdEncoding.EncodeToString(value))
-			}
-		}
-	}
+// section has the results of one step.
+type section struct {
+	verdict, title string
+	lines          []string
 }
 
-var (
-	// secretFields hold a file's content, a password or the gateway's serial number.
-	secretFields = regexp.MustCompile(`("(?:file|Serial|\w*Pass(?:word|phrase))"\s*:\s*")(?:[^"\\]|\\.)*`)
-	secretForms  = regexp.MustCompile(`\$[156]\$[\w./$=]+|(?s:-----BEGIN [A-Z ]*PRIVATE KEY.*?END [A-Z ]*PRIVATE KEY-----)`)
-)
-
-// redact removes known values, and what has the form of a secret. JSON stays JSON.
-func redact(text string, secrets []string) string {
-	const removed = "REDACTED"
-	for _, secret := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int { return len(b) - len(a) }) {
-		text = strings.ReplaceAll(text, secret, removed)
-	}
-	return secretForms.ReplaceAllString(secretFields.ReplaceAllString(text, "${1}"+removed), removed)
+// begin adds the section of a step.
+func (r *report) begin(title string) *section {
+	s := &section{verdict: unfinished, title: title}
+	r.update(func() { r.sections = append(r.sections, s) })
+	r.show(title)
+	return s
 }
 
-// writeReport writes report.txt. Steps that were not selected are nil.
-func writeReport(options Options, runs []*Run) error {
-	var text strings.Builder
-	for _, r := range runs {
-		if r == nil {
-			continue
-		}
-		fmt.Fprintf(&text, "%s  %s: %s\n", verdict(!r.Failed()), r.step, r.assumption)
-		for _, line := range r.results {
-			fmt.Fprintf(&text, "      %s\n", redact(line, r.secrets))
-		}
-	}
-	if text.Len() == 0 {
+func (r *report) add(to *section, line string) {
+	r.update(func() { to.lines = append(to.lines, line) })
+	r.show(line)
+}
+
+func (r *report) end(s *section, passed bool) { r.update(func() { s.verdict = verdict(passed) }) }
+
+func (r *report) learn(secrets []string) {
+	r.update(func() { r.secrets = slices.Compact(slices.Sorted(slices.Values(append(r.secrets, secrets...)))) })
+}
+
+// close writes the final report.
+func (r *report) close() error {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	r.isClosed = true
+	if len(r.sections) == 0 && r.stopped() == nil {
 		return errors.New("no step has the selected name")
 	}
-	return errors.Join(os.MkdirAll(options.Report, 0o750),
-		os.WriteFile(filepath.Join(options.Report, "report.txt"), []byte(options.Image+"\n\n"+text.String()), 0o600))
+	return errors.Join(r.stopped(), r.write("report.txt", r.text()))
+}
+
+func (r *report) update(change func()) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	change()
+	_ = r.write("report.txt", r.text()) // The last write returns a lasting error.
+}
+
+// show prints a line of progress, with the time since the first line.
+func (r *report) show(line string) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	if r.start.IsZero() {
+		r.start = time.Now()
+	}
+	if r.options.Progress != nil {
+		seconds := int(time.Since(r.start).Seconds())
+		line = strings.ReplaceAll(redact(line, r.secrets), "\n", "\n       ")
+		fmt.Fprintf(r.options.Progress, "%3d:%02d %s\n", seconds/60, seconds%60, line)
+	}
+}
+
+// save writes another file of the report.
+func (r *report) save(name, text string) error {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	return r.write(name, text)
+}
+
+func (r *report) write(name, text string) error {
+	if r.options.Report == "" {
+		return nil
+	}
+	path := filepath.Join(r.options.Report, name)
+	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(strings.TrimSpace(redact(text, r.secrets))+"\n"), 0o600)
+}
+
+func (r *report) text() string {
+	var steps strings.Builder
+	result := verdict(r.stopped() == nil)
+	for _, s := range r.sections {
+		fmt.Fprintf(&steps, "%s  %s\n", s.verdict, s.title)
+		for _, line := range s.lines {
+			steps.WriteString(indent(line) + "\n")
+		}
+		if s.verdict != verdict(true) {
+			result = verdict(false)
+		}
+	}
+	if !r.isClosed {
+		result = unfinished
+	}
+	head := result + "  " + r.options.Image + "\n"
+	if err := r.stopped(); err != nil {
+		head += indent("The run has stopped: "+err.Error()) + "\n"
+	}
+	return head + "\n" + r.versions + "\n" + steps.String()
+}
+
+// indent moves the lines of a text under the text after a verdict.
+func indent(text string) string {
+	const margin = "      "
+	return margin + strings.ReplaceAll(text, "\n", "\n"+margin)
 }

@@ -12,32 +12,30 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
 )
 
 // REST sends a request such as "GET /mgmt/" to a gateway, and records the response. Without one, it returns 0 and the reason.
 func (r *Run) REST(pod, user, password, request, body string) (int, string) {
-	r.Helper()
-	method, path, _ := strings.Cut(request, " ")
-	sent, err := http.NewRequestWithContext(r.Context(), method, "https://localhost"+path, strings.NewReader(body))
-	require.NoError(r, err)
-	sent.SetBasicAuth(user, password)
-	status, response := r.send(pod, 5554, sent)
-	if status != 0 {
-		r.record(fmt.Sprintf("%s_%s%s_%d", pod, method, strings.ReplaceAll(path, "/", "_"), status), response)
-	}
-	return status, response
+	return r.sender(pod, user, password)(request, body)
 }
 
-// record keeps the different responses to a request in their order. Of many it keeps the first ones and the last.
-func (r *Run) record(request, response string) {
-	const kept = 9
-	for i := 1; i <= kept; i++ {
-		name := fmt.Sprintf("%s.%d.json", request, i)
-		if earlier, taken := r.records[name]; !taken || earlier == response || i == kept {
-			r.records[name] = response
-			return
+// sender returns a function that sends requests to a gateway's REST management, and records the responses.
+func (r *Run) sender(pod, user, password string) recording.Send {
+	return r.responses.Record(pod, func(request, body string) (int, string) {
+		method, path, _ := strings.Cut(request, " ")
+		sent, err := http.NewRequestWithContext(r.Context(), method, "https://localhost"+path, strings.NewReader(body))
+		if err != nil {
+			return 0, err.Error()
 		}
-	}
+		sent.SetBasicAuth(user, password)
+		sent.Header.Set("Accept", "application/json") // The operator's client sends these headers too.
+		if body != "" {
+			sent.Header.Set("Content-Type", "application/json")
+		}
+		return r.send(pod, 5554, sent)
+	})
 }
 
 // Fetch sends a GET to a port of a pod. Without a response, it returns 0 and the reason.

@@ -2,8 +2,10 @@ package gateways
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -12,6 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
 )
 
 const pullSecret = "ibm-entitlement-key"
@@ -19,38 +22,81 @@ const pullSecret = "ibm-entitlement-key"
 // Run is one step in its namespace, which is deleted at the end.
 type Run struct {
 	*env.Env
-	options          Options
-	step, assumption string
-	// results are the lines of the report, records its other files by name.
-	results []string
-	records map[string]string
-	// secrets are the values that no record may have.
-	secrets []string
+	// test is the step's test, or the subtest of the running check.
+	test    *testing.T
+	options Options
+	step    string
+	begin   time.Time
+	report  *report
+	section *section
+	// reasons are the failures that are not yet in the report.
+	reasons   []string
+	responses recording.Recording
 }
 
+func newRun(t *testing.T, namespace *env.Env, to *report, s step) *Run {
+	r := &Run{
+		Env: namespace.With(t), options: to.options, step: s.name, begin: time.Now(),
+		report: to, section: to.begin(s.name + ": " + s.assumption),
+	}
+	r.Canceled = to.stopped
+	r.use(t)
+	return r
+}
+
+// use directs the assertions of the run to a test.
+func (r *Run) use(t *testing.T) { r.test, r.TB = t, reasonsOf{t, &r.reasons} }
+
 func (r *Run) prepare() {
-	r.records = map[string]string{}
+	r.Kubectl("create", "namespace", r.Namespace)
 	r.Kubectl("label", "namespace", r.Namespace, "datapower.ibm.com/conformance=true")
 	r.There("serviceaccount/default")
+	r.awaitWebhooks()
 	if r.options.PullSecret != "" {
 		r.Kubectl("create", "secret", "docker-registry", pullSecret, "--from-file=.dockerconfigjson="+r.options.PullSecret)
 	}
 }
 
+// awaitWebhooks gives the nodes time to learn where the Service of a new operator's webhooks leads.
+func (r *Run) awaitWebhooks() {
+	brief := *r.Env
+	brief.Patience = time.Minute
+	brief.Until("the operator's webhooks respond", func() error {
+		_, err := r.TryApply(env.Monitor("probe"), "--dry-run=server")
+		return err
+	})
+}
+
 // Check tests one assumption, which gets a line in the report. The step goes on when it fails.
 func (r *Run) Check(assumption string, check func()) {
-	step := r.TB.(*testing.T)
+	if err := r.report.stopped(); err != nil {
+		r.Fatal(err)
+	}
+	step := r.test
 	passed := step.Run(assumption, func(t *testing.T) {
-		r.TB = t
-		defer func() { r.TB = step }()
+		r.use(t)
+		defer r.use(step)
 		check()
 	})
-	r.results = append(r.results, verdict(passed)+"  "+assumption)
+	r.conclude(passed, assumption)
+}
+
+// conclude adds a verdict to the report, with the reasons of a failure.
+func (r *Run) conclude(passed bool, assumption string) {
+	line := verdict(passed) + "  " + assumption
+	if !passed {
+		r.collectSecrets()
+	}
+	for _, reason := range r.reasons {
+		line += "\n" + indent(reason)
+	}
+	r.reasons = nil
+	r.report.add(r.section, line)
 }
 
 // Note adds an observation to the report.
 func (r *Run) Note(format string, args ...any) {
-	r.results = append(r.results, "note  "+strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " "))
+	r.report.add(r.section, "note  "+strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " "))
 }
 
 // Create applies manifests. DataPowerServices get the image under test, and further fields of the spec from YAML texts.
@@ -62,11 +108,14 @@ func (r *Run) Create(manifests string, fields ...string) {
 		fields = append(fields,
 			fmt.Sprintf("{image: %q, version: %q, license: {accept: true, license: %q, use: %q}}", o.Image, o.Version, o.License, o.Use))
 	}
+	fields = append(fields, o.Spec)
 	var documents []string
 	for _, object := range env.Objects(r, manifests) {
 		if spec, _, _ := unstructured.NestedMap(object.Object, "spec"); object.GetKind() == "DataPowerService" {
 			for _, text := range fields {
-				require.NoError(r, yaml.Unmarshal([]byte(text), &spec))
+				var added map[string]any
+				require.NoError(r, yaml.Unmarshal([]byte(text), &added))
+				maps.Copy(spec, added)
 			}
 			object.Object["spec"] = spec
 		}

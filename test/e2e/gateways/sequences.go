@@ -28,6 +28,8 @@ func (r *Run) nameMissingFile() {
 	r.Patch(shopFiles, `{"data": {"zz.cfg": "crypto\n certificate partner cert:///missing.pem\nexit\n"}}`)
 }
 
+func (r *Run) forgetMissingFile() { r.Patch(shopFiles, `{"data": {"zz.cfg": null}}`) }
+
 // serves waits until a pod is ready with a revision.
 func (r *Run) serves(pod, revision string) {
 	r.Helper()
@@ -69,13 +71,13 @@ func Sequences(t *testing.T, cluster *env.Env, options Options, setChartValues f
 		{"gate-as-chart-value", func(r *Run) { gateAsChartValue(r, setChartValues) }},
 	} {
 		t.Run(sequence.name, func(t *testing.T) {
-			r := &Run{Env: cluster.With(t).At(sequence.name), options: options}
-			r.Kubectl("create", "namespace", r.Namespace)
+			unwritten := &report{options: options, stopped: func() error { return nil }}
+			r := newRun(t, cluster.At(sequence.name), unwritten, step{name: sequence.name})
 			t.Cleanup(func() { r.Kubectl("delete", "namespace", r.Namespace) })
 			r.prepare()
 			sequence.run(r)
 			r.Check("no request has failed", r.noRequestFailed)
-			t.Log(r.results)
+			t.Log(unwritten.text())
 		})
 	}
 }

@@ -3,7 +3,9 @@
 package gateways
 
 import (
+	"context"
 	"crypto/rand"
+	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -12,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
 )
 
 type step struct {
@@ -21,6 +24,7 @@ type step struct {
 
 // steps do not depend on each other.
 var steps = []step{
+	{recording.Step, "one gateway starts, responds, and takes a wrong and a good change through the gate", short},
 	{"image", "the image has the layout and the programs that a pod needs", image},
 	{"readme", "the README's gateway starts", readme},
 	{"questions", "a gateway starts whatever the image answers to the open questions", questions},
@@ -41,31 +45,33 @@ var steps = []step{
 }
 
 // simulatorSteps need the simulator or the plugin, so make conformance does not run them.
-var simulatorSteps = slices.Concat(variantSteps, []step{
+var simulatorSteps = []step{
 	{"rotation", "a new password of a peering waits for the user, and then gives one group", rotation},
-})
+}
 
 // fullOnly names the steps that make e2e leaves to make e2e-full.
-var fullOnly = []string{
-	"image", "questions", "chain", "persistence", "packages", "rotation",
-	"variant-no-tar", "variant-health-down", "variant-health-taken", "variant-mkdir-refused", "variant-mkdir-default",
-	"variant-ciphers",
-}
+var fullOnly = []string{"image", "questions", "chain", "persistence", "packages", "rotation"}
 
 // Options say what is tested.
 type Options struct {
 	// Image is the gateway's image.
 	Image string
 	// License is the ID that the user accepted. With it, Image, Version and Use replace those of all services. Without it they run
-	// as written, which needs the simulator under the names of IBM's images. Then the simulator's variants run, too.
+	// as written, which needs the simulator under the names of IBM's images. Then the simulator's steps run, too.
 	License, Version, Use string
 	// PullSecret is the path of a Docker config.json, for an image that needs a login.
 	PullSecret string
 	// Memory is that of each gateway.
 	Memory string
+	// Spec is YAML with further fields for the spec of all services.
+	Spec string
+	// Progress, unless nil, gets each line of the report, and the state of the pods while a step waits.
+	Progress io.Writer
+	// IsOwnCluster is true if the cluster was created for this run, so that the report may have the operator's whole log.
+	IsOwnCluster bool
 	// Report is the folder for results, responses and logs.
 	Report string
-	// Parallel is how many steps run at once. The same limit applies to the variants of the simulator.
+	// Parallel is how many steps run at once.
 	Parallel int
 	// Short leaves out the steps of fullOnly, and all but the first case of a step that has several.
 	Short bool
@@ -73,43 +79,43 @@ type Options struct {
 
 func (o Options) simulated() bool { return o.License == "" }
 
-// Test runs all steps, each in a new namespace. One that fails does not stop the others.
-func Test(t *testing.T, cluster *env.Env, options Options) {
+// Test runs all steps, each in a new namespace. A step that fails does not stop the others. The run stops when the
+// context ends, or when its first gateway cannot start.
+func Test(ctx context.Context, t *testing.T, cluster *env.Env, options Options) {
 	t.Helper()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	report := &report{options: options, versions: versions(cluster), stopped: func() error { return context.Cause(ctx) }}
+	watch := &watcher{report: report, stop: stop}
 	prefix := "conformance-" + strings.ToLower(rand.Text()[:5]) + "-"
-	runs := make([]*Run, len(steps)+len(simulatorSteps))
-	run := func(i int, s step) {
-		t.Run(s.name, func(t *testing.T) {
-			namespace := cluster.With(t).At(prefix + s.name)
-			r := &Run{Env: namespace, options: options, step: s.name, assumption: s.assumption}
-			runs[i] = r
-			r.Kubectl("create", "namespace", r.Namespace)
-			t.Cleanup(func() { r.Kubectl("delete", "namespace", r.Namespace) })
-			t.Cleanup(r.finish)
-			r.prepare()
-			s.run(r)
+	selected := steps
+	if options.simulated() {
+		selected = slices.Concat(steps, simulatorSteps)
+	}
+	var running sync.WaitGroup
+	slots := make(chan struct{}, max(1, options.Parallel))
+	for _, s := range selected {
+		if options.Short && slices.Contains(fullOnly, s.name) {
+			continue
+		}
+		slots <- struct{}{}
+		if ctx.Err() != nil {
+			break
+		}
+		running.Go(func() {
+			defer func() { <-slots }()
+			t.Run(s.name, func(t *testing.T) {
+				r := newRun(t, cluster.At(prefix+s.name), report, s)
+				t.Cleanup(r.finish)
+				if !options.simulated() {
+					r.awaitEarlierSteps(prefix)
+				}
+				defer watch.start(r)()
+				r.prepare()
+				s.run(r)
+			})
 		})
 	}
-	runAll := func(first int, list []step) {
-		var running sync.WaitGroup
-		slots := make(chan struct{}, max(1, options.Parallel))
-		for i, s := range list {
-			if options.Short && slices.Contains(fullOnly, s.name) {
-				continue
-			}
-			slots <- struct{}{}
-			running.Go(func() {
-				defer func() { <-slots }()
-				run(first+i, s)
-			})
-		}
-		running.Wait()
-	}
-	var variants sync.WaitGroup
-	if options.simulated() {
-		variants.Go(func() { runAll(len(steps), simulatorSteps) })
-	}
-	runAll(0, steps)
-	variants.Wait()
-	assert.NoError(t, writeReport(options, runs))
+	running.Wait()
+	assert.NoError(t, report.close())
 }

@@ -79,7 +79,7 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 			"a gateway may start slowly, but not hang":                         (*journey).startSlowly,
 			"conformance": func(w *journey) {
 				report := filepath.Join(w.now.root, "dist/e2e/report")
-				gateways.Test(w.TB.(*testing.T), w.Env, gateways.Options{
+				gateways.Test(w.Context(), w.TB.(*testing.T), w.Env, gateways.Options{
 					Image: gatewayImage, Memory: "2Gi", Report: report, Parallel: 2, Short: !full,
 				})
 			},

@@ -19,6 +19,8 @@ type Variant struct {
 	NoMkdirInDefault, NoMkdirInApplications bool
 	// CiphersOptional lets a TLS server profile come up without ciphers.
 	CiphersOptional bool
+	// CheckerOnlyHealthz makes IBM's health check refuse every path except /healthz.
+	CheckerOnlyHealthz bool
 }
 
 // ParseVariant reads a list such as "health=down,mkdir=refused".
@@ -34,9 +36,11 @@ func ParseVariant(text string) (v Variant, err error) {
 			v.NoMkdirInApplications = true
 		case "ciphers=optional":
 			v.CiphersOptional = true
+		case "checker=healthz":
+			v.CheckerOnlyHealthz = true
 		default:
-			return v, fmt.Errorf(
-				"unknown start option %q: use health=down|taken, mkdir=refused|default-only, ciphers=optional", option)
+			return v, fmt.Errorf("unknown start option %q: "+
+				"use health=down|taken, checker=healthz, mkdir=refused|default-only, ciphers=optional", option)
 		}
 	}
 	return v, nil
