@@ -5,8 +5,8 @@
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
-#   E2E_ONLY=test            runs only one test: manifests, olm or traefik
-#   E2E_FULL=1               also runs the slow steps, and the test traefik
+#   E2E_ONLY=test            runs only one test: manifests, olm, traefik or conformance
+#   E2E_FULL=1               also runs the slow steps, and the tests traefik and conformance
 #   E2E_UPGRADE_FROM=commit  upgrades from another release
 #   E2E_KEEP=1               keeps the local cluster
 set -euo pipefail
@@ -158,14 +158,19 @@ test_traefik() {
 
 test_manifests() {
   build_images
-  if [ -n "${E2E_FULL:-}" ]; then
-    LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
-  fi
   build_previous
   load_images
   go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   step "installation by manifests and Helm"
   bin/testrun e2e ./test/e2e/manifests -timeout=60m
+}
+
+test_conformance() {
+  build_images
+  LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
+  load_images
+  step "make conformance with the variants of the simulator"
+  bin/testrun e2e ./test/e2e/conformance -timeout=60m
 }
 
 test_olm() {
@@ -177,9 +182,9 @@ test_olm() {
 }
 
 case ${E2E_ONLY:-} in
-  '') tests="${E2E_FULL:+traefik} manifests olm" ;;
-  manifests | olm | traefik) tests=$E2E_ONLY ;;
-  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to manifests, olm or traefik, or leave it out." ;;
+  '') tests="${E2E_FULL:+traefik conformance} manifests olm" ;;
+  manifests | olm | traefik | conformance) tests=$E2E_ONLY ;;
+  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to manifests, olm, traefik or conformance, or leave it out." ;;
 esac
 case $mode in
   local) start_local_cluster ;;

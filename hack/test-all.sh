@@ -28,6 +28,7 @@ rows=(
   test-versions
   'test-node KUBERNETES=source'
   'e2e E2E_ONLY=traefik KUBERNETES=source'
+  'e2e E2E_ONLY=conformance'
   'e2e E2E_ONLY=olm KUBERNETES=source'
   'e2e E2E_ONLY=manifests E2E_UPGRADE_FROM=8df96ac'
   'e2e-full E2E_ONLY=manifests KUBERNETES=source'

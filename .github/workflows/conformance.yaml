@@ -10,28 +10,26 @@ on:
       license:
         description: ID of the image's licence (L-...). By entering it you confirm that you have read and accept it.
         required: true
+      steps:
+        description: A regular expression that selects steps. A dot selects all steps, which take hours.
+        default: short
+        required: true
 permissions:
   contents: read
 jobs:
   conformance:
-    runs-on: ubuntu-24.04 # has kind, kubectl and Helm
+    runs-on: ubuntu-24.04
     timeout-minutes: 200
     env:
       GATEWAY_IMAGE: ${{ inputs.image }}
       ACCEPT_LICENSE: ${{ inputs.license }}
+      STEPS: ${{ inputs.steps }}
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - name: Install the operator on kind
-        run: |
-          kind create cluster --wait 5m
-          make image IMAGE_ARCH=amd64
-          kind load image-archive dist/datapower-operator.tar
-          helm install datapower-operator config/chart --namespace datapower-system --create-namespace --wait
-          helm test datapower-operator --namespace datapower-system
-      - run: make conformance CLUSTER=existing
+      - run: make conformance
       - if: always()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:

@@ -7,7 +7,7 @@ e2e-programs: $(BIN)/cluster image-olm ## Download and compile the programs of m
 	$< build --real-node
 
 .PHONY: e2e
-e2e: $(BIN)/testrun $(BIN)/image $(BIN)/helm $(BIN)/cluster ## Install by manifests, Helm and OLM in real pods; root on Debian, or CLUSTER=existing. E2E_ONLY=manifests|olm|traefik
+e2e: $(BIN)/testrun $(BIN)/image $(BIN)/helm $(BIN)/cluster ## Install by manifests, Helm and OLM in real pods; root on Debian, or CLUSTER=existing. E2E_ONLY=manifests|olm|traefik|conformance
 	hack/e2e.sh $(CLUSTER)
 
 # The upgrade begins with a release without revisions. Only that upgrade has hand-written peerings and the known faults.
@@ -20,5 +20,17 @@ image-gateway: $(BIN)/image ## Build the simulator's image, named as the images 
 	test/gateway/image/build.sh $(GATEWAY_ARCHIVE) $(GATEWAY_IMAGE)
 
 .PHONY: conformance
-conformance: ## Test the operator in the cluster of KUBECONFIG with a real gateway: GATEWAY_IMAGE=name:tag ACCEPT_LICENSE=its-ID
-	@hack/conformance.sh
+conformance: ## Test the operator with a real gateway, on kind or with CLUSTER=existing: GATEWAY_IMAGE=name:tag ACCEPT_LICENSE=its-ID
+	@exec hack/conformance.sh
+
+.PHONY: conformance-replay
+conformance-replay: ## Replay the REST responses of a report through the operator's client and gate: REPORT=archive
+	@[ -n "$(REPORT)" ] || { echo "Name the archive or the folder of a report: REPORT=FILE.tar.gz" >&2; exit 2; }
+	@CONFORMANCE_REPLAY="$$(realpath "$(REPORT)" || echo "$(REPORT)")" \
+		$(GO) test -count=1 -v -run TestReplayOfReports ./sidecar/internal/objectstatus
+
+$(BIN)/kind: tools/kind/go.sum
+	cd tools/kind && $(BUILD) -o $@ sigs.k8s.io/kind
+
+$(BIN)/conformance/kubectl: tools/kubernetes/go.sum
+	cd tools/kubernetes && $(BUILD) -o $@ k8s.io/kubernetes/cmd/kubectl
