@@ -137,12 +137,13 @@ func TestTheConformanceRunAsksEachProvider(t *testing.T) {
 }
 
 func TestOfAGatewayComeItsReportStatusAndLogsWithoutSecrets(t *testing.T) {
+	const folderWithLog = `{"filestore":{"location":{"name":"logtemp:","file":{"name":"default-log"}}}}`
 	files := asked(t, map[string]string{
 		"GET /mgmt/domains/config/":                    `{"domain":[{"name":"default"},{"name":"shop"}]}`,
 		"POST /mgmt/actionqueue/default":               `{"ErrorReport":"Operation completed."}`,
 		"GET /mgmt/status/default/MemoryStatus":        `{"MemoryStatus":{"Usage":42}}`,
 		"GET /mgmt/status/shop/LogTargetStatus":        `{"LogTargetStatus":{"ErrorInfo":"token=hush"}}`,
-		"GET /mgmt/filestore/shop/logtemp":             `{"filestore":{"location":{"name":"logtemp:","file":{"name":"default-log"}}}}`,
+		"GET /mgmt/filestore/shop/logtemp":             folderWithLog,
 		"GET /mgmt/filestore/shop/logtemp/default-log": file([]byte(leaky)),
 	}, "", file(zipped(t, leaky)))
 	const folder = "datapower-must-gather/gateways/gw-0/"

@@ -63,7 +63,7 @@ func errorReport(c *call, _ arguments) (any, error) {
 		return nil, err
 	}
 	// The action only starts the report. IBM's script waits for 30 seconds before it reads the file.
-	instance := c.Instance
-	time.AfterFunc(reportDelay, func() { instance.addFile(fileAt(config.DefaultDomain, errorReportFile), report.Bytes()) })
+	instance, name := c.Instance, fileAt(config.DefaultDomain, errorReportFile)
+	time.AfterFunc(reportDelay, func() { instance.addFile(name, report.Bytes()) })
 	return nil, nil
 }

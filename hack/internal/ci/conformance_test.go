@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// conformance runs a copy of the script with scripts in place of Docker, kind, Go, kubectl and make. It returns the copy's
-// root folder and the output. The script for kind fails to load an image.
+// conformance runs a copy of the script with scripts in place of Docker, kind, Go, kubectl and make. It returns the
+// copy's root folder and the output. The script for kind fails to load an image.
 func conformance(t *testing.T, settings ...string) (clone, output string) {
 	t.Helper()
 	clone = t.TempDir()

@@ -37,10 +37,10 @@ var errNotRecorded = errors.New("the report lacks a response for this call")
 
 // complaints makes the operator's calls and the gate's comparison, and returns what they fail to read.
 func complaints(ctx context.Context, healthy, canary *gateway.Client) (found []error) {
-	calls := append(recording.Calls(), recording.Call{Name: "the gate's check of a healthy gateway", Make: checkHealthy},
-		recording.Call{Name: "the gate's check of the canary", Make: func(ctx context.Context, old *gateway.Client) error {
-			return checkCanary(ctx, canary, old)
-		}}, recording.Quiesce)
+	compareCanary := func(ctx context.Context, old *gateway.Client) error { return checkCanary(ctx, canary, old) }
+	calls := append(recording.Calls(),
+		recording.Call{Name: "the gate's check of a healthy gateway", Make: checkHealthy},
+		recording.Call{Name: "the gate's check of the canary", Make: compareCanary}, recording.Quiesce)
 	for _, call := range calls {
 		err := call.Make(ctx, healthy)
 		if recording.IsNotRecorded(err) {
@@ -99,7 +99,8 @@ func TestReplayOfReports(t *testing.T) {
 		found := replay(t, readReport(t, report))
 		assert.Less(t, len(found), len(recording.Calls()), "%s has no response that the operator can read", report)
 		// A stored report lacks the calls that were added after its run.
-		assert.Empty(t, slices.DeleteFunc(found, func(err error) bool { return errors.Is(err, errNotRecorded) }), report)
+		isMissing := func(err error) bool { return errors.Is(err, errNotRecorded) }
+		assert.Empty(t, slices.DeleteFunc(found, isMissing), report)
 	}
 }
 
@@ -154,7 +155,8 @@ func simulated(t *testing.T, commands string) recording.Send {
 		"drouter/config/auto-startup.cfg": []byte("top; configure terminal;\nstatistics\n" +
 			"rest-mgmt\n admin-state enabled\n local-address 0.0.0.0 5554\nexit\ndomain shop\nexit\n"),
 		"drouter/config/shop/shop.cfg": []byte("top; configure terminal;\nstatistics\n" +
-			config.WebService("shop", recording.Port) + "crypto\n certificate shop cert:///shop.pem\nexit\n" + commands),
+			config.WebService("shop", recording.Port) +
+			"crypto\n certificate shop cert:///shop.pem\nexit\n" + commands),
 		"root/secure/usrcerts/shop/shop.pem": pem.EncodeToMemory(
 			&pem.Block{Type: "CERTIFICATE", Bytes: host.Certificate().Raw}),
 	}})

@@ -52,7 +52,8 @@ var variants = []struct {
 // start selects a variant. The domain loads for longer than a probe's period, so a pod that does not wait for the
 // domain becomes ready too early.
 func start(option string) string {
-	return fmt.Sprintf("GATEWAY_SPEC=env: [{name: GATEWAY_START, value: %q}, {name: GATEWAY_LOAD_TIME, value: 8s}]", option)
+	return fmt.Sprintf("GATEWAY_SPEC=env: [{name: GATEWAY_START, value: %q}, {name: GATEWAY_LOAD_TIME, value: 8s}]",
+		option)
 }
 
 const neverReady = "GATEWAY_SPEC=env: [{name: GATEWAY_BOOT_TIME, value: 1h}]"
@@ -102,7 +103,8 @@ func withStops(t *testing.T, e *env.Env) {
 		{"an absent image", "", "cannot start: shop-0 waits with (ErrImagePull|ImagePullBackOff)",
 			[]string{"GATEWAY_IMAGE=localhost:1/absent:1"}},
 		{"an image that exits", "", "cannot start: shop-0 has exited with code 1", []string{start("unknown")}},
-		{"an image that is never ready", "", "not started within 40s: shop-0 runs", []string{neverReady, "PATIENCE=40s"}},
+		{"an image that is never ready", "", "not started within 40s: shop-0 runs",
+			[]string{neverReady, "PATIENCE=40s"}},
 		{"a timeout", "", "longer than TIMEOUT=20s", []string{neverReady, "TIMEOUT=20s"}},
 		{"an interrupt", "shop-0 runs", "signal received", []string{neverReady}},
 	} {
@@ -123,7 +125,8 @@ func onKind(e *env.Env) {
 	require.NoError(e, os.WriteFile(programs+"/kind", []byte(fakeKind), 0o700))
 	result := run(e, "", "CLUSTER=kind", "KIND="+programs+"/kind", "TEST_KUBECONFIG="+e.Kubeconfig, fakeDocker(e))
 	require.NoError(e, result.err, result.output)
-	assert.Regexp(e, `(?s)^pass .*operator: .*datapower-operator.*Kubernetes: v1\..*firmware IDG\..*checkout: `, result.report)
+	assert.Regexp(e, `(?s)^pass .*operator: .*datapower-operator.*Kubernetes: v1\..*firmware IDG\..*checkout: `,
+		result.report)
 	assert.NotContains(e, result.report, "readme:", "The short run is the default.")
 	for _, answer := range answers {
 		assert.Contains(e, result.report, answer)

@@ -106,7 +106,8 @@ func (r *Run) checkerAnswer(pod string) string {
 	if root+healthz == 0 {
 		return "health check: datapower-health-check does not respond"
 	}
-	return fmt.Sprintf("health check: datapower-health-check responds to / with %d, and to /healthz with %d", root, healthz)
+	return fmt.Sprintf("health check: datapower-health-check responds to / with %d, and to /healthz with %d",
+		root, healthz)
 }
 
 func programsAnswer(log string) string {

@@ -22,5 +22,6 @@ func redact(text string, secrets []string) string {
 	for _, secret := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int { return len(b) - len(a) }) {
 		text = strings.ReplaceAll(text, secret, recording.Removed)
 	}
-	return secretForms.ReplaceAllString(secretFields.ReplaceAllString(text, "${1}"+recording.Removed), recording.Removed)
+	text = secretFields.ReplaceAllString(text, "${1}"+recording.Removed)
+	return secretForms.ReplaceAllString(text, recording.Removed)
 }

@@ -51,7 +51,9 @@ func short(r *Run) {
 	r.Check("a GET has the script's output", r.shopAnswers)
 	r.Check("the gateway refuses none of the commands", r.refusesOnlyMkdir)
 	r.noteAnswers(pod)
-	r.Check("the operator's client reads the responses to all of its REST calls", func() { r.call(recording.Calls()...) })
+	r.Check("the operator's client reads the responses to all of its REST calls", func() {
+		r.call(recording.Calls()...)
+	})
 
 	r.settles(rolloutstate.Stable)
 	r.conclude(true, "the gate admits the gateway")

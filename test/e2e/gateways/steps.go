@@ -67,7 +67,7 @@ type Options struct {
 	Spec string
 	// Progress, unless nil, gets each line of the report, and the state of the pods while a step waits.
 	Progress io.Writer
-	// IsOwnCluster is true if the cluster was created for this run, so that the report may have the operator's whole log.
+	// IsOwnCluster is true if the cluster was created for this run. The report then has the operator's whole log.
 	IsOwnCluster bool
 	// Report is the folder for results, responses and logs.
 	Report string
@@ -85,7 +85,8 @@ func Test(ctx context.Context, t *testing.T, cluster *env.Env, options Options) 
 	t.Helper()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	report := &report{options: options, versions: versions(cluster), stopped: func() error { return context.Cause(ctx) }}
+	stopped := func() error { return context.Cause(ctx) }
+	report := &report{options: options, versions: versions(cluster), stopped: stopped}
 	watch := &watcher{report: report, stop: stop}
 	prefix := "conformance-" + strings.ToLower(rand.Text()[:5]) + "-"
 	selected := steps
