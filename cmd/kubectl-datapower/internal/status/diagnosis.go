@@ -51,8 +51,9 @@ func diagnose(s Screen) (problems []ProblemView, shown shownText) {
 			add(c.Reason, "", c.Message)
 		}
 	}
-	if c := s.condition(datapower.ConditionAvailable); c.Reason == datapower.ReasonOutage && len(problems) == 0 {
-		add(c.Reason, "", c.Message)
+	available := s.condition(datapower.ConditionAvailable)
+	if available.Reason == datapower.ReasonOutage && len(problems) == 0 && s.isDown() {
+		add(available.Reason, "", available.Message)
 	}
 	peering := meta.FindStatusCondition(s.Peering.Conditions, datapower.ConditionPeeringHealthy)
 	if peering != nil && peering.Status == metav1.ConditionFalse { // A problem that passes by itself is Unknown.
@@ -75,6 +76,20 @@ func (s Screen) condition(conditionType string) metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(s.Service.Conditions, conditionType), metav1.Condition{})
 }
 
+// isDown reports whether no gateway serves. The pods have the last word, because the condition follows them late.
+func (s Screen) isDown() bool {
+	return s.condition(datapower.ConditionAvailable).Status == metav1.ConditionFalse &&
+		!slices.ContainsFunc(s.Pods, func(pod PodView) bool { return pod.Traffic })
+}
+
+// undoMayEndOutage reports whether the user's edit can be the cause of an outage. The edit does not explain a gateway
+// of an older revision that is down.
+func (s Screen) undoMayEndOutage() bool {
+	isOldAndDown := func(pod PodView) bool { return pod.Revision != s.Revision && !pod.Ready }
+	canUndo := ptr.Deref(s.Object.Status.Change, v1beta3.Change{}).CanUndo
+	return canUndo && s.isDown() && !slices.ContainsFunc(s.Pods, isOldAndDown)
+}
+
 // stepFor returns the catalogue's next step for a problem, adapted to the state of the service.
 func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	step, status := reasons.NextStep(p.Reason, p.Kind), s.Object.Status
@@ -83,8 +98,6 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 		(p.Reason == datapower.ConditionWarning && len(status.Warnings) == 0)
 	isRejection := s.Rollout == string(rolloutstate.Rejected) &&
 		p.Reason == s.condition(datapower.ConditionStalled).Reason
-	isDown := s.condition(datapower.ConditionAvailable).Status == metav1.ConditionFalse
-	canUndo := ptr.Deref(status.Change, v1beta3.Change{}).CanUndo
 	switch {
 	case strings.Contains(p.Message, "unbound immediate PersistentVolumeClaims"): // The scheduler has no reason for it.
 		step = "Read why the volumes are not bound: kubectl describe pvc -l SELECTOR"
@@ -93,7 +106,7 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	case isRejection && s.plan.Verdict.MayPassLater():
 		step += reasons.Separator + "If the cause has passed, run: kubectl datapower rollout retry NAME"
 	}
-	if isFirst && isDown && canUndo && p.Kind == "" {
+	if isFirst && p.Kind == "" && s.undoMayEndOutage() {
 		step = reasons.UndoFirst(step)
 	}
 	isFailure := p.Kind == "" && p.Reason != datapower.ReasonRolloutPausedByUser

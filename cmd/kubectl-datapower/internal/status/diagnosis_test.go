@@ -146,3 +146,32 @@ func TestAnOutageThatAnEditHasCausedOffersUndoFirst(t *testing.T) {
 		assert.Regexp(t, c.want, stepFor(screen, ProblemView{Reason: datapower.ReasonUnschedulable}, true), c)
 	}
 }
+
+func TestUndoIsNotOfferedFirstWhileAGatewayOfAnOlderRevisionIsDown(t *testing.T) {
+	service := serviceWith(metav1.Condition{Type: datapower.ConditionAvailable, Status: "False"})
+	service.Status.Change = &v1beta3.Change{CanUndo: true}
+	for older, offersUndo := range map[PodView]bool{
+		{Revision: "old"}: false, {Revision: "new"}: true,
+		{Revision: "old", Ready: true}: true, // The Service selects only the new revision.
+	} {
+		screen := Screen{
+			Object: service, Service: ServiceView{Conditions: service.Status.Conditions},
+			Revision: "new", Pods: []PodView{older, {Revision: "new"}},
+		}
+		step := stepFor(screen, ProblemView{Reason: datapower.ReasonUnschedulable}, true)
+		assert.Equal(t, offersUndo, strings.Contains(step, "rollout undo"), older)
+	}
+}
+
+func TestNoOutageIsShownWhileAGatewayGetsTraffic(t *testing.T) {
+	service := serviceWith(metav1.Condition{
+		Type: datapower.ConditionAvailable, Status: "False", Reason: datapower.ReasonOutage, Message: "0 are ready",
+	})
+	for hasTraffic, count := range map[bool]int{true: 0, false: 1} {
+		problems, _ := diagnose(Screen{
+			Object: service, Service: ServiceView{Conditions: service.Status.Conditions},
+			Pods: []PodView{{Traffic: hasTraffic}},
+		})
+		assert.Len(t, problems, count)
+	}
+}

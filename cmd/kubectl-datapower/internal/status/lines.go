@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/reasons"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // colour is the ANSI code of a colour. The zero value is the terminal's own colour.
@@ -86,7 +87,11 @@ func problemLines(s Screen, isBrief bool) (lines []line) {
 // rolloutLines say what the rollout does, and why.
 func rolloutLines(s Screen) []line {
 	lines := []line{newLine("Rollout", 0, cmp.Or(s.Rollout, "none"))}
-	if s.Cause != "" {
+	isFinished := s.Rollout == string(rolloutstate.Stable) && s.Step == nil
+	switch {
+	case s.Cause != "" && isFinished && len(s.Problems) > 0: // The problem may be about a newer edit.
+		lines = append(lines, newLine("Change", 0, s.Cause+" (finished)"))
+	case s.Cause != "":
 		lines = append(lines, newLine("Change", 0, s.Cause))
 	}
 	if s.Step != nil {

@@ -145,3 +145,11 @@ func TestTheViewFollowsTheServiceWhateverHappensToItsWatches(t *testing.T) {
 		})
 	}
 }
+
+func TestAFinishedChangeDoesNotReadLikeTheCauseOfAProblem(t *testing.T) {
+	s := verifying()
+	s.Problems = []ProblemView{{Reason: "ReferenceNotFound", Message: "Secret admin does not exist"}}
+	assert.NotContains(t, frameOf(s, maxWidth, 24, false), "finished")
+	s.Rollout, s.Step = "Stable", nil
+	assert.Contains(t, frameOf(s, maxWidth, 24, false), "Change    shop-local/hello.js (finished)\n")
+}
