@@ -6,9 +6,10 @@ package fleet_test
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
-	"syscall"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,13 +22,28 @@ import (
 func BenchmarkPlan(b *testing.B) {
 	f := newFleet(b)
 	plugin := filepath.Join(env.NeedPrograms(b), "kubectl-datapower")
+	var out strings.Builder
 	cmd, begin := exec.CommandContext(b.Context(), plugin, "plan", "--all-namespaces"), time.Now()
-	out, err := f.Exec(cmd, "")
-	require.NoError(b, err)
-	require.Contains(b, out, fmt.Sprintf("Services: %d, nothing: %[1]d", *services))
-	usage, hasUsage := cmd.ProcessState.SysUsage().(*syscall.Rusage)
-	require.True(b, hasUsage)
+	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), "KUBECONFIG="+f.Kubeconfig), &out, &out
+	require.NoError(b, cmd.Start())
+	peak := awaitPeak(cmd.Process.Pid)
+	require.NoError(b, cmd.Wait(), &out)
+	require.Contains(b, out.String(), fmt.Sprintf("Services: %d, nothing: %[1]d", *services))
+	require.Positive(b, peak)
 	b.ReportMetric(time.Since(begin).Seconds(), "plan-s")
 	b.ReportMetric(cmd.ProcessState.UserTime().Seconds(), "plugin-cpu-s")
-	b.ReportMetric(float64(usage.Maxrss)/1024, "peak-MiB")
+	b.ReportMetric(float64(peak)/1024, "peak-MiB")
+}
+
+// awaitPeak returns the peak memory of a process in KiB when the process has ended. The process's rusage does not
+// serve, because Linux includes the memory of the parent at the time of the fork.
+func awaitPeak(pid int) (peak int) {
+	for ; ; time.Sleep(100 * time.Millisecond) {
+		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+		_, value, _ := strings.Cut(string(status), "VmHWM:")
+		_, err := fmt.Sscan(value, &peak)
+		if err != nil { // A process that has ended has no such line.
+			return peak
+		}
+	}
 }

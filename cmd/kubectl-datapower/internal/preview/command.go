@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -117,7 +118,7 @@ func newPreviewer(ctx context.Context, o cli.Options, flags renderFlags) (p Prev
 	if err != nil {
 		return p, err
 	}
-	p.Client, p.Namespace = clients.Objects, clients.Namespace
+	p.Client, p.Namespace, p.foreignCRD = clients.Objects, clients.Namespace, &sync.Map{}
 	if p.Capabilities, err = discovery.NewCapabilities(clients.Discovery).Get(); err != nil {
 		return p, fmt.Errorf("discover the APIs of the cluster: %w", err)
 	}

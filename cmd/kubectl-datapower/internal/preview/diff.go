@@ -105,6 +105,7 @@ func (p Previewer) pruned(
 	if err != nil {
 		return nil, err
 	}
+	owner := &metav1.ObjectMeta{UID: c.live.GetUID()}
 	for _, kind := range p.Chart.Watch(c.resource).Kinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -116,13 +117,14 @@ func (p Previewer) pruned(
 		} else if err != nil && !meta.IsNoMatchError(err) {
 			return nil, fmt.Errorf("list %s: %w", kind.Kind, err)
 		}
-		for _, live := range list.Items {
+		for i := range list.Items {
+			live := &list.Items[i]
 			same := func(u *unstructured.Unstructured) bool {
 				return u.GetKind() == kind.Kind && u.GetName() == live.Name
 			}
-			if metav1.IsControlledBy(&live, c.live) && !slices.ContainsFunc(c.Objects, same) {
-				live.SetGroupVersionKind(kind)
-				found = append(found, live)
+			if metav1.IsControlledBy(live, owner) && !slices.ContainsFunc(c.Objects, same) {
+				found = append(found, *live)
+				found[len(found)-1].SetGroupVersionKind(kind)
 			}
 		}
 	}

@@ -3,14 +3,12 @@
 package preview
 
 import (
-	"cmp"
 	"context"
 	"fmt"
+	"reflect"
 	"strings"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -19,7 +17,7 @@ import (
 // sharedLists sends a list request once for all services of a namespace, unless the request is for one service.
 type sharedLists struct {
 	client.Client
-	// lists has a function that returns the items, for each type, kind, namespace and selector.
+	// lists has a function that returns the list, for each type, kind, namespace and selector.
 	lists sync.Map
 }
 
@@ -31,12 +29,11 @@ func (s *sharedLists) List(ctx context.Context, into client.ObjectList, options 
 	}
 	namespace := new(client.ListOptions).ApplyOptions(options).Namespace
 	key := fmt.Sprintf("%T %v %s %s", into, into.GetObjectKind().GroupVersionKind(), namespace, asked.LabelSelector)
-	stored, _ := s.lists.LoadOrStore(key, sync.OnceValues(func() ([]runtime.Object, error) {
-		if err := s.Client.List(ctx, into, options...); err != nil {
-			return nil, err
-		}
-		return meta.ExtractListWithAlloc(into)
+	stored, _ := s.lists.LoadOrStore(key, sync.OnceValues(func() (reflect.Value, error) {
+		list, _ := into.DeepCopyObject().(client.ObjectList)
+		return reflect.ValueOf(list).Elem(), s.Client.List(ctx, list, options...)
 	}))
-	items, err := stored.(func() ([]runtime.Object, error))() //nolint:forcetypeassert // The map has nothing else.
-	return cmp.Or(err, meta.SetList(into, items))
+	list, err := stored.(func() (reflect.Value, error))() //nolint:forcetypeassert // The map has nothing else.
+	reflect.ValueOf(into).Elem().Set(list)
+	return err
 }

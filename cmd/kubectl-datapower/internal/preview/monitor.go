@@ -62,11 +62,18 @@ func (p Previewer) hasForeignMonitorCRD(ctx context.Context, c Change) bool {
 	if p.Client == nil || len(p.Chart.MonitorDefaults()) == 0 {
 		return false
 	}
+	known, isKnown := p.foreignCRD.Load(c.resource.GetNamespace())
+	if isKnown {
+		return known == true
+	}
 	probe := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"metrics": map[string]any{}}}}
 	probe.SetGroupVersionKind(datapowerservice.MonitorKind)
 	probe.SetNamespace(c.resource.GetNamespace())
 	probe.SetGenerateName("preview-")
 	err := p.Client.Create(ctx, probe, client.DryRunAll, client.FieldValidation(metav1.FieldValidationIgnore))
 	_, isKept, _ := unstructured.NestedFieldNoCopy(probe.Object, "spec", "metrics")
+	if err == nil {
+		p.foreignCRD.Store(c.resource.GetNamespace(), !isKept)
+	}
 	return err == nil && !isKept
 }

@@ -65,11 +65,9 @@ func (o overlay) List(ctx context.Context, into client.ObjectList, options ...cl
 			return err
 		}
 	}
-	list.Items = slices.DeleteFunc(list.Items, func(u unstructured.Unstructured) bool {
-		return files[u.GetName()] != nil
-	})
-	for _, file := range files {
-		list.Items = append(list.Items, *file)
+	for name, file := range files { // The cluster's items may be shared, so they are copied.
+		isReplaced := func(u unstructured.Unstructured) bool { return u.GetName() == name }
+		list.Items = append(slices.DeleteFunc(slices.Clone(list.Items), isReplaced), *file)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 
 	"helm.sh/helm/v3/pkg/chartutil"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,6 +38,8 @@ type Previewer struct {
 	// site is the operator's present configuration, as far as siteErr has let the plugin read it.
 	site    chart.Site
 	siteErr error
+	// foreignCRD has the result of hasForeignMonitorCRD for each namespace. It is set together with Client.
+	foreignCRD *sync.Map
 }
 
 // Change is a resource before and after the files are applied.
