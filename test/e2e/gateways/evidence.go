@@ -59,8 +59,8 @@ func outputOf(e *env.Env, args ...string) string {
 	return output
 }
 
-// finish saves the files of a step, while its Secrets still tell what to remove from them. Then it deletes the
-// namespace.
+// finish saves the files of a step, and then deletes the namespace. The order matters, because the redaction needs the
+// values of the namespace's Secrets.
 func (r *Run) finish() {
 	r.Canceled, r.Patience = nil, cleanUpTime
 	if len(r.reasons) > 0 {
@@ -130,7 +130,7 @@ func ownLines(log, namespace string) string {
 	return own.String()
 }
 
-// collectSecrets tells the report the values of the namespace's Secrets.
+// collectSecrets passes the values of the namespace's Secrets to the report, which redacts those values.
 func (r *Run) collectSecrets() {
 	ctx, cancel := context.WithTimeout(context.Background(), cleanUpTime)
 	defer cancel()

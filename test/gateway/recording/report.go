@@ -31,7 +31,7 @@ const (
 	OpenQuestion = "without-ciphers"
 )
 
-// maxFile limits a recording that comes from somebody else.
+// maxFile is the size limit of a recording in bytes, because a returned report is untrusted input.
 const maxFile = 64 << 20
 
 var errNoRecording = errors.New("it has no REST responses of the step short: read its report.txt")
