@@ -21,7 +21,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // ErrEffect is returned if a service has the effect of --fail-on, or a worse one.
@@ -193,10 +192,7 @@ func (r row) gateways() string {
 }
 
 func (r row) causes() string {
-	texts := []string{r.Cause}
-	if len(r.Cause) > maxCause { // The API server may quote the whole object, and then names the mistake.
-		texts[0] = text.Cut(r.Cause, maxCause/2) + strings.ToValidUTF8(r.Cause[len(r.Cause)-maxCause/2:], "")
-	}
+	texts := []string{shortened(r.Cause)}
 	for _, wait := range r.WaitsFor {
 		texts = append(texts, waits[wait])
 	}
@@ -204,4 +200,16 @@ func (r row) causes() string {
 		texts = append(texts, "keeps its own "+strings.Join(r.Keeps, ", "))
 	}
 	return cli.Dash(cli.OneLine(strings.TrimPrefix(strings.Join(append(texts, r.Notes...), "; "), "; ")))
+}
+
+// shortened leaves out words in the middle of a long cause. The end must stay, because the API server may quote a whole
+// object before it names the mistake.
+func shortened(cause string) string {
+	if len(cause) <= maxCause {
+		return cause
+	}
+	start, end := cause[:maxCause/2], cause[len(cause)-maxCause/2:]
+	start = start[:strings.LastIndexByte(start, ' ')+1]
+	_, end, _ = strings.Cut(end, " ")
+	return start + "[... -o json has the whole text ...] " + end
 }
