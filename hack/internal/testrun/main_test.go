@@ -38,6 +38,10 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 		"an empty selection":  {"core ./p -run=None", "", "package p", "0 tests", "no test"},
 		"an idle TestMain":    {"core", "", header + "func TestMain(*testing.M) {}", "NOT RUN p TestA", "did not run"},
 		"a compiler's error":  {"core", "", "package p\nvar _ = missing", "undefined: missing", "tests failed"},
+		"a failure": {
+			"core", "", header + `func TestB(t *testing.T) { t.Error("the cause") }`,
+			"FAILED p TestB\n    b_test.go:3: the cause\nFAILED p\n", "tests failed",
+		},
 		"a crash": {
 			"core", "", header + `func TestB(*testing.T) { go func() { panic("boom") }(); select {} }`, "panic: boom", "tests failed",
 		},

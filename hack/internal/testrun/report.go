@@ -17,6 +17,9 @@ import (
 // slowest is how many packages, and how many tests, the summary names.
 const slowest = 5
 
+// excerptLines is how many lines of a failed test the summary repeats.
+const excerptLines = 6
+
 // event is a line of go test -json. Test is empty for an event of the whole package.
 type event struct {
 	Action, Package, Test, Output string
@@ -37,7 +40,7 @@ type report struct {
 	output map[string][]string
 	// missing has the names of the expected tests that have no result yet.
 	missing map[string]bool
-	// The Output of a skip is its reason.
+	// The Output of a skip is its reason, and that of a failed test is an excerpt.
 	packages, passed, failed, skipped []event
 	cached                            int
 }
@@ -99,6 +102,7 @@ func (r *report) endTest(e event) {
 	case "pass":
 		r.passed = append(r.passed, e)
 	case "fail":
+		e.Output = excerpt(r.output[e.name()])
 		r.failed = append(r.failed, e)
 		r.show(e.name())
 	case "skip":
@@ -109,6 +113,17 @@ func (r *report) endTest(e event) {
 		}
 		r.skipped = append(r.skipped, e)
 	}
+}
+
+// excerpt returns the start of a test's output, without stack traces. CI systems often keep only the end of a log, so
+// the summary must say why a test has failed.
+func excerpt(output []string) string {
+	lines := slices.DeleteFunc(slices.Clone(output), func(line string) bool {
+		line = strings.TrimSpace(line)
+		isTrace := strings.HasPrefix(line, "Error Trace:") || strings.HasPrefix(line, "/")
+		return isTrace || strings.HasPrefix(line, "--- FAIL")
+	})
+	return strings.Join(lines[:min(excerptLines, len(lines))], "")
 }
 
 func (r *report) endPackage(e event) {
@@ -148,7 +163,7 @@ func (r *report) summarize(elapsed time.Duration) {
 	}
 	failedTests := 0
 	for _, e := range r.failed {
-		fmt.Fprintf(r.out, "FAILED %s\n", e.name())
+		fmt.Fprintf(r.out, "FAILED %s\n%s", e.name(), e.Output)
 		if e.Test != "" {
 			failedTests++
 		}
