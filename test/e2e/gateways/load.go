@@ -5,6 +5,7 @@ package gateways
 import (
 	_ "embed" // for the script
 	"fmt"
+	"strings"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -15,6 +16,9 @@ import (
 //go:embed load.sh
 var loadScript string
 
+// totalsFormat is the start of each line of the output of [loadScript].
+const totalsFormat = "in %d s, %d of %d requests failed on new connections, and %d of %d on kept connections"
+
 // loadTotals is a line of the output of [loadScript].
 type loadTotals struct {
 	seconds     int
@@ -23,7 +27,8 @@ type loadTotals struct {
 
 func parseLoadTotals(line string) (loadTotals, error) {
 	var t loadTotals
-	if _, err := fmt.Sscan(line, &t.seconds, &t.fresh.Sent, &t.fresh.Failed, &t.kept.Sent, &t.kept.Failed); err != nil {
+	_, err := fmt.Sscanf(line, totalsFormat, &t.seconds, &t.fresh.Failed, &t.fresh.Sent, &t.kept.Failed, &t.kept.Sent)
+	if err != nil {
 		return t, fmt.Errorf("read the totals of the load from %q: %w", line, err)
 	}
 	return t, nil
@@ -36,6 +41,16 @@ func (t loadTotals) since(before loadTotals) loadTotals {
 		fresh:   load.Count{Sent: t.fresh.Sent - before.fresh.Sent, Failed: t.fresh.Failed - before.fresh.Failed},
 		kept:    load.Count{Sent: t.kept.Sent - before.kept.Sent, Failed: t.kept.Failed - before.kept.Failed},
 	}
+}
+
+// drain returns the pre-stop wait of a service that gets the load. A step that runs alone saves time with a short wait.
+// Steps that share a node keep the default wait, because a busy disk can stall the control plane for several seconds.
+// The node would then send requests to a gateway that is already quiesced.
+func (r *Run) drain() string {
+	if r.options.Parallel > 1 {
+		return ""
+	}
+	return shortDrain
 }
 
 // startLoad starts [loadScript], and waits until its requests arrive.
@@ -56,11 +71,27 @@ func (r *Run) noRequestFailed() { r.noRequestFailedSince(loadTotals{}) }
 
 func (r *Run) noRequestFailedSince(before loadTotals) {
 	t := r.loadTotals().since(before)
-	r.Note("in %d s, %d of %d requests failed on new connections, and %d of %d on kept connections",
-		t.seconds, t.fresh.Failed, t.fresh.Sent, t.kept.Failed, t.kept.Sent)
+	r.Note(totalsFormat, t.seconds, t.fresh.Failed, t.fresh.Sent, t.kept.Failed, t.kept.Sent)
 	assert.Equal(r, "Running", r.Field("pod/load", ".status.phase"))
-	assert.Zero(r, t.fresh.Failed, "failed requests on new connections")
-	assert.Zero(r, t.kept.Failed, "failed requests on kept connections")
+	if failed := t.fresh.Failed + t.kept.Failed; failed > 0 {
+		r.Errorf("%d requests failed: %s", failed, loadFailures(r.Kubectl("logs", "load"), before.seconds))
+	}
 	// The rates depend on the machine, so only the note has them. A request that hangs counts as failed.
 	assert.Greater(r, min(t.fresh.Sent, t.kept.Sent), 50, "too few requests to judge")
+}
+
+// loadFailures returns the times and the causes of the first and the last failure from a second on.
+func loadFailures(log string, from int) string {
+	var failures []string
+	for line := range strings.Lines(log) {
+		totals, err := parseLoadTotals(line)
+		_, failure, hasFailed := strings.Cut(strings.TrimSpace(line), "; ")
+		if err == nil && hasFailed && totals.seconds >= from {
+			failures = append(failures, failure)
+		}
+	}
+	if len(failures) > 2 {
+		failures = []string{failures[0], "...", failures[len(failures)-1]}
+	}
+	return strings.Join(failures, "; ")
 }

@@ -1,19 +1,21 @@
 #!/bin/bash
 # Sends requests through the Service shop, on new and on kept connections side by side, and never repeats one. It needs
-# only bash, so it runs in any gateway's image. Each line of its output has the totals so far: the seconds, and then the
-# sent and the failed requests, first on new connections and then on kept ones.
-export LC_ALL=C
+# only bash, so it runs in any gateway's image. Each line of its output has the totals so far. After a failure, the line
+# also has the time and the cause.
+export LC_ALL=C TZ=UTC0
 trap '' PIPE
 exec 2>/dev/null
 service=/dev/tcp/$SHOP_SERVICE_HOST/$SHOP_SERVICE_PORT
 
 # request PATH CONNECTION: sends a request on descriptor 3, and reads the whole response. It fails unless the response
-# greets the shop. It sets the variable closing if the gateway announces that it closes the connection.
+# greets the shop. It sets the variable closing if the gateway announces that it closes the connection, and the variable
+# cause if it fails.
 request() {
   local status line length=0 chunked='' body=''
-  closing=''
+  closing='' cause='no response'
   printf 'GET %s HTTP/1.1\r\nHost: shop\r\nConnection: %s\r\n\r\n' "$1" "$2" >&3 || return
   read -r -t 10 _ status _ <&3 || return
+  cause='an incomplete response'
   while :; do
     read -r -t 10 line <&3 || return
     line=${line%$'\r'}
@@ -29,6 +31,7 @@ request() {
   elif ((length > 0)); then
     read -r -t 10 -N "$length" body <&3 || return
   fi
+  cause="a wrong response with the status $status"
   [[ $status == 200 && $body == *'"shop"'* ]]
 }
 
@@ -42,14 +45,19 @@ read_chunks() {
   done
 }
 
-request_on_new_connection() { request / close 3<>"$service"; }
+request_on_new_connection() {
+  cause='no connection'
+  request / close 3<>"$service"
+}
 
 # new_connections sends 100 requests a second.
 new_connections() {
-  local sent=0 failed i
+  local sent=0 failed i last_cause
   while :; do
-    for ((i = 0, failed = 0; i < 10; i++, sent++)); do request_on_new_connection || ((failed++)); done
-    echo "new $i $failed"
+    for ((i = 0, failed = 0; i < 10; i++, sent++)); do
+      request_on_new_connection || failed=$((failed + 1)) last_cause=$cause
+    done
+    echo "new $i $failed $last_cause"
     ((sent < 100 * SECONDS)) || sleep 0.1
   done
 }
@@ -68,20 +76,23 @@ use_connection() {
 
 kept_connection() {
   while :; do
-    use_connection 3<>"$service" || { echo 'kept 1 1' && sleep 0.1; }
+    cause='no connection'
+    use_connection 3<>"$service" || { echo "kept 1 1 $cause" && sleep 0.1; }
   done
 }
 
 # print_totals prints a line each second, and at once after a failure.
 print_totals() {
   local -A sent=([new]=0 [kept]=0) failed=([new]=0 [kept]=0)
-  local printed=0 kind more failures
-  while read -r kind more failures; do
+  local printed=0 kind more failures cause remark
+  while read -r kind more failures cause; do
     sent[$kind]=$((${sent[$kind]} + more))
     failed[$kind]=$((${failed[$kind]} + failures))
     if ((SECONDS > printed || failures > 0)); then
-      printed=$SECONDS
-      echo "$SECONDS ${sent[new]} ${failed[new]} ${sent[kept]} ${failed[kept]}"
+      printed=$SECONDS remark=''
+      ((failures == 0)) || printf -v remark '; at %(%T)T, a %s connection got %s' -1 "$kind" "$cause"
+      echo "in $SECONDS s, ${failed[new]} of ${sent[new]} requests failed on new connections," \
+        "and ${failed[kept]} of ${sent[kept]} on kept connections$remark"
     fi
   done
 }

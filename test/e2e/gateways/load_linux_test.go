@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -19,8 +20,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// runLoadScript sends the load to a handler, and returns the first totals with 100 requests of each kind.
-func runLoadScript(t *testing.T, handler http.HandlerFunc) loadTotals {
+// runLoadScript sends the load to a handler, and returns the first totals with 100 requests of each kind, and the
+// causes of the failures.
+func runLoadScript(t *testing.T, handler http.HandlerFunc) (totals loadTotals, failures string) {
 	t.Helper()
 	server := httptest.NewServer(handler)
 	defer server.Close()
@@ -36,20 +38,21 @@ func runLoadScript(t *testing.T, handler http.HandlerFunc) loadTotals {
 		assert.NoError(t, syscall.Kill(-script.Process.Pid, syscall.SIGKILL))
 		_ = script.Wait() // The error says that the script was killed.
 	}()
-	var totals loadTotals
+	var log strings.Builder
 	for lines := bufio.NewScanner(output); min(totals.fresh.Sent, totals.kept.Sent) < 100; {
 		require.True(t, lines.Scan(), "the script has ended")
 		totals, err = parseLoadTotals(lines.Text())
 		require.NoError(t, err)
+		log.WriteString(lines.Text() + "\n")
 	}
-	return totals
+	return totals, loadFailures(log.String(), 0)
 }
 
 func TestTheLoadKeepsConnectionsUntilTheGatewayAsksToCloseThem(t *testing.T) {
 	t.Parallel()
 	var requests, reused atomic.Int32
 	var clients sync.Map
-	totals := runLoadScript(t, func(w http.ResponseWriter, r *http.Request) {
+	totals, failures := runLoadScript(t, func(w http.ResponseWriter, r *http.Request) {
 		if _, known := clients.LoadOrStore(r.RemoteAddr, true); known && !r.Close {
 			reused.Add(1)
 		}
@@ -65,13 +68,14 @@ func TestTheLoadKeepsConnectionsUntilTheGatewayAsksToCloseThem(t *testing.T) {
 	})
 	assert.Zero(t, totals.fresh.Failed)
 	assert.Zero(t, totals.kept.Failed)
+	assert.Empty(t, failures)
 	assert.Positive(t, reused.Load())
 }
 
 func TestTheLoadCountsARequestThatBreaksOnAKeptConnection(t *testing.T) {
 	t.Parallel()
 	var clients sync.Map
-	totals := runLoadScript(t, func(w http.ResponseWriter, r *http.Request) {
+	totals, failures := runLoadScript(t, func(w http.ResponseWriter, r *http.Request) {
 		if _, known := clients.LoadOrStore(r.RemoteAddr, true); known && !r.Close {
 			panic(http.ErrAbortHandler)
 		}
@@ -79,12 +83,13 @@ func TestTheLoadCountsARequestThatBreaksOnAKeptConnection(t *testing.T) {
 	})
 	assert.Zero(t, totals.fresh.Failed)
 	assert.Positive(t, totals.kept.Failed)
+	assert.Regexp(t, `^at \d\d:\d\d:\d\d, a kept connection got no response`, failures)
 }
 
 func TestTheLoadCountsAWrongResponse(t *testing.T) {
 	t.Parallel()
 	var started atomic.Bool
-	totals := runLoadScript(t, func(w http.ResponseWriter, _ *http.Request) {
+	totals, failures := runLoadScript(t, func(w http.ResponseWriter, _ *http.Request) {
 		body := shopResponse // The script begins to count after the first correct response.
 		if started.Swap(true) {
 			body = `{"hello": "nobody"}`
@@ -93,4 +98,5 @@ func TestTheLoadCountsAWrongResponse(t *testing.T) {
 	})
 	assert.Equal(t, totals.fresh.Sent, totals.fresh.Failed)
 	assert.Equal(t, totals.kept.Sent, totals.kept.Failed)
+	assert.Contains(t, failures, "got a wrong response with the status 200")
 }

@@ -40,7 +40,7 @@ func short(r *Run) {
 	r.createShopInputs()
 	r.setShopResponse(shopResponse)
 	r.Create(withoutCiphers + statistics)
-	r.createShopService(shortSpec, exposed, shortDrain)
+	r.createShopService(shortSpec, exposed, r.drain())
 	// The checks do not wait for the gate, because a report needs the REST responses most when the gate fails.
 	r.Becomes("pod/"+pod, containersReady, "True")
 	r.Note("image: %s", r.Field("pod/"+pod, ".status.containerStatuses[0].imageID"))
