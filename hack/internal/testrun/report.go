@@ -40,7 +40,7 @@ type report struct {
 	output map[string][]string
 	// missing has the names of the expected tests that have no result yet.
 	missing map[string]bool
-	// The Output of a skip is its reason, and that of a failed test is an excerpt.
+	// The Output of a skipped test is the reason of the skip. The Output of a failed test is an excerpt of its log.
 	packages, passed, failed, skipped []event
 	cached                            int
 }

@@ -43,7 +43,9 @@ func (t loadTotals) since(before loadTotals) loadTotals {
 	}
 }
 
-// drain returns the pre-stop wait of a service that gets the load. A step that runs alone saves time with a short wait.
+// drain returns the field of the spec that sets the pre-stop wait, or "" for the default wait. A step that runs alone
+// saves time with a short wait.
+//
 // Steps that share a node keep the default wait, because a busy disk can stall the control plane for several seconds.
 // The node would then send requests to a gateway that is already quiesced.
 func (r *Run) drain() string {
@@ -80,7 +82,8 @@ func (r *Run) noRequestFailedSince(before loadTotals) {
 	assert.Greater(r, min(t.fresh.Sent, t.kept.Sent), 50, "too few requests to judge")
 }
 
-// loadFailures returns the times and the causes of the first and the last failure from a second on.
+// loadFailures returns the times and the causes of the first and the last failure in the log. It ignores the
+// failures that happened less than from seconds after the start of the load.
 func loadFailures(log string, from int) string {
 	var failures []string
 	for line := range strings.Lines(log) {
