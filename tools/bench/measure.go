@@ -49,8 +49,9 @@ type measurement struct {
 	listRequests bool
 	cluster      *cluster.Cluster
 	client       client.WithWatch
-	round        int // the version of the specs
-	edits        int // the number of edits of single resources so far
+	round        int     // the version of the specs
+	edits        int     // the number of edits of single resources so far
+	emptyHeap    float64 // the live heap without resources, in bytes
 	processes    []*process.Process
 	profiles     *profiles
 }
@@ -66,7 +67,7 @@ var phases = []phase{
 	{"idle", costOf(func(*measurement) error { time.Sleep(idleTime); return nil })},
 	{"no-op", costOf(func(m *measurement) error { return m.each(0, m.touch) })},
 	nextRound("upgrade", (*measurement).change),
-	{"restart", costOf(func(m *measurement) error { m.stop(); return m.start() })},
+	{"restart", withHeap(costOf(func(m *measurement) error { m.stop(); return m.start() }))},
 	{"edit", (*measurement).editLatencies},
 }
 
@@ -84,10 +85,10 @@ func nextRound(name string, write func(*measurement, *unstructured.Unstructured)
 		m.round++
 		return m.each(0, func(u *unstructured.Unstructured) error { return write(m, u) })
 	})
-	return phase{name, func(m *measurement) (figures []figure, err error) {
+	return phase{name, withHeap(func(m *measurement) (figures []figure, err error) {
 		err = m.profiles.record(m, name, func() error { figures, err = cost(m); return err })
 		return figures, err
-	}}
+	})}
 }
 
 // measure gives each measurement a cluster of its own, so that no program pays for what another left.
@@ -105,6 +106,9 @@ func measure(ctx context.Context, s subject, n int, o options) (all []figure, er
 	defer m.stop()
 	// What follows the start belongs to no phase but "restart", which measures it.
 	if _, err := m.measure(m.start); err != nil {
+		return nil, err
+	}
+	if m.emptyHeap, err = m.liveHeap(); err != nil {
 		return nil, err
 	}
 	for _, phase := range o.phases {

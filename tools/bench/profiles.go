@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"os/exec"
@@ -20,7 +21,7 @@ import (
 // cpuSlice asks for a part of a CPU profile. A request must name its length, and the length of a phase is not known.
 const cpuSlice = "profile?seconds=5"
 
-// profiles saves Go's profiles of programs. Without a folder it does nothing.
+// profiles reads Go's profiles of programs. It saves them if it has a folder.
 type profiles struct {
 	folder, prefix string
 	addresses      map[string]string // by program
@@ -28,9 +29,6 @@ type profiles struct {
 
 // enable makes a program serve its profiles on loopback.
 func (p *profiles) enable(cmd *exec.Cmd) error {
-	if p.folder == "" {
-		return nil
-	}
 	port, err := ports.Free()
 	if err != nil {
 		return err
@@ -41,11 +39,17 @@ func (p *profiles) enable(cmd *exec.Cmd) error {
 	address := fmt.Sprintf("127.0.0.1:%d", port)
 	p.addresses[filepath.Base(cmd.Path)] = address
 	cmd.Args = append(cmd.Args, "--pprof-bind-address="+address)
-	return os.MkdirAll(p.folder, 0o750)
+	return nil
 }
 
 // record runs a phase, and saves the CPU profile of the whole phase and the heap profile at its end.
 func (p *profiles) record(ctx context.Context, phase string, run func() error) error {
+	if p.folder == "" {
+		return run()
+	}
+	if err := os.MkdirAll(p.folder, 0o750); err != nil {
+		return err
+	}
 	var group errgroup.Group
 	var hasEnded atomic.Bool
 	for program, address := range p.addresses {
@@ -72,6 +76,14 @@ func (p *profiles) record(ctx context.Context, phase string, run func() error) e
 }
 
 func fetchProfile(ctx context.Context, address, path string) (*profile.Profile, error) {
+	data, err := fetch(ctx, address, path)
+	if err != nil {
+		return nil, err
+	}
+	return profile.ParseData(data)
+}
+
+func fetch(ctx context.Context, address, path string) ([]byte, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/debug/pprof/"+path, nil)
 	if err != nil {
 		return nil, err
@@ -84,7 +96,7 @@ func fetchProfile(ctx context.Context, address, path string) (*profile.Profile, 
 	if response.StatusCode != http.StatusOK {
 		return nil, errors.New(response.Status)
 	}
-	return profile.Parse(response.Body)
+	return io.ReadAll(response.Body)
 }
 
 func saveProfile(path string, parts ...*profile.Profile) error {
