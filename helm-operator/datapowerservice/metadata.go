@@ -188,7 +188,7 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 // generatedNames returns the names of the service's generated Secrets, as far as its spec can be read.
 func (l labeler) generatedNames(cr *unstructured.Unstructured) sets.Set[string] {
 	names := sets.New(assembly.HashKeyOf(cr.GetName()).Name)
-	if svc, err := l.config.Decode(cr); err == nil {
+	if svc, err := l.config.Decode(withoutStatus(cr)); err == nil {
 		for _, g := range v1beta3.GeneratedSecrets(svc) {
 			names.Insert(g.Name)
 		}

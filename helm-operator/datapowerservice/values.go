@@ -81,7 +81,7 @@ var ReferencedKinds = []schema.GroupVersionKind{
 
 // References implements values.Source.
 func (v Values) References(cr *unstructured.Unstructured) ([]values.Reference, error) {
-	svc, err := v.decode(cr)
+	svc, err := v.decode(withoutStatus(cr))
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (v Values) References(cr *unstructured.Unstructured) ([]values.Reference, e
 // RequiredKinds implements [values.KindRequirer]. All other kinds are built into Kubernetes or installed with the
 // operator.
 func (v Values) RequiredKinds(cr *unstructured.Unstructured) ([]values.RequiredKind, error) {
-	svc, err := v.decode(cr)
+	svc, err := v.decode(withoutStatus(cr))
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (v Values) RequiredKinds(cr *unstructured.Unstructured) ([]values.RequiredK
 
 // Generated implements values.Source.
 func (v Values) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecret, error) {
-	svc, err := v.decode(cr)
+	svc, err := v.decode(withoutStatus(cr))
 	if err != nil {
 		return nil, err
 	}
@@ -257,6 +257,13 @@ func (v Values) heldVersion(svc *v1beta3.DataPowerService) string {
 		return running
 	}
 	return ""
+}
+
+// withoutStatus saves the decoding of the status, which is larger than most specs. The result shares all other fields.
+func withoutStatus(cr *unstructured.Unstructured) *unstructured.Unstructured {
+	fields := maps.Clone(cr.Object)
+	delete(fields, "status")
+	return &unstructured.Unstructured{Object: fields}
 }
 
 // decode returns the service with its effective spec.

@@ -323,10 +323,6 @@ func (c fakeCache) List(ctx context.Context, list client.ObjectList, _ ...client
 	return c.Reader.List(ctx, list)
 }
 
-func (fakeCache) IndexField(context.Context, client.Object, string, client.IndexerFunc) error {
-	return nil
-}
-
 func (fakeCache) GetInformer(context.Context, client.Object, ...cache.InformerGetOption) (cache.Informer, error) {
 	return syncedInformer{}, nil
 }
@@ -334,6 +330,8 @@ func (fakeCache) GetInformer(context.Context, client.Object, ...cache.InformerGe
 type syncedInformer struct{ cache.Informer }
 
 func (syncedInformer) HasSynced() bool { return true }
+
+func (syncedInformer) AddIndexers(toolscache.Indexers) error { return nil }
 
 func (syncedInformer) AddEventHandler(
 	toolscache.ResourceEventHandler,

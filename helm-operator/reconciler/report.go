@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/shared"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
@@ -175,7 +176,7 @@ func (q *request) reportOfKind(ctx context.Context) (values.Report, error) {
 	if err != nil {
 		return report, fmt.Errorf("compute the status: %w", err)
 	}
-	q.reporter.status.Fields = report.Fields
+	q.reporter.status.Fields = shared.JSON(report.Fields)
 	for _, t := range reporter.ConditionTypes() {
 		at := slices.IndexFunc(report.Conditions, func(c metav1.Condition) bool { return c.Type == t })
 		if at < 0 {

@@ -16,6 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/shared"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -62,6 +63,7 @@ func Slim(object any) (any, error) {
 		}
 		o.Spec.Template = corev1.PodTemplateSpec{}
 		o.Spec.VolumeClaimTemplates = nil
+		shared.Metadata(&o.ObjectMeta)
 	case *corev1.Pod:
 		o.Annotations = gatewaypod.Annotations(o)
 		o.Spec = corev1.PodSpec{ReadinessGates: o.Spec.ReadinessGates, InitContainers: gatewaypod.InitContainers(o)}
@@ -81,15 +83,18 @@ func Slim(object any) (any, error) {
 			routes.Slim(o)
 			return o, nil // The managed fields that remain have the time of the last change.
 		}
+		o.SetManagedFields(nil)
 		switch o.GetKind() {
 		case "DataPowerService":
-			status, _ := o.Object["status"].(map[string]any)
-			shareAvailable(status)
 		case "DataPowerMonitor":
 			slimMonitor(o)
 		case "PodDisruptionBudget":
 			slimBudget(o)
+		default:
+			return o, nil // The transform of another kind may change any field, also when an informer repeats it.
 		}
+		shared.Object(o)
+		return o, nil
 	}
 	return cache.TransformStripManagedFields()(object)
 }

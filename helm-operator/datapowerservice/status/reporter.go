@@ -115,7 +115,6 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if err != nil {
 		return values.Report{}, fmt.Errorf("encode the status: %w", err)
 	}
-	shareAvailable(fields)
 	report := values.Report{
 		Fields: fields, Conditions: computed.Conditions,
 		RequeueAfter: delay.Soonest(computed.RequeueAfter, sizes.RequeueAfter),

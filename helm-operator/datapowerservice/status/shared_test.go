@@ -14,12 +14,15 @@ import (
 func TestCachedServicesShareEqualListsOfVersions(t *testing.T) {
 	cached := func(channel string) uintptr {
 		versions := map[string]any{"available": map[string]any{"channels": []any{channel}}}
-		_, err := status.Slim(&unstructured.Unstructured{Object: map[string]any{
+		service := &unstructured.Unstructured{Object: map[string]any{
 			"kind": "DataPowerService", "status": map[string]any{"versions": versions},
-		}})
+		}}
+		_, err := status.Slim(service)
 		require.NoError(t, err)
-		assert.Equal(t, map[string]any{"channels": []any{channel}}, versions["available"])
-		return reflect.ValueOf(versions["available"]).Pointer()
+		available, _, err := unstructured.NestedFieldNoCopy(service.Object, "status", "versions", "available")
+		require.NoError(t, err)
+		assert.Equal(t, map[string]any{"channels": []any{channel}}, available)
+		return reflect.ValueOf(available).Pointer()
 	}
 	first := cached("10.6-lts")
 	assert.NotEqual(t, first, cached("10.5-lts"))

@@ -56,11 +56,11 @@ func startFleet(e *env.Env, options gateway.FleetOptions) {
 }
 
 // startSidecar starts the sidecar, which reaches the gateways through the fleet's proxy.
-func startSidecar(e *env.Env) {
+func startSidecar(e *env.Env, variables ...string) {
 	e.Helper()
 	metrics, archives = env.FreeAddress(e), env.FreeAddress(e)
 	e.Start(env.Command{
-		Program: "sidecar", Env: env.GatewayProxy(fleet.ProxyURL().String()),
+		Program: "sidecar", Env: append(env.GatewayProxy(fleet.ProxyURL().String()), variables...),
 		Args: []string{"--webhooks=false", "--monitor-retry-interval=2s", "--metrics-secure=false", "--metrics-bind-address=" + metrics,
 			"--must-gather-bind-address=" + archives, "--must-gather-folder=" + e.TempDir()},
 	})

@@ -62,7 +62,7 @@ func newStorm(t *testing.T, count int, monitor string, files config.Files) *stor
 	s.Patience = 15 * time.Minute
 	startFleet(s.Env, gateway.FleetOptions{Files: func(*corev1.Pod) (config.Files, error) { return files, nil }})
 	s.playKubelet()
-	startSidecar(s.Env)
+	startSidecar(s.Env, "GOGC=100") // The memory must be that of a pod. Other tests trade memory for CPU time.
 	s.each(s.create)
 	return s
 }

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/shared"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -70,6 +71,7 @@ func compact(obj any, transform toolscache.TransformFunc) (any, error) {
 	default:
 		apply.Compact(m)
 	}
+	shared.Metadata(&m.ObjectMeta)
 	return obj, nil
 }
 
@@ -81,6 +83,21 @@ func metadataFor(gvk schema.GroupVersionKind) *metav1.PartialObjectMetadata {
 
 // ownerIndex finds cached objects by the UID in their owner label.
 const ownerIndex = "ownerUID"
+
+// indexInNamespace adds a field index for lists within one namespace. The cache's own IndexField stores each entry a
+// second time, for lists across namespaces. The name and the keys have the form that the cache looks up.
+func indexInNamespace(informer cache.Informer, field string, values client.IndexerFunc) error {
+	return informer.AddIndexers(toolscache.Indexers{"field:" + field: func(item any) (keys []string, _ error) {
+		object, isObject := item.(client.Object)
+		if !isObject {
+			return nil, fmt.Errorf("index %s: %T is no object", field, item)
+		}
+		for _, value := range values(object) {
+			keys = append(keys, object.GetNamespace()+"/"+value)
+		}
+		return keys, nil
+	}})
+}
 
 // objects finds the rendered objects of custom resources in the manager's cache. All watches share it.
 type objects struct {
@@ -103,7 +120,7 @@ func (o *objects) index(ctx context.Context, gvk schema.GroupVersionKind) error 
 		return fmt.Errorf("watch %s: %w", gvk.Kind, err)
 	}
 	// Last, because a second attempt could not add the index again.
-	err = o.cache.IndexField(ctx, metadataFor(gvk), ownerIndex, func(obj client.Object) []string {
+	err = indexInNamespace(informer, ownerIndex, func(obj client.Object) []string {
 		if uid := obj.GetLabels()[apply.OwnerUIDLabel]; uid != "" {
 			return []string{uid}
 		}

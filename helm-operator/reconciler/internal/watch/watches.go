@@ -54,7 +54,11 @@ const referenceIndex = "references"
 func referenceKey(object schema.GroupKind, name string) string { return object.String() + "/" + name }
 
 func (k *Controller) indexReferences(ctx context.Context, cr *unstructured.Unstructured) error {
-	return k.mgr.GetCache().IndexField(ctx, cr, referenceIndex, func(object client.Object) []string {
+	informer, err := k.mgr.GetCache().GetInformer(ctx, cr, cache.BlockUntilSynced(false))
+	if err != nil {
+		return err
+	}
+	return indexInNamespace(informer, referenceIndex, func(object client.Object) []string {
 		refs, _ := k.Hooks.References(object.(*unstructured.Unstructured)) // a condition reports the error
 		keys := make([]string, 0, len(refs))
 		for _, ref := range refs {
