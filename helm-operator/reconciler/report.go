@@ -176,7 +176,7 @@ func (q *request) reportOfKind(ctx context.Context) (values.Report, error) {
 	if err != nil {
 		return report, fmt.Errorf("compute the status: %w", err)
 	}
-	q.reporter.status.Fields = shared.JSON(report.Fields)
+	q.reporter.status.Fields = shared.JSON(report.Fields) // The status stays in memory.
 	for _, t := range reporter.ConditionTypes() {
 		at := slices.IndexFunc(report.Conditions, func(c metav1.Condition) bool { return c.Type == t })
 		if at < 0 {

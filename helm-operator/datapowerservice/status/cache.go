@@ -53,7 +53,7 @@ func slimBudget(budget *unstructured.Unstructured) {
 }
 
 // Slim removes unused fields from StatefulSets, pods, PVCs, monitors, budgets, routes and rollouts, so that the cache
-// stays small.
+// stays small. It also interns values, so nobody may change a cached object.
 func Slim(object any) (any, error) {
 	switch o := object.(type) {
 	case *appsv1.StatefulSet:
@@ -85,14 +85,15 @@ func Slim(object any) (any, error) {
 		}
 		o.SetManagedFields(nil)
 		switch o.GetKind() {
-		case "DataPowerService":
+		case "DataPowerService": // The reconciler reads all fields.
 		case "DataPowerMonitor":
 			slimMonitor(o)
 		case "PodDisruptionBudget":
 			slimBudget(o)
 		default:
-			return o, nil // The transform of another kind may change any field, also when an informer repeats it.
+			return o, nil
 		}
+		// An informer may transform an object twice. So only kinds whose transform changes no nested field are interned.
 		shared.Object(o)
 		return o, nil
 	}

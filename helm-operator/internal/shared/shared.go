@@ -10,6 +10,7 @@ package shared
 import (
 	"hash/maphash"
 	"maps"
+	"reflect"
 	"slices"
 	"sync"
 
@@ -21,20 +22,21 @@ const (
 	// maxTableSize bounds the bytes that the table keeps alive. A full table is emptied. Frequent values are then
 	// stored once more, which costs little.
 	maxTableSize = 2 << 20
-	// entrySize estimates the bytes that a value needs besides its text.
-	entrySize = 64
+	// entrySize estimates the bytes of an entry of the table, a map or a list. mapSize is that of the smallest map.
+	entrySize = 48
+	mapSize   = 300
 )
 
 var seed = maphash.MakeSeed()
 
-// table has recent values by their hash.
+// table has recent values by their hash. It also has all parts of each value, so each value adds only its own size.
 var table = struct {
 	sync.Mutex
 	values map[uint64]any
 	size   int
 }{values: map[uint64]any{}}
 
-// entry is a value with its hash, and with its estimated size in bytes.
+// entry is a value with its hash, and with its estimated bytes without those of its parts.
 type entry struct {
 	value any
 	hash  uint64
@@ -46,10 +48,14 @@ func JSON[T any](value T) T {
 	table.Lock()
 	defer table.Unlock()
 	interned, _ := intern(value).value.(T) // Only nil has no type.
+	if table.size > maxTableSize {
+		table.values, table.size = map[uint64]any{}, 0
+	}
 	return interned
 }
 
-// Metadata interns the labels and the annotations of an object, and the texts that other objects have too.
+// Metadata interns the labels and the annotations of an object, and the texts that other objects have too. Nobody may
+// change those two maps afterwards.
 func Metadata(m *metav1.ObjectMeta) {
 	m.Namespace, m.Labels, m.Annotations = JSON(m.Namespace), JSON(m.Labels), JSON(m.Annotations)
 	m.OwnerReferences = slices.Clone(m.OwnerReferences)
@@ -94,12 +100,8 @@ func intern(value any) entry {
 		e.value = known
 		return e
 	}
-	if table.size += e.size; table.size > maxTableSize {
-		clear(table.values)
-		table.size = 0
-		return e
-	}
 	table.values[e.hash] = e.value
+	table.size += e.size
 	return e
 }
 
@@ -107,12 +109,12 @@ func internFields[T any](e *entry, fields map[string]T) map[string]T {
 	if fields == nil {
 		return nil
 	}
+	e.hash, e.size = maphash.Comparable(seed, reflect.TypeFor[T]()), mapSize
 	interned := make(map[string]T, len(fields))
 	for name, value := range fields {
 		key, field := intern(name), intern(value)
 		name, _ = key.value.(string)
 		interned[name], _ = field.value.(T)
-		e.size += key.size
 		e.add(key.hash, field)
 	}
 	return interned
@@ -121,23 +123,33 @@ func internFields[T any](e *entry, fields map[string]T) map[string]T {
 // add includes a part of a map or a list. The order of the calls does not matter.
 func (e *entry) add(position uint64, part entry) {
 	e.hash += maphash.Comparable(seed, [2]uint64{position, part.hash})
-	e.size += part.size
+	e.size += entrySize
 }
 
-// equal is [reflect.DeepEqual] for the types of the table, without allocations.
+// equal compares two values whose parts are interned. Equal parts are identical, so only one level is compared.
 func equal(a, b any) bool {
 	switch a := a.(type) {
 	case map[string]any:
 		b, isMap := b.(map[string]any)
-		return isMap && (a == nil) == (b == nil) && maps.EqualFunc(a, b, equal)
+		return isMap && (a == nil) == (b == nil) && maps.EqualFunc(a, b, identical)
 	case map[string]string:
 		b, isMap := b.(map[string]string)
 		return isMap && (a == nil) == (b == nil) && maps.Equal(a, b)
 	case []any:
 		b, isList := b.([]any)
-		return isList && (a == nil) == (b == nil) && slices.EqualFunc(a, b, equal)
+		return isList && (a == nil) == (b == nil) && slices.EqualFunc(a, b, identical)
+	}
+	return identical(a, b)
+}
+
+// identical reports whether two values are the same map, the same list, or equal scalars.
+func identical(a, b any) bool {
+	switch a.(type) {
 	case string, bool, int64, float64, nil:
 		return a == b
+	case map[string]any, map[string]string, []any:
+		x, y := reflect.ValueOf(a), reflect.ValueOf(b)
+		return reflect.TypeOf(a) == reflect.TypeOf(b) && x.Pointer() == y.Pointer() && x.Len() == y.Len()
 	}
 	return false
 }

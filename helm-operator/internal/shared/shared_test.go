@@ -94,8 +94,33 @@ func TestTheTableKeepsLittleOfWhatUsersHaveWritten(t *testing.T) {
 		JSON(map[string]any{"large": fmt.Sprint(i, strings.Repeat("x", 1<<(i%23)))})
 		kept := 0
 		for _, value := range table.values {
-			kept += len(fmt.Sprint(value))
+			text, _ := value.(string)
+			kept += len(text)
 		}
 		require.LessOrEqual(t, kept, maxTableSize)
 	}
+}
+
+func TestALargeCommonPartIsStoredRarelyAlthoughEachParentDiffers(t *testing.T) {
+	emptyTable()
+	const services = 500
+	var kept []map[string]any
+	copies := map[uintptr]bool{}
+	for service := range services {
+		var versions []any
+		for version := range 100 {
+			versions = append(versions, map[string]any{"name": fmt.Sprint(version), "licenses": []any{"L-1", "L-2"}})
+		}
+		status := JSON(map[string]any{"name": fmt.Sprint(service), "versions": versions})
+		kept, copies[addressOf(status["versions"])] = append(kept, status), true
+	}
+	assert.Len(t, kept, services)
+	assert.Len(t, copies, 1)
+}
+
+func TestLabelsOfTwoTypesAreBothShared(t *testing.T) {
+	emptyTable()
+	first := JSON(map[string]string{"app": "gw"})
+	JSON(map[string]any{"app": "gw"})
+	assert.Equal(t, addressOf(first), addressOf(JSON(map[string]string{"app": "gw"})))
 }

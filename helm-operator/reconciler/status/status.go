@@ -46,6 +46,7 @@ type Status struct {
 	DeployedRelease    *DeployedRelease   `json:"deployedRelease,omitempty"`
 	Conditions         []metav1.Condition `json:"conditions,omitempty"`
 	// Fields are the fields that the kind adds, as JSON. They are written and never read. A nil value removes a field.
+	// Other resources may share the map and its values.
 	Fields map[string]any `json:"-"`
 }
 

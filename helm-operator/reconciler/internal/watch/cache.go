@@ -85,7 +85,8 @@ func metadataFor(gvk schema.GroupVersionKind) *metav1.PartialObjectMetadata {
 const ownerIndex = "ownerUID"
 
 // indexInNamespace adds a field index for lists within one namespace. The cache's own IndexField stores each entry a
-// second time, for lists across namespaces. The name and the keys have the form that the cache looks up.
+// second time, for lists across namespaces. With this index, a list without a namespace finds nothing. The name and
+// the keys have the form that controller-runtime looks up.
 func indexInNamespace(informer cache.Informer, field string, values client.IndexerFunc) error {
 	return informer.AddIndexers(toolscache.Indexers{"field:" + field: func(item any) (keys []string, _ error) {
 		object, isObject := item.(client.Object)
