@@ -3,7 +3,11 @@
 package lint
 
 import (
+	"fmt"
+	"slices"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
@@ -25,6 +29,23 @@ func (l *Linter) advise(
 		l.note(object.Field("spec.license.use"), RuleMetering,
 			"IBM's License Service does not count this paid edition, because the pods lack the annotation productID: "+
 				"set the chart value metering, and pass your chart values with --values")
+	}
+	l.noteUncheckedPorts(object, effective.Spec)
+}
+
+// noteUncheckedPorts notes each exposed port to which the rollout gate sends none of its requests.
+func (l *Linter) noteUncheckedPorts(object manifest.Object, spec v1beta3.DataPowerServiceSpec) {
+	requests := ptr.Deref(spec.RolloutGate, v1beta3.RolloutGate{}).Requests
+	if len(requests) == 0 || spec.Expose == nil {
+		return
+	}
+	for i, exposed := range spec.Expose.Ports {
+		target := ptr.Deref(exposed.TargetPort, exposed.Port)
+		if !slices.ContainsFunc(requests, func(r v1beta3.GateRequest) bool { return r.Port == target }) {
+			l.note(object.Field(fmt.Sprintf("spec.expose.ports[%d]", i)), RuleUncheckedPort, fmt.Sprintf(
+				"the rollout gate does not check the responses of the exposed port %s: if the port serves HTTP or "+
+					"HTTPS, add a request with port %d to spec.rolloutGate.requests", exposed.Name, target))
+		}
 	}
 }
 

@@ -37,6 +37,7 @@ const (
 	RuleRemovedValue    = "removed-value"
 	RuleOutdatedArchive = "outdated-archive"
 	RuleMetering        = "metering"
+	RuleUncheckedPort   = "unchecked-port"
 )
 
 // Finding is a problem at a place in a file. It contains no secret value.
