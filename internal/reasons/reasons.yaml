@@ -24,7 +24,7 @@ steps:
   correctUser: "Give a privileged user of spec.users a Secret with the right plain password: kubectl edit dp NAME"
   correctValues: Correct the chart value that the message names.
   createObject: Create the object that the message names.
-  createReference: "Create the Secret or ConfigMap, or correct its name with: kubectl edit dp NAME"
+  createReference: "Create the Secret or ConfigMap. In a folder from init or import, create-secrets.sh creates the Secrets. If the name is wrong, run: kubectl edit dp NAME"
   createService: Create the DataPowerService, or correct the name that refers to it.
   deleteGroups: "Delete the pods of all groups but one. To see the groups, run: kubectl datapower peering NAME"
   describePods: "Read the events of the pods: kubectl describe pods -l SELECTOR"

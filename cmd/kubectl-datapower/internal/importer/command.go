@@ -45,21 +45,14 @@ you have to check. Passwords and private keys are left out.`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			options.Namespace, _ = cmd.Flags().GetString("namespace") // the caller of New may not have added it
+			invalid := options.check("--name")
 			switch earlier := slices.IndexFunc(args, IsImport); {
 			case repack && len(args) > 1:
 				return fmt.Errorf("%w: --repack takes one folder", cli.ErrUsage)
 			case repack:
 				return runRepack(o, args[0])
-			case len(validation.IsDNS1035Label(options.Name)) > 0:
-				return fmt.Errorf("%w: --name must begin with a letter, "+
-					"and have only lower-case letters, digits and '-'", cli.ErrUsage)
-			case len(options.Name) > datapower.MaxServiceNameLength:
-				return fmt.Errorf("%w: --name may have at most %d characters", cli.ErrUsage,
-					datapower.MaxServiceNameLength)
-			case options.Namespace != "" && len(validation.IsDNS1123Label(options.Namespace)) > 0:
-				return fmt.Errorf("%w: --namespace may have only lower-case letters, digits and '-'", cli.ErrUsage)
-			case !slices.Contains(licenseUses, options.Use):
-				return fmt.Errorf("%w: --use must be one of %s", cli.ErrUsage, strings.Join(licenseUses, ", "))
+			case invalid != nil:
+				return invalid
 			case earlier >= 0:
 				return fmt.Errorf("%w: %s is the result of an import: add --repack to update its archives",
 					cli.ErrUsage, args[earlier])
@@ -86,6 +79,23 @@ you have to check. Passwords and private keys are left out.`,
 		"let Kustomize append a hash of the content to the names of the ConfigMaps")
 	cmd.Flags().BoolVar(&repack, "repack", false, "PATH is an earlier import: pack its edited files of local: again")
 	return cmd
+}
+
+// check validates the options that import and init share. Errors call the service's name nameArgument.
+func (o Options) check(nameArgument string) error {
+	switch {
+	case len(o.Name) > datapower.MaxServiceNameLength:
+		return fmt.Errorf("%w: %s may have at most %d characters", cli.ErrUsage, nameArgument,
+			datapower.MaxServiceNameLength)
+	case len(validation.IsDNS1035Label(o.Name)) > 0:
+		return fmt.Errorf("%w: %s must begin with a letter, end with a letter or digit, "+
+			"and have only lower-case letters, digits and '-'", cli.ErrUsage, nameArgument)
+	case o.Namespace != "" && len(validation.IsDNS1123Label(o.Namespace)) > 0:
+		return fmt.Errorf("%w: --namespace may have only lower-case letters, digits and '-'", cli.ErrUsage)
+	case !slices.Contains(licenseUses, o.Use):
+		return fmt.Errorf("%w: --use must be one of %s", cli.ErrUsage, strings.Join(licenseUses, ", "))
+	}
+	return nil
 }
 
 func runImport(ctx context.Context, inputs []string, options Options) error {

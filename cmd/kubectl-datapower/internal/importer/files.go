@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"embed"
 	"errors"
+	"path"
 	"strings"
 	"text/template"
 
@@ -24,6 +25,7 @@ import (
 // Names in the folder.
 const (
 	ReportFile        = "REPORT.md"
+	readmeFile        = "README.md"
 	secretsFile       = "create-secrets.sh"
 	serviceFile       = "datapowerservice.yaml"
 	kustomizationFile = "kustomization.yaml"
@@ -49,12 +51,14 @@ const defaultChannel = "10.6-lts"
 //go:embed templates
 var templates embed.FS
 
-// report is the data of the templates.
+// report is the data of the templates of import.
 type report struct {
 	Name, Namespace, Firmware, Version, License string
 	Secrets                                     []export.Secret
 	Domains                                     []domainReport
 	Guesses, Skipped                            []string
+	// IsChannel is true if Version is a channel, and not an exact version.
+	IsChannel bool
 }
 
 type domainReport struct {
@@ -70,7 +74,7 @@ type service struct {
 	Spec            v1beta3.DataPowerServiceSpec `json:"spec"`
 }
 
-// writeTop writes the files at the top of the folder. The kustomization is last, so that a killed import cannot be applied.
+// writeTop writes the files at the top of an import's folder.
 func (im *importer) writeTop() error {
 	im.spec.Replicas = new(int32(1))
 	im.spec.Version = cmp.Or(im.Version, channelFor(im.Catalogue, im.report.Firmware))
@@ -80,14 +84,23 @@ func (im *importer) writeTop() error {
 	}
 	im.report.Name, im.report.Namespace = im.Name, im.Namespace
 	im.report.Version, im.report.License = im.spec.Version, im.spec.License.License
+	exact, _ := im.Catalogue.Resolve(im.spec.Version)
+	im.report.IsChannel = exact != im.spec.Version
 	return errors.Join(
-		im.writeTemplate(ReportFile), im.writeTemplate(secretsFile), im.write(attributesFile, []byte(attributes), 0o644),
-		im.write(ignoreFile, []byte(notIgnored), 0o644),
-		im.write(referencesFile, []byte(operator.NameReferences), 0o644),
+		im.writeTemplate(ReportFile, ReportFile, im.report), im.writeTemplate(secretsFile, secretsFile, im.report),
 		im.writeYAML(serviceFile, service{
 			TypeMeta: metav1.TypeMeta{APIVersion: v1beta3.GroupVersion.String(), Kind: "DataPowerService"},
 			Metadata: metav1.ObjectMeta{Name: im.Name}, Spec: im.spec,
 		}),
+		im.writeKustomization())
+}
+
+// writeKustomization writes the files for Git and Kustomize. Call it last, so that the folder of a killed command
+// cannot be applied.
+func (im *importer) writeKustomization() error {
+	return errors.Join(
+		im.write(attributesFile, []byte(attributes), 0o644), im.write(ignoreFile, []byte(notIgnored), 0o644),
+		im.write(referencesFile, []byte(operator.NameReferences), 0o644),
 		im.writeYAML(kustomizationFile, types.Kustomization{
 			TypeMeta:  types.TypeMeta{APIVersion: types.KustomizationVersion, Kind: types.KustomizationKind},
 			Namespace: im.Namespace, Resources: []string{serviceFile}, ConfigMapGenerator: im.generators,
@@ -107,18 +120,20 @@ func (im *importer) writeYAML(name string, object any) error {
 	return im.write(name, data, 0o644)
 }
 
-func (im *importer) writeTemplate(name string) error {
+// writeTemplate writes the file name from the template templates/SOURCE.tmpl.
+func (im *importer) writeTemplate(name, source string, data any) error {
 	code := func(text string) string {
 		return "`" + strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "'")), " ") + "`"
 	}
 	cell := func(text string) string { return strings.ReplaceAll(code(text), "|", `\|`) }
 	functions := template.FuncMap{"code": code, "cell": cell}
-	parsed, err := template.New(name+".tmpl").Funcs(functions).ParseFS(templates, "templates/"+name+".tmpl")
+	source = "templates/" + source + ".tmpl"
+	parsed, err := template.New(path.Base(source)).Funcs(functions).ParseFS(templates, source)
 	if err != nil {
 		return err
 	}
 	var text bytes.Buffer
-	if err := parsed.Execute(&text, im.report); err != nil {
+	if err := parsed.Execute(&text, data); err != nil {
 		return err
 	}
 	if name == secretsFile {

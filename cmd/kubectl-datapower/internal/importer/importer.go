@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package importer turns a backup into a kustomize folder. The same backup always gives the same bytes, and no secret value.
+// Package importer writes the kustomize folder of a service: import makes the folder from a backup, and init from
+// templates. The same input always gives the same bytes, and no secret value.
 package importer
 
 import (
@@ -28,7 +29,7 @@ import (
 // clientSideLimit is the size from which a ConfigMap may not fit into the annotation of kubectl apply, which has 256 KiB.
 const clientSideLimit = 180 << 10
 
-// Options describe an import.
+// Options describe an import or a new project.
 type Options struct {
 	// Name is that of the DataPowerService.
 	Name string
@@ -74,6 +75,11 @@ func Import(ctx context.Context, inputs []string, o Options) error {
 	if o.Domains, err = from.Domains(); err != nil {
 		return err
 	}
+	return writeFolder(o, func(im *importer) error { return im.run(ctx, from) })
+}
+
+// writeFolder lets fill write into an absent or empty folder. After an error, it removes what was written.
+func writeFolder(o Options, fill func(*importer) error) error {
 	entries, err := os.ReadDir(o.Folder)
 	if len(entries) > 0 || (err != nil && !errors.Is(err, os.ErrNotExist)) {
 		return errors.Join(fmt.Errorf("%s is not an empty folder: remove it, or name another with --output-dir", o.Folder), err)
@@ -87,10 +93,11 @@ func Import(ctx context.Context, inputs []string, o Options) error {
 		return err
 	}
 	im := &importer{Options: o, root: root, names: export.Names{}, shared: map[string]bool{}}
-	if err = im.run(ctx, from); err != nil {
+	err = fill(im)
+	if err != nil {
 		for _, name := range []string{
 			domainsFolder, serviceFile, ReportFile, secretsFile, attributesFile, ignoreFile, referencesFile,
-			kustomizationFile,
+			kustomizationFile, readmeFile,
 		} {
 			err = errors.Join(err, root.RemoveAll(name))
 		}
@@ -204,9 +211,7 @@ func (im *importer) addDomain(name, folder string, domain backup.Domain) error {
 func (im *importer) writeDomain(folder string, result export.Result) error {
 	files := map[string][]byte{}
 	generate := func(configMap, source string, data []byte) {
-		im.generators = append(im.generators, types.ConfigMapArgs{GeneratorArgs: types.GeneratorArgs{
-			Name: configMap, KvPairSources: types.KvPairSources{FileSources: []string{source}},
-		}})
+		im.addGenerator(configMap, source)
 		if len(data) > clientSideLimit {
 			result.Notes.Add(noteServer, configMap)
 		}
@@ -237,6 +242,13 @@ func (im *importer) writeDomain(folder string, result export.Result) error {
 		}
 	}
 	return nil
+}
+
+// addGenerator lets the kustomization make a ConfigMap from a file.
+func (im *importer) addGenerator(configMap, source string) {
+	im.generators = append(im.generators, types.ConfigMapArgs{GeneratorArgs: types.GeneratorArgs{
+		Name: configMap, KvPairSources: types.KvPairSources{FileSources: []string{source}},
+	}})
 }
 
 func (im *importer) write(name string, data []byte, mode os.FileMode) error {

@@ -52,3 +52,16 @@ func TestKeysOfLocalComeFromSecrets(t *testing.T) {
 		assert.Equal(t, "new-value", string(content), name)
 	}
 }
+
+func TestTheReportNamesTheProtectionsThatTheServiceLacks(t *testing.T) {
+	u := offline(t, Files{"shop.cfg": "statistics"})
+	require.NoError(t, u.Run("import", "shop.cfg", "--name=channel"))
+	require.NoError(t, u.Run("import", "shop.cfg", "--name=exact", "--version=10.6.0.11"))
+	channel, exact := FilesOf(t, "channel"), FilesOf(t, "exact")
+	for _, field := range []string{"rolloutGate", "requests", "maxSurge", "replicas: 3", "topologySpreadConstraints"} {
+		assert.NotContains(t, channel["datapowerservice.yaml"], field)
+		assert.Contains(t, channel["REPORT.md"], field)
+	}
+	assert.Contains(t, channel["REPORT.md"], "| an exact version |")
+	assert.NotContains(t, exact["REPORT.md"], "| an exact version |")
+}

@@ -29,7 +29,7 @@ func New(o cli.Options) *cobra.Command {
 		status.NewCommand(o), status.NewPeering(o), resetpeering.NewCommand(o), rollout.NewCommand(o),
 		gateways.NewLogs(o), gateways.NewTop(o), gateways.NewCerts(o), mustgather.NewCommand(o),
 		preview.NewCommand(o), lint.NewCommand(o), export.NewCommand(o), importer.NewCommand(o), newVersion(o),
-		preview.NewPlan(o), requests.NewCommand(o), versions.NewCommand(o))
+		preview.NewPlan(o), requests.NewCommand(o), versions.NewCommand(o), importer.NewInit(o))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"}
 	root.Version, root.SilenceUsage, root.SilenceErrors = versionOf(o), true, true
 	root.SetIn(o.In)

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+)
+
+// project is the data of the templates in templates/init.
+type project struct {
+	Options
+	// License is the ID of the licence that the user has accepted.
+	License string
+}
+
+// IsProduction reports whether the project gets three gateways and an exact version.
+func (p project) IsProduction() bool { return p.Use == string(v1beta3.LicenseUseProduction) }
+
+// IsFree reports whether the edition's image can be pulled without an entitlement key.
+func (p project) IsFree() bool { return p.Use == string(v1beta3.LicenseUseDevelopersLimited) }
+
+// NewInit returns the command init. It needs no cluster.
+func NewInit(o cli.Options) *cobra.Command {
+	p := project{Options: Options{AppendHash: true}}
+	cmd := &cobra.Command{
+		Use: "init NAME --accept-license ID", Args: cobra.ExactArgs(1),
+		Short: "Write a kustomize folder with a protected service that responds, without a cluster",
+		Long: `Write a kustomize folder with a protected service that responds, without a cluster.
+
+The service NAME has a domain of the same name, whose script responds on port 8080. The rollout gate tries each change
+before clients reach it. The folder has a script that creates the Secrets, and a README with the next commands.
+
+Without --accept-license, the command prints the ID of the licence and the address of its text, and writes nothing.`,
+		Example: "  kubectl datapower init shop --accept-license L-PYHE-KX6R8F\n" +
+			"  kubectl datapower init shop --accept-license L-EYGU-PVGRBC --use production --namespace shop",
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		p.Name, p.Folder = args[0], cmp.Or(p.Folder, args[0])
+		p.Namespace, _ = cmd.Flags().GetString("namespace") // The caller of NewInit may not have added the flag.
+		if err := runInit(p); err != nil {
+			return err
+		}
+		fmt.Fprintf(o.Out, "Wrote %s. Create its Secrets with %s. The next steps are in %s.\n", p.Folder,
+			filepath.Join(p.Folder, secretsFile), filepath.Join(p.Folder, readmeFile))
+		return nil
+	}
+	cmd.Flags().StringVar(&p.License, "accept-license", "", "ID of IBM's licence, which you have read and accept")
+	cmd.Flags().StringVar(&p.Use, "use", string(v1beta3.LicenseUseDevelopersLimited),
+		"edition: developers-limited (free), developers, nonproduction, or production with three gateways")
+	cmd.Flags().StringVar(&p.Version, "version", defaultChannel,
+		"channel or exact version; for production, a channel is replaced by its exact version")
+	cmd.Flags().StringVarP(&p.Folder, "output-dir", "o", "", "folder to write, absent or empty; the default is NAME")
+	return cmd
+}
+
+func runInit(p project) error {
+	loaded, err := chart.Load("", chart.Site{})
+	if err != nil {
+		return err
+	}
+	p.Catalogue = loaded.Catalogue
+	if err := p.check(); err != nil {
+		return err
+	}
+	if p.IsProduction() {
+		p.Version, _ = p.Catalogue.Resolve(p.Version)
+	}
+	return writeFolder(p.Options, p.write)
+}
+
+func (p project) check() error {
+	invalid := p.Options.check("NAME")
+	licenses := p.Catalogue.LicensesFor(p.Version, p.Use)
+	switch {
+	case invalid != nil:
+		return invalid
+	case p.Name == backup.Default:
+		return fmt.Errorf("%w: NAME also names the new domain, and every gateway already has the domain default: "+
+			"choose another name", cli.ErrUsage)
+	case len(licenses) == 0:
+		return fmt.Errorf("%w: --version %q has no known licence for this edition: "+
+			"choose a version from kubectl datapower versions --use %s", cli.ErrUsage, p.Version, p.Use)
+	case !slices.Contains(licenses, p.License):
+		license, _ := p.Catalogue.License(licenses[0])
+		return fmt.Errorf("%w: the edition %s of version %s needs the licence %s: read %s, and if you accept "+
+			"the licence, pass --accept-license %[4]s", cli.ErrUsage, p.Use, p.Version, license.ID, license.Link)
+	}
+	return nil
+}
+
+func (p project) write(im *importer) (err error) {
+	for _, file := range []struct{ domain, name, template, kind string }{
+		{backup.Default, "default.cfg", "default.cfg", "config"},
+		{p.Name, p.Name + ".cfg", "domain.cfg", "config"},
+		{p.Name, "scripts/hello.js", "hello.js", "scripts"}, // A folder named local would have to be packed.
+	} {
+		name := path.Join(domainsFolder, file.domain, file.name)
+		im.addGenerator(p.Name+"-"+file.domain+"-"+file.kind, name)
+		err = errors.Join(err, im.writeTemplate(name, "init/"+file.template, p))
+	}
+	for _, name := range []string{readmeFile, secretsFile, serviceFile} {
+		err = errors.Join(err, im.writeTemplate(name, "init/"+name, p))
+	}
+	return errors.Join(err, im.writeKustomization())
+}

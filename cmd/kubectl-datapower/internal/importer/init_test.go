@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer_test
+
+import (
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
+	simulated "github.com/datapower-operator/datapower-operator/test/gateway/config"
+	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+)
+
+const (
+	acceptFree = "--accept-license=L-PYHE-KX6R8F"
+	acceptPaid = "--accept-license=L-EYGU-PVGRBC"
+)
+
+// startProject returns the service of the project in a folder, and the files that its gateways start with.
+func startProject(t *testing.T, name string) (*v1beta3.DataPowerService, simulated.Files) {
+	t.Helper()
+	return assembled(t, gatewayconfig.Objects{name + "-user-admin": {"password": []byte("new-value")}}, name)
+}
+
+func TestTheProjectOfEachEditionPassesLintAndStarts(t *testing.T) {
+	for use, accept := range map[string]string{
+		"developers-limited": acceptFree, "developers": acceptPaid, "nonproduction": acceptPaid,
+		"production": acceptPaid,
+	} {
+		t.Run(use, func(t *testing.T) {
+			u := offline(t, nil)
+			require.NoError(t, u.Run("init", "shop", "--use", use, accept))
+			require.NoError(t, u.Run("lint", "--strict", "shop"), u.Out.String())
+			assert.Regexp(t, `^(.*\[metering\]\n)?Errors: 0, warnings: 0.\n$`, u.Out.String())
+
+			service, files := startProject(t, "shop")
+			assert.EqualValues(t, use, service.Spec.License.Use)
+			gateway := simulated.Load(files)
+			assert.Empty(t, gateway.Errors)
+			assert.Empty(t, gateway.Unchecked, "The simulator knows only commands that have a public record.")
+			assert.Empty(t, gateway.Down())
+			assert.Equal(t, map[string]int{"http": 8080}, handlerPorts(gateway.Domain("shop")))
+		})
+	}
+}
+
+func TestOnlyProductionHasThreeGatewaysAnExactVersionAndNoExtraPod(t *testing.T) {
+	u := offline(t, nil)
+	require.NoError(t, u.Run("init", "small", acceptFree))
+	require.NoError(t, u.Run("init", "large", acceptPaid, "--use=production"))
+
+	small, _ := startProject(t, "small")
+	assert.Equal(t, "10.6-lts", small.Spec.Version)
+	assert.EqualValues(t, 1, *small.Spec.Replicas)
+	assert.EqualValues(t, 1, *small.Spec.UpdateStrategy.MaxSurge)
+
+	large, _ := startProject(t, "large")
+	assert.Regexp(t, `^10\.6\.0\.\d+$`, large.Spec.Version)
+	assert.EqualValues(t, 3, *large.Spec.Replicas)
+	assert.Nil(t, large.Spec.UpdateStrategy)
+	require.Len(t, large.Spec.TopologySpreadConstraints, 1)
+	assert.Equal(t, "topology.kubernetes.io/zone", large.Spec.TopologySpreadConstraints[0].TopologyKey)
+}
+
+func TestAnEditedScriptNeedsNoPacking(t *testing.T) {
+	u := offline(t, nil)
+	require.NoError(t, u.Run("init", "shop", acceptFree))
+	assert.Equal(t, []string{
+		".gitattributes", ".gitignore", "README.md", "create-secrets.sh", "datapowerservice.yaml",
+		"domains/default/default.cfg", "domains/shop/scripts/hello.js", "domains/shop/shop.cfg", "kustomization.yaml",
+		"name-references.yaml",
+	}, slices.Sorted(maps.Keys(FilesOf(t, "shop"))))
+	before, _ := startProject(t, "shop")
+
+	const edited = `session.output.write("edited");`
+	Files{"shop/domains/shop/scripts/hello.js": edited}.Write(t)
+	require.NoError(t, u.Run("lint", "--strict", "shop"), u.Out.String())
+	after, files := startProject(t, "shop")
+	assert.Equal(t, edited, string(files[simulated.FileAt("shop", "local:///hello.js")]))
+	assert.NotEqual(t, before.Spec, after.Spec, "Flux and Argo CD wait only for a new generation.")
+}
+
+func TestUnusualNamesGiveAValidProject(t *testing.T) {
+	longest := strings.Repeat("a", datapower.MaxServiceNameLength)
+	for _, name := range []string{"no", "null", "local", "a--1", longest} {
+		u := offline(t, nil)
+		require.NoError(t, u.Run("init", name, acceptFree, "--namespace=123"))
+		require.NoError(t, u.Run("lint", "--strict", name), u.Out.String())
+		service, files := startProject(t, name)
+		assert.Equal(t, "123/"+name, service.Namespace+"/"+service.Name)
+		assert.Equal(t, map[string]int{"http": 8080}, handlerPorts(simulated.Load(files).Domain(name)))
+	}
+}
+
+func TestInitOverwritesNothing(t *testing.T) {
+	existing := Files{"shop/README.md": "mine", "hidden/.git/HEAD": "mine", "file": "mine"}
+	u := offline(t, existing)
+	for _, name := range []string{"shop", "hidden", "file"} {
+		assert.ErrorContains(t, u.Run("init", name, acceptFree), "name another with --output-dir", name)
+	}
+	assert.Equal(t, existing, FilesOf(t, "."))
+
+	require.NoError(t, u.Run("init", "shop", acceptFree, "--output-dir=gateways/shop"))
+	assert.Contains(t, u.Out.String(), filepath.FromSlash("gateways/shop/create-secrets.sh"))
+}
+
+func TestAWrongInitSaysWhatToDoAndWritesNothing(t *testing.T) {
+	const readLicense = "terms/?id=L-PYHE-KX6R8F, and if you accept the licence, pass " +
+		"--accept-license L-PYHE-KX6R8F"
+	for line, remedy := range map[string]string{
+		"":                                      "init --help",
+		"a b " + acceptFree:                     "init --help",
+		"shop --replicas=2 " + acceptFree:       "init --help",
+		"Shop " + acceptFree:                    "NAME must begin with a letter",
+		"../shop " + acceptFree:                 "NAME must begin with a letter",
+		"shop- " + acceptFree:                   "end with a letter or digit",
+		strings.Repeat("a", 53):                 "NAME may have at most 52 characters",
+		"default " + acceptFree:                 "choose another name",
+		"shop --namespace=a;b " + acceptFree:    "--namespace may have only",
+		"shop --use=prod " + acceptPaid:         "--use must be one of production, ",
+		"shop --version=9.9 " + acceptFree:      "kubectl datapower versions --use developers-limited",
+		"shop":                                  readLicense,
+		"shop --accept-license=true":            readLicense,
+		"shop " + acceptPaid:                    readLicense,
+		"shop --use=production " + acceptFree:   "pass --accept-license L-EYGU-PVGRBC",
+		"shop --version=11.0-sc2 " + acceptFree: "version 11.0-sc2 needs the licence",
+	} {
+		err := offline(t, nil).Run(strings.Fields("init " + line)...)
+		require.ErrorIs(t, err, cli.ErrUsage, line)
+		assert.ErrorContains(t, err, remedy, line)
+		written, err := os.ReadDir(".")
+		require.NoError(t, err)
+		assert.Empty(t, written, line)
+	}
+}
+
+// fakeKubectl keeps each Secret as a file of the folder secrets, and prints the arguments that create one.
+const fakeKubectl = `#!/bin/sh
+[ -z "${UNREACHABLE:-}" ] || exit 1
+case $1 in
+  get) [ ! -e "secrets/$3" ] || echo "secret/$3" ;;
+  create) mkdir -p secrets; cat >"secrets/$4"; echo "$*" ;;
+esac
+`
+
+// createSecrets runs the script of the project shop with variables, and returns its output.
+func createSecrets(t *testing.T, variables ...string) (string, error) {
+	t.Helper()
+	bin := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(bin, "kubectl"), []byte(fakeKubectl), 0o700))
+	cmd := exec.CommandContext(t.Context(), "shop/create-secrets.sh", "--context=test")
+	cmd.Env = append([]string{"PATH=" + bin + ":" + os.Getenv("PATH")}, variables...)
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+func TestTheScriptCreatesARandomPasswordOnce(t *testing.T) {
+	require.NoError(t, offline(t, nil).Run("init", "shop", acceptFree, "--namespace=prod"))
+	_, err := createSecrets(t, "UNREACHABLE=1")
+	require.Error(t, err)
+
+	out, err := createSecrets(t)
+	require.NoError(t, err, out)
+	assert.Equal(t, "create secret generic shop-user-admin --from-file=password=/dev/stdin "+
+		"--namespace prod --context=test\n", out)
+	first := FilesOf(t, "secrets")
+	assert.Regexp(t, `^[A-Za-z0-9]{20}$`, first["shop-user-admin"])
+
+	out, err = createSecrets(t, "ADMIN_PASSWORD=another")
+	require.NoError(t, err, out)
+	assert.Equal(t, first, FilesOf(t, "secrets"), "A new password would restart the gateways.")
+
+	require.NoError(t, os.RemoveAll("secrets"))
+	out, err = createSecrets(t)
+	require.NoError(t, err, out)
+	assert.NotEqual(t, first, FilesOf(t, "secrets"))
+}
+
+func TestTheScriptOfAPaidEditionAlsoCreatesThePullSecret(t *testing.T) {
+	require.NoError(t, offline(t, nil).Run("init", "shop", acceptPaid, "--use=nonproduction"))
+	out, err := createSecrets(t, `ADMIN_PASSWORD=hush %s \n`)
+	require.NoError(t, err, out)
+	assert.Contains(t, out, "set ENTITLEMENT_KEY")
+	assert.NotContains(t, out, "hush")
+	assert.Equal(t, Files{"shop-user-admin": `hush %s \n`}, FilesOf(t, "secrets"))
+
+	out, err = createSecrets(t, "ENTITLEMENT_KEY=hush-key")
+	require.NoError(t, err, out)
+	assert.NotContains(t, out, "hush")
+	assert.JSONEq(t, `{"auths": {"cp.icr.io": {"username": "cp", "password": "hush-key"}}}`,
+		FilesOf(t, "secrets")["ibm-entitlement-key"])
+}
