@@ -8,7 +8,9 @@
 package journeys_test
 
 import (
+	"net"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -30,6 +32,7 @@ var shared = env.Share(func(t testing.TB) *env.Env {
 	e := env.New(t, cluster.Options{Nodes: 3, AuditLog: true}, env.File(t, "config/crd/bases"),
 		env.File(t, "config/crd/oda/bases"), env.IstioCRDs(t), env.ServiceMonitorCRD(t))
 	fleet = fleettest.Start(t, e.Config, gateway.FleetOptions{})
+	servePortForwarding(e)
 	const setting = "APIOPERATORISTIO_INTERNALSEGMENTS=securityFunction"
 	e.In(t, "datapower-system").Kubectl("create", "cm", "datapower-operator-settings", "--from-literal="+setting)
 	for program, args := range map[string][]string{"helm-operator": nil, "sidecar": {
@@ -49,6 +52,15 @@ var shared = env.Share(func(t testing.TB) *env.Env {
 	})
 	return e
 })
+
+// servePortForwarding lets kubectl port-forward reach the simulated gateways, as in the cluster of make demo.
+func servePortForwarding(e *env.Env) {
+	socket := e.Cluster.EgressSocket()
+	require.NoError(e, os.MkdirAll(filepath.Dir(socket), 0o700))
+	egress, err := net.Listen("unix", socket)
+	require.NoError(e, err)
+	fleet.ServeKubelet(egress)
+}
 
 func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 

@@ -48,12 +48,12 @@ func Inputs(e *env.Env, document string) string {
 	return manifests + "\n"
 }
 
-// Basics returns what later guides take from the first: its password and the ConfigMap management.
+// Basics returns what the guides assume: the Secret admin-credentials and the ConfigMap management.
 func Basics(e *env.Env) string {
 	e.Helper()
-	const first = "docs/guides/first-gateway.md"
-	management, _, _ := strings.Cut(env.Shown(e, first, "gateway.yaml"), "---\n")
-	return Inputs(e, first) + management + "---\n"
+	manifests, err := os.ReadFile(env.File(e, "test/internal/guide/testdata/basics.yaml"))
+	require.NoError(e, err)
+	return string(manifests) + "---\n"
 }
 
 // YAMLBlock matches a block of YAML in a document. Its group is the text of the block.
