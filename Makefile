@@ -217,6 +217,9 @@ $(BIN)/shellcheck: hack/download.sh
 $(BIN)/argocd: hack/download.sh
 	@hack/download.sh argocd $@
 
+$(BIN)/kustomize: hack/download.sh
+	@hack/download.sh kustomize $@
+
 $(BIN)/helm4/helm: hack/download.sh
 	@hack/download.sh helm-4 $@
 

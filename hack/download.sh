@@ -16,6 +16,7 @@ case $name in
   golangci-lint) packages=golangci-lint=2.12.2 ;;
   shellcheck) packages=shellcheck=0.11.0 options= ;;
   argocd) packages=argocd-cli=3.4.3 ;;
+  kustomize) packages=kustomize=5.8.1 ;;
   traefik) packages=traefik=3.7.1 ;;
   *)
     echo "hack/download.sh pins no version of $name" >&2

@@ -83,7 +83,7 @@ test-istio: test-programs $(BIN)/istio/follow ## Compare Routed of ExposedAPIs w
 ONLY_LOOPBACK = unshare --map-root-user --net sh -c 'ip link set lo up && exec \"\$$@\"' -
 
 .PHONY: test-argocd
-test-argocd: slow-programs $(BIN)/argocd ## Good and bad commits under Argo CD's real controllers; needs Linux, and micromamba, mamba or conda
+test-argocd: slow-programs $(BIN)/argocd $(BIN)/kustomize ## Good and bad commits under Argo CD's real controllers; needs Linux, and micromamba, mamba or conda
 	$(TEST_ENV) PATH="$(BIN):$$PATH:/usr/sbin" $(GO) test -tags=manual -count=1 -v -parallel=4 -exec "$(ONLY_LOOPBACK)" \
 		./test/integration/argocd $(TEST_FLAGS)
 

@@ -32,6 +32,14 @@ type files map[string]string
 // newApplication commits the first files, and creates the Application.
 func newApplication(t *testing.T, e *env.Env, namespace string, first files) *application {
 	t.Helper()
+	a := newRepository(t, e, namespace)
+	a.deploy(first)
+	return a
+}
+
+// newRepository returns an application with an empty folder, and without the Application.
+func newRepository(t *testing.T, e *env.Env, namespace string) *application {
+	t.Helper()
 	a := &application{Env: e.In(t, namespace), repository: t.TempDir(), name: "applications.argoproj.io/" + namespace}
 	a.argo = a.At(home)
 	t.Cleanup(func() {
@@ -39,12 +47,17 @@ func newApplication(t *testing.T, e *env.Env, namespace string, first files) *ap
 			t.Log(a.argo.Kubectl("get", a.name, "--output=yaml"))
 		}
 	})
+	return a
+}
+
+// deploy commits the folder with further files, and creates the Application.
+func (a *application) deploy(first files) {
+	a.Helper()
 	a.git("init", "--initial-branch=main")
 	a.write(first)
 	a.argo.Apply(strings.NewReplacer(
-		"https://git.example.com/gateways.git", "file://"+a.repository, "path: shop", "path: .", "shop", namespace,
-	).Replace(env.Shown(t, "docs/guides/gitops.md", "application.yaml")))
-	return a
+		"https://git.example.com/gateways.git", "file://"+a.repository, "path: shop", "path: .", "shop", a.Namespace,
+	).Replace(env.Shown(a, "docs/guides/gitops.md", "application.yaml")))
 }
 
 func (a *application) git(args ...string) string {

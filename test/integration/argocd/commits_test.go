@@ -19,6 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 func TestWithArgoCD(t *testing.T) {
@@ -37,6 +38,7 @@ func TestWithArgoCD(t *testing.T) {
 
 	for name, scenario := range map[string]func(*testing.T, *env.Env){
 		"a rejected commit and its revert": rejectedCommit,
+		"the project of init":              projectOfInit,
 		"a misspelled API":                 misspelledAPI,
 		"a monitor that leaves Git":        removedMonitor,
 		"hibernation in an older version":  hibernation,
@@ -88,6 +90,25 @@ func rejectedCommit(t *testing.T, e *env.Env) {
 	a.succeeds()
 	a.Ready("gw")
 	a.Says("dp/gw", "Warning", "False")
+}
+
+// projectOfInit commits the folder before its Secrets exist, and later commits a wrong script.
+func projectOfInit(t *testing.T, e *env.Env) {
+	a := newRepository(t, e, "init")
+	project := guide.NewProject(a.Env, a.repository)
+	a.deploy(nil)
+	a.Event("shop", "ReferenceNotFound", "shop-user-admin")
+	project.CreateSecrets()
+	a.succeeds()
+	a.Ready("shop")
+	pod := a.Field("pod/shop-0", ".metadata.uid")
+
+	project.SetResponse(`{"error": "oops"}`)
+	a.commit(nil)
+	a.reports("DataPowerService", "Degraded")
+	a.revert()
+	a.succeeds()
+	assert.Equal(t, pod, a.Field("pod/shop-0", ".metadata.uid"))
 }
 
 func misspelledAPI(t *testing.T, e *env.Env) {
