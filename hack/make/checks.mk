@@ -66,6 +66,14 @@ test-demo: $(BIN)/cluster ## Run the demo, fail if its output is too long, and s
 	@trap '$(MAKE) cluster-down' EXIT; $(MAKE) demo CLUSTER=local 2>&1 | awk -v max=$(DEMO_MAX_LINES) \
 		'{print; fflush()} END {if (NR > max) {print "The demo printed " NR " lines, but the limit is " max "."; exit 1}}'
 
+.PHONY: recording
+recording: build-demo $(BIN)/cluster ## Record docs/images/rejected-script.svg from a run on the local cluster; needs Linux
+	@$(NEED_NO_CLUSTER)
+	@trap '$(MAKE) cluster-down' EXIT; \
+		hack/quietly.sh "Starting Kubernetes" $(MAKE) cluster-up; \
+		hack/quietly.sh "Starting the operator" hack/demo/install.sh; \
+		$(TEST_ENV) KUBECONFIG=$(STATE)/kubeconfig $(GO) run ./hack/internal/recording docs/images/rejected-script.svg
+
 .PHONY: test-versions
 test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1.34 and 1.37 (compiled), the charts with Helm 4; needs micromamba, mamba or conda
 	@$(NEED_NO_CLUSTER)
