@@ -16,7 +16,11 @@ check_settings() {
   local tagged=${GATEWAY_IMAGE%@*}
   export GATEWAY_VERSION=${GATEWAY_VERSION:-${tagged##*:}}
   [[ $GATEWAY_VERSION =~ ^[0-9]+(\.[0-9]+){3}[a-z0-9.]*$ ]] || refuse "The tag of $GATEWAY_IMAGE is no firmware version: set GATEWAY_VERSION"
-  command -v openssl >/dev/null || refuse "Install openssl."
+}
+
+# check_openssl refuses the steps that follow the guides, if this machine cannot create their certificates.
+check_openssl() {
+  [ "${STEPS:-}" = short ] || command -v openssl >/dev/null || refuse "Install openssl, or set STEPS=short."
 }
 
 # needs_kind succeeds unless the user has a cluster that runs pods. The cluster of make demo runs none.
@@ -80,6 +84,8 @@ build_steps() {
     rm -r "$CONFORMANCE_REPORT"
     refuse "$(sed -n 's/^ *conformance_test.go:[0-9]*: //p' "$work/steps.log")"
   fi
+  stage "Building the kubectl plugin" go build -ldflags '-s -w' -o "$work/" ./cmd/kubectl-datapower
+  export DATAPOWER_BIN=$work
 }
 
 # run_steps passes a signal on to the test, which then completes its report.
@@ -122,10 +128,12 @@ trap : PIPE # Ctrl-C also ends a program that reads the output, such as tee.
 trap 'exit 130' INT TERM HUP
 if needs_kind; then
   export STEPS=${STEPS:-short}
+  check_openssl
   check_docker
   build_steps
   install_on_kind
 else
+  check_openssl
   use_existing_cluster
   build_steps
 fi

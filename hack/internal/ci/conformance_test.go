@@ -53,6 +53,18 @@ func TestConformanceRefusesAnUnfitMachineBeforeItCreatesACluster(t *testing.T) {
 	}
 }
 
+func TestOnlyTheLongerStepsNeedOpenSSL(t *testing.T) {
+	// This file makes each script believe that no program named openssl exists.
+	withoutOpenSSL := filepath.Join(t.TempDir(), "hide.sh")
+	const hide = `command() { [ "$*" != "-v openssl" ] && builtin command "$@"; }`
+	require.NoError(t, os.WriteFile(withoutOpenSSL, []byte(hide), 0o600))
+
+	_, output := conformance(t, "BASH_ENV="+withoutOpenSSL, "STEPS=domains")
+	assert.Contains(t, output, "Install openssl, or set STEPS=short.")
+	_, output = conformance(t, "BASH_ENV="+withoutOpenSSL)
+	assert.Contains(t, output, "Loading the operator's image")
+}
+
 func TestAFailedSetUpLeavesAReportAndNoCluster(t *testing.T) {
 	clone, output := conformance(t)
 	calls, err := os.ReadFile(filepath.Join(clone, "calls"))

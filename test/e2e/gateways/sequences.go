@@ -23,12 +23,12 @@ const (
 	summary     = `.status.conditions[?(@.type=="Ready")].message`
 )
 
-// nameMissingFile makes a change that the rollout gate rejects.
-func (r *Run) nameMissingFile() {
-	r.Patch(shopFiles, `{"data": {"zz.cfg": "crypto\n certificate partner cert:///missing.pem\nexit\n"}}`)
-}
+// missingFile has commands that the rollout gate rejects.
+const missingFile = "crypto\n certificate partner cert:///missing.pem\nexit\n"
 
-func (r *Run) forgetMissingFile() { r.Patch(shopFiles, `{"data": {"zz.cfg": null}}`) }
+func (r *Run) nameMissingFile() {
+	r.Patch(shopFiles, fmt.Sprintf(`{"data": {"zz.cfg": %q}}`, missingFile))
+}
 
 // serves waits until a pod is ready with a revision.
 func (r *Run) serves(pod, revision string) {

@@ -4,7 +4,6 @@ package gateways
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -17,30 +16,43 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
-const shortSpec = `
-replicas: 1
-updateStrategy: {mode: automatic, maxSurge: 1}
-rolloutGate: {requests: [{name: greeting, port: 8080, expect: {bodyContains: shop}}]}
-domains:
-- {name: default, dpApp: {config: [management, statistics]}}
-- name: shop
-  dpApp: {config: [shop-config, without-ciphers, statistics], local: [shop-local]}
-  certs: [{certType: usrcerts, secret: shop-tls}]`
+// tlsObjects are those of the domains guide, and the profile of the question about ciphers.
+const tlsObjects = `crypto
+  key "shop" "cert:///shop.key"
+  certificate "shop" "cert:///shop.crt"
+  idcred "shop" "shop" "shop"
+  ssl-server "shop"
+    ciphers AES_256_GCM_SHA384
+    ciphers ECDHE_RSA_WITH_AES_256_GCM_SHA384
+    idcred "shop"
+  exit
+  ssl-server "without-ciphers"
+    idcred "shop"
+  exit
+exit
+source-https "https"
+  port 8443
+  allowed-features "HTTP-1.1+GET+QueryString"
+  ssl-config-type server
+  ssl-server "shop"
+exit
+`
 
-const statistics = `{apiVersion: v1, kind: ConfigMap, metadata: {name: statistics}, data: {a.cfg: "statistics\n"}}`
+// The project's gate waits for 30 seconds. The wrong change is rejected sooner, to save time.
+const projectTimeout, shortTimeout = "timeoutSeconds: 30", "timeoutSeconds: 15"
 
 const containersReady = `.status.conditions[?(@.type=="ContainersReady")].status`
 
-// short is the short run. It takes four boots: the first gateway, an extra pod with a wrong change, an extra pod with a
-// good change, and the first gateway with the good change.
+// short is the short run, with the project of kubectl datapower init. It takes four boots: the first gateway, an extra
+// pod with a wrong change, an extra pod with a good change, and the first gateway with the good change.
 func short(r *Run) {
 	const pod = recording.Healthy
-	r.createShopInputs()
-	r.setShopResponse(shopResponse)
-	r.Create(withoutCiphers + statistics)
-	r.createShopService(shortSpec, exposed, r.drain())
+	project := r.newProject()
+	r.addTLS(project)
+	r.Create(project.Manifests(), r.drain())
 	// The checks do not wait for the gate, because a report needs the REST responses most when the gate fails.
 	r.Becomes("pod/"+pod, containersReady, "True")
 	r.Note("image: %s", r.Field("pod/"+pod, ".status.containerStatuses[0].imageID"))
@@ -58,18 +70,36 @@ func short(r *Run) {
 	r.settles(rolloutstate.Stable)
 	r.conclude(true, "the gate admits the gateway")
 	r.startLoad()
-	r.Check("the gate rejects a change that names a missing file", r.missingFileIsRejected)
+	r.Check("the gate rejects a change that names a missing file", func() { r.missingFileIsRejected(project) })
 	r.Check("a good change passes the gate", func() {
 		first := r.Field("pod/"+pod, ".metadata.uid")
-		r.setGateTimeout(120)
-		r.setShopResponse(`{"hello": "shop", "version": 2}`)
-		r.forgetMissingFile()
+		project.Edit(guide.ServiceFile, shortTimeout, projectTimeout)
+		project.Edit(guide.DomainFile, missingFile, "")
+		project.SetResponse(`{"hello": "shop", "version": 2}`)
+		r.Create(project.Manifests(), r.drain())
 		r.Eventually("the gate tries the change", func() bool { return r.state() != rolloutstate.Rejected })
 		r.settles(rolloutstate.Stable)
 		assert.NotEqual(r, first, r.Field("pod/"+pod, ".metadata.uid"), "The gateway must be replaced.")
 	})
 	r.Check("no request has failed or got a wrong response", r.noRequestFailed)
 	r.Check("the gateway accepts QuiesceDP", func() { r.call(recording.Quiesce) })
+}
+
+// newProject runs kubectl datapower init, and creates the project's Secrets.
+func (r *Run) newProject() guide.Project {
+	project := guide.NewProject(r.Env, r.TempDir())
+	project.CreateSecrets("ADMIN_PASSWORD=" + password)
+	return project
+}
+
+// addTLS gives the project a certificate and an HTTPS handler, which the REST calls and the open questions need.
+func (r *Run) addTLS(project guide.Project) {
+	leaf := newRoot(r, "root").issueLeaf(r, shopHost)
+	r.Create(secret("shop-tls", map[string]string{"shop.crt": leaf.chain, "shop.key": leaf.keyPEM()}))
+	const domain, gatewayService, handler = "- name: \"shop\"\n", "mpgw \"hello\"\n", "  front-protocol \"http\"\n"
+	project.Edit(guide.ServiceFile, domain, domain+"      certs: [{certType: usrcerts, secret: shop-tls}]\n")
+	project.Edit(guide.DomainFile, gatewayService, tlsObjects+gatewayService)
+	project.Edit(guide.DomainFile, handler, handler+"  front-protocol \"https\"\n")
 }
 
 // refusesOnlyMkdir allows the operator's own mkdir, because the report has that question among its answers.
@@ -101,10 +131,6 @@ func (r *Run) call(calls ...recording.Call) {
 	}
 }
 
-func (r *Run) setGateTimeout(seconds int) {
-	r.Patch("dp/shop", fmt.Sprintf(`{"spec": {"rolloutGate": {"timeoutSeconds": %d}}}`, seconds))
-}
-
 func (r *Run) state() rolloutstate.State {
 	return rolloutstate.State(r.Field("dp/shop", ".status.rolloutState"))
 }
@@ -119,10 +145,11 @@ func (r *Run) settles(want rolloutstate.State) {
 	require.Equal(r, want, r.state(), r.Field("dp/shop", summary))
 }
 
-func (r *Run) missingFileIsRejected() {
+func (r *Run) missingFileIsRejected(project guide.Project) {
 	// The gate waits this long for the object to come up. Meanwhile, the test records the objects of the canary.
-	r.setGateTimeout(15)
-	r.nameMissingFile()
+	project.Edit(guide.ServiceFile, projectTimeout, shortTimeout)
+	project.Append(guide.DomainFile, missingFile)
+	r.Create(project.Manifests(), r.drain())
 	r.Eventually("the extra pod has started", func() bool {
 		canary := r.Get("pod/" + recording.Canary)
 		hasStarted := canary != nil && env.Field(canary, containersReady) == "True"

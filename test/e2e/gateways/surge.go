@@ -9,26 +9,23 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-const surgingGate = `
-updateStrategy: {mode: automatic, maxSurge: 1}
-rolloutGate:
-  timeoutSeconds: 5
-  requests: [{name: greeting, port: 8080, expect: {bodyContains: shop}}]`
-
-// surge changes a service with one gateway under load.
+// surge changes the project of kubectl datapower init under load. The project has one gateway and an extra pod.
 func surge(r *Run) {
 	const uid = ".metadata.uid"
-	r.createShopInputs()
-	r.setShopResponse(shopResponse) // The correction below then restores exactly these files.
-	r.createShopService("replicas: 1", exposed, surgingGate)
+	project := r.newProject()
+	respond := func(body string) {
+		project.SetResponse(body)
+		r.Create(project.Manifests())
+	}
+	r.Create(project.Manifests())
 	r.Ready("shop")
 	r.startLoad()
 	first := r.Field("pod/shop-0", uid)
-	r.checkUnderLoad("a wrong response", func() {
-		r.setShopResponse(`{"hello": "nobody"}`)
+	r.checkUnderLoad("a wrong script", func() {
+		respond(`{"error": "oops"}`)
 		r.stopped(rolloutstate.Rejected, datapower.ReasonRequestFailed, "greeting")
 		r.Gone("pod/shop-1")
-		r.setShopResponse(shopResponse)
+		respond(shopResponse) // This restores the script that init wrote.
 		assert.Equal(r, first, r.Field("pod/shop-0", uid))
 	})
 	r.checkUnderLoad("an image that does not exist", func() {
@@ -44,8 +41,7 @@ func surge(r *Run) {
 		assert.Equal(r, first, r.Field("pod/shop-0", uid))
 	})
 	r.checkUnderLoad("a good change", func() {
-		r.Patch("dp/shop", `{"spec": {"rolloutGate": {"timeoutSeconds": 120}}}`)
-		r.setShopResponse(`{"hello": "shop", "version": 2}`)
+		respond(`{"hello": "shop", "version": 2}`)
 		r.Changes("pod/shop-0", uid, first)
 		r.Gone("pod/shop-1")
 	})
