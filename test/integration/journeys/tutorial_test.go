@@ -34,7 +34,8 @@ func TestTheTutorialWorksAsPrinted(t *testing.T) {
 	r := newReader(shared.In(t, "tutorial"))
 	liveView := filepath.Join(t.TempDir(), "live-view")
 	var printed, screens, gateway string
-	for _, block := range tutorialBlock.FindAllStringSubmatch(read(t, env.File(t, "docs/guides/first-gateway.md")), -1) {
+	tutorial := read(t, env.File(t, "docs/guides/first-gateway.md"))
+	for _, block := range tutorialBlock.FindAllStringSubmatch(tutorial, -1) {
 		switch language, text := block[1], block[2]; {
 		case language == "sh" && strings.Contains(text, "--watch"):
 			r.start(text, liveView)
