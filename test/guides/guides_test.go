@@ -21,8 +21,9 @@ var (
 	link     = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 )
 
-func TestEveryFileThatAGuideAppliesIsInIt(t *testing.T) {
-	for name, text := range guide.Texts(t) {
+func TestEveryFileThatAGuideAppliesIsShown(t *testing.T) {
+	texts := guide.Texts(t)
+	for name, text := range texts {
 		shown := map[string]bool{}
 		for _, block := range guide.YAMLBlock.FindAllStringSubmatch(text, -1) {
 			if !strings.Contains(block[1], "apiVersion:") {
@@ -35,12 +36,22 @@ func TestEveryFileThatAGuideAppliesIsInIt(t *testing.T) {
 		}
 		used := map[string]bool{}
 		for _, command := range applied.FindAllStringSubmatch(text, -1) {
-			if command[1] != "-" {
-				used[command[1]] = true
+			if file := command[1]; file != "-" && (shown[file] || !isInLinkedGuide(texts, text, file)) {
+				used[file] = true
 			}
 		}
 		assert.Equal(t, shown, used, "%s: files that are shown and files that are applied", name)
 	}
+}
+
+// isInLinkedGuide reports whether the text links to a guide that shows the file.
+func isInLinkedGuide(texts map[string]string, text, file string) bool {
+	for _, found := range link.FindAllStringSubmatch(text, -1) {
+		if strings.Contains(texts[found[1]], "```yaml\n# "+file+"\n") {
+			return true
+		}
+	}
+	return false
 }
 
 // documents returns the paths of all pages of the repository.

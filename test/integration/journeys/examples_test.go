@@ -21,7 +21,7 @@ import (
 func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 	e, root := shared.With(t), env.File(t)
 	e.InstallGatewayAPI("httproutes", "tlsroutes", "backendtlspolicies")
-	basics := guide.Basics(e)
+	basics := guide.Basics(e) + env.Shown(t, "docs/concepts.md", "management.yaml") + "---\n"
 	try := func(name string, example func(*env.Env) string) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
