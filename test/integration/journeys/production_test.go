@@ -10,6 +10,10 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -26,7 +30,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 const podUID = ".metadata.uid"
@@ -36,6 +39,8 @@ type production struct {
 	*env.Env
 	fleet    *gateway.Fleet
 	commands []env.Command
+	// folder is the project that init has written.
+	folder string
 }
 
 // TestTheProductionServiceSurvivesEachFailure has one step for each row of the table in docs/production.md.
@@ -73,8 +78,7 @@ func startProduction(t *testing.T) *production {
 		},
 	}}
 	p.startOperator()
-	p.Apply(guide.Inputs(e, "docs/guides/domains-and-certificates.md"))
-	p.Apply(env.Shown(t, "docs/production.md", "production.yaml"), "--warnings-as-errors")
+	p.followPage()
 	p.Ready("shop")
 	p.Says("dp/shop", "Warning", "False")
 	zones := map[string]bool{}
@@ -82,8 +86,37 @@ func startProduction(t *testing.T) *production {
 		zones[p.Field(p.nodeOf(pod), `.metadata.labels.topology\.kubernetes\.io/zone`)] = true
 	}
 	assert.Len(t, zones, 3)
-	p.Patch("dp/shop", `{"spec":{"rolloutGate":{"timeoutSeconds":5}}}`) // The default would only lengthen the test.
+	assert.Equal(t, p.Field("service/shop", ".spec.ports[*].targetPort"),
+		p.Field("dp/shop", ".spec.rolloutGate.requests[*].port"), "the gate checks the port that clients use")
+	p.edit("datapowerservice.yaml", "timeoutSeconds: 120", "timeoutSeconds: 5") // 120 would only lengthen the test.
 	return p
+}
+
+var firstCommands = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
+
+// followPage runs the first commands of the page, which write the project and apply it.
+func (p *production) followPage() {
+	p.Helper()
+	commands := firstCommands.FindStringSubmatch(read(p, env.File(p, "docs/production.md")))
+	require.NotNil(p, commands)
+	cmd := exec.Command("sh", "-ec", commands[1])
+	cmd.Dir = p.TempDir()
+	p.folder = filepath.Join(cmd.Dir, "shop")
+	p.Kubectl("config", "set-context", "--current", "--namespace="+p.Namespace)
+	path := []string{env.NeedPrograms(p), filepath.Dir(p.KubectlPath()), os.Getenv("PATH")}
+	cmd.Env = []string{"PATH=" + strings.Join(path, ":"), "ENTITLEMENT_KEY=simulated"}
+	_, err := p.Exec(cmd, "")
+	require.NoError(p, err)
+}
+
+// edit replaces a text in a file of the project, and applies the project.
+func (p *production) edit(file, old, replacement string) {
+	p.Helper()
+	path := filepath.Join(p.folder, file)
+	text := read(p, path)
+	require.Contains(p, text, old)
+	require.NoError(p, os.WriteFile(path, []byte(strings.Replace(text, old, replacement, 1)), 0o600))
+	p.Kubectl("apply", "--warnings-as-errors", "--kustomize", p.folder)
 }
 
 func (p *production) startOperator() {
@@ -100,8 +133,8 @@ func (p *production) nodeOf(pod string) string {
 	return "node/" + p.Field("pod/"+pod, ".spec.nodeName")
 }
 
-func (p *production) gatewayUIDs() string {
-	return p.Kubectl("get", "pods", "shop-0", "shop-1", "shop-2", "--output=jsonpath={..metadata.uid}")
+func (p *production) uidsOf(pods ...string) string {
+	return p.Kubectl(append([]string{"get", "pods", "--output=jsonpath={..metadata.uid}"}, pods...)...)
 }
 
 // serve waits until exactly these pods are the endpoints of the Service, and checks the response of each pod.
@@ -109,7 +142,7 @@ func (p *production) serve(pods ...string) {
 	p.Helper()
 	p.Eventually(fmt.Sprint("the endpoints are ", pods), func() bool {
 		return slices.EqualFunc(p.ReadyEndpoints("shop"), pods, func(endpoint, pod string) bool {
-			return endpoint == pod+":8443"
+			return endpoint == pod+":8080"
 		})
 	})
 	p.respond(pods...)
@@ -137,24 +170,21 @@ func (p *production) respond(pods ...string) {
 	}
 }
 
-// rejectsAndRecovers checks that a wrong change and its correction touch no gateway.
+// rejectsAndRecovers checks that a wrong change and its correction replace only the canary.
 func (p *production) rejectsAndRecovers(change, correct func()) {
 	p.Helper()
-	before := p.gatewayUIDs()
+	before := p.uidsOf("shop-0", "shop-1")
 	change()
 	p.Becomes("dp/shop", ".status.rolloutState", "Rejected")
 	p.serve("shop-0", "shop-1", "shop-2")
 	correct()
 	p.Becomes("dp/shop", ".status.rolloutState", "Stable")
-	assert.Equal(p, before, p.gatewayUIDs())
+	assert.Equal(p, before, p.uidsOf("shop-0", "shop-1"))
 }
 
 func (p *production) wrongScript() {
-	const files, wrong = "configmap/shop-local", `{"hello.js":"session.output.write('oops')"}`
-	archive := p.Field(files, ".binaryData")
-	p.rejectsAndRecovers(
-		func() { p.Patch(files, `{"binaryData":null,"data":`+wrong+`}`) },
-		func() { p.Patch(files, `{"data":null,"binaryData":`+archive+`}`) })
+	const script = "domains/shop/scripts/hello.js"
+	p.rejectsAndRecovers(func() { p.edit(script, "hello", "oops") }, func() { p.edit(script, "oops", "hello") })
 }
 
 func (p *production) wrongChartValue() {
@@ -203,7 +233,7 @@ func (p *production) operatorDown() {
 }
 
 func (p *production) apiServerDown() {
-	before, processes := p.gatewayUIDs(), p.Cluster.Processes()
+	before, processes := p.uidsOf("shop-0", "shop-1", "shop-2"), p.Cluster.Processes()
 	apiServer := processes[slices.IndexFunc(processes, func(candidate *process.Process) bool {
 		return candidate.Name() == "kube-apiserver"
 	})]
@@ -217,7 +247,7 @@ func (p *production) apiServerDown() {
 	}()
 	p.DeleteRecreated("service/shop-headless")
 	p.There("service/shop-headless")
-	assert.Equal(p, before, p.gatewayUIDs())
+	assert.Equal(p, before, p.uidsOf("shop-0", "shop-1", "shop-2"))
 }
 
 // lostNode reports the pod as Kubernetes' node controller does, because a simulated node cannot fall silent.
