@@ -68,3 +68,15 @@ func filesIn(t *testing.T, language, text string) (files []string) {
 	}
 	return files
 }
+
+// A journey runs the commands of the tutorial.
+func TestTheReadmeReachesAResponseWithSixCommandsOfTheTutorial(t *testing.T) {
+	texts := guide.Texts(t)
+	_, section, _ := strings.Cut(texts["README.md"], "\n## Run a first gateway\n")
+	block := codeBlock.FindStringSubmatch(section)
+	require.NotNil(t, block)
+	assert.LessOrEqual(t, strings.Count(block[2], "\n"), 6)
+	for command := range strings.Lines(block[2]) {
+		assert.Contains(t, texts["first-gateway.md"], "\n"+command)
+	}
+}

@@ -30,6 +30,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 const podUID = ".metadata.uid"
@@ -88,7 +89,7 @@ func startProduction(t *testing.T) *production {
 	assert.Len(t, zones, 3)
 	assert.Equal(t, p.Field("service/shop", ".spec.ports[*].targetPort"),
 		p.Field("dp/shop", ".spec.rolloutGate.requests[*].port"), "the gate checks the port that clients use")
-	p.edit("datapowerservice.yaml", "timeoutSeconds: 120", "timeoutSeconds: 5") // 120 would only lengthen the test.
+	p.edit(guide.ServiceFile, "timeoutSeconds: 120", "timeoutSeconds: 5") // 120 would only lengthen the test.
 	return p
 }
 
@@ -103,8 +104,7 @@ func (p *production) followPage() {
 	cmd.Dir = p.TempDir()
 	p.folder = filepath.Join(cmd.Dir, "shop")
 	p.Kubectl("config", "set-context", "--current", "--namespace="+p.Namespace)
-	path := []string{env.NeedPrograms(p), filepath.Dir(p.KubectlPath()), os.Getenv("PATH")}
-	cmd.Env = []string{"PATH=" + strings.Join(path, ":"), "ENTITLEMENT_KEY=simulated"}
+	cmd.Env = []string{guide.PathVariable(p.Env), "ENTITLEMENT_KEY=simulated"}
 	_, err := p.Exec(cmd, "")
 	require.NoError(p, err)
 }
@@ -183,8 +183,9 @@ func (p *production) rejectsAndRecovers(change, correct func()) {
 }
 
 func (p *production) wrongScript() {
-	const script = "domains/shop/scripts/hello.js"
-	p.rejectsAndRecovers(func() { p.edit(script, "hello", "oops") }, func() { p.edit(script, "oops", "hello") })
+	p.rejectsAndRecovers(
+		func() { p.edit(guide.ScriptFile, "hello", "oops") },
+		func() { p.edit(guide.ScriptFile, "oops", "hello") })
 }
 
 func (p *production) wrongChartValue() {
