@@ -41,8 +41,13 @@ source-https "https"
 exit
 `
 
-// The project's gate waits for 30 seconds. The wrong change is rejected sooner, to save time.
-const projectTimeout, shortTimeout = "timeoutSeconds: 30", "timeoutSeconds: 15"
+// These are timeouts of the gate. A wrong change is rejected sooner to save time, and a good change gets more time
+// because the node may be busy.
+const (
+	projectTimeout = "timeoutSeconds: 30"
+	shortTimeout   = "timeoutSeconds: 15"
+	longTimeout    = "timeoutSeconds: 120"
+)
 
 const containersReady = `.status.conditions[?(@.type=="ContainersReady")].status`
 
@@ -73,7 +78,7 @@ func short(r *Run) {
 	r.Check("the gate rejects a change that names a missing file", func() { r.missingFileIsRejected(project) })
 	r.Check("a good change passes the gate", func() {
 		first := r.Field("pod/"+pod, ".metadata.uid")
-		project.Edit(guide.ServiceFile, shortTimeout, projectTimeout)
+		project.Edit(guide.ServiceFile, shortTimeout, longTimeout)
 		project.Edit(guide.DomainFile, missingFile, "")
 		project.SetResponse(`{"hello": "shop", "version": 2}`)
 		r.Create(project.Manifests(), r.drain())

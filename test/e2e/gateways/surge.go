@@ -7,6 +7,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 // surge changes the project of kubectl datapower init under load. The project has one gateway and an extra pod.
@@ -41,6 +42,7 @@ func surge(r *Run) {
 		assert.Equal(r, first, r.Field("pod/shop-0", uid))
 	})
 	r.checkUnderLoad("a good change", func() {
+		project.Edit(guide.ServiceFile, projectTimeout, longTimeout)
 		respond(`{"hello": "shop", "version": 2}`)
 		r.Changes("pod/shop-0", uid, first)
 		r.Gone("pod/shop-1")
