@@ -202,14 +202,20 @@ func (r row) causes() string {
 	return cli.Dash(cli.OneLine(strings.TrimPrefix(strings.Join(append(texts, r.Notes...), "; "), "; ")))
 }
 
-// shortened leaves out words in the middle of a long cause. The end must stay, because the API server may quote a whole
-// object before it names the mistake.
+// shortened leaves out findings, or else words, in the middle of a long cause. The end must stay, because the API
+// server may quote a whole object before it names the mistake.
 func shortened(cause string) string {
 	if len(cause) <= maxCause {
 		return cause
 	}
 	start, end := cause[:maxCause/2], cause[len(cause)-maxCause/2:]
-	start = start[:strings.LastIndexByte(start, ' ')+1]
-	_, end, _ = strings.Cut(end, " ")
+	const betweenFindings = "; "
+	separator := " "
+	if strings.Contains(start, betweenFindings) && strings.Contains(end, betweenFindings) {
+		separator = betweenFindings
+	}
+	parts := strings.SplitAfter(start, separator)
+	start = strings.TrimSuffix(start, parts[len(parts)-1])
+	_, end, _ = strings.Cut(end, separator)
 	return start + "[... -o json has the whole text ...] " + end
 }

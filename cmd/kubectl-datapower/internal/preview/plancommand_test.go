@@ -24,3 +24,12 @@ func TestALongCauseKeepsWholeWordsAndSaysWhereTheRestIs(t *testing.T) {
 		}
 	}
 }
+
+func TestALongCauseKeepsWholeFindings(t *testing.T) {
+	for padding := range 30 {
+		finding := "spec.domains[0]: the ConfigMap a" + strings.Repeat("x", padding) + " does not exist"
+		var r row
+		r.Cause = strings.Repeat(finding+"; ", 9) + finding
+		assert.Equal(t, "[... -o json has the whole text ...]", strings.Trim(strings.ReplaceAll(r.causes(), finding, ""), "; "))
+	}
+}
