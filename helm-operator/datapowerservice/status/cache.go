@@ -93,7 +93,7 @@ func Slim(object any) (any, error) {
 		default:
 			return o, nil
 		}
-		// An informer may transform an object twice. So only kinds whose transform changes no nested field are interned.
+		// An informer may transform an object twice. So the cases above change only the top level and the metadata.
 		shared.Object(o)
 		return o, nil
 	}

@@ -29,7 +29,7 @@ const (
 
 var seed = maphash.MakeSeed()
 
-// table has recent values by their hash. It also has all parts of each value, so each value adds only its own size.
+// table has recent values by their hash. The items of a map or a list are entries too, so size counts each item once.
 var table = struct {
 	sync.Mutex
 	values map[uint64]any
