@@ -20,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
@@ -184,6 +185,33 @@ func TestARefusedBackupLeavesNothing(t *testing.T) {
 	assert.ErrorContains(t, u.Run("import", "backup.zip"), "not an empty folder")
 	assert.Equal(t, Files{"mine": "x"}, FilesOf(t, "gateway"))
 	assert.ErrorContains(t, u.Run("import", "backup.zip", "--domain", "shop"), "choose from My_Shop, default")
+}
+
+// otherProgram writes its files whenever an import reports progress.
+type otherProgram struct {
+	t     *testing.T
+	files Files
+}
+
+func (p otherProgram) Write(line []byte) (int, error) {
+	p.files.Write(p.t)
+	return len(line), nil
+}
+
+func TestAFailedImportKeepsFilesThatAppearMeanwhile(t *testing.T) {
+	loaded, err := chart.Load("", chart.Site{})
+	require.NoError(t, err)
+	offline(t, Files{"backup.zip": appliance(t).Zip(t)})
+	others := Files{"new/README.md": "mine", "new/.gitignore": "mine", "new/domains/shop/shop.cfg": "mine"}
+
+	err = importer.Import(t.Context(), []string{"backup.zip"}, importer.Options{
+		Name: "gateway", Folder: "new", Catalogue: loaded.Catalogue, Progress: otherProgram{t, others},
+	})
+
+	assert.ErrorContains(t, err, "another program writes into the folder")
+	require.NoError(t, os.Remove("backup.zip"))
+	assert.Equal(t, others, FilesOf(t, "."))
+	assert.NoDirExists(t, "new/domains/default")
 }
 
 func TestLaterFirmwareGetsALaterChannel(t *testing.T) {

@@ -63,6 +63,8 @@ type importer struct {
 	listeners listener.Listeners
 	// applied are the deployment policies and variables that packages use.
 	applied []string
+	// created are the files and folders that this command has made, in that order.
+	created []string
 	report  report
 }
 
@@ -95,11 +97,11 @@ func writeFolder(o Options, fill func(*importer) error) error {
 	im := &importer{Options: o, root: root, names: export.Names{}, shared: map[string]bool{}}
 	err = fill(im)
 	if err != nil {
-		for _, name := range []string{
-			domainsFolder, serviceFile, ReportFile, secretsFile, attributesFile, ignoreFile, referencesFile,
-			kustomizationFile, readmeFile,
-		} {
-			err = errors.Join(err, root.RemoveAll(name))
+		for _, name := range slices.Backward(im.created) {
+			// A folder stays if another program has written into it. The link of an archive may not exist yet.
+			if failure := root.Remove(name); !errors.Is(failure, os.ErrExist) && !errors.Is(failure, os.ErrNotExist) {
+				err = errors.Join(err, failure)
+			}
 		}
 	}
 	if err = errors.Join(err, root.Close()); err != nil && !existed {
@@ -237,6 +239,7 @@ func (im *importer) writeDomain(folder string, result export.Result) error {
 	for i, object := range result.Local {
 		packed, data := archiveAt(folder, i), object.BinaryData[export.LocalKey]
 		generate(object.Name, filepath.Base(packed.link())+"="+filepath.ToSlash(packed.applied()), data)
+		im.created = append(im.created, packed.applied(), packed.link())
 		if err := archiveAt(filepath.Join(im.Folder, folder), i).write(data); err != nil {
 			return err
 		}
@@ -253,15 +256,31 @@ func (im *importer) addGenerator(configMap, source string) {
 
 func (im *importer) write(name string, data []byte, mode os.FileMode) error {
 	name = filepath.FromSlash(name)
-	if err := im.root.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+	if err := im.makeFolder(filepath.Dir(name)); err != nil {
 		return err
 	}
 	file, err := im.root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if errors.Is(err, os.ErrExist) {
-		return fmt.Errorf("%w: two names differ only in case; import onto a file system that tells them apart", err)
+		return fmt.Errorf("%w: another program writes into the folder, or two names differ only in case: "+
+			"name another folder with --output-dir, on a file system that tells such names apart", err)
 	} else if err != nil {
 		return err
 	}
+	im.created = append(im.created, name)
 	_, err = file.Write(data)
 	return errors.Join(err, file.Close())
+}
+
+// makeFolder makes a folder and its parents, and records those that are new.
+func (im *importer) makeFolder(name string) error {
+	folder := ""
+	for part := range strings.SplitSeq(name, string(filepath.Separator)) {
+		folder = filepath.Join(folder, part)
+		if err := im.root.Mkdir(folder, 0o755); err == nil {
+			im.created = append(im.created, folder)
+		} else if !errors.Is(err, os.ErrExist) {
+			return err
+		}
+	}
+	return nil
 }
