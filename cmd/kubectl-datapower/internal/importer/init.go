@@ -18,6 +18,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 )
 
+// reservedDomains are the valid service names that IBM forbids for a domain, because the gateway has files or
+// folders of these names. IBM's technote 1639172 lists them for firmware up to 6.0.
+var reservedDomains = []string{
+	"audit", "b2bdocs", "backtraces", "documentcache", "export", "extended-backtrace", "ffdc-cache-usage",
+	"ffdc-logcapture", "ffdc-nbleakreport-first", "ffdc-nbleakreport-last", "ffdc-packetcapture",
+	"ffdc-services-memory", "ftp-response", "image", "jrte", "log", "policyframework", "probe", "pubcert",
+	"sharedcert", "tmp", "unpack", "webgui",
+}
+
 // project is the data of the templates in templates/init.
 type project struct {
 	Options
@@ -89,6 +98,9 @@ func (p project) check() error {
 	case p.Name == backup.Default:
 		return fmt.Errorf("%w: NAME also names the new domain, and every gateway already has the domain default: "+
 			"choose another name", cli.ErrUsage)
+	case slices.Contains(reservedDomains, p.Name):
+		return fmt.Errorf("%w: NAME also names the new domain, and DataPower reserves the name %s: "+
+			"choose another name", cli.ErrUsage, p.Name)
 	case len(licenses) == 0:
 		return fmt.Errorf("%w: --version %q has no known licence for this edition: "+
 			"choose a version from kubectl datapower versions --use %s", cli.ErrUsage, p.Version, p.Use)

@@ -127,6 +127,7 @@ func TestAWrongInitSaysWhatToDoAndWritesNothing(t *testing.T) {
 		"shop- " + acceptFree:                   "end with a letter or digit",
 		strings.Repeat("a", 53):                 "NAME may have at most 52 characters",
 		"default " + acceptFree:                 "choose another name",
+		"audit " + acceptFree:                   "DataPower reserves the name audit",
 		"shop --namespace=a;b " + acceptFree:    "--namespace may have only",
 		"shop --use=prod " + acceptPaid:         "--use must be one of production, ",
 		"shop --version=9.9 " + acceptFree:      "kubectl datapower versions --use developers-limited",
