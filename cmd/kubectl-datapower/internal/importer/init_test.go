@@ -202,3 +202,13 @@ func TestTheScriptOfAPaidEditionAlsoCreatesThePullSecret(t *testing.T) {
 	assert.JSONEq(t, `{"auths": {"cp.icr.io": {"username": "cp", "password": "hush-key"}}}`,
 		FilesOf(t, "secrets")["ibm-entitlement-key"])
 }
+
+func TestTheScriptTakesAKeyAsPeopleSaveIt(t *testing.T) {
+	for _, key := range []string{"hush-key\r", " hush-key\r\n", "hush-\nkey"} {
+		require.NoError(t, offline(t, nil).Run("init", "shop", acceptPaid, "--use=nonproduction"))
+		out, err := createSecrets(t, "ENTITLEMENT_KEY="+key)
+		require.NoError(t, err, out)
+		assert.JSONEq(t, `{"auths": {"cp.icr.io": {"username": "cp", "password": "hush-key"}}}`,
+			FilesOf(t, "secrets")["ibm-entitlement-key"])
+	}
+}
