@@ -61,7 +61,7 @@ you have to check. Passwords and private keys are left out.`,
 			if err := runImport(cmd.Context(), args, options); err != nil {
 				return fmt.Errorf("import: %w", err)
 			}
-			fmt.Fprintf(o.Out, "Wrote %s. The next steps are in %s.\n", options.Folder,
+			fmt.Fprintf(o.Out, "Wrote %s. The next steps are in %s.\n", options.folderName(),
 				filepath.Join(options.Folder, ReportFile))
 			return nil
 		},

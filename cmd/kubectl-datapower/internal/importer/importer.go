@@ -80,6 +80,14 @@ func Import(ctx context.Context, inputs []string, o Options) error {
 	return writeFolder(o, func(im *importer) error { return im.run(ctx, from) })
 }
 
+// folderName names the output folder in a sentence.
+func (o Options) folderName() string {
+	if filepath.Clean(o.Folder) == "." {
+		return "the current folder"
+	}
+	return o.Folder
+}
+
 // writeFolder lets fill write into an absent or empty folder. After an error, it removes what was written.
 func writeFolder(o Options, fill func(*importer) error) error {
 	entries, err := os.ReadDir(o.Folder)

@@ -61,7 +61,7 @@ Without --accept-license, the command prints the ID of the licence and the addre
 		if err := runInit(p); err != nil {
 			return err
 		}
-		fmt.Fprintf(o.Out, "Wrote %s. Create its Secrets with %s. The next steps are in %s.\n", p.Folder,
+		fmt.Fprintf(o.Out, "Wrote %s. Create its Secrets with %s. The next steps are in %s.\n", p.folderName(),
 			filepath.Join(p.Folder, secretsFile), filepath.Join(p.Folder, readmeFile))
 		return nil
 	}
