@@ -120,6 +120,8 @@ func aWrongChartValueStopsAtTheFirstServices(t *testing.T) {
 	s.Becomes("pod/gw0-0", ".metadata.annotations.site", "new")
 	s.Patch("secret/gw1-admin", `{"stringData":{"password":"a-renewed-password"}}`)
 	s.Becomes("pod/gw1-0", ".metadata.annotations.site", "new")
+	s.Becomes("dp/gw0", ".status.siteChange", "")
+	s.Becomes("dp/gw1", ".status.siteChange", "")
 	assert.Len(t, s.with("siteChange", "Waiting"), services-2)
 
 	s.write("{annotations: {site: new}, siteChanges: {maxConcurrent: 25%}}")
