@@ -30,6 +30,7 @@ func TestALongCauseKeepsWholeFindings(t *testing.T) {
 		finding := "spec.domains[0]: the ConfigMap a" + strings.Repeat("x", padding) + " does not exist"
 		var r row
 		r.Cause = strings.Repeat(finding+"; ", 9) + finding
-		assert.Equal(t, "[... -o json has the whole text ...]", strings.Trim(strings.ReplaceAll(r.causes(), finding, ""), "; "))
+		rest := strings.ReplaceAll(r.causes(), finding, "")
+		assert.Equal(t, "[... -o json has the whole text ...]", strings.Trim(rest, "; "))
 	}
 }
