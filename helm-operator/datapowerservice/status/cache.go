@@ -53,7 +53,7 @@ func slimBudget(budget *unstructured.Unstructured) {
 }
 
 // Slim removes unused fields from StatefulSets, pods, PVCs, monitors, budgets, routes and rollouts, so that the cache
-// stays small. It also interns values, so nobody may change a cached object.
+// stays small. It also interns values, so a cached object must not be modified.
 func Slim(object any) (any, error) {
 	switch o := object.(type) {
 	case *appsv1.StatefulSet:

@@ -3,8 +3,8 @@
 // Package shared interns the values that stay in memory for each service, so that equal values are stored once. Most
 // labels, field names, defaults and conditions are the same in all services.
 //
-// A result may be part of many objects, so nobody may change a result. No function changes a map or a list of its
-// argument, so an object may be interned twice.
+// A result may be part of many objects, so callers must not modify a result. No function modifies a map or a list of
+// its argument, so an object may be interned twice.
 package shared
 
 import (
@@ -54,8 +54,8 @@ func JSON[T any](value T) T {
 	return interned
 }
 
-// Metadata interns the labels and the annotations of an object, and the texts that other objects have too. Nobody may
-// change those two maps afterwards.
+// Metadata interns the labels and the annotations of an object, and the texts that other objects have too. Callers
+// must not modify those two maps afterwards.
 func Metadata(m *metav1.ObjectMeta) {
 	m.Namespace, m.Labels, m.Annotations = JSON(m.Namespace), JSON(m.Labels), JSON(m.Annotations)
 	m.OwnerReferences = slices.Clone(m.OwnerReferences)

@@ -270,7 +270,7 @@ func (im *importer) write(name string, data []byte, mode os.FileMode) error {
 	file, err := im.root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if errors.Is(err, os.ErrExist) {
 		return fmt.Errorf("%w: another program writes into the folder, or two names differ only in case: "+
-			"name another folder with --output-dir, on a file system that tells such names apart", err)
+			"name another folder with --output-dir, on a case-sensitive file system", err)
 	} else if err != nil {
 		return err
 	}
