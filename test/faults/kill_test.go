@@ -21,15 +21,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-// services is how many DataPowerServices are installed, upgraded and deleted at once.
-const services = 50
-
 func TestAProgramThatEndsAtAnyMomentLosesNothing(t *testing.T) {
 	e := env.New(t, cluster.Options{Nodes: 3})
 	random := seeded(t)
-	rounds := 2
+	// Each round installs, upgrades and deletes that many DataPowerServices at once.
+	rounds, services := 2, 12
 	if full {
-		rounds = 20
+		rounds, services = 20, 50
 	}
 	for round := range rounds {
 		s := e.In(t, fmt.Sprintf("round-%d", round))

@@ -76,9 +76,13 @@ var outcomes = map[string]string{
 	"blocked": "blocked", "refused": "refused",
 }
 
-func thePlanPredictsWhatTheOperatorDoes(t *testing.T) {
-	const histories, edits = 4, 25
-	for seed := range uint64(histories) {
+// thePlanPredictsWhatTheOperatorDoes is a sample of the test with the tag extended.
+func thePlanPredictsWhatTheOperatorDoes(t *testing.T) { comparePlans(t, 2, 10) }
+
+// comparePlans applies random edits to one service for each history, and compares each outcome with its plan.
+func comparePlans(t *testing.T, histories uint64, edits int) {
+	t.Helper()
+	for seed := range histories {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			s := newSite(withoutOperator.In(t, fmt.Sprint("plan-", seed)), 0, "{}")

@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build extended
+
+package rollout_test
+
+import "testing"
+
+func TestThePlanPredictsTheOutcomeOfAHundredEdits(t *testing.T) { comparePlans(t, 4, 25) }
