@@ -47,16 +47,11 @@ func mistakes(r *Run) {
 			r.Note("%s", r.Kubectl("get", "dp", "shop", "--no-headers"))
 			assert.Equal(r, kept, r.Field("pod/shop-1", ".metadata.uid"))
 		})
-		if r.options.Short {
-			break
-		}
 	}
-	if !r.options.Short {
-		r.Check("a good change passes the gate", func() {
-			r.Patch("dp/shop", `{"spec": {"rolloutGate": {"timeoutSeconds": 120}}}`)
-			r.Patch(files, service(8081, ""))
-			r.Becomes("statefulset/shop", ".status.currentRevision", r.Changes("statefulset/shop", revision, good))
-		})
-	}
+	r.Check("a good change passes the gate", func() {
+		r.Patch("dp/shop", `{"spec": {"rolloutGate": {"timeoutSeconds": 120}}}`)
+		r.Patch(files, service(8081, ""))
+		r.Becomes("statefulset/shop", ".status.currentRevision", r.Changes("statefulset/shop", revision, good))
+	})
 	r.Check("no request has failed", r.noRequestFailed)
 }

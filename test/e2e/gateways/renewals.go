@@ -48,7 +48,7 @@ func renewals(r *Run) {
 				r.allHaveEntries(entries...)
 			}
 		})
-		if r.options.Short || r.Failed() { // Each change begins where the previous one has ended.
+		if r.Failed() { // Each change begins where the previous one has ended.
 			break
 		}
 	}

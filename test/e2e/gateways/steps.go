@@ -50,7 +50,7 @@ var simulatorSteps = []step{
 }
 
 // fullOnly names the steps that make e2e leaves to make e2e-full.
-var fullOnly = []string{"image", "questions", "chain", "persistence", "packages", "rotation"}
+var fullOnly = []string{"image", "questions", "chain", "mistakes", "renewals", "persistence", "packages", "rotation"}
 
 // Options say what is tested.
 type Options struct {
