@@ -45,7 +45,7 @@ test-slow: slow-programs ## The other tests with a cluster, alerts, real Redis S
 	@$(TEST_ENV) $(BIN)/testrun slow $(PACKAGES) $(TEST_FLAGS)
 
 .PHONY: test-extended
-test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, the cluster tool, kube-score, uploads to S3
+test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, 100 edits against plan, the cluster tool, kube-score, uploads to S3
 	@$(TEST_ENV) $(BIN)/testrun extended $(PACKAGES) $(TEST_FLAGS)
 
 # These tests read files outside their modules, which Go's test cache does not check.
