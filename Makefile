@@ -35,14 +35,19 @@ ifeq ($(CLUSTER),existing)
 	@hack/quietly.sh "Building the images (the first time takes some minutes)" $(MAKE) demo-images
 	@hack/demo/existing.sh
 else
-	@hack/quietly.sh "Building the operator, its kubectl plugin and the simulator (the first time takes some minutes)" $(MAKE) build-demo
-	@hack/quietly.sh "Starting Kubernetes (the first time, it is downloaded or compiled)" $(MAKE) cluster-up
+	@hack/quietly.sh "Building the operator, its kubectl plugin and the simulator (the first time takes some minutes)" \
+		$(MAKE) --jobs=2 build-demo _prefetch-cluster
+	@hack/quietly.sh "Starting Kubernetes (the first time, parts of it are compiled)" $(MAKE) cluster-up
 	@hack/demo/local.sh
 endif
 
 .PHONY: build-demo
 build-demo:
 	$(BUILD) -o $(BIN)/ ./cmd/... ./test/gateway/cmd/gateway
+
+.PHONY: _prefetch-cluster
+_prefetch-cluster:
+	$(GO) run ./test/cluster/internal/prefetch
 
 .PHONY: demo-images
 demo-images:

@@ -54,6 +54,24 @@ func Build(ctx context.Context, root string, progress func(line string), sets ..
 	return dir, nil
 }
 
+// Prefetch downloads the programs and the Go modules that Build needs for the ControlPlane. It compiles nothing.
+func Prefetch(ctx context.Context, root string) error {
+	if os.Getenv(EnvDir) != "" {
+		return nil
+	}
+	compiled := ControlPlane
+	if version := cmp.Or(os.Getenv(EnvVersion), defaultVersion); version != fromSource {
+		// If the download fails, Build compiles all programs or reports the failure.
+		if _, err := download(ctx, root, "kubernetes-"+version, func(string) {}); err == nil {
+			compiled = notDownloaded
+		}
+	}
+	// Unlike go mod download, go list fetches only the modules that the programs import.
+	args := append([]string{"list", "-deps"}, compiled.packages()...)
+	_, err := ask(ctx, filepath.Join(root, compiled.dir), args...)
+	return err
+}
+
 // linkDownloads downloads the programs of Kubernetes that the sets contain, and links them from BinDir. It returns the
 // sets that still have to be compiled.
 func linkDownloads(ctx context.Context, root, version string, sets []Set, progress func(string)) ([]Set, error) {

@@ -66,6 +66,18 @@ func TestKubernetesIsDownloadedOnceAndOnlyTheRestIsCompiled(t *testing.T) {
 	}
 }
 
+func TestAPrefetchCompilesNothingAndSavesTheDownloadOfTheBuild(t *testing.T) {
+	root := downloading(t)
+	write(t, fakeConda, 0o755, root, "path", "conda")
+	require.NoError(t, Prefetch(t.Context(), root))
+	assert.Zero(t, builds(t, root))
+
+	require.NoError(t, os.Remove(filepath.Join(root, "path", "conda")))
+	dir, err := Build(t.Context(), root, quiet, ControlPlane)
+	require.NoError(t, err)
+	assert.Contains(t, target(t, dir, "kubectl"), "/cache/datapower-operator/kubernetes-1.34")
+}
+
 func TestWithoutADownloadKubernetesIsCompiledUnlessAVersionWasAskedFor(t *testing.T) {
 	for reason, client := range map[string]string{
 		"with micromamba, mamba or conda on the PATH": "",
