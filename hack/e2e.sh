@@ -104,11 +104,11 @@ need_prerequisites() {
 
 build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 
-# build_previous builds the version from which the test upgrades: the newest tag, or else the commit in test/e2e/previous.
-# An upgrade from that version must replace no gateway.
+# build_previous builds the release from which the test upgrades. An upgrade from that release must replace no gateway.
+# A file names the release, because the newest tag is the commit under test while a release is being made.
 build_previous() {
   local previous
-  previous=${E2E_UPGRADE_FROM:-$(git describe --tags --match 'v[0-9]*' --abbrev=0 2>/dev/null || cat test/e2e/previous)}
+  previous=${E2E_UPGRADE_FROM:-$(cat test/e2e/previous)}
   if ! git cat-file -e "$previous^{commit}" 2>/dev/null; then
     say "This checkout lacks $previous, so the upgrade is not tested. Run git fetch --unshallow." >&2
     [ -z "${CI:-}" ] || exit 1
@@ -131,8 +131,8 @@ build_images() {
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
-  build_operator --repository=. --output="$out/operator.tar" --version=0.3.0
-  export E2E_IMAGE=datapower-operator:0.3.0
+  build_operator --repository=. --output="$out/operator.tar" --version=0.4.0
+  export E2E_IMAGE=datapower-operator:0.4.0
 }
 
 load_images() {

@@ -5,7 +5,7 @@
 check-released: build $(BIN)/apidiff ## Fail if a released flag, value, field, metric, reason or exported Go name is gone, or a new Go name is not listed
 	$(GO) run ./hack/internal/released
 	$(GO) run ./hack/internal/exported
-	hack/apidiff.sh 3ff185d
+	hack/apidiff.sh bc1de5e
 
 $(BIN)/apidiff: tools/apidiff/go.sum
 	cd tools/apidiff && $(BUILD) -o $@ golang.org/x/exp/cmd/apidiff

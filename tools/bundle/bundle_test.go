@@ -28,7 +28,7 @@ func made(t *testing.T, args ...string) (*manifests.Bundle, string) {
 	bundle := filepath.Join(folder, "bundle")
 	args = append([]string{
 		"--repository=" + repository, "--output=" + bundle, "--catalog=" + filepath.Join(folder, "catalog"),
-		"--version=0.3.0",
+		"--version=0.4.0",
 	}, args...)
 	if err := run(args); err != nil {
 		t.Fatal(err)
@@ -271,7 +271,7 @@ func TestTheCatalogueUpgradesAnyOlderVersionToTheBundle(t *testing.T) {
 	if schemas[schemaPackage]["defaultChannel"] != schemas[schemaChannel]["name"] || entry["name"] != schemas[schemaBundle]["name"] {
 		t.Errorf("package, channel and bundle do not belong together: %v", entry)
 	}
-	if entry["skipRange"] != "<0.3.0" || bundle.CSV.Annotations["olm.skipRange"] != "<0.3.0" ||
+	if entry["skipRange"] != "<0.4.0" || bundle.CSV.Annotations["olm.skipRange"] != "<0.4.0" ||
 		schemas[schemaBundle]["image"] != image {
 		t.Errorf("entry %v of %v", entry, schemas[schemaBundle]["image"])
 	}

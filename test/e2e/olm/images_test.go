@@ -24,7 +24,7 @@ type images struct {
 }
 
 // versions of the operator, made of the same sources.
-var versions = []string{"0.3.0", "0.3.1"}
+var versions = []string{"0.4.0", "0.4.1"}
 
 // run runs a program in a folder of the repository.
 func (w *journey) run(folder, program string, args ...string) string {

@@ -104,7 +104,7 @@ func (w *journey) subscribe(namespace, image string) {
 	text, err := os.ReadFile(filepath.Join(w.repository, "config", "olm", "subscription.yaml"))
 	require.NoError(w, err)
 	changes := []string{
-		"registry.example.com/datapower-operator-catalog:0.3.0", image,
+		"registry.example.com/datapower-operator-catalog:0.4.0", image,
 		"{name: datapower,", "{name: e2e,", "source: datapower,", "source: e2e,",
 	}
 	if namespace == gateways {

@@ -47,22 +47,22 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	var has images
 	w.Phase("images", func() { has = w.provide() })
 	w.Phase("OLM is installed", func() { w.installLifecycleManager(has) })
-	w.Phase("0.3.0 by a Subscription, for its own namespace", func() {
-		w.subscribe(gateways, has.catalogues["0.3.0"])
-		w.runs(gateways, "0.3.0")
+	w.Phase("0.4.0 by a Subscription, for its own namespace", func() {
+		w.subscribe(gateways, has.catalogues["0.4.0"])
+		w.runs(gateways, "0.4.0")
 	})
 	w.Phase("a DataPowerService becomes Running", func() { w.serve(has.gateway) })
 	before := w.identities()
-	w.Phase("0.3.1 by the channel", func() { w.upgrade(has) })
-	w.Phase("the examples of the bundle apply", func() { w.examples("0.3.1") })
+	w.Phase("0.4.1 by the channel", func() { w.upgrade(has) })
+	w.Phase("the examples of the bundle apply", func() { w.examples("0.4.1") })
 	w.Phase("uninstalled, the gateways run on", func() {
 		unregistered := w.deletions()
-		w.unsubscribe(gateways, "0.3.1")
+		w.unsubscribe(gateways, "0.4.1")
 		w.Eventually("it was seen that the webhooks went", func() bool { return len(unregistered()) == 2 }) // the other kinds have none
 	})
-	w.Phase("0.3.1 for all namespaces takes them over", func() {
-		w.subscribe(everywhere, has.catalogues["0.3.1"])
-		w.runs(everywhere, "0.3.1")
+	w.Phase("0.4.1 for all namespaces takes them over", func() {
+		w.subscribe(everywhere, has.catalogues["0.4.1"])
+		w.runs(everywhere, "0.4.1")
 		w.Until("the new operator's webhooks are reached", func() error {
 			_, err := w.At(gateways).TryKubectl("", "scale", "dp/gateway", "--replicas=3")
 			return err
@@ -76,7 +76,7 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	w.Phase("uninstalled with its services, nothing is left", func() {
 		w.At(gateways).Delete("dp/gateway")
 		w.Eventually("the gateways are gone", func() bool { return len(w.identities()) == 0 })
-		w.unsubscribe(everywhere, "0.3.1")
+		w.unsubscribe(everywhere, "0.4.1")
 		w.Delete(definitions...)
 		w.Delete("namespace/" + everywhere)
 		w.Until("nothing of the operator is left", w.leftovers)
@@ -194,13 +194,13 @@ func (w *journey) upgrade(has images) {
 	}
 	before, kept := w.identities(), certificates()
 	unregistered, refused := w.deletions(), w.asking()
-	w.catalogue(has.catalogues["0.3.1"])
-	w.runs(gateways, "0.3.1")
-	s.Gone("csv/" + csv("0.3.0"))
+	w.catalogue(has.catalogues["0.4.1"])
+	w.runs(gateways, "0.4.1")
+	s.Gone("csv/" + csv("0.4.0"))
 	w.Eventually("the roles of the last version are gone", func() bool {
-		return w.Kubectl("get", "clusterroles", "--selector=olm.owner="+csv("0.3.0"), "--output=name") == ""
+		return w.Kubectl("get", "clusterroles", "--selector=olm.owner="+csv("0.4.0"), "--output=name") == ""
 	})
-	w.runs(gateways, "0.3.1") // still, without them
+	w.runs(gateways, "0.4.1") // still, without them
 	assert.Empty(w, unregistered(), "a webhook configuration was gone for a while")
 	assert.Empty(w, refused(), "a webhook did not answer for a while")
 	assert.Equal(w, kept, certificates(), "the new version keeps the certificates of the old one")

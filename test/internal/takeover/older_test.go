@@ -11,6 +11,10 @@ func TestWhatOlderReleasesStoredIsTakenOverWhole(t *testing.T) {
 		{commit: "72b0c4d"}, {commit: "94e03e4"}, {commit: "ef18fa1", hasRevisions: true},
 		{commit: "88d292a", hasRevisions: true, keepsPods: true},
 		{commit: "8df96ac", hasRevisions: true, keepsPods: true, recordsPorts: true, checksKeys: true},
+		{
+			commit:       "3ff185d",
+			hasRevisions: true, keepsPods: true, recordsPorts: true, checksKeys: true, recordsPlaces: true,
+		},
 	} {
 		r.test(t)
 	}

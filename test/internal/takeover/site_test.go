@@ -50,6 +50,7 @@ func keepsAWaitingSiteChange(t *testing.T, e *env.Env, r release) {
 	stop()
 
 	keptWaiting, keptRejections := keepsRollouts(e, "waiting"), keepsRollouts(e, "rejected", "overtaken", "carrier")
+	keptCauses := keepsCauses(e, r)
 	created := recordNewPods(e)
 	upgradeWith(e, variables)
 	for name := range inSiteChange { // Only the new operator runs with the short list of versions.
@@ -58,6 +59,7 @@ func keepsAWaitingSiteChange(t *testing.T, e *env.Env, r release) {
 	time.Sleep(env.Quiet) // A wrong decision of either program needs a moment to reach the pods.
 	keptWaiting()
 	keptRejections()
+	keptCauses()
 	e.Ready("waiting")
 	assert.Empty(t, created(), "the upgrade has replaced gateways")
 
@@ -143,6 +145,19 @@ func keepsRollouts(e *env.Env, names ...string) func() {
 		kept()
 		assert.Equal(e, before, read())
 	}
+}
+
+// keepsCauses returns the check that the services of [inSiteChange] still show the causes that the release recorded.
+func keepsCauses(e *env.Env, r release) func() {
+	if !r.recordsCauses {
+		return func() {}
+	}
+	fields := map[string]string{}
+	for name := range inSiteChange {
+		require.NotEmpty(e, e.Field("dp/"+name, ".status.change"), name)
+		fields["dp/"+name] = ".status.change"
+	}
+	return snapshot(e, fields)
 }
 
 func recordOf(e *env.Env, service string) rolloutstate.Record {

@@ -79,6 +79,8 @@ type release struct {
 	checksKeys bool
 	// recordsPlaces is true if site changes wait for a place, which the rollout record has.
 	recordsPlaces bool
+	// recordsCauses is true if the rollout record has the cause of a change, which the status shows.
+	recordsCauses bool
 	// source is the folder with the release's files and programs.
 	source string
 }
@@ -86,8 +88,9 @@ type release struct {
 // This test has only the newest release. After a release, move the previous one to older_test.go.
 func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
 	newest := release{
-		commit:       "3ff185d",
+		commit:       "bc1de5e",
 		hasRevisions: true, keepsPods: true, recordsPorts: true, checksKeys: true, recordsPlaces: true,
+		recordsCauses: true,
 	}
 	newest.test(t)
 }
