@@ -3,7 +3,7 @@
 package finding
 
 // Edition numbers the set of rules. Increase it with each release that adds a rule or lets a rule find more, and give
-// that rule the new number. The releases 88d292a, 8df96ac and 3ff185d have the editions 0, 1 and 2.
+// that rule the new number. The releases 88d292a, 8df96ac, 3ff185d and bc1de5e have the editions 0 to 3.
 const Edition = 3
 
 // Effect says what the operator does with a change that adds a certain finding. A doubtful finding stops nothing.
