@@ -60,13 +60,7 @@ func Listen(ctx context.Context, options Options) (*Server, error) {
 	s := &Server{options: options, listener: listener, connections: connections{open: map[net.Conn]*connection{}}}
 	s.http = &http.Server{
 		Handler: http.HandlerFunc(s.handle), ConnState: s.connections.track,
-		TLSConfig: &tls.Config{
-			GetCertificate: options.Certificate, MinVersion: tls.VersionTLS12,
-			// With HTTP/2 a stopping server reports which requests it has not started, so that the API server sends
-			// them to another replica. The API server uses HTTP/2 only for URLs of its own machine, and HTTP/1.1 for
-			// Services.
-			NextProtos: []string{"h2", "http/1.1"},
-		},
+		TLSConfig:         tlsConfig(options.Certificate),
 		ReadHeaderTimeout: readHeaderTimeout, ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
 		IdleTimeout: idleTimeout, MaxHeaderBytes: maxHeaderBytes,
 		ErrorLog: log.New(debug{options.Logger}, "", 0),
