@@ -91,3 +91,16 @@ func TestTheNameOfAKeyObjectIsNoSecret(t *testing.T) {
 		assert.Equal(t, isKept, cleaned == objects+commands, commands)
 	}
 }
+
+// RFC 7518, section 6, lists the members of each type of key.
+func TestAJSONWebKeyLosesEachPrivateMemberAndNoPublicMember(t *testing.T) {
+	keyWith := func(member, value, exponent string) string {
+		return `{"kty": "RSA", "` + member + `": "` + value + `", "d": "` + exponent + `"}`
+	}
+	for _, member := range []string{"p", "q", "dp", "dq", "qi", "k"} {
+		assert.Equal(t, keyWith(member, "gone", "gone"), WithoutKeys(keyWith(member, material, material), "gone"))
+	}
+	for _, member := range []string{"n", "e", "x", "y", "kid"} {
+		assert.Equal(t, keyWith(member, material, "gone"), WithoutKeys(keyWith(member, material, material), "gone"))
+	}
+}

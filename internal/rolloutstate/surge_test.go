@@ -136,3 +136,19 @@ func TestMaxSurgeZeroRemovesTheExtraPodOnlyIfAMissingPodIsRefused(t *testing.T) 
 		assert.Equal(t, c.freesRoom, plan.FreesRoom, name)
 	}
 }
+
+func TestOnlyAnExplicitMaxSurgeOfZeroRemovesTheExtraPodThatServes(t *testing.T) {
+	withoutRoom := Observation{
+		Replicas: 1, Set: &Set{Plan: Plan{ExtraPod: 1}},
+		Pods: []Pod{{Name: "gw-0", Unscheduled: true}, {Name: "gw-1", Ready: true}},
+	}
+	for spec, want := range map[string]bool{
+		`{}`: false,
+		`{"updateStrategy": {"mode": "automatic"}}`:                false,
+		`{"updateStrategy": {"mode": "automatic", "maxSurge": 1}}`: false,
+		`{"updateStrategy": {"mode": "automatic", "maxSurge": 0}}`: true,
+	} {
+		record := Record{Desired: Revision{Spec: []byte(spec)}}
+		assert.Equal(t, want, freesRoom(record, withoutRoom), spec)
+	}
+}

@@ -4,6 +4,7 @@ package status
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -97,4 +98,17 @@ func TestAChangeIsAnnouncedOnce(t *testing.T) {
 	assert.Len(t, changeEvents(first, second), 1)
 	assert.Empty(t, changeEvents(first, first))
 	assert.Empty(t, changeEvents(first, nil))
+}
+
+func TestTheExtraPodDoesNotCountAsAnUpdatedGateway(t *testing.T) {
+	// The service has two gateways, so gw-2 is the extra pod. The extra pod is the first pod with the new revision.
+	withExtraPod := func(in *Input) {
+		annotations := in.StatefulSet.Annotations
+		plan := annotations[datapower.RolloutPlanAnnotation]
+		annotations[datapower.RolloutPlanAnnotation] = strings.Replace(plan, "{", `{"extraPod": 2, `, 1)
+	}
+	for newPods, want := range map[int]string{1: "updated 0/2, waiting", 2: "updated 1/2, waiting"} {
+		in := healthy(t, service("spec: {replicas: 2}"), rollingOut("Progressing", newPods, "waiting"), withExtraPod)
+		assert.Equal(t, want, Compute(in).Summary)
+	}
 }
