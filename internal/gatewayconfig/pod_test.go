@@ -8,13 +8,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
@@ -113,9 +113,11 @@ func (p *pod) launch(script string, args ...string) (stop func(), err error) {
 	require.NoError(p.t, err)
 	defer log.Close()
 	command := p.command(script, args...)
-	command.Stdout, command.Stderr, command.SysProcAttr = log, log, &syscall.SysProcAttr{Setpgid: true}
-	require.NoError(p.t, command.Start())
-	return func() { _ = syscall.Kill(-command.Process.Pid, syscall.SIGKILL) }, command.Wait()
+	command.Stdout, command.Stderr = log, log
+	group, err := process.NewGroup()
+	require.NoError(p.t, err)
+	require.NoError(p.t, group.Start(command))
+	return group.Kill, command.Wait()
 }
 
 func (p *pod) run(script string, args ...string) (string, error) {

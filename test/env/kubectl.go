@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 )
 
 // Kubectl runs kubectl in the namespace and returns what it prints.
@@ -53,19 +55,6 @@ func (e *Env) NoDifference(input string, args ...string) {
 		_, err := e.TryKubectl(input, append([]string{"diff"}, args...)...)
 		return err
 	})
-}
-
-// Apply applies manifests as users do, and returns what kubectl prints.
-func (e *Env) Apply(manifests string, args ...string) string {
-	e.Helper()
-	out, err := e.TryApply(manifests, args...)
-	require.NoError(e, err, manifests)
-	return out
-}
-
-// TryApply is Apply for manifests that may be refused.
-func (e *Env) TryApply(manifests string, args ...string) (string, error) {
-	return e.TryKubectl(manifests, append([]string{"apply", "--filename=-"}, args...)...)
 }
 
 // Helm runs helm in the namespace, with a standard input, and returns what it prints.
@@ -110,7 +99,7 @@ func (e *Env) Exec(cmd *exec.Cmd, input string) (string, error) {
 
 // run runs a command. It kills a command that hangs, or that waits for an operator with a fault.
 func (e *Env) run(cmd *exec.Cmd) error {
-	if err := cmd.Start(); err != nil {
+	if err := e.spawn(cmd); err != nil {
 		return err
 	}
 	ended := make(chan error, 1)
@@ -127,4 +116,13 @@ func (e *Env) run(cmd *exec.Cmd) error {
 			}
 		}
 	}
+}
+
+// spawn starts a command that dies with the test. In a cluster that the test has not started, the command stays in the
+// terminal's process group instead, because the user's kubeconfig may prompt for a password.
+func (e *Env) spawn(cmd *exec.Cmd) error {
+	if e.Cluster == nil {
+		return cmd.Start()
+	}
+	return process.Spawn(cmd)
 }

@@ -1,4 +1,4 @@
-// Package process starts programs that cannot outlive the program that started them. Only Linux guarantees that.
+// Package process starts programs that cannot outlive the program that started them.
 package process
 
 import (
@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"runtime"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -19,8 +18,8 @@ type Process struct {
 	err       error
 }
 
-// Start starts a command. Its output is appended to the file log. The kernel kills it when this program ends, however that happens. It
-// has its own process group: Ctrl-C in the terminal reaches only this program, which then stops its children.
+// Start starts a command with [Spawn], unless the command has its own [Attributes]. Its output is appended to the file
+// log. Ctrl-C in the terminal reaches only this program, which then stops its children.
 func Start(name string, cmd *exec.Cmd, log string) (*Process, error) {
 	file, err := os.OpenFile(log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -28,15 +27,17 @@ func Start(name string, cmd *exec.Cmd, log string) (*Process, error) {
 	}
 	defer func() { _ = file.Close() }() // the child has its own descriptor
 	cmd.Stdout, cmd.Stderr = file, file
-	if cmd.SysProcAttr == nil {
-		cmd.SysProcAttr = Attributes(syscall.SIGKILL)
+	start := Spawn
+	if cmd.SysProcAttr != nil {
+		start = (*exec.Cmd).Start
 	}
 	p := &Process{name: name, log: log, cmd: cmd, ended: make(chan struct{})}
 	started := make(chan error)
 	go func() {
-		// The kernel sends the signal when the thread ends that started the child, so that thread lives as long as the child.
+		// The kernel sends the signal of [Attributes] when the thread ends that started the child, so that thread lives
+		// as long as the child.
 		runtime.LockOSThread()
-		err := cmd.Start()
+		err := start(cmd)
 		started <- err
 		if err == nil {
 			_ = cmd.Wait() // Err reports the state

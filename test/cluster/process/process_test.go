@@ -80,7 +80,11 @@ func TestAChildSurvivesTheThreadOfTheCallerOfStart(t *testing.T) {
 	go func() {
 		runtime.LockOSThread() // ends with the goroutine
 		thread <- syscall.Gettid()
-		started <- start(t, "exec sleep 1000")
+		cmd := exec.Command("sleep", "1000")
+		cmd.SysProcAttr = process.Attributes(syscall.SIGKILL)
+		p, err := process.Start("script", cmd, filepath.Join(t.TempDir(), "log"))
+		assert.NoError(t, err)
+		started <- p
 	}()
 	p, task := <-started, fmt.Sprintf("/proc/self/task/%d", <-thread)
 	require.Eventually(t, func() bool {

@@ -12,12 +12,12 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -170,16 +170,18 @@ func command(e *env.Env, settings ...string) *exec.Cmd {
 func run(e *env.Env, interruptAt string, settings ...string) result {
 	e.Helper()
 	cmd := command(e, settings...)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	group, err := process.NewGroup()
+	require.NoError(e, err)
+	defer group.Kill()
 	pipe, err := cmd.StdoutPipe()
 	require.NoError(e, err)
 	cmd.Stderr = cmd.Stdout
-	require.NoError(e, cmd.Start())
+	require.NoError(e, group.Start(cmd))
 	r := result{Env: e}
 	for lines := bufio.NewScanner(pipe); lines.Scan(); {
 		r.output += lines.Text() + "\n"
 		if interruptAt != "" && strings.Contains(lines.Text(), interruptAt) {
-			assert.NoError(e, syscall.Kill(-cmd.Process.Pid, syscall.SIGINT)) // A terminal signals the whole group.
+			assert.NoError(e, group.Interrupt())
 			interruptAt = ""
 		}
 	}

@@ -13,11 +13,12 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 )
 
 // runLoadScript sends the load to a handler, and returns the first totals with 100 requests of each kind, and the
@@ -30,12 +31,13 @@ func runLoadScript(t *testing.T, handler http.HandlerFunc) (totals loadTotals, f
 	require.NoError(t, err)
 	script := exec.CommandContext(t.Context(), "bash", "-c", loadScript)
 	script.Env = append(os.Environ(), "SHOP_SERVICE_HOST="+host, "SHOP_SERVICE_PORT="+port)
-	script.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	group, err := process.NewGroup()
+	require.NoError(t, err)
 	output, err := script.StdoutPipe()
 	require.NoError(t, err)
-	require.NoError(t, script.Start())
+	require.NoError(t, group.Start(script))
 	defer func() {
-		assert.NoError(t, syscall.Kill(-script.Process.Pid, syscall.SIGKILL))
+		group.Kill()
 		_ = script.Wait() // The error says that the script was killed.
 	}()
 	var log strings.Builder

@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
@@ -25,7 +26,7 @@ func BenchmarkPlan(b *testing.B) {
 	var out strings.Builder
 	cmd, begin := exec.CommandContext(b.Context(), plugin, "plan", "--all-namespaces"), time.Now()
 	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), "KUBECONFIG="+f.Kubeconfig), &out, &out
-	require.NoError(b, cmd.Start())
+	require.NoError(b, process.Spawn(cmd))
 	peak := awaitPeak(cmd.Process.Pid)
 	require.NoError(b, cmd.Wait(), &out)
 	require.Contains(b, out.String(), fmt.Sprintf("Services: %d, nothing: %[1]d", *services))

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
@@ -104,7 +105,7 @@ func (r reader) start(command, file string) {
 	r.Helper()
 	require.NoError(r, os.WriteFile(file, nil, 0o600))
 	cmd := r.command(fmt.Sprintf("exec >>%q 2>&1; exec %s", file, command))
-	require.NoError(r, cmd.Start())
+	require.NoError(r, process.Spawn(cmd))
 	r.Cleanup(func() { _ = cmd.Wait() }) // The end of the test's context kills the command.
 	r.Eventually("the command prints", func() bool { return read(r, file) != "" })
 }

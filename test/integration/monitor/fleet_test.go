@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
@@ -101,7 +102,7 @@ scrape_configs: [{job_name: sidecar, honor_labels: true, static_configs: [{targe
 `, metrics), 0o600))
 	cmd := exec.Command(program, "--config.file="+settings, "--storage.tsdb.path="+filepath.Join(dir, "tsdb"), "--web.listen-address="+address, "--log.level=error")
 	cmd.Stderr = os.Stderr
-	require.NoError(e, cmd.Start())
+	require.NoError(e, process.Spawn(cmd))
 	e.Cleanup(func() {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
 		_ = cmd.Wait()

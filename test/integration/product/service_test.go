@@ -54,7 +54,9 @@ func TestAServiceIsWhatTheDocumentsPromise(t *testing.T) {
 			"--output=jsonpath={.items[*].endpoints[*].addresses[*]}")
 	})
 
-	assert.Contains(t, s.Apply(env.Service("gw")), "datapowerservice.datapower.ibm.com/gw unchanged")
+	applied, err := s.TryApply(env.Service("gw"))
+	require.NoError(t, err)
+	assert.Contains(t, applied, "datapowerservice.datapower.ibm.com/gw unchanged")
 	s.NoDifference(env.Service("gw"), "--filename=-")
 }
 
