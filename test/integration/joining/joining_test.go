@@ -22,12 +22,12 @@ type service struct{ *env.Env }
 
 // gatedPair makes a gated service with two gateways and one entry. New members find both gateways too slow, and found
 // a second group.
-func gatedPair(t *testing.T, namespace string) *service {
+func gatedPair(t *testing.T, namespace, gate string) *service {
 	t.Helper()
 	s := &service{Env: shared.In(t, namespace)}
 	s.Apply(env.Monitor("gw", "{lifecycleDebounceMs: 1000, monitorGatewayPeering: true}"))
 	s.Apply(env.Service("gw", "replicas: 2", "domains: [{name: shop}]", "peering: [{name: sessions, domain: shop}]",
-		"rolloutGate: {timeoutSeconds: 3}"))
+		gate))
 	s.healed(2)
 	s.Ready("gw")
 	require.NoError(t, fleet.Instance(namespace, "gw-1").Member("shop", "sessions").Write("order-17"))
@@ -66,7 +66,7 @@ func (s *service) founds(pod string) {
 
 func TestANewMemberThatFoundsASecondGroupGetsNoTrafficAndIsReplaced(t *testing.T) {
 	t.Parallel()
-	s := gatedPair(t, "second-group")
+	s := gatedPair(t, "second-group", "rolloutGate: {}")
 	s.Kubectl("scale", "dp/gw", "--replicas=3")
 	s.founds("gw-2")
 	s.setSlow(false)

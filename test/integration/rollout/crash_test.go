@@ -73,7 +73,7 @@ func aCrashAfterEveryWriteChangesNoOutcome(t *testing.T) {
 		programs = append(programs, startCrashing(e, command))
 	}
 	e.Apply(expandable)
-	s := create(e, gated, "replicas: 2", storage("expandable", "1Gi"))
+	s := create(e, quickGate, "replicas: 2", storage("expandable", "1Gi"))
 	s.Ready("gw")
 	claims := []string{"pvc/storage-data-gw-0", "pvc/storage-data-gw-1"}
 	good, pod, before := s.Field("statefulset/gw", updateRevision), s.uids("pod/gw-0"), s.uids(claims...)

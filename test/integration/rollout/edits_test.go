@@ -93,7 +93,7 @@ func TestTheOperatorChangesOnlyTheListedFieldsAfterRendering(t *testing.T) {
 			return isOfKind && slices.ContainsFunc(row.Fields, covers)
 		})
 	}
-	s := start(t, "edits", slowGate, surging, "replicas: 2",
+	s := start(t, "edits", gated, surging, "replicas: 2",
 		"expose: {ports: [{name: web, port: 80, targetPort: 8080}]}")
 	s.promotes(s.desired())
 	changed := s.edits()

@@ -14,7 +14,7 @@ import (
 
 func TestACertificateThatExpiresInRunningGatewaysBlocksAChangeUntilItIsRenewed(t *testing.T) {
 	certificate, key := keyPair(10 * time.Second)
-	s := startWithCertificate(t, "expiry", certificate, key, gated, "replicas: 2")
+	s := startWithCertificate(t, "expiry", certificate, key, quickGate, "replicas: 2")
 	good, pods := s.desired(), s.uids("pod/gw-0", "pod/gw-1")
 	s.Says("dp/gw", "Warning", "True", "tls.crt", "expired at")
 	for _, pod := range []string{"pod/gw-0", "pod/gw-1"} { // A busy machine may start the pods after the expiry.

@@ -128,7 +128,7 @@ func TestWhatOnlyTheClusterCanRefuseIsNamedAndChangesNothing(t *testing.T) {
 }
 
 func TestARejectedChangeKeepsTheNodePortAndTheProtocolButNarrowsTheSources(t *testing.T) {
-	s := start(t, "rejected-door", gated, "replicas: 2",
+	s := start(t, "rejected-door", quickGate, "replicas: 2",
 		"expose: {type: LoadBalancer, ports: [{name: web, port: 80, targetPort: 8080, nodePort: 30040}]}")
 	good := s.desired()
 	s.promotes(good)

@@ -21,12 +21,12 @@ func TestAMistakeGetsNoTrafficWithOneReplicaOrderedPodsOrPeering(t *testing.T) {
 		},
 		"peered": {"peering: [{name: sessions, domain: shop}]", missingFile, "shop/partner"},
 	} {
-		t.Run(name, func(t *testing.T) { start(t, name, gated, c.spec).rejectsAndRecovers(c.commands, c.cause) })
+		t.Run(name, func(t *testing.T) { start(t, name, quickGate, c.spec).rejectsAndRecovers(c.commands, c.cause) })
 	}
 }
 
 func TestARejectedServiceIsIdleAndScalesOnThePreviousRevision(t *testing.T) {
-	s := start(t, "rejected", gated)
+	s := start(t, "rejected", quickGate)
 	good := s.Field("statefulset/gw", updateRevision)
 	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost",
 		"REST management does not work any more")
@@ -43,7 +43,7 @@ func TestARejectedServiceIsIdleAndScalesOnThePreviousRevision(t *testing.T) {
 }
 
 func TestTheOnlyGatewayMustKeepItsRESTManagement(t *testing.T) {
-	s := start(t, "only-gateway", gated, "replicas: 1")
+	s := start(t, "only-gateway", quickGate, "replicas: 1")
 	good := s.Field("statefulset/gw", updateRevision)
 	s.Becomes("dp/gw", ".status.firmware[0].pods[0]", "gw-0")
 	s.rejects(s.edit("management", "a.cfg", "# off\n"), good, "ManagementLost")
@@ -56,7 +56,7 @@ func TestTheOnlyGatewayMustKeepItsRESTManagement(t *testing.T) {
 }
 
 func TestAcceptedObjectsAreAWarningAndStopNoLaterChange(t *testing.T) {
-	s := start(t, "accepted", gated, "replicas: 2")
+	s := start(t, "accepted", quickGate, "replicas: 2")
 	good := s.Field("statefulset/gw", updateRevision)
 	bad := s.edit("shop", "b.cfg", missingFile)
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")

@@ -11,7 +11,7 @@ import (
 )
 
 func TestAMistakeGetsNoTrafficAndItsCorrectionRollsOut(t *testing.T) {
-	s := start(t, "missing-file", gated)
+	s := start(t, "missing-file", quickGate)
 	s.rejectsAndRecovers(missingFile,
 		"Cannot read the file cert:///missing.pem (CryptoCertificate shop/partner is down)")
 }
@@ -33,7 +33,7 @@ func (s *service) rejectsAndRecovers(commands, cause string) {
 }
 
 func TestIgnoringAnObjectEndsItsRejection(t *testing.T) {
-	s := start(t, "ignored", gated, "replicas: 2")
+	s := start(t, "ignored", quickGate, "replicas: 2")
 	good := s.Field("statefulset/gw", updateRevision)
 	bad := s.edit("shop", "b.cfg", missingFile)
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")
@@ -42,7 +42,7 @@ func TestIgnoringAnObjectEndsItsRejection(t *testing.T) {
 }
 
 func TestAPodThatCannotStartIsRejectedAndTheGateCanBeRemoved(t *testing.T) {
-	s := start(t, "unschedulable", gated, "replicas: 2")
+	s := start(t, "unschedulable", quickGate, "replicas: 2")
 	good := s.Field("statefulset/gw", updateRevision)
 	s.rejects(s.change("dp/gw", `{"spec":{"nodeSelector":{"no":"node"}}}`), good, "GatewayFailed", "Unschedulable")
 	s.runs(s.change("dp/gw", `{"spec":{"nodeSelector":null,"rolloutGate":null}}`))

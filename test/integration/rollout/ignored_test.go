@@ -48,7 +48,7 @@ func TestAChangeAndAStopReachAServiceWhoseReplicasAreLeftToAScaler(t *testing.T)
 }
 
 func TestNoRuleTakesTheStrategyOrThePlanFromARollout(t *testing.T) {
-	s := start(t, "ignored-strategy", gated, "replicas: 2")
+	s := start(t, "ignored-strategy", quickGate, "replicas: 2")
 	s.ignore("StatefulSet:/spec/updateStrategy,StatefulSet:/metadata/annotations")
 	good := s.desired()
 	s.rejects(s.edit("shop", "b.cfg", missingFile), good, "ObjectsDown", "shop/partner")

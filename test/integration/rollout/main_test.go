@@ -56,7 +56,11 @@ func commands(t testing.TB, fleet *gateway.Fleet) []env.Command {
 }
 
 const (
-	gated       = "rolloutGate: {timeoutSeconds: 2}"
+	// gated has the default timeout, so that a busy machine cannot make the gate reject a good change.
+	gated = "rolloutGate: {}"
+	// quickGate is only for tests that wait for the gate's timeout to expire.
+	quickGate = "rolloutGate: {timeoutSeconds: 2}"
+
 	management  = "rest-mgmt\n admin-state enabled\n local-address 0.0.0.0 5554\nexit\n"
 	missingFile = "crypto\n certificate partner cert:///missing.pem\nexit\n"
 	newEnv      = `{"spec":{"env":[{"name":"TZ","value":"UTC"}]}}`

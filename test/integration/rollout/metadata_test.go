@@ -128,7 +128,7 @@ func TestAServiceWithAllFeaturesRunsUnderAPolicyThatRequiresMetadata(t *testing.
 	e := shared.In(t, "site-policy")
 	enforcePolicy(e)
 	since := e.Now()
-	s := create(e, commonMetadata(`"a"`), podMetadata, gated, withVolume, "replicas: 2", "runAsRoot: true",
+	s := create(e, commonMetadata(`"a"`), podMetadata, quickGate, withVolume, "replicas: 2", "runAsRoot: true",
 		"peering: [{name: rates, domain: default}]", exposedWeb)
 	s.Ready("gw")
 	s.allHave("a")

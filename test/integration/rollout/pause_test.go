@@ -39,7 +39,7 @@ func TestAStatefulSetThatIsEditedDuringAPauseServes(t *testing.T) {
 }
 
 func TestAnEditOfARejectedTemplateGetsNoTrafficAndTheStatusSaysSo(t *testing.T) {
-	s := start(t, "pause-edit-rejected", gated, "replicas: 2")
+	s := start(t, "pause-edit-rejected", quickGate, "replicas: 2")
 	good := s.desired()
 	s.promotes(good)
 	s.rejects(s.edit("shop", "b.cfg", missingFile), good, "ObjectsDown", "shop/partner")

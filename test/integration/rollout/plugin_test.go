@@ -27,7 +27,7 @@ func (s *service) plugin(line string, exitCode int) string {
 }
 
 func TestThePluginUndoesOrAcceptsARejectedChange(t *testing.T) {
-	s := start(t, "plugin", gated, "replicas: 2")
+	s := start(t, "plugin", quickGate, "replicas: 2")
 	rollout := s.plugin
 	good := s.Field("statefulset/gw", updateRevision)
 	s.Becomes("dpr/"+good, ".status.workComplete", "true")
@@ -45,7 +45,7 @@ func TestThePluginUndoesOrAcceptsARejectedChange(t *testing.T) {
 }
 
 func TestARetryRepeatsTheCheckOfARejectedChangeOnce(t *testing.T) {
-	s := start(t, "retry", gated, "replicas: 2")
+	s := start(t, "retry", quickGate, "replicas: 2")
 	good, serving := s.Field("statefulset/gw", updateRevision), s.uids("pod/gw-0")
 	s.Becomes("dpr/"+good, ".status.workComplete", "true")
 	bad := s.edit("shop", "b.cfg", missingFile)

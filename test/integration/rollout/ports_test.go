@@ -11,7 +11,8 @@ import (
 )
 
 func TestAChangeThatClosesAnExposedPortIsRejectedUntilItIsAccepted(t *testing.T) {
-	s := start(t, "closed-port", gated, "replicas: 2", "expose: {ports: [{name: web, port: 80, targetPort: 8080}]}")
+	s := start(t, "closed-port", quickGate, "replicas: 2",
+		"expose: {ports: [{name: web, port: 80, targetPort: 8080}]}")
 	good := s.edit("shop", "b.cfg", config.WebService("internal", 8081))
 	s.runs(good)
 	first := s.uids("pod/gw-0")

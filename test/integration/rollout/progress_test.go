@@ -13,7 +13,7 @@ const progress = `{.status.rolloutState} {.status.conditions[?(@.type=="Stalled"
 	`{.status.conditions[?(@.type=="Reconciling")].reason}.`
 
 func TestARejectionStallsTheServiceAndTheRollbackIsNoUpgrade(t *testing.T) {
-	s := start(t, "stalled", gated, "replicas: 2")
+	s := start(t, "stalled", quickGate, "replicas: 2")
 	s.Becomes("dp/gw", progress, "Stable .")
 	good := s.Field("statefulset/gw", updateRevision)
 

@@ -27,7 +27,7 @@ func TestARollbackNeedsNoInputsAndALostPodStartsFromTheStableRevision(t *testing
 }
 
 func TestARejectionInTheMiddleOfARolloutReturnsToThePromotedRevision(t *testing.T) {
-	s := start(t, "two-changes", gated)
+	s := start(t, "two-changes", quickGate)
 	s.Patch("pod/gw-1", `{"metadata":{"finalizers":["example.com/slow"]}}`) // The first rollout stops at this pod.
 	second := s.change("dp/gw", newEnv)
 	s.promotes(second)
@@ -42,7 +42,7 @@ func TestARejectionInTheMiddleOfARolloutReturnsToThePromotedRevision(t *testing.
 }
 
 func TestARejectedServiceWakesWithTheStableRevision(t *testing.T) {
-	s := start(t, "wakes", gated, "replicas: 2")
+	s := start(t, "wakes", quickGate, "replicas: 2")
 	good := s.desired()
 	bad := s.edit("shop", "b.cfg", missingFile)
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")
@@ -78,7 +78,7 @@ func TestANewStatefulSetKeepsTheAutoscalersPods(t *testing.T) {
 }
 
 func TestTheCorrectionFitsIntoAQuotaForThreeRevisions(t *testing.T) {
-	s := start(t, "three-revisions", gated, "replicas: 2")
+	s := start(t, "three-revisions", quickGate, "replicas: 2")
 	count := func(selector string) int {
 		return len(strings.Fields(s.Kubectl("get", "configmaps", "--output=name", "--selector="+selector)))
 	}

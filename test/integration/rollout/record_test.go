@@ -63,7 +63,7 @@ func (s *service) losePod(name string) string {
 }
 
 func TestARejectionOutlastsTheStatefulSetAndTheRecordsConfigMap(t *testing.T) {
-	s := start(t, "outlasts", gated, "replicas: 2")
+	s := start(t, "outlasts", quickGate, "replicas: 2")
 	good := s.desired()
 	bad := s.edit("shop", "b.cfg", missingFile)
 	s.rejects(bad, good, "ObjectsDown", "shop/partner")
@@ -85,7 +85,7 @@ func TestARejectionOutlastsTheStatefulSetAndTheRecordsConfigMap(t *testing.T) {
 }
 
 func TestAKnownMistakeDoesNotCostTheOnlyGateway(t *testing.T) {
-	s := start(t, "known-mistake", gated, "replicas: 1")
+	s := start(t, "known-mistake", quickGate, "replicas: 1")
 	good, pod := s.desired(), s.uids("pod/gw-0")
 	s.promotes(good)
 	bad := s.edit("shop", "b.cfg", missingFile)

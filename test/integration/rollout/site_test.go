@@ -131,7 +131,7 @@ func aWrongChartValueStopsAtTheFirstServices(t *testing.T) {
 
 func aHeldSiteChangeEndsNoRejectionAndDelaysNoUndo(t *testing.T) {
 	const held = "siteChanges: {maxConcurrent: 0}"
-	operator := newSite(withoutOperator.In(t, "site-held"), 0, "{"+held+", "+gated+"}")
+	operator := newSite(withoutOperator.In(t, "site-held"), 0, "{"+held+", "+quickGate+"}")
 	s := create(operator.Env, "replicas: 1", "expose: {ports: [{name: web, port: 8080, appProtocol: https}]}")
 	s.Ready("gw")
 	good := s.Field("pod/gw-0", podRevision)

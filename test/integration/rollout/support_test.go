@@ -37,7 +37,7 @@ func (s *service) reaches(endpoints ...string) {
 }
 
 func TestARejectedChangeKeepsThePortsTheIngressAndThePullSecret(t *testing.T) {
-	s := start(t, "rejected-support", gated, "replicas: 2", exposedWeb)
+	s := start(t, "rejected-support", quickGate, "replicas: 2", exposedWeb)
 	good, ingress := s.desired(), s.uids("ingress/gw-web")
 	s.promotes(good)
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout=true")

@@ -25,7 +25,6 @@ import (
 
 const (
 	surging      = "updateStrategy: {mode: automatic, maxSurge: 1}"
-	slowGate     = "rolloutGate: {timeoutSeconds: 120}"
 	withoutSurge = `{"spec":{"updateStrategy":{"maxSurge":0}}}`
 	counts       = "{.status.gateways} {.status.replicas} {.status.desiredReplicas} {.status.rolloutState}"
 )
@@ -52,7 +51,7 @@ func (s *service) watchOutage() *atomic.Bool {
 }
 
 func TestOneGatewayServesThroughAWrongAndAGoodChange(t *testing.T) {
-	s := start(t, "surge-gated", gated, "replicas: 1", exposedWeb)
+	s := start(t, "surge-gated", quickGate, "replicas: 1", exposedWeb)
 	good, first, wasDown := s.desired(), s.uids("pod/gw-0"), s.watchOutage()
 	s.promotes(good)
 	s.Patch("dp/gw", `{"spec":{"updateStrategy":{"mode":"automatic","maxSurge":1}}}`)
@@ -86,14 +85,14 @@ func TestAnExtraPodWithoutANodeKeepsTheGatewayUntilTheUndo(t *testing.T) {
 }
 
 func TestMaxSurgeZeroEndsTheWaitForRoom(t *testing.T) {
-	for namespace, gate := range map[string]string{"surge-quota": "debug: false", "surge-quota-gated": gated} {
+	for namespace, gate := range map[string]string{"surge-quota": "debug: false", "surge-quota-gated": quickGate} {
 		t.Run(namespace, func(t *testing.T) {
 			s := start(t, namespace, surging, gate, "replicas: 1")
 			first := s.uids("pod/gw-0")
 			s.Apply(env.Manifest("v1", "ResourceQuota", "team", "hard: {pods: 1}"))
 			s.Becomes("resourcequota/team", ".status.used.pods", "1")
 			next := s.change("dp/gw", newEnv)
-			if gate == gated {
+			if gate == quickGate {
 				s.Becomes("dp/gw", counts, "1/1 1 1 Rejected")
 			}
 			s.Says("dp/gw", "Stalled", "True", "exceeded quota: team", "maxSurge: 0")
@@ -119,7 +118,7 @@ func TestAConflictOfTheRunningServiceGivesAWarningAndNoExtraPod(t *testing.T) {
 }
 
 func TestALostGatewayReturnsWithTheStableRevisionUntilTheExtraPodIsReady(t *testing.T) {
-	for namespace, gate := range map[string]string{"surge-lost": "debug: false", "surge-lost-gated": slowGate} {
+	for namespace, gate := range map[string]string{"surge-lost": "debug: false", "surge-lost-gated": gated} {
 		t.Run(namespace, func(t *testing.T) {
 			s := start(t, namespace, surging, gate, "replicas: 2")
 			good := s.desired()

@@ -35,7 +35,7 @@ func TestAFailingCanaryIsNoMemberOfTheServiceAndIsNotRepeatedOnTheLastGateway(t 
 }
 
 func TestACandidateWhosePodIsNeverCreatedIsRejected(t *testing.T) {
-	s := start(t, "no-canary", gated, "replicas: 1")
+	s := start(t, "no-canary", quickGate, "replicas: 1")
 	good := s.desired()
 	s.promotes(good)
 	// The operator's dry run passes, and only Kubernetes' own request is refused.
@@ -46,7 +46,7 @@ func TestACandidateWhosePodIsNeverCreatedIsRejected(t *testing.T) {
 }
 
 func TestAHostMovesToANewPortAlthoughASecondIngressIsRefused(t *testing.T) {
-	s := start(t, "one-ingress", gated, "replicas: 2", exposedWeb)
+	s := start(t, "one-ingress", quickGate, "replicas: 2", exposedWeb)
 	good, ingress := s.desired(), s.uids("ingress/gw-web")
 	s.promotes(good)
 	s.deny("CREATE", "ingresses", "false", "create", "ingress", "probe", "--rule=/=gw:80")

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
@@ -37,7 +38,7 @@ func (s *service) recordOutput(program string, args ...string) *recording {
 	cmd := exec.CommandContext(s.Context(), program, append(args, "--kubeconfig", s.Kubeconfig, "-n", s.Namespace)...)
 	out, err := cmd.StdoutPipe()
 	require.NoError(s, err)
-	require.NoError(s, cmd.Start())
+	require.NoError(s, process.Spawn(cmd))
 	r := &recording{Env: s.Env}
 	go func() {
 		for lines := bufio.NewScanner(out); lines.Scan(); {
@@ -131,7 +132,7 @@ func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
 
 func TestAChangeOfAPeeredServiceHasOneAnswerUntilItsEnd(t *testing.T) {
 	t.Parallel()
-	s := createPeered(shared.In(t, "visible-peered"), fleet, anyTLS(), slowGate)
+	s := createPeered(shared.In(t, "visible-peered"), fleet, anyTLS(), gated)
 	rows, frames := s.watch()
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":4000}}`)
 	s.change("dp/gw", newEnv)
