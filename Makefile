@@ -30,7 +30,7 @@ TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" DATAPOWER_CLUSTER_BIN=$(CLUST
 ##@ The two commands
 
 .PHONY: demo
-demo: ## Show the operator's features on a local cluster; CLUSTER=existing runs a shorter demo with real pods in the cluster of KUBECONFIG
+demo: ## Show each feature on a local cluster, or with CLUSTER=existing in real pods
 ifeq ($(CLUSTER),existing)
 	@hack/quietly.sh "Building the images (the first time takes some minutes)" $(MAKE) demo-images
 	@hack/demo/existing.sh
@@ -55,14 +55,16 @@ demo-images:
 	@if [ "$$(uname -s)" = Linux ] || [ ! -e $(GATEWAY_ARCHIVE) ]; then $(MAKE) image-gateway; fi
 
 .PHONY: test
-test: core-programs ## Unit and golden tests, and one journey for each feature, without root; PACKAGES=./sidecar/... TEST_FLAGS='-v -run Name'
+test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
 	@$(TEST_ENV) $(BIN)/testrun core $(PACKAGES) $(TEST_FLAGS)
 
 ##@ Development
 
+FIRST_TARGETS = demo cluster-down test test-unit test-slow check generate build cluster-up run image deploy
+
 .PHONY: help
 help: ## List every target
-	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} /^[a-z0-9A-Z_-]+:.*## / {printf "  %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -v first='$(FIRST_TARGETS)' -f hack/help.awk $(MAKEFILE_LIST)
 
 .PHONY: build
 build: ## Build the operator's programs into bin/
@@ -74,7 +76,7 @@ $(BIN)/gateway:
 	$(BUILD) -o $@ ./test/gateway/cmd/gateway
 
 .PHONY: run
-run: build $(BIN)/gateway ## Install the CRDs and run the operator's programs on this machine against KUBECONFIG until interrupted
+run: build $(BIN)/gateway ## Install the CRDs, and run the operator on this machine against KUBECONFIG
 	hack/run.sh
 
 .PHONY: install
@@ -86,7 +88,7 @@ uninstall: need-kubeconfig need-kubectl ## Remove the CRDs and with them every D
 	$(KUBECTL) delete --ignore-not-found -k config/crd
 
 .PHONY: deploy
-deploy: install ## Install the operator into the cluster of KUBECONFIG; IMAGE=, NAMESPACE=, WATCH_NAMESPACE=a,b (empty: all)
+deploy: install ## Install the operator with KUBECONFIG; IMAGE=, NAMESPACE=, WATCH_NAMESPACE=a,b
 	KUBECTL=$(KUBECTL) hack/manifests.sh | $(KUBECTL) apply --server-side -f -
 
 .PHONY: undeploy
@@ -124,7 +126,7 @@ cluster-build-node: $(BIN)/cluster cluster-build
 	$< build --real-node
 
 .PHONY: cluster-up
-cluster-up: $(BIN)/cluster ## Start Kubernetes with simulated nodes; kubeconfig in .cluster/kubeconfig; NODE=real (root): with one that runs pods
+cluster-up: $(BIN)/cluster ## Start Kubernetes with simulated nodes; NODE=real runs pods, and needs root
 	$(if $(filter real,$(NODE)),@$(MAKE) need-node cluster-build)
 	$< up $(if $(filter real,$(NODE)),--real-node)
 
@@ -140,7 +142,7 @@ cluster-status: $(BIN)/cluster ## Show the status of the local cluster
 ##@ Images and releases
 
 .PHONY: image
-image: $(BIN)/image ## Build the operator's image as an OCI archive, dist/datapower-operator.tar; no container engine needed; IMAGE_ARCH=amd64
+image: $(BIN)/image ## Build dist/datapower-operator.tar without a container engine; IMAGE_ARCH=amd64
 	$(BIN)/image --repository=. --output=dist/datapower-operator.tar --arch=$(IMAGE_ARCH) --version=$(VERSION)
 
 $(BIN)/image: $(wildcard tools/image/*.go) tools/image/go.sum
@@ -165,7 +167,7 @@ image-olm: $(BIN)/image ## Build images of the Operator Lifecycle Manager into d
 ##@ Generated files
 
 .PHONY: generate
-generate: $(BIN)/controller-gen $(BIN)/crd-ref-docs ## Regenerate deep copies, CRDs, API references, chart schemas and READMEs, docs/metrics.md and the OLM bundle
+generate: $(BIN)/controller-gen $(BIN)/crd-ref-docs ## Regenerate code, CRDs, reference pages, chart schemas and the OLM bundle
 	$(BIN)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/...
 	$(BIN)/controller-gen crd paths=./api/datapower/... output:crd:artifacts:config=config/crd/bases
 	$(BIN)/controller-gen crd paths=./api/oda/v1 paths=./api/oda/v1beta3 paths=./api/oda/v1beta4 output:crd:artifacts:config=config/crd/oda/bases

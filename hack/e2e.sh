@@ -5,7 +5,7 @@
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
-#   E2E_ONLY=test            runs only one test: manifests, olm, traefik or conformance
+#   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, traefik or conformance
 #   E2E_FULL=1               also runs the slow steps, and the tests traefik and conformance
 #   E2E_UPGRADE_FROM=commit  upgrades from another release
 #   E2E_KEEP=1               keeps the local cluster
@@ -156,13 +156,23 @@ test_traefik() {
   bin/testrun e2e ./test/e2e/traefik
 }
 
-test_manifests() {
+prepare_journey() {
   build_images
   build_previous
   load_images
   go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
+}
+
+test_ci() {
+  prepare_journey
+  step "installation, upgrade, a gated change and removal"
+  bin/testrun e2e ./test/e2e/manifests -run=TestTheShortJourneyOfCI
+}
+
+test_manifests() {
+  prepare_journey
   step "installation by manifests and Helm"
-  bin/testrun e2e ./test/e2e/manifests -timeout=60m
+  bin/testrun e2e ./test/e2e/manifests -skip=TestTheShortJourneyOfCI -timeout=60m
 }
 
 test_conformance() {
@@ -183,8 +193,8 @@ test_olm() {
 
 case ${E2E_ONLY:-} in
   '') tests="${E2E_FULL:+traefik conformance} manifests olm" ;;
-  manifests | olm | traefik | conformance) tests=$E2E_ONLY ;;
-  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to manifests, olm, traefik or conformance, or leave it out." ;;
+  ci | manifests | olm | traefik | conformance) tests=$E2E_ONLY ;;
+  *) refuse "E2E_ONLY is '$E2E_ONLY'. Set it to ci, manifests, olm, traefik or conformance, or leave it out." ;;
 esac
 case $mode in
   local) start_local_cluster ;;

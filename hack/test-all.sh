@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs every tier of tests, also after a failure, and ends with a table of the results. Each row of the table has the
-# command that runs the row alone. The logs are in dist/test-all.
+# Runs every row of hack/test-rows.txt, also after a failure, and ends with a table of the results. Each row of the table
+# has the command that runs the row alone. The logs are in dist/test-all.
 # With RESUME=1, a row is skipped if it has passed for the same commit and the working tree has no changes.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,28 +11,9 @@ if [ -n "${PACKAGES:-}${TEST_FLAGS:-}" ]; then
   exit 2
 fi
 
-# Each row holds the arguments of make. The first five rows are those of .ci/run. KUBERNETES=source selects the newest
-# Kubernetes, and 8df96ac is the release before the newest one.
-rows=(
-  test
-  check
-  test-demo
-  test-slow
-  'e2e E2E_ONLY=manifests'
-  test-extended
-  test-tools
-  test-race
-  test-race-rollouts
-  test-istio
-  test-argocd
-  test-versions
-  'test-node KUBERNETES=source'
-  'e2e E2E_ONLY=traefik KUBERNETES=source'
-  'e2e E2E_ONLY=conformance'
-  'e2e E2E_ONLY=olm KUBERNETES=source'
-  'e2e E2E_ONLY=manifests E2E_UPGRADE_FROM=8df96ac'
-  'e2e-full E2E_ONLY=manifests KUBERNETES=source'
-)
+listed=$(hack/test-rows.sh)
+rows=()
+while read -r row; do rows+=("$row"); done <<<"$listed"
 
 # clean_commit prints the commit that is checked out. It fails if the working tree has changes.
 clean_commit() { [ -z "$(git status --porcelain)" ] && git rev-parse HEAD; }

@@ -8,7 +8,7 @@ permissions:
   contents: read
 jobs:
   test:
-    uses: ./.github/workflows/test.yaml
+    uses: ./.github/workflows/weekly.yaml
   release:
     needs: test
     permissions:

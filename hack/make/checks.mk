@@ -15,7 +15,7 @@ core-programs: build cluster-build $(BIN)/testrun
 test-programs: core-programs $(BIN)/helm ## Build the programs that tests start
 
 .PHONY: test-unit
-test-unit: $(BIN)/testrun ## The part of make test that needs no cluster
+test-unit: $(BIN)/testrun ## Run the part of make test that needs no cluster
 	@$(BIN)/testrun unit $(PACKAGES) $(TEST_FLAGS)
 
 .PHONY: test-race
@@ -41,8 +41,8 @@ need-slow: ## Install the Debian packages of test-slow; needs root
 slow-programs: test-programs need-slow
 
 .PHONY: test-slow
-test-slow: slow-programs ## The other tests with a cluster, alerts, real Redis Sentinel, the simulator; as root it installs Debian packages
-	@$(TEST_ENV) $(BIN)/testrun slow $(PACKAGES) $(TEST_FLAGS)
+test-slow: slow-programs ## Run the other tests with a cluster; SLOW_ONLY=ci selects those of CI
+	@$(TEST_ENV) $(BIN)/testrun slow$(if $(SLOW_ONLY),/$(SLOW_ONLY)) $(PACKAGES) $(TEST_FLAGS)
 
 .PHONY: test-extended
 test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, 100 edits against plan, the cluster tool, kube-score, uploads to S3
@@ -51,7 +51,7 @@ test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from
 # These tests read files outside their modules, which Go's test cache does not check.
 .PHONY: test-tools
 test-tools: $(BIN)/testrun ## Tests of the modules in tools/
-	@for test in $(sort $(dir $(wildcard tools/*/*_test.go))); do (cd $$test && $(BIN)/testrun core -count=1); done
+	@$(foreach module,$(sort $(dir $(wildcard tools/*/*_test.go))),(cd $(module) && $(BIN)/testrun core -count=1);)
 
 .PHONY: test-go
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
@@ -100,29 +100,41 @@ test-node: need-node cluster-build-node $(BIN)/testrun ## The real node of the c
 	@$(BIN)/testrun extended ./test/cluster -v -tags=extended,manual -run TestARealNodeRunsPods
 
 .PHONY: test-all
-test-all: ## Every tier, also after a failure, and a table of the results; root on Debian. RESUME=1 skips what has passed
+test-all: ## Every row of hack/test-rows.txt, also after a failure, and a table of the results; root on Debian. RESUME=1 skips what has passed
 	@hack/test-all.sh
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.
 generate lint vet check-released check-macos: export GOGC = 400
 lint: export GOMEMLIMIT = 4GiB
 
+# The modules in tools/ have large dependencies and rarely change. So make check lints such a module only if its Go
+# files or the linters' settings differ from those of the newest release. make lint covers all modules.
+tool_has_changed = $(shell git diff --quiet $(NEWEST_RELEASE) -- '$(1)/*.go' $(LINT_CONFIGS) || echo modified; \
+	git ls-files --others --exclude-standard -- '$(1)/*.go')
+CHANGED_TOOLS = $(foreach module,$(TESTED_TOOLS),$(if $(call tool_has_changed,$(module)),$(module)))
+LINTED_TOOLS  = $(TESTED_TOOLS)
+
+# The linters come first, because they fail most often. They leave out govet here, because the target vet follows.
 .PHONY: check
-check: verify lint vet check-released ## Generated files, linters, go vet, released names
+check: LINTED_TOOLS = $(CHANGED_TOOLS)
+check: LINT_FLAGS = --disable=govet
+check: lint vet verify check-released ## Run the linters, and check generated files and released names
+	$(GO) test -count=1 -vet=off ./hack/internal/testrun -run=TestTheRows
 
 CHARTS = $(dir $(wildcard helm-charts/*/Chart.yaml)) config/chart
 
 # Cached findings keep their file's path, and exclusions fail on the path of another clone. So each clone has its own cache.
 LINT_CACHE = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/datapower-operator/lint-$(firstword $(shell pwd -P | cksum))
 
-LINT_CONFIGS = .golangci.yml .golangci-new.yml
+# The first configuration needs no type information, so its findings arrive within seconds.
+LINT_CONFIGS = .golangci-new.yml .golangci.yml
 
 .PHONY: lint
 lint: export GOLANGCI_LINT_CACHE = $(LINT_CACHE)
 lint: $(BIN)/golangci-lint $(BIN)/helm $(BIN)/shellcheck ## golangci-lint on all Go code, stricter on new code; shellcheck; helm lint
 	for config in $(LINT_CONFIGS); do \
-		$(BIN)/golangci-lint run --config="$(CURDIR)/$$config" $(PACKAGES); \
-		for module in $(TESTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run --config="$(CURDIR)/$$config"); done; \
+		$(BIN)/golangci-lint run --config="$(CURDIR)/$$config" $(LINT_FLAGS) $(PACKAGES); \
+		for module in $(LINTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run --config="$(CURDIR)/$$config"); done; \
 	done
 	! gofmt -l tools | grep .
 	@PATH="$(BIN):$$PATH"; if command -v shellcheck >/dev/null; then shellcheck $$(git ls-files '*.sh') .ci/run; \
@@ -151,10 +163,21 @@ update-golden: ## Rewrite the golden files; read the diff before committing it
 LONG_RUN = $(TEST_ENV) $(BIN)/testrun slow
 LONG     = -v -tags=slow,manual -timeout=120m
 
+# FAULTS_ONLY selects one of these parts. Each part is a row of make test-all.
+FAULT_PARTS    = crashes kills writes sidecar
+FAULTS_crashes = ./test/faults -skip='TestAProgramThatEnds|AfterAnyFailedWrite'
+FAULTS_kills   = ./test/faults -run=TestAProgramThatEnds
+FAULTS_writes  = ./test/faults -run=AfterAnyFailedWrite
+FAULTS_sidecar = ./test/integration/monitor -run=TestKilling
+fault_tests    = $(or $(FAULTS_$(filter $(1),$(FAULT_PARTS))),$(error FAULTS_ONLY is '$(1)'. Set it to one of $(FAULT_PARTS), or leave it out))
+
 .PHONY: test-faults
-test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9 (make test-slow runs a sample); FAULTS_SEED=n
-	FAULTS=full $(LONG_RUN) ./test/faults $(LONG)
-	FAULTS=full $(LONG_RUN) ./test/integration/monitor $(LONG) -run TestKilling
+test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar, FAULTS_SEED=n
+	@$(foreach part,$(or $(FAULTS_ONLY),$(FAULT_PARTS)),FAULTS=full $(LONG_RUN) $(call fault_tests,$(part)) $(LONG);)
+
+.PHONY: test-fuzz
+test-fuzz: ## Fuzz each fuzz function of PACKAGES; FUZZ_TIME=20s
+	@hack/fuzz.sh $(or $(FUZZ_TIME),20s) $(PACKAGES)
 
 .PHONY: test-histories
 test-histories: export HISTORIES_COUNT ?= 1000000
@@ -174,6 +197,10 @@ test-alerts: test-programs need-slow ## The alerts in a real Prometheus, with th
 bench: build cluster-build ## Compare the reconciler with the stock one, and measure the webhooks; BENCH_FLAGS="-n 10,100"
 	cd tools/bench && $(TEST_ENV) $(GO) run . $(BENCH_FLAGS)
 	$(TEST_ENV) $(GO) test -run '^$$' -bench . ./webhooks/admission
+
+.PHONY: bench-unit
+bench-unit: ## Run the benchmarks of PACKAGES that need no cluster; BENCH_FLAGS='-bench=Import -benchtime=3x'
+	$(GO) test -vet=off -run '^$$' -bench . -timeout 60m $(PACKAGES) $(BENCH_FLAGS)
 
 .PHONY: bench-storm
 bench-storm: test-programs ## Measure the monitors when all pods of 1,000 services are deleted at once; MONITOR_STORM=n

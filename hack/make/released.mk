@@ -1,11 +1,13 @@
 ##@ Compatibility
 
+NEWEST_RELEASE = $(shell cut -c1-7 test/e2e/previous)
+
 # Each release keeps the Go names of the one before, so a comparison with the newest release covers all of them.
 .PHONY: check-released
 check-released: build $(BIN)/apidiff ## Fail if a released flag, value, field, metric, reason or exported Go name is gone, or a new Go name is not listed
 	$(GO) run ./hack/internal/released
 	$(GO) run ./hack/internal/exported
-	hack/apidiff.sh bc1de5e
+	hack/apidiff.sh $(NEWEST_RELEASE)
 
 $(BIN)/apidiff: tools/apidiff/go.sum
 	cd tools/apidiff && $(BUILD) -o $@ golang.org/x/exp/cmd/apidiff

@@ -8,13 +8,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/yaml"
 )
 
 const root = "../../.."
@@ -51,21 +49,20 @@ func callsIn(output []byte) []string {
 	return calls
 }
 
-func TestCIRunsItsTiersInOrderAndEndsAtAFailure(t *testing.T) {
-	want := []string{"test", "test-programs", "test-demo", "test-slow", "e2e E2E_ONLY=manifests"}
-	isCheck := func(call string) bool { return call == "check" } // The check runs beside the tiers.
+// A pull request takes its commands from the list of rows, so that list and .ci/run must agree.
+func TestCIRunsItsRowsInOrderAndEndsAtAFailure(t *testing.T) {
+	listed, err := exec.Command(root+"/hack/test-rows.sh", "ci").Output()
+	require.NoError(t, err)
+	want := strings.Split(strings.TrimSpace(string(listed)), "\n")
+	assert.Equal(t, "check", want[0], "a lint error must fail the run early")
 	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
-	assert.Contains(t, callsIn(output), "check")
-	assert.Equal(t, want, slices.DeleteFunc(callsIn(output), isCheck))
+	assert.Equal(t, want, callsIn(output))
 	for i, failing := range want {
 		output, err := stubbedMake(t, ".ci/run", failing).Output()
 		require.Error(t, err, failing)
-		assert.Equal(t, want[:i+1], slices.DeleteFunc(callsIn(output), isCheck))
+		assert.Equal(t, want[:i+1], callsIn(output))
 	}
-	output, err = stubbedMake(t, ".ci/run", "check").Output()
-	require.Error(t, err)
-	assert.Contains(t, callsIn(output), "check")
 }
 
 func TestTestAllRefusesASelectionOfTests(t *testing.T) {
@@ -83,10 +80,10 @@ func TestTestAllGoesOnAfterAFailureAndEndsWithATable(t *testing.T) {
 	require.NoError(t, err)
 	rows := callsIn(output)
 
-	output, err = stubbedMake(t, "hack/test-all.sh", "test").Output()
+	output, err = stubbedMake(t, "hack/test-all.sh", rows[0]).Output()
 	require.Error(t, err)
 	assert.Equal(t, rows, callsIn(output))
-	assert.Regexp(t, `(?m)^FAILED +\d+:\d\d  make test$`, string(output))
+	assert.Regexp(t, `(?m)^FAILED +\d+:\d\d  make `+rows[0]+`$`, string(output))
 	for _, row := range rows[1:] {
 		assert.Regexp(t, `(?m)^passed +\d+:\d\d  make `+row+`$`, string(output))
 	}
@@ -110,36 +107,6 @@ func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 		require.NoError(t, err, setting)
 		assert.Equal(t, want, callsIn(output), setting)
 	}
-}
-
-func TestTestAllAndTheWorkflowRunWhatCILeavesOut(t *testing.T) {
-	tiers := []string{
-		"test", "check", "test-race", "test-race-rollouts", "test-demo", "test-slow", "test-extended", "test-tools",
-		"test-versions", "test-istio",
-	}
-	output, err := stubbedMake(t, "hack/test-all.sh", "none").Output()
-	require.NoError(t, err)
-	assert.Subset(t, callsIn(output), tiers)
-	assert.Subset(t, callsIn(output), []string{
-		"test-argocd",
-		"test-node KUBERNETES=source", "e2e E2E_ONLY=manifests", "e2e E2E_ONLY=traefik KUBERNETES=source",
-		"e2e E2E_ONLY=olm KUBERNETES=source", "e2e-full E2E_ONLY=manifests KUBERNETES=source",
-	})
-
-	text, err := os.ReadFile(root + "/.github/workflows/test.yaml")
-	require.NoError(t, err)
-	var workflow struct {
-		Jobs map[string]struct {
-			If       string
-			Strategy struct{ Matrix map[string][]string }
-		}
-	}
-	require.NoError(t, yaml.Unmarshal(text, &workflow))
-	assert.Subset(t, workflow.Jobs["make"].Strategy.Matrix["target"], tiers)
-	assert.Equal(t, []string{"manifests", "olm"}, workflow.Jobs["kind"].Strategy.Matrix["test"])
-	assert.Empty(t, workflow.Jobs["kind"].If, "the tests in real pods run for every pull request")
-	assert.Contains(t, string(text), "run: make e2e CLUSTER=existing E2E_ONLY=${{ matrix.test }}")
-	assert.Contains(t, string(text), "run: make test-node e2e KUBERNETES=source")
 }
 
 func TestEachCloneHasItsOwnCacheOfTheLinter(t *testing.T) {

@@ -1,6 +1,6 @@
 // Command testrun runs the tests of a tier with go test, and ends with counts, skips and the slowest packages.
 //
-//	testrun unit|core|race|slow|go|extended|e2e [PACKAGE...] [flags of go test]
+//	testrun unit|core|race|slow|slow/PART|go|extended|e2e [PACKAGE...] [flags of go test]
 //
 // It fails when a test fails, when a test of the tier does not run, when none passes and, if CI is set, at a skip.
 package main
@@ -26,21 +26,17 @@ func main() {
 }
 
 func run(args []string, out io.Writer) error {
-	if len(args) == 0 || !slices.Contains(tiers, tier(args[0])) {
-		return fmt.Errorf("usage: testrun TIER [PACKAGE...] [flags of go test], with a TIER of %s", tiers)
-	}
-	chosen, patterns, flags := tier(args[0]), args[1:], []string(nil)
-	if i := slices.IndexFunc(patterns, func(arg string) bool { return strings.HasPrefix(arg, "-") }); i >= 0 {
-		patterns, flags = patterns[:i], patterns[i:]
-	}
-	if len(patterns) == 0 {
-		patterns = []string{"./..."}
-	}
-	begin, ci := time.Now(), os.Getenv("CI") != ""
-	packages, err := listPackages(patterns)
+	r, err := parseRequest(args)
 	if err != nil {
 		return err
 	}
+	chosen, flags := r.tier, r.flags
+	begin, ci := time.Now(), os.Getenv("CI") != ""
+	packages, err := listPackages(r.patterns)
+	if err != nil {
+		return err
+	}
+	packages = onlyPart(r.part, packages)
 	results := newReport(out, chosen, chosen == e2e || slices.Contains(flags, "-v"))
 	if !slices.ContainsFunc(flags, selectsTests) {
 		results.expect(packages)

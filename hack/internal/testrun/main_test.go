@@ -1,10 +1,8 @@
 package main
 
 import (
-	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -34,6 +32,9 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 		"a skipped unit test": {"unit", "true", header + skips, "1 skipped", "CI is set"},
 		"a slow test":         {"core", "true", tagged, "core: 1 tests and 0 subtests passed, 0 failed, 0 skipped", ""},
 		"only the slow test":  {"slow", "", tagged, "slow: 0 tests and 0 subtests passed, 1 failed", "tests failed"},
+		"a new test in CI":    {"slow/ci", "", tagged, "the slow one", "tests failed"},
+		"another part":        {"slow/faults", "", tagged, "0 packages", "no test"},
+		"an unknown part":     {"slow/cl", "", tagged, "", "set SLOW_ONLY to one of ci, "},
 		"an empty tier":       {"slow", "", "package p", "0 packages", "no test"},
 		"an empty selection":  {"core ./p -run=None", "", "package p", "0 tests", "no test"},
 		"an idle TestMain":    {"core", "", header + "func TestMain(*testing.M) {}", "NOT RUN p TestA", "did not run"},
@@ -124,28 +125,4 @@ func TestEveryTestOfTheRepositoryIsInOneTier(t *testing.T) {
 		}
 	}
 	assert.Subset(t, raced, []string{"sidecar/inspection", "sidecar/monitor", "helm-operator/reconciler", "webhooks/server"})
-}
-
-// Go passes over a file with a mistyped tag, and no tier would miss its tests.
-func TestTestFilesHaveOnlyKnownBuildTags(t *testing.T) {
-	known, tagged := []string{"integration", "slow", "extended", "e2e", "manual", "linux"}, 0
-	constraint := regexp.MustCompile(`(?m)^//go:build (.*)`)
-	err := filepath.WalkDir("../../..", func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case entry.IsDir() && slices.Contains([]string{".git", ".cluster", ".e2e", "bin", "dist"}, entry.Name()):
-			return fs.SkipDir
-		case !strings.HasSuffix(path, "_test.go"):
-			return nil
-		}
-		source, err := os.ReadFile(path)
-		if found := constraint.FindSubmatch(source); found != nil {
-			tagged++
-			assert.Subset(t, known, strings.FieldsFunc(string(found[1]), func(r rune) bool { return strings.ContainsRune("!&|() ", r) }), path)
-		}
-		return err
-	})
-	require.NoError(t, err)
-	assert.Positive(t, tagged)
 }

@@ -75,6 +75,15 @@ type Options struct {
 	Parallel int
 	// Short leaves out the steps of fullOnly, and all but the first case of a step that has several.
 	Short bool
+	// Only, unless empty, names the only step that runs.
+	Only string
+}
+
+func (o Options) selects(s step) bool {
+	if o.Only != "" {
+		return s.name == o.Only
+	}
+	return !o.Short || !slices.Contains(fullOnly, s.name)
 }
 
 func (o Options) simulated() bool { return o.License == "" }
@@ -96,7 +105,7 @@ func Test(ctx context.Context, t *testing.T, cluster *env.Env, options Options) 
 	var running sync.WaitGroup
 	slots := make(chan struct{}, max(1, options.Parallel))
 	for _, s := range selected {
-		if options.Short && slices.Contains(fullOnly, s.name) {
+		if !options.selects(s) {
 			continue
 		}
 		slots <- struct{}{}

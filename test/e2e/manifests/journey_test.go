@@ -40,19 +40,22 @@ type journey struct {
 	password string
 }
 
-// TestTheJourneyOfAnInstallationByManifests runs its phases in order: each begins where the one before has ended.
-func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
+func newJourney(t *testing.T) *journey {
 	w := &journey{
 		Journey: env.NewJourney(t), now: tree{env.File(t), os.Getenv("E2E_IMAGE")}, then: tree{os.Getenv("E2E_PREVIOUS"), os.Getenv("E2E_PREVIOUS_IMAGE")},
 		password: samplePassword,
 	}
 	require.NotEmpty(t, w.now.image, "E2E_IMAGE names the operator's image")
 	w.Namespace, w.Patience = shop, 7*time.Minute // three Sentinels take minutes to roll
-	shown := w.newCertificate()
 	if w.then.image == "" {
 		t.Log("E2E_PREVIOUS is empty: the journey begins with this version, nothing is upgraded")
 		w.then = w.now
 	}
+	return w
+}
+
+// installAndUpgrade starts gateways with the previous version, and upgrades the operator under load.
+func (w *journey) installAndUpgrade(shown certificate) {
 	w.Phase("the previous version is installed", func() {
 		smallrequests.Install(w.Env)
 		w.install(w.then)
@@ -66,6 +69,15 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 			w.nothingLost(w.underLoad(func() { w.upgrade(w.now, "gateway", "editor", "peers") }))
 			w.peered(shown)
 		})
+	}
+}
+
+// TestTheJourneyOfAnInstallationByManifests runs its phases in order: each begins where the one before has ended.
+func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
+	w := newJourney(t)
+	shown := w.newCertificate()
+	w.installAndUpgrade(shown)
+	if w.then != w.now {
 		w.Phase("it is set back to the previous version", func() { w.removePeers(); w.upgrade(w.then, "gateway", "editor") })
 		w.Phase("it is upgraded again", func() { w.upgrade(w.now, "gateway", "editor") })
 	}
@@ -96,7 +108,11 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 	w.Phase("chart values change the registry", func() { w.chartValuesByHelm("icr.io/cpopen/datapower/datapower-limited:10.6.0.11") })
 	w.Phase("gateways run on OpenShift as installed", w.openShift)
 	w.Phase("the uninstallation leaves the gateways' data and nothing else", w.uninstall)
-	w.Phase("the objects of the test are removed", w.cleanUp)
+	w.Phase("the objects of the test are removed", func() {
+		w.cleanUp()
+		w.Kubectl("delete", "clusterrolebinding/scraper")
+		w.At("").RemoveOpenShift(w.now.root)
+	})
 }
 
 // sideBySide runs parts that do not depend on each other. They mostly wait.
@@ -264,9 +280,8 @@ func (w *journey) uninstall() {
 	})
 }
 
-// cleanUp leaves the cluster empty, so that another test can follow.
+// cleanUp removes the test's own objects of [journey.installAndUpgrade], so that another test can follow.
 func (w *journey) cleanUp() {
-	w.Kubectl("delete", "namespace/"+shop, "clusterrolebinding/scraper")
+	w.Kubectl("delete", "namespace/"+shop)
 	smallrequests.Remove(w.Env)
-	w.At("").RemoveOpenShift(w.now.root)
 }

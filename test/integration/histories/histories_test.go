@@ -14,6 +14,7 @@ package histories_test
 import (
 	"cmp"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
@@ -48,9 +49,14 @@ func readPlan(t *testing.T) plan {
 		return value
 	}
 	p := plan{
-		firstSeed: number("HISTORIES_SEED", 1), count: number("HISTORIES_COUNT", 4),
+		count:    number("HISTORIES_COUNT", 4),
 		parallel: number("HISTORIES_PARALLEL", 12), shrinkRuns: number("HISTORIES_SHRINK", 0),
 		release: os.Getenv("HISTORIES_RELEASE"),
+	}
+	if os.Getenv("HISTORIES_SEED") == "random" { // The name of each subtest has its seed.
+		p.firstSeed = rand.IntN(1_000_000_000)
+	} else {
+		p.firstSeed = number("HISTORIES_SEED", 1)
 	}
 	var err error
 	p.duration, err = time.ParseDuration(cmp.Or(os.Getenv("HISTORIES_DURATION"), "1h"))

@@ -1,0 +1,34 @@
+version: 2
+updates:
+  # These modules share their versions, so that Go compiles the shared packages once. One pull request updates them all.
+  - package-ecosystem: gomod
+    directories:
+      - /
+      - /tools/apidiff
+      - /tools/apidocs
+      - /tools/bench
+      - /tools/bundle
+      - /tools/dev
+      - /tools/kubernetes
+      - /tools/node
+      - /tools/olm
+    schedule: {interval: weekly}
+    allow:
+      - dependency-type: all # Image scanners also report the indirect requirements.
+    groups:
+      modules: {patterns: ["*"]}
+    ignore:
+      # Version 0.32 has another module path than the one that Kubernetes imports.
+      - dependency-name: github.com/google/cel-go
+        versions: [">= 0.32.0"]
+      # A new minor version of Kubernetes needs matching versions of controller-runtime and Helm. See CONTRIBUTING.md.
+      - dependency-name: k8s.io/*
+        update-types: ["version-update:semver-minor"]
+      - dependency-name: sigs.k8s.io/controller-runtime
+        update-types: ["version-update:semver-minor"]
+
+  - package-ecosystem: github-actions
+    directories: [/, /.github/actions/setup]
+    schedule: {interval: weekly}
+    groups:
+      actions: {patterns: ["*"]}

@@ -1,0 +1,60 @@
+# Runs rows of hack/test-rows.txt, each in its own job.
+name: Rows
+on:
+  workflow_call:
+    inputs:
+      places:
+        description: The places whose rows run, such as "ci weekly".
+        type: string
+        required: true
+permissions:
+  contents: read
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      rows: ${{ steps.list.outputs.rows }}
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with: {persist-credentials: false}
+      - id: list
+        shell: bash
+        env:
+          PLACES: ${{ inputs.places }}
+        run: |
+          rows=$(hack/test-rows.sh "$PLACES" | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "rows=$rows" >>"$GITHUB_OUTPUT"
+
+  make:
+    name: make ${{ matrix.row }}
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        row: ${{ fromJSON(needs.list.outputs.rows) }}
+    runs-on: ubuntu-24.04 # has Docker
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with: {fetch-depth: 0, persist-credentials: false} # tests compare with earlier releases
+      - uses: ./.github/actions/setup
+        with: # The caches of all rows would exceed GitHub's quota, and evict the caches of pull requests.
+          cache: ${{ inputs.places == 'ci' && matrix.row || '' }}
+      - if: startsWith(matrix.row, 'test-') || startsWith(matrix.row, 'e2e')
+        run: sudo make need-slow
+      - name: Allow the network namespace of the test
+        if: matrix.row == 'test-argocd'
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Start kind, because the real node needs cgroup v1
+        if: startsWith(matrix.row, 'e2e')
+        run: |
+          go install sigs.k8s.io/kind@v0.33.0 # its default node has Kubernetes 1.37
+          kind create cluster --wait 5m
+          echo CLUSTER=existing >>"$GITHUB_ENV"
+      - run: make ${{ matrix.row }}
+      - if: failure() && matrix.row == 'test-fuzz'
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: failing-inputs
+          path: "**/testdata/fuzz"

@@ -1,0 +1,17 @@
+#!/usr/bin/env bash
+# test-rows.sh [PLACE...]: prints the arguments of make for each row of test-rows.txt, or for the rows of some places.
+set -euo pipefail
+known='ci weekly local'
+wanted=${*:-$known}
+
+need_place() {
+  [[ " $known " != *" $1 "* ]] || return 0
+  echo "hack/test-rows.txt defines no place '$1'. Use one of these places: $known." >&2
+  exit 2
+}
+
+for place in $wanted; do need_place "$place"; done
+grep -vE '^[[:space:]]*(#|$)' "$(dirname "$0")/test-rows.txt" | while read -r place arguments; do
+  need_place "$place"
+  if [[ " $wanted " == *" $place "* ]]; then echo "$arguments"; fi
+done
