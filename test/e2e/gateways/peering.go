@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/stretchr/testify/assert"
 )
 
 var peers = []string{"shop-0", "shop-1", "shop-2"}
@@ -16,19 +18,26 @@ func peering(r *Run) {
 	primary := ""
 	formed := func() { primary = r.oneGroup() }
 	replica := func() string { return peers[(slices.Index(peers, primary)+1)%len(peers)] }
-	r.Check("each of three gateways lists all three, and the same primary", formed)
+	r.Check("each of three gateways lists all three, and the same primary", func() {
+		// Any pod can found the group. The first rollout then moves the primary to pod 0, after the service is Ready.
+		revision := r.Field("statefulset/shop", ".status.updateRevision")
+		r.Becomes("dpr/"+revision, ".status.workComplete", "true")
+		formed()
+	})
 	if primary == "" {
 		return
 	}
-	r.Check("the row of a lost gateway goes", func() {
+	r.Check("the row of a lost gateway goes, and the primary stays", func() {
+		before := primary
 		r.replace(replica(), "--force", "--grace-period=0")
 		ready := time.Now()
 		formed()
 		r.Note("healed %s after the new pod was Ready", time.Since(ready).Round(time.Second))
 		r.Becomes("dpm/shop", "{.status.workPending} {.status.workInProgress}", "false false")
+		formed()
+		assert.Equal(r, before, primary, "the primary has moved, although only a replica was lost")
 	})
 	r.Check("GatewayPeeringSwitchPrimary makes a replica the primary", func() {
-		formed() // The primary may have moved while the previous step waited for the monitor.
 		next := replica()
 		r.must(next, "POST /mgmt/actionqueue/shop", `{"GatewayPeeringSwitchPrimary": {"ObjectName": "sessions"}}`)
 		r.Eventually(next+" is the primary", func() bool {
