@@ -15,6 +15,7 @@ func compileSchema(c *chart.Chart) *jsonschema.Schema {
 	const url = "file:///values.schema.json"
 	document, err := jsonschema.UnmarshalJSON(bytes.NewReader(c.Schema))
 	compiler := jsonschema.NewCompiler()
+	compiler.UseLoader(jsonschema.SchemeURLLoader{}) // The default loader would read files, which Helm refuses.
 	if err != nil || len(c.Dependencies()) > 0 || compiler.AddResource(url, document) != nil {
 		return nil
 	}

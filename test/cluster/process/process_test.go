@@ -80,11 +80,7 @@ func TestAChildSurvivesTheThreadOfTheCallerOfStart(t *testing.T) {
 	go func() {
 		runtime.LockOSThread() // ends with the goroutine
 		thread <- syscall.Gettid()
-		cmd := exec.Command("sleep", "1000")
-		cmd.SysProcAttr = process.Attributes(syscall.SIGKILL)
-		p, err := process.Start("script", cmd, filepath.Join(t.TempDir(), "log"))
-		assert.NoError(t, err)
-		started <- p
+		started <- start(t, "exec sleep 1000")
 	}()
 	p, task := <-started, fmt.Sprintf("/proc/self/task/%d", <-thread)
 	require.Eventually(t, func() bool {
