@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"strings"
 
 	"github.com/stretchr/testify/require"
@@ -93,6 +94,7 @@ func (e *Env) createAsKubectl(objects []*unstructured.Unstructured) error {
 		if err := setLastApplied(object); err != nil {
 			return err
 		}
+		pruneNulls(object.Object)
 		if err := e.Kube.Create(context.Background(), object, options); err != nil {
 			return err
 		}
@@ -117,4 +119,19 @@ func setLastApplied(object *unstructured.Unstructured) error {
 	annotations[corev1.LastAppliedConfigAnnotation] = string(applied)
 	object.SetAnnotations(annotations)
 	return nil
+}
+
+// pruneNulls removes the fields whose value is null. The API server would store an empty string for a null in a map.
+func pruneNulls(value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		maps.DeleteFunc(value, func(_ string, field any) bool { return field == nil })
+		for _, field := range value {
+			pruneNulls(field)
+		}
+	case []any:
+		for _, item := range value {
+			pruneNulls(item)
+		}
+	}
 }

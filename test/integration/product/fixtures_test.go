@@ -19,8 +19,8 @@ func TestTheHarnessStoresAFixtureAsKubectlDoes(t *testing.T) {
 	t.Parallel()
 	const stored = `{.spec} {.data} {.metadata.annotations} ` +
 		`{.metadata.managedFields[?(@.manager=="kubectl-client-side-apply")].fieldsV1}`
-	manifests := "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {b: c}}, data: {d: <e>}}\n" +
-		"---\n" + env.Service("gw", "replicas: 0", "rolloutGate: null")
+	manifests := "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {b: c}}, " +
+		"data: {d: <e>, f: null}}\n---\n" + env.Service("gw", "replicas: 0", "rolloutGate: null")
 	byClient := shared.In(t, "fixture-by-client")
 	byClient.Apply(manifests)
 	byKubectl := shared.In(t, "fixture-by-kubectl")
