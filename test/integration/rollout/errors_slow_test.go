@@ -33,7 +33,7 @@ func TestAnErrorThatHoldsUpARolloutIsInTheStatusUntilItEnds(t *testing.T) {
 	t.Parallel()
 	for resource, operation := range map[string]string{"pods": "DELETE", "datapowerrollouts": "CREATE"} {
 		t.Run(resource, func(t *testing.T) {
-			s := start(t, "frozen-"+resource, gated, "replicas: 2")
+			s := start(t, "frozen-"+resource, quickGate, "replicas: 2")
 			s.Becomes("dpr/"+s.Field("statefulset/gw", updateRevision), ".status.workComplete", "true")
 			s.Apply(fmt.Sprintf(denyOperator, s.Namespace, operation, resource))
 			s.awaitFrozen(resource)

@@ -58,7 +58,8 @@ func commands(t testing.TB, fleet *gateway.Fleet) []env.Command {
 const (
 	// gated has the default timeout, so that a busy machine cannot make the gate reject a good change.
 	gated = "rolloutGate: {}"
-	// quickGate is only for tests that wait for the gate's timeout to expire.
+	// quickGate is only for tests that wait for the gate's timeout to expire, or that hold up a rollout to show
+	// that the timeout does not run meanwhile.
 	quickGate = "rolloutGate: {timeoutSeconds: 2}"
 
 	management  = "rest-mgmt\n admin-state enabled\n local-address 0.0.0.0 5554\nexit\n"

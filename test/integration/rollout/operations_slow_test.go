@@ -88,7 +88,7 @@ func TestAServiceCanBeStoppedWhileAWebhookFailsItsChange(t *testing.T) {
 
 func TestARolloutKeepsTheLastSelectedGatewayUntilTheServiceIsSwitched(t *testing.T) {
 	t.Parallel()
-	for name, policy := range map[string]string{"gated": gated, "ungated": "rolloutGate: null"} {
+	for name, policy := range map[string]string{"gated": quickGate, "ungated": "rolloutGate: null"} {
 		t.Run(name, func(t *testing.T) {
 			s := start(t, "refused-switch-"+name, policy, "replicas: 2", exposedWeb)
 			s.promotes(s.desired())
@@ -98,7 +98,7 @@ func TestARolloutKeepsTheLastSelectedGatewayUntilTheServiceIsSwitched(t *testing
 			s.denyTarget8081()
 			s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")
 			s.Says("dp/gw", "ReleaseFailed", "True", "the site forbids that")
-			if policy == gated {
+			if policy == quickGate {
 				s.Says("dpr/"+moved, "Progressing", "", "waiting until the Service selects the updated pods")
 			} else { // Kubernetes replaces the pods, and the partition protects the first pod.
 				since := s.Now()

@@ -52,7 +52,7 @@ func (s *service) restore(target *env.Env, object client.Object) {
 
 func TestARestoredPodIsReplacedOnlyAfterItsDataHasArrived(t *testing.T) {
 	t.Parallel()
-	for name, spec := range map[string][]string{"gated": {gated}, "ungated": nil} {
+	for name, spec := range map[string][]string{"gated": {quickGate}, "ungated": nil} {
 		t.Run(name, func(t *testing.T) {
 			source := start(t, "backup-"+name, append(spec, "replicas: 1")...)
 			source.promotes(source.desired())
