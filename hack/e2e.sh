@@ -142,6 +142,8 @@ load_images() {
   done
 }
 
+# make check reads the calls of testrun in the functions test_NAME, to find out which tests E2E_ONLY=NAME runs.
+
 test_traefik() {
   local programs
   if ! programs=$(hack/download.sh traefik); then

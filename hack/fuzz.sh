@@ -5,9 +5,15 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 duration=$1
 shift
+if ! [[ $duration =~ ^(([0-9.]+(ms|s|m|h))+|[0-9]+x)$ ]]; then
+  echo "FUZZ_TIME is '$duration'. Set it to a duration such as 20s or 5m." >&2
+  exit 2
+fi
+tags=-tags=integration,slow,extended
 
 # go test -list would link the tests of every package, which takes minutes.
-files=$(go list -f '{{range .TestGoFiles}}{{$.Dir}}/{{println .}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{println .}}{{end}}' "$@")
+files=$(go list $tags \
+  -f '{{range .TestGoFiles}}{{$.Dir}}/{{println .}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{println .}}{{end}}' "$@")
 passed=0 failed=0
 while read -r file; do
   [ -n "$file" ] || continue
@@ -15,7 +21,8 @@ while read -r file; do
   for name in $names; do
     printf '\n==== %s in %s\n' "$name" "${file#"$PWD"/}"
     # By default, Go may spend a minute on minimizing one new input, and would do little else in a short run.
-    if go test -vet=off -run='^$' -fuzz="^$name\$" -fuzztime="$duration" -fuzzminimizetime=100x "${file%/*}" </dev/null; then
+    if go test $tags -vet=off -run='^$' -fuzz="^$name\$" -fuzztime="$duration" -fuzzminimizetime=100x \
+      "${file%/*}" </dev/null; then
       passed=$((passed + 1))
     else
       failed=$((failed + 1))

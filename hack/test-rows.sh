@@ -13,5 +13,9 @@ need_place() {
 for place in $wanted; do need_place "$place"; done
 grep -vE '^[[:space:]]*(#|$)' "$(dirname "$0")/test-rows.txt" | while read -r place arguments; do
   need_place "$place"
+  if [ -z "$arguments" ]; then
+    echo "A line of hack/test-rows.txt has only the place '$place'. Add the arguments of make." >&2
+    exit 2
+  fi
   if [[ " $wanted " == *" $place "* ]]; then echo "$arguments"; fi
 done

@@ -51,7 +51,7 @@ test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from
 # These tests read files outside their modules, which Go's test cache does not check.
 .PHONY: test-tools
 test-tools: $(BIN)/testrun ## Tests of the modules in tools/
-	@$(foreach module,$(sort $(dir $(wildcard tools/*/*_test.go))),(cd $(module) && $(BIN)/testrun core -count=1);)
+	@$(foreach module,$(sort $(dir $(wildcard tools/*/*_test.go))),(cd $(module) && $(BIN)/testrun core -count=1) || exit;)
 
 .PHONY: test-go
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
@@ -116,10 +116,9 @@ LINTED_TOOLS  = $(TESTED_TOOLS)
 
 # The linters come first, because they fail most often. They leave out govet here, because the target vet follows.
 .PHONY: check
-check: LINTED_TOOLS = $(CHANGED_TOOLS)
-check: LINT_FLAGS = --disable=govet
-check: lint vet verify check-released ## Run the linters, and check generated files and released names
-	$(GO) test -count=1 -vet=off ./hack/internal/testrun -run=TestTheRows
+check: ## Run the linters, and check generated files and released names
+	@$(MAKE) lint vet verify check-released LINTED_TOOLS='$(strip $(CHANGED_TOOLS))' LINT_FLAGS=--disable=govet
+	$(GO) test -count=1 -vet=off -tags=slow ./hack/internal/ci ./hack/internal/testrun -run=TestTheRows
 
 CHARTS = $(dir $(wildcard helm-charts/*/Chart.yaml)) config/chart
 
@@ -132,7 +131,7 @@ LINT_CONFIGS = .golangci-new.yml .golangci.yml
 .PHONY: lint
 lint: export GOLANGCI_LINT_CACHE = $(LINT_CACHE)
 lint: $(BIN)/golangci-lint $(BIN)/helm $(BIN)/shellcheck ## golangci-lint on all Go code, stricter on new code; shellcheck; helm lint
-	for config in $(LINT_CONFIGS); do \
+	set -e; for config in $(LINT_CONFIGS); do \
 		$(BIN)/golangci-lint run --config="$(CURDIR)/$$config" $(LINT_FLAGS) $(PACKAGES); \
 		for module in $(LINTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run --config="$(CURDIR)/$$config"); done; \
 	done
@@ -163,7 +162,8 @@ update-golden: ## Rewrite the golden files; read the diff before committing it
 LONG_RUN = $(TEST_ENV) $(BIN)/testrun slow
 LONG     = -v -tags=slow,manual -timeout=120m
 
-# FAULTS_ONLY selects one of these parts. Each part is a row of make test-all.
+# FAULTS_ONLY selects one of these parts. Each part is a row of make test-all. The part crashes has each test of
+# test/faults that no other part names.
 FAULT_PARTS    = crashes kills writes sidecar
 FAULTS_crashes = ./test/faults -skip='TestAProgramThatEnds|AfterAnyFailedWrite'
 FAULTS_kills   = ./test/faults -run=TestAProgramThatEnds
@@ -173,7 +173,7 @@ fault_tests    = $(or $(FAULTS_$(filter $(1),$(FAULT_PARTS))),$(error FAULTS_ONL
 
 .PHONY: test-faults
 test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar, FAULTS_SEED=n
-	@$(foreach part,$(or $(FAULTS_ONLY),$(FAULT_PARTS)),FAULTS=full $(LONG_RUN) $(call fault_tests,$(part)) $(LONG);)
+	@set -e; $(foreach part,$(or $(FAULTS_ONLY),$(FAULT_PARTS)),FAULTS=full $(LONG_RUN) $(call fault_tests,$(part)) $(LONG);)
 
 .PHONY: test-fuzz
 test-fuzz: ## Fuzz each fuzz function of PACKAGES; FUZZ_TIME=20s

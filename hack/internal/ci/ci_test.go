@@ -50,7 +50,7 @@ func callsIn(output []byte) []string {
 }
 
 // A pull request takes its commands from the list of rows, so that list and .ci/run must agree.
-func TestCIRunsItsRowsInOrderAndEndsAtAFailure(t *testing.T) {
+func TestTheRowsOfCIRunInOrderAndEndAtAFailure(t *testing.T) {
 	listed, err := exec.Command(root+"/hack/test-rows.sh", "ci").Output()
 	require.NoError(t, err)
 	want := strings.Split(strings.TrimSpace(string(listed)), "\n")

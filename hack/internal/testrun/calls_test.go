@@ -26,7 +26,7 @@ var (
 	// testCommand matches a call of testrun or go test. The groups are the folder of a cd, the program and the rest.
 	testCommand = regexp.MustCompile(`(?:cd (\S+) && \S*)?(bin/testrun|\bgo test) ([^;\n]*)`)
 	selector    = regexp.MustCompile(`(?:^| )-(tags|run|skip|bench)[= ]'?([^' ]*)`)
-	e2eOnly     = regexp.MustCompile(`E2E_ONLY=(\w+)`)
+	e2eOnly     = regexp.MustCompile(`^e2e.* E2E_ONLY=(\w+)`)
 )
 
 // callsOf returns the calls of go test that make would cause with some arguments.
@@ -38,8 +38,8 @@ func callsOf(t *testing.T, command string) []call {
 		switch {
 		case program == "go test":
 			calls = append(calls, parseCall(args))
-		case folder != "": // The modules in tools/ have no build tags, so any tier is all of their tests.
-			calls = append(calls, call{folders: []string{path.Join(folder, "...")}})
+		case folder != "": // The modules in tools/ have only the core tier.
+			calls = append(calls, parseCall([]string{"./" + path.Join(folder, "..."), "-tags=" + tagsOf[core]}))
 		case !strings.HasPrefix(args[0], "./"): // That is the command that builds testrun.
 			calls = append(calls, callsOfTestrun(t, args)...)
 		}

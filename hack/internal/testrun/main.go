@@ -7,11 +7,13 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"os/signal"
 	"slices"
 	"strings"
 	"sync"
@@ -19,13 +21,15 @@ import (
 )
 
 func main() {
-	if err := run(os.Args[1:], os.Stdout); err != nil {
+	ctx, restoreSignal := signal.NotifyContext(context.Background(), os.Interrupt)
+	context.AfterFunc(ctx, restoreSignal) // A second Ctrl-C ends this program at once.
+	if err := run(ctx, os.Args[1:], os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "FAILED:", err)
 		os.Exit(1)
 	}
 }
 
-func run(args []string, out io.Writer) error {
+func run(ctx context.Context, args []string, out io.Writer) error {
 	r, err := parseRequest(args)
 	if err != nil {
 		return err
@@ -37,13 +41,20 @@ func run(args []string, out io.Writer) error {
 		return err
 	}
 	packages = onlyPart(r.part, packages)
+	hasTests := func(p testPackage) bool { return len(chosen.testsOf(p)) > 0 }
+	if r.part != "" && !slices.ContainsFunc(packages, hasTests) {
+		return fmt.Errorf("the part %s has no test in these packages: leave out SLOW_ONLY or PACKAGES", r.part)
+	}
 	results := newReport(out, chosen, chosen == e2e || slices.Contains(flags, "-v"))
 	if !slices.ContainsFunc(flags, selectsTests) {
 		results.expect(packages)
 	}
 	var failed error
 	for _, stage := range chosen.stages(packages) {
-		failed = errors.Join(failed, runStage(stage, flags, results))
+		failed = errors.Join(failed, runStage(ctx, stage, flags, results))
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
 	}
 	results.summarize(time.Since(begin))
 	return errors.Join(results.verdict(ci), failed)
@@ -57,14 +68,14 @@ func selectsTests(flag string) bool {
 // fastCompiler gives the compiler the settings of the Makefile, which must not reach the programs under test.
 const fastCompiler = "-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB"
 
-func runStage(stage []batch, flags []string, results *report) error {
+func runStage(ctx context.Context, stage []batch, flags []string, results *report) error {
 	if len(stage) > 1 {
 		compile(stage)
 	}
 	errs := make([]error, len(stage))
 	var running sync.WaitGroup
 	for i, b := range stage {
-		running.Go(func() { errs[i] = goTest(b.tier, slices.Concat(b.args(), flags), results) })
+		running.Go(func() { errs[i] = goTest(ctx, b.tier, slices.Concat(b.args(), flags), results) })
 	}
 	running.Wait()
 	return errors.Join(errs...)
@@ -82,7 +93,7 @@ func compile(stage []batch) {
 // defaultSeed makes the property tests repeatable.
 const defaultSeed = "1"
 
-func goTest(chosen tier, args []string, results *report) error {
+func goTest(ctx context.Context, chosen tier, args []string, results *report) error {
 	common := []string{"test", "-json", "-vet=off", "-parallel=8", "-timeout=30m", fastCompiler} // make check runs vet
 	// Go's test cache does not notice another seed.
 	if cmp.Or(os.Getenv("RAPID_SEED"), defaultSeed) != defaultSeed {
@@ -99,9 +110,11 @@ func goTest(chosen tier, args []string, results *report) error {
 	if err != nil {
 		return err
 	}
-	if err := cmd.Start(); err != nil {
+	cleanUp, err := startTests(ctx, chosen, cmd)
+	if err != nil {
 		return err
 	}
+	defer cleanUp()
 	if err := errors.Join(results.read(events), cmd.Wait()); err != nil {
 		return fmt.Errorf("go test: %w", err)
 	}

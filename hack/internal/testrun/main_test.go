@@ -33,7 +33,7 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 		"a slow test":         {"core", "true", tagged, "core: 1 tests and 0 subtests passed, 0 failed, 0 skipped", ""},
 		"only the slow test":  {"slow", "", tagged, "slow: 0 tests and 0 subtests passed, 1 failed", "tests failed"},
 		"a new test in CI":    {"slow/ci", "", tagged, "the slow one", "tests failed"},
-		"another part":        {"slow/faults", "", tagged, "0 packages", "no test"},
+		"another part":        {"slow/sentinel", "", tagged, "", "leave out SLOW_ONLY"},
 		"an unknown part":     {"slow/cl", "", tagged, "", "set SLOW_ONLY to one of ci, "},
 		"an empty tier":       {"slow", "", "package p", "0 packages", "no test"},
 		"an empty selection":  {"core ./p -run=None", "", "package p", "0 tests", "no test"},
@@ -51,7 +51,7 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 			t.Setenv("CI", c.ci)
 			inModule(t, header+"func TestA(*testing.T) {}", c.file)
 			var out strings.Builder
-			err := run(strings.Fields(c.args), &out)
+			err := run(t.Context(), strings.Fields(c.args), &out)
 			assert.Contains(t, out.String(), c.prints)
 			if c.fails == "" {
 				assert.NoError(t, err)
@@ -74,7 +74,7 @@ func TestTheCoreTierCachesOnlyTestsThatStartNoProgram(t *testing.T) {
 			var out strings.Builder
 			for range 2 {
 				out.Reset()
-				require.NoError(t, run([]string{"core"}, &out))
+				require.NoError(t, run(t.Context(), []string{"core"}, &out))
 			}
 			assert.Contains(t, out.String(), c.want)
 		})

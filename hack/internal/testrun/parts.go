@@ -15,22 +15,26 @@ type part struct {
 	tests map[string][]string
 }
 
-// ciPart has each slow test that no other part names, so a new test runs in CI unless somebody moves the test.
+// ciPart has each slow test that belongs to no other part.
 const ciPart = "ci"
 
 // deepParts take too long for CI. Each part is a row in hack/test-rows.txt.
 var deepParts = []part{
+	// Each of these tests starts its own operator, to kill that operator or to give it chart values.
 	{name: "operators", tests: map[string][]string{
 		"test/integration/rollout": {"TestWithAnOperatorForEachNamespace"},
 	}},
-	{name: "faults", tests: map[string][]string{
+	// make test-faults runs these tests with all their cases.
+	{name: "fault-samples", tests: map[string][]string{
 		"test/faults":              {"TestThePodsRunTheCurrentSpecAfterAnyFailedWrite"},
 		"test/integration/monitor": {"TestKillingTheSidecarAtAnyMomentLeavesTheSameEndState"},
 	}},
+	// These two parts run real Redis Sentinel and real Prometheus.
 	{name: "sentinel", folders: []string{"sidecar/monitor", "test/gateway/peering"}},
 	{name: "prometheus", folders: []string{"test/integration/observability", "test/observability"}},
+	// Each of these tests starts its own cluster.
 	{
-		name: "clusters", // Each of these tests starts its own cluster.
+		name: "clusters",
 		folders: []string{
 			"test/chart", "test/integration/apiconnect", "test/integration/idle", "test/integration/plugin",
 			"test/integration/routes",
@@ -53,7 +57,7 @@ var deepParts = []part{
 	{name: "harness", folders: supportFolders},
 }
 
-// partOf returns the name of the first part that has a slow test.
+// partOf returns the name of the first part that contains the given slow test.
 func partOf(p testPackage, test string) string {
 	for _, candidate := range deepParts {
 		if p.in(candidate.folders...) || slices.Contains(candidate.tests[p.path], test) {

@@ -22,8 +22,11 @@ const repository = "../../.."
 type function struct{ file, name string }
 
 var (
-	testFunction    = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example|Benchmark)(?:[A-Z0-9_]\w*)?)\(`)
+	testFunction    = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example|Benchmark)(?:[\p{Lu}\d_][\pL\d_]*)?)\(`)
 	benchmarkTarget = regexp.MustCompile(`(?m)^  (bench\S*)`)
+	testTarget      = regexp.MustCompile(`(?m)^  (test\S*)`)
+	faultParts      = regexp.MustCompile(`(?m)^FAULT_PARTS *=(.*)`)
+	variable        = regexp.MustCompile(`(\w+)=`)
 )
 
 func TestTheRowsAndBenchmarksRunEachTestFunction(t *testing.T) {
@@ -40,8 +43,41 @@ func TestTheRowsAndBenchmarksRunEachTestFunction(t *testing.T) {
 		}
 	}
 	for _, f := range functions {
-		t.Errorf("%s: nothing runs %s. Correct the file's build tags, or add a row to hack/test-rows.txt.",
-			f.file, f.name)
+		t.Errorf("%s: nothing runs %s. Correct the file's build tags, or add a row to hack/test-rows.txt. "+
+			"If you have changed a recipe or hack/e2e.sh, adapt calls_test.go.", f.file, f.name)
+	}
+}
+
+// Some targets and parts only run more cases of the test functions that other rows run too.
+func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
+	t.Chdir(repository)
+	var needed []string
+	coveredByOtherRows := []string{"test-all", "test-go", "test-programs", "test-unit"}
+	for _, match := range testTarget.FindAllStringSubmatch(output(t, "make", "help"), -1) {
+		if !slices.Contains(coveredByOtherRows, match[1]) {
+			needed = append(needed, match[1])
+		}
+	}
+	require.NotEmpty(t, needed)
+	for _, p := range deepParts {
+		needed = append(needed, "SLOW_ONLY="+p.name)
+	}
+	for name := range strings.FieldsSeq(faultParts.FindStringSubmatch(readFile(t, "hack/make/checks.mk"))[1]) {
+		needed = append(needed, "FAULTS_ONLY="+name)
+	}
+	words := strings.Fields(output(t, "hack/test-rows.sh"))
+	for _, word := range needed {
+		assert.True(t, slices.Contains(words, word), "Add a row with %s to hack/test-rows.txt.", word)
+	}
+}
+
+// make accepts any variable, so a row with a mistyped variable would run other tests than it should.
+func TestTheRowsSetOnlyDocumentedVariables(t *testing.T) {
+	t.Chdir(repository)
+	manual := output(t, "make", "help") + readFile(t, "CONTRIBUTING.md")
+	for _, match := range variable.FindAllStringSubmatch(output(t, "hack/test-rows.sh"), -1) {
+		isDocumented := regexp.MustCompile(`\b` + match[1] + `\b`).MatchString(manual)
+		assert.True(t, isDocumented, "A row sets %s, which neither make help nor CONTRIBUTING.md names.", match[1])
 	}
 }
 

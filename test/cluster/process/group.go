@@ -43,7 +43,11 @@ func NewGroup() (*Group, error) {
 
 // Start starts a command in the group. The command's children join the group too. Ctrl-C does not reach the group.
 func (g *Group) Start(cmd *exec.Cmd) error {
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: g.leader.Process.Pid}
+	if cmd.SysProcAttr == nil {
+		cmd.SysProcAttr = &syscall.SysProcAttr{}
+	}
+	cmd.SysProcAttr.Setpgid = true
+	cmd.SysProcAttr.Pgid = g.leader.Process.Pid
 	return cmd.Start()
 }
 

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"runtime"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -27,9 +28,10 @@ func Start(name string, cmd *exec.Cmd, log string) (*Process, error) {
 	}
 	defer func() { _ = file.Close() }() // the child has its own descriptor
 	cmd.Stdout, cmd.Stderr = file, file
-	start := Spawn
-	if cmd.SysProcAttr != nil {
-		start = (*exec.Cmd).Start
+	start := (*exec.Cmd).Start
+	if cmd.SysProcAttr == nil {
+		cmd.SysProcAttr = Attributes(syscall.SIGKILL) // This signal also works without the group's leader.
+		start = Spawn
 	}
 	p := &Process{name: name, log: log, cmd: cmd, ended: make(chan struct{})}
 	started := make(chan error)

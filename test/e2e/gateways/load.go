@@ -49,7 +49,7 @@ func (t loadTotals) since(before loadTotals) loadTotals {
 // Steps that share a node keep the default wait, because a busy disk can stall the control plane for several seconds.
 // The node would then send requests to a gateway that is already quiesced.
 func (r *Run) drain() string {
-	if r.options.Parallel > 1 {
+	if r.options.Parallel > 1 || r.options.SharesNode {
 		return ""
 	}
 	return shortDrain

@@ -19,8 +19,8 @@ func TestTheShortJourneyOfCI(t *testing.T) {
 	w.Phase("the rollout gate rejects a wrong change and passes its correction, and no request fails", func() {
 		gateways.Test(w.Context(), w.TB.(*testing.T), w.Env, gateways.Options{
 			Image: gatewayImage, Memory: "2Gi", Report: filepath.Join(w.now.root, "dist/e2e/report"),
-			Only:     recording.Step,
-			Parallel: 2, // The step shares the node with the upgraded gateways, so it keeps the default pre-stop wait.
+			Only:       recording.Step, // This is the step "short", with the project of init.
+			SharesNode: true,
 		})
 	})
 	w.Phase("the uninstallation leaves the gateways' data and nothing else", w.uninstall)
