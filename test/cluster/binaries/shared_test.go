@@ -28,7 +28,6 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 		{"tools/olm", []string{"github.com/operator-framework/operator-lifecycle-manager/cmd/olm"}, 50},
 		{"tools/dev", []string{"tool"}, 30},
 		{"tools/apidocs", []string{"tool"}, 25},
-		{"tools/apidiff", []string{"tool"}, 0},
 	} {
 		t.Run(filepath.Base(tool.dir), func(t *testing.T) {
 			assert.Greater(t, compareModules(t, operator, modulesOf(t, tool.dir, tool.packages...)), tool.shares)
@@ -36,7 +35,8 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	}
 }
 
-// These tools load Go packages with golang.org/x/tools, which the operator does not use.
+// These tools load Go packages with golang.org/x/tools, which the operator does not use. apidiff is compared only
+// here, because it needs a version of golang.org/x/exp that fits golang.org/x/tools.
 func TestTheToolsOfMakeCheckShareTheirModules(t *testing.T) {
 	generator := modulesOf(t, "tools/dev", "tool")
 	delete(generator, "sigs.k8s.io/controller-tools") // Its version decides what each tool generates.
