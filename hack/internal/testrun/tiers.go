@@ -52,8 +52,9 @@ var timedFolders = []string{"sidecar/monitor", "test/gateway/peering", "test/int
 
 // longPackages start first, so that no long package runs alone at the end.
 var longPackages = []string{
-	"test/integration/rollout", "test/faults", "test/integration/monitor", "test/integration/histories",
-	"test/integration/product", "test/integration/exposedapi", "test/delivery", "test/integration/troubleshooting",
+	"test/integration/rollout", "test/faults", "test/integration/monitor", "test/integration/product",
+	"test/internal/takeover", "test/integration/troubleshooting", "test/integration/exposedapi",
+	"test/integration/journeys", "test/integration/histories", "test/delivery",
 }
 
 // has reports whether the tier has the tests of a package's files with a tag.
