@@ -23,6 +23,9 @@ func TestTheShortJourneyOfCI(t *testing.T) {
 			SharesNode: true,
 		})
 	})
-	w.Phase("the uninstallation leaves the gateways' data and nothing else", w.uninstall)
+	w.Phase("the uninstallation leaves the gateways' data and nothing else", func() {
+		w.Delete("service/web") // The test has created this Service for the load.
+		w.uninstall()
+	})
 	w.Phase("the objects of the test are removed", w.cleanUp)
 }
