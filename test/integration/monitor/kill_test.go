@@ -3,8 +3,11 @@
 package monitor_test
 
 import (
+	"cmp"
 	"fmt"
+	"math/rand/v2"
 	"os"
+	"strconv"
 	"testing"
 	"time"
 
@@ -59,10 +62,23 @@ func TestKillingTheSidecarAtAnyMomentLeavesTheSameEndState(t *testing.T) {
 				}
 				return
 			}
-			for moment := 1; moment < lastMoment && strike(moment); moment += test.step {
+			stride := readStride(t)
+			first := 1 + test.step*rand.IntN(stride)
+			t.Logf("the first moment is %d", first)
+			for moment := first; moment < lastMoment && strike(moment); moment += test.step * stride {
 			}
 		})
 	}
+}
+
+// readStride returns n if a run with FAULTS=full tries only each nth of its moments. Each such run draws its first
+// moment, so that repeated runs cover all moments.
+func readStride(t *testing.T) int {
+	t.Helper()
+	stride, err := strconv.Atoi(cmp.Or(os.Getenv("FAULTS_STRIDE"), "1"))
+	require.NoError(t, err, "set FAULTS_STRIDE to a number")
+	require.True(t, 1 <= stride && stride <= 20, "set FAULTS_STRIDE to a number from 1 to 20")
+	return stride
 }
 
 func loseGateway(s *service, _ int) (done func() bool, over func()) {
