@@ -62,12 +62,29 @@ type faultCase struct {
 	failuresBefore int
 }
 
-// Each case is a service of its own. All cases run side by side, and share one restart of the helm-operator.
+// waveSize limits the cases that run at the same time. The operator retries failures before it installs new services,
+// so on two cores, hundreds of failing services would delay the installs beyond [progressTimeout].
+const waveSize = 100
+
+// Each case is a service of its own.
 func TestThePodsRunTheCurrentSpecAfterAnyFailedWrite(t *testing.T) {
 	b := newTestbed(t)
 	operations, outdated := discoverWrites(b)
+	cases := casesOf(b, operations, seeded(t))
+	for wave := range slices.Chunk(cases, waveSize) {
+		runWave(b, wave, outdated)
+	}
+	requireFailedWrites(t, cases)
+	for _, s := range b.services {
+		t.Run(s.name, func(t *testing.T) { assert.NoError(t, s.failure) })
+	}
+}
+
+// runWave runs cases side by side. They share one restart of the helm-operator, during which the outdated records are
+// put back.
+func runWave(b *testbed, cases []*faultCase, outdated []outdatedRecord) {
 	var continuing, restarting []*faultCase
-	for _, c := range casesOf(b, operations, seeded(t)) {
+	for _, c := range cases {
 		if c.operation.isUpdate {
 			c.deploy(original)
 		}
@@ -98,11 +115,6 @@ func TestThePodsRunTheCurrentSpecAfterAnyFailedWrite(t *testing.T) {
 	}
 	b.Start(b.helmOperator)
 	b.run("after the restart")
-
-	requireFailedWrites(t, slices.Concat(continuing, restarting))
-	for _, s := range b.services {
-		t.Run(s.name, func(t *testing.T) { assert.NoError(t, s.failure) })
-	}
 }
 
 // discoverWrites installs and updates one service of each kind without a fault. It returns these operations, and the
