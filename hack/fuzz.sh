@@ -10,6 +10,8 @@ if ! [[ $duration =~ ^(([0-9.]+(ms|s|m|h))+|[0-9]+x)$ ]]; then
   exit 2
 fi
 tags=-tags=integration,slow,extended
+# Fuzzing compiles all packages again. The compiler is faster when it collects less garbage.
+fast='-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB'
 
 # go test -list would link the tests of every package, which takes minutes.
 files=$(go list $tags \
@@ -21,7 +23,7 @@ while read -r file; do
   for name in $names; do
     printf '\n==== %s in %s\n' "$name" "${file#"$PWD"/}"
     # By default, Go may spend a minute on minimizing one new input, and would do little else in a short run.
-    if go test $tags -vet=off -run='^$' -fuzz="^$name\$" -fuzztime="$duration" -fuzzminimizetime=100x \
+    if go test $tags "$fast" -vet=off -run='^$' -fuzz="^$name\$" -fuzztime="$duration" -fuzzminimizetime=100x \
       "${file%/*}" </dev/null; then
       passed=$((passed + 1))
     else
