@@ -73,6 +73,8 @@ spec: {selector: {istio: idle}, servers: [{port: {number: 443, name: https, prot
 ---
 {apiVersion: v1, kind: Service, metadata: {name: istio-ingress}, spec: {type: LoadBalancer, selector: {istio: idle}, ports: [{name: https, port: 443}]}}`)
 	s.PatchStatus("service/istio-ingress", `{"status":{"loadBalancer":{"ingress":[{"ip":"203.0.113.10"}]}}}`)
+	// Without their Service, the APIs would become Stalled after a while, which is a write.
+	s.Apply(env.Manifest("v1", "Service", "prodcatapi", "ports: [{name: http, port: 8080}]"))
 	for i := range apis {
 		s.Apply(env.ExposedAPI(fmt.Sprintf("api%d", i), fmt.Sprintf("/api%d/v4", i), "apiType: "+[...]string{"openapi", "prometheus"}[i%2]))
 	}
