@@ -137,6 +137,10 @@ func (p *prometheus) begin(s step, now []sample) {
 
 // alarms makes the condition of every alert, and at the end takes the operator down.
 func (p *prometheus) alarms(reader string, conversion *conversionWebhook) {
+	// The storm's threshold grows with the number of monitors, and the other stories add services.
+	if long() {
+		p.play(story{p.storm()})
+	}
 	first := p.together(reader, conversion)
 	p.play(first...)
 	last := p.end()

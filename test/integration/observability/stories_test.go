@@ -107,7 +107,7 @@ func (p *prometheus) hang() step {
 // peering is what goes wrong with gateways.
 func (p *prometheus) peering() story {
 	refusing := gateway.Faults{NoResetAction: true, RefuseWrites: true}
-	steps := story{
+	return story{
 		{
 			how:   "gateways list a peer that is gone, and refuse to be reset",
 			make:  func() { p.afflict(refusing); p.loseGateway() },
@@ -132,10 +132,6 @@ func (p *prometheus) peering() story {
 			fires: []firing{fires("DataPowerMonitorWorkOverdue", "namespace="+gateways, "name=one")},
 		},
 	}
-	if !long() {
-		return steps
-	}
-	return append(story{p.storm()}, steps...)
 }
 
 // requestInspection also lets the operator send a refused password once more.
