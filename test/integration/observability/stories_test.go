@@ -151,7 +151,11 @@ func (p *prometheus) storm() step {
 			}
 		},
 		fires: []firing{fires("DataPowerPeeringResetStorm")},
-		until: func() bool { return p.resets() > known && p.healed() },
+		until: func() bool {
+			// A later step requires that this alert does not fire yet.
+			alertsOfStalePeers := p.number(`count(ALERTS{alertname="DataPowerPeeringStalePeers"})`)
+			return p.resets() > known && p.healed() && alertsOfStalePeers == 0
+		},
 	}
 }
 
