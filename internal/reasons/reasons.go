@@ -18,7 +18,11 @@ import (
 const Separator = "; "
 
 // Names of next steps that the code uses.
-const undo, unknown = "undo", "followMessage"
+const (
+	undo    = "undo"
+	correct = "correctNamed"
+	unknown = "followMessage"
+)
 
 // Catalogue is the content of reasons.yaml.
 type Catalogue struct {
@@ -69,4 +73,10 @@ func UndoFirst(steps string) string {
 	isUndo := func(step string) bool { return step == c.Steps[undo] }
 	others := slices.DeleteFunc(strings.Split(steps, Separator), isUndo)
 	return strings.Join(slices.Insert(others, 0, c.Steps[undo]), Separator)
+}
+
+// WithoutUndo returns next steps for a service that has no earlier revision. A correction replaces the undo.
+func WithoutUndo(steps string) string {
+	c, _ := Load()
+	return strings.ReplaceAll(steps, c.Steps[undo], c.Steps[correct])
 }

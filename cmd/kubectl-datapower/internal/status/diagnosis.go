@@ -177,6 +177,9 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	if isFirst && p.Kind == "" && s.undoMayEndOutage() {
 		step = reasons.UndoFirst(step)
 	}
+	if s.plan.Verdict.FirstInstallation {
+		step = reasons.WithoutUndo(step)
+	}
 	isFailure := p.Kind == "" && p.Reason != datapower.ReasonRolloutPausedByUser
 	if isFailure && status.SiteChange == string(rolloutstate.PlaceHeld) {
 		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. " +

@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/reasons"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -173,5 +175,17 @@ func TestNoOutageIsShownWhileAGatewayGetsTraffic(t *testing.T) {
 			Pods: []PodView{{Traffic: hasTraffic}},
 		})
 		assert.Len(t, problems, count)
+	}
+}
+
+func TestARejectedFirstInstallationIsNeverOfferedAnUndo(t *testing.T) {
+	catalogue, err := reasons.Load()
+	require.NoError(t, err)
+	screen := Screen{Object: Service()}
+	screen.plan.Verdict.FirstInstallation = true
+	for reason := range catalogue.Service {
+		step := stepFor(screen, ProblemView{Reason: reason}, true)
+		assert.NotEmpty(t, step, reason)
+		assert.NotContains(t, step, "rollout undo", reason)
 	}
 }
