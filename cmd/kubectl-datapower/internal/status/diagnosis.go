@@ -172,7 +172,7 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	case mayBeAboutPause && operating.Of(s.Object.Annotations).Pause.Active():
 		step = reasons.NextStep(p.Reason, datapower.WarningReconciliationPaused)
 	case isRejection && s.plan.Verdict.MayPassLater():
-		step += reasons.Separator + "If the cause has passed, run: kubectl datapower rollout retry NAME"
+		step += reasons.Separator + "If the cause was temporary, run: kubectl datapower rollout retry NAME"
 	}
 	if isFirst && p.Kind == "" && s.undoMayEndOutage() {
 		step = reasons.UndoFirst(step)
