@@ -5,6 +5,7 @@
 package journeys_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -126,7 +127,17 @@ func (f *follower) followPage(p page) {
 	}
 	f.Ready("shop")
 	f.run("kubectl datapower test shop")
+	if p.path != firstPart { // The second part adds these ports.
+		require.Contains(f, f.get("http", 8081), `"orders"`, "%s breaks the way to the backend", p.path)
+		require.Contains(f, f.get("https", 8443), `"world"`, "%s breaks HTTPS", p.path)
+	}
 	require.Empty(f, f.outages.take(), "%s takes these ports down unannounced", p.path)
+}
+
+// get returns the response from a port of the Service. The client trusts only the project's current certificate.
+func (f *follower) get(scheme string, port int) string {
+	return f.run(fmt.Sprintf(`kubectl port-forward service/shop %[2]d >/dev/null &
+		curl -sS --retry 5 --retry-connrefused --cacert tls.crt %[1]s://localhost:%[2]d/`, scheme, port))
 }
 
 func (f *follower) awaitOutage() (ports []string) {
