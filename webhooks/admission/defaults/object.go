@@ -83,6 +83,9 @@ func Object(object map[string]any, d Defaults) error {
 // Update is Object for an update of the stored object old. It also recomputes defaults without a field manager when the
 // fields that they depend on change.
 func Update(object, old map[string]any, d Defaults) error {
+	if err := keepCopiedValues(object, old, d); err != nil {
+		return err
+	}
 	d.plain = forEditedFields(d.plain, object, old)
 	fill, err := filler(object, d)
 	if err != nil {
