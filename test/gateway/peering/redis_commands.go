@@ -3,6 +3,7 @@
 package peering
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -93,9 +94,10 @@ func (n *redisNode) switchPrimary() error {
 	if err != nil {
 		return err
 	}
-	if o.Variant.Switch == SwitchPause && slices.Contains(others, primary) &&
-		n.store(primary).Do(n.ctx, "failover", "to", o.Address, o.Port, "timeout", 3000).Err() == nil {
-		n.await(3*time.Second, func() bool { return n.own().Primary })
+	if o.Variant.Switch == SwitchPause && slices.Contains(others, primary) {
+		if err := n.takeOverFrom(primary); err != nil {
+			return err
+		}
 	}
 	if err := n.store(o.Address).Do(n.ctx, "replicaof", "no", "one").Err(); err != nil {
 		return err
@@ -109,6 +111,23 @@ func (n *redisNode) switchPrimary() error {
 		for name, value := range n.sentinelSettings() {
 			n.sentinel(member, "set", name, value)
 		}
+	}
+	return nil
+}
+
+// takeOverFrom lets the primary pause its writes until the own store has all of them and is the new primary. It fails
+// if the own store does not catch up in time, because a forced switch would then lose writes.
+func (n *redisNode) takeOverFrom(primary string) error {
+	const pause = 5 * time.Second
+	o := n.options
+	failover := n.store(primary).Do(n.ctx, "failover", "to", o.Address, o.Port, "timeout", pause.Milliseconds())
+	hasBegun := failover.Err() == nil || redis.HasErrorPrefix(failover.Err(), "FAILOVER already in progress")
+	if !hasBegun { // The primary is down, or the own store is not its replica. Only a forced switch can help.
+		return nil
+	}
+	n.await(2*pause, func() bool { return n.own().Primary })
+	if !n.own().Primary {
+		return errors.New("the member did not catch up with the primary in time")
 	}
 	return nil
 }
