@@ -69,10 +69,13 @@ func (f File) HowToList() string {
 	parts := strings.SplitN(f.name, "/", 4) // such as domains, shop, scripts and lib/util.js
 	inLocal := parts[len(parts)-1]
 	switch {
-	case f.Domain() == "":
-		return "move the file into the folder of its domain"
 	case f.hasPrivateKey():
 		return "the file has a private key, so move it out of the project and into a Secret of certs"
+	case f.replaces != "":
+		return fmt.Sprintf(`add the line "- {name: %s%s, behavior: merge, files: [%s]}" to configMapGenerator in %s`,
+			f.replaces, f.inheritedNamespace(), f.name, f.layer.File)
+	case f.Domain() == "":
+		return "move the file into the folder of its domain"
 	case !f.IsCommands() && strings.Contains(inLocal, "/"):
 		return "to keep its subfolder, " + f.HowToKeepPath(inLocal)
 	case len(validation.IsConfigMapKey(path.Base(f.name))) > 0:

@@ -45,6 +45,8 @@ type File struct {
 	layer *manifest.Layer
 	// name is the path within the layer's folder, with slashes.
 	name string
+	// replaces is set for an overlay's copy of a file. It names the ConfigMap that has the original file.
+	replaces string
 }
 
 // Path returns the path of the file.
@@ -84,7 +86,7 @@ func filesOf(layer *manifest.Layer) (files []File) {
 		case isIgnored && entry.IsDir():
 			return fs.SkipDir
 		case !isIgnored && !entry.IsDir() && gatewayFile.MatchString(name):
-			files = append(files, File{layer, name})
+			files = append(files, File{layer: layer, name: name})
 		}
 		return nil
 	})
@@ -99,10 +101,12 @@ func isListedByFile(layer *manifest.Layer, local string) bool {
 	return err != nil && slices.ContainsFunc(layer.Files(), isInside)
 }
 
-// Unlisted returns the files of [Of] that no kustomization of the project lists. A file may be meant for only one
-// overlay, so the kustomizations of the whole Git repository count, or else those below the parent folder.
+// Unlisted returns the files of [Of], and the copies of those files in overlays, that no kustomization of the project
+// lists. A file may be meant for only one overlay, so the kustomizations of the whole Git repository count, or else
+// those below the parent folder.
 func Unlisted(folder string) []File {
 	files := Of(folder)
+	files = append(files, copiesInOverlays(folder, files)...)
 	var around []string
 	for _, layer := range manifest.Layers(folder) {
 		files = withoutListed(files, layer)

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	simulated "github.com/datapower-operator/datapower-operator/test/gateway/config"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
@@ -92,6 +93,22 @@ func TestTheAdviceForASubfolderAppliesTheFile(t *testing.T) {
 		_, files := startProject(t, "shop")
 		assert.NotEmpty(t, files[simulated.FileAt("shop", "local:///lib/util.js")])
 	}
+}
+
+func TestTheAdviceForAnUnlistedCopyInAnOverlayAppliesTheCopy(t *testing.T) {
+	const overlay = "resources: [../shop]\n"
+	u := grownProject(t, Files{
+		"prod/kustomization.yaml": overlay, "prod/hello.js": "var prod;", "prod/deploy.js": "", "prod/site.yaml": "",
+	})
+	require.Error(t, u.Run("lint", "--strict", "prod"))
+	assert.Contains(t, u.Out.String(), "warnings: 1.")
+	advice := regexp.MustCompile(`prod/hello.js: .* add the line "(.*)" to (\w+) in (\S+yaml)`).
+		FindStringSubmatch(u.Out.String())
+	require.NotNil(t, advice, u.Out.String())
+	Files{advice[3]: overlay + advice[2] + ":\n" + advice[1]}.Write(t)
+	require.NoError(t, u.Run("lint", "--strict", "prod"), u.Out.String())
+	_, files := assembled(t, gatewayconfig.Objects{"shop-user-admin": {"password": []byte("new-value")}}, "prod")
+	assert.Equal(t, "var prod;", string(files[simulated.FileAt("shop", "local:///hello.js")]))
 }
 
 func TestDocumentsAndTheFilesOfEditorsAndOverlaysCauseNoFinding(t *testing.T) {
