@@ -31,6 +31,7 @@ func TestACorrectionOrAnAcceptanceRecoversARejectedFirstInstallation(t *testing.
 			s.Says("dp/gw", "Stalled", "True", "request greeting failed")
 			_, served := s.served.Load(s.desired())
 			assert.False(t, served, "a pod of the rejected revision was ready")
+			assert.Regexp(t, "rollout retry gw", plan(s.Env, "")[0].Notes, "a repeated pipeline needs a next step")
 			s.runs(recovery(s))
 			s.Ready("gw")
 		})
