@@ -230,6 +230,8 @@ func TestReplaceChangesOnlyTheValuesThatTheUserNames(t *testing.T) {
 		out, err := createSecretsWith(t, []string{"--context=a b", "--replace"}, []string{variable})
 		require.NoError(t, err, out)
 		assert.Contains(t, out, "-f - --context=a b\n")
+		keepsPassword := changed != "shop-user-admin"
+		assert.Equal(t, keepsPassword, strings.Contains(out, "unset ENTITLEMENT_KEY"), out)
 		for name, value := range FilesOf(t, "secrets") {
 			assert.Equal(t, name == changed, value != "old", "%s with %s", name, variable)
 		}

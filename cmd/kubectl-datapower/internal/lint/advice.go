@@ -27,8 +27,8 @@ func (l *Linter) advise(
 	}
 	if effective.Spec.License.Use != v1beta3.LicenseUseDevelopersLimited && !isMetered(rendered) {
 		l.note(object.Field("spec.license.use"), RuleMetering,
-			"IBM's License Service does not count this paid edition, because the pods lack the annotation productID: "+
-				"set the chart value metering, and pass your chart values with --values")
+			"IBM's License Service counts this paid edition only if the pods have the annotation productID: "+
+				"set the chart value metering, or pass your chart values with --values if they already have it")
 	}
 	l.noteUncheckedPorts(object, effective.Spec)
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // rechecks follows the cause of a stop, because the status may not show a correction yet.
-const rechecks = "; checking again for a few seconds"
+const rechecks = "; waiting briefly for a newer status"
 
 // stepPrinter prints one line for each step of a rollout. The replacement of one gateway passes through several short
 // states. So the printer prints the first state of each gateway, and further states only if they last.
