@@ -16,9 +16,7 @@ new_namespace
 cat <<EOF
 
 The operator and the Kubernetes control plane are real. Nodes, pods, DataPower gateways and the load balancer are
-simulated. Istio and prometheus-operator are only CRDs. To repeat a command, first run these lines in this folder:
-  export KUBECONFIG="\$PWD/.cluster/kubeconfig"
-  export PATH="${cluster_bin/#"$PWD"\//\$PWD/}:\$PWD/bin:\$PATH"
+simulated. Istio and prometheus-operator are only CRDs. To repeat a command, first run the last two lines of this output.
 EOF
 
 preview
@@ -36,4 +34,7 @@ cat <<EOF
 
 Prometheus alerts and Grafana dashboards use these metrics: see docs/observability.md.
 The cluster and the operator keep running, with logs in .cluster/operator/. To stop them, run: make cluster-down
+To use the cluster from any folder, for example for docs/guides/first-gateway.md, run:
+  export KUBECONFIG=$(printf %q "$PWD/.cluster/kubeconfig")
+  export PATH=$(printf %q "$cluster_bin:$PWD/bin"):"\$PATH"
 EOF
