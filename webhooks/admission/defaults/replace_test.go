@@ -10,12 +10,13 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// manifest returns a service as its author writes it, with the field managers that the API server adds.
+// manifest returns a service as its author writes it, with the field managers that the API server adds. As after
+// kubectl scale, the author does not own replicas.
 func manifest(t *testing.T) map[string]any {
 	object, err := decode([]byte(`{
 		"apiVersion": "datapower.ibm.com/v1beta3", "kind": "DataPowerService",
 		"metadata": {"managedFields": [{"operation": "Update", "fieldsV1": {"f:spec":
-			{"f:replicas": {}, "f:priorityClassName": {}, "f:nodeSelector": {"f:zone": {}}}}}]},
+			{"f:priorityClassName": {}, "f:nodeSelector": {"f:zone": {}}}}}]},
 		"spec": {"replicas": 1, "priorityClassName": "high", "nodeSelector": {"zone": "a"}}}`))
 	require.NoError(t, err)
 	return object
@@ -57,6 +58,16 @@ func TestAReplacementCopiesNoNewChartValue(t *testing.T) {
 	written := manifest(t)
 	require.NoError(t, Update(written, stored, siteWithPool(t, "wrong")))
 	assert.Equal(t, map[string]any{"zone": "a"}, at(written, "spec", "nodeSelector"))
+}
+
+func TestAnUnchangedManifestGetsNoKeyThatTheSiteHasAdded(t *testing.T) {
+	stored := manifest(t)
+	require.NoError(t, Object(stored, siteWithPool(t, "gateways")))
+	site, err := FromValues(map[string]any{"nodeSelector": map[string]any{"pool": "gateways", "disk": "wrong"}})
+	require.NoError(t, err)
+	written := manifest(t)
+	require.NoError(t, Update(written, stored, site))
+	assert.Equal(t, at(stored, "spec", "nodeSelector"), at(written, "spec", "nodeSelector"))
 }
 
 func TestAPatchCanRemoveTheCopyOfAChartValue(t *testing.T) {
