@@ -71,9 +71,8 @@ func (f File) HowToList() string {
 	switch {
 	case f.hasPrivateKey():
 		return "the file has a private key, so move it out of the project and into a Secret of certs"
-	case f.replaces != "":
-		return fmt.Sprintf(`add the line "- {name: %s%s, behavior: merge, files: [%s]}" to configMapGenerator in %s`,
-			f.replaces, f.inheritedNamespace(), f.name, f.layer.File)
+	case len(f.originalIn) > 0:
+		return f.howToReplace()
 	case f.Domain() == "":
 		return "move the file into the folder of its domain"
 	case !f.IsCommands() && strings.Contains(inLocal, "/"):

@@ -3,7 +3,10 @@
 package domainfiles
 
 import (
+	"fmt"
 	"os"
+	"slices"
+	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
@@ -16,21 +19,45 @@ func copiesInOverlays(folder string, originals []File) (copies []File) {
 	for _, file := range originals {
 		isOriginal[file.Path()] = true
 	}
-	configMapOfKey := map[string]string{}
-	for _, layer := range manifest.Layers(folder) { // A base comes before its overlays.
-		entries, _ := os.ReadDir(layer.Folder) // An unreadable folder has no files.
+	for _, overlay := range manifest.Layers(folder) {
+		inherited := inheritedKeys(overlay, isOriginal)
+		entries, _ := os.ReadDir(overlay.Folder) // An unreadable folder has no files.
 		for _, entry := range entries {
-			if configMap := configMapOfKey[entry.Name()]; configMap != "" && !entry.IsDir() {
-				copies = append(copies, File{layer: &layer, name: entry.Name(), replaces: configMap})
-			}
-		}
-		for _, generator := range layer.DataGenerators() {
-			for _, key := range generator.Keys {
-				if generator.Kind == v1beta3.KindConfigMap && isOriginal[key.Path] {
-					configMapOfKey[key.Key] = generator.Name
-				}
+			if configMaps := inherited[entry.Name()]; len(configMaps) > 0 && !entry.IsDir() {
+				copies = append(copies, File{layer: &overlay, name: entry.Name(), originalIn: configMaps})
 			}
 		}
 	}
 	return copies
+}
+
+// inheritedKeys returns the ConfigMaps of an overlay's bases by their keys. Only keys from the given paths count.
+func inheritedKeys(overlay manifest.Layer, paths map[string]bool) map[string][]manifest.Generator {
+	configMaps := map[string][]manifest.Generator{}
+	isOverlay := func(layer manifest.Layer) bool { return layer.Folder == overlay.Folder }
+	for _, base := range slices.DeleteFunc(manifest.Layers(overlay.Folder), isOverlay) {
+		for _, generator := range base.DataGenerators() {
+			for _, key := range generator.Keys {
+				if generator.Kind == v1beta3.KindConfigMap && paths[key.Path] {
+					configMaps[key.Key] = append(configMaps[key.Key], generator)
+				}
+			}
+		}
+	}
+	return configMaps
+}
+
+// howToReplace returns the step that applies an overlay's copy. If several ConfigMaps have a file of that name, the
+// user must choose one.
+func (f File) howToReplace() string {
+	var lines []string
+	for _, configMap := range f.originalIn {
+		namespace := ""
+		if configMap.Namespace != "" {
+			namespace = fmt.Sprintf(", namespace: '%s'", configMap.Namespace)
+		}
+		line := fmt.Sprintf(`"- {name: %s%s, behavior: merge, files: [%s]}"`, configMap.Name, namespace, f.name)
+		lines = append(lines, line)
+	}
+	return fmt.Sprintf("add the line %s to configMapGenerator in %s", strings.Join(lines, " or "), f.layer.File)
 }

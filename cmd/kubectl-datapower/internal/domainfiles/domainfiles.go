@@ -45,8 +45,8 @@ type File struct {
 	layer *manifest.Layer
 	// name is the path within the layer's folder, with slashes.
 	name string
-	// replaces is set for an overlay's copy of a file. It names the ConfigMap that has the original file.
-	replaces string
+	// originalIn is set for an overlay's copy of a file. It has the ConfigMaps with a file of the same name.
+	originalIn []manifest.Generator
 }
 
 // Path returns the path of the file.

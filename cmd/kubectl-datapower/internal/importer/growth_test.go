@@ -96,10 +96,12 @@ func TestTheAdviceForASubfolderAppliesTheFile(t *testing.T) {
 }
 
 func TestTheAdviceForAnUnlistedCopyInAnOverlayAppliesTheCopy(t *testing.T) {
-	const overlay = "resources: [../shop]\n"
+	const overlay = "resources: [../shop, ../other]\n"
 	u := grownProject(t, Files{
 		"prod/kustomization.yaml": overlay, "prod/hello.js": "var prod;", "prod/deploy.js": "", "prod/site.yaml": "",
+		"other/kustomization.yaml": "resources: []", "other/hello.js": "", // This base is no overlay of shop.
 	})
+	replaceIn(t, shopKustomization, "configMapGenerator:", "namespace: team\nconfigMapGenerator:")
 	require.Error(t, u.Run("lint", "--strict", "prod"))
 	assert.Contains(t, u.Out.String(), "warnings: 1.")
 	advice := regexp.MustCompile(`prod/hello.js: .* add the line "(.*)" to (\w+) in (\S+yaml)`).
