@@ -88,7 +88,7 @@ func parseOptions(args []string) (o options, _ error) {
 	flags.IntSliceVarP(&o.numbers, "n", "n", []int{10, 100}, "numbers of custom resources")
 	flags.StringSliceVar(&o.programs, "programs", allPrograms, "what to measure")
 	flags.StringSliceVar(&o.against, "against", nil, "earlier commits whose ours and product are measured too")
-	flags.StringVar(&o.profileFolder, "profiles", "", "folder for CPU and heap profiles of installs and upgrades")
+	flags.StringVar(&o.profileFolder, "profiles", "", "folder for CPU and heap profiles of the phases with work")
 	flags.BoolVar(&o.allVersions, "all-versions", false, "list the whole catalogue in the status of each service")
 	flags.BoolVar(&o.listRequests, "requests", false, "also count the requests by verb, resource and response")
 	skip := flags.StringSlice("skip", nil, "phases after the install to leave out")

@@ -67,7 +67,7 @@ var phases = []phase{
 	{"idle", costOf(func(*measurement) error { time.Sleep(idleTime); return nil })},
 	{"no-op", costOf(func(m *measurement) error { return m.each(0, m.touch) })},
 	nextRound("upgrade", (*measurement).change),
-	{"restart", withHeap(costOf(func(m *measurement) error { m.stop(); return m.start() }))},
+	{"restart", withHeap((*measurement).restart)},
 	{"edit", (*measurement).editLatencies},
 }
 
@@ -89,6 +89,16 @@ func nextRound(name string, write func(*measurement, *unstructured.Unstructured)
 		err = m.profiles.record(m, name, func() error { figures, err = cost(m); return err })
 		return figures, err
 	})}
+}
+
+// restart reports what new processes use to check all resources, and records their profiles.
+func (m *measurement) restart() (figures []figure, err error) {
+	m.stop()
+	err = m.profiles.record(m, "restart", func() error {
+		figures, err = costOf((*measurement).start)(m)
+		return err
+	})
+	return figures, err
 }
 
 // measure gives each measurement a cluster of its own, so that no program pays for what another left.

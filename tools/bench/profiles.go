@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/pprof/profile"
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster/ports"
 )
@@ -27,18 +28,20 @@ type profiles struct {
 	addresses      map[string]string // by program
 }
 
-// enable makes a program serve its profiles on loopback.
+// enable makes a program serve its profiles on loopback. The program keeps its address after a restart.
 func (p *profiles) enable(cmd *exec.Cmd) error {
-	port, err := ports.Free()
-	if err != nil {
-		return err
-	}
 	if p.addresses == nil {
 		p.addresses = map[string]string{}
 	}
-	address := fmt.Sprintf("127.0.0.1:%d", port)
-	p.addresses[filepath.Base(cmd.Path)] = address
-	cmd.Args = append(cmd.Args, "--pprof-bind-address="+address)
+	program := filepath.Base(cmd.Path)
+	if p.addresses[program] == "" {
+		port, err := ports.Free()
+		if err != nil {
+			return err
+		}
+		p.addresses[program] = fmt.Sprintf("127.0.0.1:%d", port)
+	}
+	cmd.Args = append(cmd.Args, "--pprof-bind-address="+p.addresses[program])
 	return nil
 }
 
@@ -55,6 +58,9 @@ func (p *profiles) record(ctx context.Context, phase string, run func() error) e
 	for program, address := range p.addresses {
 		path := filepath.Join(p.folder, fmt.Sprintf("%s-%s-%s", p.prefix, phase, program))
 		group.Go(func() error {
+			if err := awaitProfiles(ctx, address); err != nil {
+				return fmt.Errorf("wait for the profiles of %s: %w", program, err)
+			}
 			var parts []*profile.Profile
 			for len(parts) == 0 || !hasEnded.Load() {
 				part, err := fetchProfile(ctx, address, cpuSlice)
@@ -73,6 +79,14 @@ func (p *profiles) record(ctx context.Context, phase string, run func() error) e
 	err := run()
 	hasEnded.Store(true)
 	return errors.Join(err, group.Wait())
+}
+
+// awaitProfiles waits until a starting program serves its profiles.
+func awaitProfiles(ctx context.Context, address string) error {
+	return wait.PollUntilContextTimeout(ctx, sampleTime, stallTime, true, func(ctx context.Context) (bool, error) {
+		_, err := fetch(ctx, address, "")
+		return err == nil, nil
+	})
 }
 
 func fetchProfile(ctx context.Context, address, path string) (*profile.Profile, error) {
