@@ -126,7 +126,7 @@ func TestATenantReachesNothingThroughTheRecordOfARelease(t *testing.T) {
 	eve.does(env.Service("gw"), "apply", "--filename=-")
 	s.Ready("gw")
 	repair := func() {
-		eve.does("", "delete", "service", "gw-headless")
+		s.DeleteRecreated("service/gw-headless", "--as=eve", "--as-group=system:authenticated")
 		s.There("service/gw-headless")
 	}
 	for _, step := range []struct {

@@ -102,7 +102,8 @@ func TestAnImageThatARuleHasHeldBackIsACandidateAfterTheRuleIsRemoved(t *testing
 	s.Eventually("the release waits as a candidate", func() bool {
 		return rolloutstate.PlanOf(s.statefulSet()).State == rolloutstate.Paused
 	})
-	s.Kubectl("delete", "pod", "gw-0", "gw-1")
+	s.DeleteRecreated("pod/gw-0")
+	s.DeleteRecreated("pod/gw-1")
 	s.runs(running)
 
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-rollout-")

@@ -40,7 +40,7 @@ func requestsOpenTheNetworkPolicyForTheOperatorAndRestartNoGateway(t *testing.T)
 	// The spec now lacks an input, so the operator repairs the policy and scales with a fallback.
 	s.Patch("dp/gw", `{"spec":{"extraExe":["missing"],"replicas":2}}`)
 	s.Becomes("statefulset/gw", ".status.readyReplicas", "2")
-	s.Kubectl("delete", policy)
+	s.DeleteRecreated(policy)
 	s.There(policy)
 	assert.Equal(t, "8080", s.Field(policy, port))
 	assert.Equal(t, e.Namespace, s.Field(policy, namespace))
