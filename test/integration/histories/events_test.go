@@ -217,7 +217,7 @@ func (r *run) writeChartValues(site histories.Site) {
 	}
 	r.site = site
 	r.Patch("configmap/"+config.ChartValuesConfigMap, toJSON(map[string]any{"data": r.chartValues()}))
-	r.disturbOperator()
+	r.expectRestart()
 }
 
 // chartValues returns the data of the ConfigMap with the chart values.

@@ -5,11 +5,15 @@
 package histories_test
 
 import (
+	"bytes"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -25,6 +29,9 @@ const (
 type program struct {
 	*env.Program
 	healthAddress string
+	// outdatedStarts is the number of starts that the log had at the last change of the chart values. It is 0 once the
+	// program has started again.
+	outdatedStarts int
 }
 
 // startOperator starts those programs that do not run, for the history's present namespace.
@@ -66,12 +73,44 @@ func (r *run) disturbOperator() {
 	r.checker.OperatorRuns(false)
 }
 
+// expectRestart tells the checker that the operator does not run until helm-operator has loaded the new chart values.
+func (r *run) expectRestart() {
+	if p := r.programs[helmOperator]; p != nil {
+		p.outdatedStarts = r.startsOf(p)
+	}
+	r.disturbOperator()
+}
+
+// awaitsRestart reports whether helm-operator may still run with the previous chart values. The program does not
+// restart if a change was undone before the program saw that change, so the wait ends after the patience.
+func (r *run) awaitsRestart() bool {
+	p := r.programs[helmOperator]
+	if p == nil || p.outdatedStarts == 0 {
+		return false
+	}
+	hasRestarted := r.startsOf(p) > p.outdatedStarts
+	if hasRestarted || r.world.now()-r.disturbedAt >= patience {
+		p.outdatedStarts = 0
+		r.disturbOperator()
+	}
+	return p.outdatedStarts != 0
+}
+
+// startsOf counts the starts in a program's log. Only the first line of a start has the key goVersion.
+func (r *run) startsOf(p *program) int {
+	log, err := os.ReadFile(p.LogPath())
+	require.NoError(r, err)
+	return bytes.Count(log, []byte("goVersion"))
+}
+
 // observeOperator notices when a disturbed operator runs again, and fails the test if a program has a fault.
 func (r *run) observeOperator() {
 	env.RequireHealthy(r)
-	// After a change of the chart values, a program is still ready for a moment before it restarts. It then needs
-	// some seconds to fill its caches.
-	if !r.disturbed || r.world.now()-r.disturbedAt < time.Second+grace {
+	if !r.disturbed || r.awaitsRestart() {
+		return
+	}
+	// A program that has started needs some seconds to fill its caches.
+	if r.world.now()-r.disturbedAt < time.Second+grace {
 		return
 	}
 	if r.programs[helmOperator].ready() && r.programs[sidecar].ready() {
