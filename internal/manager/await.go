@@ -3,10 +3,8 @@ package manager
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/discovery"
@@ -26,11 +24,20 @@ func AwaitKinds(ctx context.Context, name string, opts *Options, kinds ...schema
 	if err != nil {
 		return fmt.Errorf("making a discovery client: %w", err)
 	}
+	served := map[schema.GroupVersionKind]bool{} // One response lists all kinds of a group version.
 	for _, kind := range kinds {
+		if served[kind] {
+			continue
+		}
 		logged := false
 		err := wait.PollUntilContextCancel(ctx, awaitInterval, true, func(context.Context) (bool, error) {
-			served, err := client.ServerResourcesForGroupVersion(kind.GroupVersion().String())
-			if err == nil && slices.ContainsFunc(served.APIResources, func(r metav1.APIResource) bool { return r.Kind == kind.Kind }) {
+			list, err := client.ServerResourcesForGroupVersion(kind.GroupVersion().String())
+			if err == nil {
+				for _, resource := range list.APIResources {
+					served[kind.GroupVersion().WithKind(resource.Kind)] = true
+				}
+			}
+			if served[kind] {
 				return true, nil
 			}
 			if !logged {

@@ -43,3 +43,24 @@ func TestAProgramWaitsForItsKindsAndSaysForWhich(t *testing.T) {
 	end()
 	require.ErrorIs(t, manager.AwaitKinds(ended, "tester", opts, thing.GroupVersion().WithKind("Other")), context.Canceled)
 }
+
+func TestKindsOfOneGroupVersionNeedOneRequest(t *testing.T) {
+	var asked atomic.Int32
+	served := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		asked.Add(1)
+		w.Header().Set("Content-Type", "application/json")
+		_ = json.NewEncoder(w).Encode(metav1.APIResourceList{
+			GroupVersion: "example.com/v1",
+			APIResources: []metav1.APIResource{{Name: "things", Kind: "Thing"}, {Name: "others", Kind: "Other"}},
+		})
+	}))
+	t.Cleanup(served.Close)
+	opts := manager.NewOptions("tester", manager.Ports{Metrics: "0", Health: "0"})
+	opts.RESTConfig = &rest.Config{Host: served.URL}
+	version := schema.GroupVersion{Group: "example.com", Version: "v1"}
+
+	err := manager.AwaitKinds(t.Context(), "tester", opts, version.WithKind("Thing"), version.WithKind("Other"))
+
+	require.NoError(t, err)
+	assert.EqualValues(t, 1, asked.Load())
+}

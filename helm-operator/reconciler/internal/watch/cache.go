@@ -38,23 +38,33 @@ func NewCache(watches []config.Watch, transform toolscache.TransformFunc, refere
 		if opts.ByObject == nil {
 			opts.ByObject = map[client.Object]cache.ByObject{}
 		}
-		for _, w := range watches {
-			for _, gvk := range w.Kinds {
-				if slices.Contains(referenced, gvk) {
-					continue
-				}
-				_, err := opts.Mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
-				if meta.IsNoMatchError(err) {
-					continue // once its CustomResourceDefinition exists, all objects of this kind are cached
-				}
-				if err != nil {
-					return nil, fmt.Errorf("find kind %s: %w", gvk.Kind, err)
-				}
-				opts.ByObject[metadataFor(gvk)] = cache.ByObject{Label: labels.NewSelector().Add(*rendered)}
+		for _, gvk := range kindsOf(watches) {
+			if slices.Contains(referenced, gvk) {
+				continue
 			}
+			_, err := opts.Mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
+			if meta.IsNoMatchError(err) {
+				continue // once its CustomResourceDefinition exists, all objects of this kind are cached
+			}
+			if err != nil {
+				return nil, fmt.Errorf("find kind %s: %w", gvk.Kind, err)
+			}
+			opts.ByObject[metadataFor(gvk)] = cache.ByObject{Label: labels.NewSelector().Add(*rendered)}
 		}
 		return newPausingCache(cfg, opts)
 	}
+}
+
+// kindsOf returns the kinds that the charts render. A kind that several watches list occurs once.
+func kindsOf(watches []config.Watch) (kinds []schema.GroupVersionKind) {
+	for _, w := range watches {
+		for _, gvk := range w.Kinds {
+			if !slices.Contains(kinds, gvk) {
+				kinds = append(kinds, gvk)
+			}
+		}
+	}
+	return kinds
 }
 
 // compact reduces the memory that metadata needs. It drops the annotations of objects that the operator did not render:

@@ -9,11 +9,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	cachetesting "k8s.io/client-go/tools/cache/testing"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 func TestTheCacheHoldsNoAnnotationsOfOtherUsersObjects(t *testing.T) {
@@ -24,6 +27,28 @@ func TestTheCacheHoldsNoAnnotationsOfOtherUsersObjects(t *testing.T) {
 	kept, err := compact(secret, nil)
 	require.NoError(t, err)
 	assert.Equal(t, &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "s"}}, kept)
+}
+
+// countingMapper counts the lookups of each kind. The real mapper sends a request for each lookup of an absent kind.
+type countingMapper struct {
+	meta.RESTMapper
+	lookups map[string]int
+}
+
+func (m countingMapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+	m.lookups[kind.Kind]++
+	return m.RESTMapper.RESTMapping(kind, versions...)
+}
+
+func TestAnAbsentKindOfSeveralChartsIsLookedUpOnce(t *testing.T) {
+	absent := []schema.GroupVersionKind{{Group: "example.com", Version: "v1", Kind: "Thing"}}
+	mapper := countingMapper{RESTMapper: meta.NewDefaultRESTMapper(nil), lookups: map[string]int{}}
+	newCache := NewCache([]config.Watch{{Kinds: absent}, {Kinds: absent}}, nil)
+
+	_, err := newCache(&rest.Config{Host: "127.0.0.1:0"}, cache.Options{Mapper: mapper})
+
+	require.NoError(t, err)
+	assert.Equal(t, map[string]int{"Thing": 1}, mapper.lookups)
 }
 
 // cacheOfSecrets starts a cache of controller-runtime that gets the metadata of Secrets from memory.
