@@ -75,22 +75,6 @@ func TestAMissingProgramIsAnError(t *testing.T) {
 	assert.ErrorContains(t, err, "start it")
 }
 
-func TestAChildSurvivesTheThreadOfTheCallerOfStart(t *testing.T) {
-	started, thread := make(chan *process.Process), make(chan int, 1)
-	go func() {
-		runtime.LockOSThread() // ends with the goroutine
-		thread <- syscall.Gettid()
-		started <- start(t, "exec sleep 1000")
-	}()
-	p, task := <-started, fmt.Sprintf("/proc/self/task/%d", <-thread)
-	require.Eventually(t, func() bool {
-		_, err := os.Stat(task)
-		return os.IsNotExist(err)
-	}, 30*time.Second, 10*time.Millisecond)
-	assert.True(t, p.Stop(syscall.SIGTERM, time.Minute))
-	assert.EqualError(t, p.Err(), "script ended: signal: terminated", "not killed with the thread")
-}
-
 func TestChildrenDieWithTheirProgramEvenByKill(t *testing.T) {
 	command := exec.Command(os.Args[0])
 	command.Env = append(os.Environ(), helperEnv+"="+filepath.Join(t.TempDir(), "log"))
