@@ -26,7 +26,9 @@ func explainRestart(r Record, before Record, o Observation) Record {
 	wasStable := before.Stable != nil && !before.HasCandidate()
 	isRenamed := before.Desired.Name != "" && before.Desired.Name != r.Desired.Name
 	isOld := func(pod rolloutstate.Pod) bool { return pod.Revision == before.Desired.Name }
-	replacesPods := r.HasCandidate() || slices.ContainsFunc(o.Pods, isOld)
+	// In the stage AdvanceCurrent, Kubernetes may have replaced all old pods already.
+	isAdvancing := o.Set != nil && o.Set.Plan.Stage == rolloutstate.AdvanceCurrent
+	replacesPods := r.HasCandidate() || isAdvancing || slices.ContainsFunc(o.Pods, isOld)
 	if wasStable && isRenamed && replacesPods {
 		r.Cause = rolloutstate.RestartCause
 		r.HasEdit = false

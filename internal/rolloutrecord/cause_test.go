@@ -82,3 +82,24 @@ func TestTheCauseNamesTheFileOfAConfigMapThatKustomizeHasRenamed(t *testing.T) {
 	}
 	assert.Equal(t, "files/hello.js", CauseOf(revision("files-5h7k2m9t4b", "a"), revision("files-c8d6f2g4h5", "b")))
 }
+
+// In the stage AdvanceCurrent, Kubernetes replaces the pods before either container has seen the restart.
+func TestARestartHasItsOwnCauseWhicheverPodsAreLeft(t *testing.T) {
+	edited := named("edited")
+	record := Record{Stable: &edited, Desired: edited, Cause: "spec.env", Policy: Policy{Operated: true}}
+	written := Plan{
+		Stage: rolloutstate.AdvanceCurrent, Hash: edited.Hash, Desired: "edited", Stable: "edited", Cause: "spec.env",
+	}
+	for name, pods := range map[string][]Pod{
+		"the old pod runs":       ready("edited"),
+		"the old pod terminates": {{Name: "gw-0", Revision: "edited", Terminating: true}},
+		"no pod exists":          nil,
+		"the new pod is ready":   ready("restarted"),
+	} {
+		set := &Set{Plan: written, Replicas: 1, Current: "first", Update: "restarted", InSync: true}
+		next := Next(record, Observation{Set: set, Pods: pods, Replicas: 1}, nil)
+		assert.Equal(t, rolloutstate.RestartCause, next.Cause, name)
+		assert.Equal(t, rolloutstate.RestartCause, written.CauseFor("restarted", pods), name)
+		assert.Equal(t, "spec.env", written.CauseFor("edited", pods), name)
+	}
+}

@@ -18,7 +18,9 @@ func CleanCause(cause string) string { return text.OneLine(text.ForTerminal(caus
 // does, and the plan then still has the cause of the previous change.
 func (p Plan) CauseFor(revision string, pods []Pod) string {
 	hasStableTemplate := p.Desired == p.Stable || p.State == Waiting
-	if hasStableTemplate && revision != p.Stable && AnyRuns(pods, p.Stable) {
+	// In the stage AdvanceCurrent, Kubernetes may have replaced all old pods already.
+	replacesPods := p.Stage == AdvanceCurrent || AnyRuns(pods, p.Stable)
+	if hasStableTemplate && revision != p.Stable && replacesPods {
 		return RestartCause
 	}
 	return CleanCause(p.Cause)

@@ -160,11 +160,8 @@ func TestARestartHasItsOwnCause(t *testing.T) {
 	s.promotes(s.desired())
 	edited := s.change("dp/gw", newEnv)
 	s.promotes(edited)
-	// A restart before the promotion is recorded belongs to the unfinished change, and keeps that change's cause.
-	s.Eventually("the edit is the stable revision", func() bool {
-		plan := rolloutstate.PlanOf(s.statefulSet())
-		return plan.State == rolloutstate.Stable && plan.Stable == edited
-	})
+	// A restart during an unfinished change keeps the cause of that change.
+	s.Eventually("the plan has the promotion", func() bool { return rolloutstate.PlanOf(s.statefulSet()).Stable == edited })
 	s.Kubectl("rollout", "restart", "statefulset/gw")
 	restarted := s.Changes("statefulset/gw", updateRevision, edited)
 	s.Becomes("dpr/"+restarted, `.metadata.annotations.datapower\.ibm\.com/cause`, rolloutstate.RestartCause)
