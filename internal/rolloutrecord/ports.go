@@ -70,7 +70,7 @@ func choosePorts(r Record, o Observation) Record {
 	if o.Writes == OnlyStatefulSet {
 		return r
 	}
-	next := arrangementFor(r, o.Pods)
+	next := arrangementFor(r, o)
 	if r.Arranged == nil || !mustStay(*r.Arranged, next, o) {
 		r.Arranged = traffic.AsStored(next)
 	}
@@ -82,16 +82,29 @@ func choosePorts(r Record, o Observation) Record {
 	return r
 }
 
-// IsArranged reports whether the recorded ports and selector still fit the revisions in use.
-func IsArranged(r Record, pods []rolloutstate.Pod) bool {
-	return r.Arranged != nil && equality.Semantic.DeepEqual(*r.Arranged, arrangementFor(r, pods))
+// IsArranged reports whether the recorded ports and selector still fit the revisions in use. Of the
+// observation, IsArranged needs only the pods and the StatefulSet.
+func IsArranged(r Record, o Observation) bool {
+	return r.Arranged != nil && equality.Semantic.DeepEqual(*r.Arranged, arrangementFor(r, o))
 }
 
-func arrangementFor(r Record, pods []rolloutstate.Pod) traffic.Arrangement {
-	uses := InUse(r, pods)
+func arrangementFor(r Record, o Observation) traffic.Arrangement {
+	uses := InUse(r, o.Pods)
 	arrangement := traffic.Arrange(uses)
-	arrangement.MayHaveExtraPod = r.Policy.Surge && len(uses) > 1
+	mayNeedExtraPod := r.Policy.Surge && len(uses) > 1
+	arrangement.MayHaveExtraPod = mayNeedExtraPod || mayCountExtraPod(r, o.Set)
 	return arrangement
+}
+
+// mayCountExtraPod reports whether Kubernetes may still count the extra pod among the replicas of the StatefulSet.
+// Kubernetes does not recompute a PodDisruptionBudget when only the replicas change. So a budget that returned to
+// maxUnavailable too early would block all evictions until the next pod event.
+func mayCountExtraPod(r Record, set *Set) bool {
+	if set == nil {
+		return false
+	}
+	isBudgetFixed := r.Arranged != nil && r.Arranged.MayHaveExtraPod
+	return set.Plan.ExtraPod > 0 || (isBudgetFixed && !set.InSync)
 }
 
 // mustStay reports whether the deployed arrangement stays, because the next one needs an object that cannot be written.

@@ -133,3 +133,28 @@ func TestOnlyAnExplicitMaxSurgeOfZeroRemovesTheExtraPodThatServes(t *testing.T) 
 		assert.Equal(t, want, freesRoom(record, withoutRoom), spec)
 	}
 }
+
+// Kubernetes counts a PodDisruptionBudget again only after an event of the budget or of a pod. If the extra pod was
+// never created, no such event follows the change of the replicas.
+func TestTheBudgetStaysFixedUntilKubernetesHasSeenTheLowerReplicas(t *testing.T) {
+	r := Record{Stable: new(named("a")), Desired: named("b"), Policy: Policy{Surge: true, Operated: true}}
+	o := Observation{Replicas: 2, Pods: ready("a", "a"), Writes: AllObjects}
+	r = choosePorts(r, o)
+	r.Desired = named("a")
+	for _, step := range []struct {
+		name    string
+		set     Set
+		isFixed bool
+	}{
+		{"the StatefulSet has the extra replica", Set{Plan: Plan{ExtraPod: 2}, InSync: true}, true},
+		{"Kubernetes has not seen the lower replicas", Set{}, true},
+		{"Kubernetes has seen the lower replicas", Set{InSync: true}, false},
+		{"another write of the StatefulSet follows", Set{}, false},
+	} {
+		o.Set = &step.set
+		isUnchanged := r.Arranged.MayHaveExtraPod == step.isFixed
+		assert.Equal(t, isUnchanged, IsArranged(r, o), step.name)
+		r = choosePorts(r, o)
+		assert.Equal(t, step.isFixed, r.Arranged.MayHaveExtraPod, step.name)
+	}
+}

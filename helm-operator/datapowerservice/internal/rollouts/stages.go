@@ -79,9 +79,17 @@ func (s *Stager) IsRecorded(ctx context.Context, in values.Staging) (bool, error
 	if err != nil {
 		return false, err
 	}
+	set, err := setOf(ctx, s.Cached, in.Resource)
+	if err != nil {
+		return false, err
+	}
+	o := rolloutrecord.Observation{Pods: pods}
+	if set != nil {
+		o.Set = rolloutrecord.SetOf(set)
+	}
 	record := s.Record(in.Resource)
 	hasDeployedInputs := record.Inputs == in.DeployedInputs && fitsIgnoreRules(record.Policy, in)
-	return hasDeployedInputs && rolloutrecord.IsArranged(record, pods), nil
+	return hasDeployedInputs && rolloutrecord.IsArranged(record, o), nil
 }
 
 // recordFor returns the record of a service. A record that this process has only read can be stale.

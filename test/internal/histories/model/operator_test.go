@@ -69,7 +69,7 @@ func (s *system) helmOperator() {
 		recorded := s.deployed
 		desired.inputs, desired.requests, desired.maxSurge = recorded.inputs, recorded.requests, recorded.maxSurge
 	}
-	isArranged := rolloutrecord.IsArranged(s.record, rolloutstate.PodsOf(s.existingPods()))
+	isArranged := rolloutrecord.IsArranged(s.record, s.observation())
 	mustDeploy := s.set == nil || desired != s.deployed || !isArranged
 	if isInSync := s.set != nil && s.set.Status.ObservedGeneration == s.set.Generation; !mustDeploy && !isInSync {
 		return
