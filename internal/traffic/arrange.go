@@ -86,7 +86,7 @@ func (r revision) isUnverified() bool { return r.Unverified > 0 && r.Ready == 0 
 func entriesFor(r, desired Needs) []expose.Entry {
 	comesLater := func(e expose.Entry) bool {
 		hasOtherProtocol := r.differsAt(desired, e) && !slices.ContainsFunc(r.Entries, e.SameTarget)
-		return hasOtherProtocol || !r.MaySpeak(e) || (r.IsComplete && !r.Serves(e) && desired.Serves(e))
+		return hasOtherProtocol || !r.MaySpeak(e) || r.lacksListenerOf(desired, e)
 	}
 	waits := func(e expose.Entry) bool { return !r.Serves(e) || comesLater(e) }
 	// An entry that was exposed before its listener counts as new when the listener comes.

@@ -178,6 +178,25 @@ func TestAnEntryThatArrivesBeforeItsListenerWaits(t *testing.T) {
 	}
 }
 
+func TestANewEntryWaitsForItsNewListenerAlthoughTheOldGatewaysMayOpenUnknownPorts(t *testing.T) {
+	mayOpenMore := func(ports ...int32) lint.Ports { return lint.Ports{Open: ports} }
+	both := door("", "80 8080", "82 8082")
+	old := newRevision(t, running, mayOpenMore(8080), door("", "80 8080"))
+
+	withListener := newRevision(t, starting, mayOpenMore(8080, 8082), both, old.needs)
+	assert.Equal(t, "80>8080", summary(t, withListener, old))
+	withListener.use.Ready = 3
+	assert.Equal(t, "80>8080", summary(t, withListener, old), "an old gateway would refuse the clients of port 82")
+	assert.Equal(t, "80>8080 82>8082", summary(t, withListener))
+
+	onTrust := newRevision(t, starting, mayOpenMore(8080), both, old.needs)
+	assert.Equal(t, "80>8080 82>8082", summary(t, onTrust, old), "a custom image may open the port")
+
+	exposed := newRevision(t, running, mayOpenMore(8080), both, old.needs)
+	inFiles := newRevision(t, starting, mayOpenMore(8080, 8082), both, exposed.needs)
+	assert.Equal(t, "80>8080 82>8082", summary(t, inFiles, exposed), "the port already has clients")
+}
+
 func TestOnlyAnEditWithANewEntryReplacesWhatItRemoves(t *testing.T) {
 	const web, admin, secure = "80 8080", "90 9000 " + ingress, "443 8443"
 	for want, histories := range map[string][][][]string{
