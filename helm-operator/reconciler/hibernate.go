@@ -7,6 +7,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
@@ -40,6 +42,38 @@ func (q *request) hibernate(ctx context.Context) (result, error) {
 	clear(q.known.inventory.Objects)
 	q.known.values, q.known.failure, q.reporter.status.DeployedRelease = nil, failure{}, nil
 	return result{outcome: hibernated}, nil
+}
+
+// hasOrphans reports whether a resource that was never deployed has objects without an owner, as after a restore from a
+// backup. Hibernation deletes only owned objects, so a deployment must adopt the orphans first. The check reads only
+// the objects that have the name of the resource.
+func (q *request) hasOrphans(ctx context.Context) (bool, error) {
+	if q.reporter.wasDeployed() {
+		return false, nil
+	}
+	for _, kind := range q.controller.OwnedKinds() {
+		ref := apply.Ref{GroupKind: kind.GroupKind(), Name: q.cr.GetName()}
+		if ref.Kind == secretKind || q.holdsSettings(ref) {
+			continue
+		}
+		object, err := q.writer.read(ctx, ref)
+		if apierrors.IsForbidden(err) { // A deployment could not adopt such an object either.
+			continue
+		}
+		if err != nil {
+			return false, err
+		}
+		if object != nil && isOrphan(object) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// isOrphan reports whether an object was rendered for a resource, and has lost its owner reference.
+func isOrphan(object metav1.Object) bool {
+	wasRendered := object.GetLabels()[apply.OwnerUIDLabel] != ""
+	return wasRendered && metav1.GetControllerOfNoCopy(object) == nil
 }
 
 // holdsSettings reports whether users keep their own settings in a rendered object.

@@ -38,6 +38,10 @@ func (q *request) observe(ctx context.Context) observation {
 	if o.failure == nil && !o.paused {
 		q.updateMetadata(ctx)
 	}
+	if o.failure == nil && !o.paused && o.hibernates {
+		o.adoptsFirst, o.failure = q.hasOrphans(ctx)
+		o.hibernates = !o.adoptsFirst
+	}
 	if refs, err := q.hooks.References(q.cr); err == nil { // Otherwise the hook Generated returns the error.
 		q.known.references.Keep(refs)
 	}

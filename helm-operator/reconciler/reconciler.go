@@ -105,6 +105,9 @@ func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
 		result.requeue, advanceErr = q.advance(ctx, result.requeue, result.outcome)
 		err = errors.Join(err, advanceErr)
 	}
+	if observed.adoptsFirst && q.reporter.wasDeployed() { // The operator's own writes cause no further reconcile.
+		result.requeue = delay.Soonest(result.requeue, conflictRetry)
+	}
 	if err == nil && result.outcome != busy && state != statePaused {
 		err = q.pruneStored(ctx)
 	}

@@ -28,6 +28,8 @@ const (
 // observation is everything that [decide] and the actions need. [request.observe] stops at the first problem.
 type observation struct {
 	paused, hibernates bool
+	// adoptsFirst is true instead of hibernates while the resource has orphans. See [request.hasOrphans].
+	adoptsFirst bool
 	// These are the causes of the states Unknown, Waiting and Unusable.
 	failure, unprepared, unusable error
 

@@ -90,6 +90,21 @@ func TestAHibernatingResourceKeepsNothingButItself(t *testing.T) {
 	assert.NotNil(t, s.Get("service/app"))
 }
 
+// A restore from a backup also leaves the objects without an owner.
+func TestHibernationDeletesObjectsThatHaveLostTheirOwner(t *testing.T) {
+	t.Parallel()
+	s := deploy(t, "asleep-orphans")
+	s.Kubectl("delete", "demo/app", "--cascade=orphan")
+	require.NotNil(t, s.Get("deployment/app"))
+
+	asleep := env.Objects(t, demo("app"))[0]
+	asleep.SetNamespace(s.Namespace)
+	asleep.SetAnnotations(map[string]string{"datapower.ibm.com/hibernate": "true"})
+	require.NoError(t, s.Kube.Create(t.Context(), asleep))
+	s.Says("demo/app", "Deployed", "False Hibernated")
+	s.Gone("service/app", "configmap/app", "deployment/app")
+}
+
 func TestAnObjectThatTheUserDeletesAndTheChartDropsLeavesNothingToDo(t *testing.T) {
 	t.Parallel()
 	s := deploy(t, "dropped", "extra: true")
