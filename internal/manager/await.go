@@ -31,11 +31,8 @@ func AwaitKinds(ctx context.Context, name string, opts *Options, kinds ...schema
 		}
 		logged := false
 		err := wait.PollUntilContextCancel(ctx, awaitInterval, true, func(context.Context) (bool, error) {
-			list, err := client.ServerResourcesForGroupVersion(kind.GroupVersion().String())
-			if err == nil {
-				for _, resource := range list.APIResources {
-					served[kind.GroupVersion().WithKind(resource.Kind)] = true
-				}
+			for _, found := range servedKinds(client, kind.GroupVersion()) {
+				served[kind.GroupVersion().WithKind(found)] = true
 			}
 			if served[kind] {
 				return true, nil
@@ -52,4 +49,16 @@ func AwaitKinds(ctx context.Context, name string, opts *Options, kinds ...schema
 		}
 	}
 	return nil
+}
+
+// servedKinds returns the kinds of a group version. It returns none if the request fails, because the caller asks again.
+func servedKinds(client discovery.DiscoveryInterface, version schema.GroupVersion) (kinds []string) {
+	list, err := client.ServerResourcesForGroupVersion(version.String())
+	if err != nil {
+		return nil
+	}
+	for _, resource := range list.APIResources {
+		kinds = append(kinds, resource.Kind)
+	}
+	return kinds
 }

@@ -81,19 +81,24 @@ func (r *run) expectRestart() {
 	r.disturbOperator()
 }
 
-// awaitsRestart reports whether helm-operator may still run with the previous chart values. The program does not
-// restart if a change was undone before the program saw that change, so the wait ends after the patience.
+// awaitsRestart reports whether helm-operator may still run with the previous chart values.
 func (r *run) awaitsRestart() bool {
 	p := r.programs[helmOperator]
-	if p == nil || p.outdatedStarts == 0 {
-		return false
+	return p != nil && p.outdatedStarts != 0
+}
+
+// observeRestart ends the wait for the restart of helm-operator. The program does not restart if a change was undone
+// before the program saw that change, so the wait also ends after the patience.
+func (r *run) observeRestart() {
+	if !r.awaitsRestart() {
+		return
 	}
+	p := r.programs[helmOperator]
 	hasRestarted := r.startsOf(p) > p.outdatedStarts
 	if hasRestarted || r.world.now()-r.disturbedAt >= patience {
 		p.outdatedStarts = 0
 		r.disturbOperator()
 	}
-	return p.outdatedStarts != 0
 }
 
 // startsOf counts the starts in a program's log. Only the first line of a start has the key goVersion.
@@ -106,6 +111,7 @@ func (r *run) startsOf(p *program) int {
 // observeOperator notices when a disturbed operator runs again, and fails the test if a program has a fault.
 func (r *run) observeOperator() {
 	env.RequireHealthy(r)
+	r.observeRestart()
 	if !r.disturbed || r.awaitsRestart() {
 		return
 	}
