@@ -99,7 +99,11 @@ func TestARestartHasItsOwnCauseWhicheverPodsAreLeft(t *testing.T) {
 		set := &Set{Plan: written, Replicas: 1, Current: "first", Update: "restarted", InSync: true}
 		next := Next(record, Observation{Set: set, Pods: pods, Replicas: 1}, nil)
 		assert.Equal(t, rolloutstate.RestartCause, next.Cause, name)
-		assert.Equal(t, rolloutstate.RestartCause, written.CauseFor("restarted", pods), name)
-		assert.Equal(t, "spec.env", written.CauseFor("edited", pods), name)
 	}
+	for _, stage := range []rolloutstate.Stage{rolloutstate.AdvanceCurrent, rolloutstate.UseDesired} {
+		written.Stage = stage
+		assert.Equal(t, rolloutstate.RestartCause, written.CauseFor("restarted"), stage)
+		assert.Equal(t, "spec.env", written.CauseFor("edited"), stage)
+	}
+	assert.Empty(t, Plan{}.CauseFor("edited"), "the plan of Kubernetes' own rolling update names no revision")
 }

@@ -16,11 +16,10 @@ func CleanCause(cause string) string { return text.OneLine(text.ForTerminal(caus
 
 // CauseFor returns the cause of a revision of the StatefulSet. The sidecar can see a restart before the helm-operator
 // does, and the plan then still has the cause of the previous change.
-func (p Plan) CauseFor(revision string, pods []Pod) string {
+func (p Plan) CauseFor(revision string) string {
 	hasStableTemplate := p.Desired == p.Stable || p.State == Waiting
-	// In the stage AdvanceCurrent, Kubernetes may have replaced all old pods already.
-	replacesPods := p.Stage == AdvanceCurrent || AnyRuns(pods, p.Stable)
-	if hasStableTemplate && revision != p.Stable && replacesPods {
+	isRenamed := p.Stable != "" && revision != p.Stable
+	if hasStableTemplate && isRenamed {
 		return RestartCause
 	}
 	return CleanCause(p.Cause)

@@ -168,7 +168,7 @@ func (r *Roller) create(
 	}
 	annotations := map[string]string{datapower.RevisionAnnotation: strconv.FormatInt(number, 10)}
 	plan := rolloutstate.PlanOf(set)
-	if cause := plan.CauseFor(set.Status.UpdateRevision, rolloutstate.PodsOf(pods)); cause != "" {
+	if cause := plan.CauseFor(set.Status.UpdateRevision); cause != "" {
 		annotations[datapower.CauseAnnotation] = cause
 	}
 	labels := map[string]string{datapower.ServiceLabel: service.Name}
