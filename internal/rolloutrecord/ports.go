@@ -90,6 +90,12 @@ func IsArranged(r Record, o Observation) bool {
 
 func arrangementFor(r Record, o Observation) traffic.Arrangement {
 	uses := InUse(r, o.Pods)
+	deployed := ptr.Deref(r.Arranged, traffic.Arrangement{})
+	for i := range uses {
+		if deployed.Selected == "" || deployed.Selected == uses[i].Name {
+			uses[i].Published = deployed.Entries
+		}
+	}
 	arrangement := traffic.Arrange(uses)
 	mayNeedExtraPod := r.Policy.Surge && len(uses) > 1
 	arrangement.MayHaveExtraPod = mayNeedExtraPod || mayCountExtraPod(r, o.Set)

@@ -48,7 +48,7 @@ func Arrange(uses []Use) (a Arrangement) {
 	all := make([]revision, len(uses))
 	for i, use := range uses {
 		needs := ptr.Deref(use.Support, Needs{})
-		all[i] = revision{Use: use, Needs: needs, chosen: entriesFor(needs, desired)}
+		all[i] = revision{Use: use, Needs: needs, chosen: entriesFor(needs, desired, use.Published)}
 	}
 	lead := leadOf(all)
 	a.Entries = lead.chosen
@@ -83,10 +83,11 @@ func Arrange(uses []Use) (a Arrangement) {
 func (r revision) isUnverified() bool { return r.Unverified > 0 && r.Ready == 0 }
 
 // entriesFor returns the desired entries as far as the gateways of r serve them, and otherwise their predecessors.
-func entriesFor(r, desired Needs) []expose.Entry {
+// published is [Use.Published].
+func entriesFor(r, desired Needs, published []expose.Entry) []expose.Entry {
 	comesLater := func(e expose.Entry) bool {
 		hasOtherProtocol := r.differsAt(desired, e) && !slices.ContainsFunc(r.Entries, e.SameTarget)
-		return hasOtherProtocol || !r.MaySpeak(e) || r.lacksListenerOf(desired, e)
+		return hasOtherProtocol || !r.MaySpeak(e) || r.lacksListenerOf(desired, e, published)
 	}
 	waits := func(e expose.Entry) bool { return !r.Serves(e) || comesLater(e) }
 	// An entry that was exposed before its listener counts as new when the listener comes.

@@ -73,7 +73,7 @@ func (n Needs) Follow(before, after Needs) Needs {
 	served := filter(before.Entries, before.Serves)
 	isNew := func(e expose.Entry) bool { return after.Serves(e) && !slices.ContainsFunc(served, e.Overlaps) }
 	unpublished := expose.Entry{ServicePort: n.Entries[0].ServicePort}
-	n.Entries = filter(entriesFor(n, before), func(e expose.Entry) bool {
+	n.Entries = filter(entriesFor(n, before, nil), func(e expose.Entry) bool {
 		isRemoved := slices.ContainsFunc(before.Entries, e.Overlaps) && !slices.ContainsFunc(after.Entries, e.Overlaps)
 		return !isRemoved || slices.ContainsFunc(after.Entries, isNew)
 	})

@@ -91,12 +91,12 @@ func (n Needs) differsAt(other Needs, e expose.Entry) bool {
 
 // lacksListenerOf reports whether the target of an entry is open only in the desired revision. A revision with a custom
 // image may open any port. But a target that the desired files open first, and that has no clients yet, counts as new.
-func (n Needs) lacksListenerOf(desired Needs, e expose.Entry) bool {
+func (n Needs) lacksListenerOf(desired Needs, e expose.Entry, published []expose.Entry) bool {
 	if n.Serves(e) || !desired.Serves(e) {
 		return false
 	}
 	isInDesiredFiles := !slices.Contains(desired.Trusted, e.TargetPort.IntVal)
-	hasClients := slices.ContainsFunc(n.Entries, e.SameTarget)
+	hasClients := slices.ContainsFunc(n.Entries, e.SameTarget) || slices.ContainsFunc(published, e.SameTarget)
 	return n.IsComplete || (isInDesiredFiles && !hasClients)
 }
 

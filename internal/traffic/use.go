@@ -2,7 +2,10 @@
 
 package traffic
 
-import "github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
+import (
+	"github.com/datapower-operator/datapower-operator/internal/expose"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
+)
 
 // Use is a revision that pods run, or that pods can still start from.
 type Use struct {
@@ -18,4 +21,6 @@ type Use struct {
 	Ready, Draining int
 	// Unverified counts the pods that the rollout gate does not admit.
 	Unverified int
+	// Published are the entries through which the deployed Service sends clients to the pods of this revision.
+	Published []expose.Entry
 }
