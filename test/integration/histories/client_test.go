@@ -42,7 +42,9 @@ func (r *run) observeAsClient() {
 	}
 	r.checker.SetReplicas(view.SetReplicas)
 	isCurrent := service.Generation == r.wishes.generation && !view.Invalid && !view.Hibernated
-	if isCurrent && service.Status.RolloutState == string(rolloutstate.Rejected) {
+	// The pod of a correction can exist before the status has dropped the previous rejection.
+	isReported := service.Status.ObservedGeneration == service.Generation
+	if isCurrent && isReported && service.Status.RolloutState == string(rolloutstate.Rejected) {
 		r.checker.Rejected()
 	}
 	budget := &policyv1.PodDisruptionBudget{}
