@@ -35,10 +35,11 @@ func (q *request) observe(ctx context.Context) observation {
 	if o.failure = q.annotate(ctx); o.failure == nil && !o.paused {
 		o.failure = q.load(ctx)
 	}
-	if o.failure == nil && !o.paused {
+	mayWrite := o.failure == nil && !o.paused
+	if mayWrite {
 		q.updateMetadata(ctx)
 	}
-	if o.failure == nil && !o.paused && o.hibernates {
+	if mayWrite && o.hibernates {
 		o.adoptsFirst, o.failure = q.hasOrphans(ctx)
 		o.hibernates = !o.adoptsFirst
 	}

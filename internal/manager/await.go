@@ -51,7 +51,7 @@ func AwaitKinds(ctx context.Context, name string, opts *Options, kinds ...schema
 	return nil
 }
 
-// servedKinds returns the kinds of a group version. It returns none if the request fails, because the caller asks again.
+// servedKinds returns the kinds of a group version, or none if the request fails. The caller then asks again.
 func servedKinds(client discovery.DiscoveryInterface, version schema.GroupVersion) (kinds []string) {
 	list, err := client.ServerResourcesForGroupVersion(version.String())
 	if err != nil {

@@ -161,7 +161,9 @@ func TestARestartHasItsOwnCause(t *testing.T) {
 	edited := s.change("dp/gw", newEnv)
 	s.promotes(edited)
 	// A restart during an unfinished change keeps the cause of that change.
-	s.Eventually("the plan has the promotion", func() bool { return rolloutstate.PlanOf(s.statefulSet()).Stable == edited })
+	s.Eventually("the plan has the promotion", func() bool {
+		return rolloutstate.PlanOf(s.statefulSet()).Stable == edited
+	})
 	s.Kubectl("rollout", "restart", "statefulset/gw")
 	restarted := s.Changes("statefulset/gw", updateRevision, edited)
 	s.Becomes("dpr/"+restarted, `.metadata.annotations.datapower\.ibm\.com/cause`, rolloutstate.RestartCause)
