@@ -54,6 +54,7 @@ func theSitesSidecarAndItsInputsBelongToTheRevision(t *testing.T) {
 
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/hibernate=true")
 	s.Gone("statefulset/gw", "pod/gw-0")
+	s.Becomes("dp/gw", ".status.rolloutState", "Hibernating") // Otherwise the next wait could see the old status.
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/hibernate-")
 	s.Becomes("dp/gw", "{.status.gateways} {.status.rolloutState}", "2/2 Rejected")
 	assert.Equal(t, copies, s.inputsOfSidecar())
