@@ -114,6 +114,9 @@ func Printable(s string) string {
 
 // Explain puts a reason in front of a message, unless the message begins with that reason.
 func Explain(reason, message string) string {
+	if message == "" {
+		return reason
+	}
 	return reason + ": " + strings.TrimPrefix(message, reason+": ")
 }
 
