@@ -44,9 +44,10 @@ func (q *request) hibernate(ctx context.Context) (result, error) {
 	return result{outcome: hibernated}, nil
 }
 
-// hasOrphans reports whether a resource that was never deployed has objects without an owner, as after a restore from a
-// backup. Hibernation deletes only owned objects, so a deployment must adopt the orphans first. The check reads only
-// the objects that have the name of the resource.
+// hasOrphans reports whether a resource has objects without an owner, and no deployment in its status. A restore from a
+// backup leaves that state. Hibernation deletes only owned objects, so a deployment must adopt the orphans first. The
+// check reads only the objects that have the name of the resource. The Helm release has another name, so the
+// check skips Secrets.
 func (q *request) hasOrphans(ctx context.Context) (bool, error) {
 	if q.reporter.wasDeployed() {
 		return false, nil

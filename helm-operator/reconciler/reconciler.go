@@ -105,7 +105,8 @@ func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
 		result.requeue, advanceErr = q.advance(ctx, result.requeue, result.outcome)
 		err = errors.Join(err, advanceErr)
 	}
-	if observed.adoptsFirst && q.reporter.wasDeployed() { // The operator's own writes cause no further reconcile.
+	// After this reconcile has adopted the orphans, the next one must hibernate. The operator's own writes cause none.
+	if observed.adoptsFirst && q.reporter.wasDeployed() {
 		result.requeue = delay.Soonest(result.requeue, conflictRetry)
 	}
 	if err == nil && result.outcome != busy && state != statePaused {

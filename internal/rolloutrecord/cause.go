@@ -22,6 +22,7 @@ const maxCauses = 4
 const SiteCause = "chart values or operator"
 
 // explainRestart notes the cause if Kubernetes has given the stable template a new name. before has the old name.
+// The sidecar can see the new name first, and then gets the same cause from [rolloutstate.Plan.CauseFor].
 func explainRestart(r Record, before Record, o Observation) Record {
 	wasStable := before.Stable != nil && !before.HasCandidate()
 	isRenamed := before.Desired.Name != "" && before.Desired.Name != r.Desired.Name

@@ -91,6 +91,7 @@ func IsArranged(r Record, o Observation) bool {
 func arrangementFor(r Record, o Observation) traffic.Arrangement {
 	uses := InUse(r, o.Pods)
 	deployed := ptr.Deref(r.Arranged, traffic.Arrangement{})
+	// A port that has clients must not begin to wait for a listener, so each revision learns what is published for it.
 	for i := range uses {
 		if deployed.Selected == "" || deployed.Selected == uses[i].Name {
 			uses[i].Published = deployed.Entries
@@ -103,14 +104,15 @@ func arrangementFor(r Record, o Observation) traffic.Arrangement {
 }
 
 // mayCountExtraPod reports whether Kubernetes may still count the extra pod among the replicas of the StatefulSet.
-// Kubernetes does not recompute a PodDisruptionBudget when only the replicas change. So a budget that returned to
-// maxUnavailable too early would block all evictions until the next pod event.
+// For that time, the PodDisruptionBudget has minAvailable instead of maxUnavailable. Kubernetes does not recompute a
+// budget when only the replicas change. So a budget that returned to maxUnavailable too early would block all evictions
+// until the next pod event.
 func mayCountExtraPod(r Record, set *Set) bool {
 	if set == nil {
 		return false
 	}
-	isBudgetFixed := r.Arranged != nil && r.Arranged.MayHaveExtraPod
-	return set.Plan.ExtraPod > 0 || (isBudgetFixed && !set.InSync)
+	hasMinAvailable := r.Arranged != nil && r.Arranged.MayHaveExtraPod
+	return set.Plan.ExtraPod > 0 || (hasMinAvailable && !set.InSync)
 }
 
 // mustStay reports whether the deployed arrangement stays, because the next one needs an object that cannot be written.

@@ -27,7 +27,8 @@ type Arrangement struct {
 	IsNarrowed bool `json:"isNarrowed,omitempty"`
 	// Admitted are the ports whose targets the NetworkPolicy admits.
 	Admitted []expose.Entry `json:"admitted,omitempty"`
-	// MayHaveExtraPod is true while a rollout with an extra pod is unfinished.
+	// MayHaveExtraPod is true while a rollout with an extra pod is unfinished, and until Kubernetes has seen that the
+	// StatefulSet no longer has the extra pod.
 	MayHaveExtraPod bool `json:"mayHaveExtraPod,omitempty"`
 	// PullSecrets and RunsAsRoot combine the fields of [Needs].
 	PullSecrets []string `json:"pullSecrets,omitempty"`

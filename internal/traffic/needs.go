@@ -89,15 +89,19 @@ func (n Needs) differsAt(other Needs, e expose.Entry) bool {
 	return own != "" && others != "" && own != others
 }
 
-// lacksListenerOf reports whether the target of an entry is open only in the desired revision. A revision with a custom
-// image may open any port. But a target that the desired files open first, and that has no clients yet, counts as new.
+// lacksListenerOf reports whether an entry must wait, because only the desired revision listens on its target.
+//
+// The files usually show all listeners of n. With a custom image or initCmds, the files are incomplete, and n may listen
+// on any port. The entry then waits only if the desired files have its listener, and the target has no clients yet.
+// For example, one edit adds a handler on port 8082 and exposes that port. The port waits for the new gateways. If the
+// Service already sends clients to port 8082, the port stays.
 func (n Needs) lacksListenerOf(desired Needs, e expose.Entry, published []expose.Entry) bool {
 	if n.Serves(e) || !desired.Serves(e) {
 		return false
 	}
-	isInDesiredFiles := !slices.Contains(desired.Trusted, e.TargetPort.IntVal)
+	isProvenByFiles := !slices.Contains(desired.Trusted, e.TargetPort.IntVal)
 	hasClients := slices.ContainsFunc(n.Entries, e.SameTarget) || slices.ContainsFunc(published, e.SameTarget)
-	return n.IsComplete || (isInDesiredFiles && !hasClients)
+	return n.IsComplete || (isProvenByFiles && !hasClients)
 }
 
 // RunsAsRoot returns [Needs.RunsAsRoot] for an effective spec.
