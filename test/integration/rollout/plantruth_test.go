@@ -75,9 +75,11 @@ func (j *judge) tryEdit() {
 	defer stop()
 	w := newWitness(ctx, j.Env)
 	refusal := j.deploy(next)
+	editsInput := slices.ContainsFunc(drawnInputs, func(name string) bool { return next[name] != j.present[name] })
 	var seen outcome
 	j.awaitRest(func(obstacle string, rested time.Duration) bool {
 		seen = outcome{effect: w.effect(), obstacle: cmp.Or(refusal, obstacle)}
+		seen.mayScaleDownLast = editsInput && w.sawScaleDownToOne()
 		return seen.faultOf(predicted) == "" || rested > lateTime
 	})
 	story := fmt.Sprintf("after %s, the edit %q: saw %v, planned %+v", disturbance, edits, seen, predicted)
@@ -95,7 +97,12 @@ func (j *judge) tryEdit() {
 }
 
 // outcome is what an edit has done. obstacle is blocked, refused or empty.
-type outcome struct{ effect, obstacle string }
+type outcome struct {
+	effect, obstacle string
+	// mayScaleDownLast is true if the edit wrote an input before it scaled down to one gateway. The operator can see the
+	// input first, and simulated gateways restart so fast that the scale-down then meets a finished rollout.
+	mayScaleDownLast bool
+}
 
 // faultOf says how a prediction differs from the outcome, or returns "".
 func (o outcome) faultOf(p planned) string {
@@ -106,6 +113,8 @@ func (o outcome) faultOf(p planned) string {
 	case p.Effect == cmp.Or(o.obstacle, o.effect), goesOnInPart && p.Effect == o.effect:
 		return ""
 	case dependsOnOrder && (p.Effect == "outage" || p.Effect == "blocked"): // The inputs can overtake a new gate.
+		return ""
+	case o.mayScaleDownLast && o.effect == "restart" && p.Effect == "outage": // The plan must name the worse order.
 		return ""
 	case p.Effect == "outage":
 		return "false outage"
