@@ -91,10 +91,10 @@ func (n Needs) differsAt(other Needs, e expose.Entry) bool {
 
 // lacksListenerOf reports whether an entry must wait, because only the desired revision listens on its target.
 //
-// The files usually show all listeners of n. With a custom image or initCmds, the files are incomplete, and n may listen
-// on any port. The entry then waits only if the desired files have its listener, and the target has no clients yet.
-// For example, one edit adds a handler on port 8082 and exposes that port. The port waits for the new gateways. If the
-// Service already sends clients to port 8082, the port stays.
+// The files usually show all listeners of n. With a custom image or initCmds, the files are incomplete, and n may
+// listen on any port. The entry then waits only if the desired files have its listener, and the target has no clients
+// yet. For example, one edit adds a handler on port 8082 and exposes that port. The port waits for the new gateways. If
+// the Service already sends clients to port 8082, the port stays.
 func (n Needs) lacksListenerOf(desired Needs, e expose.Entry, published []expose.Entry) bool {
 	if n.Serves(e) || !desired.Serves(e) {
 		return false

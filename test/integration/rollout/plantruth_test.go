@@ -99,8 +99,8 @@ func (j *judge) tryEdit() {
 // outcome is what an edit has done. obstacle is blocked, refused or empty.
 type outcome struct {
 	effect, obstacle string
-	// mayScaleDownLast is true if the edit wrote an input before it scaled down to one gateway. The operator can see the
-	// input first, and simulated gateways restart so fast that the scale-down then meets a finished rollout.
+	// mayScaleDownLast is true if the edit wrote an input before it scaled down to one gateway. The operator can see
+	// the input first, and simulated gateways restart so fast that the scale-down then meets a finished rollout.
 	mayScaleDownLast bool
 }
 
