@@ -152,7 +152,6 @@ func (l Layer) filesOf(generator Generator) []string {
 	return files
 }
 
-//nolint:staticcheck // Users' kustomizations still have the deprecated fields.
 func (l Layer) patches() []types.Patch {
 	patches := slices.Concat(l.Patches, l.PatchesJson6902)
 	for _, patch := range l.PatchesStrategicMerge {
