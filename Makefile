@@ -122,8 +122,8 @@ cluster-status: $(BIN)/cluster ## Show the status of the local cluster
 image: $(BIN)/image ## Build dist/datapower-operator.tar without a container engine; IMAGE_ARCH=amd64
 	$(BIN)/image --repository=. --output=dist/datapower-operator.tar --arch=$(IMAGE_ARCH) --version=$(VERSION)
 
-$(BIN)/image: $(wildcard tools/image/*.go) tools/image/go.sum
-	cd tools/image && $(BUILD) -o $@ .
+$(BIN)/image: $(wildcard tools/image/*.go) tools/go.sum
+	cd tools && $(BUILD) -o $@ ./image
 
 .PHONY: bundle-image
 bundle-image: $(BIN)/image $(BIN)/olm/opm ## Build the images of the operator, its OLM bundle and a catalogue into dist/; REGISTRY=registry.example.com/team
@@ -163,14 +163,12 @@ verify: ## Fail if generated files are not up to date
 
 ##@ Tools
 
-$(BIN)/controller-gen: tools/dev/go.sum
-	cd tools/dev && $(BUILD) -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
+# Each of these programs has a tool line in tools/go.mod.
+$(addprefix $(BIN)/,apidiff controller-gen crd-ref-docs gotestsum kind): tools/go.sum
+	cd tools && $(BUILD) -o $@ $$($(GO) list tool | grep '/$(@F)$$')
 
-$(BIN)/crd-ref-docs: tools/apidocs/go.sum
-	cd tools/apidocs && $(BUILD) -o $@ github.com/elastic/crd-ref-docs
-
-$(BIN)/olm/opm: tools/olm/go.sum
-	cd tools/olm && $(BUILD) -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 \
+$(BIN)/olm/opm: tools/go.sum
+	cd tools && $(BUILD) -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 \
 		-o $@ github.com/operator-framework/operator-registry/cmd/opm
 
 $(BIN)/kube-score: tools/kubescore/go.sum

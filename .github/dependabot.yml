@@ -2,16 +2,7 @@ version: 2
 updates:
   # These modules share their versions, so that Go compiles the shared packages once. One pull request updates them all.
   - package-ecosystem: gomod
-    directories:
-      - /
-      - /tools/apidiff
-      - /tools/apidocs
-      - /tools/bench
-      - /tools/bundle
-      - /tools/dev
-      - /tools/kubernetes
-      - /tools/node
-      - /tools/olm
+    directories: [/, /tools, /tools/bench, /tools/kubernetes]
     schedule: {interval: weekly}
     allow:
       - dependency-type: all # Image scanners also report the indirect requirements.
@@ -26,6 +17,19 @@ updates:
         update-types: ["version-update:semver-minor"]
       - dependency-name: sigs.k8s.io/controller-runtime
         update-types: ["version-update:semver-minor"]
+
+  # These modules pin the programs and CRDs of other projects, whose authors choose the remaining versions.
+  - package-ecosystem: gomod
+    directories: [/tools/crds, /tools/istio, /tools/kubescore, /tools/lint, /tools/s3]
+    schedule: {interval: monthly}
+    allow:
+      - dependency-type: direct
+      # Go marks the module of a tool line as indirect.
+      - dependency-name: github.com/golangci/golangci-lint/v2
+      - dependency-name: github.com/versity/versitygw
+      - dependency-name: istio.io/istio
+    groups:
+      pinned: {patterns: ["*"]}
 
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]

@@ -29,8 +29,5 @@ conformance-replay: ## Replay the REST responses of a report through the operato
 	@CONFORMANCE_REPLAY="$(if $(filter /%,$(firstword $(REPORT))),,$(CURDIR)/)$(REPORT)" \
 		$(GO) test -count=1 -v -run TestReplayOfReports ./sidecar/internal/objectstatus
 
-$(BIN)/kind: tools/kind/go.sum
-	cd tools/kind && $(BUILD) -o $@ sigs.k8s.io/kind
-
 $(BIN)/conformance/kubectl: tools/kubernetes/go.sum
 	cd tools/kubernetes && $(BUILD) -o $@ k8s.io/kubernetes/cmd/kubectl

@@ -9,9 +9,6 @@ check-released: build $(BIN)/apidiff ## Fail if a released flag, value, field, m
 	$(GO) run ./hack/internal/exported
 	hack/apidiff.sh $(NEWEST_RELEASE)
 
-$(BIN)/apidiff: tools/apidiff/go.sum
-	cd tools/apidiff && $(BUILD) -o $@ golang.org/x/exp/cmd/apidiff
-
 .PHONY: update-exported
 update-exported: ## Rewrite the list of exported Go names; each added name is permanent after the next release
 	$(GO) run ./hack/internal/exported -update

@@ -21,6 +21,22 @@ import (
 
 const repository = "../.."
 
+// projectVersion returns the version that the operator's Helm chart installs.
+func projectVersion(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(repository, "config/chart/Chart.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var chart struct {
+		AppVersion string `json:"appVersion"`
+	}
+	if err := yaml.Unmarshal(text, &chart); err != nil {
+		t.Fatal(err)
+	}
+	return chart.AppVersion
+}
+
 // made makes a bundle, by digest as for a release, and loads it as OLM's tools do.
 func made(t *testing.T, args ...string) (*manifests.Bundle, string) {
 	t.Helper()
@@ -28,7 +44,7 @@ func made(t *testing.T, args ...string) (*manifests.Bundle, string) {
 	bundle := filepath.Join(folder, "bundle")
 	args = append([]string{
 		"--repository=" + repository, "--output=" + bundle, "--catalog=" + filepath.Join(folder, "catalog"),
-		"--version=0.4.0",
+		"--version=" + projectVersion(t),
 	}, args...)
 	if err := run(args); err != nil {
 		t.Fatal(err)
@@ -189,7 +205,7 @@ func described(t *testing.T, bundle *manifests.Bundle, name, version string) v1a
 
 func TestTheOperatorInTheBundleIsThatOfTheManifests(t *testing.T) {
 	image := "registry.example.com/datapower-operator@sha256:" + strings.Repeat("0", 64)
-	bundle, _ := made(t, "--image="+image, "--version=0.4.0")
+	bundle, _ := made(t, "--image="+image)
 	csv := bundle.CSV
 	for _, mode := range csv.Spec.InstallModes {
 		if !mode.Supported {
@@ -200,7 +216,7 @@ func TestTheOperatorInTheBundleIsThatOfTheManifests(t *testing.T) {
 		t.Error("all four modes, and webhooks that the operator manages: with a conversion webhook OLM allows one mode only")
 	}
 	for _, crd := range bundle.V1CRDs {
-		if crd.Annotations["datapower.ibm.com/operator-version"] != "0.4.0" {
+		if crd.Annotations["datapower.ibm.com/operator-version"] != projectVersion(t) {
 			t.Errorf("%s belongs to another version: %v", crd.Name, crd.Annotations)
 		}
 		if crd.Spec.Conversion != nil && crd.Spec.Conversion.Strategy == apiextensionsv1.WebhookConverter {
@@ -271,7 +287,8 @@ func TestTheCatalogueUpgradesAnyOlderVersionToTheBundle(t *testing.T) {
 	if schemas[schemaPackage]["defaultChannel"] != schemas[schemaChannel]["name"] || entry["name"] != schemas[schemaBundle]["name"] {
 		t.Errorf("package, channel and bundle do not belong together: %v", entry)
 	}
-	if entry["skipRange"] != "<0.4.0" || bundle.CSV.Annotations["olm.skipRange"] != "<0.4.0" ||
+	older := "<" + projectVersion(t)
+	if entry["skipRange"] != older || bundle.CSV.Annotations["olm.skipRange"] != older ||
 		schemas[schemaBundle]["image"] != image {
 		t.Errorf("entry %v of %v", entry, schemas[schemaBundle]["image"])
 	}

@@ -1,5 +1,3 @@
-// Modules whose files tests read: the CustomResourceDefinitions that Gateway API, Istio, OpenShift and
-// prometheus-operator publish. No Go code imports them, so `go mod tidy` is not for this file.
 module github.com/datapower-operator/datapower-operator/tools/crds
 
 go 1.26.0
@@ -9,4 +7,11 @@ require (
 	github.com/prometheus-operator/prometheus-operator v0.85.0
 	istio.io/api v1.31.1
 	sigs.k8s.io/gateway-api v1.5.1
+)
+
+require (
+	github.com/alecthomas/kingpin/v2 v2.4.0 // indirect
+	github.com/alecthomas/units v0.0.0-20240927000941-0f3dac36c52b // indirect
+	github.com/prometheus/common v0.65.0 // indirect
+	github.com/xhit/go-str2duration/v2 v2.1.0 // indirect
 )

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the Operator Lifecycle Manager and opm from the modules that this folder pins, and images of them: dist/olm/olm.tar and
+# Builds the Operator Lifecycle Manager and opm from the modules that tools/go.mod pins, and images of them: dist/olm/olm.tar and
 # dist/olm/opm.tar, OCI archives for this machine's architecture. What is up to date stays. Needs bin/image of tools/image, and busybox.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)

@@ -30,7 +30,7 @@ func stubbedClone(t *testing.T) func(commands string) (string, error) {
 		"Makefile": string(makefile), ".kube/config": "own", ".cluster/kubeconfig": "local", "file": "named",
 		"bin/kubectl": kubectl, ".cluster/bin/kubectl": kubectl, "hack/operator.sh": record,
 		"bin/go": record, "bin/docker": record, "bin/podman": record, "bin/cluster": record, "bin/sidecar": record,
-		"bin/helm-operator": record + "exec sleep 60", "tools/dev/go.sum": "", "tools/apidocs/go.sum": "", "calls": "",
+		"bin/helm-operator": record + "exec sleep 60", "tools/go.sum": "", "calls": "",
 	} {
 		path := filepath.Join(clone, name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))

@@ -1,6 +1,6 @@
 // Package binaries finds the programs of a local cluster (etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubectl, kwok;
 // for a real node also kubelet, kube-proxy, CoreDNS and pause) and downloads them, or builds them from the Go modules
-// tools/kubernetes and tools/node of this repository.
+// tools and tools/kubernetes of this repository.
 package binaries
 
 import (
@@ -52,11 +52,11 @@ var (
 		},
 	}
 	NodeTools = Set{
-		dir:   filepath.Join("tools", "node"),
-		files: []string{"go.mod", "go.sum", filepath.Join("coredns", "main.go"), filepath.Join("pause", "main.go")},
+		dir:   "tools",
+		files: []string{"go.mod", "go.sum", "node/coredns/main.go", "node/pause/main.go"},
 		programs: []program{
-			{"coredns", "./coredns"},
-			{"pause", "./pause"},
+			{"coredns", "./node/coredns"},
+			{"pause", "./node/pause"},
 		},
 	}
 )

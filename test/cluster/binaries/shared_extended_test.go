@@ -3,7 +3,9 @@
 package binaries
 
 import (
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,17 +19,14 @@ import (
 func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	operator := modulesOf(t, ".", "./cmd/...")
 	delete(operator, "github.com/operator-framework/api") // the operator imports one small package, which is cheap to compile twice
+	delete(operator, "golang.org/x/exp")                  // apidiff needs a version that fits golang.org/x/tools.
 	for _, tool := range []struct {
 		dir      string
 		packages []string
 		shares   int
 	}{
 		{toolsDir, ControlPlane.packages(), 50},
-		{NodeTools.dir, NodeTools.packages(), 30},
-		{"tools/bundle", []string{"."}, 30},
-		{"tools/olm", []string{"github.com/operator-framework/operator-lifecycle-manager/cmd/olm"}, 50},
-		{"tools/dev", []string{"tool"}, 30},
-		{"tools/apidocs", []string{"tool"}, 25},
+		{"tools", []string{"tool", "./..."}, 50},
 	} {
 		t.Run(filepath.Base(tool.dir), func(t *testing.T) {
 			assert.Greater(t, compareModules(t, operator, modulesOf(t, tool.dir, tool.packages...)), tool.shares)
@@ -35,16 +34,11 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	}
 }
 
-// These tools load Go packages with golang.org/x/tools, which the operator does not use. apidiff is compared only
-// here, because it needs a version of golang.org/x/exp that fits golang.org/x/tools.
+// The shared module gives all its tools the same versions. This test fails if a tool moves into a module of its own.
 func TestTheToolsOfMakeCheckShareTheirModules(t *testing.T) {
-	generator := modulesOf(t, "tools/dev", "tool")
-	delete(generator, "sigs.k8s.io/controller-tools") // Its version decides what each tool generates.
-	for _, name := range []string{"apidocs", "apidiff"} {
-		t.Run(name, func(t *testing.T) {
-			assert.Greater(t, compareModules(t, generator, modulesOf(t, "tools/"+name, "tool")), 2)
-		})
-	}
+	assert.Subset(t, slices.Collect(maps.Keys(modulesOf(t, "tools", "tool"))), []string{
+		"github.com/elastic/crd-ref-docs", "golang.org/x/exp", "sigs.k8s.io/controller-tools",
+	})
 }
 
 // modulesOf returns the version of each module that packages need. dir is a folder of the repository.

@@ -1,2 +1,0 @@
-// Package dev pins the generators and checkers that the build uses.
-package dev
