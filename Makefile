@@ -9,7 +9,7 @@ export CGO_ENABLED ?= 0
 # Targets that share packages use the same flags, or Go compiles them again. Programs are stripped, so DWARF is wasted work.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
 
-VERSION     ?= 0.4.0
+VERSION     ?= 0.5.0
 # IMAGE_TAG_BASE ?= registry.example.com/team/datapower-operator
 IMAGE_ARCH  ?= amd64,arm64
 BIN         := $(CURDIR)/bin
@@ -57,10 +57,6 @@ demo-images:
 	@$(MAKE) image IMAGE_ARCH=$$($(GO) env GOARCH)
 	@if [ "$$(uname -s)" = Linux ] || [ ! -e $(GATEWAY_ARCHIVE) ]; then $(MAKE) image-gateway; fi
 
-.PHONY: test
-test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
-	@$(TEST_ENV) $(BIN)/testrun core $(PACKAGES) $(TEST_FLAGS)
-
 ##@ Development
 
 FIRST_TARGETS = demo cluster-down test test-unit test-slow check generate build cluster-up run docker-build docker-push deploy
@@ -82,6 +78,14 @@ $(BIN)/gateway:
 .PHONY: run
 run: build $(BIN)/gateway ## Install the CRDs, and run the operator on this machine against KUBECONFIG
 	hack/run.sh
+
+.PHONY: recording
+recording: build-demo $(BIN)/cluster ## Record docs/images/rejected-script.svg from a run on the local cluster; needs Linux
+	@$(NEED_NO_CLUSTER)
+	@trap '$(MAKE) cluster-down' EXIT; \
+		hack/quietly.sh "Starting Kubernetes" $(MAKE) cluster-up; \
+		hack/quietly.sh "Starting the operator" hack/demo/install.sh; \
+		$(TEST_ENV) KUBECONFIG=$(STATE)/kubeconfig $(GO) run ./hack/internal/recording docs/images/rejected-script.svg
 
 ##@ Local cluster
 

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# coverage.sh PACKAGE... [flags of go test]: runs the tests of make test, and measures which statements of the product
-# they execute. The programs that integration tests start are measured too, unless a test kills them.
-# make coverage calls this script with the environment of the tests.
+# Runs the tests of make test, and measures which statements of the product they execute. The programs that integration
+# tests start are measured too, unless a test kills them. make coverage calls this script, and passes on its variables.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/dist/coverage
 product=./api/...,./cmd/...,./helm-operator/...,./internal/...,./sidecar/...,./webhooks/...
+target=test-${TIER:-core}
+[ "$target" != test-core ] || target='test'
 
 rm -rf "$out" coverage.out
 mkdir -p "$out/bin" "$out/data"
@@ -15,8 +16,8 @@ ln -s "$PWD/bin/helm" "$out/bin/helm"
 
 # go test gives each package a temporary folder for the counters, and deletes it. The flag -exec sends the counters of
 # the programs to our folder instead, and -test.gocoverdir does the same for the tests.
-DATAPOWER_BIN=$out/bin bin/testrun "${TIER:-core}" "$@" -count=1 -cover -coverpkg=$product \
-  -exec="env 'GOCOVERDIR=$out/data'" -args -test.gocoverdir="$out/data"
+make "$target" --old-file=test-tools TEST_FLAGS="${TEST_FLAGS:-} -cover -coverpkg=$product \
+  -exec='$PWD/bin/killgroup env GOCOVERDIR=$out/data DATAPOWER_BIN=$out/bin' -args -test.gocoverdir=$out/data"
 
 go tool covdata textfmt -i="$out/data" -o="$out/with-generated.out"
 grep -v /zz_generated "$out/with-generated.out" >coverage.out

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # e2e.sh [local|existing]: runs the end-to-end tests in real pods. They install the operator by manifests and Helm, and
 # then by OLM.
-#   local     starts a cluster with a real node in .e2e. This needs root and Debian, and installs packages
+#   local     starts a cluster in .e2e, with the real node or with kind. hack/real-pods.sh makes that choice
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
 #   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, sdk, sidecars, traefik or conformance
 #   E2E_FULL=1               also runs the slow steps, and the tests traefik and conformance
-#   E2E_UPGRADE_FROM=commit  upgrades from another release
+#   E2E_UPGRADE_FROM=name    upgrades from another release: a version in test/releases.txt, older, or a commit
 #   E2E_KEEP=1               keeps the local cluster
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -16,6 +16,8 @@ out=$PWD/dist/e2e
 users_kubectl=$(command -v kubectl || true) # before lib.sh puts the local cluster's kubectl on the PATH
 # shellcheck source=hack/lib.sh
 . hack/lib.sh
+
+sdk_needs_node='The test sdk runs a registry on the real node, which needs root and cgroup v1. No other cluster will do.'
 
 step() { printf '\n[%4ds] %s\n' "$SECONDS" "$*"; }
 
@@ -27,27 +29,48 @@ refuse() {
 kubectl() { "$DATAPOWER_KUBECTL" "$@"; }
 
 start_local_cluster() {
-  if [ "$(id -u)" != 0 ]; then
-    [ -z "${CI:-}" ] || fail "The real node needs root. Run sudo make e2e, or make e2e CLUSTER=existing."
-    say "NOT RUN: the real node needs root. Run sudo make e2e, or make e2e CLUSTER=existing."
-    exit 0
-  fi
+  local choice
+  choice=$(hack/real-pods.sh)
+  if [ "$choice" = kind ] && [ "$tests" = sdk ]; then refuse "$sdk_needs_node"; fi
+  state=$PWD/.e2e/${E2E_ONLY:-all}
+  KUBECONFIG=$state/kubeconfig
+  "start_$choice"
+  LOAD_IMAGE=$(LOAD_IMAGE='' image_loader)
+}
+
+start_node() {
   step "a cluster with a real node"
   make need-node
-  state=$PWD/.e2e/${E2E_ONLY:-all}
-  trap stop_local_cluster EXIT
-  bin/cluster down --dir "$state" >/dev/null
+  stop_now_and_at_exit bin/cluster down --dir "$state"
   bin/cluster up --real-node --dir "$state"
-  KUBECONFIG=$state/kubeconfig
   DATAPOWER_KUBECTL=${DATAPOWER_CLUSTER_BIN:-$PWD/.cluster/node-bin}/kubectl
-  LOAD_IMAGE=$(LOAD_IMAGE='' image_loader)
+}
+
+start_kind() {
+  step "a cluster with kind"
+  # Each clone has its own name, so that a run never deletes the cluster of another clone.
+  local name
+  name=datapower-e2e-$(cksum <<<"$state" | cut -d' ' -f1)
+  DATAPOWER_KUBECTL=${users_kubectl:-$PWD/bin/conformance/kubectl}
+  make "$PWD/bin/kind"
+  [ -n "$users_kubectl" ] || make "$DATAPOWER_KUBECTL"
+  mkdir -p "$state"
+  stop_now_and_at_exit bin/kind delete cluster --name "$name"
+  bin/kind create cluster --name "$name" --wait 5m
+}
+
+# stop_now_and_at_exit COMMAND... removes the cluster of an earlier run, and later the cluster of this run.
+stop_now_and_at_exit() {
+  stop_command=("$@")
+  "${stop_command[@]}" >/dev/null
+  trap stop_local_cluster EXIT
 }
 
 stop_local_cluster() {
   if [ -n "${E2E_KEEP:-}" ]; then
-    step "The cluster keeps running: export KUBECONFIG=$state/kubeconfig. Stop it with bin/cluster down --dir $state"
+    step "The cluster keeps running: export KUBECONFIG=$KUBECONFIG. Stop it with ${stop_command[*]}"
   else
-    bin/cluster down --dir "$state"
+    "${stop_command[@]}"
   fi
 }
 
@@ -108,7 +131,7 @@ build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 # A file names the release, because the newest tag is the commit under test while a release is being made.
 build_previous() {
   local previous
-  previous=${E2E_UPGRADE_FROM:-$(cat test/e2e/previous)}
+  previous=$(release_commit "${E2E_UPGRADE_FROM:-newest}")
   if ! git cat-file -e "$previous^{commit}" 2>/dev/null; then
     say "This checkout lacks $previous, so the upgrade is not tested. Run git fetch --unshallow." >&2
     [ -z "${CI:-}" ] || exit 1
@@ -131,8 +154,10 @@ build_images() {
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
-  build_operator --repository=. --output="$out/operator.tar" --version=0.4.0
-  export E2E_IMAGE=datapower-operator:0.4.0
+  local version
+  version=$(VERSION='' project_version) # The manifests name this version.
+  build_operator --repository=. --output="$out/operator.tar" --version="$version"
+  export E2E_IMAGE=datapower-operator:$version
 }
 
 load_images() {
@@ -142,7 +167,12 @@ load_images() {
   done
 }
 
-# make check reads the calls of testrun in the functions test_NAME, to find out which tests E2E_ONLY=NAME runs.
+# run_tests NAME runs the package test/e2e/NAME. The tests stay in the terminal's process group, unlike those of other
+# rows, because LOAD_IMAGE or the user's kubeconfig may prompt for a password.
+run_tests() {
+  GOGC=400 bin/gotestsum --format=standard-verbose --post-run-command=hack/test-verdict.sh -- \
+    -tags=e2e -count=1 -vet=off -parallel=8 -timeout=60m "./test/e2e/$1"
+}
 
 test_traefik() {
   local programs
@@ -155,7 +185,7 @@ test_traefik() {
   test/e2e/traefik/image.sh "$programs/traefik" "$out/traefik.tar"
   load_images
   step "requests through Traefik"
-  bin/testrun e2e ./test/e2e/traefik
+  run_tests traefik
 }
 
 test_sidecars() {
@@ -163,7 +193,7 @@ test_sidecars() {
   load_images
   go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   step "a log shipper, a mounted key and a sidecar that crashes"
-  bin/testrun e2e ./test/e2e/sidecars
+  run_tests sidecars
 }
 
 prepare_journey() {
@@ -176,13 +206,13 @@ prepare_journey() {
 test_ci() {
   prepare_journey
   step "installation, upgrade, a gated change and removal"
-  bin/testrun e2e ./test/e2e/manifests -run=TestTheShortJourneyOfCI
+  run_tests ci
 }
 
 test_manifests() {
   prepare_journey
   step "installation by manifests and Helm"
-  bin/testrun e2e ./test/e2e/manifests -skip=TestTheShortJourneyOfCI -timeout=60m
+  run_tests manifests
 }
 
 test_conformance() {
@@ -190,7 +220,7 @@ test_conformance() {
   LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
   load_images
   step "make conformance with the variants of the simulator"
-  bin/testrun e2e ./test/e2e/conformance -timeout=60m
+  run_tests conformance
 }
 
 prepare_olm() {
@@ -202,20 +232,20 @@ prepare_olm() {
 test_olm() {
   prepare_olm
   step "installation by OLM"
-  bin/testrun e2e ./test/e2e/olm -skip=TestTheCommandsOfOperatorSDK
+  run_tests olm
 }
 
 test_sdk() {
-  [ -S "${KUBECONFIG%/*}/run/node/containerd.sock" ] ||
-    refuse "The test sdk runs a registry on the real node. Leave out CLUSTER=existing."
+  [ -S "${KUBECONFIG%/*}/run/node/containerd.sock" ] || refuse "$sdk_needs_node"
   hack/need.sh buildah buildah
   prepare_olm
   make "$PWD/bin/controller-gen" "$PWD/bin/crd-ref-docs"
-  for module in . tools/bundle; do go -C $module mod download; done # The builds in the test download nothing.
+  go mod download # The builds in the test download nothing.
+  go -C tools list -deps ./bundle >/dev/null
   go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
-  go -C tools/image build -ldflags '-s -w' -o ../../bin/ ./registry
+  go -C tools build -ldflags '-s -w' -o ../bin/ ./image/registry
   step "the Dockerfiles and the make targets of operator-sdk"
-  bin/testrun e2e ./test/e2e/olm -run=TestTheCommandsOfOperatorSDK -timeout=60m
+  run_tests sdk
 }
 
 case ${E2E_ONLY:-} in

@@ -13,6 +13,17 @@ fail() {
   exit 1
 }
 
+# project_version prints the version that this checkout builds.
+project_version() { say "${VERSION:-$(sed -n 's/^VERSION *?= *//p' Makefile)}"; }
+
+# release_commit NAME prints the commit of a release in test/releases.txt. NAME is a version, "newest", or "older" for
+# the release before the newest one. Any other name is a commit, and is printed as it is.
+release_commit() {
+  awk -v name="$1" '
+    /^[0-9]/ { commits[$1] = $2; commits["older"] = commits["newest"]; commits["newest"] = $2 }
+    END { print (name in commits) ? commits[name] : name }' test/releases.txt
+}
+
 # need_cluster fails with advice if the cluster of KUBECONFIG is not reachable.
 need_cluster() {
   [ -e "${KUBECONFIG%%:*}" ] || fail "no kubeconfig at $KUBECONFIG: start the local cluster with 'make cluster-up' or set KUBECONFIG"

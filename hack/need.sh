@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # need.sh PACKAGE PROGRAM [PACKAGE PROGRAM...]: installs Debian packages whose programs are missing. On other systems,
-# or without root, it only prints the missing packages; tests that need them are skipped.
+# or without root, it only names the missing packages, and fails if CI is set.
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
 missing=()
@@ -12,8 +12,9 @@ if [ ${#missing[@]} = 0 ]; then
   exit 0
 fi
 if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then
-  printf 'not installed, tests that need it are skipped: %s\n' "${missing[*]}"
-  exit 0
+  echo "Tests will fail without these Debian packages: ${missing[*]}. Install the packages as root." >&2
+  [ -z "${CI:-}" ]
+  exit
 fi
 printf 'installing %s\n' "${missing[*]}"
 apt-get install -qq -y --no-install-recommends "${missing[@]}" >/dev/null 2>&1 ||

@@ -33,7 +33,7 @@ jobs:
       fail-fast: false
       matrix:
         row: ${{ fromJSON(needs.list.outputs.rows) }}
-    runs-on: ubuntu-24.04 # has Docker
+    runs-on: ubuntu-24.04 # has Docker, so make e2e starts kind
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
@@ -46,12 +46,6 @@ jobs:
       - name: Allow the network namespace of the test
         if: matrix.row == 'test-argocd'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Start kind, because the real node needs cgroup v1
-        if: startsWith(matrix.row, 'e2e')
-        run: |
-          go install sigs.k8s.io/kind@v0.33.0 # its default node has Kubernetes 1.37
-          kind create cluster --wait 5m
-          echo CLUSTER=existing >>"$GITHUB_ENV"
       - run: make ${{ matrix.row }}
       - if: failure() && matrix.row == 'test-fuzz'
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2

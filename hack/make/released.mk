@@ -1,6 +1,6 @@
 ##@ Compatibility
 
-NEWEST_RELEASE = $(shell cut -c1-7 test/e2e/previous)
+NEWEST_RELEASE = $(shell . hack/lib.sh && release_commit newest)
 
 # Each release keeps the Go names of the one before, so a comparison with the newest release covers all of them.
 .PHONY: check-released

@@ -1,7 +1,7 @@
 //go:build slow
 
-// Package ci_test tests .ci/run, the Makefile, hack/e2e.sh and the demo's checks, with scripts in place of the programs
-// that they call.
+// Package ci_test tests .ci/run, the Makefile, hack/e2e.sh and the demo's checks, mostly with scripts in place of the
+// programs that they call.
 package ci_test
 
 import (
@@ -28,11 +28,11 @@ func folderWith(t *testing.T, name, script string) string {
 // stubbedMake returns a command for one of our scripts. Its make prints each call, and fails for one of them.
 func stubbedMake(t *testing.T, script, failing string) *exec.Cmd {
 	t.Helper()
-	stub := folderWith(t, "make", `echo "called with CI=$CI: $*"; [ "$*" != "$FAILING" ]`)
+	stub := folderWith(t, "make", `echo "called with CI=$CI: $*"; printf "$PRINTS"; [ "$*" != "$FAILING" ]`)
 	git := folderWith(t, "git", `if [ "$1" = status ]; then printf "$CHANGES"; else echo "$COMMIT"; fi`)
 	cmd := exec.Command(filepath.Join(root, script))
 	cmd.Env = []string{
-		"PATH=" + stub + ":" + git + ":" + os.Getenv("PATH"), "FAILING=" + failing,
+		"PATH=" + stub + ":" + git + ":" + machine(t) + ":" + os.Getenv("PATH"), "FAILING=" + failing,
 		"TEST_ALL_LOGS=" + t.TempDir(), "COMMIT=first",
 	}
 	return cmd
@@ -53,8 +53,8 @@ func callsIn(output []byte) []string {
 func TestTheRowsOfCIRunInOrderAndEndAtAFailure(t *testing.T) {
 	listed, err := exec.Command(root+"/hack/test-rows.sh", "ci").Output()
 	require.NoError(t, err)
-	want := strings.Split(strings.TrimSpace(string(listed)), "\n")
-	assert.Equal(t, "check", want[0], "a lint error must fail the run early")
+	want := strings.Split("need-slow\n"+strings.TrimSpace(string(listed)), "\n")
+	assert.Equal(t, "check", want[1], "a lint error must fail the run early")
 	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
 	assert.Equal(t, want, callsIn(output))
@@ -63,6 +63,21 @@ func TestTheRowsOfCIRunInOrderAndEndAtAFailure(t *testing.T) {
 		require.Error(t, err, failing)
 		assert.Equal(t, want[:i+1], callsIn(output))
 	}
+}
+
+func TestTheGateEndsWithACountOfTheTestsAndTheStartOfEachFailure(t *testing.T) {
+	passing := stubbedMake(t, ".ci/run", "none")
+	passing.Env = append(passing.Env, `PRINTS=DONE 10 tests in 1s\n`)
+	output, err := passing.Output()
+	require.NoError(t, err)
+	assert.Regexp(t, `\n50 passed, 0 failed, 0 skipped\n$`, string(output))
+
+	const failure = "=== FAIL: p TestA (1s)\n    a_test.go:3: the cause\n"
+	failing := stubbedMake(t, ".ci/run", "check")
+	failing.Env = append(failing.Env, "PRINTS="+failure+"\nDONE 10 tests, 1 skipped, 2 failures, 1 error in 1s\n")
+	output, err = failing.Output()
+	require.Error(t, err)
+	assert.True(t, strings.HasSuffix(string(output), failure+"\n7 passed, 2 failed, 1 skipped\n"), string(output))
 }
 
 func TestTestAllRefusesASelectionOfTests(t *testing.T) {

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package ci_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// make check runs the tests of this file, because their names begin with TestTheRows.
+
+// paths has the table of test/README.md. The first pattern that matches a test file's path gives the arguments of make.
+var paths = []struct{ pattern, command string }{
+	{`^tools/`, "test-tools"},
+	{`^test/bench/`, "bench-storm bench-metrics bench-inputs bench-fleet"},
+	{`(?:^|/)weekly/(extended|istio|argocd|node)/`, "test-$1"},
+	{`(?:^|/)weekly/([^/]+)/`, "test-slow SLOW_ONLY=$1"},
+	{`_extended_test.go$`, "test-extended"},
+	{`_sentinel_test.go$`, "test-slow SLOW_ONLY=sentinel"},
+	{`^test/e2e/gateways/conformance_test.go$`, "e2e E2E_ONLY=conformance"},
+	{`^(hack|test/(cluster|env|gateway|e2e/gateways))/`, "test-slow SLOW_ONLY=harness"},
+	{`^test/e2e/([^/]+)/`, "e2e E2E_ONLY=$1"},
+	{`^test/integration/|_slow_test.go$`, "test-slow SLOW_ONLY=ci"},
+	{``, "test"},
+}
+
+func commandFor(file string) string {
+	for _, p := range paths {
+		pattern := regexp.MustCompile(p.pattern)
+		if match := pattern.FindStringSubmatchIndex(file); match != nil {
+			return string(pattern.ExpandString(nil, p.command, file, match))
+		}
+	}
+	return ""
+}
+
+func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
+	files := map[string][]string{}
+	listed := printed(t, "git", "ls-files", "--cached", "--others", "--exclude-standard", "*_test.go")
+	for file := range strings.FieldsSeq(listed) {
+		if _, err := os.Stat(filepath.Join(root, file)); err == nil { // Git also lists a deletion that is not staged.
+			files[commandFor(file)] = append(files[commandFor(file)], file)
+		}
+	}
+	require.NotEmpty(t, files["test"])
+	known := rows(t)
+	for command, promised := range files {
+		isCommand := func(row string) bool { return strings.HasPrefix(row+" ", command+" ") }
+		if !strings.HasPrefix(command, "bench-") && !slices.ContainsFunc(known, isCommand) {
+			t.Errorf("%s needs the row %q in hack/test-rows.txt.", promised[0], command)
+			continue
+		}
+		compiled := filesOf(t, command)
+		for _, file := range promised {
+			assert.True(t, slices.Contains(compiled, file), "By its path, %s belongs to make %s, which does not run it. "+
+				"Correct the file's path or build tag, or add its package to hack/make/tests.mk.", file, command)
+		}
+		// A row may repeat the untagged tests of its packages, but not the slow tests of another row.
+		for _, file := range compiled {
+			isPromisedOrUntagged := slices.Contains(promised, file) || !hasBuildTag(t, file)
+			assert.True(t, isPromisedOrUntagged, "make %s runs %s, whose path says otherwise.", command, file)
+		}
+	}
+}
+
+var buildTag = regexp.MustCompile(`(?m)^//go:build .*\b(integration|slow|sentinel|extended|e2e)\b`)
+
+func hasBuildTag(t *testing.T, file string) bool {
+	t.Helper()
+	source, err := os.ReadFile(filepath.Join(root, file))
+	require.NoError(t, err)
+	return buildTag.Match(source)
+}
+
+// filesOf returns the test files that make would compile with these arguments.
+func filesOf(t *testing.T, command string) []string {
+	t.Helper()
+	const eachFile = `{{range .TestGoFiles}}{{$.Dir}}/{{println .}}{{end}}` +
+		`{{range .XTestGoFiles}}{{$.Dir}}/{{println .}}{{end}}`
+	repository, err := filepath.Abs(root)
+	require.NoError(t, err)
+	var files []string
+	for _, c := range callsOf(t, command) {
+		args := append([]string{"list", "-C", c.folder, "-find", "-tags=" + c.tags, "-f", eachFile}, c.packages...)
+		for file := range strings.FieldsSeq(printed(t, "go", args...)) {
+			files = append(files, strings.TrimPrefix(file, repository+"/"))
+		}
+	}
+	return files
+}
+
+// call is one call of gotestsum or go test.
+type call struct {
+	folder, tags    string
+	words, packages []string
+}
+
+// callsOf returns the calls that make would print with these arguments.
+func callsOf(t *testing.T, command string) []call {
+	t.Helper()
+	if name, isEndToEnd := strings.CutPrefix(command, "e2e E2E_ONLY="); isEndToEnd { // hack/e2e.sh makes these calls.
+		calls := []call{{folder: ".", tags: "e2e", packages: []string{"./test/e2e/" + name}}}
+		if name == "conformance" {
+			calls = append(calls, call{folder: ".", tags: "manual", packages: []string{"./test/e2e/gateways"}})
+		}
+		return calls
+	}
+	var calls []call
+	for line := range strings.Lines(printed(t, "make", append([]string{"--dry-run"}, strings.Fields(command)...)...)) {
+		if strings.Contains(line, "--post-run-command") || strings.Contains(line, " go test ") {
+			calls = append(calls, parseCall(strings.Fields(line)))
+		}
+	}
+	return calls
+}
+
+func parseCall(words []string) call {
+	c := call{folder: ".", words: words}
+	if words[0] == "cd" {
+		c.folder = words[1]
+	}
+	for _, word := range words {
+		if tags, isTags := strings.CutPrefix(word, "-tags="); isTags {
+			c.tags = tags
+		}
+		if strings.HasPrefix(word, "./") {
+			c.packages = append(c.packages, word)
+		}
+	}
+	return c
+}
+
+func TestTheRowsRunAtMostTwoClustersAndTimedPackagesLast(t *testing.T) {
+	timed := []string{"./sidecar/monitor", "./test/weekly/clusters/webhooks", "./test/weekly/prometheus/live"}
+	for _, command := range []string{"test-slow", "test-go"} {
+		calls := callsOf(t, command)
+		require.GreaterOrEqual(t, len(calls), 2, command)
+		busy, last := calls[len(calls)-2], calls[len(calls)-1]
+		assert.Contains(t, busy.words, "-p=2", command)
+		assert.Contains(t, last.words, "-p=2", command)
+		assert.Contains(t, busy.packages, "./test/integration/rollout", command)
+		assert.Subset(t, last.packages, timed, command)
+	}
+}
+
+// Some targets and parts only run more cases of the test functions that other rows run too.
+func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
+	var needed []string
+	coveredByOtherRows := []string{"test-all", "test-go", "test-programs", "test-unit"}
+	for _, match := range regexp.MustCompile(`(?m)^  (test\S*)`).FindAllStringSubmatch(printed(t, "make", "help"), -1) {
+		if !slices.Contains(coveredByOtherRows, match[1]) {
+			needed = append(needed, match[1])
+		}
+	}
+	require.NotEmpty(t, needed)
+	for variable, list := range map[string]string{"SLOW_ONLY": "SLOW_ROWS", "FAULTS_ONLY": "FAULT_PARTS"} {
+		values := printed(t, "sed", "-n", "s/^"+list+" *=//p", "hack/make/tests.mk")
+		require.NotEmpty(t, values, list)
+		for value := range strings.FieldsSeq(values) {
+			needed = append(needed, variable+"="+value)
+		}
+	}
+	words := strings.Fields(printed(t, "hack/test-rows.sh"))
+	for _, word := range needed {
+		assert.True(t, slices.Contains(words, word), "Add a row with %s to hack/test-rows.txt.", word)
+	}
+}
+
+// make accepts any variable, so a row with a mistyped variable would run other tests than it should.
+func TestTheRowsSetOnlyDocumentedVariables(t *testing.T) {
+	manual := printed(t, "make", "help") + printed(t, "cat", "CONTRIBUTING.md")
+	for _, match := range regexp.MustCompile(`(\w+)=`).FindAllStringSubmatch(printed(t, "hack/test-rows.sh"), -1) {
+		isDocumented := regexp.MustCompile(`\b` + match[1] + `\b`).MatchString(manual)
+		assert.True(t, isDocumented, "A row sets %s, which neither make help nor CONTRIBUTING.md names.", match[1])
+	}
+}
+
+// rows returns the arguments of make for the rows of some places, or for all rows.
+func rows(t *testing.T, places ...string) []string {
+	t.Helper()
+	return strings.Split(strings.TrimSpace(printed(t, "hack/test-rows.sh", places...)), "\n")
+}
+
+// plainEnvironment has Go's settings, but no variable of the make that has started this test, such as PACKAGES.
+func plainEnvironment() []string {
+	isNeeded := regexp.MustCompile(`^(PATH|HOME|XDG_CACHE_HOME|C?GO[A-Z_]*)=`).MatchString
+	return slices.DeleteFunc(os.Environ(), func(variable string) bool { return !isNeeded(variable) })
+}
+
+// printed runs a program in the repository's root, and returns its standard output.
+func printed(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	var problems strings.Builder
+	cmd := exec.Command(program, args...)
+	cmd.Dir = root
+	cmd.Env = plainEnvironment()
+	cmd.Stderr = &problems
+	output, err := cmd.Output()
+	require.NoError(t, err, "%s: %s", cmd, &problems)
+	return string(output)
+}

@@ -1,0 +1,172 @@
+##@ Tests
+
+# Each row of hack/test-rows.txt runs all tests of a list of packages. test/README.md says which path is in which row,
+# and gotestsum.mk has the call that the rows share.
+
+UNIT_PACKAGES = ./api/... ./cmd/... ./helm-operator/... ./internal/... ./sidecar/... ./webhooks/... \
+	./test/chart ./test/exposedapichart ./test/gitops ./test/guides ./test/internal/...
+
+# SLOW_ONLY selects one of these rows. The longest packages come first, so that no package runs alone at the end.
+SLOW_ROWS = ci guides edge-cases operators fault-samples sentinel prometheus clusters harness
+SLOW_ci   = $(addprefix ./test/integration/,rollout faults monitor product takeover exposedapi histories ...) \
+	./cmd/internal/chartcheck ./cmd/kubectl-datapower/internal/importer ./internal/gatewayconfig \
+	./internal/gatewayconfig/script ./test/chart ./test/internal/histories/model
+SLOW_guides        = ./test/weekly/guides/... ./cmd/kubectl-datapower/internal/weekly/guides
+SLOW_edge-cases    = ./test/weekly/edge-cases/...
+SLOW_operators     = ./test/weekly/operators/...
+SLOW_fault-samples = ./test/weekly/fault-samples/...
+SLOW_sentinel      = ./test/weekly/sentinel/... ./sidecar/monitor
+SLOW_prometheus    = ./test/weekly/prometheus/...
+SLOW_clusters      = ./test/weekly/clusters/...
+SLOW_harness       = ./hack/... ./test/cluster/... ./test/e2e/gateways ./test/env ./test/gateway/...
+
+# These packages have leases, certificates or elections of seconds, so they run after the other packages of their row.
+TIMED_PACKAGES = ./sidecar/monitor ./test/weekly/sentinel/% ./test/weekly/prometheus/live ./test/weekly/clusters/webhooks
+# A selection with -run needs a single call, because a call without a matching test fails.
+TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
+
+EXTENDED_PACKAGES = ./test/weekly/extended/... ./sidecar/mustgather ./test/cluster/binaries ./test/cluster/cmd/cluster
+
+# The race detector tests each package that starts goroutines or synchronises with them.
+CONCURRENT_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep --untracked -lE \
+	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' -- '*.go' ':!*_test.go' ':!tools'))))
+
+# Each package runs one cluster at a time, and two cores carry two clusters.
+SLOW = -tags=slow -p=2
+LONG = $(SLOW) -v -timeout=120m
+
+.PHONY: core-programs
+core-programs: build cluster-build _test-runner
+
+.PHONY: test-programs
+test-programs: core-programs $(BIN)/helm ## Build the programs that tests start
+
+.PHONY: need-slow
+need-slow: ## Install the Debian packages of test-slow; needs root
+	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl nodejs node
+
+.PHONY: slow-programs
+slow-programs: test-programs need-slow
+
+.PHONY: test
+test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
+	$(call run_tests,-tags=integration,$(call selected,./test/journeys $(UNIT_PACKAGES),integration))
+
+.PHONY: test-unit
+test-unit: _test-runner ## Run the part of make test that needs no cluster
+	$(call run_tests,,$(call selected,$(UNIT_PACKAGES)))
+
+.PHONY: test-slow
+test-slow: ROW = $(call narrowed,$(foreach row,$(call one_of,SLOW_ONLY,$(SLOW_ROWS)),$(SLOW_$(row))),slow)
+test-slow: slow-programs ## Run the slow tests; installs Debian packages as root; SLOW_ONLY=ci selects those of CI
+	$(call run_tests,$(SLOW),$(filter-out $(TIMED),$(ROW)))
+	$(call run_tests,$(SLOW),$(filter $(TIMED),$(ROW)))
+
+.PHONY: test-extended
+test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, 200 edits against plan, the cluster tool, kube-score, uploads to S3
+	$(call run_tests,-tags=extended -p=2,$(call selected,$(EXTENDED_PACKAGES),extended))
+
+.PHONY: test-tools
+test-tools: _test-runner ## Tests of the modules in tools/
+	cd tools && $(call run_tests,,./bundle ./image ./snmp)
+	cd tools/bench && $(call run_tests,,./...)
+
+.PHONY: test-go
+test-go: TAGS = integration,slow
+test-go: ROW = $(call narrowed,$(foreach row,$(SLOW_ROWS),$(SLOW_$(row))) ./test/journeys $(UNIT_PACKAGES),$(TAGS))
+test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
+
+# The detector recompiles every package. Kubernetes' libraries compile faster without inlining.
+RACE = -race -gcflags='k8s.io/...=-dwarf=false -l'
+
+.PHONY: test-race
+test-race: _test-runner ## Unit tests of the concurrent packages under the race detector; needs a C compiler
+	CGO_ENABLED=1 $(call run_tests,$(RACE),$(call narrowed,$(CONCURRENT_PACKAGES)))
+
+# The detector slows the programs down, so fewer tests run at once.
+.PHONY: test-race-rollouts
+test-race-rollouts: TEST_ENV += DATAPOWER_BIN=$(BIN)/race
+test-race-rollouts: test-programs ## The rollout tests against programs with the race detector; needs a C compiler
+	CGO_ENABLED=1 $(BUILD) $(RACE) -o $(BIN)/race/ ./cmd/helm-operator ./cmd/sidecar
+	ln -sf ../helm ../kubectl-datapower $(BIN)/race/
+	$(call run_tests,-tags=slow -p=1 -parallel=4 -timeout=60m,./test/integration/rollout ./test/weekly/edge-cases/rollout ./test/weekly/operators)
+
+.PHONY: coverage
+coverage: test-programs ## make test with statement coverage, also of started programs; TIER=go adds test-slow; writes coverage.out
+	@hack/coverage.sh
+
+NEED_NO_CLUSTER = ! $(BIN)/cluster status >/dev/null || { echo "The local cluster is in use: make cluster-down first" >&2; exit 2; }
+DEMO_MAX_LINES  = 150
+
+.PHONY: test-demo
+test-demo: $(BIN)/cluster ## Run the demo, fail if its output is too long, and stop its cluster
+	@$(NEED_NO_CLUSTER)
+	@trap '$(MAKE) cluster-down' EXIT; $(MAKE) demo CLUSTER=local 2>&1 | awk -v max=$(DEMO_MAX_LINES) \
+		'{print; fflush()} END {if (NR > max) {print "The demo printed " NR " lines, but the limit is " max "."; exit 1}}'
+
+.PHONY: test-versions
+test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1.34 and 1.37 (compiled), the charts with Helm 4; needs micromamba, mamba or conda
+	@$(NEED_NO_CLUSTER)
+	trap '$(MAKE) cluster-down' EXIT; unset DATAPOWER_CLUSTER_BIN; \
+		for version in source 1.30 1.34; do $(MAKE) demo cluster-down CLUSTER=local KUBERNETES=$$version; done
+	$(BIN)/helm4/helm lint --strict $(CHARTS)
+	DATAPOWER_HELM=$(BIN)/helm4/helm $(call run_tests,$(SLOW) -run='^(TestTheChartOnARealAPIServer|TestHelm)',$(HELM_PACKAGES))
+HELM_PACKAGES = ./test/integration/product ./test/integration/exposedapi ./test/weekly/clusters/delivery
+
+.PHONY: test-istio
+test-istio: test-programs $(BIN)/istio/follow ## Compare Routed of ExposedAPIs with a real istiod; TEST_FLAGS='-cases=50 -seed=7'
+	$(call run_tests,$(SLOW) -v,./test/weekly/istio)
+
+# The metrics port of Argo CD's controller listens on all addresses, so the test gets a network with only loopback.
+ONLY_LOOPBACK = unshare --map-root-user --net sh -c 'PATH=\$$PATH:/usr/sbin ip link set lo up && exec \"\$$@\"' -
+
+.PHONY: test-argocd
+test-argocd: slow-programs $(BIN)/argocd $(BIN)/kustomize ## Good and bad commits under Argo CD's real controllers; needs Linux, and micromamba, mamba or conda
+	$(call run_tests,$(SLOW) -v -parallel=4 -exec="$(BIN)/killgroup $(ONLY_LOOPBACK)",./test/weekly/argocd)
+
+# The test finds the programs of the real node itself. TEST_ENV would name those of the simulated nodes.
+.PHONY: test-node
+test-node: TEST_ENV =
+test-node: need-node cluster-build-node _test-runner ## The real node of the cluster tool; root on Debian
+	$(call run_tests,$(SLOW) -v,./test/weekly/node)
+
+.PHONY: test-all
+test-all: ## Every row of hack/test-rows.txt, also after a failure, and a table of the results; root on Debian. RESUME=1 skips what has passed
+	@hack/test-all.sh
+
+.PHONY: update-golden
+update-golden: ## Rewrite the golden files; read the diff before committing it
+	$(GO) test ./test/chart ./test/exposedapichart ./test/gitops ./sidecar/support -update
+
+##@ Long runs
+
+# FAULTS_ONLY selects one of these rows. Each row repeats tests of test-slow with all their cases.
+FAULT_PARTS    = crashes kills writes sidecar
+FAULTS_crashes = ./test/integration/faults -skip=TestAProgramThatEnds
+FAULTS_kills   = ./test/integration/faults -run=TestAProgramThatEnds
+FAULTS_writes  = ./test/weekly/fault-samples/writes
+FAULTS_sidecar = ./test/weekly/fault-samples/sidecar
+
+.PHONY: test-faults
+test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar, FAULTS_SEED=n
+	$(foreach part,$(call one_of,FAULTS_ONLY,$(FAULT_PARTS)),FAULTS=full $(call run_tests,$(LONG),$(FAULTS_$(part))) &&) true
+
+.PHONY: test-fuzz
+test-fuzz: ## Fuzz each fuzz function of PACKAGES; FUZZ_TIME=20s
+	@hack/fuzz.sh $(or $(FUZZ_TIME),20s) $(PACKAGES)
+
+.PHONY: test-histories
+test-histories: export HISTORIES_COUNT ?= 1000000
+test-histories: export HISTORIES_SHRINK ?= $(if $(HISTORY),0,12)
+test-histories: test-programs ## An hour of random histories of rollouts (make test-slow runs a sample); see CONTRIBUTING.md
+	$(call run_tests,$(SLOW) -v -timeout=0,./test/integration/histories)
+
+.PHONY: test-idle
+test-idle: test-programs ## Check in the API server's audit log that the idle operator sends no request for ten minutes
+	IDLE=10m $(call run_tests,$(LONG),./test/weekly/clusters/idle)
+
+.PHONY: test-alerts
+test-alerts: test-programs need-slow ## The alerts in a real Prometheus, with those that take minutes to fire
+	OBSERVABILITY_LONG=1 $(call run_tests,$(LONG),./test/weekly/prometheus/live)
