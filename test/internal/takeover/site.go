@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build slow
-
-package takeover_test
+package takeover
 
 import (
 	"bytes"
@@ -151,7 +149,7 @@ func keepsRollouts(e *env.Env, names ...string) func() {
 
 // keepsCauses returns the check that the services of [inSiteChange] still show the causes that the release recorded.
 func keepsCauses(e *env.Env, r release) func() {
-	if !r.recordsCauses {
+	if !r.RecordsCauses {
 		return func() {}
 	}
 	fields := map[string]string{}

@@ -1,6 +1,4 @@
-//go:build slow
-
-package takeover_test
+package takeover
 
 import (
 	"github.com/stretchr/testify/assert"
@@ -18,7 +16,7 @@ const (
 
 // inRollouts returns the services whose rollouts are unfinished at the upgrade. Pod 0 of each runs the good revision.
 func inRollouts(r release) []string {
-	if r.hasRevisions {
+	if r.HasRevisions {
 		return []string{"stuck", "paused", "rejected"}
 	}
 	return []string{"stuck", "paused"}
@@ -38,9 +36,9 @@ func beginRollouts(e *env.Env, r release) {
 		if name == "paused" {
 			e.Kubectl("annotate", "dp/paused", "datapower.ibm.com/pause-rollout=true")
 		}
-		if name != "paused" || r.hasRevisions { // Earlier releases pause only services with monitored peering.
+		if name != "paused" || r.HasRevisions { // Earlier releases pause only services with monitored peering.
 			e.Patch("dp/"+name, noNode)
-			if r.keepsPods { // Such a release can keep the candidate out of the StatefulSet.
+			if r.KeepsPods { // Such a release can keep the candidate out of the StatefulSet.
 				e.Changes("dp/"+name, ".status.rolloutState", "Stable")
 				continue
 			}
@@ -48,7 +46,7 @@ func beginRollouts(e *env.Env, r release) {
 		}
 	}
 	e.Becomes("pod/stuck-1", ".spec.nodeSelector.no", "node")
-	if r.hasRevisions {
+	if r.HasRevisions {
 		e.Says("dp/rejected", "Ready", "False", "ready: 2/2", "the rollout is stopped")
 	}
 }
@@ -56,10 +54,10 @@ func beginRollouts(e *env.Env, r release) {
 // podsInRollouts returns the pods that the upgrade must not replace, for [snapshot].
 func podsInRollouts(r release) map[string]string {
 	pods := map[string]string{"pod/stuck-0": uid, "pod/paused-0": uid, "pod/paused-1": uid}
-	if r.hasRevisions {
+	if r.HasRevisions {
 		pods["pod/rejected-0"] = uid // The upgrade changes the candidate, so the gate tries it on pod 1 again.
 	}
-	if r.keepsPods {
+	if r.KeepsPods {
 		pods["pod/rejected-1"], pods["pod/stuck-1"] = uid, uid // The candidate and its verdict stay.
 	}
 	return pods
@@ -74,7 +72,7 @@ func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 			return err == nil && record.HasCandidate() && record.Stable.Name == e.Field("pod/"+name+"-0", podRevision)
 		})
 	}
-	if !r.hasRevisions { // The service has no change of the user, so its only change is the upgrade's site change.
+	if !r.HasRevisions { // The service has no change of the user, so its only change is the upgrade's site change.
 		e.Becomes("dp/paused", ".status.rolloutState", "Waiting")
 		e.Says("dp/paused", "Ready", "True", "a site change waits because the rollout is paused")
 	} else {

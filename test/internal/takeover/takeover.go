@@ -1,7 +1,7 @@
-//go:build slow
-
-// Package takeover_test has released versions of the operator store a service and an API, and this version take them over.
-package takeover_test
+// Package takeover has the scenario in which a release of the operator stores services and an API, and this version
+// takes them over. test/integration/takeover runs it for the newest release, and test/weekly/extended/takeover for the
+// older releases.
+package takeover
 
 import (
 	"cmp"
@@ -68,47 +68,28 @@ var withoutWebhooks = []string{"--webhooks=false", "--conversion=off"}
 
 // release is a released commit of this repository.
 type release struct {
-	commit string
-	// hasRevisions is true if the pods start from immutable revisions.
-	hasRevisions bool
-	// keepsPods is true if the upgrade replaces no pod of a service without spec.peering.
-	keepsPods bool
-	// recordsPorts is true if the rollout record has ports and peerings. The upgrade then replaces no pod at all.
-	recordsPorts bool
-	// checksKeys is true if the release refuses a key that does not match its certificate.
-	checksKeys bool
-	// recordsPlaces is true if site changes wait for a place, which the rollout record has.
-	recordsPlaces bool
-	// recordsCauses is true if the rollout record has the cause of a change, which the status shows.
-	recordsCauses bool
+	env.Release
 	// source is the folder with the release's files and programs.
 	source string
 }
 
-// This test has only the newest release. After a release, move the previous one to older_test.go.
-func TestWhatAReleaseStoredIsTakenOverWhole(t *testing.T) {
-	newest := release{
-		commit:       "bc1de5e",
-		hasRevisions: true, keepsPods: true, recordsPorts: true, checksKeys: true, recordsPlaces: true,
-		recordsCauses: true,
-	}
-	newest.test(t)
-}
-
-func (r *release) test(t *testing.T) {
-	t.Run(r.commit, func(t *testing.T) {
+// From builds a release, and checks that this version takes over what the release has stored. The checks run in a
+// subtest that has the name of the release's commit.
+func From(t *testing.T, released env.Release) {
+	r := &release{Release: released}
+	t.Run(r.Commit, func(t *testing.T) {
 		r.build(t)
 		t.Run("objects", func(t *testing.T) {
 			e := deployWith(t, *r)
-			if r.recordsPlaces {
+			if r.RecordsPlaces {
 				t.Run("waiting site change", func(t *testing.T) { keepsAWaitingSiteChange(t, e.In(t, "site"), *r) })
 			}
 			takeOver(e, *r)
 		})
 		switch {
-		case r.recordsPorts:
+		case r.RecordsPorts:
 			t.Run("ports and peering", func(t *testing.T) { restartsNoGateway(t, *r) })
-		case r.keepsPods:
+		case r.KeepsPods:
 			t.Run("peering", func(t *testing.T) { restartsOnlyPeeredGateways(t, *r) })
 		}
 	})
@@ -122,13 +103,13 @@ func takeOver(e *env.Env, r release) {
 		"secret/gw-shop-passphrase": content, "secret/gw-shop-db-password": content,
 		"exposedapi/orders": uidAndSpec, virtualService: uidAndSpec,
 	}
-	if r.hasRevisions {
+	if r.HasRevisions {
 		maps.Copy(permanent, map[string]string{
 			"secret/gw-hash-key": content,
 			"dpr/" + e.Field("sts/gated", ".status.updateRevision"): uidAndSpec,
 		})
 	}
-	if r.keepsPods {
+	if r.KeepsPods {
 		maps.Copy(permanent, map[string]string{"pod/gated-0": uid, "cm/gw-rollout-record": uid})
 	}
 	inRollouts := snapshot(e, podsInRollouts(r))
@@ -137,12 +118,12 @@ func takeOver(e *env.Env, r release) {
 	keptPod := snapshot(e, map[string]string{"pod/gw-0": uid})
 	updated := e.Field("pod/gw-1", uid)
 	var mistaken string
-	if r.keepsPods {
+	if r.KeepsPods {
 		mistaken = e.Field("pod/mistaken-0", uid)
 	}
 
 	upgrade(e)
-	if r.keepsPods {
+	if r.KeepsPods {
 		takesChangesDespiteItsMistakes(e, r, mistaken)
 	} else {
 		updated = e.Changes("pod/gw-1", uid, updated)
@@ -220,7 +201,7 @@ func snapshot(e *env.Env, fields map[string]string) func() {
 
 func (r *release) programs() []env.Command {
 	commands := []env.Command{{Program: "helm-operator"}}
-	if r.hasRevisions {
+	if r.HasRevisions {
 		commands = append(commands, env.Command{Program: "sidecar", Args: withoutWebhooks})
 	}
 	return commands
@@ -230,7 +211,7 @@ func (r *release) programs() []env.Command {
 func (r *release) build(t *testing.T) {
 	env.NeedPrograms(t)
 	r.source = t.TempDir()
-	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(r.source, "source.tar"), r.commit)
+	run(t, env.File(t), "git", "archive", "--output="+filepath.Join(r.source, "source.tar"), r.Commit)
 	run(t, r.source, "tar", "-xf", "source.tar")
 	build := []string{
 		"env", "CGO_ENABLED=" + cmp.Or(os.Getenv("CGO_ENABLED"), "0"), "GOGC=1600", "GOMEMLIMIT=1GiB",
@@ -277,10 +258,10 @@ func deployWith(t *testing.T, r release) *env.Env {
 	e.Says("exposedapi/orders", "Deployed", "True")
 	e.Becomes("sts/gw", ".status.readyReplicas", "2")
 	e.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":1234}}`)
-	if r.hasRevisions {
+	if r.HasRevisions {
 		storeRevisions(e)
 	}
-	if r.keepsPods {
+	if r.KeepsPods {
 		deployMistakes(e, r)
 	}
 	beginRollouts(e, r)
@@ -306,5 +287,6 @@ func run(t *testing.T, dir string, command ...string) {
 	cmd := exec.Command(command[0], command[1:]...)
 	cmd.Dir = dir
 	output, err := cmd.CombinedOutput()
-	require.NoError(t, err, "%s (a shallow clone needs 'git fetch --unshallow'):\n%s", strings.Join(command, " "), output)
+	require.NoError(t, err, "%s (a shallow clone needs 'git fetch --unshallow'):\n%s",
+		strings.Join(command, " "), output)
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build slow
-
-package takeover_test
+package takeover
 
 import (
 	"strings"
@@ -16,7 +14,7 @@ import (
 // release has parsed. Unless the release would refuse the service, the key does not match either.
 func deployMistakes(e *env.Env, r release) {
 	expired, key := shapes.KeyPair(time.Now().AddDate(-2, 0, 0), time.Now().AddDate(-1, 0, 0))
-	if !r.checksKeys {
+	if !r.ChecksKeys {
 		_, key = shapes.KeyPair(time.Now(), time.Now().AddDate(1, 0, 0))
 	}
 	e.Kubectl("create", "secret", "generic", "mistaken",
@@ -34,7 +32,7 @@ func deployMistakes(e *env.Env, r release) {
 // takesChangesDespiteItsMistakes checks the service of [deployMistakes]. pod is the UID of its pod before the upgrade.
 func takesChangesDespiteItsMistakes(e *env.Env, r release, pod string) {
 	warnings := []string{"expired at", "the script ends too early"}
-	if !r.checksKeys {
+	if !r.ChecksKeys {
 		warnings = append(warnings, "does not match")
 	}
 	e.Says("dp/mistaken", "Warning", "True", warnings...)

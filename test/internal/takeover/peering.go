@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build slow
-
-package takeover_test
+package takeover
 
 import (
 	"os/exec"
