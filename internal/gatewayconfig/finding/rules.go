@@ -2,8 +2,9 @@
 
 package finding
 
-// Edition numbers the set of rules. Increase it with each release that adds a rule or lets a rule find more, and give
-// that rule the new number. The releases 88d292a, 8df96ac, 3ff185d and bc1de5e have the editions 0 to 3.
+// Edition numbers the set of rules. Increase it with each change that adds a rule or lets a rule find more, and give
+// that rule the new number in [Traits.Since]. Otherwise an upgrade could treat an old mistake of a running service as
+// a new one, and stop that service's changes. The number does not depend on releases.
 const Edition = 3
 
 // Effect says what the operator does with a change that adds a certain finding. A doubtful finding stops nothing.
