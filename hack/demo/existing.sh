@@ -18,7 +18,7 @@ step "Install the operator in the cluster $(kubectl config current-context)."
 install_crds >/dev/null
 show "$loader dist/datapower-operator.tar >/dev/null"
 show "$loader dist/datapower-gateway-standin.tar >/dev/null # The simulator gets the names of IBM's images."
-show "IMAGE=datapower-operator:${VERSION:-0.4.0} hack/manifests.sh | kubectl apply --server-side -f - >/dev/null"
+show "IMAGE=datapower-operator:$(project_version) hack/manifests.sh | kubectl apply --server-side -f - >/dev/null"
 # The cluster may already have the user's chart values.
 kubectl get -f hack/demo/chart-values.yaml >/dev/null 2>&1 || show "kubectl apply -f hack/demo/chart-values.yaml" created
 show "kubectl -n datapower-system rollout status deployment/datapower-operator --timeout=3m" 'successfully rolled out'
