@@ -54,8 +54,15 @@ exit 2`), 0o700))
 		hiddenFlags(root, []string{"flag sidecar --gone", "flag sidecar --mode", "flag sidecar --old", "make old"}))
 }
 
-func TestOnlyALostNameOrAnEmptyListFails(t *testing.T) {
-	assert.NoError(t, compare(sets.New("make demo"), sets.New("make demo", "make new")))
+func TestOnlyALostNameAnUnlistedNameOrAnEmptyListFails(t *testing.T) {
+	assert.NoError(t, compare(sets.New("make demo"), sets.New("make demo")))
 	assert.ErrorContains(t, compare(sets.New("make demo", "make old"), sets.New("make demo")), "make old")
+	assert.ErrorContains(t, compare(sets.New("make demo"), sets.New("make demo", "make new")), "listed:\n  make new")
 	assert.ErrorContains(t, compare(nil, sets.New("make demo")), "empty")
+}
+
+func TestARenamedNameIsReportedAsGoneAndAsNew(t *testing.T) {
+	err := compare(sets.New("make old"), sets.New("make new"))
+	assert.ErrorContains(t, err, "gone:\n  make old")
+	assert.ErrorContains(t, err, "not listed:\n  make new")
 }
