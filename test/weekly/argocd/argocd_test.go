@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build manual
+//go:build slow
 
 package argocd_test
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build manual
+//go:build slow
 
 // Package fleet_test measures how long the change of one shared Secret takes to reach all gateways of many services,
 // with and without the rollout gate. Run it with make bench-fleet.

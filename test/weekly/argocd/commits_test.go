@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build manual
+//go:build slow
 
 // Package argocd_test deploys services and APIs with the real controllers of Argo CD. Run it with make test-argocd.
 package argocd_test

@@ -1,4 +1,4 @@
-//go:build manual
+//go:build slow
 
 // Package largeinputs_test measures how services with inputs at the limits affect helm-operator and a small service.
 // Run it with make bench-inputs.
