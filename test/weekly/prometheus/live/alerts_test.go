@@ -1,6 +1,6 @@
 //go:build slow
 
-package observability_test
+package live_test
 
 import (
 	"fmt"

@@ -1,9 +1,9 @@
 //go:build slow
 
-// Package observability_test runs three replicas of both programs against the real API server, with a fleet of stand-in
+// Package live_test runs three replicas of both programs against the real API server, with a fleet of stand-in
 // gateways, and looks at them as a Prometheus does: who may read, what the leader alone tells, what a failover and a rotation
 // of the certificate do to it, and which fault makes which alert fire.
-package observability_test
+package live_test
 
 import (
 	"bytes"
@@ -33,7 +33,7 @@ import (
 )
 
 const (
-	repository  = "../../.."
+	repository  = "../../../.."
 	system      = "datapower-system"
 	gateways    = "gateways"
 	peers       = "peers"

@@ -2,7 +2,7 @@
 
 // SPDX-License-Identifier: Apache-2.0
 
-package observability
+package shipped_test
 
 import (
 	"strings"

@@ -1,6 +1,8 @@
 //go:build slow
 
-package observability
+// Package shipped_test tests the files that are shipped for Prometheus and Grafana. Each rule must fire and stay silent
+// when it should. Each metric and each file that a rule, a dashboard or a document names must exist.
+package shipped_test
 
 import (
 	"path/filepath"
@@ -10,7 +12,7 @@ import (
 )
 
 // root is the repository's root.
-const root = "../.."
+const root = "../../../.."
 
 type (
 	rule     = shipped.Rule

@@ -2,7 +2,7 @@
 
 // SPDX-License-Identifier: Apache-2.0
 
-package observability_test
+package live_test
 
 import (
 	"fmt"

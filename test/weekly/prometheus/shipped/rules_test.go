@@ -1,6 +1,6 @@
 //go:build slow
 
-package observability
+package shipped_test
 
 import (
 	"os"
@@ -63,7 +63,7 @@ func TestEachAlertIsTestedForFiringAndForStayingSilent(t *testing.T) {
 				} `json:"alert_rule_test"`
 			} `json:"tests"`
 		}
-		read(t, "test/observability/testdata/"+kind+"_test.yaml", &file)
+		read(t, "test/weekly/prometheus/shipped/testdata/"+kind+"_test.yaml", &file)
 		fires, silent := map[string]bool{}, map[string]bool{}
 		for _, test := range file.Tests {
 			for _, a := range test.Tests {

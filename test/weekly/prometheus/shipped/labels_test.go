@@ -1,6 +1,6 @@
 //go:build slow
 
-package observability
+package shipped_test
 
 import (
 	"encoding/json"
