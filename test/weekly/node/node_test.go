@@ -1,18 +1,20 @@
-//go:build extended && manual
+//go:build slow
 
-package cluster_test
+// Package node_test runs a pod on the real node of test/cluster. The test needs root. Run it with make test-node.
+package node_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"go.uber.org/goleak"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,19 +26,29 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
+const (
+	// eventually is how long the test waits for what must happen, and tick is how often the test looks.
+	eventually = time.Minute
+	tick       = 20 * time.Millisecond
+)
+
+// TestMain also runs the node's processes, for which the cluster starts this test binary again.
+func TestMain(m *testing.M) {
+	if node.Handles(os.Args[1:]) {
+		fmt.Println(node.Run(os.Args[1:]))
+		os.Exit(1)
+	}
+	goleak.VerifyTestMain(m)
+}
+
 // startRealNode starts a cluster with a real node in a short directory (sockets have short paths); this test binary is the node.
 func startRealNode(t *testing.T) *cluster.Cluster {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "node-")
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, os.RemoveAll(dir)) })
-	if err := node.Check(cluster.NodeIn(dir)); err != nil {
-		t.Skip(err)
-	}
+	require.NoError(t, node.Check(cluster.NodeIn(dir)))
 	programs, err := binaries.Find(binaries.RealNode()...)
-	if errors.Is(err, binaries.ErrMissing) {
-		t.Skip(err)
-	}
 	require.NoError(t, err)
 	return env.StartCluster(t, cluster.Options{Dir: dir, BinDir: programs, RealNode: true})
 }

@@ -1,5 +1,6 @@
 //go:build extended
 
+// Package cluster_test tests test/cluster, which starts and stops the local cluster with simulated nodes.
 package cluster_test
 
 import (
