@@ -99,6 +99,11 @@ func TestARestoredNamespaceComesBackToLife(t *testing.T) {
 	restoreNamespace(t, "restored", false)
 }
 
+func TestANamespaceThatIsRestoredWithItsOldOwnerReferencesComesBackToLife(t *testing.T) {
+	t.Parallel()
+	restoreNamespace(t, "restored-with-owners", true)
+}
+
 // restoreNamespace backs a running service up, deletes its namespace, restores the objects and checks the result.
 func restoreNamespace(t *testing.T, name string, withOwners bool) {
 	s := shared.In(t, name)
