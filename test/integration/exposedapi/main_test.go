@@ -6,7 +6,6 @@ package exposedapi_test
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -21,40 +20,13 @@ import (
 )
 
 // shared has all definitions: ours, those of the kinds of old, of Component, Istio and ServiceMonitor.
-var shared = env.Share(func(t testing.TB) *env.Env {
-	return serve(t, env.File(t, "config/crd/oda/bases"), env.File(t, "config/crd/oda/legacy"),
-		definition(t, "Component", "v1"),
-		env.IstioCRDs(t), env.ServiceMonitorCRD(t))
-})
+var shared = env.Share(func(t testing.TB) *env.Env { return serve(t, env.ExposedAPICRDs(t)...) })
 
 func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // serve starts an API server with definitions.
 func serve(t testing.TB, definitions ...string) *env.Env {
 	return env.New(t, cluster.Options{AuditLog: true}, definitions...)
-}
-
-// definition writes the definition of a kind as ODA Canvas brings it: without the status subresource, and with a spec and a status of
-// which nothing is declared. The first version is stored.
-func definition(t testing.TB, kind string, versions ...string) string {
-	t.Helper()
-	singular := strings.ToLower(kind)
-	text := fmt.Sprintf(`apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: {name: %[1]ss.oda.tmforum.org}
-spec:
-  group: oda.tmforum.org
-  scope: Namespaced
-  names: {kind: %[2]s, listKind: %[2]sList, plural: %[1]ss, singular: %[1]s}
-  versions:
-`, singular, kind)
-	const open = "{type: object, x-kubernetes-preserve-unknown-fields: true}"
-	for i, version := range versions {
-		text += fmt.Sprintf("  - {name: %s, served: true, storage: %t, schema: {openAPIV3Schema: {type: object, properties: {spec: %s, status: %[3]s}}}}\n", version, i == 0, open)
-	}
-	path := filepath.Join(t.TempDir(), singular+".yaml")
-	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
-	return path
 }
 
 // canvas is a namespace of components with a helm-operator of its own. The test plays the load balancer and the implementations.

@@ -217,11 +217,11 @@ func TestAnAPIThatChangesItsTypeKeepsItsRouteAndLosesItsServiceMonitor(t *testin
 }
 
 func TestWhereADefinitionIsMissing(t *testing.T) {
-	s := open(t, serve(t, definition(t, "Component", "v1")), "incomplete")
+	s := open(t, serve(t, env.CanvasCRD(t, "Component", "v1")), "incomplete")
 	s.service("prodcatapi")
 	time.Sleep(time.Second)
 	const api, route = "exposedapis.v1beta4.oda.tmforum.org/metrics", "virtualservice/metrics"
-	env.InstallCRDs(t, s.Config, definition(t, "ExposedAPI", "v1beta4", "v1beta3")) // from before v1
+	env.InstallCRDs(t, s.Config, env.CanvasCRD(t, "ExposedAPI", "v1beta4", "v1beta3")) // from before v1
 	s.Apply(strings.Replace(env.ExposedAPI("metrics", "/metrics", "apiType: prometheus"), "/v1\n", "/v1beta4\n", 1))
 	s.Says(api, "Deployed", "False KindNotServed", "CustomResourceDefinition virtualservices.networking.istio.io",
 		"CustomResourceDefinition servicemonitors.monitoring.coreos.com")

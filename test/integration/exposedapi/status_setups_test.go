@@ -36,6 +36,6 @@ func TestWhatCannotBeListedBlocksNoRoute(t *testing.T) {
 }
 
 func TestTheLifeOfAnAPIWithTheCRDOfODACanvas(t *testing.T) {
-	crd := definition(t, "ExposedAPI", "v1", "v1beta4", "v1beta3")
+	crd := env.CanvasCRD(t, "ExposedAPI", "v1", "v1beta4", "v1beta3")
 	live(t, serve(t, crd, env.IstioCRDs(t), env.ServiceMonitorCRD(t)))
 }

@@ -1,16 +1,21 @@
-//go:build slow && manual
+//go:build slow
 
-package exposedapi_test
+// Package istio_test compares the condition Routed of ExposedAPIs with a real istiod. The cases are the table of
+// test/internal/routing and random changes. Run it with make test-istio.
+package istio_test
 
 import (
 	"flag"
 	"maps"
+	"os"
 	"slices"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/datapower-operator/datapower-operator/test/cluster"
+	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/routing"
 )
 
@@ -18,6 +23,12 @@ var (
 	randomCases = flag.Int("cases", 1000, "the number of random changes that istiod judges")
 	firstSeed   = flag.Uint64("seed", 1, "the seed of the first random world")
 )
+
+var shared = env.Share(func(t testing.TB) *env.Env {
+	return env.New(t, cluster.Options{AuditLog: true}, env.ExposedAPICRDs(t)...)
+})
+
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // make test-istio builds istiod and runs this test.
 func TestRoutedAgreesWithIstiod(t *testing.T) {
