@@ -19,14 +19,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/faultcases"
 )
 
 func TestAProgramThatEndsAtAnyMomentLosesNothing(t *testing.T) {
 	e := env.New(t, cluster.Options{Nodes: 3})
-	random := seeded(t)
+	random := faultcases.Seeded(t)
 	// Each round installs, upgrades and deletes that many DataPowerServices at once.
 	rounds, services := 2, 12
-	if full {
+	if faultcases.Full() {
 		rounds, services = 20, 50
 	}
 	for round := range rounds {

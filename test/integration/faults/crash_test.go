@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/faultcases"
 )
 
 var errOther = errors.New("it is another one")
@@ -61,7 +62,7 @@ func TestACrashAtAnyWriteEndsInTheStateOfAnUndisturbedRun(t *testing.T) {
 	for title, c := range scenarios {
 		t.Run(title, func(t *testing.T) {
 			t.Parallel()
-			random := seeded(t)
+			random := faultcases.Seeded(t)
 			name := strings.ReplaceAll(title, " ", "-")
 			s, p := c.begin(t, name)
 			p.dieAt(0)
@@ -73,10 +74,10 @@ func TestACrashAtAnyWriteEndsInTheStateOfAnUndisturbedRun(t *testing.T) {
 			require.Equal(t, c.records, strings.Count(fmt.Sprint(want), "Secret sh.helm.release.v1.app"), "the reference itself must be right")
 			for k := range writes {
 				again := []int{0}
-				for second := 1; full && second <= len(writes); second++ {
+				for second := 1; faultcases.Full() && second <= len(writes); second++ {
 					again = append(again, second)
 				}
-				if !full && k%2 == 1 {
+				if !faultcases.Full() && k%2 == 1 {
 					again[0] = 1 + random.IntN(len(writes)/2)
 				}
 				for _, second := range again {

@@ -1,16 +1,13 @@
 //go:build slow
 
-// Package faults_test kills the helm-operator at every moment that matters, and lets each of its writes fail. The
-// result must be that of an undisturbed run. By default a sample of the slow tests runs; FAULTS=full runs everything.
+// Package faults_test kills the helm-operator at every moment that matters. The result must be that of an undisturbed
+// run. By default a sample of the cases runs, and FAULTS=full runs all cases.
 package faults_test
 
 import (
-	"cmp"
 	"context"
-	"math/rand/v2"
 	"net/http"
 	"os"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -30,22 +27,12 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-// full says that every case is to run, however long it takes.
-var full = os.Getenv("FAULTS") == "full"
-
-// seeded returns the source of a test's crash points. FAULTS_SEED chooses others.
-func seeded(t *testing.T) *rand.Rand {
-	seed, err := strconv.ParseUint(cmp.Or(os.Getenv("FAULTS_SEED"), "1"), 10, 64)
-	require.NoError(t, err, "FAULTS_SEED")
-	return rand.New(rand.NewPCG(seed, 0))
-}
-
 // shared has no controllers, which would make two undisturbed runs differ.
 var shared = env.Share(func(t testing.TB) *env.Env {
 	e := env.New(t, cluster.Options{AuditLog: true,
 		ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}},
-		env.File(t, "test/faults/testdata/crd.yaml"))
-	e.Kubectl("apply", "-f", env.File(t, "test/faults/testdata/policy.yaml"))
+		env.File(t, "test/integration/faults/testdata/crd.yaml"))
+	e.Kubectl("apply", "-f", env.File(t, "test/integration/faults/testdata/policy.yaml"))
 	probe := e.At("default")
 	probe.Eventually("the policy refuses Services that are broken", func() bool {
 		_, err := probe.TryKubectl("", "create", "service", "clusterip", "probe-broken", "--tcp=80")

@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package faults_test
+package writes_test
 
 import (
 	"errors"
@@ -28,6 +28,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
+	"github.com/datapower-operator/datapower-operator/test/internal/faultcases"
 )
 
 // serviceName is the name of all services. Each service has a namespace of its own.
@@ -67,7 +68,7 @@ type testbed struct {
 
 func newTestbed(t *testing.T) *testbed {
 	nodes := 8
-	if full {
+	if faultcases.Full() {
 		nodes = 32 // A node has room for 64 gateways, and the full run starts about 800.
 	}
 	e := env.New(t, cluster.Options{Nodes: nodes})

@@ -2,7 +2,9 @@
 
 //go:build slow
 
-package faults_test
+// Package writes_test lets each write of the helm-operator fail. Afterwards, the pods must run the current spec.
+// By default a sample of the cases runs, and FAULTS=full runs all cases.
+package writes_test
 
 import (
 	"errors"
@@ -21,6 +23,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/test/internal/faultcases"
 )
 
 // serviceKind says who replaces the pods of a service: Kubernetes, or the operator.
@@ -70,7 +73,7 @@ const waveSize = 100
 func TestThePodsRunTheCurrentSpecAfterAnyFailedWrite(t *testing.T) {
 	b := newTestbed(t)
 	operations, outdated := discoverWrites(b)
-	cases := casesOf(b, operations, seeded(t))
+	cases := casesOf(b, operations, faultcases.Seeded(t))
 	for wave := range slices.Chunk(cases, waveSize) {
 		runWave(b, wave, outdated)
 	}
@@ -160,7 +163,7 @@ func casesOf(b *testbed, operations []operation, random *rand.Rand) []*faultCase
 		for _, w := range o.writes {
 			beginsRollout := o.isUpdate && slices.Contains(rolloutWrites, w)
 			chosen := random.Perm(variations)
-			if !full && !beginsRollout {
+			if !faultcases.Full() && !beginsRollout {
 				chosen = chosen[:1]
 			}
 			for _, variation := range chosen {

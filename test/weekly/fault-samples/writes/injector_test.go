@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package faults_test
+package writes_test
 
 import (
 	"bytes"
