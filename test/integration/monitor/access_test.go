@@ -14,7 +14,7 @@ import (
 
 func TestAnUpdateWithoutAccessStopsUntilAChangeMendsIt(t *testing.T) {
 	t.Parallel()
-	s := &service{Env: shared.In(t, "no-access")}
+	s := shared.Service(t, "no-access")
 	s.Apply(env.Monitor("gw", "{lifecycleDebounceMs: 1000, monitorGatewayPeering: true}"))
 	s.Apply(env.Service("gw", "replicas: 3"))
 	s.Ready("gw")
@@ -25,7 +25,7 @@ func TestAnUpdateWithoutAccessStopsUntilAChangeMendsIt(t *testing.T) {
 
 	s.Patch("dp/gw", `{"spec":{"peering":[{"name":"sessions","domain":"default"}]}}`) // also enables REST management
 	s.Changes("pod/gw-2", ".metadata.uid", before)
-	s.rolledOut()
-	s.healed(3)
-	assert.True(t, s.instance("gw-0").Member("default", "sessions").IsPrimary())
+	s.RolledOut()
+	s.Healed(3)
+	assert.True(t, s.Instance("gw-0").Member("default", "sessions").IsPrimary())
 }

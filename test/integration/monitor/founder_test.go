@@ -12,12 +12,13 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
 )
 
 const signField = `.metadata.annotations.datapower\.ibm\.com/peering-start`
 
 // signs waits until pods have a sign that permits their start, and counts the words.
-func (s *service) signs(pods ...string) map[peeringstart.Word]int {
+func signs(s *monitortest.Service, pods ...string) map[peeringstart.Word]int {
 	s.Helper()
 	words := map[peeringstart.Word]int{}
 	for _, pod := range pods {
@@ -33,7 +34,7 @@ func (s *service) signs(pods ...string) map[peeringstart.Word]int {
 
 func TestAPeeringThatComesWithMoreReplicasHasOneFounder(t *testing.T) {
 	t.Parallel()
-	s := &service{Env: shared.In(t, "founder")}
+	s := shared.Service(t, "founder")
 	s.Apply(env.Service("gw", "{replicas: 1, domains: [{name: shop}]}"))
 	t.Cleanup(func() { s.Delete("dp/gw") })
 	s.Ready("gw")
@@ -41,11 +42,11 @@ func TestAPeeringThatComesWithMoreReplicasHasOneFounder(t *testing.T) {
 	s.Patch("dp/gw", `{"spec":{"replicas":4,"peering":[{"name":"sessions","domain":"shop"}],`+
 		`"updateStrategy":{"mode":"manual","partition":1}}}`)
 	s.Becomes("statefulset/gw", ".status.replicas", "4")
-	assert.Equal(t, 1, s.signs("gw-1", "gw-2", "gw-3")[peeringstart.Found])
+	assert.Equal(t, 1, signs(s, "gw-1", "gw-2", "gw-3")[peeringstart.Found])
 
-	s.Eventually("four gateways", func() bool { return len(fleet.ServiceInstances(s.Namespace, "gw")) == 4 })
-	require.NoError(t, s.instance("gw-1").Member("shop", "sessions").Write("order-17"))
+	s.Eventually("four gateways", func() bool { return len(shared.Fleet.ServiceInstances(s.Namespace, "gw")) == 4 })
+	require.NoError(t, s.Instance("gw-1").Member("shop", "sessions").Write("order-17"))
 	for _, pod := range []string{"gw-2", "gw-3"} {
-		assert.Equal(t, []string{"order-17"}, s.instance(pod).Member("shop", "sessions").Entries(), pod)
+		assert.Equal(t, []string{"order-17"}, s.Instance(pod).Member("shop", "sessions").Entries(), pod)
 	}
 }

@@ -18,11 +18,11 @@ func TestAServiceReportsWhatItsGatewaysSayWithoutMonitoredPeering(t *testing.T) 
 	for _, name := range []string{"gw", "off"} {
 		s.Apply(env.Monitor(name, "{lifecycleDebounceMs: 1000}"))
 	}
-	before := fleet.Requests().Last()
+	before := shared.Fleet.Requests().Last()
 	s.Apply(env.Peered("gw", 1, "cryptoMode: fips-140-3-l1"))
 	s.Apply(env.Service("off", "cryptoMode: fips-140-3-l1"))
 	// A simulated pod is ready before its gateway runs. On a busy machine the operator's few attempts are over by then.
-	s.Eventually("the gateways run", func() bool { return len(fleet.ServiceInstances(s.Namespace, "gw")) == 3 })
+	s.Eventually("the gateways run", func() bool { return len(shared.Fleet.ServiceInstances(s.Namespace, "gw")) == 3 })
 	s.Kubectl("annotate", "dpm", "gw", "datapower.ibm.com/inspect=now")
 	s.Becomes("dp/gw", "{.status.firmware[*].info.version} {.status.firmware[*].pods}", gateway.DefaultFirmware+` ["gw-0","gw-1","gw-2"]`)
 	s.Says("dp/gw", "Warning", "True", `spec.cryptoMode fips-140-3-l1 is not in effect on pods "gw-0", "gw-1", "gw-2": they report permissive`)
@@ -32,7 +32,7 @@ func TestAServiceReportsWhatItsGatewaysSayWithoutMonitoredPeering(t *testing.T) 
 	s.Kubectl("scale", "dp/gw", "--replicas=2")
 	s.Becomes("dp/gw", ".status.firmware[*].pods", `["gw-0","gw-1"]`)
 	asked := map[string]int{}
-	for _, request := range fleet.Requests().Since(before) {
+	for _, request := range shared.Fleet.Requests().Since(before) {
 		if strings.HasPrefix(request.Instance, "reports/") && request.Path == "/mgmt/status/default/FirmwareVersion3" {
 			asked[request.Instance]++
 		}

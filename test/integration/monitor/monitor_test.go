@@ -15,14 +15,15 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
 )
 
 func TestADeletedPodLeavesNoTrace(t *testing.T) {
-	s := peered(t, "deleted-pod")
-	s.lose("gw-2")()
-	s.healed(3)
-	s.checkWork(debounce)
-	s.checkPrimariesLast()
+	s := shared.Peered(t, "deleted-pod")
+	s.Lose("gw-2")()
+	s.Healed(3)
+	checkWork(s, monitortest.Debounce)
+	checkPrimariesLast(s)
 	assert.Equal(t, "Healed 4 4", s.Field("dpm/gw", "{.status.lastWork.result} {.status.lastWork.stalePeersFound} {.status.lastWork.resetsDone}"),
 		"two gateways, two peerings each")
 	assert.Equal(t, "gw-0 gw-1 gw-2", s.Field("dpm/gw", ".status.gateways[*].name"))
@@ -44,33 +45,34 @@ func TestADeletedPodLeavesNoTrace(t *testing.T) {
 	for _, key := range []string{`"Monitor.Name":"gw"`, `"Pod.Name":"gw-2"`, `"Pod.UID":"`, `"Pod.IP":"`, `"Reason":"`, `"Message":"`, `"level":"info"`} {
 		assert.Contains(t, log.String(), key)
 	}
-	assert.Regexp(t, `result="healed",strategy="action"\} [1-9]`, scrape(t, "datapower_operator_peering_resets_total"))
-	assert.NotEmpty(t, scrape(t, "datapower_operator_monitor_pod_events_total"))
+	assert.Regexp(t, `result="healed",strategy="action"\} [1-9]`,
+		shared.Scrape(t, "datapower_operator_peering_resets_total"))
+	assert.NotEmpty(t, shared.Scrape(t, "datapower_operator_monitor_pod_events_total"))
 }
 
 func TestScalingDownAndUpHeals(t *testing.T) {
 	t.Parallel()
-	s := peered(t, "scaling")
+	s := shared.Peered(t, "scaling")
 	for _, replicas := range []int{5, 2, 5} {
 		s.Kubectl("scale", "dp/gw", fmt.Sprintf("--replicas=%d", replicas))
-		s.healed(replicas)
+		s.Healed(replicas)
 	}
-	s.checkWork(debounce)
+	checkWork(s, monitortest.Debounce)
 }
 
 func TestAnUpdateReplacesTheGatewaysOneByOneAndNoPrimaryEnds(t *testing.T) {
 	t.Parallel()
-	s := peered(t, "update")
-	before := fleet.Requests().Last()
+	s := shared.Peered(t, "update")
+	before := shared.Fleet.Requests().Last()
 	s.Patch("dp/gw", `{"spec":{"env":[{"name":"TZ","value":"Europe/Berlin"}]}}`)
-	s.rolledOut()
-	s.healed(3)
-	s.checkWork(debounce)
-	for name, member := range s.instance("gw-0").Members() {
+	s.RolledOut()
+	s.Healed(3)
+	checkWork(s, monitortest.Debounce)
+	for name, member := range s.Instance("gw-0").Members() {
 		assert.True(t, member.IsPrimary(), "the lowest gateway is the primary of %s in the end", name)
 	}
 	moved := 0
-	for _, request := range fleet.Requests().Since(before) {
+	for _, request := range shared.Fleet.Requests().Since(before) {
 		if strings.HasPrefix(request.Instance, "update/") && strings.Contains(request.Body, "GatewayPeeringSwitchPrimary") {
 			moved++
 		}
@@ -81,39 +83,42 @@ func TestAnUpdateReplacesTheGatewaysOneByOneAndNoPrimaryEnds(t *testing.T) {
 
 func TestAllPodsAtOnceHeal(t *testing.T) {
 	t.Parallel()
-	s := peered(t, "all-pods")
+	s := shared.Peered(t, "all-pods")
 	before := strings.Fields(s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}"))
 	s.Kubectl("delete", "pods", "--all", "--wait=false") // See DeleteRecreated for why kubectl must not wait.
 	s.Eventually("the deleted pods are gone", func() bool {
 		now := s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}")
 		return !slices.ContainsFunc(before, func(uid string) bool { return strings.Contains(now, uid) })
 	})
-	s.healed(3)
-	s.checkWork(debounce)
+	s.Healed(3)
+	checkWork(s, monitortest.Debounce)
 }
 
 func TestAMonitorThatNamesAnAuthorityTrustsNoOtherCertificate(t *testing.T) {
 	t.Parallel()
+	e := shared.In(t, "strict")
 	other, err := gateway.NewAuthority()
 	require.NoError(t, err)
-	for name, issuer := range map[string]*gateway.Authority{"right": authority, "wrong": other} {
+	for name, issuer := range map[string]*gateway.Authority{"right": shared.Authority, "wrong": other} {
 		certificate := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: issuer.Certificate().Raw})
-		shared.In(t, "strict").Kubectl("create", "secret", "generic", name, "--from-literal=ca.crt="+string(certificate))
+		e.Kubectl("create", "secret", "generic", name, "--from-literal=ca.crt="+string(certificate))
 	}
-	s := peered(t, "strict", "restManagement: {tls: {secretName: right}}")
+	s := shared.Peered(t, "strict", "restManagement: {tls: {secretName: right}}")
 	s.Patch("dpm/gw", `{"spec":{"restManagement":{"tls":{"secretName":"wrong"}}}}`)
 	s.Says("dpm/gw", "PeeringHealthy", "False CertificateNotTrusted")
 }
 
 func TestNothingIsWrittenWhileAllIsWell(t *testing.T) {
-	s := peered(t, "steady")
+	s := shared.Peered(t, "steady")
 	for _, pod := range []string{"gw-0", "gw-1", "gw-2"} {
-		s.Eventually("the firmware of "+pod+" is known", func() bool { return strings.Contains(s.facts(pod), "firmware") })
+		s.Eventually("the firmware of "+pod+" is known", func() bool {
+			return strings.Contains(s.Facts(pod), "firmware")
+		})
 	}
-	before, asked := s.Field("dpm/gw", ".metadata.resourceVersion"), fleet.Requests().Last()
-	kill(t)
+	before, asked := s.Field("dpm/gw", ".metadata.resourceVersion"), shared.Fleet.Requests().Last()
+	shared.KillSidecar(t)
 	paths := func() (all []string) {
-		for _, request := range fleet.Requests().Since(asked) {
+		for _, request := range shared.Fleet.Requests().Since(asked) {
 			if strings.HasPrefix(request.Instance, "steady/") {
 				all = append(all, request.Path)
 			}
@@ -127,7 +132,7 @@ func TestNothingIsWrittenWhileAllIsWell(t *testing.T) {
 	assert.NotContains(t, paths(), "/", "the new process knows the certificates, and needs no first contact")
 	assert.NotContains(t, paths(), "/mgmt/status/default/FirmwareVersion3", "it knows the firmware, too")
 
-	asked = fleet.Requests().Last()
+	asked = shared.Fleet.Requests().Last()
 	s.Kubectl("annotate", "dpm", "gw", "datapower.ibm.com/inspect=now")
 	s.Eventually("the annotation asks for an inspection", func() bool { return strings.Contains(strings.Join(paths(), " "), "GatewayPeeringStatus") })
 }
@@ -163,7 +168,7 @@ func TestAMonitorWithoutAServiceWaitsForIt(t *testing.T) {
 // The annotation is what the conversion keeps of the monitor's settings in a v1beta1 service.
 func TestTheSettingsOfV1beta1GiveTheSameTimings(t *testing.T) {
 	t.Parallel()
-	s := &service{Env: shared.In(t, "legacy-settings")}
+	s := shared.Service(t, "legacy-settings")
 	s.Apply(env.Peered("gw", 2))
 	s.Kubectl("annotate", "dp", "gw", "datapower.ibm.com/v1beta1-datapower-monitor="+
 		`{"image":"docker.io/ibmcom/datapower-monitor:latest","lifecycleDebounceMs":4000,"peeringRecoveryCheckIntervalMs":2000}`)
@@ -172,12 +177,12 @@ func TestTheSettingsOfV1beta1GiveTheSameTimings(t *testing.T) {
 	s.Ready("gw")
 	const work = "{.status.workPending} {.status.workInProgress} {.status.lastWork.result}"
 	s.Becomes("dpm/gw", work, "false false NotMonitored")
-	s.record()
+	s.Record()
 	s.Delete("pod/gw-0")
 	s.Becomes("dpm/gw", ".status.workPending", "true")
 	s.Becomes("dpm/gw", work, "false false NotMonitored")
-	s.checkWork(4 * time.Second)
-	assert.Empty(t, fleet.Resets(s.Namespace, "gw"))
+	checkWork(s, 4*time.Second)
+	assert.Empty(t, shared.Fleet.Resets(s.Namespace, "gw"))
 
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":2000}}`)
 	s.Becomes("dpm/gw", ".status.observedGeneration", s.Field("dpm/gw", ".metadata.generation"))

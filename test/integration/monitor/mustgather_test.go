@@ -20,7 +20,8 @@ import (
 // unpacked downloads the newest archive of a DataPowerMustGather.
 func unpacked(s *env.Env, name string) map[string]string {
 	s.Helper()
-	answer, err := http.Get("http://" + archives + "/" + s.Field("dpmg/"+name, ".metadata.uid") + "/" + s.Field("dpmg/"+name, ".status.available[-1:].fileName"))
+	uid, file := s.Field("dpmg/"+name, ".metadata.uid"), s.Field("dpmg/"+name, ".status.available[-1:].fileName")
+	answer, err := http.Get("http://" + shared.ArchivesAddress + "/" + uid + "/" + file)
 	require.NoError(s, err)
 	defer func() { _ = answer.Body.Close() }()
 	require.Equal(s, http.StatusOK, answer.StatusCode)
@@ -59,7 +60,8 @@ func TestAnArchiveForSupportHasNoSecrets(t *testing.T) {
 		env: [{name: TOKEN, value: `+secret+`}, {name: KEY, valueFrom: {secretKeyRef: {name: planted, key: key}}}], initCmds: ["login `+secret+`"], labels: {team: `+secret+`}, annotations: {note: `+secret+`},
 		livenessProbe: {httpGet: {path: /`+secret+`, port: 9090, httpHeaders: [{name: X-Key, value: `+secret+`}]}}}`))
 	s.Ready("gw")
-	fleettest.WaitHealed(t, fleet, s.Namespace, "gw", 3, s.Patience) // a simulated pod is ready before its gateway answers
+	// A simulated pod is ready before its gateway answers.
+	fleettest.WaitHealed(t, shared.Fleet, s.Namespace, "gw", 3, s.Patience)
 	s.Patch("dpmg/case", `{"spec":{"context":"case 2"}}`)
 	s.Says("dpmg/case", "Collected", "True", "be lost when the operator's pod")
 	s.Eventually("an archive of the gateways", func() bool { return s.Field("dpmg/case", ".status.available[-1:].context") == "case 2" })

@@ -12,24 +12,25 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
 )
 
 // declared makes a service that has nothing for its peering but spec.peering.
-func declared(t *testing.T, namespace string) *service {
+func declared(t *testing.T, namespace string) *monitortest.Service {
 	t.Helper()
-	s := &service{Env: shared.In(t, namespace)}
+	s := shared.Service(t, namespace)
 	s.Apply(env.Service("gw", "{replicas: 3, domains: [{name: shop}], peering: [{name: sessions, domain: shop}]}"))
 	s.There("dpm/gw")
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":1000}}`)
-	s.healed(3)
-	require.NoError(t, s.instance("gw-1").Member("shop", "sessions").Write("order-17"))
+	s.Healed(3)
+	require.NoError(t, s.Instance("gw-1").Member("shop", "sessions").Write("order-17"))
 	t.Cleanup(func() { s.Delete("dp/gw") })
 	return s
 }
 
-func (s *service) keptTheData() {
+func keptTheData(s *monitortest.Service) {
 	s.Helper()
-	for _, instance := range fleet.ServiceInstances(s.Namespace, "gw") {
+	for _, instance := range shared.Fleet.ServiceInstances(s.Namespace, "gw") {
 		assert.Equal(s, []string{"order-17"}, instance.Member("shop", "sessions").Entries(), instance.Name())
 	}
 }
@@ -37,13 +38,13 @@ func (s *service) keptTheData() {
 func TestSpecPeeringFormsAGroupAndScalesWithoutARestart(t *testing.T) {
 	t.Parallel()
 	s := declared(t, "declared")
-	first, revision := s.instance("gw-0"), s.Field("statefulset/gw", ".status.updateRevision")
+	first, revision := s.Instance("gw-0"), s.Field("statefulset/gw", ".status.updateRevision")
 	for _, replicas := range []int{4, 2} {
 		s.Kubectl("scale", "dp/gw", fmt.Sprint("--replicas=", replicas))
-		s.healed(replicas)
-		s.keptTheData()
+		s.Healed(replicas)
+		keptTheData(s)
 	}
-	assert.Same(t, first, s.instance("gw-0"))
+	assert.Same(t, first, s.Instance("gw-0"))
 	assert.Equal(t, revision, s.Field("statefulset/gw", ".status.updateRevision"))
 }
 
@@ -51,12 +52,12 @@ func TestTheSurvivorIsPromotedWhenTwoOfThreeCrash(t *testing.T) {
 	s := declared(t, "majority")
 	for _, pod := range []string{"gw-1", "gw-0"} {
 		s.Patch("node/"+s.Field("pod/"+pod, ".spec.nodeName"), `{"spec":{"unschedulable":true}}`) // no successor gets either address
-		s.instance(pod).Close()
+		s.Instance(pod).Close()
 	}
-	first, second := s.lose("gw-0"), s.lose("gw-1")
+	first, second := s.Lose("gw-0"), s.Lose("gw-1")
 	s.Event("gw", "PrimaryPromoted", "pod gw-2")
 	first()
 	second()
-	s.healed(3)
-	s.keptTheData()
+	s.Healed(3)
+	keptTheData(s)
 }

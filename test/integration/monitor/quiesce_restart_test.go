@@ -15,6 +15,6 @@ func TestANewSidecarQuiescesTheGatewaysThatAlreadyTerminate(t *testing.T) {
 	s := startLingering(t, "quiesce-restart", endlessDebounce, env.Peered("gw", 0))
 	s.Program("sidecar").Stop(syscall.SIGKILL)
 	s.Delete("pod/gw-0", "pod/gw-2")
-	startSidecar(shared.Root(t))
+	shared.StartSidecar(shared.Root(t))
 	s.awaitQuiesced("gw-0", "gw-2")
 }

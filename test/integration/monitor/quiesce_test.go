@@ -38,14 +38,14 @@ type lingering struct {
 
 func startLingering(t *testing.T, namespace, monitor, service string) *lingering {
 	t.Helper()
-	s := &lingering{Env: shared.In(t, namespace), since: fleet.Requests().Last()}
+	s := &lingering{Env: shared.In(t, namespace), since: shared.Fleet.Requests().Last()}
 	s.Apply(env.Monitor("gw", monitor))
 	s.Apply(service)
 	s.Ready("gw")
-	s.Eventually("the gateways run", func() bool { return len(fleet.ServiceInstances(namespace, "gw")) == 3 })
+	s.Eventually("the gateways run", func() bool { return len(shared.Fleet.ServiceInstances(namespace, "gw")) == 3 })
 	s.Kubectl("annotate", "pods", "--all", keepTerminating+"=true")
 	t.Cleanup(func() {
-		checkLog(t)
+		shared.CheckLog(t)
 		if !t.Failed() {
 			s.Delete("dp/gw", "dpm/gw") // Other tests count the requests to gateways.
 			s.Until("the pods are released", func() error {
@@ -60,7 +60,7 @@ func startLingering(t *testing.T, namespace, monitor, service string) *lingering
 // actions returns the bodies of the actions that the gateways have accepted, by pod.
 func (s *lingering) actions() map[string][]string {
 	accepted := map[string][]string{}
-	for _, request := range fleet.Requests().Since(s.since) {
+	for _, request := range shared.Fleet.Requests().Since(s.since) {
 		pod, isOurs := strings.CutPrefix(request.Instance, s.Namespace+"/")
 		if isOurs && request.Method == http.MethodPost && request.Status/100 == 2 {
 			accepted[pod] = append(accepted[pod], request.Body)
@@ -123,8 +123,8 @@ func TestAPrimaryIsSwitchedOverBeforeItsGatewayIsQuiesced(t *testing.T) {
 	t.Parallel()
 	s := startLingering(t, "quiesce-primary", "{lifecycleDebounceMs: 3600000, monitorGatewayPeering: true}",
 		env.Peered("gw", 1))
-	fleettest.WaitHealed(s, fleet, s.Namespace, "gw", 3, s.Patience)
-	member := fleet.Instance(s.Namespace, "gw-0").Member("apiconnect", "peering-0")
+	fleettest.WaitHealed(s, shared.Fleet, s.Namespace, "gw", 3, s.Patience)
+	member := shared.Fleet.Instance(s.Namespace, "gw-0").Member("apiconnect", "peering-0")
 	require.True(t, member.IsPrimary())
 	s.Delete("pod/gw-0")
 	s.awaitQuiesced("gw-0")
@@ -136,15 +136,15 @@ func TestAGatewayWithAnotherCertificateGetsNoPasswordWhenItTerminates(t *testing
 	s := startLingering(t, "quiesce-trust", "{lifecycleDebounceMs: 1000}", env.Peered("gw", 0, shortPreStop))
 	s.Kubectl("annotate", "dpm", "gw", datapower.InspectAnnotation+"=now")
 	s.Becomes("dp/gw", ".status.firmware[*].pods", `["gw-0","gw-1","gw-2"]`)
-	fleet.Instance(s.Namespace, "gw-0").SetFaults(gateway.Faults{WrongCertificate: true})
-	before := fleet.Requests().Last()
+	shared.Fleet.Instance(s.Namespace, "gw-0").SetFaults(gateway.Faults{WrongCertificate: true})
+	before := shared.Fleet.Requests().Last()
 	s.Delete("pod/gw-0")
 	s.Eventually("the operator gives up", func() bool {
 		return slices.ContainsFunc(strings.Split(s.Program("sidecar").Log(0), "\n"), func(line string) bool {
 			return strings.Contains(line, s.Namespace) && strings.Contains(line, datapower.ReasonCertificateChanged)
 		})
 	})
-	for _, request := range fleet.Requests().Since(before) {
+	for _, request := range shared.Fleet.Requests().Since(before) {
 		assert.NotEqual(t, s.Namespace+"/gw-0", request.Instance, request.Path)
 	}
 }

@@ -35,27 +35,27 @@ func TestABrokenGatewayKeepsNoOtherFromHealing(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			s := peered(t, test.name)
-			s.instance("gw-1").SetFaults(test.faults)
-			old := s.instance("gw-2").Address()
+			s := shared.Peered(t, test.name)
+			s.Instance("gw-1").SetFaults(test.faults)
+			old := s.Instance("gw-2").Address()
 			func() {
 				losing.Lock()
 				defer losing.Unlock()
-				s.lose("gw-2")()
+				s.Lose("gw-2")()
 			}()
-			s.Eventually("the other gateway is healed", func() bool { return !s.lists("gw-0", old) })
+			s.Eventually("the other gateway is healed", func() bool { return !lists(s, "gw-0", old) })
 			s.Says("dpm/gw", "PeeringHealthy", "False "+test.reason, "gw-1: ")
 			s.Becomes("dpm/gw", "{.status.phase} {.status.lastWork.result} {.status.workPending} {.status.workInProgress}", "Failed Failed false false")
-			assert.True(t, s.lists("gw-1", old))
+			assert.True(t, lists(s, "gw-1", old))
 			s.Event("gw", test.reason, "gw-1")
 			unhealthy := fmt.Sprintf("datapower_operator_peering_unhealthy_gateways{namespace=%q,pod=", test.name)
 			s.Eventually("the metric names the gateway", func() bool {
-				return strings.Contains(scrape(t, unhealthy), fmt.Sprintf("%q,reason=%q", "gw-1", test.reason))
+				return strings.Contains(shared.Scrape(t, unhealthy), fmt.Sprintf("%q,reason=%q", "gw-1", test.reason))
 			})
 
-			s.instance("gw-1").SetFaults(gateway.Faults{})
-			s.healed(3)
-			s.Eventually("the metric follows the status", func() bool { return scrape(t, unhealthy) == "" })
+			s.Instance("gw-1").SetFaults(gateway.Faults{})
+			s.Healed(3)
+			s.Eventually("the metric follows the status", func() bool { return shared.Scrape(t, unhealthy) == "" })
 		})
 	}
 }

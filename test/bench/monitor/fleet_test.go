@@ -1,4 +1,4 @@
-//go:build slow && manual
+//go:build slow
 
 package monitor_test
 
@@ -30,31 +30,28 @@ const measured = 5 * time.Minute
 
 // TestFleet has a Prometheus scrape the metrics of many gateways, one of which hangs. It judges no times: it prints them.
 func TestFleet(t *testing.T) {
-	count, err := strconv.Atoi(os.Getenv(fleetVariable))
-	if err != nil || count < 1 {
-		t.Skipf("takes minutes: set %s to a number of services (make bench-metrics does)", fleetVariable)
-	}
+	count := serviceCount(t, "METRICS_FLEET", 100)
 	files := maps.Clone(stormFiles)
 	for at, file := range []string{"drouter/config/auto-startup.cfg", "drouter/config/apiconnect/apiconnect.cfg"} {
 		files[file] = append(append([]byte(nil), files[file]...), "statistics\n"+config.WebService("web", 8080+at)...)
 	}
 	s := newStorm(t, count, "{metrics: {enabled: true, intervalSeconds: 30}}", files)
-	s.Eventually("all gateways live", func() bool { return len(fleet.Instances()) == 3*count })
-	for _, instance := range fleet.Instances() {
+	s.Eventually("all gateways live", func() bool { return len(s.Fleet.Instances()) == 3*count })
+	for _, instance := range s.Fleet.Instances() {
 		instance.SetStatus("default", "ObjectStatus", objects()...)
 		instance.SetStatus("apiconnect", "ObjectStatus", objects()...)
 	}
-	ask := startPrometheus(s.Env)
+	ask := startPrometheus(s.Env, s.MetricsAddress)
 	up := func(want int) func() bool {
 		return func() bool { time.Sleep(time.Second); return ask("sum(datapower_gateway_up)") == float64(want) }
 	}
 	s.Eventually("all gateways are read", up(3*count))
-	fleet.Instances()[0].SetFaults(gateway.Faults{Hang: true})
+	s.Fleet.Instances()[0].SetFaults(gateway.Faults{Hang: true})
 	s.Eventually("one hangs", up(3*count-1))
 
-	before, begin := fleet.Requests().Last(), time.Now()
+	before, begin := s.Fleet.Requests().Last(), time.Now()
 	time.Sleep(measured)
-	requests := float64(fleet.Requests().Last()-before) / time.Since(begin).Minutes() / float64(3*count)
+	requests := float64(s.Fleet.Requests().Last()-before) / time.Since(begin).Minutes() / float64(3*count)
 	assert.InDelta(t, 3*count-1, ask("sum(datapower_gateway_up)"), 0, "the others are read as before")
 	t.Logf("%d gateways, %.1f requests a minute to each", 3*count, requests)
 	const ages = `(max_over_time((timestamp(datapower_gateway_read_timestamp_seconds) - datapower_gateway_read_timestamp_seconds)[5m:30s])
@@ -89,7 +86,7 @@ func objects() []map[string]any {
 
 // startPrometheus has Prometheus scrape the sidecar every half minute. It returns a function that evaluates a query with one result, -1
 // without any.
-func startPrometheus(e *env.Env) func(query string) float64 {
+func startPrometheus(e *env.Env, metrics string) func(query string) float64 {
 	e.Helper()
 	program, err := exec.LookPath("prometheus")
 	if err != nil {

@@ -1,5 +1,7 @@
-//go:build slow && manual
+//go:build slow
 
+// Package monitor_test measures the sidecar with many services of three gateways each. make bench-storm runs TestStorm,
+// and make bench-metrics runs TestFleet.
 package monitor_test
 
 import (
@@ -28,11 +30,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
 )
 
 // storm is a cluster with many services. The test does what the helm-operator and the nodes would do.
 type storm struct {
 	*env.Env
+	monitortest.Simulation
 	count int
 	// monitor is the spec of the DataPowerMonitors.
 	monitor string
@@ -41,17 +45,27 @@ type storm struct {
 // TestStorm deletes all pods of many services at once, and again when all is quiet. It judges no times: it prints them. It
 // requires that every service gets its work, and that the second storm leaves no more behind than the first.
 func TestStorm(t *testing.T) {
-	count, err := strconv.Atoi(os.Getenv(stormVariable))
-	if err != nil || count < 1 {
-		t.Skipf("takes minutes: set %s to a number of services (make bench-storm does)", stormVariable)
-	}
+	count := serviceCount(t, "MONITOR_STORM", 1000)
 	s := newStorm(t, count, "{lifecycleDebounceMs: 10000, monitorGatewayPeering: true}", stormFiles)
 	s.idle()
 	t.Logf("before:\n%s", s.usage())
 	first, second := s.strike(), s.strike()
 	assert.LessOrEqual(t, second.goroutines, first.goroutines*1.1+20)
 	assert.LessOrEqual(t, second.heap, first.heap*1.15+4<<20)
-	t.Log(scrape(t, "datapower_operator_monitor_"))
+	t.Log(s.Scrape(t, "datapower_operator_monitor_"))
+}
+
+// serviceCount returns the number of services from an environment variable, or the default if the variable is empty.
+func serviceCount(t *testing.T, variable string, byDefault int) int {
+	t.Helper()
+	text := os.Getenv(variable)
+	if text == "" {
+		return byDefault
+	}
+	count, err := strconv.Atoi(text)
+	require.NoError(t, err, "set %s to a number of services", variable)
+	require.Positive(t, count, "set %s to at least 1", variable)
+	return count
 }
 
 // newStorm creates the services, with gateways that all have the same files.
@@ -60,9 +74,9 @@ func newStorm(t *testing.T, count int, monitor string, files config.Files) *stor
 	s := &storm{count: count, monitor: monitor, Env: env.New(t, cluster.Options{ControllerManagerArgs: []string{ // which is not to slow this down
 		"--kube-api-qps=1000", "--kube-api-burst=2000", "--concurrent-statefulset-syncs=20"}}).At("default")}
 	s.Patience = 15 * time.Minute
-	startFleet(s.Env, gateway.FleetOptions{Files: func(*corev1.Pod) (config.Files, error) { return files, nil }})
+	s.StartFleet(s.Env, gateway.FleetOptions{Files: func(*corev1.Pod) (config.Files, error) { return files, nil }})
 	s.playKubelet()
-	startSidecar(s.Env, "GOGC=100") // The memory must be that of a pod. Other tests trade memory for CPU time.
+	s.StartSidecar(s.Env, "GOGC=100") // The memory must be that of a pod. Other tests trade memory for CPU time.
 	s.each(s.create)
 	return s
 }
@@ -95,7 +109,7 @@ func (s *storm) strike() leftovers {
 // sum adds up the series of a metric.
 func (s *storm) sum(metric string) (sum float64) {
 	s.Helper()
-	for line := range strings.Lines(scrape(s, metric)) {
+	for line := range strings.Lines(s.Scrape(s, metric)) {
 		fields := strings.Fields(line)
 		value, err := strconv.ParseFloat(fields[len(fields)-1], 64)
 		require.NoError(s, err, line)
@@ -107,8 +121,8 @@ func (s *storm) sum(metric string) (sum float64) {
 // usage is what the sidecar needs.
 func (s *storm) usage() string {
 	s.Helper()
-	return scrape(s, "go_goroutines") + scrape(s, "go_memstats_heap_inuse_bytes") + scrape(s, "process_resident_memory_bytes") +
-		scrape(s, "process_cpu_seconds_total")
+	return s.Scrape(s, "go_goroutines") + s.Scrape(s, "go_memstats_heap_inuse_bytes") +
+		s.Scrape(s, "process_resident_memory_bytes") + s.Scrape(s, "process_cpu_seconds_total")
 }
 
 func (s *storm) monitors() []v1beta2.DataPowerMonitor {
@@ -123,13 +137,14 @@ func (s *storm) idle() {
 	s.Helper()
 	s.Until("all is quiet", func() error {
 		time.Sleep(time.Second) // a check takes processors from those who work
-		if live := len(fleet.Instances()); live != 3*s.count {
+		if live := len(s.Fleet.Instances()); live != 3*s.count {
 			return fmt.Errorf("%d of %d gateways live", live, 3*s.count)
 		}
 		busy := 0
 		for _, monitor := range s.monitors() {
 			status := monitor.Status
-			if status.WorkPending || status.WorkInProgress || status.LastWork == nil || fleet.Healed("default", monitor.Name) != nil {
+			if status.WorkPending || status.WorkInProgress || status.LastWork == nil ||
+				s.Fleet.Healed("default", monitor.Name) != nil {
 				busy++
 			}
 		}

@@ -1,6 +1,8 @@
 //go:build slow
 
-package monitor_test
+// Package sidecar_test kills the sidecar while it repairs peerings or replaces pods. The result must be that of an
+// undisturbed run. By default a sample of the moments runs, and FAULTS=full runs all moments.
+package sidecar_test
 
 import (
 	"cmp"
@@ -16,7 +18,13 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/internal/faultcases"
+	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
 )
+
+var shared = monitortest.Share()
+
+func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 
 // lastMoment limits how many moments of a scenario are tried with FAULTS=full.
 const lastMoment = 200
@@ -29,34 +37,35 @@ func TestKillingTheSidecarAtAnyMomentLeavesTheSameEndState(t *testing.T) {
 		moments []int
 		step    int
 		// disturb does something that the sidecar has to react to. done reports whether nothing is left to do, and over waits for that.
-		disturb func(s *service, moment int) (done func() bool, over func())
+		disturb func(s *monitortest.Service, moment int) (done func() bool, over func())
 	}{
 		{"kill-action", gateway.Faults{}, []int{1, 3, 18, 26}, 1, loseGateway},
 		{"kill-admin-state", gateway.Faults{NoResetAction: true}, []int{1, 3, 18, 26}, 1, loseGateway},
 		{"kill-rollout", gateway.Faults{}, []int{5, 30, 55, 80}, 3, rollOut}, // moves primaries, resets peerings and deletes pods
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			s := peered(t, test.name)
+			s := shared.Peered(t, test.name)
 			strike := func(moment int) bool {
-				for _, instance := range fleet.ServiceInstances(s.Namespace, "gw")[1:] { // the primary is never disabled
+				// The primary is never disabled.
+				for _, instance := range shared.Fleet.ServiceInstances(s.Namespace, "gw")[1:] {
 					instance.SetFaults(test.faults)
 				}
-				begin := s.moments()
+				begin := moments(s)
 				done, over := test.disturb(s, moment)
-				struck := s.comes(begin+moment, done)
+				struck := comes(s, begin+moment, done)
 				if struck {
-					kill(t)
+					shared.KillSidecar(t)
 				} else {
-					t.Logf("all was over after %d moments", s.moments()-begin)
+					t.Logf("all was over after %d moments", moments(s)-begin)
 				}
 				over()
-				s.healed(3)
+				s.Healed(3)
 				for _, pod := range []string{"gw-0", "gw-1", "gw-2"} {
-					require.NotContains(t, s.facts(pod), "resets", "after moment %d", moment)
+					require.NotContains(t, s.Facts(pod), "resets", "after moment %d", moment)
 				}
 				return struck
 			}
-			if os.Getenv("FAULTS") != "full" {
+			if !faultcases.Full() {
 				for _, moment := range test.moments {
 					assert.True(t, strike(moment), "moment %d never came", moment)
 				}
@@ -81,12 +90,12 @@ func readStride(t *testing.T) int {
 	return stride
 }
 
-func loseGateway(s *service, _ int) (done func() bool, over func()) {
-	old := s.instance("gw-2").Address()
-	return func() bool { now := s.instance("gw-2"); return now != nil && now.Address() != old }, s.lose("gw-2")
+func loseGateway(s *monitortest.Service, _ int) (done func() bool, over func()) {
+	old := s.Instance("gw-2").Address()
+	return func() bool { now := s.Instance("gw-2"); return now != nil && now.Address() != old }, s.Lose("gw-2")
 }
 
-func rollOut(s *service, moment int) (done func() bool, over func()) {
+func rollOut(s *monitortest.Service, moment int) (done func() bool, over func()) {
 	before := s.Field("statefulset/gw", ".status.updateRevision")
 	s.Patch("dp/gw", fmt.Sprintf(`{"spec":{"env":[{"name":"MOMENT","value":"%d"}]}}`, moment))
 	done = func() bool {
@@ -96,28 +105,25 @@ func rollOut(s *service, moment int) (done func() bool, over func()) {
 	}
 	return done, func() {
 		s.Changes("statefulset/gw", ".status.updateRevision", before)
-		s.rolledOut()
-		s.healed(3)
-		for peering, member := range s.instance("gw-0").Members() {
+		s.RolledOut()
+		s.Healed(3)
+		for peering, member := range s.Instance("gw-0").Members() {
 			require.True(s, member.IsPrimary(), "%s after moment %d", peering, moment)
 		}
 	}
 }
 
-func (s *service) moments() int {
-	s.mutex.Lock()
-	defer s.mutex.Unlock()
-	return len(s.seen) + s.recorded + int(fleet.Requests().Last())
-}
+// moments counts the sidecar's writes to the API server and its calls to gateways.
+func moments(s *monitortest.Service) int { return s.Writes() + int(shared.Fleet.Requests().Last()) }
 
 // comes waits for a moment. It returns false when all is done before. Inspections go on then, but write nothing.
-func (s *service) comes(moment int, done func() bool) bool {
+func comes(s *monitortest.Service, moment int, done func() bool) bool {
 	const quiet = 5 * time.Second
-	for begin := time.Now(); s.moments() < moment; time.Sleep(200 * time.Microsecond) {
-		states := s.states()
+	for begin := time.Now(); moments(s) < moment; time.Sleep(200 * time.Microsecond) {
+		states := s.States()
 		last := states[len(states)-1]
-		idle := !last.WorkPending && !last.WorkInProgress && time.Since(last.at) > quiet && time.Since(begin) > quiet
-		if idle && done() && fleet.Healed(s.Namespace, "gw") == nil {
+		idle := !last.WorkPending && !last.WorkInProgress && time.Since(last.At) > quiet && time.Since(begin) > quiet
+		if idle && done() && shared.Fleet.Healed(s.Namespace, "gw") == nil {
 			return false
 		}
 	}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package monitor_test
+
+import (
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
+)
+
+// lists reports whether a gateway lists an address among its peers.
+func lists(s *monitortest.Service, pod, address string) bool {
+	for _, member := range s.Instance(pod).Members() {
+		for _, row := range member.Rows() {
+			if row.Address == address {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// checkWork requires that each work followed an event, but not before the pods were quiet for the debounce, and
+// that no gateway without stale peers was reset.
+func checkWork(s *monitortest.Service, debounce time.Duration) {
+	s.Helper()
+	works, states := 0, s.States()
+	for i, now := range states {
+		assert.Equal(s, now.WorkPending, now.LastEvent != "", "%+v", now)
+		if i == 0 || !now.WorkInProgress || states[i-1].WorkInProgress {
+			continue
+		}
+		works++
+		if assert.True(s, states[i-1].WorkPending, "work without an event:\n%v", states[:i+1]) {
+			event, err := time.Parse(time.RFC3339, states[i-1].LastEvent)
+			require.NoError(s, err)
+			assert.GreaterOrEqual(s, now.At.Sub(event), debounce)
+		}
+	}
+	assert.Positive(s, works)
+	for _, reset := range shared.Fleet.Resets(s.Namespace, "gw") {
+		assert.NotEmpty(s, reset.Stale, "needless: %+v", reset)
+	}
+}
+
+// checkPrimariesLast requires that no primary was reset while another gateway of its peering listed stale peers.
+// It holds for sure only if no more than one pod goes: another one's address may become stale in the moment of the
+// reset.
+func checkPrimariesLast(s *monitortest.Service) {
+	s.Helper()
+	for _, reset := range shared.Fleet.Resets(s.Namespace, "gw") {
+		if reset.Primary {
+			assert.Empty(s, reset.Others, "another could have been reset first: %+v", reset)
+		}
+	}
+}
