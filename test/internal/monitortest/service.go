@@ -61,8 +61,8 @@ func (c *Cluster) Service(t *testing.T, namespace string) *Service {
 func (c *Cluster) Peered(t *testing.T, namespace string, monitor ...string) *Service {
 	t.Helper()
 	s := c.Service(t, namespace)
-	s.Apply(env.Monitor("gw", append([]string{
-		fmt.Sprintf("{lifecycleDebounceMs: %d, monitorGatewayPeering: true}", Debounce.Milliseconds())}, monitor...)...))
+	spec := fmt.Sprintf("{lifecycleDebounceMs: %d, monitorGatewayPeering: true}", Debounce.Milliseconds())
+	s.Apply(env.Monitor("gw", append([]string{spec}, monitor...)...))
 	s.Apply(env.Peered("gw", 2))
 	s.Healed(3)
 	s.Record()
@@ -79,8 +79,9 @@ func (c *Cluster) Peered(t *testing.T, namespace string, monitor ...string) *Ser
 func (s *Service) Healed(replicas int) {
 	s.Helper()
 	fleettest.WaitHealed(s, s.fleet, s.Namespace, "gw", replicas, s.Patience)
-	s.Becomes("dpm/gw", `{.status.phase} {.status.workPending} {.status.workInProgress} {.status.lastEvent} {.status.conditions[?(@.type=="PeeringHealthy")].status}`,
-		"Running false false  True")
+	const fields = `{.status.phase} {.status.workPending} {.status.workInProgress} {.status.lastEvent} ` +
+		`{.status.conditions[?(@.type=="PeeringHealthy")].status}`
+	s.Becomes("dpm/gw", fields, "Running false false  True")
 	require.NoError(s, s.fleet.Healed(s.Namespace, "gw"))
 }
 

@@ -29,55 +29,64 @@ func TestMain(m *testing.M) { os.Exit(env.Main(m)) }
 // lastMoment limits how many moments of a scenario are tried with FAULTS=full.
 const lastMoment = 200
 
-// A moment is a write to the API server or a call to a gateway, counted from when the disturbance begins. By default a sample runs.
+// scenario is a disturbance during which the sidecar is killed.
+type scenario struct {
+	name   string
+	faults gateway.Faults
+	// moments are the sample, and step is the distance between two moments of the full run.
+	moments []int
+	step    int
+	// disturb does something that the sidecar has to react to. done reports whether nothing is left to do, and over
+	// waits for that.
+	disturb func(s *monitortest.Service, moment int) (done func() bool, over func())
+}
+
+// A moment is a write to the API server or a call to a gateway, counted from when the disturbance begins.
 func TestKillingTheSidecarAtAnyMomentLeavesTheSameEndState(t *testing.T) {
-	for _, test := range []struct {
-		name    string
-		faults  gateway.Faults
-		moments []int
-		step    int
-		// disturb does something that the sidecar has to react to. done reports whether nothing is left to do, and over waits for that.
-		disturb func(s *monitortest.Service, moment int) (done func() bool, over func())
-	}{
+	for _, test := range []scenario{
 		{"kill-action", gateway.Faults{}, []int{1, 3, 18, 26}, 1, loseGateway},
 		{"kill-admin-state", gateway.Faults{NoResetAction: true}, []int{1, 3, 18, 26}, 1, loseGateway},
-		{"kill-rollout", gateway.Faults{}, []int{5, 30, 55, 80}, 3, rollOut}, // moves primaries, resets peerings and deletes pods
+		// A rollout moves primaries, resets peerings and deletes pods.
+		{"kill-rollout", gateway.Faults{}, []int{5, 30, 55, 80}, 3, rollOut},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			s := shared.Peered(t, test.name)
-			strike := func(moment int) bool {
-				// The primary is never disabled.
-				for _, instance := range shared.Fleet.ServiceInstances(s.Namespace, "gw")[1:] {
-					instance.SetFaults(test.faults)
-				}
-				begin := moments(s)
-				done, over := test.disturb(s, moment)
-				struck := comes(s, begin+moment, done)
-				if struck {
-					shared.KillSidecar(t)
-				} else {
-					t.Logf("all was over after %d moments", moments(s)-begin)
-				}
-				over()
-				s.Healed(3)
-				for _, pod := range []string{"gw-0", "gw-1", "gw-2"} {
-					require.NotContains(t, s.Facts(pod), "resets", "after moment %d", moment)
-				}
-				return struck
-			}
 			if !faultcases.Full() {
 				for _, moment := range test.moments {
-					assert.True(t, strike(moment), "moment %d never came", moment)
+					assert.True(t, test.strike(s, moment), "moment %d never came", moment)
 				}
 				return
 			}
 			stride := readStride(t)
 			first := 1 + test.step*rand.IntN(stride)
 			t.Logf("the first moment is %d", first)
-			for moment := first; moment < lastMoment && strike(moment); moment += test.step * stride {
+			for moment := first; moment < lastMoment && test.strike(s, moment); moment += test.step * stride {
 			}
 		})
 	}
+}
+
+// strike disturbs the service, kills the sidecar at a moment, and checks the end state. It returns false if all was
+// over before that moment.
+func (c scenario) strike(s *monitortest.Service, moment int) bool {
+	// The primary is never disabled.
+	for _, instance := range shared.Fleet.ServiceInstances(s.Namespace, "gw")[1:] {
+		instance.SetFaults(c.faults)
+	}
+	begin := moments(s)
+	done, over := c.disturb(s, moment)
+	struck := comes(s, begin+moment, done)
+	if struck {
+		shared.KillSidecar(s)
+	} else {
+		s.Logf("all was over after %d moments", moments(s)-begin)
+	}
+	over()
+	s.Healed(3)
+	for _, pod := range []string{"gw-0", "gw-1", "gw-2"} {
+		require.NotContains(s, s.Facts(pod), "resets", "after moment %d", moment)
+	}
+	return struck
 }
 
 // readStride returns n if a run with FAULTS=full tries only each nth of its moments. Each such run draws its first
