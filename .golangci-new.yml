@@ -2,7 +2,7 @@
 # their own because new-from-rev applies to all linters of a file, and those of .golangci.yml check all code.
 version: "2"
 run:
-  build-tags: [integration, slow, extended, e2e, manual]
+  build-tags: [integration, slow, sentinel, extended, e2e, manual]
 issues:
   new-from-rev: ef18fa1
   max-issues-per-linter: 0

@@ -1,7 +1,7 @@
 # make lint. Each linter is here because it found a fault, or keeps a rule of CONTRIBUTING.md.
 version: "2"
 run:
-  build-tags: [integration, slow, extended, e2e, manual]
+  build-tags: [integration, slow, sentinel, extended, e2e, manual]
 issues:
   max-issues-per-linter: 0
   max-same-issues: 0

@@ -9,7 +9,7 @@ if ! [[ $duration =~ ^(([0-9.]+(ms|s|m|h))+|[0-9]+x)$ ]]; then
   echo "FUZZ_TIME is '$duration'. Set it to a duration such as 20s or 5m." >&2
   exit 2
 fi
-tags=-tags=integration,slow,extended
+tags=-tags=integration,slow,sentinel,extended
 # Fuzzing compiles all packages again. The compiler is faster when it collects less garbage.
 fast='-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB'
 

@@ -1,4 +1,4 @@
-# Alerts for gateways, releases and APIs. test/observability tests that each one fires and stays silent when it should.
+# Alerts for gateways, releases and APIs. test/weekly/prometheus tests that each one fires and stays silent when it should.
 # The labels exported_* are those of the resource where Prometheus overrides honorLabels, as on OpenShift.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1,4 +1,4 @@
-# Alerts about what gateways say of themselves, with spec.metrics in their DataPowerMonitor. test/observability tests that each one
+# Alerts about what gateways say of themselves, with spec.metrics in their DataPowerMonitor. test/weekly/prometheus tests that each one
 # fires and stays silent when it should.
 # The labels exported_* are those of the resource where Prometheus overrides honorLabels, as on OpenShift.
 apiVersion: monitoring.coreos.com/v1

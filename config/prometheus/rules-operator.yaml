@@ -1,4 +1,4 @@
-# Alerts for the operator itself. test/observability tests that each one fires and stays silent when it should.
+# Alerts for the operator itself. test/weekly/prometheus tests that each one fires and stays silent when it should.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -2,7 +2,7 @@
 
 # The folders in tools/ with programs or tests of our own. The others pin third-party programs.
 TESTED_TOOLS := tools/image tools/bundle tools/snmp tools/bench tools/istio
-TEST_TAGS    := integration,slow,extended,e2e,manual
+TEST_TAGS    := integration,slow,sentinel,extended,e2e,manual
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.
 generate lint vet check-released check-macos: export GOGC = 400

@@ -15,13 +15,16 @@ SLOW_guides        = ./test/weekly/guides/... ./cmd/kubectl-datapower/internal/w
 SLOW_edge-cases    = ./test/weekly/edge-cases/...
 SLOW_operators     = ./test/weekly/operators/...
 SLOW_fault-samples = ./test/weekly/fault-samples/...
-SLOW_sentinel      = ./test/weekly/sentinel/... ./sidecar/monitor
+SLOW_sentinel      = ./sidecar/monitor ./test/gateway/peering
 SLOW_prometheus    = ./test/weekly/prometheus/...
 SLOW_clusters      = ./test/weekly/clusters/...
 SLOW_harness       = ./hack/... ./test/cluster/... ./test/e2e/gateways ./test/env ./test/gateway/...
 
+# The row sentinel has a build tag of its own, because the row harness also runs the package test/gateway/peering.
+ALL_SLOW_TAGS = slow,sentinel
+
 # These packages have leases, certificates or elections of seconds, so they run after the other packages of their row.
-TIMED_PACKAGES = ./sidecar/monitor ./test/weekly/sentinel/% ./test/weekly/prometheus/live ./test/weekly/clusters/webhooks
+TIMED_PACKAGES = $(SLOW_sentinel) ./test/weekly/prometheus/live ./test/weekly/clusters/webhooks
 # A selection with -run needs a single call, because a call without a matching test fails.
 TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
 
@@ -57,10 +60,11 @@ test-unit: _test-runner ## Run the part of make test that needs no cluster
 	$(call run_tests,,$(call selected,$(UNIT_PACKAGES)))
 
 .PHONY: test-slow
-test-slow: ROW = $(call narrowed,$(foreach row,$(call one_of,SLOW_ONLY,$(SLOW_ROWS)),$(SLOW_$(row))),slow)
+test-slow: TAGS = $(if $(filter sentinel,$(or $(SLOW_ONLY),sentinel)),$(ALL_SLOW_TAGS),slow)
+test-slow: ROW = $(call narrowed,$(foreach row,$(call one_of,SLOW_ONLY,$(SLOW_ROWS)),$(SLOW_$(row))),$(TAGS))
 test-slow: slow-programs ## Run the slow tests; installs Debian packages as root; SLOW_ONLY=ci selects those of CI
-	$(call run_tests,$(SLOW),$(filter-out $(TIMED),$(ROW)))
-	$(call run_tests,$(SLOW),$(filter $(TIMED),$(ROW)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
 
 .PHONY: test-extended
 test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, 200 edits against plan, the cluster tool, kube-score, uploads to S3
@@ -72,7 +76,7 @@ test-tools: _test-runner ## Tests of the modules in tools/
 	cd tools/bench && $(call run_tests,,./...)
 
 .PHONY: test-go
-test-go: TAGS = integration,slow
+test-go: TAGS = integration,$(ALL_SLOW_TAGS)
 test-go: ROW = $(call narrowed,$(foreach row,$(SLOW_ROWS),$(SLOW_$(row))) ./test/journeys $(UNIT_PACKAGES),$(TAGS))
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
 	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// A package runs one cluster at a time, and hack/internal/testrun runs two such packages at a time. More clusters
+// A package runs one cluster at a time, and hack/make/tests.mk runs two such packages at a time. More clusters
 // overload two cores, and tests then time out. So a shared cluster starts when a test needs it, and stops when a test
 // needs another cluster. Go runs the parallel tests of a package last, so they all find the same cluster.
 

@@ -10,7 +10,7 @@ import (
 )
 
 // Released messages, dashboards and generated projects name these pages, and their copies cannot be corrected.
-// The package test/observability checks the runbooks.
+// The package test/weekly/prometheus/shipped checks the runbooks.
 func TestPagesThatReleasesNameStillExist(t *testing.T) {
 	for _, named := range []string{
 		"conformance.md", "guides/first-gateway.md", "guides/on-openshift.md", "guides/persistence.md",
