@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package incidents
+package guides
 
 import (
 	"cmp"

@@ -2,9 +2,9 @@
 
 //go:build slow
 
-// Package incidents tests that the row of kubectl get, the conditions, the plugin and the alerts give one answer to a
+// Package guides tests that the row of kubectl get, the conditions, the plugin and the alerts give one answer to a
 // person on call. It is below the plugin's folder, because only there can a test run the plugin without a cluster.
-package incidents
+package guides
 
 import (
 	"context"

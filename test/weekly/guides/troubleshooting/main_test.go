@@ -5,7 +5,7 @@
 // Package troubleshooting_test causes faults of docs/troubleshooting.md, on real Kubernetes with simulated nodes and
 // gateways. The golden files in testdata hold what a person on call reads first. To rewrite them, run:
 //
-//	make test-slow PACKAGES=./test/integration/troubleshooting TEST_FLAGS=-update
+//	make test-slow PACKAGES=./test/weekly/guides/troubleshooting TEST_FLAGS=-update
 package troubleshooting_test
 
 import (
