@@ -1,6 +1,6 @@
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"os"
@@ -58,7 +58,7 @@ func TestThePreviewOfEverySampleIsWhatTheOperatorApplies(t *testing.T) {
 
 func TestHelmTemplatePrintsWhatTheOperatorApplies(t *testing.T) {
 	command := regexp.MustCompile(`(?m)^sed .*helm template .*$`).
-		FindString(read(t, env.File(t, "docs/guides/review.md")))
+		FindString(env.ReadFile(t, env.File(t, "docs/guides/review.md")))
 	require.NotEmpty(t, command)
 	readme := env.Shown(t, "README.md", "gateway.yaml")
 	for name, manifests := range map[string]string{

@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"fmt"
@@ -20,12 +20,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/test/internal/productionsite"
+	"github.com/datapower-operator/datapower-operator/test/internal/wholeoperator"
 )
 
 const (
-	firstPart      = "docs/guides/first-gateway.md"
-	secondPart     = "docs/guides/grow-the-project.md"
-	productionPage = "docs/production.md"
+	firstPart  = "docs/guides/first-gateway.md"
+	secondPart = "docs/guides/grow-the-project.md"
 
 	// cleanUp is the command that a reader postpones in order to continue.
 	cleanUp = "kubectl delete dp shop"
@@ -42,7 +43,7 @@ var (
 	mainPages = []page{
 		{path: firstPart, skipped: []string{"--watch", cleanUp}}, // The tutorial's own test checks the live view.
 		{path: secondPart, skipped: []string{cleanUp}},
-		{path: productionPage, skipped: []string{"init billing"}}, // The test of the failures runs these commands.
+		{path: productionsite.Page, skipped: []string{"init billing"}}, // The test of the failures runs these commands.
 	}
 	linkedGuides = []page{
 		{path: backendGuide, skipped: []string{"--backend-ca"}}, // The reader brings the CA.
@@ -86,8 +87,8 @@ func TestEachGuideThatTheMainPagesLinkToIsFollowed(t *testing.T) {
 // The test follows all pages in one folder and one namespace. With -v, it logs the output that the pages can show.
 // An outage is a port of the Service without a ready endpoint. No ingress controller runs, so routes carry no traffic.
 func TestTheManualCarriesOneProjectWithoutAnUnannouncedOutage(t *testing.T) {
-	site := startSite(t)
-	servePortForwarding(site.Env, site.fleet)
+	site := productionsite.Start(t)
+	wholeoperator.ServePortForwarding(site.Env, site.Fleet)
 	site.InstallGatewayAPI("httproutes", "tlsroutes", "backendtlspolicies")
 	site.Kubectl("apply", "--filename="+env.File(t, "hack/demo/chart-values.yaml")) // The pages show the demo's output.
 	e := site.At("default")
@@ -206,7 +207,7 @@ func (f *follower) awaitChartValues() {
 }
 
 func (f *follower) edit(diff guide.Block) {
-	text := "\n" + read(f, filepath.Join(f.folder, diff.File)) // Each line now follows a line end.
+	text := "\n" + env.ReadFile(f, filepath.Join(f.folder, diff.File)) // Each line now follows a line end.
 	for _, hunk := range guide.Hunks(diff.Text) {
 		before := "\n" + hunk.Before
 		require.Equal(f, 1, strings.Count(text, before), "%s must have these lines once:%s", diff.File, before)

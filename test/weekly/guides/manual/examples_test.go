@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"path/filepath"
@@ -51,13 +51,13 @@ func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, samples)
 	for _, path := range samples {
-		try(filepath.Base(path), func(s *env.Env) string { return read(s, path) })
+		try(filepath.Base(path), func(s *env.Env) string { return env.ReadFile(s, path) })
 	}
 	try("other-samples", func(s *env.Env) string {
 		s.Apply(basics)
 		// The bundle's further examples are of deprecated versions, which warn on purpose.
-		current, _, _ := strings.Cut(read(s, filepath.Join(root, "config/samples/olm/service.yaml")), "---\n")
-		return read(s, filepath.Join(root, "config/samples/monitor.yaml")) + "---\n" + current + "---\n" +
+		current, _, _ := strings.Cut(env.ReadFile(s, filepath.Join(root, "config/samples/olm/service.yaml")), "---\n")
+		return env.ReadFile(s, filepath.Join(root, "config/samples/monitor.yaml")) + "---\n" + current + "---\n" +
 			s.Kubectl("kustomize", filepath.Join(root, "config/samples/exposedapi"))
 	})
 }

@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"fmt"
@@ -62,8 +62,8 @@ func TestTheTutorialWorksAsPrinted(t *testing.T) {
 		}
 	}
 	require.Contains(t, screens, "Rejected")
-	r.compare(screens, read(t, liveView))
-	assert.NotContains(t, read(t, liveView), "Outage")
+	r.compare(screens, env.ReadFile(t, liveView))
+	assert.NotContains(t, env.ReadFile(t, liveView), "Outage")
 	r.Eventually("the clean-up leaves nothing", func() bool {
 		return r.Kubectl("get", "dp,pods,services,secrets,configmaps", "--output=name") == "configmap/kube-root-ca.crt"
 	})
@@ -113,7 +113,7 @@ func (r reader) start(command, file string) {
 	cmd := r.command(fmt.Sprintf("exec >>%q 2>&1; exec %s", file, command))
 	require.NoError(r, process.Spawn(cmd))
 	r.Cleanup(func() { _ = cmd.Wait() }) // The end of the test's context kills the command.
-	r.Eventually("the command prints", func() bool { return read(r, file) != "" })
+	r.Eventually("the command prints", func() bool { return env.ReadFile(r, file) != "" })
 }
 
 // compare asserts that each shown line was printed.

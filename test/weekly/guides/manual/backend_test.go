@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"crypto/tls"
@@ -121,7 +121,7 @@ func newProxyWithLogin(e *env.Env, ca string) guide.Project {
 	}
 	const domain = "- name: \"shop\"\n"
 	project.Edit(guide.ServiceFile, domain, domain+"      passwordMap: [{alias: backend, secret: right}]\n")
-	_, section, _ := strings.Cut(read(e, env.File(e, backendGuide)), "## Log in")
+	_, section, _ := strings.Cut(env.ReadFile(e, env.File(e, backendGuide)), "## Log in")
 	project.Append(guide.DomainFile, tutorialBlock.FindStringSubmatch(section)[2])
 	return project
 }

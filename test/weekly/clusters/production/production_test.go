@@ -2,7 +2,8 @@
 
 //go:build slow
 
-package journeys_test
+// Package production_test causes each failure that docs/production.md lists, and checks that the service survives.
+package production_test
 
 import (
 	"context"
@@ -22,23 +23,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/test/internal/productionsite"
 )
 
 const podUID = ".metadata.uid"
 
 // production is the service of docs/production.md. It has its own cluster, because the failures affect all namespaces.
 type production struct {
-	*env.Env
-	fleet    *gateway.Fleet
-	commands []env.Command
+	*productionsite.Site
 	// folder is the project that init has written.
 	folder string
 }
@@ -65,25 +62,8 @@ func TestTheProductionServiceSurvivesEachFailure(t *testing.T) {
 	}
 }
 
-// startSite starts a cluster, and an operator that follows its chart values.
-func startSite(t *testing.T) *production {
-	e := env.New(t, cluster.Options{Nodes: 4}).In(t, "datapower-system")
-	p := &production{Env: e, fleet: fleettest.Start(t, e.Config, gateway.FleetOptions{})}
-	settings := append(env.GatewayProxy(p.fleet.ProxyURL().String()),
-		"POD_NAMESPACE="+e.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)
-	p.commands = []env.Command{{Program: "helm-operator", Env: settings}, {
-		Program: "sidecar", Env: settings,
-		Args: []string{
-			"--conversion=process", "--webhook-host=127.0.0.1", "--webhook-bind-address=127.0.0.1:0",
-			"--webhook-drain=0",
-		},
-	}}
-	p.startOperator()
-	return p
-}
-
 func startProduction(t *testing.T) *production {
-	p := startSite(t)
+	p := &production{Site: productionsite.Start(t)}
 	p.followPage()
 	p.Ready("shop")
 	p.Says("dp/shop", "Warning", "False")
@@ -101,7 +81,7 @@ func startProduction(t *testing.T) *production {
 // followPage runs the commands of the page that write a new project and apply it. The project gets the name shop.
 func (p *production) followPage() {
 	p.Helper()
-	commands := guide.FirstBlock(p, productionPage, "Start a new project")
+	commands := guide.FirstBlock(p, productionsite.Page, "Start a new project")
 	cmd := exec.Command("sh", "-ec", strings.ReplaceAll(commands, "billing", "shop"))
 	cmd.Dir = p.TempDir()
 	p.folder = filepath.Join(cmd.Dir, "shop")
@@ -115,20 +95,10 @@ func (p *production) followPage() {
 func (p *production) edit(file, old, replacement string) {
 	p.Helper()
 	path := filepath.Join(p.folder, file)
-	text := read(p, path)
+	text := env.ReadFile(p, path)
 	require.Contains(p, text, old)
 	require.NoError(p, os.WriteFile(path, []byte(strings.Replace(text, old, replacement, 1)), 0o600))
 	p.Kubectl("apply", "--warnings-as-errors", "--kustomize", p.folder)
-}
-
-func (p *production) startOperator() {
-	for _, command := range p.commands {
-		p.Start(command)
-	}
-	p.Eventually("the webhooks validate", func() bool {
-		_, err := p.TryApply(env.Service("probe", "version: none"), "--dry-run=server")
-		return err != nil && strings.Contains(err.Error(), "10.6-lts")
-	})
 }
 
 func (p *production) nodeOf(pod string) string {
@@ -154,7 +124,7 @@ func (p *production) serve(pods ...string) {
 func (p *production) respond(pods ...string) {
 	p.Helper()
 	for _, pod := range pods {
-		serve, err := p.fleet.Instance(p.Namespace, pod).Route(8080)
+		serve, err := p.Fleet.Instance(p.Namespace, pod).Route(8080)
 		require.NoError(p, err, pod)
 		dial := func(context.Context, string, string) (net.Conn, error) {
 			near, far := net.Pipe()
@@ -223,7 +193,7 @@ func (p *production) drainedNode() {
 }
 
 func (p *production) operatorDown() {
-	for _, command := range p.commands {
+	for _, command := range p.Commands {
 		p.Program(command.Program).Stop(syscall.SIGKILL)
 	}
 	_, err := p.TryKubectl("", "patch", "dp/shop", "--type=merge", `--patch={"spec":{"debug":true}}`)
@@ -232,7 +202,7 @@ func (p *production) operatorDown() {
 	p.lostPod()
 	p.Says("pod/shop-1", "ContainersReady", "True")
 	p.serve("shop-0", "shop-2")
-	p.startOperator()
+	p.StartOperator()
 }
 
 func (p *production) apiServerDown() {
@@ -256,7 +226,7 @@ func (p *production) apiServerDown() {
 // lostNode reports the pod as Kubernetes' node controller does, because a simulated node cannot fall silent.
 func (p *production) lostNode() {
 	node, before := p.nodeOf("shop-2"), p.Field("pod/shop-2", podUID)
-	p.fleet.Instance(p.Namespace, "shop-2").SetFaults(gateway.Faults{Unreachable: true})
+	p.Fleet.Instance(p.Namespace, "shop-2").SetFaults(gateway.Faults{Unreachable: true})
 	p.PatchStatus("pod/shop-2",
 		`{"status":{"reason":"NodeLost","conditions":[{"type":"Ready","status":"False","reason":"NodeLost"}]}}`)
 	p.serve("shop-0", "shop-1")

@@ -2,7 +2,7 @@
 
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"os"

@@ -58,7 +58,7 @@ func TestAWrongResponseIsRejectedAndUndoneAndAGoodChangeRollsOut(t *testing.T) {
 		e.Patch("configmap/gated-scripts", fmt.Sprintf(`{"data":{"hello.js":"session.output.write('%s')"}}`, text))
 	}
 	e.Apply(env.Monitor("gated", "lifecycleDebounceMs: 1000"))
-	e.Apply(read(t, env.File(t, "hack/demo/gated.yaml")))
+	e.Apply(env.ReadFile(t, env.File(t, "hack/demo/gated.yaml")))
 	e.Ready("gated")
 	e.Becomes("dp/gated", ".status.rolloutState", "Stable")
 	pod := e.Field("pod/gated-0", uid)
@@ -131,7 +131,7 @@ func TestAnAPIGetsARouteAURLAndAServiceMonitor(t *testing.T) {
 	e.Apply(env.Manifest("v1", "Service", "istio-ingress",
 		"{type: LoadBalancer, selector: {istio: ingressgateway}, ports: [{name: http2, port: 80}]}"))
 	e.PatchStatus("service/istio-ingress", `{"status":{"loadBalancer":{"ingress":[{"ip":"203.0.113.10"}]}}}`)
-	e.Apply(strings.ReplaceAll(read(t, env.File(t, "hack/demo/api.yaml")), "NAMESPACE", e.Namespace))
+	e.Apply(strings.ReplaceAll(env.ReadFile(t, env.File(t, "hack/demo/api.yaml")), "NAMESPACE", e.Namespace))
 	const api = "exposedapi/orders-api"
 	e.Says(api, "Routed", "True")
 	e.Becomes(api, ".status.apiStatus.url", "http://203.0.113.10/api/orders")

@@ -1,6 +1,6 @@
 //go:build slow
 
-package journeys_test
+package manual_test
 
 import (
 	"fmt"
