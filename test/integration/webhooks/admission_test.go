@@ -17,12 +17,13 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/certs"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
 )
 
 func TestWhatUsersLeaveOutIsFilledIn(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "defaults")
-	start(s).untilReady()
+	webhooksidecar.Start(s).UntilReady()
 	s.Apply(env.Service("gw"))
 	assert.Equal(t, "IfNotPresent Parallel 4Gi 8Gi false", s.Field("dp/gw",
 		"{.spec.imagePullPolicy} {.spec.podManagementPolicy} {.spec.resources.requests.memory} {.spec.resources.limits.memory} {.spec.runAsRoot}"))
@@ -46,7 +47,7 @@ func TestDefaultsAndChannelsAreThoseOfTheChartsValuesAndTheWatchesFile(t *testin
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
-	start(s, "POLICY=OrderedReady", "--watches-file="+filepath.Join(dir, "watches.yaml")).untilReady()
+	webhooksidecar.Start(s, "POLICY=OrderedReady", "--watches-file="+filepath.Join(dir, "watches.yaml")).UntilReady()
 	s.Apply(env.Service("gw", "version: house-lts"))
 	assert.Equal(t, "Always OrderedReady 9", s.Field("dp/gw", "{.spec.imagePullPolicy} {.spec.podManagementPolicy} {.spec.livenessProbe.timeoutSeconds}"))
 }
@@ -54,7 +55,7 @@ func TestDefaultsAndChannelsAreThoseOfTheChartsValuesAndTheWatchesFile(t *testin
 func TestWhatIsWrongIsRefusedAllAtOnceAndWhatHasNoEffectIsWarnedOf(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "refusals")
-	start(s).untilReady()
+	webhooksidecar.Start(s).UntilReady()
 	_, err := s.TryApply(env.Service("gw", "version: 9.9-lts", `env: [{name: a=b, value: hunter2}]`, "labels: {a b: c}", "hostAliases: [{ip: nowhere}]"))
 	for _, want := range []string{
 		`spec.version: Invalid value: must be an exact version such as 10.6.0.1 or one of the channels`,
@@ -81,49 +82,38 @@ func TestWhatIsWrongIsRefusedAllAtOnceAndWhatHasNoEffectIsWarnedOf(t *testing.T)
 	})
 }
 
-// configurations are those of the operator in a namespace.
-func configurations(namespace string) []string {
-	var names []string
-	for _, kind := range []string{"mutatingwebhookconfiguration/%s.%s.defaulter", "validatingwebhookconfiguration/%s.%s.validator"} {
-		for _, resource := range []string{"datapowerservices", "datapowermonitors"} {
-			names = append(names, fmt.Sprintf(kind, namespace, resource)+".datapower.ibm.com")
-		}
-	}
-	return names
-}
-
 func TestOperatorsOfTwoNamespacesDoNotMeet(t *testing.T) {
 	t.Parallel()
 	a, b, neither := shared.In(t, "two-a"), shared.In(t, "two-b"), shared.In(t, "two-neither")
-	first := start(a).untilReady()
-	start(b).untilReady()
-	untilAdmits(a)
-	untilAdmits(b)
-	before := b.Get(configurations("two-b")[0])
+	first := webhooksidecar.Start(a).UntilReady()
+	webhooksidecar.Start(b).UntilReady()
+	webhooksidecar.UntilAdmits(a)
+	webhooksidecar.UntilAdmits(b)
+	before := b.Get(webhooksidecar.Configurations("two-b")[0])
 	assert.Equal(t, "Fail Equivalent None 10 two-b", env.Field(before,
 		"{.webhooks[*]['failurePolicy','matchPolicy','sideEffects','timeoutSeconds']} {.webhooks[*].namespaceSelector.matchExpressions[*].values[*]}"))
 	first.Stop(syscall.SIGTERM)
-	require.NoError(t, admits(b), "one operator's end is not the other's")
+	require.NoError(t, webhooksidecar.Admits(b), "one operator's end is not the other's")
 	_, err := a.TryApply(env.Service("gw"))
 	require.ErrorContains(t, err, "failed calling webhook", "without its operator nothing unchecked gets in")
 	neither.Apply(env.Service("gw"))
-	start(a).untilReady() // at another port: the configuration of before is stale
-	untilAdmits(a)
-	assert.Equal(t, before, b.Get(configurations("two-b")[0]))
+	webhooksidecar.Start(a).UntilReady() // at another port: the configuration of before is stale
+	webhooksidecar.UntilAdmits(a)
+	assert.Equal(t, before, b.Get(webhooksidecar.Configurations("two-b")[0]))
 }
 
 func TestARestartChangesNothing(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "restart")
 	address := "--webhook-bind-address=" + env.FreeAddress(t)
-	operator := start(s, address).untilReady()
-	before := s.Get(configurations("restart")[0])
+	operator := webhooksidecar.Start(s, address).UntilReady()
+	before := s.Get(webhooksidecar.Configurations("restart")[0])
 	for _, signal := range []syscall.Signal{syscall.SIGKILL, syscall.SIGTERM} {
 		operator.Stop(signal)
-		operator = start(s, address).untilReady()
-		untilAdmits(s)
+		operator = webhooksidecar.Start(s, address).UntilReady()
+		webhooksidecar.UntilAdmits(s)
 	}
-	assert.Equal(t, before, s.Get(configurations("restart")[0]), "to the resourceVersion")
+	assert.Equal(t, before, s.Get(webhooksidecar.Configurations("restart")[0]), "to the resourceVersion")
 }
 
 func TestWhatTheOperatorRegistersGoesWithItsClusterRole(t *testing.T) {
@@ -131,27 +121,27 @@ func TestWhatTheOperatorRegistersGoesWithItsClusterRole(t *testing.T) {
 	s := shared.In(t, "owner")
 	const role, owners = "owner.datapower-operator", ".metadata.ownerReferences[*].uid"
 	s.Kubectl("create", "clusterrole", role, "--verb=get", "--resource=pods")
-	operator := start(s, "NAMESPACED_NAME="+role).untilReady()
+	operator := webhooksidecar.Start(s, "NAMESPACED_NAME="+role).UntilReady()
 	uid := s.Field("clusterrole/"+role, ".metadata.uid")
-	for _, object := range append(configurations("owner"), "secret/datapower-operator") {
+	for _, object := range append(webhooksidecar.Configurations("owner"), "secret/datapower-operator") {
 		assert.Equal(t, uid, s.Field(object, owners))
 	}
 	s.Delete("clusterrole/" + role)
-	s.Gone(configurations("owner")...)
+	s.Gone(webhooksidecar.Configurations("owner")...)
 	s.Eventually("it says that its ClusterRole is missing", func() bool {
 		return strings.Contains(operator.Log(0), "reading the ClusterRole that NAMESPACED_NAME names")
 	})
-	s.Gone(configurations("owner")...) // an operator that is being uninstalled does not register again
+	s.Gone(webhooksidecar.Configurations("owner")...) // an operator that is being uninstalled does not register again
 	s.Kubectl("create", "clusterrole", role, "--verb=get", "--resource=pods")
-	untilAdmits(s)
+	webhooksidecar.UntilAdmits(s)
 }
 
 func TestACertificateOfSomebodyElseIsServedAndNotTouched(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "external")
-	operator := start(s, "--webhook-external-certificate")
+	operator := webhooksidecar.Start(s, "--webhook-external-certificate")
 	s.Event("datapower-operator", "CertificateProblem", "there is no certificate")
-	require.False(t, operator.isReady())
+	require.False(t, operator.IsReady())
 
 	ca, err := certs.NewCA("somebody", time.Now(), certs.DefaultPolicy())
 	require.NoError(t, err)
@@ -165,8 +155,8 @@ func TestACertificateOfSomebodyElseIsServedAndNotTouched(t *testing.T) {
 	s.Eventually("it says that the certificate is for other names", func() bool { return strings.Contains(operator.Log(0), "127.0.0.1") })
 	provide(certs.Names{IPs: []net.IP{net.IPv4(127, 0, 0, 1)}})
 	version := s.Field("secret/datapower-operator", ".metadata.resourceVersion")
-	operator.untilReady()
-	untilAdmits(s)
+	operator.UntilReady()
+	webhooksidecar.UntilAdmits(s)
 	assert.Equal(t, version, s.Field("secret/datapower-operator", ".metadata.resourceVersion"))
 	assert.Nil(t, s.Get("secret/datapower-operator-ca"), "no CA of our own")
 }
@@ -175,7 +165,7 @@ func TestACertificateOfSomebodyElseIsServedAndNotTouched(t *testing.T) {
 func TestWhatIsDeletedGoesWithoutTheOperator(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "gone")
-	operator := start(s).untilReady()
+	operator := webhooksidecar.Start(s).UntilReady()
 	objects := []string{"dp/gw", "dpm/gw", "dp/stays", "dpm/stays"}
 	for _, name := range []string{"gw", "stays"} {
 		s.Apply(env.Service(name) + "---\n" + env.Monitor(name))

@@ -13,6 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
 )
 
 func TestChartValuesChangeBothProgramsAndATypoChangesNothing(t *testing.T) {
@@ -27,8 +28,8 @@ func TestChartValuesChangeBothProgramsAndATypoChangesNothing(t *testing.T) {
 		renderer := s.Start(env.Command{
 			Program: "helm-operator", Env: []string{"POD_NAMESPACE=" + s.Namespace, "WATCH_NAMESPACE=" + s.Namespace, variable},
 		})
-		webhooks := start(s, variable).untilReady()
-		untilAdmits(s)
+		webhooks := webhooksidecar.Start(s, variable).UntilReady()
+		webhooksidecar.UntilAdmits(s)
 		return []*env.Program{renderer, webhooks.Program}
 	}
 	write := func(values string) {
@@ -44,7 +45,7 @@ func TestChartValuesChangeBothProgramsAndATypoChangesNothing(t *testing.T) {
 	write(`{registries: {nonproduction: mirror.example.com/dp}, catalogue: {channels: {house-lts: {version: 10.6.0.99}}},
 defaults: {resources: {nonproduction: {limits: {memory: 6Gi}}}}}`)
 	s.Eventually("the running service follows", func() bool {
-		require.NoError(t, admits(s), "no request fails meanwhile")
+		require.NoError(t, webhooksidecar.Admits(s), "no request fails meanwhile")
 		return s.Field("statefulset/old", image) == mirrored
 	})
 	s.Until("the webhook knows the channel", func() error { _, err := s.TryApply(env.Service("new", "version: house-lts")); return err })

@@ -9,6 +9,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 
@@ -37,7 +38,7 @@ spec:
 
 func TestTheConversionWebhookIsInstalledAndRepaired(t *testing.T) {
 	s := installation(t, env.New(t, cluster.Options{}), "operators")
-	start(s, "--conversion=both").untilReady()
+	webhooksidecar.Start(s, "--conversion=both").UntilReady()
 	s.Becomes(deployment, managedBy, "operators/datapower-operator")
 	makeOld(s, "old")
 

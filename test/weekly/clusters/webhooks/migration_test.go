@@ -14,6 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
 )
 
 // Without conversion the API server would store an old version without what only that has.
@@ -45,14 +46,14 @@ func TestOldVersionsAreRefusedUntilConversionWorksAndThenMigrated(t *testing.T) 
 
 	// The sidecar's own caches list v1beta3, and what is stored is v1beta1: it has to serve before they fill.
 	const monitor = "dpm/gw-0"
-	p := start(s, "--webhooks=false", "--conversion=process", "--storage-migration-rate=15")
+	p := webhooksidecar.Start(s, "--webhooks=false", "--conversion=process", "--storage-migration-rate=15")
 	s.There(in("v1beta3", "gw-0"))
 	s.Apply(env.Monitor("gw-0"))
 	s.Changes(monitor, ".status.phase", "") // the other half of the sidecar works too
 	p.Stop(syscall.SIGKILL)                 // in the middle: at 15 per second they take 8 seconds
 	assert.Equal(t, "v1beta3 v1beta1", s.Field(definition, stored), "not before all are rewritten")
 
-	start(s, "--webhooks=false", "--conversion=process", "--storage-migration-rate=200")
+	webhooksidecar.Start(s, "--webhooks=false", "--conversion=process", "--storage-migration-rate=200")
 	s.Becomes(definition, stored, "v1beta3")
 	last := fmt.Sprintf("gw-%d", n-1)
 	require.NoError(t, converts(s, last))

@@ -1,5 +1,8 @@
 //go:build slow
 
+// Package webhooks_test tests the conversion webhook, the repair of both kinds of webhook, and the rotation of their
+// certificates. Each test starts its own API server, which calls the sidecar by URL or, with several replicas, by
+// Service. Some certificates last only seconds, so the package must not run beside a busy package.
 package webhooks_test
 
 import (
@@ -23,6 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/certs"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 
@@ -30,7 +34,7 @@ func TestTheWebhooksSurviveWhatHappensToThem(t *testing.T) {
 	e := env.New(t, cluster.Options{Nodes: 2})
 	gateways, published := e.In(t, "gateways"), e.In(t, "published")
 	a := installation(t, e, "operators-a")
-	first := start(a, "--conversion=both", "WATCH_NAMESPACE=published").untilReady()
+	first := webhooksidecar.Start(a, "--conversion=both", "WATCH_NAMESPACE=published").UntilReady()
 	makeOld(gateways, "old")
 	untilConverts := func() {
 		t.Helper()
@@ -41,7 +45,7 @@ func TestTheWebhooksSurviveWhatHappensToThem(t *testing.T) {
 	t.Run("the pods follow those of the operator", func(t *testing.T) { followsTheOperator(a.With(t)) })
 
 	b := installation(t, e, "operators-b")
-	second := start(b, "--conversion=both")
+	second := webhooksidecar.Start(b, "--conversion=both")
 	b.Eventually("b stands by", func() bool { return strings.Contains(second.Log(0), "another operator manages the conversion webhook") })
 	assert.Nil(t, b.Get(deployment))
 	a.Delete("deployment/datapower-operator")
@@ -54,7 +58,7 @@ func TestTheWebhooksSurviveWhatHappensToThem(t *testing.T) {
 	second.Stop(syscall.SIGKILL)
 	assert.NotNil(t, gateways.Get(in("v1beta3", "old")), "the stored version needs no webhook")
 	require.ErrorContains(t, converts(gateways, "old"), "conversion webhook", "an old version says what is missing")
-	start(b, "--conversion=both").untilReady()
+	webhooksidecar.Start(b, "--conversion=both").UntilReady()
 	untilConverts()
 
 	// The next operator may delete nothing outside of its namespace. Events say what is left, and the command to delete it.
@@ -68,7 +72,7 @@ metadata: {name: restricted}
 rules: [{apiGroups: ["*"], resources: ["*"], verbs: [get, list, watch, create, update, patch, escalate, bind]}]`)
 	c.Kubectl("create", "clusterrolebinding", "restricted", "--clusterrole=restricted", "--user=restricted")
 	c.Kubectl("create", "rolebinding", "restricted", "--clusterrole=cluster-admin", "--user=restricted")
-	startAs(c, c.KubeconfigFor("restricted", "system:authenticated"), "--conversion=both")
+	webhooksidecar.StartAs(c, c.KubeconfigFor("restricted", "system:authenticated"), "--conversion=both")
 	c.Becomes(deployment, managedBy, "operators-c/datapower-operator")
 	untilConverts()
 	for _, left := range []string{deployment, "secret/" + install.ConversionSecret, "service/" + install.ConversionName} {
@@ -154,7 +158,7 @@ func damaged(t *testing.T, s, watched *env.Env, untilConverts func()) {
 		deployment: "{.spec['replicas','paused','template']} {" + managedBy + "}", conversion[1]: ".spec['selector','ports']", conversion[6]: ".subjects",
 		definition: "{.spec.conversion.strategy} {.spec.conversion.webhook.clientConfig['url','service']}",
 	}
-	configured := configurations(s.Namespace)
+	configured := webhooksidecar.Configurations(s.Namespace)
 	for _, configuration := range configured {
 		fields[configuration] = ".webhooks[*]['name','failurePolicy','rules','namespaceSelector']"
 	}
@@ -225,7 +229,7 @@ func damaged(t *testing.T, s, watched *env.Env, untilConverts func()) {
 			}
 			return nil
 		})
-		untilAdmits(watched)
+		webhooksidecar.UntilAdmits(watched)
 		untilConverts()
 	}
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/certs"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 
@@ -120,13 +121,14 @@ func TestNeitherRotationsNorEndsOfReplicasFailARequest(t *testing.T) {
 	routeToLoopback(e)
 	s, converter := e.In(t, "replicas"), e.In(t, "converter")
 	s.Apply("{apiVersion: v1, kind: Service, metadata: {name: datapower-operator}, spec: {ports: [{name: webhooks, port: 443}]}}")
-	var operators []*sidecar
+	var operators []*webhooksidecar.Sidecar
 	for i := range 3 { // their addresses are on this machine, and the test does what the endpoints controller does for pods
 		address := env.FreeAddress(t)
-		operators = append(operators, start(s, "--certificate-lifetime=24s", "--webhook-host=",
+		operators = append(operators, webhooksidecar.Start(s, "--certificate-lifetime=24s", "--webhook-host=",
 			"--webhook-bind-address="+address, "--webhook-drain=2s", "--leader-elect=true",
 			// A leader that a busy machine keeps from renewing its Lease ends, and here nobody would take its endpoint away.
-			"--leader-election-lease-duration=60s", "--leader-election-renew-deadline=40s", "--leader-election-retry-period=500ms").untilReady())
+			"--leader-election-lease-duration=60s", "--leader-election-renew-deadline=40s",
+			"--leader-election-retry-period=500ms").UntilReady())
 		s.Apply(fmt.Sprintf(`
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice
@@ -135,11 +137,12 @@ addressType: IPv4
 endpoints: [{addresses: [%s], conditions: {ready: true}}]
 ports: [{name: webhooks, port: %s, protocol: TCP}]`, i, host, address[strings.LastIndex(address, ":")+1:]))
 	}
-	start(converter, "--certificate-lifetime=24s", "--webhooks=false", "--conversion=process")
-	untilAdmits(s)
+	webhooksidecar.Start(converter, "--certificate-lifetime=24s", "--webhooks=false", "--conversion=process")
+	webhooksidecar.UntilAdmits(s)
 	makeOld(converter, "old")
 
-	admissions, conversions := load(t, func() error { return admits(s) }), load(t, func() error { return converts(converter, "old") })
+	admissions := load(t, func() error { return webhooksidecar.Admits(s) })
+	conversions := load(t, func() error { return converts(converter, "old") })
 	for secret, in := range map[string]*env.Env{"datapower-operator": s, install.ConversionSecret: converter} {
 		first := authorities(in, secret)
 		in.Eventually("the CA of "+secret+" is replaced", func() bool {
