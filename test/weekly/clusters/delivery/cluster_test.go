@@ -1,5 +1,7 @@
 //go:build slow
 
+// Package delivery_test installs the manifests and the chart of config/ on a real API server. The programs run with
+// the rights that the manifests give, and with no others. Each test starts its own cluster.
 package delivery_test
 
 import (
@@ -15,8 +17,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/manifests"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
+
+const system = manifests.Namespace
 
 const account = "system:serviceaccount:" + system + ":datapower-operator"
 
@@ -33,7 +38,8 @@ func newCluster(t *testing.T) *env.Env {
 // deploy applies manifests and starts the programs. The namespace enforces the restricted Pod Security Standard.
 func deploy(t *testing.T, e *env.Env, all []*unstructured.Unstructured, watched string) {
 	t.Helper()
-	said, err := e.TryApply(strings.Join(lines(t, all), "\n---\n"), "--server-side", "--force-conflicts", "--validate=strict", "--warnings-as-errors")
+	said, err := e.TryApply(strings.Join(manifests.Lines(t, all), "\n---\n"),
+		"--server-side", "--force-conflicts", "--validate=strict", "--warnings-as-errors")
 	require.NoError(t, err, "%s: warnings are of the Pod Security Standards, or of what is deprecated", said)
 	start(t, e, watched)
 }
@@ -67,12 +73,12 @@ func start(t *testing.T, e *env.Env, watched string) {
 }
 
 // needed is the right that a request needs.
-func needed(r env.Request) right {
+func needed(r env.Request) manifests.Right {
 	resource := r.ObjectRef.Resource
 	if r.ObjectRef.Subresource != "" {
 		resource += "/" + r.ObjectRef.Subresource
 	}
-	return right{r.ObjectRef.APIGroup, resource, "", r.Verb}
+	return manifests.Right{Group: r.ObjectRef.APIGroup, Resource: resource, Verb: r.Verb}
 }
 
 // refused are the requests that the API server refused for want of a right.
@@ -126,7 +132,7 @@ func repairs(s *env.Env) {
 // allowsRoot makes a gateway that runs as root on OpenShift, and one again that does not. RBAC lets the operator pass on only what it may do.
 func allowsRoot(s *env.Env) {
 	s.Helper()
-	s.BecomeOpenShift(repository)
+	s.BecomeOpenShift(env.File(s))
 	s.Kubectl("apply", "-f", env.File(s, "config/openshift/datapower-root.yaml"))
 	s.Kubectl("create", "rolebinding", "operator-root", "--clusterrole=datapower-root", "--serviceaccount="+system+":datapower-operator")
 	s.Apply(env.Service("gateway", "runAsRoot: true"))
@@ -137,10 +143,10 @@ func allowsRoot(s *env.Env) {
 
 func TestTheManifestsOnARealAPIServer(t *testing.T) {
 	e := newCluster(t)
-	for _, overlay := range overlays {
+	for _, overlay := range manifests.Overlays {
 		e.Kubectl("apply", "--server-side", "--dry-run=server", "--validate=strict", "--force-conflicts", "-k", env.File(t, "config", overlay))
 	}
-	all := built(t, "default")
+	all := manifests.Built(t, "default")
 	deploy(t, e, all, "")
 	// The next version of the operator becomes an owner of what the last one installed. An API server that enforces the rights for owner
 	// references, as OpenShift's does, wants more rights for that than for other updates.
@@ -160,17 +166,18 @@ func TestTheManifestsOnARealAPIServer(t *testing.T) {
 // unused are rights that the manifests give and that were not used. Not each happens in a short run: reserved says why.
 func unused(t *testing.T, e *env.Env, all []*unstructured.Unstructured) []string {
 	t.Helper()
-	used := map[right]bool{}
+	used := map[manifests.Right]bool{}
 	for _, r := range e.Audit(account, 0) {
 		used[needed(r)] = true
 	}
 	var idle []string
-	for held := range rights(rulesOf(t, all, operators)) {
-		held.name = ""
+	for held := range manifests.Rights(manifests.RulesOf(t, all, manifests.IsOperatorsRole)) {
+		held.Name = ""
 		// Server-side apply asks for "create", too, where there is no object yet; the log tells of the patch.
-		applied := held.verb == "create" && used[right{held.group, held.resource, "", "patch"}]
+		applied := held.Verb == "create" &&
+			used[manifests.Right{Group: held.Group, Resource: held.Resource, Verb: "patch"}]
 		// API servers that cannot begin a watch with a list are asked for the list.
-		listed := held.verb == "list" && used[right{held.group, held.resource, "", "watch"}]
+		listed := held.Verb == "list" && used[manifests.Right{Group: held.Group, Resource: held.Resource, Verb: "watch"}]
 		if !used[held] && !applied && !listed && !reserved(held) {
 			idle = append(idle, held.String())
 		}
@@ -181,7 +188,7 @@ func unused(t *testing.T, e *env.Env, all []*unstructured.Unstructured) []string
 
 func TestAnOperatorOfSomeNamespacesHasNoRightsInOthers(t *testing.T) {
 	e := newCluster(t)
-	deploy(t, e, built(t, "install-modes/namespaces"), "team-a,team-b")
+	deploy(t, e, manifests.Built(t, "install-modes/namespaces"), "team-a,team-b")
 	for _, values := range []string{"debug: true", "debug: false"} { // in its own namespace, which it does not watch
 		s := e.At(system)
 		s.Apply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: datapower-operator-chart-values},
@@ -198,14 +205,14 @@ data: {datapowerservice.yaml: "` + values + `"}}`)
 
 // reserved tells of rights that this test does not use: for exposed APIs, whose tests have a role that
 // TestTheOperatorHasTheRightsThatExposedAPIsNeed compares, or for other clusters.
-func reserved(r right) bool {
-	switch r.group {
+func reserved(r manifests.Right) bool {
+	switch r.Group {
 	case "oda.tmforum.org", "networking.istio.io", "monitoring.coreos.com", "autoscaling.k8s.io", "operators.coreos.com":
 		return true // kinds of others, not installed here
 	case "authentication.k8s.io", "authorization.k8s.io":
 		return true // nobody reads the metrics here
 	}
-	switch r.resource {
+	switch r.Resource {
 	case "datapowerservices/finalizers":
 		return true // what OpenShift asks for
 	case "datapowerrollouts", "datapowerrollouts/status":
@@ -215,17 +222,17 @@ func reserved(r right) bool {
 	case "ingresses", "httproutes", "tlsroutes", "networkpolicies":
 		return true // services whose spec or values ask for one
 	case "events":
-		return r.verb == "patch" || r.verb == "list" // an event that repeats; why pods do not start
+		return r.Verb == "patch" || r.Verb == "list" // an event that repeats; why pods do not start
 	case "endpointslices":
 		return true // rotations, and exposed APIs
 	}
-	if r.verb == "delete" || r.verb == "update" || r.verb == "get" {
+	if r.Verb == "delete" || r.Verb == "update" || r.Verb == "get" {
 		return true // rotations, upgrades, repairs, and the end of what another operator left
 	}
-	if r.verb == "patch" && r.resource == "configmaps" {
+	if r.Verb == "patch" && r.Resource == "configmaps" {
 		return true // the SNMP exporter's configuration
 	}
-	if r.verb == "patch" && r.resource == "datapowerservices" {
+	if r.Verb == "patch" && r.Resource == "datapowerservices" {
 		return true // the end of a pause, and finalizers of former versions
 	}
 	return false

@@ -2,13 +2,13 @@
 
 //go:build extended
 
-package delivery_test
+// Package kubescore_test checks the default manifests of config/ with kube-score.
+package kubescore_test
 
 import (
 	"maps"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +16,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/manifests"
 )
 
 // meant are findings of kube-score that are as they should be, each with its reason.
@@ -29,14 +32,13 @@ var meant = map[string]string{
 }
 
 func TestKubeScoreFindsNothingCritical(t *testing.T) {
-	program, err := filepath.Abs(filepath.Join(repository, "bin", "kube-score"))
-	require.NoError(t, err)
+	program := env.File(t, "bin", "kube-score")
 	if _, err := os.Stat(program); err != nil {
 		t.Fatal("bin/kube-score is not built (make test-extended builds it)")
 	}
 	criticals := func(all []*unstructured.Unstructured) []string {
 		cmd := exec.Command(program, "score", "--output-format=ci", "-")
-		cmd.Stdin = strings.NewReader(strings.Join(lines(t, all), "\n---\n"))
+		cmd.Stdin = strings.NewReader(strings.Join(manifests.Lines(t, all), "\n---\n"))
 		out, _ := cmd.Output() // fails when there is anything critical
 		require.Contains(t, string(out), "[OK] datapower-operator/datapower-system apps/v1/Deployment")
 		var found []string
@@ -50,7 +52,7 @@ func TestKubeScoreFindsNothingCritical(t *testing.T) {
 		}
 		return found
 	}
-	all := built(t, "default")
+	all := manifests.Built(t, "default")
 	assert.Empty(t, criticals(all))
 	for _, object := range all {
 		if object.GetKind() == "Deployment" {

@@ -19,8 +19,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/manifests"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 
@@ -64,7 +64,7 @@ func comparable(t *testing.T, all []*unstructured.Unstructured) []string {
 		}
 		kept = append(kept, object)
 	}
-	return lines(t, kept)
+	return manifests.Lines(t, kept)
 }
 
 func TestTheChartInstallsWhatTheManifestsDo(t *testing.T) {
@@ -77,7 +77,7 @@ func TestTheChartInstallsWhatTheManifestsDo(t *testing.T) {
 		t.Run(values, func(t *testing.T) {
 			var want []*unstructured.Unstructured
 			for _, overlay := range overlays {
-				want = append(want, built(t, overlay)...)
+				want = append(want, manifests.Built(t, overlay)...)
 			}
 			got, err := renderChart(t, system, values)
 			require.NoError(t, err)
@@ -98,13 +98,13 @@ func TestAClaimForArchivesIsMountedByChartAndManifests(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "kustomization.yaml"), []byte(text), 0o600))
 	got, err := renderChart(t, system, "mustGather: {claim: datapower-operator-archives}")
 	require.NoError(t, err)
-	assert.Equal(t, deployment(t, built(t, down)).Spec, deployment(t, got).Spec)
+	assert.Equal(t, deployment(t, manifests.Built(t, down)).Spec, deployment(t, got).Spec)
 }
 
 func TestTheChartInstallsIntoAnyNamespace(t *testing.T) {
 	all, err := renderChart(t, "gateways-operator", "prometheus: {enabled: true}")
 	require.NoError(t, err)
-	assert.NotContains(t, strings.Join(lines(t, all), ""), system)
+	assert.NotContains(t, strings.Join(manifests.Lines(t, all), ""), system)
 }
 
 func TestEachValueOfTheChartHasItsEffect(t *testing.T) {
@@ -170,53 +170,4 @@ func TestAMisspeltValueOfTheChartIsRefused(t *testing.T) {
 		_, err := renderChart(t, system, values)
 		assert.ErrorContains(t, err, "don't meet the specifications of the schema", values)
 	}
-}
-
-// conversion is what the operator writes into the definition of DataPowerService, and the chart must keep.
-func conversion(e *env.Env) string {
-	e.Helper()
-	return e.Field("crd/"+install.CRDName, `{.spec.conversion} {.metadata.annotations.datapower\.ibm\.com/conversion-managed-by-uid}`)
-}
-
-// The operator runs only in the beginning. So nothing repairs afterwards what Helm would break.
-func TestTheChartOnARealAPIServer(t *testing.T) {
-	e := env.New(t, cluster.Options{Nodes: 2, AuditLog: true})
-	e.Kubectl("delete", "crd", "--all") // those of the harness
-	s := e.At(system)
-	const release = "any-name"
-	chart := env.File(t, "config/chart")
-	s.Helm("", "install", release, chart, "--create-namespace", "--wait", "--timeout=3m", "--set=tolerations[0].key=infra")
-	t.Run("the operator registers its webhooks, and the test of the release calls them", func(t *testing.T) {
-		start(t, e, "")
-		require.NoError(t, helmTest(s.With(t), release), "it waits by itself")
-		assert.Equal(t, "Webhook", e.Field("crd/"+install.CRDName, ".spec.conversion.strategy"))
-		s.With(t).Helm("", "upgrade", release, chart, "--reuse-values", "--set=chartValues.datapowerservice.registries.nonproduction=mirror.test")
-		e.In(t, "team-a").Apply(env.Service("gateway", "version: 10.6.0.99"))
-		e.With(t).At("team-a").Becomes("sts/gateway", ".spec.template.spec.containers[0].image", "mirror.test/datapower-nonprod:10.6.0.99")
-		assert.Equal(t, "infra", s.Field("deployment/"+install.ConversionName, ".spec.template.spec.tolerations[*].key"), "it runs where the operator may")
-	})
-	before := conversion(e)
-	assert.ErrorContains(t, helmTest(s, release, "--timeout=5s"), "connection refused", "the test must fail while no webhook answers")
-
-	next := filepath.Join(t.TempDir(), "chart")
-	require.NoError(t, os.CopyFS(next, os.DirFS(chart)))
-	file := filepath.Join(next, "manifests/crds.yaml")
-	text, err := os.ReadFile(file)
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(file, []byte(strings.ReplaceAll(string(text), "    - cp4i\n", "    - cp4i\n    - next\n")), 0o600))
-	s.Helm("", "upgrade", release, next, "--wait", "--timeout=3m")
-	assert.Contains(t, e.Field("crd/"+install.CRDName, ".spec.names.categories"), "next", "the definitions are upgraded")
-	assert.Equal(t, before, conversion(e), "after the upgrade")
-
-	s.Helm("", "uninstall", release, "--wait")
-	s.Gone("deployment/datapower-operator")
-	assert.NotNil(t, e.At("team-a").Get("dp/gateway"), "the services outlive the release")
-	assert.Equal(t, before, conversion(e), "after the removal")
-	s.Helm("", "install", release, chart, "--wait", "--timeout=3m")
-	assert.Equal(t, before, conversion(e), "after the second installation")
-
-	s.Helm("", "uninstall", release, "--wait")
-	e.Kubectl("delete", "crd,validatingadmissionpolicy,validatingadmissionpolicybinding,clusterrole,priorityclass", // as in docs/install.md
-		"--selector=app.kubernetes.io/part-of=datapower-operator")
-	s.Gone("crd/"+install.CRDName, "priorityclass/datapower-operator", "deployment/"+install.ConversionName)
 }
