@@ -17,20 +17,20 @@ import (
 // openShift gives the cluster OpenShift's published definitions and the rules by which it admits pods. The operator's own pods are replaced
 // under them, and the first service of the README becomes ready in a project, beside the controller of the pull Secrets.
 func (w *journey) openShift() {
-	w.BecomeOpenShift(w.now.root)
-	w.operator().BecomeProject("1000640000")
+	w.BecomeOpenShift(w.Current.Root)
+	w.Operator().BecomeProject("1000640000")
 	project := w.In(w, "project")
 	project.BecomeProject("1000650000")
-	w.operator().Kubectl("rollout", "restart", "deployment/datapower-operator")
+	w.Operator().Kubectl("rollout", "restart", "deployment/datapower-operator")
 	w.rolledOut()
 	made := givePullSecrets(project)
-	project.Apply(w.sample(w.now, "service-minimal.yaml", unchanged))
+	project.Apply(w.Sample(w.Current, "service-minimal.yaml", unchanged))
 	project.Ready("gateway")
 	assert.Equal(w, "1000650000", project.Kubectl("exec", "gateway-0", "--", "/bin/sh", "-c", "id -u"))
 	assert.Equal(w, 1, made(), "pull Secrets, one for the account")
 
 	// A gateway runs as root with the constraints that docs/guides/on-openshift.md names.
-	constraints := filepath.Join(w.now.root, "config/openshift/datapower-root.yaml")
+	constraints := filepath.Join(w.Current.Root, "config/openshift/datapower-root.yaml")
 	project.Kubectl("apply", "-f", constraints)
 	project.Kubectl("create", "rolebinding", "datapower-operator-root", "--clusterrole=datapower-root", "--serviceaccount="+system+":datapower-operator")
 	project.Patch("dp/gateway", `{"spec":{"runAsRoot":true}}`)
@@ -72,3 +72,5 @@ func givePullSecrets(s *env.Env) func() int {
 		return made
 	}
 }
+
+func unchanged(map[string]any) {}

@@ -3,47 +3,28 @@
 package manifests_test
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/bymanifests"
 	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/gateway/load"
 )
 
-// The simulator's image has these names, too.
-const gatewayImage, otherImage = "localhost/simulator:1", "localhost/simulator:2"
-
-// underLoad sends requests and writes to the peers while something happens to them, and returns what failed or is lost.
-func (w *journey) underLoad(happens func()) (report load.Report) {
-	w.Helper()
-	web := "http://" + w.Field("service/web", ".spec.clusterIP") + ":8080" // a lookup for each request would load DNS more than the gateways
-	w.Kubectl("run", "load", "--image="+gatewayImage, "--image-pull-policy=IfNotPresent", "--restart=Never",
-		// Without a CPU request, the client itself stalls on a busy node until its requests time out.
-		"--override-type=strategic", `--overrides={"spec":{"containers":[{"name":"load","resources":{"requests":{"cpu":"100m"}}}]}}`,
-		"--command", "--", "/gateway", "load", "--url="+web+"/?take=50ms", "--rate=100", "--writes=40",
-		"--entries="+web+"/gateway-peering/sessions,"+web+"/gateway-peering/limits")
-	w.Kubectl("wait", "--for=condition=Ready", "pod/load", "--timeout=120s")
-	happens()
-	w.Kubectl("exec", "load", "--", "/bin/sh", "-c", "kill 1")
-	w.Becomes("pod/load", ".status.phase", "Succeeded")
-	require.NoError(w, json.Unmarshal([]byte(w.Kubectl("logs", "load")), &report))
-	w.Delete("pod/load")
-	return report
-}
+// otherImage is a second name of the simulator's image.
+const otherImage = "localhost/simulator:2"
 
 // updated waits until all peers have the newest revision and the first one is the primary.
-func (w *journey) updated(shown certificate) {
+func (w *journey) updated(shown bymanifests.Certificate) {
 	w.Helper()
 	w.Ready("peers")
 	w.Becomes("dpr/"+w.Field("statefulset/peers", ".status.updateRevision"), ".status.workComplete", "true")
-	w.peered(shown)
+	w.Peered(shown)
 }
 
 // rollsOut does something that the gateways need, and waits until all have it.
-func (w *journey) rollsOut(shown certificate, change func()) {
+func (w *journey) rollsOut(shown bymanifests.Certificate, change func()) {
 	w.Helper()
 	const revision = ".status.updateRevision"
 	before := w.Field("statefulset/peers", revision)
@@ -55,39 +36,40 @@ func (w *journey) rollsOut(shown certificate, change func()) {
 // planned runs a phase in which something is done to the peers under load. The pods wait for clients to leave as they do by default.
 func (w *journey) planned(what string, happens func()) {
 	w.Phase(what+", and nothing is lost", func() {
-		report := w.underLoad(happens)
+		report := w.UnderLoad(happens)
 		w.Logf("%+v", report)
-		w.nothingLost(report)
+		w.NothingLost(report)
 	})
 }
 
 // updateAndScale changes the spec of peers.
-func (w *journey) updateAndScale(shown certificate) {
-	w.startPeers("updated", shown)
+func (w *journey) updateAndScale(shown bymanifests.Certificate) {
+	w.StartPeers("updated", shown)
 	w.planned("environment and image change", func() {
 		w.rollsOut(shown, func() {
-			w.Patch("dp/peers", `{"spec":{"env":[{"name":"TZ","value":"Europe/Berlin"},`+pausing+`],"image":"`+otherImage+`"}}`)
+			w.Patch("dp/peers", `{"spec":{"env":[{"name":"TZ","value":"Europe/Berlin"},`+
+				bymanifests.Pausing+`],"image":"`+otherImage+`"}}`)
 		})
 	})
 	w.planned("a gateway comes, becomes the primary and goes", func() {
 		w.Kubectl("scale", "dp/peers", "--replicas=4")
-		w.peered(shown)
-		w.lead(shown, "peers-3")
+		w.Peered(shown)
+		w.Lead(shown, "peers-3")
 		w.Kubectl("scale", "dp/peers", "--replicas=3")
 		w.Gone("pod/peers-3")
-		w.peered(shown)
+		w.Peered(shown)
 	})
 	w.Phase("a corrected image gets through", func() { w.correctImage(shown) })
 	w.Kubectl("delete", "namespace", w.Namespace)
 }
 
 // rotateAndEvict does to peers what leaves their spec as it is.
-func (w *journey) rotateAndEvict(shown certificate) {
-	w.startPeers(shop, shown)
+func (w *journey) rotateAndEvict(shown bymanifests.Certificate) {
+	w.StartPeers(bymanifests.Shop, shown)
 	w.planned("the password changes", func() {
 		w.rollsOut(shown, func() {
-			w.password = "changed-meanwhile"
-			w.Patch("secret/peers-admin", `{"stringData":{"password":"`+w.password+`"}}`)
+			w.Password = "changed-meanwhile"
+			w.Patch("secret/peers-admin", `{"stringData":{"password":"`+w.Password+`"}}`)
 		})
 	})
 	w.planned("the primary is evicted, and the next one deleted", func() {
@@ -101,23 +83,18 @@ func (w *journey) rotateAndEvict(shown certificate) {
 	w.Delete("service/web")
 }
 
+func (w *journey) removePeers() {
+	w.Kubectl("delete", "dp/peers", "--ignore-not-found", "--cascade=foreground")
+}
+
 // ends makes a gateway the primary, ends its pod and waits for the successor.
-func (w *journey) ends(shown certificate, pod string, end func()) {
+func (w *journey) ends(shown bymanifests.Certificate, pod string, end func()) {
 	w.Helper()
-	w.lead(shown, pod)
+	w.Lead(shown, pod)
 	uid := w.Field("pod/"+pod, ".metadata.uid")
 	end()
 	w.Changes("pod/"+pod, ".metadata.uid", uid)
-	w.peered(shown)
-}
-
-func (w *journey) nothingLost(report load.Report) {
-	w.Helper()
-	assert.Zero(w, report.New.Failed, "requests on new connections: %v", report.Errors)
-	assert.Zero(w, report.Kept.Failed, "requests on kept connections: %v", report.Errors)
-	assert.Empty(w, report.Lost, "writes")
-	// A gateway refuses writes until it has joined. Without a primary, all would refuse them for seconds.
-	assert.Less(w, 20*report.Writes.Failed, report.Writes.Sent, "writes: %v", report.Errors)
+	w.Peered(shown)
 }
 
 // startSlowly starts a gateway that needs longer than its liveness probe would wait, and then lets it hang.
@@ -134,7 +111,7 @@ func (w *journey) startSlowly() {
 const badImage = "registry.invalid/no-such:1"
 
 // correctImage names an image that does not exist, and then the former one.
-func (w *journey) correctImage(shown certificate) {
+func (w *journey) correctImage(shown bymanifests.Certificate) {
 	before := w.Field("pod/peers-0", ".metadata.uid")
 	w.Patch("dp/peers", `{"spec":{"image":"`+badImage+`"}}`)
 	w.Says("dp/peers", "Warning", "True", "pod peers-2 cannot start, and the other gateways are kept")
@@ -154,7 +131,7 @@ func (w *journey) correctImages(monitored bool) {
 			"replicas: 2", "podManagementPolicy: "+policy, "image: "+badImage,
 			"lifecycle: {preStop: {sleep: {seconds: 1}}}"))
 	}
-	for _, image := range []string{otherImage, badImage, gatewayImage} {
+	for _, image := range []string{otherImage, badImage, bymanifests.GatewayImage} {
 		for _, name := range names {
 			if image == badImage {
 				w.Ready(name)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/mirror"
 )
 
@@ -16,12 +17,12 @@ import (
 func (w *journey) chartValues(namespace, image string) {
 	const name, key = config.ChartValuesConfigMap, config.ServiceValuesKey
 	s := w.At(namespace)
-	running, operators := w.identities(), mirror.Operators(s)
+	running, operators := w.Identities(), mirror.Operators(s)
 	s.Kubectl("create", "configmap", name, "--from-literal="+key+"="+mirror.Values(image))
 	s.Event(name, chartvalues.ReasonAccepted)
 	s.Patch("configmap/"+name, fmt.Sprintf(`{"data":{%q:"registrys: {}"}}`, key))
 	s.Event(name, chartvalues.ReasonRejected, "registrys")
-	mirror.Serves(w.At(gateways), image)
-	assert.Equal(w, running, w.identities(), "other gateways were restarted")
+	mirror.Serves(w.At(byolm.Gateways), image)
+	assert.Equal(w, running, w.Identities(), "other gateways were restarted")
 	assert.Equal(w, operators, mirror.Operators(s), "the operator's containers were restarted")
 }

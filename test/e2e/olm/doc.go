@@ -4,6 +4,4 @@
 // hack/e2e.sh runs that test in an empty cluster, and sets LOAD_IMAGE to the command that
 // loads an image archive into the nodes. There is no registry: OLM does not pull an image that is named by digest if
 // the node has it, so the test names all images by digest and loads them first.
-//
-// A second test follows operator-sdk's tutorial with buildah and a registry, first directly and then through OLM.
 package olm

@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -17,75 +19,89 @@ import (
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/apimachinery/pkg/watch"
 
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
-	"github.com/datapower-operator/datapower-operator/test/env"
 )
-
-const (
-	// operator is the name of the package, of the operator's Deployment and of its ServiceAccount.
-	operator = "datapower-operator"
-	// gateways is the namespace of the operator that watches its own, everywhere that of the one for all namespaces.
-	gateways, everywhere = "gateways", "datapower-system"
-)
-
-// definitions are the operator's.
-var definitions = []string{"crd/datapowerservices.datapower.ibm.com", "crd/datapowermonitors.datapower.ibm.com", "crd/datapowerrollouts.datapower.ibm.com",
-	"crd/datapowermustgathers.datapower.ibm.com", "crd/datapowermustgathermanagers.datapower.ibm.com"}
 
 // journey is that of the operator through the Operator Lifecycle Manager.
 type journey struct {
-	*env.Journey
-	repository, scratch string
+	*byolm.Site
+	// next is the next patch version, to which the test upgrades. Both versions are made of the same sources.
+	next string
+}
+
+func newJourney(t *testing.T) *journey {
+	site := byolm.New(t)
+	current, err := utilversion.ParseSemantic(site.Version)
+	require.NoError(t, err, "the chart's appVersion")
+	return &journey{Site: site, next: fmt.Sprintf("%d.%d.%d", current.Major(), current.Minor(), current.Patch()+1)}
 }
 
 func TestTheOperatorInTheLifecycleManager(t *testing.T) {
-	w := &journey{Journey: env.NewJourney(t), repository: env.File(t), scratch: t.TempDir()}
-	require.Nil(t, w.Get(definitions[0]), "the cluster has the operator's definitions already: uninstall the operator first")
+	w := newJourney(t)
+	require.Nil(t, w.Get(byolm.Definitions[0]),
+		"the cluster has the operator's definitions already: uninstall the operator first")
 	smallrequests.Install(w.Env)
-	var has images
+	var has byolm.Images
 	w.Phase("images", func() { has = w.provide() })
-	w.Phase("OLM is installed", func() { w.installLifecycleManager(has) })
-	w.Phase("0.4.0 by a Subscription, for its own namespace", func() {
-		w.subscribe(gateways, has.catalogues["0.4.0"])
-		w.runs(gateways, "0.4.0")
+	w.Phase("OLM is installed", func() { w.InstallLifecycleManager(has) })
+	w.Phase(w.Version+" by a Subscription, for its own namespace", func() {
+		w.Subscribe(byolm.Gateways, has.Catalogues[w.Version])
+		w.Runs(byolm.Gateways, w.Version)
 	})
-	w.Phase("a DataPowerService becomes Running", func() { w.serve(has.gateway) })
-	before := w.identities()
-	w.Phase("0.4.1 by the channel", func() { w.upgrade(has) })
-	w.Phase("the examples of the bundle apply", func() { w.examples("0.4.1") })
+	w.Phase("a DataPowerService becomes Running", func() { w.Serve(has.Gateway) })
+	before := w.Identities()
+	w.Phase(w.next+" by the channel", func() { w.upgrade(has) })
+	w.Phase("the examples of the bundle apply", func() { w.examples(w.next) })
 	w.Phase("uninstalled, the gateways run on", func() {
 		unregistered := w.deletions()
-		w.unsubscribe(gateways, "0.4.1")
+		w.Unsubscribe(byolm.Gateways, w.next)
 		w.Eventually("it was seen that the webhooks went", func() bool { return len(unregistered()) == 2 }) // the other kinds have none
 	})
-	w.Phase("0.4.1 for all namespaces takes them over", func() {
-		w.subscribe(everywhere, has.catalogues["0.4.1"])
-		w.runs(everywhere, "0.4.1")
+	w.Phase(w.next+" for all namespaces takes them over", func() {
+		w.Subscribe(byolm.Everywhere, has.Catalogues[w.next])
+		w.Runs(byolm.Everywhere, w.next)
 		w.Until("the new operator's webhooks are reached", func() error {
-			_, err := w.At(gateways).TryKubectl("", "scale", "dp/gateway", "--replicas=3")
+			_, err := w.At(byolm.Gateways).TryKubectl("", "scale", "dp/gateway", "--replicas=3")
 			return err
 		})
-		w.running(3)
-		after := w.identities()
+		w.Running(3)
+		after := w.Identities()
 		maps.DeleteFunc(after, func(name, _ string) bool { return before[name] == "" })
 		assert.Equal(w, before, after, "gateways are not restarted")
 	})
-	w.Phase("chart values change the registry", func() { w.chartValues(everywhere, has.gateway) })
+	w.Phase("chart values change the registry", func() { w.chartValues(byolm.Everywhere, has.Gateway) })
 	w.Phase("uninstalled with its services, nothing is left", func() {
-		w.At(gateways).Delete("dp/gateway")
-		w.Eventually("the gateways are gone", func() bool { return len(w.identities()) == 0 })
-		w.unsubscribe(everywhere, "0.4.1")
-		w.Delete(definitions...)
-		w.Delete("namespace/" + everywhere)
+		w.At(byolm.Gateways).Delete("dp/gateway")
+		w.Eventually("the gateways are gone", func() bool { return len(w.Identities()) == 0 })
+		w.Unsubscribe(byolm.Everywhere, w.next)
+		w.Delete(byolm.Definitions...)
+		w.Delete("namespace/" + byolm.Everywhere)
 		w.Until("nothing of the operator is left", w.leftovers)
 	})
 	w.Phase("OLM and the objects of the test are removed", func() {
-		w.Kubectl("delete", "namespace", gateways)
-		w.removeLifecycleManager(has)
+		w.Kubectl("delete", "namespace", byolm.Gateways)
+		w.RemoveLifecycleManager(has)
 		smallrequests.Remove(w.Env)
 	})
+}
+
+// provide loads all images. Those of this tree are built as by make bundle-image, and are pushed to no registry.
+func (w *journey) provide() byolm.Images {
+	w.Helper()
+	found := w.ProvideOLM()
+	for _, version := range []string{w.Version, w.next} {
+		folder := filepath.Join(w.Scratch, version)
+		w.Run("", "env", "REGISTRY=localhost", "IMAGE_ARCH="+runtime.GOARCH,
+			"hack/images.sh", version, folder, "--by-digest")
+		w.Load(filepath.Join(folder, "datapower-operator.tar"), byolm.ByDigest)
+		w.Load(filepath.Join(folder, "datapower-operator-bundle.tar"), byolm.ByDigest)
+		found.Catalogues[version] = w.Load(filepath.Join(folder, "datapower-operator-catalog.tar"), byolm.ByDigest)
+	}
+	return found
 }
 
 // leftovers returns an error with the objects of the cluster that bear a name of the operator.
@@ -102,110 +118,29 @@ func (w *journey) leftovers() error {
 	return nil
 }
 
-// csv is the name of a version's ClusterServiceVersion.
-func csv(version string) string { return operator + ".v" + version }
-
-// webhooks are the webhook configurations of the operator in a namespace.
-func (w *journey) webhooks(namespace string) []string {
-	w.Helper()
-	return slices.DeleteFunc(strings.Fields(w.Kubectl("get", "mutatingwebhookconfigurations,validatingwebhookconfigurations", "--output=name")),
-		func(name string) bool { return !strings.Contains(name, "/"+namespace+".") })
-}
-
-// runs waits until OLM has installed a version and that does its work: its replicas are ready, one of them leads, and its webhooks are
-// registered, owned by the ClusterRole that OLM made for this version.
-func (w *journey) runs(namespace, version string) {
-	w.Helper()
-	s := w.At(namespace)
-	s.Becomes("csv/"+csv(version), ".status.phase", "Succeeded")
-	s.Until("two replicas are ready, of which one leads", func() error {
-		pods := s.Kubectl("get", "pods", "--selector=app.kubernetes.io/name="+operator,
-			`--output=jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status} leader={.metadata.labels.leader} {.spec.containers[*].env[?(@.name=="OPERATOR_CONDITION_NAME")].value}{"\n"}{end}`)
-		if strings.Count(pods, " True ") != 2 || strings.Count(pods, "leader=true") != 1 || strings.Count(pods, "\n") != 1 || strings.Count(pods, csv(version)) < 2 {
-			return fmt.Errorf("there are %s", pods)
-		}
-		return nil
-	})
-	w.Until("the webhooks are registered", func() error {
-		configurations := w.webhooks(namespace)
-		for _, name := range configurations {
-			found := w.Get(name)
-			if found == nil || len(found.GetOwnerReferences()) != 1 || env.Field(found, ".webhooks[*].clientConfig.caBundle") == "" {
-				return fmt.Errorf("%s has no CA or no owner", name)
-			}
-			role := w.Get("clusterrole/" + found.GetOwnerReferences()[0].Name)
-			if role == nil || role.GetUID() != found.GetOwnerReferences()[0].UID || role.GetLabels()["olm.owner"] != csv(version) || role.GetLabels()["olm.owner.namespace"] != namespace {
-				return fmt.Errorf("%s has another owner", name)
-			}
-		}
-		if len(configurations) != 4 {
-			return fmt.Errorf("there are %v", configurations)
-		}
-		return nil
-	})
-}
-
-// serve makes a DataPowerService of two gateways and waits until they run.
-func (w *journey) serve(image string) {
-	w.Helper()
-	w.apply(gateways, env.Service("gateway", "replicas: 2", "image: "+image, "domains: [{name: default, dpApp: {config: [management]}}]",
-		`resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {cpu: "1", memory: 2Gi}}`)+`---
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: management}
-data:
-  management.cfg: |
-    top; configure terminal;
-    rest-mgmt
-      admin-state enabled
-      local-address 0.0.0.0 5554
-    exit
-`)
-	w.running(2)
-}
-
-// running waits until the service is Running with so many ready pods.
-func (w *journey) running(replicas int) {
-	w.Helper()
-	s := w.At(gateways)
-	s.Becomes("statefulset/gateway", "{.status.readyReplicas} {.status.updatedReplicas}", fmt.Sprintf("%d %[1]d", replicas))
-	s.Becomes("dp/gateway", ".status.phase", "Running")
-}
-
-// identities are the UIDs of the gateways' pods, and how often their containers were restarted.
-func (w *journey) identities() map[string]string {
-	w.Helper()
-	out := map[string]string{}
-	for line := range strings.Lines(w.At(gateways).Kubectl("get", "pods", "--selector=datapower.ibm.com/service=gateway",
-		`--output=jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.status.containerStatuses[*].restartCount}{"\n"}{end}`)) {
-		name, identity, _ := strings.Cut(strings.TrimSpace(line), " ")
-		out[name] = identity
-	}
-	return out
-}
-
 // upgrade gives OLM a catalogue with the next version. Meanwhile no webhook configuration may go, as the API server would let
 // everything pass, and no gateway may be restarted.
-func (w *journey) upgrade(has images) {
+func (w *journey) upgrade(has byolm.Images) {
 	w.Helper()
-	s := w.At(gateways)
+	s := w.At(byolm.Gateways)
 	certificates := func() string {
-		return s.Field("secret/"+operator, ".metadata.uid") + s.Field("secret/"+operator+"-ca", ".metadata.uid")
+		return s.Field("secret/"+byolm.Operator, ".metadata.uid") +
+			s.Field("secret/"+byolm.Operator+"-ca", ".metadata.uid")
 	}
-	before, kept := w.identities(), certificates()
+	before, kept := w.Identities(), certificates()
 	unregistered, refused := w.deletions(), w.asking()
-	w.catalogue(has.catalogues["0.4.1"])
-	w.runs(gateways, "0.4.1")
-	s.Gone("csv/" + csv("0.4.0"))
+	w.Catalogue(has.Catalogues[w.next])
+	w.Runs(byolm.Gateways, w.next)
+	s.Gone("csv/" + byolm.CSV(w.Version))
 	w.Eventually("the roles of the last version are gone", func() bool {
-		return w.Kubectl("get", "clusterroles", "--selector=olm.owner="+csv("0.4.0"), "--output=name") == ""
+		return w.Kubectl("get", "clusterroles", "--selector=olm.owner="+byolm.CSV(w.Version), "--output=name") == ""
 	})
-	w.runs(gateways, "0.4.1") // still, without them
+	w.Runs(byolm.Gateways, w.next) // still, without them
 	assert.Empty(w, unregistered(), "a webhook configuration was gone for a while")
 	assert.Empty(w, refused(), "a webhook did not answer for a while")
 	assert.Equal(w, kept, certificates(), "the new version keeps the certificates of the old one")
-	w.running(2)
-	assert.Equal(w, before, w.identities(), "gateways are not restarted")
+	w.Running(2)
+	assert.Equal(w, before, w.Identities(), "gateways are not restarted")
 
 	_, err := s.TryKubectl("", "patch", "dp", "gateway", "--type=merge", `--patch={"spec":{"license":{"accept":false}}}`)
 	require.ErrorContains(w, err, "license")
@@ -241,7 +176,7 @@ func (w *journey) deletions() func() []string {
 // went wrong so far, if it went wrong twice in a row: the proxies of a busy node learn of a pod's end late.
 func (w *journey) asking() func() []string {
 	w.Helper()
-	s := w.At(gateways)
+	s := w.At(byolm.Gateways)
 	ctx, stop := context.WithCancel(w.Context())
 	var mutex sync.Mutex
 	var gaps []string
@@ -269,18 +204,20 @@ func (w *journey) asking() func() []string {
 // examples applies what catalogues show as examples, waits until the operator has taken notice of them, and deletes them.
 func (w *journey) examples(version string) {
 	w.Helper()
-	s := w.At(gateways)
+	s := w.At(byolm.Gateways)
 	var examples []map[string]any
-	require.NoError(w, json.Unmarshal([]byte(s.Get("csv/" + csv(version)).GetAnnotations()["alm-examples"]), &examples))
+	annotations := s.Get("csv/" + byolm.CSV(version)).GetAnnotations()
+	require.NoError(w, json.Unmarshal([]byte(annotations["alm-examples"]), &examples))
 	require.NotEmpty(w, examples)
-	w.apply(gateways, "{apiVersion: v1, kind: Secret, metadata: {name: admin-credentials}, stringData: {password: change-me-please}}")
+	w.ApplyIn(byolm.Gateways,
+		"{apiVersion: v1, kind: Secret, metadata: {name: admin-credentials}, stringData: {password: change-me-please}}")
 	made := []string{"secret/admin-credentials"}
 	for _, content := range examples {
 		example := &unstructured.Unstructured{Object: content}
 		example.SetName("example-" + example.GetName())
 		text, err := example.MarshalJSON()
 		require.NoError(w, err)
-		w.apply(gateways, string(text))
+		w.ApplyIn(byolm.Gateways, string(text))
 		made = append(made, example.GetKind()+"/"+example.GetName())
 	}
 	for _, object := range made {
@@ -290,17 +227,4 @@ func (w *journey) examples(version string) {
 	}
 	s.Delete(made...)
 	s.Gone(made...)
-}
-
-// unsubscribe uninstalls the operator as docs/install.md says, and waits until its pods, rights and webhooks are gone. Its definitions stay,
-// and what they define.
-func (w *journey) unsubscribe(namespace, version string) {
-	w.Helper()
-	s := w.At(namespace)
-	s.Delete("subscription/"+operator, "csv/"+csv(version))
-	s.Eventually("the operator is gone", func() bool {
-		return s.Kubectl("get", "pods", "--selector=app.kubernetes.io/name="+operator, "--output=name") == "" && len(w.webhooks(namespace)) == 0 &&
-			s.Kubectl("get", "clusterroles,clusterrolebindings,roles,rolebindings", "--output=name",
-				"--selector=olm.owner.kind=ClusterServiceVersion,olm.owner.namespace="+namespace) == ""
-	})
 }

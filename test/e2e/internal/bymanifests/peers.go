@@ -1,6 +1,6 @@
 //go:build e2e
 
-package manifests_test
+package bymanifests
 
 import (
 	"crypto/tls"
@@ -10,14 +10,11 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 )
@@ -25,12 +22,13 @@ import (
 // samplePassword is what config/samples/service-peering.yaml sets.
 const samplePassword = "change-me-please"
 
-// certificate is what all gateways show: names of pods behind the headless Service of the sample.
-type certificate struct{ cert, key []byte }
+// Certificate is what all gateways show: names of pods behind the headless Service of the sample.
+type Certificate struct{ cert, key []byte }
 
-const headless = "peers-headless." + shop + ".svc"
+const headless = "peers-headless." + Shop + ".svc"
 
-func (w *journey) newCertificate() certificate {
+// NewCertificate issues a certificate for the three peers.
+func (w *Site) NewCertificate() Certificate {
 	w.Helper()
 	authority, err := gateway.NewAuthority()
 	require.NoError(w, err)
@@ -38,35 +36,14 @@ func (w *journey) newCertificate() certificate {
 	require.NoError(w, err)
 	key, err := x509.MarshalPKCS8PrivateKey(issued.PrivateKey)
 	require.NoError(w, err)
-	return certificate{
+	return Certificate{
 		cert: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: issued.Leaf.Raw}),
 		key:  pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}),
 	}
 }
 
-// sample is a file of a tree's config/samples.
-func (w *journey) sample(from tree, name string, more func(spec map[string]any)) string {
-	w.Helper()
-	text, err := os.ReadFile(filepath.Join(from.root, "config/samples", name))
-	require.NoError(w, err)
-	var out []string
-	for part := range strings.SplitSeq(string(text), "\n---\n") {
-		var object map[string]any
-		require.NoError(w, yaml.Unmarshal([]byte(part), &object))
-		if object["kind"] == "DataPowerService" {
-			more(object["spec"].(map[string]any))
-		}
-		encoded, err := yaml.Marshal(object)
-		require.NoError(w, err)
-		out = append(out, string(encoded))
-	}
-	return strings.Join(out, "---\n")
-}
-
-func unchanged(map[string]any) {}
-
 // send calls the REST management interface of a gateway as admin. The gateway has to show the given certificate.
-func (w *journey) send(c certificate, pod, method, path, body string) (int, []byte) {
+func (w *Site) send(c Certificate, pod, method, path, body string) (int, []byte) {
 	w.Helper()
 	stop := make(chan struct{})
 	defer close(stop)
@@ -80,7 +57,7 @@ func (w *journey) send(c certificate, pod, method, path, body string) (int, []by
 	}}
 	request, err := http.NewRequestWithContext(w.Context(), method, "https://"+address+path, strings.NewReader(body))
 	require.NoError(w, err)
-	request.SetBasicAuth("admin", w.password)
+	request.SetBasicAuth("admin", w.Password)
 	response, err := client.Do(request)
 	require.NoError(w, err)
 	defer func() { _ = response.Body.Close() }()
@@ -89,8 +66,8 @@ func (w *journey) send(c certificate, pod, method, path, body string) (int, []by
 	return response.StatusCode, content
 }
 
-// lead makes a gateway the primary of both peerings. It refuses while it lacks data.
-func (w *journey) lead(c certificate, pod string) {
+// Lead makes a gateway the primary of both peerings. It refuses while it lacks data.
+func (w *Site) Lead(c Certificate, pod string) {
 	w.Helper()
 	for _, peering := range []string{"sessions", "limits"} {
 		w.Until(pod+" is the primary of "+peering, func() error {
@@ -105,7 +82,7 @@ func (w *journey) lead(c certificate, pod string) {
 }
 
 // linked says what is wrong when the live gateways are not each other's only peers.
-func (w *journey) linked(shown certificate) error {
+func (w *Site) linked(shown Certificate) error {
 	w.Helper()
 	time.Sleep(time.Second) // callers poll, and the pods need the CPU
 	alive := strings.Fields(w.Kubectl("get", "pods", "--selector=datapower.ibm.com/service=peers", "--output=jsonpath={.items[*].status.podIP}"))
@@ -132,4 +109,13 @@ func (w *journey) linked(shown certificate) error {
 		}
 	}
 	return nil
+}
+
+// Peered waits until the three peers are ready and each other's only peers.
+func (w *Site) Peered(shown Certificate) {
+	w.Helper()
+	w.Says("dp/peers", "Ready", "True")
+	w.Becomes("statefulset/peers", ".status.readyReplicas", w.Field("dp/peers", ".spec.replicas"))
+	w.Until("the peers are linked", func() error { return w.linked(shown) })
+	w.Says("dpm/peers", "PeeringHealthy", "True")
 }

@@ -1,6 +1,6 @@
 //go:build e2e
 
-package manifests_test
+package bymanifests
 
 import (
 	"fmt"
@@ -11,23 +11,43 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/gateways"
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
-// upgrade installs another version. The gateways of a service are replaced once if the two versions render different
+// InstallAndUpgrade starts gateways with the previous version, and upgrades the operator under load.
+func (w *Site) InstallAndUpgrade(shown Certificate) {
+	w.Phase("the previous version is installed", func() {
+		smallrequests.Install(w.Env)
+		w.install(w.Previous)
+	})
+	w.Phase("gateways run", func() { w.startGateways(shown) })
+	if w.Previous != w.Current {
+		if Full && !w.Previous.hasRevisions() {
+			w.Phase("the previous version fails on IBM's layout and commands", w.previousFaults)
+		}
+		w.Phase("the operator is upgraded, and no request fails", func() {
+			w.NothingLost(w.UnderLoad(func() { w.Upgrade(w.Current, "gateway", "editor", "peers") }))
+			w.Peered(shown)
+		})
+	}
+}
+
+// Upgrade installs another version. The gateways of a service are replaced once if the two versions render different
 // pods. No other gateway restarts, and nothing is lost. From release 0.1.0 on, all versions render the same pods.
-func (w *journey) upgrade(to tree, services ...string) {
+func (w *Site) Upgrade(to Tree, services ...string) {
 	const write = "umask 007; cd /opt/ibm/datapower/drouter/local; mkdir -p own; printf . >>own/file; cat own/file"
-	before, revisions, starts := w.byPod(identity), w.byPod(template), w.podStarts()
+	before, revisions, starts := w.byPod(Identity), w.byPod(template), w.podStarts()
 	written := w.Kubectl("exec", "editor-0", "--", "/bin/sh", "-ec", write)
 	w.install(to)
 	w.Eventually("the replicas of the other version have exited", func() bool {
-		return w.operator().Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.deletionTimestamp}") == ""
+		return w.Operator().Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.deletionTimestamp}") == ""
 	})
 	for _, service := range services { // Ready is then what this version says
-		w.Patch("dp/"+service, fmt.Sprintf(`{"spec":{"createServiceBinding":%q}}`, map[bool]string{true: "never", false: "automatic"}[to == w.now]))
+		binding := map[bool]string{true: "never", false: "automatic"}[to == w.Current]
+		w.Patch("dp/"+service, fmt.Sprintf(`{"spec":{"createServiceBinding":%q}}`, binding))
 		w.Ready(service)
-		if to == w.now {
+		if to == w.Current {
 			w.Becomes("dp/"+service, ".status.rolloutState", "Stable") // A service is Ready while it waits for a place.
 			w.Ready(service)
 			assert.Empty(w, gateways.CommandErrors(w.Kubectl("logs", service+"-0")), service)
@@ -35,10 +55,10 @@ func (w *journey) upgrade(to tree, services ...string) {
 	}
 	assert.Equal(w, written+".", w.Kubectl("exec", "editor-0", "--", "/bin/sh", "-ec", write), "a file on the volume")
 
-	after, nowRevisions, nowStarts := w.byPod(identity), w.byPod(template), w.podStarts()
+	after, nowRevisions, nowStarts := w.byPod(Identity), w.byPod(template), w.podStarts()
 	assert.Len(w, after, len(before), "pods")
 	for pod := range before {
-		if w.then.namesFounders() {
+		if w.Previous.namesFounders() {
 			assert.Equal(w, revisions[pod], nowRevisions[pod], "no gateway may be replaced, but %s was", pod)
 		}
 		if revisions[pod] == nowRevisions[pod] {
@@ -46,7 +66,7 @@ func (w *journey) upgrade(to tree, services ...string) {
 			continue
 		}
 		w.Logf("the versions render %s differently, so it was replaced", pod)
-		if w.then.hasRevisions() {
+		if w.Previous.hasRevisions() {
 			assert.Equal(w, 1, nowStarts[pod]-starts[pod], "replacements of %s", pod)
 			assert.Contains(w, pod, "peers-", "only gateways with spec.peering may restart")
 		}
@@ -54,21 +74,21 @@ func (w *journey) upgrade(to tree, services ...string) {
 }
 
 // hasRevisions reports whether the version assembles revisions. These versions also have spec.peering.
-func (t tree) hasRevisions() bool { return t.has("internal/gatewayconfig") }
+func (t Tree) hasRevisions() bool { return t.has("internal/gatewayconfig") }
 
 // namesFounders reports whether the sidecar names the founder of a peering, as it does from release 0.1.0 on.
-func (t tree) namesFounders() bool { return t.has("internal/peeringstart") }
+func (t Tree) namesFounders() bool { return t.has("internal/peeringstart") }
 
-func (t tree) has(folder string) bool {
-	_, err := os.Stat(filepath.Join(t.root, folder))
+func (t Tree) has(folder string) bool {
+	_, err := os.Stat(filepath.Join(t.Root, folder))
 	return err == nil
 }
 
 // byPod returns fields of each pod by the pod's name.
-func (w *journey) byPod(fields string) map[string]string {
+func (w *Site) byPod(fields string) map[string]string {
 	w.Helper()
 	found := map[string]string{}
-	for line := range strings.Lines(w.pods(fields)) {
+	for line := range strings.Lines(w.Pods(fields)) {
 		name, values, _ := strings.Cut(strings.TrimSpace(line), " ")
 		found[name] = values
 	}
@@ -76,7 +96,7 @@ func (w *journey) byPod(fields string) map[string]string {
 }
 
 // podStarts counts how many pods of each name have been scheduled.
-func (w *journey) podStarts() map[string]int {
+func (w *Site) podStarts() map[string]int {
 	w.Helper()
 	counts := map[string]int{}
 	for name := range strings.FieldsSeq(w.Kubectl("get", "events", "--field-selector=reason=Scheduled",
@@ -87,9 +107,9 @@ func (w *journey) podStarts() map[string]int {
 }
 
 // previousFaults shows that the simulator notices what an operator without revisions gets wrong.
-func (w *journey) previousFaults() {
+func (w *Site) previousFaults() {
 	s := w.In(w.TB, "previous")
-	s.Apply(env.Service("layout", "image: "+gatewayImage))
+	s.Apply(env.Service("layout", "image: "+GatewayImage))
 	s.Apply(env.Service("commands", "domains: [{name: shop, settings: {passphrase: {generate: true}}}]"))
 	s.Becomes("pod/layout-0", ".status.containerStatuses[0].lastState.terminated.exitCode", "127") // there is no /start.sh
 	assert.Equal(w, "101", s.Field("pod/layout-0", ".spec.securityContext.runAsUser"), "drouter is 1000")

@@ -1,9 +1,12 @@
 //go:build e2e
 
-package manifests_test
+package bymanifests
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
@@ -12,12 +15,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
-// pausing makes the simulator's primary pause writes during a switchover. Redis Sentinel alone may lose some, whatever the operator does.
-const pausing = `{"name":"GATEWAY_PEERING","value":"switch=pause"}`
+// Pausing makes the simulator's primary pause writes during a switchover. Redis Sentinel alone may lose some,
+// whatever the operator does.
+const Pausing = `{"name":"GATEWAY_PEERING","value":"switch=pause"}`
 
 // serving are fields of the peers: they serve HTTP, and REST management shows a certificate.
 const serving = `
-env: [` + pausing + `]
+env: [` + Pausing + `]
 domains:
 - {name: default, dpApp: {config: [rest]}, certs: [{certType: sharedcerts, secret: gateway-certificates}]}
 - {name: shop, dpApp: {config: [peers-web]}}
@@ -41,7 +45,7 @@ initCmds:
 `
 
 // fields replaces fields of a spec.
-func (w *journey) fields(text string) func(map[string]any) {
+func (w *Site) fields(text string) func(map[string]any) {
 	return func(spec map[string]any) {
 		require.NoError(w, yaml.Unmarshal([]byte(text), &spec))
 		if spec["peering"] == nil {
@@ -51,7 +55,7 @@ func (w *journey) fields(text string) func(map[string]any) {
 }
 
 // applyServing creates what the fields of serving name, and a Service for the peers.
-func (w *journey) applyServing(shown certificate) {
+func (w *Site) applyServing(shown Certificate) {
 	w.Apply(fmt.Sprintf(`
 {apiVersion: v1, kind: Secret, metadata: {name: gateway-certificates}, stringData: {tls.crt: %q, tls.key: %q}}
 ---
@@ -64,31 +68,46 @@ func (w *journey) applyServing(shown certificate) {
 }
 
 // startGateways applies three samples of the previous version: one gateway, one on persistent volumes, three that are peers.
-func (w *journey) startGateways(shown certificate) {
-	w.Kubectl("create", "namespace", shop)
-	w.Kubectl("label", "namespace", shop, "metrics=enabled") // the operator's NetworkPolicy then admits the scrape
+func (w *Site) startGateways(shown Certificate) {
+	w.Kubectl("create", "namespace", Shop)
+	w.Kubectl("label", "namespace", Shop, "metrics=enabled") // the operator's NetworkPolicy then admits the scrape
 	w.applyServing(shown)
 	w.Apply(env.Monitor("peers", "monitorGatewayPeering: true"))
 	noClients := w.fields("lifecycle: {preStop: {sleep: {seconds: 1}}}")
-	w.Apply(w.sample(w.then, "service-minimal.yaml", noClients))
-	w.Apply(w.sample(w.then, "service-persistent.yaml", noClients))
+	w.Apply(w.Sample(w.Previous, "service-minimal.yaml", noClients))
+	w.Apply(w.Sample(w.Previous, "service-persistent.yaml", noClients))
 	peerings := handWritten
-	if w.then.hasRevisions() {
+	if w.Previous.hasRevisions() {
 		peerings = twoPeerings
 	}
-	w.Apply(w.sample(w.then, "service-peering.yaml", w.fields(serving+peerings)))
+	w.Apply(w.Sample(w.Previous, "service-peering.yaml", w.fields(serving+peerings)))
 	w.Ready("gateway", "editor")
-	w.peered(shown)
+	w.Peered(shown)
 }
 
-// startPeers applies the peering sample, with a second peering.
-func (w *journey) startPeers(namespace string, shown certificate) {
+// StartPeers applies the peering sample, with a second peering.
+func (w *Site) StartPeers(namespace string, shown Certificate) {
 	w.Env = w.In(w.TB, namespace)
 	w.applyServing(shown)
-	w.Apply(w.sample(w.now, "service-peering.yaml", w.fields(serving+twoPeerings)))
-	w.peered(shown)
+	w.Apply(w.Sample(w.Current, "service-peering.yaml", w.fields(serving+twoPeerings)))
+	w.Peered(shown)
 }
 
-func (w *journey) removePeers() {
-	w.Kubectl("delete", "dp/peers", "--ignore-not-found", "--cascade=foreground")
+// Sample is a file of a tree's config/samples.
+func (w *Site) Sample(from Tree, name string, more func(spec map[string]any)) string {
+	w.Helper()
+	text, err := os.ReadFile(filepath.Join(from.Root, "config/samples", name))
+	require.NoError(w, err)
+	var out []string
+	for part := range strings.SplitSeq(string(text), "\n---\n") {
+		var object map[string]any
+		require.NoError(w, yaml.Unmarshal([]byte(part), &object))
+		if object["kind"] == "DataPowerService" {
+			more(object["spec"].(map[string]any))
+		}
+		encoded, err := yaml.Marshal(object)
+		require.NoError(w, err)
+		out = append(out, string(encoded))
+	}
+	return strings.Join(out, "---\n")
 }

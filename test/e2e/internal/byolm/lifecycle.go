@@ -1,6 +1,6 @@
 //go:build e2e
 
-package olm_test
+package byolm
 
 import (
 	"fmt"
@@ -25,8 +25,9 @@ const (
 	source = "catalogsource/e2e"
 )
 
-// apply applies manifests as an administrator does, and again while webhooks of pods that have just started do not answer.
-func (w *journey) apply(namespace, manifests string) {
+// ApplyIn applies manifests in a namespace as an administrator does. It tries again while the webhooks of pods that
+// have just started do not answer.
+func (w *Site) ApplyIn(namespace, manifests string) {
 	w.Helper()
 	w.Until("manifests are applied", func() error {
 		_, err := w.At(namespace).TryApply(manifests, "--server-side", "--force-conflicts")
@@ -35,9 +36,10 @@ func (w *journey) apply(namespace, manifests string) {
 }
 
 // chart renders OLM's own chart with the images of the node: its definitions, and the rest.
-func (w *journey) chart(has images) (definitions, rest string) {
+func (w *Site) chart(has Images) (definitions, rest string) {
 	w.Helper()
-	module := w.run(filepath.Join("tools", "olm"), "go", "list", "-m", "-f", "{{.Dir}}", "github.com/operator-framework/operator-lifecycle-manager")
+	module := w.Run(filepath.Join("tools", "olm"), "go", "list", "-m", "-f", "{{.Dir}}",
+		"github.com/operator-framework/operator-lifecycle-manager")
 	chart, err := loader.Load(filepath.Join(module, "deploy", "chart"))
 	require.NoError(w, err)
 	for _, file := range chart.CRDObjects() {
@@ -74,20 +76,20 @@ func (w *journey) chart(has images) (definitions, rest string) {
 	return definitions, rest
 }
 
-// installLifecycleManager installs OLM and waits until it works.
-func (w *journey) installLifecycleManager(has images) {
+// InstallLifecycleManager installs OLM and waits until it works.
+func (w *Site) InstallLifecycleManager(has Images) {
 	w.Helper()
 	definitions, rest := w.chart(has)
-	w.apply("", definitions)
-	w.apply("", rest)
+	w.ApplyIn("", definitions)
+	w.ApplyIn("", rest)
 	for _, name := range []string{"olm-operator", "catalog-operator"} {
 		w.At(lifecycle).Says("deployment/"+name, "Available", "True")
 	}
 	w.At(lifecycle).Becomes("csv/packageserver", ".status.phase", "Succeeded")
 }
 
-// removeLifecycleManager takes OLM away, the API that it adds first: while nobody serves that, no namespace can go.
-func (w *journey) removeLifecycleManager(has images) {
+// RemoveLifecycleManager takes OLM away, the API that it adds first: while nobody serves that, no namespace can go.
+func (w *Site) RemoveLifecycleManager(has Images) {
 	w.Helper()
 	definitions, rest := w.chart(has)
 	w.At(lifecycle).Delete("csv/packageserver")
@@ -98,23 +100,26 @@ func (w *journey) removeLifecycleManager(has images) {
 	}
 }
 
-// subscribe installs the operator of a catalogue with the file that docs/install.md applies. In the gateways' namespace it watches only that one.
-func (w *journey) subscribe(namespace, image string) {
+// Subscribe installs the operator of a catalogue with the file that docs/install.md applies. In the gateways'
+// namespace, the operator watches only that one.
+func (w *Site) Subscribe(namespace, image string) {
 	w.Helper()
-	text, err := os.ReadFile(filepath.Join(w.repository, "config", "olm", "subscription.yaml"))
+	text, err := os.ReadFile(filepath.Join(w.Repository, "config", "olm", "subscription.yaml"))
 	require.NoError(w, err)
+	shown := "registry.example.com/datapower-operator-catalog:" + w.Version
+	require.Contains(w, string(text), shown, "the file must name the chart's appVersion")
 	changes := []string{
-		"registry.example.com/datapower-operator-catalog:0.4.0", image,
+		shown, image,
 		"{name: datapower,", "{name: e2e,", "source: datapower,", "source: e2e,",
 	}
-	if namespace == gateways {
-		changes = append(changes, everywhere, gateways, "spec: {} ", "spec: {targetNamespaces: ["+gateways+"]} ")
+	if namespace == Gateways {
+		changes = append(changes, Everywhere, Gateways, "spec: {} ", "spec: {targetNamespaces: ["+Gateways+"]} ")
 	}
-	w.apply("", strings.NewReplacer(changes...).Replace(string(text)))
+	w.ApplyIn("", strings.NewReplacer(changes...).Replace(string(text)))
 }
 
-// catalogue points the CatalogSource to another image, and waits until it serves.
-func (w *journey) catalogue(image string) {
+// Catalogue points the CatalogSource to another image, and waits until it serves.
+func (w *Site) Catalogue(image string) {
 	w.Helper()
 	w.At(lifecycle).Patch(source, fmt.Sprintf(`{"spec":{"image":%q}}`, image))
 	w.Until("the catalogue serves", func() error {

@@ -2,7 +2,7 @@
 
 //go:build e2e
 
-package olm_test
+package sdk_test
 
 import (
 	"path/filepath"
@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -20,9 +21,9 @@ import (
 const templateGuide = "docs/guides/change-a-template.md"
 
 func TestTheCommandsOfOperatorSDK(t *testing.T) {
-	w := &journey{Journey: env.NewJourney(t), repository: env.File(t), scratch: t.TempDir()}
+	w := byolm.New(t)
 	smallrequests.Install(w.Env)
-	c, has := newClone(w), w.provideOLM()
+	c, has := newClone(w), w.ProvideOLM()
 	var removal string
 	w.Phase("a base image with Go", c.buildGoImage)
 	w.Phase("the first commands of the install page lead to a gateway", func() {
@@ -30,37 +31,37 @@ func TestTheCommandsOfOperatorSDK(t *testing.T) {
 		_, removal, _ = strings.Cut(c.shell(commands), "To remove the operator and its namespace, run: ")
 		removal, _, _ = strings.Cut(removal, "\n")
 		assert.NoDirExists(w, filepath.Join(c.folder, ".cluster"), "no control plane is downloaded")
-		w.Kubectl("create", "namespace", gateways)
-		w.serve(has.gateway)
+		w.Kubectl("create", "namespace", byolm.Gateways)
+		w.Serve(has.Gateway)
 	})
 	w.Phase("a chart with a mistake leaves the old replicas", c.deployMistake)
 	w.Phase("Change a template", c.changeTemplate)
 	w.Phase("Add a kind", c.addKind)
 	w.Phase("the printed command removes the operator", func() {
 		c.shell(removal)
-		w.Gone("namespace/" + everywhere)
-		w.There(definitions[0])
+		w.Gone("namespace/" + byolm.Everywhere)
+		w.There(byolm.Definitions[0])
 		c.shell("make uninstall CLUSTER=existing")
-		w.Eventually("the gateways are gone", func() bool { return len(w.identities()) == 0 })
+		w.Eventually("the gateways are gone", func() bool { return len(w.Identities()) == 0 })
 	})
 	w.Phase("the bundle and the catalogue lead to a gateway", func() {
 		c.shell(`export IMAGE_TAG_BASE=$REGISTRY/team/operator VERSION=7.0.0
 			make docker-build docker-push
 			make bundle bundle-build bundle-push
 			make catalog-build catalog-push`)
-		w.installLifecycleManager(has)
-		w.subscribe(everywhere, registry+"/team/operator-catalog:v7.0.0")
-		w.runs(everywhere, "7.0.0")
+		w.InstallLifecycleManager(has)
+		w.Subscribe(byolm.Everywhere, registry+"/team/operator-catalog:v7.0.0")
+		w.Runs(byolm.Everywhere, "7.0.0")
 		w.There("crd/portals.datapower.ibm.com")
-		w.serve(has.gateway)
+		w.Serve(has.Gateway)
 	})
 	w.Phase("the image has its version and its notices", func() { c.checkImage(registry+"/team/operator", "7.0.0") })
 	w.Phase("the objects of the test are removed", func() {
-		w.Kubectl("delete", "namespace", gateways)
-		w.unsubscribe(everywhere, "7.0.0")
+		w.Kubectl("delete", "namespace", byolm.Gateways)
+		w.Unsubscribe(byolm.Everywhere, "7.0.0")
 		c.shell("make uninstall CLUSTER=existing")
-		w.Kubectl("delete", "namespace", everywhere)
-		w.removeLifecycleManager(has)
+		w.Kubectl("delete", "namespace", byolm.Everywhere)
+		w.RemoveLifecycleManager(has)
 		smallrequests.Remove(w.Env)
 	})
 }
@@ -82,18 +83,18 @@ func (c *clone) deployMistake() {
 	}
 
 	c.shell("make docker-build docker-push deploy IMG=$REGISTRY/datapower-operator:mistake")
-	system, operators := c.At(everywhere), "--selector=app.kubernetes.io/name="+operator
+	system, operators := c.At(byolm.Everywhere), "--selector=app.kubernetes.io/name="+byolm.Operator
 	for _, container := range []string{"helm-operator", "sidecar"} {
 		c.Eventually(container+" names the mistake", func() bool {
 			log, _ := system.TryKubectl("", "logs", operators, "--container="+container)
 			return strings.Contains(log, strings.TrimSpace(strings.TrimPrefix(message, "Error: ")))
 		})
 	}
-	c.At(gateways).Kubectl("scale", "dp/gateway", "--replicas=1")
-	c.running(1)
-	system.Becomes("deployment/"+operator, "{.status.readyReplicas} {.status.unavailableReplicas}", "2 1")
+	c.At(byolm.Gateways).Kubectl("scale", "dp/gateway", "--replicas=1")
+	c.Running(1)
+	system.Becomes("deployment/"+byolm.Operator, "{.status.readyReplicas} {.status.unavailableReplicas}", "2 1")
 
-	c.shell("make deploy IMG=$REGISTRY/datapower-operator:0.4.0")
+	c.shell("make deploy IMG=$REGISTRY/datapower-operator:" + c.Version)
 	c.Eventually("the failing pod is gone", func() bool {
 		return !strings.Contains(system.Kubectl("get", "pods", operators, "--output=jsonpath={..image}"), ":mistake")
 	})
@@ -104,7 +105,7 @@ func (c *clone) changeTemplate() {
 	output := c.shell(strings.Join(c.blocks(templateGuide, "sh"), ""))
 	assert.Contains(c, output, "\nkind: Role\n", "helm template prints the object")
 	assert.Regexp(c, `gateway +(restart|outage)`, output, "plan predicts the restart")
-	s := c.At(gateways)
+	s := c.At(byolm.Gateways)
 	s.Becomes("role/gateway", ".rules[0].resourceNames[0]", "gateway")
 	s.Becomes("pod/gateway-0", ".spec.dnsConfig.options[0].value", "2")
 	s.Ready("gateway")
@@ -131,13 +132,14 @@ func (c *clone) addKind() {
 		make docker-build docker-push deploy IMG=$REGISTRY/datapower-operator:portal`)
 	installation.RolledOut(c.Env)
 	// The chart's own image is on the internet, so the Deployment gets no pod.
-	c.apply(gateways, env.Manifest("datapower.ibm.com/v1beta1", "Portal", "web", "replicaCount: 0"))
-	c.At(gateways).Becomes("deployment/web-portal", "{.metadata.ownerReferences[0].kind} {.spec.replicas}", "Portal 0")
-	c.At(gateways).There("service/web-portal")
+	c.ApplyIn(byolm.Gateways, env.Manifest("datapower.ibm.com/v1beta1", "Portal", "web", "replicaCount: 0"))
+	c.At(byolm.Gateways).Becomes("deployment/web-portal",
+		"{.metadata.ownerReferences[0].kind} {.spec.replicas}", "Portal 0")
+	c.At(byolm.Gateways).There("service/web-portal")
 }
 
 func (c *clone) checkImage(name, version string) {
-	system, deployment := c.At(everywhere), "deployment/"+operator
+	system, deployment := c.At(byolm.Everywhere), "deployment/"+byolm.Operator
 	require.Equal(c, name+":"+version, system.Field(deployment, ".spec.template.spec.containers[0].image"))
 	for _, program := range []string{"helm-operator", "sidecar"} {
 		printed := system.Kubectl("exec", deployment, "--container="+program, "--", "/"+program, "--version")

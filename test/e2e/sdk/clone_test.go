@@ -2,7 +2,7 @@
 
 //go:build e2e
 
-package olm_test
+package sdk_test
 
 import (
 	"fmt"
@@ -18,6 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/cluster/node"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
+	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
@@ -27,40 +28,40 @@ const registry = "127.0.0.1:5000"
 
 // clone is a new user's copy of the repository, and that user's shell. The cluster is in ~/.kube/config.
 type clone struct {
-	*journey
+	*byolm.Site
 	folder      string
 	environment []string
 }
 
-func newClone(w *journey) *clone {
+func newClone(w *byolm.Site) *clone {
 	w.Helper()
-	c := &clone{journey: w, folder: filepath.Join(w.scratch, "clone")}
+	c := &clone{Site: w, folder: filepath.Join(w.Scratch, "clone")}
 	// The copies of the tools are newer than their sources, so make does not build the tools again.
-	w.run("", "bash", "-euo", "pipefail", "-c", `mkdir -p "$0/clone/bin/olm" "$0/.kube"
+	w.Run("", "bash", "-euo", "pipefail", "-c", `mkdir -p "$0/clone/bin/olm" "$0/.kube"
 		git ls-files -z --cached --others --exclude-standard | tar --null -T - -cf - | tar -C "$0/clone" -xf -
 		cp bin/olm/opm "$0/clone/bin/olm/"
 		cp bin/controller-gen bin/crd-ref-docs "$0/clone/bin/"
-		cp "$KUBECONFIG" "$0/.kube/config"`, w.scratch)
+		cp "$KUBECONFIG" "$0/.kube/config"`, w.Scratch)
 	c.write("../registries.conf", fmt.Sprintf("[[registry]]\nlocation = %q\ninsecure = true\n", registry))
 
 	pid, err := node.Process(filepath.Join(filepath.Dir(w.Kubeconfig), "run", "node"))
 	require.NoError(w, err)
 	network := fmt.Sprintf("--net=/proc/%d/ns/net", pid)
-	bin := filepath.Join(w.repository, "bin")
+	bin := filepath.Join(w.Repository, "bin")
 	serve := exec.Command("nsenter", network, filepath.Join(bin, "registry"))
-	server, err := process.Start("registry", serve, filepath.Join(w.scratch, "registry.log"))
+	server, err := process.Start("registry", serve, filepath.Join(w.Scratch, "registry.log"))
 	require.NoError(w, err)
 	w.Cleanup(func() { server.Stop(syscall.SIGTERM, time.Second) })
 
-	modules, cache := w.run("", "go", "env", "GOMODCACHE"), w.run("", "go", "env", "GOCACHE")
+	modules, cache := w.Run("", "go", "env", "GOMODCACHE"), w.Run("", "go", "env", "GOCACHE")
 	c.environment = []string{
-		"HOME=" + w.scratch, "PATH=" + filepath.Dir(w.KubectlPath()) + ":" + bin + ":" + os.Getenv("PATH"),
+		"HOME=" + w.Scratch, "PATH=" + filepath.Dir(w.KubectlPath()) + ":" + bin + ":" + os.Getenv("PATH"),
 		"GOMODCACHE=" + modules, "GOCACHE=" + cache, "GOFLAGS=" + os.Getenv("GOFLAGS"), "CGO_ENABLED=0", "GOPROXY=off",
-		"REGISTRY=" + registry, "CONTAINERS_REGISTRIES_CONF=" + filepath.Join(w.scratch, "registries.conf"),
+		"REGISTRY=" + registry, "CONTAINERS_REGISTRIES_CONF=" + filepath.Join(w.Scratch, "registries.conf"),
 		"BUILDAH_ISOLATION=chroot", "BUILDAH_LAYERS=true",
 		// With its own mount namespace, buildah leaves no mount in the temporary folder.
 		fmt.Sprintf("CONTAINER_TOOL=nsenter %s unshare --mount buildah --root %s/images --runroot %[2]s/run",
-			network, w.scratch),
+			network, w.Scratch),
 		"CONTAINER_BUILD_FLAGS=--pull-never --build-arg GO_IMAGE=localhost/go " +
 			fmt.Sprintf("--volume %s:/go/pkg/mod --volume %s:/go/cache", modules, cache),
 	}
