@@ -38,7 +38,9 @@ func deployment(t *testing.T, all []*unstructured.Unstructured) *appsv1.Deployme
 func TestNoRoleHasAWildcard(t *testing.T) {
 	all := manifests.Built(t, "default")
 	for _, rule := range manifests.RulesOf(t, all, func(*unstructured.Unstructured) bool { return true }) {
-		for _, words := range [][]string{rule.APIGroups, rule.Resources, rule.Verbs, rule.ResourceNames, rule.NonResourceURLs} {
+		for _, words := range [][]string{
+			rule.APIGroups, rule.Resources, rule.Verbs, rule.ResourceNames, rule.NonResourceURLs,
+		} {
 			assert.NotContains(t, strings.Join(words, " "), "*")
 		}
 		assert.NotContains(t, rule.Verbs, "escalate")
@@ -52,7 +54,8 @@ func TestTheOperatorHasTheRightsThatExposedAPIsNeed(t *testing.T) {
 	held := manifests.Rights(manifests.RulesOf(t, manifests.Built(t, "default"), manifests.IsOperatorsRole))
 	text, err := os.ReadFile(filepath.Join(repository, "cmd", "helm-operator", "testdata", "role-exposedapi.yaml"))
 	require.NoError(t, err)
-	for wanted := range manifests.Rights(manifests.RulesOf(t, env.Objects(t, string(text)), manifests.IsOperatorsRole)) {
+	rules := manifests.RulesOf(t, env.Objects(t, string(text)), manifests.IsOperatorsRole)
+	for wanted := range manifests.Rights(rules) {
 		assert.True(t, held[wanted], "it needs %s", wanted)
 	}
 }
@@ -111,7 +114,8 @@ func TestOneSettingGivesEachMode(t *testing.T) {
 }
 
 func TestAnotherNamespaceIsMeantEverywhere(t *testing.T) {
-	all := printed(t, "NAMESPACE=gateways-operator", "WATCH_NAMESPACE=team-a", "IMAGE=registry:5000/dp@sha256:"+strings.Repeat("a", 64))
+	all := printed(t, "NAMESPACE=gateways-operator", "WATCH_NAMESPACE=team-a",
+		"IMAGE=registry:5000/dp@sha256:"+strings.Repeat("a", 64))
 	assert.NotContains(t, strings.Join(manifests.Lines(t, all), ""), system)
 	for _, container := range deployment(t, all).Spec.Template.Spec.Containers {
 		assert.Equal(t, "registry:5000/dp@sha256:"+strings.Repeat("a", 64), container.Image)
@@ -122,7 +126,8 @@ func TestAnotherNamespaceIsMeantEverywhere(t *testing.T) {
 			names = append(names, object.GetName())
 		}
 	}
-	assert.Contains(t, names, "gateways-operator.datapower-operator", "cluster-scoped objects of two operators have two names")
+	assert.Contains(t, names, "gateways-operator.datapower-operator",
+		"cluster-scoped objects of two operators have two names")
 }
 
 func TestTheUsersNamesStayAsTheyAre(t *testing.T) {
@@ -136,8 +141,12 @@ func TestTheUsersNamesStayAsTheyAre(t *testing.T) {
 func TestOperatorSDKCanAddAKind(t *testing.T) {
 	for file, c := range map[string]struct{ list, marker, lines string }{
 		"config/crd/kustomization.yaml": {"resources", "crdkustomizeresource", "- bases/a.example.com_as.yaml\n"},
-		"config/rbac/role.yaml":         {"rules", "rules", "- apiGroups:\n  - a.example.com\n  resources:\n  - as\n  verbs:\n  - get\n"},
-		"watches.yaml":                  {"", "watch", "- group: a.example.com\n  version: v1\n  kind: A\n  chart: helm-charts/a\n"},
+		"config/rbac/role.yaml": {
+			"rules", "rules", "- apiGroups:\n  - a.example.com\n  resources:\n  - as\n  verbs:\n  - get\n",
+		},
+		"watches.yaml": {
+			"", "watch", "- group: a.example.com\n  version: v1\n  kind: A\n  chart: helm-charts/a\n",
+		},
 	} {
 		text, err := os.ReadFile(filepath.Join(repository, file))
 		require.NoError(t, err)

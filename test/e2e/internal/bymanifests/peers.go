@@ -85,7 +85,8 @@ func (w *Site) Lead(c Certificate, pod string) {
 func (w *Site) linked(shown Certificate) error {
 	w.Helper()
 	time.Sleep(time.Second) // callers poll, and the pods need the CPU
-	alive := strings.Fields(w.Kubectl("get", "pods", "--selector=datapower.ibm.com/service=peers", "--output=jsonpath={.items[*].status.podIP}"))
+	alive := strings.Fields(w.Kubectl("get", "pods", "--selector=datapower.ibm.com/service=peers",
+		"--output=jsonpath={.items[*].status.podIP}"))
 	slices.Sort(alive)
 	for i := range alive {
 		const path = "/mgmt/status/shop/GatewayPeeringStatus"

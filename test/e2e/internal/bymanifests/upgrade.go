@@ -111,7 +111,8 @@ func (w *Site) previousFaults() {
 	s := w.In(w.TB, "previous")
 	s.Apply(env.Service("layout", "image: "+GatewayImage))
 	s.Apply(env.Service("commands", "domains: [{name: shop, settings: {passphrase: {generate: true}}}]"))
-	s.Becomes("pod/layout-0", ".status.containerStatuses[0].lastState.terminated.exitCode", "127") // there is no /start.sh
+	// The image has no /start.sh.
+	s.Becomes("pod/layout-0", ".status.containerStatuses[0].lastState.terminated.exitCode", "127")
 	assert.Equal(w, "101", s.Field("pod/layout-0", ".spec.securityContext.runAsUser"), "drouter is 1000")
 	s.Ready("commands")
 	refused := strings.Join(gateways.CommandErrors(s.Kubectl("logs", "commands-0")), "\n")

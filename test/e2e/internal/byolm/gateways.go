@@ -44,9 +44,10 @@ func (w *Site) Running(replicas int) {
 func (w *Site) Identities() map[string]string {
 	w.Helper()
 	out := map[string]string{}
-	for line := range strings.Lines(w.At(Gateways).Kubectl("get", "pods", "--selector=datapower.ibm.com/service=gateway",
+	pods := w.At(Gateways).Kubectl("get", "pods", "--selector=datapower.ibm.com/service=gateway",
 		`--output=jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} `+
-			`{.status.containerStatuses[*].restartCount}{"\n"}{end}`)) {
+			`{.status.containerStatuses[*].restartCount}{"\n"}{end}`)
+	for line := range strings.Lines(pods) {
 		name, identity, _ := strings.Cut(strings.TrimSpace(line), " ")
 		out[name] = identity
 	}

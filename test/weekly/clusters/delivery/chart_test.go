@@ -44,7 +44,8 @@ func TestTheChartOnARealAPIServer(t *testing.T) {
 		e.In(t, "team-a").Apply(env.Service("gateway", "version: 10.6.0.99"))
 		e.With(t).At("team-a").Becomes("sts/gateway", ".spec.template.spec.containers[0].image",
 			"mirror.test/datapower-nonprod:10.6.0.99")
-		assert.Equal(t, "infra", s.Field("deployment/"+install.ConversionName, ".spec.template.spec.tolerations[*].key"),
+		assert.Equal(t, "infra",
+			s.Field("deployment/"+install.ConversionName, ".spec.template.spec.tolerations[*].key"),
 			"it runs where the operator may")
 	})
 	before := conversion(e)
@@ -59,7 +60,8 @@ func TestTheChartOnARealAPIServer(t *testing.T) {
 	edited := strings.ReplaceAll(string(text), "    - cp4i\n", "    - cp4i\n    - next\n")
 	require.NoError(t, os.WriteFile(file, []byte(edited), 0o600))
 	s.Helm("", "upgrade", release, next, "--wait", "--timeout=3m")
-	assert.Contains(t, e.Field("crd/"+install.CRDName, ".spec.names.categories"), "next", "the definitions are upgraded")
+	assert.Contains(t, e.Field("crd/"+install.CRDName, ".spec.names.categories"), "next",
+		"the definitions are upgraded")
 	assert.Equal(t, before, conversion(e), "after the upgrade")
 
 	s.Helm("", "uninstall", release, "--wait")
@@ -84,7 +86,8 @@ func helmTest(s *env.Env, release string, args ...string) error {
 	command := strings.Fields(s.Field("pod/"+name, ".spec.containers[0].command[*]"))
 	require.NotEmpty(s, command)
 	cmd := exec.Command(filepath.Join(env.NeedPrograms(s), command[0]), append(command[1:], args...)...)
-	cmd.Env = []string{"KUBECONFIG=" + s.KubeconfigFor("system:serviceaccount:"+system+":"+name, "system:authenticated")}
+	kubeconfig := s.KubeconfigFor("system:serviceaccount:"+system+":"+name, "system:authenticated")
+	cmd.Env = []string{"KUBECONFIG=" + kubeconfig}
 	_, err := s.Exec(cmd, "")
 	s.Kubectl("delete", "pod", name, "--force")
 	return err

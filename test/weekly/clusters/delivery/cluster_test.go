@@ -177,7 +177,8 @@ func unused(t *testing.T, e *env.Env, all []*unstructured.Unstructured) []string
 		applied := held.Verb == "create" &&
 			used[manifests.Right{Group: held.Group, Resource: held.Resource, Verb: "patch"}]
 		// API servers that cannot begin a watch with a list are asked for the list.
-		listed := held.Verb == "list" && used[manifests.Right{Group: held.Group, Resource: held.Resource, Verb: "watch"}]
+		listed := held.Verb == "list" &&
+			used[manifests.Right{Group: held.Group, Resource: held.Resource, Verb: "watch"}]
 		if !used[held] && !applied && !listed && !reserved(held) {
 			idle = append(idle, held.String())
 		}
