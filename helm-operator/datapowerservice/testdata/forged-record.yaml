@@ -1,5 +1,5 @@
 # A rollout record as a tenant could forge it. Each field has a foreign kind, name, role or backend where it can hold one.
-# forged_test.go fails if a field is missing, and test/integration/rollout gives the record to the operator.
+# forged_test.go fails if a field is missing, and test/weekly/operators gives the record to the operator.
 namespace: foreign
 inputs: foreign
 cause: "foreign\e[2J"

@@ -13,6 +13,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/successor"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 const small = "resources: {requests: {cpu: 1, memory: 4Gi}, limits: {memory: 4Gi}}"
@@ -26,40 +27,40 @@ func limitRange(most string) string {
 }
 
 func TestNoGatewayIsDeletedForAPodThatWouldBeRefused(t *testing.T) {
-	s := start(t, "refused", small, "replicas: 1", "storage: [{type: persistent, path: /data, size: 1Gi}]")
+	s := shared.Start(t, "refused", small, "replicas: 1", "storage: [{type: persistent, path: /data, size: 1Gi}]")
 	s.Apply(limitRange("8Gi"))
-	pod := s.uids("pod/gw-0")
+	pod := s.UIDs("pod/gw-0")
 	s.Patch("dp/gw", memory("12Gi"))
 	s.Says("dp/gw", "Error", "True", "maximum memory usage per Container is 8Gi", "the running pods are kept")
 	assert.Contains(t, s.Kubectl("get", "dp"), "maximum memory usage")
 	s.Patch("dp/gw", `{"spec":{"serviceAccountName":"absent","resources":{"limits":{"memory":"4Gi"}}}}`)
 	s.Says("dp/gw", "Error", "True", `serviceaccount "absent" not found`)
-	assert.Equal(t, pod, s.uids("pod/gw-0"))
+	assert.Equal(t, pod, s.UIDs("pod/gw-0"))
 
-	s.runs(s.change("dp/gw", `{"spec":{"serviceAccountName":"default"}}`))
-	s.runs(s.change("dp/gw", `{"spec":{"serviceAccountName":null}}`)) // its account comes with the same change
+	s.Runs(s.Change("dp/gw", `{"spec":{"serviceAccountName":"default"}}`))
+	s.Runs(s.Change("dp/gw", `{"spec":{"serviceAccountName":null}}`)) // its account comes with the same change
 }
 
 func TestAQuotaCountsThePodsAsTheyWillBe(t *testing.T) {
-	s := start(t, "quota", small, "replicas: 2")
+	s := shared.Start(t, "quota", small, "replicas: 2")
 	s.Apply(env.Manifest("v1", "ResourceQuota", "team", "hard: {limits.memory: 10Gi, pods: 2}"))
 	s.Becomes("resourcequota/team", ".status.used.pods", "2")
-	pods := s.uids("pod/gw-0", "pod/gw-1")
+	pods := s.UIDs("pod/gw-0", "pod/gw-1")
 	s.Patch("dp/gw", memory("6Gi")) // the first successor would still fit
 	s.Says("dp/gw", "Error", "True", "exceeded quota: team allows limits.memory=10Gi, and the update needs 12Gi")
-	assert.Equal(t, pods, s.uids("pod/gw-0", "pod/gw-1"))
-	s.runs(s.change("dp/gw", memory("5Gi")))
+	assert.Equal(t, pods, s.UIDs("pod/gw-0", "pod/gw-1"))
+	s.Runs(s.Change("dp/gw", memory("5Gi")))
 }
 
 func TestARuleThatComesDuringARolloutStopsIt(t *testing.T) {
-	s := start(t, "late-rule", small, "rolloutGate: {timeoutSeconds: 600}", "replicas: 2")
-	pod := s.uids("pod/gw-0")
-	next := s.edit("shop", "b.cfg", missingFile)
-	s.retriesObjects("gw-1")
+	s := shared.Start(t, "late-rule", small, "rolloutGate: {timeoutSeconds: 600}", "replicas: 2")
+	pod := s.UIDs("pod/gw-0")
+	next := s.Edit("shop", "b.cfg", rollouttest.MissingFile)
+	s.RetriesObjects("gw-1")
 	s.Apply(limitRange("3Gi"))
-	s.accept(next)
+	s.Accept(next)
 	s.Says("dpr/"+next, "Progressing", "False SuccessorRefused", "maximum memory usage")
-	assert.Equal(t, pod, s.uids("pod/gw-0"))
+	assert.Equal(t, pod, s.UIDs("pod/gw-0"))
 
 	set := &appsv1.StatefulSet{}
 	require.NoError(t, s.Kube.Get(t.Context(), client.ObjectKey{Namespace: s.Namespace, Name: "gw"}, set))

@@ -8,17 +8,20 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 func TestOnlyALostGatewayIsAnOutage(t *testing.T) {
-	for namespace, gate := range map[string]string{"available-gated": gated, "available-plain": "rolloutGate: null"} {
+	gates := map[string]string{"available-gated": rollouttest.Gated, "available-plain": "rolloutGate: null"}
+	for namespace, gate := range gates {
 		t.Run(namespace, func(t *testing.T) {
-			s := start(t, namespace, gate, "replicas: 1")
+			s := shared.Start(t, namespace, gate, "replicas: 1")
 			outages := func() string {
 				return s.Kubectl("get", "events", "--field-selector=reason=Outage", "--output=name")
 			}
-			s.promotes(s.desired())
-			s.runs(s.change("dp/gw", newEnv))
+			s.Promotes(s.Desired())
+			s.Runs(s.Change("dp/gw", rollouttest.NewEnv))
 			for annotation, reason := range map[string]string{"stop": "Stopped", "hibernate": "Hibernated"} {
 				s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/"+annotation+"=true")
 				s.Says("dp/gw", "Available", "False "+reason)
@@ -30,7 +33,7 @@ func TestOnlyALostGatewayIsAnOutage(t *testing.T) {
 			s.Ready("gw")
 			assert.Empty(t, outages())
 
-			s.deny("CREATE", "pods", "false", "run", "probe", "--image=probe")
+			s.Deny("CREATE", "pods", "false", "run", "probe", "--image=probe")
 			s.Kubectl("delete", "pod/gw-0")
 			s.Says("dp/gw", "Available", "False Outage", "0 of 1")
 			s.Eventually("an event reports the outage", func() bool { return outages() != "" })
@@ -39,23 +42,23 @@ func TestOnlyALostGatewayIsAnOutage(t *testing.T) {
 }
 
 func TestAVersionWithoutItsLicenceIsUnfinishedAndCannotBeAccepted(t *testing.T) {
-	s := start(t, "new-licence", gated, "replicas: 1")
-	version, pod := s.Field("dp/gw", ".spec.version"), s.uids("pod/gw-0")
+	s := shared.Start(t, "new-licence", rollouttest.Gated, "replicas: 1")
+	version, pod := s.Field("dp/gw", ".spec.version"), s.UIDs("pod/gw-0")
 	s.Patch("dp/gw", `{"spec":{"version":"11.0.0.3"}}`)
 	s.Says("dp/gw", "Stalled", "True LicenseNotAccepted")
 	s.Says("dp/gw", "Ready", "False")
 	s.Says("dp/gw", "Available", "True")
-	assert.Contains(t, s.plugin("status gw", 1), "LicenseNotAccepted")
-	assert.Regexp(t, "kubectl --kubeconfig .* edit dp", s.plugin("accept gw", 1))
-	assert.Contains(t, s.plugin("undo gw --yes", 1), "set spec.version back to "+version)
+	assert.Contains(t, s.Plugin("status gw", 1), "LicenseNotAccepted")
+	assert.Regexp(t, "kubectl --kubeconfig .* edit dp", s.Plugin("accept gw", 1))
+	assert.Contains(t, s.Plugin("undo gw --yes", 1), "set spec.version back to "+version)
 
 	s.Patch("dp/gw", `{"spec":{"version":"`+version+`"}}`)
 	s.Ready("gw")
-	assert.Equal(t, pod, s.uids("pod/gw-0"))
+	assert.Equal(t, pod, s.UIDs("pod/gw-0"))
 }
 
 func TestALoadBalancerWithoutAnAddressIsAWarning(t *testing.T) {
-	s := start(t, "no-address", "replicas: 1", "expose: {type: LoadBalancer, ports: [{name: web, port: 8080}]}")
+	s := shared.Start(t, "no-address", "replicas: 1", "expose: {type: LoadBalancer, ports: [{name: web, port: 8080}]}")
 	setAddresses := func(list string) {
 		s.Kubectl("patch", "service/gw", "--subresource=status", "--type=merge",
 			`--patch={"status":{"loadBalancer":{"ingress":`+list+`}}}`)

@@ -19,6 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 // changedFields returns the fields in which a live value differs from the rendered one. owned is the operator's part of
@@ -60,10 +61,10 @@ func addedFields(path string, fields, live, owned map[string]any) (changed []str
 	return changed
 }
 
-// edits compares the Helm release, which has the objects as the chart has rendered them, with the live objects.
-func (s *service) edits() (changed []string) {
+// editedFields compares the Helm release, which has the objects as the chart has rendered them, with the live objects.
+func editedFields(s *rollouttest.Service) (changed []string) {
 	s.Helper()
-	s.deploys()
+	deploys(s)
 	for _, rendered := range env.Objects(s, s.Helm("", "get", "manifest", "gw")) {
 		live := s.Get(strings.ToLower(rendered.GetKind()) + "/" + rendered.GetName())
 		if rendered.GetKind() == "DataPowerMonitor" { // The release lacks the monitor's settings.
@@ -93,16 +94,16 @@ func TestTheOperatorChangesOnlyTheListedFieldsAfterRendering(t *testing.T) {
 			return isOfKind && slices.ContainsFunc(row.Fields, covers)
 		})
 	}
-	s := start(t, "edits", gated, surging, "replicas: 2",
+	s := shared.Start(t, "edits", rollouttest.Gated, surging, "replicas: 2",
 		"expose: {ports: [{name: web, port: 80, targetPort: 8080}]}")
-	s.promotes(s.desired())
-	changed := s.edits()
+	s.Promotes(s.Desired())
+	changed := editedFields(s)
 
 	// The gate holds the canary, so both revisions stay in use.
-	s.edit("shop", "a.cfg", config.WebService("web", 8008)+missingFile)
+	s.Edit("shop", "a.cfg", config.WebService("web", 8008)+rollouttest.MissingFile)
 	s.Patch("dp/gw", `{"spec":{"expose":{"ports":[{"name":"web","port":80,"targetPort":8008}]}}}`)
 	s.There("pod/gw-2")
-	changed = append(changed, s.edits()...)
+	changed = append(changed, editedFields(s)...)
 
 	for _, edit := range []string{
 		"StatefulSet.spec.replicas", "Service.spec.ports.0.targetPort", "StatefulSet.spec.updateStrategy.type",

@@ -11,25 +11,18 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
-// The tests use node ports below 30086, which Kubernetes chooses only when all others are taken.
-
-// expose merges JSON fields into spec.expose.
-func (s *service) expose(fields string) {
-	s.Helper()
-	s.Patch("dp/gw", `{"spec":{"expose":{`+fields+`}}}`)
-}
-
 // deploys waits until the operator has deployed the present spec.
-func (s *service) deploys() {
+func deploys(s *rollouttest.Service) {
 	s.Helper()
 	s.Becomes("dp/gw", ".status.deployedRelease.revision", s.Field("dp/gw", ".metadata.generation"))
 }
 
 func TestTheSettingsOfALoadBalancerComeAndGoWithoutARestart(t *testing.T) {
-	s := start(t, "front-door", "replicas: 1", exposedWeb)
-	before := s.uids("pod/gw-0", "service/gw")
+	s := shared.Start(t, "front-door", "replicas: 1", rollouttest.ExposedWeb)
+	before := s.UIDs("pod/gw-0", "service/gw")
 	const (
 		settings = "{.spec.type}|{.spec.externalTrafficPolicy}|{.spec.loadBalancerClass}|" +
 			"{.spec.loadBalancerSourceRanges[*]}|" +
@@ -49,10 +42,10 @@ func TestTheSettingsOfALoadBalancerComeAndGoWithoutARestart(t *testing.T) {
 		{all, allSet},
 		{`"type":null,"loadBalancerClass":null,` + unset, "ClusterIP|||||"},
 	} {
-		s.expose(step[0])
+		s.Expose(step[0])
 		s.Becomes("service/gw", settings, step[1])
 	}
-	assert.Equal(t, before, s.uids("pod/gw-0", "service/gw"))
+	assert.Equal(t, before, s.UIDs("pod/gw-0", "service/gw"))
 }
 
 const classPolicy = `---
@@ -76,32 +69,33 @@ spec: {policyName: balancer-class}
 `
 
 func TestAnUnsetFieldOfTheServiceStaysWithWhoeverSetsIt(t *testing.T) {
-	s := start(t, "other-managers", "replicas: 1", exposedWeb)
+	s := shared.Start(t, "other-managers", "replicas: 1", rollouttest.ExposedWeb)
 	s.Apply(s.Policies(classPolicy))
 	s.Eventually("the policy is in force", func() bool {
 		return s.Kubectl("create", "service", "loadbalancer", "probe", "--tcp=80", "--dry-run=server",
 			"--output=jsonpath={.spec.loadBalancerClass}") == "site"
 	})
-	s.expose(`"type":"LoadBalancer"`)
-	s.deploys()
+	s.Expose(`"type":"LoadBalancer"`)
+	deploys(s)
 	s.Apply(`{apiVersion: v1, kind: Service, metadata: {name: gw}, spec: {externalTrafficPolicy: Local,
   loadBalancerSourceRanges: [10.0.0.0/8], ports: [{port: 80, protocol: TCP, appProtocol: http, nodePort: 30020}]}}`,
 		"--server-side", "--field-manager=site")
 
-	s.expose(`"annotations":{"a":"b"}`)
-	s.deploys()
+	s.Expose(`"annotations":{"a":"b"}`)
+	deploys(s)
 	assert.Equal(t, "b site Local 10.0.0.0/8 http 30020", s.Field("service/gw", "{.metadata.annotations.a} "+
 		"{.spec.loadBalancerClass} {.spec.externalTrafficPolicy} {.spec.loadBalancerSourceRanges[*]} "+
 		"{.spec.ports[0].appProtocol} {.spec.ports[0].nodePort}"))
 	assert.NotContains(t, s.Kubectl("get", "events"), "DriftCorrected")
 
-	s.expose(`"loadBalancerSourceRanges":["10.1.0.0/16"]`)
+	s.Expose(`"loadBalancerSourceRanges":["10.1.0.0/16"]`)
 	s.Becomes("service/gw", ".spec.loadBalancerSourceRanges[*]", "10.1.0.0/16")
 }
 
 func TestWhatOnlyTheClusterCanRefuseIsNamedAndChangesNothing(t *testing.T) {
-	s := start(t, "refused-door", "replicas: 1", "expose: {type: LoadBalancer, ports: [{name: web, port: 8080}]}")
-	s.promotes(s.desired())
+	s := shared.Start(t, "refused-door", "replicas: 1",
+		"expose: {type: LoadBalancer, ports: [{name: web, port: 8080}]}")
+	s.Promotes(s.Desired())
 	s.Kubectl("create", "service", "nodeport", "other", "--tcp=80", "--node-port=30030")
 	versions := func() string {
 		return s.Kubectl("get", "service/gw", "service/gw-headless", "serviceaccount/gw-datapower",
@@ -128,30 +122,31 @@ func TestWhatOnlyTheClusterCanRefuseIsNamedAndChangesNothing(t *testing.T) {
 }
 
 func TestARejectedChangeKeepsTheNodePortAndTheProtocolButNarrowsTheSources(t *testing.T) {
-	s := start(t, "rejected-door", quickGate, "replicas: 2",
+	s := shared.Start(t, "rejected-door", rollouttest.QuickGate, "replicas: 2",
 		"expose: {type: LoadBalancer, ports: [{name: web, port: 80, targetPort: 8080, nodePort: 30040}]}")
-	good := s.desired()
-	s.promotes(good)
+	good := s.Desired()
+	s.Promotes(good)
 	const ports = "{range .spec.ports[*]}{.nodePort}>{.targetPort}/{.appProtocol} {end}" +
 		"{.spec.loadBalancerSourceRanges[*]}"
-	bad := s.moveListener("moved", 8443,
+	bad := s.MoveListener("moved", 8443,
 		`{"name":"secure","port":443,"targetPort":8443,"nodePort":30040,"appProtocol":"https"},`+
-			`{"name":"more","port":444,"targetPort":8443,"nodePort":30041,"appProtocol":"https"}`, missingFile)
-	s.rejects(bad, good, "ObjectsDown", "shop/partner")
-	s.expose(`"loadBalancerSourceRanges":["10.0.0.0/8"]`)
+			`{"name":"more","port":444,"targetPort":8443,"nodePort":30041,"appProtocol":"https"}`,
+		rollouttest.MissingFile)
+	s.Rejects(bad, good, "ObjectsDown", "shop/partner")
+	s.Expose(`"loadBalancerSourceRanges":["10.0.0.0/8"]`)
 	s.Becomes("service/gw", ports, "30040>8080/ 30041>no-listener/https 10.0.0.0/8")
-	s.reaches("gw-0:8080", "gw-1:8080")
+	s.Reaches("gw-0:8080", "gw-1:8080")
 
-	s.runs(s.edit("moved", "a.cfg", config.WebService("web", 8443)))
+	s.Runs(s.Edit("moved", "a.cfg", config.WebService("web", 8443)))
 	s.Becomes("service/gw", ports, "30040>8443/https 30041>8443/https 10.0.0.0/8")
 }
 
 func TestPodsGetTheirPriorityAndAreSpread(t *testing.T) {
 	t.Parallel()
 	shared.With(t).Apply("{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: spread}, value: 0}")
-	s := create(shared.In(t, "placement"), "replicas: 2", "affinity: {}")
+	s := rollouttest.Create(shared.In(t, "placement"), "replicas: 2", "affinity: {}")
 	s.Ready("gw")
-	s.runs(s.change("dp/gw", `{"spec":{"priorityClassName":"spread","topologySpreadConstraints":[{"maxSkew":1,`+
+	s.Runs(s.Change("dp/gw", `{"spec":{"priorityClassName":"spread","topologySpreadConstraints":[{"maxSkew":1,`+
 		`"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule",`+
 		`"matchLabelKeys":["controller-revision-hash","datapower.ibm.com/service"]}]}}`))
 	assert.Equal(t, "spread", s.Field("pod/gw-0", ".spec.priorityClassName"))

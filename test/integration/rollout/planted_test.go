@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 // The test follows a service through its start, a new password and unusable values. Both containers log in to its
@@ -35,7 +37,7 @@ func TestNoValueOfASecretReachesStatusEventsOrLogs(t *testing.T) {
 	}
 
 	setValues(planted + "-first")
-	s := create(e, `
+	s := rollouttest.Create(e, `
 replicas: 1
 users: [{name: admin, passwordSecret: planted, accessLevel: privileged}]
 env: [{name: TOKEN, valueFrom: {secretKeyRef: {name: planted, key: password}}}]
@@ -49,7 +51,7 @@ domains:
 	s.Changes("dp/gw", ".status.firmware", "") // the sidecar has logged in
 	check("after the start")
 
-	s.runs(s.change("secret/planted", `{"stringData":{"password":"`+planted+`-second"}}`))
+	s.Runs(s.Change("secret/planted", `{"stringData":{"password":"`+planted+`-second"}}`))
 	check("after a new password")
 
 	setValues(planted + "\n" + planted)

@@ -5,85 +5,74 @@
 package rollout_test
 
 import (
-	"os/exec"
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
-// plugin runs a subcommand of kubectl datapower rollout, and returns its output.
-func (s *service) plugin(line string, exitCode int) string {
-	s.Helper()
-	cmd := exec.CommandContext(s.Context(), filepath.Join(env.NeedPrograms(s), "kubectl-datapower"),
-		append([]string{"--kubeconfig", s.Kubeconfig, "-n", s.Namespace, "rollout"}, strings.Fields(line)...)...)
-	out, err := cmd.CombinedOutput()
-	require.Equal(s, exitCode, cmd.ProcessState.ExitCode(), "%v: %s", err, out)
-	return string(out)
-}
-
 func TestThePluginUndoesOrAcceptsARejectedChange(t *testing.T) {
-	s := start(t, "plugin", quickGate, "replicas: 2")
-	rollout := s.plugin
-	good := s.Field("statefulset/gw", updateRevision)
+	s := shared.Start(t, "plugin", rollouttest.QuickGate, "replicas: 2")
+	rollout := s.Plugin
+	good := s.Field("statefulset/gw", rollouttest.UpdateRevision)
 	s.Becomes("dpr/"+good, ".status.workComplete", "true")
-	s.rejects(s.edit("shop", "b.cfg", missingFile), good, "ObjectsDown", "shop/partner")
+	s.Rejects(s.Edit("shop", "b.cfg", rollouttest.MissingFile), good, "ObjectsDown", "shop/partner")
 	assert.Contains(t, rollout("status gw", 1), "shop/partner")
 	assert.Contains(t, rollout("undo gw --yes", 0), "\n- certificate partner")
-	s.Becomes("statefulset/gw", updateRevision, good)
+	s.Becomes("statefulset/gw", rollouttest.UpdateRevision, good)
 	rollout("status gw --timeout 3m", 0)
 
-	bad := s.edit("shop", "c.cfg", missingFile)
-	s.rejects(bad, good, "ObjectsDown", "shop/partner")
+	bad := s.Edit("shop", "c.cfg", rollouttest.MissingFile)
+	s.Rejects(bad, good, "ObjectsDown", "shop/partner")
 	rollout("accept gw --yes", 0)
-	s.runs(bad)
+	s.Runs(bad)
 	rollout("status gw --timeout 3m", 0)
 }
 
 func TestARetryRepeatsTheCheckOfARejectedChangeOnce(t *testing.T) {
-	s := start(t, "retry", quickGate, "replicas: 2")
-	good, serving := s.Field("statefulset/gw", updateRevision), s.uids("pod/gw-0")
+	s := shared.Start(t, "retry", rollouttest.QuickGate, "replicas: 2")
+	good, serving := s.Field("statefulset/gw", rollouttest.UpdateRevision), s.UIDs("pod/gw-0")
 	s.Becomes("dpr/"+good, ".status.workComplete", "true")
-	bad := s.edit("shop", "b.cfg", missingFile)
-	s.rejects(bad, good, "ObjectsDown", "shop/partner", "retry")
+	bad := s.Edit("shop", "b.cfg", rollouttest.MissingFile)
+	s.Rejects(bad, good, "ObjectsDown", "shop/partner", "retry")
 	const verdict = `.metadata.annotations.datapower\.ibm\.com/verdict`
-	first, returned := s.Field("dpr/"+bad, verdict), s.uids("pod/gw-1")
+	first, returned := s.Field("dpr/"+bad, verdict), s.UIDs("pod/gw-1")
 
 	s.Delete("configmap/management") // A retry needs no inputs.
 	s.Says("dp/gw", "Irreconcilable", "True ReferenceNotFound")
-	s.plugin("retry gw", 0)
-	assert.NotContains(t, s.plugin("status gw", 1), "shop/partner")
+	s.Plugin("retry gw", 0)
+	assert.NotContains(t, s.Plugin("status gw", 1), "shop/partner")
 	s.Eventually("the gate gives a second verdict", func() bool {
 		second := s.Field("dpr/"+bad, verdict)
 		return second != "" && second != first
 	})
 	s.Says("dpr/"+bad, "Progressing", "False ObjectsDown", "retry")
-	s.runs(good)
-	assert.NotEqual(t, returned, s.uids("pod/gw-1"), "the second check had a new canary")
-	assert.Equal(t, serving, s.uids("pod/gw-0"))
+	s.Runs(good)
+	assert.NotEqual(t, returned, s.UIDs("pod/gw-1"), "the second check had a new canary")
+	assert.Equal(t, serving, s.UIDs("pod/gw-0"))
 }
 
 func TestAnUndoRestoresTheFirmwareIfVersionAndLicenceCameInTwoEdits(t *testing.T) {
 	const version, license = `{"spec":{"version":"11.0.0.3"}}`, `{"spec":{"license":{"license":"L-MBWD-G64ATA"}}}`
 	for name, edits := range map[string][2]string{"version": {version, license}, "license": {license, version}} {
-		t.Run(name, func(t *testing.T) { start(t, "undo-"+name, gated, "replicas: 1").undoesFirmware(edits) })
+		t.Run(name, func(t *testing.T) {
+			s := shared.Start(t, "undo-"+name, rollouttest.Gated, "replicas: 1")
+			undoesFirmware(s, edits)
+		})
 	}
 }
 
-func (s *service) undoesFirmware(edits [2]string) {
+func undoesFirmware(s *rollouttest.Service, edits [2]string) {
 	const firmware = `{.metadata.labels.app\.kubernetes\.io/version}`
 	channel, old := s.Field("dp/gw", ".spec.version"), s.Field("pod/gw-0", firmware)
-	s.promotes(s.desired())
+	s.Promotes(s.Desired())
 	s.Patch("dp/gw", edits[0])
 	s.Says("dp/gw", "Warning", "True", "L-MBWD-G64ATA")
-	s.promotes(s.change("dp/gw", edits[1]))
+	s.Promotes(s.Change("dp/gw", edits[1]))
 	s.Ready("gw")
 
-	s.plugin("undo gw --yes", 0)
+	s.Plugin("undo gw --yes", 0)
 	assert.Equal(s, channel, s.Field("dp/gw", ".spec.version"))
 	s.Becomes("pod/gw-0", firmware, old)
 	s.Ready("gw")

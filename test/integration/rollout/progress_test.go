@@ -7,17 +7,19 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 const progress = `{.status.rolloutState} {.status.conditions[?(@.type=="Stalled")].reason}` +
 	`{.status.conditions[?(@.type=="Reconciling")].reason}.`
 
 func TestARejectionStallsTheServiceAndTheRollbackIsNoUpgrade(t *testing.T) {
-	s := start(t, "stalled", quickGate, "replicas: 2")
+	s := shared.Start(t, "stalled", rollouttest.QuickGate, "replicas: 2")
 	s.Becomes("dp/gw", progress, "Stable .")
-	good := s.Field("statefulset/gw", updateRevision)
+	good := s.Field("statefulset/gw", rollouttest.UpdateRevision)
 
-	s.rejects(s.edit("shop", "b.cfg", missingFile), good, "ObjectsDown", "shop/partner")
+	s.Rejects(s.Edit("shop", "b.cfg", rollouttest.MissingFile), good, "ObjectsDown", "shop/partner")
 	s.Becomes("dp/gw", progress, "Rejected ObjectsDown.")
 	row := s.Kubectl("get", "dp", "gw", "--no-headers")
 	assert.Contains(t, row, "missing.pem")

@@ -10,11 +10,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 // Kubernetes 1.30 and 1.31 refuse every write of a StatefulSet that would change revisionHistoryLimit.
 func TestAStatefulSetKeepsTheHistoryLimitThatAnEarlierVersionWrote(t *testing.T) {
-	s := start(t, "history-limit", "replicas: 1")
+	s := shared.Start(t, "history-limit", "replicas: 1")
 	const limit = ".spec.revisionHistoryLimit"
 	set := s.There("statefulset/gw")
 	before := set.DeepCopy()
@@ -22,9 +23,9 @@ func TestAStatefulSetKeepsTheHistoryLimitThatAnEarlierVersionWrote(t *testing.T)
 	require.NoError(t, s.Kube.Patch(t.Context(), set, client.MergeFrom(before), client.FieldOwner(apply.FieldManager)))
 
 	// The first change makes the operator's apply an owner of the value. The second change starts from that state.
-	s.runs(s.change("dp/gw", newEnv))
+	s.Runs(s.Change("dp/gw", rollouttest.NewEnv))
 	assert.Equal(t, "3", s.Field("statefulset/gw", limit))
-	s.runs(s.change("dp/gw", `{"spec":{"env":null,"updateStrategy":{"mode":"automatic","rolloutHistoryLimit":5}}}`))
+	s.Runs(s.Change("dp/gw", `{"spec":{"env":null,"updateStrategy":{"mode":"automatic","rolloutHistoryLimit":5}}}`))
 	assert.Equal(t, "3", s.Field("statefulset/gw", limit))
 }
 
@@ -32,11 +33,11 @@ func TestWithOrderedReadyABrokenFirstPodGetsTheCorrection(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "broken-first")
 	s.Kubectl("label", "nodes", "--all", "broken-first=allowed")
-	create(s, "podManagementPolicy: OrderedReady", "nodeSelector: {broken-first: allowed}").Ready("gw")
+	rollouttest.Create(s, "podManagementPolicy: OrderedReady", "nodeSelector: {broken-first: allowed}").Ready("gw")
 	s.Kubectl("label", "nodes", "--all", "broken-first-")
 	s.Delete("pod/gw-0")
 	s.Says("pod/gw-0", "PodScheduled", "False")
 
-	gw := &service{Env: s}
-	gw.runs(gw.change("dp/gw", `{"spec":{"nodeSelector":null}}`))
+	gw := &rollouttest.Service{Env: s}
+	gw.Runs(gw.Change("dp/gw", `{"spec":{"nodeSelector":null}}`))
 }

@@ -21,16 +21,16 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 const (
 	surging      = "updateStrategy: {mode: automatic, maxSurge: 1}"
 	withoutSurge = `{"spec":{"updateStrategy":{"maxSurge":0}}}`
-	counts       = "{.status.gateways} {.status.replicas} {.status.desiredReplicas} {.status.rolloutState}"
 )
 
 // watchOutage returns a value that becomes true if a change of a pod leaves no gateway that serves.
-func (s *service) watchOutage() *atomic.Bool {
+func watchOutage(s *rollouttest.Service) *atomic.Bool {
 	s.Helper()
 	pods, err := env.Client(s, s.Config).Watch(s.Context(), &corev1.PodList{}, client.InNamespace(s.Namespace),
 		&client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
@@ -51,91 +51,93 @@ func (s *service) watchOutage() *atomic.Bool {
 }
 
 func TestOneGatewayServesThroughAWrongAndAGoodChange(t *testing.T) {
-	s := start(t, "surge-gated", quickGate, "replicas: 1", exposedWeb)
-	good, first, wasDown := s.desired(), s.uids("pod/gw-0"), s.watchOutage()
-	s.promotes(good)
+	s := shared.Start(t, "surge-gated", rollouttest.QuickGate, "replicas: 1", rollouttest.ExposedWeb)
+	good, first, wasDown := s.Desired(), s.UIDs("pod/gw-0"), watchOutage(s)
+	s.Promotes(good)
 	s.Patch("dp/gw", `{"spec":{"updateStrategy":{"mode":"automatic","maxSurge":1}}}`)
-	bad := s.edit("shop", "b.cfg", missingFile)
+	bad := s.Edit("shop", "b.cfg", rollouttest.MissingFile)
 	s.Says("dpr/"+bad, "Progressing", "False ObjectsDown", "pod gw-1")
 	s.Gone("pod/gw-1")
-	s.Becomes("dp/gw", counts, "1/1 1 1 Rejected")
-	assert.Equal(t, first, s.uids("pod/gw-0"))
+	s.Becomes("dp/gw", rollouttest.Counts, "1/1 1 1 Rejected")
+	assert.Equal(t, first, s.UIDs("pod/gw-0"))
 
-	corrected := s.edit("shop", "b.cfg", "logging category new\n")
-	s.Becomes("pod/gw-0", podRevision, corrected)
+	corrected := s.Edit("shop", "b.cfg", "logging category new\n")
+	s.Becomes("pod/gw-0", rollouttest.PodRevision, corrected)
 	s.Ready("gw")
 	assert.Nil(t, s.Get("pod/gw-1"))
 	assert.False(t, wasDown.Load())
 }
 
 func TestAnExtraPodWithoutANodeKeepsTheGatewayUntilTheUndo(t *testing.T) {
-	s := start(t, "surge-no-node", surging, "replicas: 1")
-	first, wasDown := s.uids("pod/gw-0"), s.watchOutage()
+	s := shared.Start(t, "surge-no-node", surging, "replicas: 1")
+	first, wasDown := s.UIDs("pod/gw-0"), watchOutage(s)
 	s.Patch("dp/gw", `{"spec":{"nodeSelector":{"pool":"absent"}}}`)
 	s.Says("dp/gw", "Ready", "False", "cannot be scheduled", "maxSurge: 0")
-	s.Becomes("dp/gw", counts, "1/1 1 1 Progressing")
+	s.Becomes("dp/gw", rollouttest.Counts, "1/1 1 1 Progressing")
 	s.Patch("dp/gw", `{"spec":{"nodeSelector":null}}`)
 	s.Gone("pod/gw-1")
 	s.Ready("gw")
-	assert.Equal(t, first, s.uids("pod/gw-0"))
+	assert.Equal(t, first, s.UIDs("pod/gw-0"))
 
-	s.Becomes("pod/gw-0", podRevision, s.change("dp/gw", newEnv))
+	s.Becomes("pod/gw-0", rollouttest.PodRevision, s.Change("dp/gw", rollouttest.NewEnv))
 	s.Ready("gw")
 	assert.False(t, wasDown.Load())
 }
 
 func TestMaxSurgeZeroEndsTheWaitForRoom(t *testing.T) {
-	for namespace, gate := range map[string]string{"surge-quota": "debug: false", "surge-quota-gated": quickGate} {
+	gates := map[string]string{"surge-quota": "debug: false", "surge-quota-gated": rollouttest.QuickGate}
+	for namespace, gate := range gates {
 		t.Run(namespace, func(t *testing.T) {
-			s := start(t, namespace, surging, gate, "replicas: 1")
-			first := s.uids("pod/gw-0")
+			s := shared.Start(t, namespace, surging, gate, "replicas: 1")
+			first := s.UIDs("pod/gw-0")
 			s.Apply(env.Manifest("v1", "ResourceQuota", "team", "hard: {pods: 1}"))
 			s.Becomes("resourcequota/team", ".status.used.pods", "1")
-			next := s.change("dp/gw", newEnv)
-			if gate == quickGate {
-				s.Becomes("dp/gw", counts, "1/1 1 1 Rejected")
+			next := s.Change("dp/gw", rollouttest.NewEnv)
+			if gate == rollouttest.QuickGate {
+				s.Becomes("dp/gw", rollouttest.Counts, "1/1 1 1 Rejected")
 			}
 			s.Says("dp/gw", "Stalled", "True", "exceeded quota: team", "maxSurge: 0")
-			assert.Equal(t, first, s.uids("pod/gw-0"))
+			assert.Equal(t, first, s.UIDs("pod/gw-0"))
 
 			s.Patch("dp/gw", withoutSurge)
-			s.Becomes("pod/gw-0", podRevision, next)
+			s.Becomes("pod/gw-0", rollouttest.PodRevision, next)
 			s.Ready("gw")
 		})
 	}
 }
 
 func TestAConflictOfTheRunningServiceGivesAWarningAndNoExtraPod(t *testing.T) {
-	s := start(t, "surge-conflicts", surging, "replicas: 2")
+	s := shared.Start(t, "surge-conflicts", surging, "replicas: 2")
 	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":true}}`)
 	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "monitorGatewayPeering")
 	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":false}}`)
 	s.Kubectl("annotate", "dp/gw", "helm.sdk.operatorframework.io/ignore-drift=StatefulSet:/spec/replicas")
 	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "ignore-drift")
-	s.runs(s.change("dp/gw", newEnv))
+	s.Runs(s.Change("dp/gw", rollouttest.NewEnv))
 	assert.NotContains(t, s.Kubectl("get", "events"), "gw-2")
 	assert.Equal(t, "RollingUpdate", s.Field("statefulset/gw", ".spec.updateStrategy.type"))
 }
 
 func TestALostGatewayReturnsWithTheStableRevisionUntilTheExtraPodIsReady(t *testing.T) {
-	for namespace, gate := range map[string]string{"surge-lost": "debug: false", "surge-lost-gated": gated} {
+	gates := map[string]string{"surge-lost": "debug: false", "surge-lost-gated": rollouttest.Gated}
+	for namespace, gate := range gates {
 		t.Run(namespace, func(t *testing.T) {
-			s := start(t, namespace, surging, gate, "replicas: 2")
-			good := s.desired()
-			s.promotes(good)
+			s := shared.Start(t, namespace, surging, gate, "replicas: 2")
+			good := s.Desired()
+			s.Promotes(good)
 			// Under a quota, the extra pod could take the room of the lost gateway.
-			requireOfPods(s.Env, "object.metadata.name != 'gw-2'", "gw-2")
-			s.Patch("dp/gw", newEnv)
+			rollouttest.RequireOfPods(s.Env, "object.metadata.name != 'gw-2'", "gw-2")
+			s.Patch("dp/gw", rollouttest.NewEnv)
 			s.Becomes("statefulset/gw", ".spec.replicas", "3")
 			s.Becomes("poddisruptionbudget/gw", ".spec.minAvailable", "1")
 			s.Becomes("poddisruptionbudget/gw",
 				"{.status.observedGeneration} {.status.desiredHealthy} {.status.disruptionsAllowed}",
 				s.Field("poddisruptionbudget/gw", ".metadata.generation")+" 1 1")
 
-			lost := s.uids("pod/gw-0")[0]
+			lost := s.UIDs("pod/gw-0")[0]
 			s.Kubectl("delete", "pod/gw-0", "--force", "--wait=false")
 			s.Changes("pod/gw-0", ".metadata.uid", lost)
-			assert.Equal(t, good, s.Field("pod/gw-0", podRevision))
+			assert.Equal(t, good, s.Field("pod/gw-0", rollouttest.PodRevision))
 
 			s.Patch("dp/gw", withoutSurge)
 			s.Ready("gw")
@@ -147,7 +149,8 @@ func TestALostGatewayReturnsWithTheStableRevisionUntilTheExtraPodIsReady(t *test
 func TestMaxSurgeZeroFreesTheRoomOfTheExtraPod(t *testing.T) {
 	for _, policy := range []string{"Parallel", "OrderedReady"} {
 		t.Run(policy, func(t *testing.T) {
-			s := start(t, "surge-room-"+strings.ToLower(policy), surging, "replicas: 1", "podManagementPolicy: "+policy)
+			s := shared.Start(t, "surge-room-"+strings.ToLower(policy), surging, "replicas: 1",
+				"podManagementPolicy: "+policy)
 			nodes := strings.Fields(s.Kubectl("get", "nodes", "--output=jsonpath={.items[*].metadata.name}"))
 			taken := s.Field("pod/gw-0", ".spec.nodeName")
 			others := slices.DeleteFunc(nodes, func(node string) bool { return node == taken })
@@ -166,9 +169,9 @@ func TestMaxSurgeZeroFreesTheRoomOfTheExtraPod(t *testing.T) {
 func TestMaxSurgeZeroFreesTheQuotaOfTheExtraPod(t *testing.T) {
 	for _, policy := range []string{"Parallel", "OrderedReady"} {
 		t.Run(policy, func(t *testing.T) {
-			s := start(t, "surge-quota-"+strings.ToLower(policy), surging, "replicas: 1",
+			s := shared.Start(t, "surge-quota-"+strings.ToLower(policy), surging, "replicas: 1",
 				"podManagementPolicy: "+policy, "resources: {requests: {cpu: 500m}, limits: {cpu: 1}}")
-			s.promotes(s.desired())
+			s.Promotes(s.Desired())
 			// The quota has room for an old and a new pod, but not for two new pods.
 			s.Apply(env.Manifest("v1", "ResourceQuota", "team", "hard: {requests.cpu: 1500m}"))
 			s.Becomes("resourcequota/team", `.status.used.requests\.cpu`, "500m")
@@ -180,7 +183,7 @@ func TestMaxSurgeZeroFreesTheQuotaOfTheExtraPod(t *testing.T) {
 			s.Patch("dp/gw", withoutSurge)
 			s.Gone("pod/gw-1")
 			s.Eventually("the gateway has returned", func() bool {
-				s.endBackoff()
+				endBackoff(s)
 				return s.Get("pod/gw-0") != nil
 			})
 			s.Ready("gw")
@@ -190,7 +193,7 @@ func TestMaxSurgeZeroFreesTheQuotaOfTheExtraPod(t *testing.T) {
 
 // endBackoff makes Kubernetes try again at once to create a pod that a quota has refused. The backoff of the
 // StatefulSet controller can exceed the test's patience. A write of the status is no drift.
-func (s *service) endBackoff() {
+func endBackoff(s *rollouttest.Service) {
 	s.Helper()
 	s.PatchStatus("statefulset/gw",
 		fmt.Sprintf(`{"status":{"conditions":[{"type":"Room","status":"True","message":%q}]}}`, time.Now()))

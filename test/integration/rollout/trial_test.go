@@ -14,14 +14,15 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 func TestAFailingCanaryIsNoMemberOfTheServiceAndIsNotRepeatedOnTheLastGateway(t *testing.T) {
-	s := start(t, "lost-canary", "rolloutGate: {timeoutSeconds: 600}", "replicas: 2", exposedWeb)
-	good, first := s.desired(), s.uids("pod/gw-0")
-	s.promotes(good)
-	bad := s.edit("shop", "b.cfg", missingFile)
-	s.retriesObjects("gw-1")
+	s := shared.Start(t, "lost-canary", "rolloutGate: {timeoutSeconds: 600}", "replicas: 2", rollouttest.ExposedWeb)
+	good, first := s.Desired(), s.UIDs("pod/gw-0")
+	s.Promotes(good)
+	bad := s.Edit("shop", "b.cfg", rollouttest.MissingFile)
+	s.RetriesObjects("gw-1")
 	assert.Contains(t, s.Field("dpr/"+bad, ".status.canary.checks[0].message"), "shop/partner")
 	s.Eventually("the canary is no endpoint, ready or not", func() bool {
 		return s.Kubectl("get", "endpointslices", "--selector=kubernetes.io/service-name=gw",
@@ -29,60 +30,60 @@ func TestAFailingCanaryIsNoMemberOfTheServiceAndIsNotRepeatedOnTheLastGateway(t 
 	})
 
 	s.Kubectl("scale", "dp/gw", "--replicas=1")
-	s.rejects(bad, good, "ObjectsDown", "shop/partner")
-	assert.Equal(t, first, s.uids("pod/gw-0"))
+	s.Rejects(bad, good, "ObjectsDown", "shop/partner")
+	assert.Equal(t, first, s.UIDs("pod/gw-0"))
 	s.Becomes("service/gw", route, "80>8080 ")
 }
 
 func TestACandidateWhosePodIsNeverCreatedIsRejected(t *testing.T) {
-	s := start(t, "no-canary", quickGate, "replicas: 1")
-	good := s.desired()
-	s.promotes(good)
+	s := shared.Start(t, "no-canary", rollouttest.QuickGate, "replicas: 1")
+	good := s.Desired()
+	s.Promotes(good)
 	// The operator's dry run passes, and only Kubernetes' own request is refused.
-	s.deny("CREATE", "pods", `request.userInfo.username == "operator" || !("refused" in object.metadata.labels)`,
+	s.Deny("CREATE", "pods", `request.userInfo.username == "operator" || !("refused" in object.metadata.labels)`,
 		"run", "probe", "--image=probe", "--labels=refused=true")
-	bad := s.change("dp/gw", `{"spec":{"labels":{"refused":"true"}}}`)
-	s.rejects(bad, good, "GatewayFailed", "could not create the canary's pod")
+	bad := s.Change("dp/gw", `{"spec":{"labels":{"refused":"true"}}}`)
+	s.Rejects(bad, good, "GatewayFailed", "could not create the canary's pod")
 }
 
 func TestAHostMovesToANewPortAlthoughASecondIngressIsRefused(t *testing.T) {
-	s := start(t, "one-ingress", quickGate, "replicas: 2", exposedWeb)
-	good, ingress := s.desired(), s.uids("ingress/gw-web")
-	s.promotes(good)
-	s.deny("CREATE", "ingresses", "false", "create", "ingress", "probe", "--rule=/=gw:80")
+	s := shared.Start(t, "one-ingress", rollouttest.QuickGate, "replicas: 2", rollouttest.ExposedWeb)
+	good, ingress := s.Desired(), s.UIDs("ingress/gw-web")
+	s.Promotes(good)
+	s.Deny("CREATE", "ingresses", "false", "create", "ingress", "probe", "--rule=/=gw:80")
 	const secureWeb = `{"name":"secure","port":443,"targetPort":8443,"ingress":{"host":"shop.example"}}`
-	bad := s.moveListener("both", 8443, secureWeb, config.WebService("plain", 8080)+missingFile)
-	s.rejects(bad, good, "ObjectsDown", "shop/partner")
-	s.reaches("gw-0:8080", "gw-1:8080")
+	bad := s.MoveListener("both", 8443, secureWeb, config.WebService("plain", 8080)+rollouttest.MissingFile)
+	s.Rejects(bad, good, "ObjectsDown", "shop/partner")
+	s.Reaches("gw-0:8080", "gw-1:8080")
 	const backend = ".spec.rules[0].http.paths[0].backend.service.port.number"
 	assert.Equal(t, "80", s.Field("ingress/gw-web", backend))
 
-	s.accept(bad)
-	s.reaches("gw-0:8443", "gw-1:8443")
+	s.Accept(bad)
+	s.Reaches("gw-0:8443", "gw-1:8443")
 	s.Becomes("ingress/gw-web", backend, "443")
 	s.Ready("gw")
-	assert.Equal(t, ingress, s.uids("ingress/gw-web"))
+	assert.Equal(t, ingress, s.UIDs("ingress/gw-web"))
 }
 
 func TestAPolicyAgainstAnExistingIngressStopsNoOperation(t *testing.T) {
-	s := start(t, "old-ingress", "replicas: 1", exposedWeb)
-	s.deny("UPDATE", "ingresses", `request.userInfo.username != "operator" && !request.dryRun`,
+	s := shared.Start(t, "old-ingress", "replicas: 1", rollouttest.ExposedWeb)
+	s.Deny("UPDATE", "ingresses", `request.userInfo.username != "operator" && !request.dryRun`,
 		"annotate", "ingress/gw-web", "probe=1")
 	s.Kubectl("annotate", "ingress/gw-web", "example.com/backends=healthy", "--field-manager=ingress-controller")
 	s.Says("dp/gw", "ReleaseFailed", "True", "Ingress gw-web")
 	s.Kubectl("scale", "dp/gw", "--replicas=2")
-	s.reaches("gw-0:8080", "gw-1:8080")
-	deleted := s.statefulSet().UID
+	s.Reaches("gw-0:8080", "gw-1:8080")
+	deleted := s.StatefulSet().UID
 	s.Delete("statefulset/gw")
 	s.Eventually("the gateways return", func() bool {
-		set := s.statefulSet()
+		set := s.StatefulSet()
 		return set.UID != deleted && set.Status.ReadyReplicas == 2
 	})
 }
 
 func TestThePortsOfARestoredServiceCanChange(t *testing.T) {
 	const ports = "expose: {type: NodePort, ports: [{name: web, port: 80, targetPort: 8080}]}"
-	s := start(t, "restored-ports", "replicas: 1", ports)
+	s := shared.Start(t, "restored-ports", "replicas: 1", ports)
 	// The Service gets the managed fields of a restore, and a port that the spec has lost since the backup.
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause=true")
 	s.Says("dp/gw", "Warning", "True", "paused")

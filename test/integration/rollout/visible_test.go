@@ -22,6 +22,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
 
 // fault matches the words and numbers that no good change may show.
@@ -34,7 +35,7 @@ type recording struct {
 	lines []string
 }
 
-func (s *service) recordOutput(program string, args ...string) *recording {
+func recordOutput(s *rollouttest.Service, program string, args ...string) *recording {
 	s.Helper()
 	cmd := exec.CommandContext(s.Context(), program, append(args, "--kubeconfig", s.Kubeconfig, "-n", s.Namespace)...)
 	out, err := cmd.StdoutPipe()
@@ -76,18 +77,18 @@ func (r *recording) until(patterns ...string) (text string) {
 
 // holdSecondPod stops the next rollout after its first gateway, until release is called. Simulated pods start so fast
 // that the step might otherwise never be shown.
-func (s *service) holdSecondPod() (release func()) {
+func holdSecondPod(s *rollouttest.Service) (release func()) {
 	s.Helper()
 	s.Patch("pod/gw-1", `{"metadata":{"finalizers":["example.com/slow"]}}`)
 	return func() { s.Patch("pod/gw-1", `{"metadata":{"finalizers":null}}`) }
 }
 
-// watch records the rows of kubectl get and the frames of the live view, beginning at rest.
-func (s *service) watch() (rows, frames *recording) {
+// watchRollout records the rows of kubectl get and the frames of the live view, beginning at rest.
+func watchRollout(s *rollouttest.Service) (rows, frames *recording) {
 	s.Helper()
 	s.Becomes("dp/gw", "{.status.rolloutState}{.status.step}", "Stable")
-	rows = s.recordOutput(s.KubectlPath(), "get", "dp", "gw", "--watch", "--no-headers")
-	frames = s.recordOutput(filepath.Join(env.NeedPrograms(s), "kubectl-datapower"), "status", "gw", "--watch")
+	rows = recordOutput(s, s.KubectlPath(), "get", "dp", "gw", "--watch", "--no-headers")
+	frames = recordOutput(s, filepath.Join(env.NeedPrograms(s), "kubectl-datapower"), "status", "gw", "--watch")
 	rows.until("Stable")
 	frames.until("Gateway +gw-2")
 	return rows, frames
@@ -97,12 +98,12 @@ func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
 	t.Parallel()
 	const gate = "rolloutGate: {timeoutSeconds: 8, " +
 		"requests: [{name: greeting, port: 8081, expect: {bodyContains: hi}}]}"
-	s := createGreeter(shared.In(t, "visible"), "hi", gate, surging)
+	s := rollouttest.CreateGreeter(shared.In(t, "visible"), "hi", gate, surging)
 	s.Ready("gw")
-	rows, frames := s.watch()
+	rows, frames := watchRollout(s)
 
-	release := s.holdSecondPod()
-	good := s.edit("script", "greeter.js", config.Script("hi again"))
+	release := holdSecondPod(s)
+	good := s.Edit("script", "greeter.js", config.Script("hi again"))
 	assert.NotRegexp(t, fault, rows.until("updated 1/3"))
 	assert.NotRegexp(t, fault, frames.until("Change +script/greeter.js", "objects +Passed", "request greeting +Passed",
 		"Step +updated 1/3", "gw-3 .* extra +gets traffic"))
@@ -110,45 +111,45 @@ func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
 	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
 	assert.NotRegexp(t, fault, frames.until("Rollout +Stable"))
 	s.Event("gw", "ChangeDetected", "script/greeter.js")
-	assert.Regexp(t, good+` .* 10\.6\.0\.\d+ +script/greeter.js`, s.plugin("history gw", 0))
+	assert.Regexp(t, good+` .* 10\.6\.0\.\d+ +script/greeter.js`, s.Plugin("history gw", 0))
 
-	s.edit("script", "greeter.js", config.Script("wrong"))
+	s.Edit("script", "greeter.js", config.Script("wrong"))
 	assert.NotRegexp(t, fault, rows.until("checking gw-3"))
 	rows.until("request greeting failed.* Rejected +3/3")
 	assert.NotRegexp(t, fault, frames.until(`checking gw-3, \d s left`, "gw-3 .* canary +no traffic",
 		"request greeting +Retrying: the status is 200"))
 	frames.until("Problem +RequestFailed", "Next step .* rollout undo gw -n visible$", "rollout retry gw -n visible$",
 		"request greeting +Failed")
-	s.plugin("undo gw --yes", 0)
+	s.Plugin("undo gw --yes", 0)
 	rows.until("Running +True .* Stable")
 
-	s.plugin("pause gw", 0)
-	s.Patch("dp/gw", newEnv)
+	s.Plugin("pause gw", 0)
+	s.Patch("dp/gw", rollouttest.NewEnv)
 	assert.NotContains(t, rows.until("the rollout is paused .* Paused +3/3"), "Failed")
 	frames.until("Rollout +Paused", "Problem +Paused")
 	s.Becomes("dp/gw", "{.status.change.cause}{.status.step}", "spec.env")
-	s.plugin("resume gw", 0)
+	s.Plugin("resume gw", 0)
 	frames.until("Rollout +Stable")
 }
 
 func TestAChangeOfAPeeredServiceHasOneAnswerUntilItsEnd(t *testing.T) {
 	t.Parallel()
-	s := createPeered(shared.In(t, "visible-peered"), fleet, anyTLS(), gated)
-	rows, frames := s.watch()
+	s := shared.CreatePeered(shared.In(t, "visible-peered"), rollouttest.AnyTLS(), rollouttest.Gated)
+	rows, frames := watchRollout(s.Service)
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":4000}}`)
-	s.change("dp/gw", newEnv)
+	s.Change("dp/gw", rollouttest.NewEnv)
 	assert.NotRegexp(t, fault, rows.until("updated 1/3, waiting for lifecycleDebounceMs",
 		"Running +True +updated 3/3, .* Progressing"))
 	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
-	assert.Contains(t, s.plugin("status gw", 0), ": complete")
+	assert.Contains(t, s.Plugin("status gw", 0), ": complete")
 	assert.NotRegexp(t, fault, frames.until("Change +spec.env", `gw-2 .*\(newest\) +replica`, "Rollout +Stable"))
 }
 
 func TestAChangeThatKubernetesRollsOutIsVisible(t *testing.T) {
-	s := start(t, "visible-plain")
-	rows, _ := s.watch()
-	release := s.holdSecondPod()
-	s.change("dp/gw", newEnv)
+	s := shared.Start(t, "visible-plain")
+	rows, _ := watchRollout(s)
+	release := holdSecondPod(s)
+	s.Change("dp/gw", rollouttest.NewEnv)
 	assert.NotRegexp(t, fault, rows.until("updated 1/3"))
 	release()
 	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
@@ -156,16 +157,16 @@ func TestAChangeThatKubernetesRollsOutIsVisible(t *testing.T) {
 }
 
 func TestARestartHasItsOwnCause(t *testing.T) {
-	s := start(t, "restart-cause", gated, "replicas: 1")
-	s.promotes(s.desired())
-	edited := s.change("dp/gw", newEnv)
-	s.promotes(edited)
+	s := shared.Start(t, "restart-cause", rollouttest.Gated, "replicas: 1")
+	s.Promotes(s.Desired())
+	edited := s.Change("dp/gw", rollouttest.NewEnv)
+	s.Promotes(edited)
 	// A restart during an unfinished change keeps the cause of that change.
 	s.Eventually("the plan has the promotion", func() bool {
-		return rolloutstate.PlanOf(s.statefulSet()).Stable == edited
+		return rolloutstate.PlanOf(s.StatefulSet()).Stable == edited
 	})
 	s.Kubectl("rollout", "restart", "statefulset/gw")
-	restarted := s.Changes("statefulset/gw", updateRevision, edited)
+	restarted := s.Changes("statefulset/gw", rollouttest.UpdateRevision, edited)
 	s.Becomes("dpr/"+restarted, `.metadata.annotations.datapower\.ibm\.com/cause`, rolloutstate.RestartCause)
 	s.Becomes("dp/gw", ".status.change.cause", rolloutstate.RestartCause)
 	s.Event("gw", "ChangeDetected", rolloutstate.RestartCause)

@@ -33,8 +33,8 @@ func TestFilesFromWindowsAreRead(t *testing.T) {
 	manifests := env.Service("gw", "domains: [{name: shop, dpApp: {config: [shop]}}]")
 	e.Apply(strings.Replace(manifests, "s3cret", `"`+password+`\r\n"`, 1))
 	e.Ready("gw")
-	e.Eventually("the gateway runs", func() bool { return fleet.Instance(e.Namespace, "gw-0") != nil })
-	running := fleet.Instance(e.Namespace, "gw-0")
+	e.Eventually("the gateway runs", func() bool { return shared.Fleet.Instance(e.Namespace, "gw-0") != nil })
+	running := shared.Fleet.Instance(e.Namespace, "gw-0")
 
 	users := running.Config().Users()
 	require.Len(t, users, 1)
