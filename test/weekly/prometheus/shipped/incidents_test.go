@@ -60,7 +60,7 @@ const (
 )
 
 // incidents have a status, further series, and the alerts that fire after an hour. These are the combinations of
-// causes. The common incidents are in cmd/kubectl-datapower/internal/incidents.
+// causes. The common incidents are in cmd/kubectl-datapower/internal/weekly/guides.
 var incidents = map[string]struct{ status, series, alerts string }{
 	"healthy":            {healthy + "Warning=Insecure", "", ""},
 	"stop":               {"Available=Stopped Ready Warning=CertificateExpired Warning=NotExposed", pending, ""},
