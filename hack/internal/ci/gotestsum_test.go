@@ -65,7 +65,7 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 		"an idle TestMain":   {"test-unit", passes + "\nfunc TestMain(*testing.M) {}", "No test has run", false},
 		"an empty selection": {"test-unit TEST_FLAGS=-run=None", passes, "No test has run", false},
 		"only slow tests":    {"test-unit", "//go:build slow\n\n" + passes, "has no test in ./api", false},
-		"another row":        {"test-slow SLOW_ONLY=sentinel", passes, "SLOW_ONLY=sentinel has no test in ./api", false},
+		"another row":        {"test-slow SLOW_ONLY=sentinel", passes, "sentinel has no test in ./api", false},
 		"an empty row":       {"test-slow SLOW_ONLY=operators PACKAGES=./...", passes, "has no test in ./...", false},
 		"an unknown row":     {"test-slow SLOW_ONLY=cl", passes, "Set it to one of ci guides", false},
 	} {

@@ -44,6 +44,9 @@ func commandFor(file string) string {
 	return ""
 }
 
+const notRun = "By its path, %s belongs to make %s, which does not run the file. " +
+	"Correct the file's path or build tag, or add its package to hack/make/tests.mk."
+
 func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 	files := map[string][]string{}
 	listed := printed(t, "git", "ls-files", "--cached", "--others", "--exclude-standard", "*_test.go")
@@ -62,8 +65,7 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 		}
 		compiled := filesOf(t, command)
 		for _, file := range promised {
-			assert.True(t, slices.Contains(compiled, file), "By its path, %s belongs to make %s, which does not run it. "+
-				"Correct the file's path or build tag, or add its package to hack/make/tests.mk.", file, command)
+			assert.True(t, slices.Contains(compiled, file), notRun, file, command)
 		}
 		// A row may repeat the untagged tests of its packages, but not the slow tests of another row.
 		for _, file := range compiled {

@@ -13,13 +13,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A package is compiled once for the operator and for a tool only if all that it imports is the same: one module of another
-// version makes a first run some minutes longer. To fix it, require the newer version in both go.mod files, or exclude that
-// version in the tool's go.mod.
+// Go compiles a package once for the operator and for a tool only if all its imports have the same versions. One other
+// version makes a first run some minutes longer. To mend that, require the newer version in both go.mod files, or
+// exclude that version in the tool's go.mod.
 func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	operator := modulesOf(t, ".", "./cmd/...")
-	delete(operator, "github.com/operator-framework/api") // the operator imports one small package, which is cheap to compile twice
-	delete(operator, "golang.org/x/exp")                  // apidiff needs a version that fits golang.org/x/tools.
+	// The operator imports one small package of this module, which is cheap to compile twice.
+	delete(operator, "github.com/operator-framework/api")
+	// apidiff needs a version that fits golang.org/x/tools.
+	delete(operator, "golang.org/x/exp")
 	for _, tool := range []struct {
 		dir      string
 		packages []string
