@@ -2,7 +2,8 @@
 
 //go:build slow
 
-package gatewayconfig
+// Package growth_test tests that the work of assembling a gateway's configuration is proportional to the input.
+package growth_test
 
 import (
 	"fmt"
@@ -15,9 +16,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
+
+// repository is the top of the repository, seen from this package.
+const repository = "../../../.."
 
 // probeVariable makes the test program assemble one shape and exit. The value is the shape's index and the size.
 const probeVariable = "GATEWAYCONFIG_PROBE"
@@ -32,7 +38,7 @@ func growthShapes() []shapes.Shape {
 
 // cost is the work of one call of Assemble.
 type cost struct {
-	// statements counts the executed statements of this package and of those below it.
+	// statements counts the executed statements of package gatewayconfig and of those below it.
 	statements int
 	// allocations and allocatedBytes include those of libraries.
 	allocations, allocatedBytes int
@@ -47,7 +53,7 @@ func TestWorkIsProportionalToTheInput(t *testing.T) {
 	}
 	program := filepath.Join(t.TempDir(), "probe")
 	build := exec.Command("go", "test", "-c", "-tags=slow", "-vet=off", "-covermode=atomic",
-		"-coverpkg=./...", "-o", program)
+		"-coverpkg="+repository+"/internal/gatewayconfig/...", "-o", program)
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, string(out))
 	const allowedGrowth = 15 // Slices and maps grow in steps.
@@ -90,7 +96,21 @@ func runProbe(t *testing.T, probe string) {
 	in := inputOf(t, growthShapes()[index].Build(size))
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	Assemble(in)
+	gatewayconfig.Assemble(in)
 	runtime.ReadMemStats(&after)
 	fmt.Fprintln(os.Stdout, after.Mallocs-before.Mallocs, after.TotalAlloc-before.TotalAlloc)
+}
+
+// inputOf returns the input for a service, with the chart's default settings.
+func inputOf(t *testing.T, s *shapes.Service) gatewayconfig.Input {
+	t.Helper()
+	text, err := os.ReadFile(repository + "/helm-charts/datapowerservice/values.yaml")
+	require.NoError(t, err)
+	var values map[string]any
+	require.NoError(t, yaml.Unmarshal(text, &values))
+	settings, err := gatewayconfig.SettingsFrom(values)
+	require.NoError(t, err)
+	return gatewayconfig.Input{
+		Name: "gw", Seed: "uid", Settings: settings, Spec: &s.Spec, ConfigMaps: s.ConfigMaps, Secrets: s.Secrets,
+	}
 }
