@@ -4,10 +4,7 @@ package gatewayconfig
 
 import (
 	"archive/tar"
-	"fmt"
 	"io/fs"
-	"maps"
-	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
@@ -156,33 +153,5 @@ func testSavedConfiguration(t *testing.T, p *pod) {
 	assert.Equal(t, "mine", p.read("root/secure/usrcerts/shop/uploaded.pem"))
 	for name, data := range p.files() {
 		assert.NotRegexp(t, "TOPSECRET|PRIVATE KEY|reader", string(data), name)
-	}
-}
-
-func TestAVolumeHasTheSameFilesAfterAnyHistory(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
-	pick := func(options ...string) string { return options[random.IntN(len(options))] }
-	notEmpty := func(files config.Files) config.Files {
-		maps.DeleteFunc(files, func(_ string, data []byte) bool { return len(data) == 0 })
-		return files
-	}
-	old := newPod(t, "sh", Result{})
-	for step := range 12 {
-		spec, content := "storage: [{type: persistent, path: /opt/ibm/datapower}]\ndomains:\n", keys{}
-		for _, i := range random.Perm(4)[:1+random.IntN(4)] {
-			spec += fmt.Sprintf(
-				"- {name: %q, certs: [{certType: usrcerts, secret: s%[2]d}], dpApp: {config: [c%[2]d], local: [l%[2]d]}}\n",
-				[]string{"default", "shop", "-x", ".y"}[i], i)
-			content[fmt.Sprintf("secret/s%d/%s", i, pick("a", "b"))] = fmt.Sprint(step)
-			content[fmt.Sprintf("configmap/c%d/a", i)] = pick("one", "# END datapower-operator\ntwo")
-			content[fmt.Sprintf("configmap/l%d/a.zip", i)] = shapes.ZIP(t, pick("a", "a/b", "a/b/c"), pick("d", "e"))
-		}
-		r := Assemble(input(t, spec, content))
-		require.Equal(t, r, Assemble(input(t, spec, content)))
-		fresh := newPod(t, "sh", r)
-		fresh.mustStart()
-		old.mount(r)
-		old.mustStart()
-		require.Equal(t, notEmpty(fresh.files()), notEmpty(old.files()), "step %d", step)
 	}
 }

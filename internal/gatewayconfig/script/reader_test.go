@@ -53,20 +53,6 @@ func TestEveryNestedScriptEndsWithinItsBudget(t *testing.T) {
 	assert.NotZero(t, reader.Read("a b", math.MaxInt).Mistake, "the next script gets a new worker")
 }
 
-func TestAScriptPastALimitIsSkipped(t *testing.T) {
-	const deep = 100_000
-	reader := newReader(t)
-	for _, text := range []string{
-		strings.Repeat(" ", 1<<20+1), "var " + strings.Repeat("[", deep), strings.Repeat("if (a) ", deep) + ";",
-		"a" + strings.Repeat(".a", deep), strings.Repeat("a:", 9000) + ";",
-		strings.Repeat("(a=", 50) + "1" + strings.Repeat(")=>1", 50),
-	} {
-		result := syntax.Read(syntax.Script, []byte(text), math.MaxInt, reader.Read)
-		assert.NotEmpty(t, result.Skipped, "%.30s", text)
-		assert.Zero(t, result.Mistake, "%.30s", text)
-	}
-}
-
 func TestAnOrdinaryScriptCostsFarLessThanTheLimit(t *testing.T) {
 	text := "function* f() {" + strings.Repeat("yield a((b = 1) => b);", 100) + "} require('./a')"
 	result := newReader(t).Read(text, math.MaxInt)

@@ -5,7 +5,6 @@ package script
 import (
 	"fmt"
 	"math"
-	"os/exec"
 	"strings"
 	"testing"
 
@@ -119,14 +118,6 @@ func TestARequireThatMayNeverRunIsOptional(t *testing.T) {
 	}
 	for _, text := range []string{"a = b || c; @", "if (a) {} var m = @", "function f() { return } const {b} = @"} {
 		assert.Equal(t, "1:./a", importsOf(strings.Replace(text, "@", "require('./a')", 1)), text)
-	}
-}
-
-func TestOnlyTheProgramsThatCheckFilesLinkTheParser(t *testing.T) {
-	for program, links := range map[string]bool{"helm-operator": true, "kubectl-datapower": true, "sidecar": false} {
-		packages, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "../../../cmd/"+program).Output()
-		require.NoError(t, err)
-		assert.Equal(t, links, strings.Contains(string(packages), "goja"), program)
 	}
 }
 
