@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	count  = flag.Uint64("histories", 3000, "the number of histories to explore")
+	count  = flag.Uint64("histories", 100, "the number of histories to explore")
 	first  = flag.Uint64("first-seed", 1, "the seed of the first history")
 	replay = flag.String("history", "", "a printed history to run instead, with the timing of -first-seed")
 )
@@ -178,15 +178,21 @@ func run(t *testing.T, h histories.History, seed uint64) *system {
 	return s
 }
 
-func TestNoHistoryViolatesAProperty(t *testing.T) {
+// This test explores a quick sample, unless the flags choose other histories.
+func TestTheChosenHistoriesViolateNoProperty(t *testing.T) {
 	if *replay != "" {
 		h, err := histories.Parse(*replay)
 		require.NoError(t, err)
 		require.Empty(t, run(t, h, *first).report())
 		return
 	}
+	explore(t, *first, *count)
+}
+
+// explore runs the histories of consecutive seeds. It reports one shortened history for each violated rule.
+func explore(t *testing.T, firstSeed, seeds uint64) {
 	reported := map[string]bool{}
-	for seed := *first; seed < *first+*count; seed++ {
+	for seed := firstSeed; seed < firstSeed+seeds; seed++ {
 		h := histories.Generate(seed)
 		violations := run(t, h, seed).checker.Violations()
 		if len(violations) == 0 || reported[violations[0].Rule] {
@@ -203,7 +209,7 @@ func TestNoHistoryViolatesAProperty(t *testing.T) {
 	}
 }
 
-// The sample of the test above is too small to draw these histories.
+// Even the sample of the CI gate is too small to draw these histories.
 func TestRareHistoriesViolateNoProperty(t *testing.T) {
 	for seed, text := range map[uint64]string{
 		14523: "replicas=1 site-gate: surge-value-on/quiet good-spec/briefly bad-values/quiet surge-value-off/quiet",

@@ -1,0 +1,10 @@
+//go:build slow
+
+package model_test
+
+import "testing"
+
+func TestNoHistoryViolatesAProperty(t *testing.T) {
+	const firstSeed, seeds = 1, 3000
+	explore(t, firstSeed, seeds)
+}
