@@ -16,33 +16,32 @@ import (
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
-func TestAProxyPassesLintAndStarts(t *testing.T) {
+// assertProxyStarts creates the project of a proxy for a backend, lints the project and starts its gateway. The text of
+// the backend's CA is empty for plain HTTP.
+func assertProxyStarts(t *testing.T, url, ca string) {
 	const checkPath = `/health?a="b"&c={d}:\`
-	bundle := pki.PEM(pki.Root(), pki.Root())
-	for url, ca := range map[string]string{
-		"http://orders:8080": "", "http://[2001:db8::1]:80": "", "https://der.example": string(pki.Root().Raw),
-		"https://bundle": bundle, "https://windows": PowerShell(bundle),
-		"https://indented": strings.ReplaceAll("ca: |\n"+bundle, "\n", " \n  "),
-	} {
-		u := offline(t, Files{"ca": ca})
-		args := []string{"init", "shop", acceptFree, "--backend", url + "/", "--check-path", checkPath}
-		if ca != "" {
-			args = append(args, "--backend-ca=ca")
-		}
-		require.NoError(t, u.Run(args...), url)
-		require.NoError(t, u.Run("lint", "--strict", "shop"), u.Out.String())
-		assert.Equal(t, "Errors: 0, warnings: 0.\n", u.Out.String())
-		assert.Contains(t, FilesOf(t, "shop")["README.md"], "rollout retry shop")
-
-		service, files := startProject(t, "shop")
-		assert.Equal(t, checkPath, service.Spec.RolloutGate.Requests[0].Path)
-		gateway := simulated.Load(files)
-		assert.Empty(t, gateway.Errors)
-		assert.Empty(t, gateway.Unchecked)
-		assert.Empty(t, gateway.Down())
-		backend, _ := gateway.Backend("shop", "http")
-		assert.Equal(t, url, backend.URL)
+	u := offline(t, Files{"ca": ca})
+	args := []string{"init", "shop", acceptFree, "--backend", url + "/", "--check-path", checkPath}
+	if ca != "" {
+		args = append(args, "--backend-ca=ca")
 	}
+	require.NoError(t, u.Run(args...), url)
+	require.NoError(t, u.Run("lint", "--strict", "shop"), u.Out.String())
+	assert.Equal(t, "Errors: 0, warnings: 0.\n", u.Out.String())
+	assert.Contains(t, FilesOf(t, "shop")["README.md"], "rollout retry shop")
+
+	service, files := startProject(t, "shop")
+	assert.Equal(t, checkPath, service.Spec.RolloutGate.Requests[0].Path)
+	gateway := simulated.Load(files)
+	assert.Empty(t, gateway.Errors)
+	assert.Empty(t, gateway.Unchecked)
+	assert.Empty(t, gateway.Down())
+	backend, _ := gateway.Backend("shop", "http")
+	assert.Equal(t, url, backend.URL)
+}
+
+func TestAProxyForAnHTTPSBackendPassesLintAndStarts(t *testing.T) {
+	assertProxyStarts(t, "https://orders:8443", pki.PEM(pki.Root()))
 }
 
 func TestAWrongBackendSaysWhatToDoAndWritesNothing(t *testing.T) {

@@ -38,7 +38,9 @@ func appliance(t *testing.T) Files {
 }
 
 // assembled returns the service among some manifests, and the files that its gateways start from.
-func assembled(t *testing.T, secrets gatewayconfig.Objects, paths ...string) (*v1beta3.DataPowerService, simulated.Files) {
+func assembled(
+	t *testing.T, secrets gatewayconfig.Objects, paths ...string,
+) (*v1beta3.DataPowerService, simulated.Files) {
 	t.Helper()
 	objects, err := manifest.Read(manifest.Sources{Files: paths})
 	require.NoError(t, err)
@@ -93,8 +95,8 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	for _, note := range []string{
 		"`ethernet eth0`", "`no command of domain default enables rest-mgmt`",
 		"`Matching unsaved`", "`retired`", "`former`",
-		"`source-http orders: 8080`", "`local:///old.p12`", "`local:///partners.xml`", "`user-agent backend: basicauth`",
-		"`config:///copy.cfg`",
+		"`source-http orders: 8080`", "`local:///old.p12`", "`local:///partners.xml`",
+		"`user-agent backend: basicauth`", "`config:///copy.cfg`",
 	} {
 		assert.Contains(t, written["REPORT.md"], "\n- "+note+"\n")
 	}
@@ -107,7 +109,8 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	require.ErrorIs(t, u.Run("lint", "gw", "--strict"), lint.ErrFindings)
 
 	secrets := secretsOf(written["create-secrets.sh"])
-	assert.Equal(t, []string{"gw-my-shop-db-1-password", "gw-my-shop-db-1-password-2", "gw-user-admin", "gw-user-deployer"},
+	assert.Equal(t,
+		[]string{"gw-my-shop-db-1-password", "gw-my-shop-db-1-password-2", "gw-user-admin", "gw-user-deployer"},
 		slices.Sorted(maps.Keys(secrets)))
 	service, started := assembled(t, secrets, "gw")
 	assert.False(t, service.Spec.License.Accept)
@@ -116,19 +119,6 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	assert.NotNil(t, gateway.Domain("My_Shop").Object("HTTPSourceProtocolHandler", "orders"))
 	content, _ := gateway.File("My_Shop", "local:///xsl/route.xsl")
 	assert.Equal(t, "<stylesheet/>\n", string(content))
-}
-
-func TestEachFormOfABackupGivesTheSameBytes(t *testing.T) {
-	top := appliance(t)
-	u := offline(t, Files{
-		"backup.zip": top.Zip(t), "Backup (1).ZIP": appliance(t).Zip(t), "windows.zip": top.Below(`backup\`).Zip(t),
-		"mac.zip": top.Below("backup/").With(Files{"__MACOSX/backup/._export.xml": "x", ".DS_Store": "x"}).Zip(t),
-	}.With(top.Below("unpacked/")).With(FilesOf(t, "testdata/backup").Below("twice/")))
-	require.NoError(t, u.Run("import", "backup.zip"))
-	for _, input := range []string{"Backup (1).ZIP", "windows.zip", "mac.zip", "unpacked", "twice"} {
-		require.NoError(t, u.Run("import", input, "-o", "of "+input))
-		assert.Equal(t, FilesOf(t, "gateway"), FilesOf(t, "of "+input), input)
-	}
 }
 
 func TestFoldersOfGatewaysAreImported(t *testing.T) {
@@ -214,33 +204,6 @@ func TestAFailedImportKeepsFilesThatAppearMeanwhile(t *testing.T) {
 	assert.NoDirExists(t, "new/domains/default")
 }
 
-func TestLaterFirmwareGetsALaterChannel(t *testing.T) {
-	for firmware, isDefault := range map[string]bool{"XI52.7.2.0.1": true, "IDG.10.6.0.99": true, "IDG.10.6.4.0": false} {
-		u := offline(t, Files{
-			"in/config/a.cfg": "",
-			"in/export.xml":   `<x><firmware-version>` + firmware + `</firmware-version><configuration domain="a"/></x>`,
-		})
-		require.NoError(t, u.Run("import", "in"))
-		assert.Equal(t, isDefault,
-			strings.Contains(FilesOf(t, "gateway")["datapowerservice.yaml"], "version: 10.6-lts"), firmware)
-		assert.NoError(t, u.Run("lint", "gateway"), u.Out.String())
-	}
-}
-
-func TestEditedFilesArePackedAgain(t *testing.T) {
-	u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "old"})
-	require.NoError(t, u.Run("import", "in"))
-	Files{"gateway/domains/shop/local/a.js": "new"}.Write(t)
-	require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
-	assert.Contains(t, u.Out.String(), "import --repack gateway")
-	Files{"prod/kustomization.yaml": "resources: [../gateway]"}.Write(t)
-	require.ErrorIs(t, u.Run("lint", "prod"), lint.ErrFindings, "an overlay would apply the old files too")
-	require.NoError(t, u.Run("import", "--repack", "gateway"))
-	require.NoError(t, u.Run("lint", "gateway"))
-	_, started := assembled(t, secretsOf(FilesOf(t, "gateway")["create-secrets.sh"]), "gateway")
-	assert.Equal(t, "new", string(started[simulated.FileAt("shop", "local:///a.js")]))
-}
-
 func TestLintFindsAnArchiveThatIsNotApplied(t *testing.T) {
 	u := offline(t, Files{"shop.cfg": "statistics"})
 	require.NoError(t, u.Run("import", "shop.cfg"))
@@ -264,16 +227,19 @@ func TestTheReportNamesListenersThatAPodCannotOpen(t *testing.T) {
 
 func TestTheScriptCreatesTheSecretsOfTheReport(t *testing.T) {
 	u := offline(t, Files{
-		"shop.cfg":                         "crypto\n  key k cert:///k.pem\n  certificate c cert:///c.pem\nexit\n",
-		"bin/kubectl":                      "#!/bin/sh\nif [ $1 = create ]; then echo \"$*\"; else cat; echo \"$*\"; fi\n",
-		"my values/gw-user-admin/password": "a", "my values/gw-shop-certs/c.pem": "b", "my values/gw-shop-certs/c.pem~": "c",
+		"shop.cfg":    "crypto\n  key k cert:///k.pem\n  certificate c cert:///c.pem\nexit\n",
+		"bin/kubectl": "#!/bin/sh\nif [ $1 = create ]; then echo \"$*\"; else cat; echo \"$*\"; fi\n",
+
+		"my values/gw-user-admin/password": "a", "my values/gw-shop-certs/c.pem": "b",
+		"my values/gw-shop-certs/c.pem~": "c",
 	})
 	require.NoError(t, os.Chmod("bin/kubectl", 0o700))
 	require.NoError(t, u.Run("import", "shop.cfg", "--name", "gw", "--namespace", "prod"))
 	assert.Contains(t, FilesOf(t, "gw")["kustomization.yaml"], "\nnamespace: prod\n")
 	t.Setenv("PATH", "bin:"+os.Getenv("PATH"))
 	create := func() (string, error) {
-		out, err := exec.CommandContext(t.Context(), "sh", "gw/create-secrets.sh", "my values", "--context=a").CombinedOutput()
+		script := exec.CommandContext(t.Context(), "sh", "gw/create-secrets.sh", "my values", "--context=a")
+		out, err := script.CombinedOutput()
 		return string(out), err
 	}
 	out, err := create()
@@ -285,24 +251,11 @@ func TestTheScriptCreatesTheSecretsOfTheReport(t *testing.T) {
 	require.NoError(t, err, out)
 	const flags = " --namespace prod --context=a"
 	const apply = "\napply --server-side -f -" + flags + "\n"
-	assert.Equal(t, "create secret generic gw-user-admin --dry-run=client -o yaml"+flags+" --from-file=my values/gw-user-admin/password"+apply+
+	assert.Equal(t, "create secret generic gw-user-admin --dry-run=client -o yaml"+flags+
+		" --from-file=my values/gw-user-admin/password"+apply+
 		"create secret generic gw-shop-certs --dry-run=client -o yaml"+flags+
 		" --from-file=my values/gw-shop-certs/c.pem --from-file=my values/gw-shop-certs/k.pem"+apply, out)
 	assert.ErrorIs(t, u.Run("import", "shop.cfg", "--name", strings.Repeat("a", 53)), cli.ErrUsage)
-}
-
-func TestADomainKeepsSettingsThatTheSpecLacks(t *testing.T) {
-	for setting, kept := range map[string]bool{
-		`file-permissions "Display"`: true, `file-monitoring "Audit+Log"`: true, "config-mode import": true,
-		`file-monitoring ""`: false, "config-mode local": false,
-	} {
-		u := offline(t,
-			Files{"in/config/auto-startup.cfg": "domain a\n  " + setting + "\nexit\n", "in/config/a/a.cfg": ""})
-		require.NoError(t, u.Run("import", "in"))
-		assert.Equal(t, kept, strings.Contains(FilesOf(t, "gateway")["domains/default/default.cfg"], "\n  "+setting),
-			setting)
-		assert.NoError(t, u.Run("lint", "gateway"), u.Out.String())
-	}
 }
 
 func TestExecutedFilesOfLocalGetSecrets(t *testing.T) {

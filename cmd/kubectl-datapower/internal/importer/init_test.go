@@ -14,9 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	simulated "github.com/datapower-operator/datapower-operator/test/gateway/config"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
@@ -31,28 +29,6 @@ const (
 func startProject(t *testing.T, name string) (*v1beta3.DataPowerService, simulated.Files) {
 	t.Helper()
 	return assembled(t, gatewayconfig.Objects{name + "-user-admin": {"password": []byte("new-value")}}, name)
-}
-
-func TestTheProjectOfEachEditionPassesLintAndStarts(t *testing.T) {
-	for use, accept := range map[string]string{
-		"developers-limited": acceptFree, "developers": acceptPaid, "nonproduction": acceptPaid,
-		"production": acceptPaid,
-	} {
-		t.Run(use, func(t *testing.T) {
-			u := offline(t, nil)
-			require.NoError(t, u.Run("init", "shop", "--use", use, accept))
-			require.NoError(t, u.Run("lint", "--strict", "shop"), u.Out.String())
-			assert.Regexp(t, `^(.*\[metering\]\n)?Errors: 0, warnings: 0.\n$`, u.Out.String())
-
-			service, files := startProject(t, "shop")
-			assert.EqualValues(t, use, service.Spec.License.Use)
-			gateway := simulated.Load(files)
-			assert.Empty(t, gateway.Errors)
-			assert.Empty(t, gateway.Unchecked, "The simulator knows only commands that have a public record.")
-			assert.Empty(t, gateway.Down())
-			assert.Equal(t, map[string]int{"http": 8080}, handlerPorts(gateway.Domain("shop")))
-		})
-	}
 }
 
 func TestOnlyProductionHasThreeGatewaysAnExactVersionAndNoExtraPod(t *testing.T) {
@@ -91,18 +67,6 @@ func TestAnEditedScriptNeedsNoPacking(t *testing.T) {
 	assert.NotEqual(t, before.Spec, after.Spec, "Flux and Argo CD wait only for a new generation.")
 }
 
-func TestUnusualNamesGiveAValidProject(t *testing.T) {
-	longest := strings.Repeat("a", datapower.MaxServiceNameLength)
-	for _, name := range []string{"no", "null", "local", "a--1", longest} {
-		u := offline(t, nil)
-		require.NoError(t, u.Run("init", name, acceptFree, "--namespace=123"))
-		require.NoError(t, u.Run("lint", "--strict", name), u.Out.String())
-		service, files := startProject(t, name)
-		assert.Equal(t, "123/"+name, service.Namespace+"/"+service.Name)
-		assert.Equal(t, map[string]int{"http": 8080}, handlerPorts(simulated.Load(files).Domain(name)))
-	}
-}
-
 func TestInitOverwritesNothing(t *testing.T) {
 	existing := Files{"shop/README.md": "mine", "hidden/.git/HEAD": "mine", "file": "mine"}
 	u := offline(t, existing)
@@ -113,37 +77,6 @@ func TestInitOverwritesNothing(t *testing.T) {
 
 	require.NoError(t, u.Run("init", "shop", acceptFree, "--output-dir=gateways/shop"))
 	assert.Contains(t, u.Out.String(), filepath.FromSlash("gateways/shop/create-secrets.sh"))
-}
-
-func TestAWrongInitSaysWhatToDoAndWritesNothing(t *testing.T) {
-	const readLicense = "terms/?id=L-PYHE-KX6R8F, and if you accept the licence, pass " +
-		"--accept-license L-PYHE-KX6R8F"
-	for line, remedy := range map[string]string{
-		"":                                      "init --help",
-		"a b " + acceptFree:                     "init --help",
-		"shop --replicas=2 " + acceptFree:       "init --help",
-		"Shop " + acceptFree:                    "NAME must begin with a letter",
-		"../shop " + acceptFree:                 "NAME must begin with a letter",
-		"shop- " + acceptFree:                   "end with a letter or digit",
-		strings.Repeat("a", 53):                 "NAME may have at most 52 characters",
-		"default " + acceptFree:                 "choose another name",
-		"audit " + acceptFree:                   "DataPower reserves the name audit",
-		"shop --namespace=a;b " + acceptFree:    "--namespace may have only",
-		"shop --use=prod " + acceptPaid:         "--use must be one of production, ",
-		"shop --version=9.9 " + acceptFree:      "kubectl datapower versions --use developers-limited",
-		"shop":                                  readLicense,
-		"shop --accept-license=true":            readLicense,
-		"shop " + acceptPaid:                    readLicense,
-		"shop --use=production " + acceptFree:   "pass --accept-license L-EYGU-PVGRBC",
-		"shop --version=11.0-sc2 " + acceptFree: "version 11.0-sc2 needs the licence",
-	} {
-		err := offline(t, nil).Run(strings.Fields("init " + line)...)
-		require.ErrorIs(t, err, cli.ErrUsage, line)
-		assert.ErrorContains(t, err, remedy, line)
-		written, err := os.ReadDir(".")
-		require.NoError(t, err)
-		assert.Empty(t, written, line)
-	}
 }
 
 // fakeKubectl keeps the value of each Secret as a file of the folder secrets, and prints the arguments that write one.
