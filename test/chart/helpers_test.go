@@ -82,7 +82,7 @@ func renderFiles(loaded *chart.Chart, r release, vals map[string]any, served ...
 	capabilities.KubeVersion = chartutil.KubeVersion{Version: "v1.36.3", Major: "1", Minor: "36"}
 	capabilities.APIVersions = slices.Concat(capabilities.APIVersions, chartutil.VersionSet{"autoscaling.k8s.io/v1/VerticalPodAutoscaler"}, served)
 	options := chartutil.ReleaseOptions{Name: r.name, Namespace: r.namespace, Revision: 1, IsInstall: true}
-	top, err := chartutil.ToRenderValues(loaded, vals, options, capabilities)
+	top, err := renderValues(loaded, vals, options, capabilities)
 	if err != nil {
 		return nil, fmt.Errorf("values: %w", err)
 	}

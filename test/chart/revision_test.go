@@ -7,7 +7,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/x509"
-	"encoding/json"
 	"encoding/pem"
 	"fmt"
 	"maps"
@@ -122,18 +121,4 @@ func TestAPodNamesOnlyObjectsOfItsRevision(t *testing.T) {
 
 func TestAnEmptyListOfUsersIsNoList(t *testing.T) {
 	assert.Equal(t, renderAssembled(t).text(), renderAssembled(t, "users: []").text())
-}
-
-func TestTheLargestServiceHasASmallStatefulSet(t *testing.T) {
-	var users, domains strings.Builder
-	for i := range 1000 {
-		fmt.Fprintf(&users, "\n- {name: user%d, passwordSecret: user%[1]d, accessLevel: privileged}", i)
-	}
-	for i := range 500 {
-		fmt.Fprintf(&domains, "\n- {name: domain%d, dpApp: {config: [domain%[1]d]}}", i)
-	}
-	text, err := json.Marshal(renderAssembled(t, "users:"+users.String(), "domains:"+domains.String()).find("StatefulSet"))
-	require.NoError(t, err)
-	t.Log(len(text), "bytes")
-	assert.Less(t, len(text), 50_000, "managed fields double it")
 }

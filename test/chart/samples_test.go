@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -42,20 +43,22 @@ func samples(t *testing.T) map[string]sample {
 	return found
 }
 
-// crd reads a custom resource definition of this repository.
-func crd(t testing.TB, name string) *apiextensionsv1.CustomResourceDefinition {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(crdFolder, name))
-	require.NoError(t, err)
-	var definition apiextensionsv1.CustomResourceDefinition
-	require.NoError(t, yaml.UnmarshalStrict(text, &definition))
-	return &definition
-}
+// serviceDefinition is the CRD of DataPowerService. The file is large, so all tests share one parsed copy.
+var serviceDefinition = sync.OnceValues(func() (*apiextensionsv1.CustomResourceDefinition, error) {
+	text, err := os.ReadFile(filepath.Join(crdFolder, "datapower.ibm.com_datapowerservices.yaml"))
+	if err != nil {
+		return nil, err
+	}
+	definition := &apiextensionsv1.CustomResourceDefinition{}
+	return definition, yaml.UnmarshalStrict(text, definition)
+})
 
 // specSchema is the schema of spec of a DataPowerService of version v1beta3.
 func specSchema(t testing.TB) apiextensionsv1.JSONSchemaProps {
 	t.Helper()
-	for _, version := range crd(t, "datapower.ibm.com_datapowerservices.yaml").Spec.Versions {
+	definition, err := serviceDefinition()
+	require.NoError(t, err)
+	for _, version := range definition.Spec.Versions {
 		if version.Name == "v1beta3" {
 			return version.Schema.OpenAPIV3Schema.Properties["spec"]
 		}
