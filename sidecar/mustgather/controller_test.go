@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
-	clientfake "k8s.io/client-go/kubernetes/fake"
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -27,6 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
+	"github.com/datapower-operator/datapower-operator/test/fakecore"
 )
 
 // collecting is a controller in whose namespaces there is a service gw without gateways.
@@ -62,7 +62,8 @@ func newCollecting(t *testing.T, objects ...client.Object) *collecting {
 		&v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "other", Name: "gw"}},
 	).WithInterceptorFuncs(interceptor.Funcs{SubResourcePatch: begins}).Build()
 	c.Reconciler = &Reconciler{
-		Client: api, Live: api, Logs: clientfake.NewClientset(), Recorder: events.NewFakeRecorder(100), Clock: c.clock, Namespace: "operator", Pod: "pod",
+		Client: api, Live: api, Logs: fakecore.NewClientset(), Recorder: events.NewFakeRecorder(100),
+		Clock: c.clock, Namespace: "operator", Pod: "pod",
 		Store:     &Store{Folder: t.TempDir(), Size: 10 * support.MaxArchive, Clock: c.clock},
 		Inspector: &inspection.Inspector{Live: api, Writer: api},
 	}

@@ -29,7 +29,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/kubernetes/fake"
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
@@ -39,6 +38,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
+	"github.com/datapower-operator/datapower-operator/test/fakecore"
 )
 
 var update = flag.Bool("update", false, "update the golden file")
@@ -190,7 +190,9 @@ func TestGatewaysAreAskedAfterEverythingElseAndGivenUpSoon(t *testing.T) {
 		require.NoError(t, add(g.scheme))
 	}
 	archive, asked := NewArchive(io.Discard, time.Now()), 0
-	c := &Collector{Objects: g, Logs: fake.NewClientset(), OperatorNamespace: "team", Tenant: "team", Redactor: &Redactor{}}
+	c := &Collector{
+		Objects: g, Logs: fakecore.NewClientset(), OperatorNamespace: "team", Tenant: "team", Redactor: &Redactor{},
+	}
 	c.Gateway = func(ctx context.Context, _ *corev1.Pod) (*gateway.Client, error) {
 		asked = archive.Len()
 		deadline, limited := ctx.Deadline()

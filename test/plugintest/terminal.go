@@ -21,7 +21,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/discovery"
 	discoveryfake "k8s.io/client-go/discovery/fake"
-	kubefake "k8s.io/client-go/kubernetes/fake"
+	clienttesting "k8s.io/client-go/testing"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -105,8 +105,8 @@ func (u *Terminal) Address(namespace, pod string, port int) (string, error) {
 
 // Discovery returns the discovery client of an API server without optional kinds.
 func Discovery() discovery.DiscoveryInterface {
-	core := kubefake.NewClientset()
-	return &discoveryfake.FakeDiscovery{Fake: &core.Fake, FakedServerVersion: &version.Info{GitVersion: "v1.37.0"}}
+	served := &version.Info{GitVersion: "v1.37.0"}
+	return &discoveryfake.FakeDiscovery{Fake: &clienttesting.Fake{}, FakedServerVersion: served}
 }
 
 var update = flag.Bool("update", false, "update the golden files")

@@ -6,10 +6,10 @@ import (
 	"context"
 
 	"github.com/spf13/cobra"
-	kubefake "k8s.io/client-go/kubernetes/fake"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/tunnel"
+	"github.com/datapower-operator/datapower-operator/test/fakecore"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -23,7 +23,7 @@ var newTerminal = WithCluster(cli.Scheme, func(u *Terminal) *cobra.Command {
 func root(u *Terminal, forward tunnel.Forward) *cobra.Command {
 	o := cli.Options{IOStreams: u.Streams(), Clock: Clock}
 	o.Connect = func() (cli.Clients, error) {
-		logs := kubefake.NewClientset()
+		logs := fakecore.NewClientset()
 		return cli.Clients{Objects: u.Cluster(), Namespace: "prod", Logs: logs, Forward: forward}, nil
 	}
 	return cli.Group("kubectl-datapower", "", NewTop(o), NewCerts(o), NewLogs(o))

@@ -16,9 +16,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/kubernetes/fake"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
+	"github.com/datapower-operator/datapower-operator/test/fakecore"
 )
 
 var noon = time.Date(2026, 1, 2, 12, 0, 0, 0, time.UTC)
@@ -45,7 +45,8 @@ func recorded(t *testing.T, manifest string) *release.Release {
 	secret := &corev1.Secret{}
 	require.NoError(t, runtime.DefaultUnstructuredConverter.FromUnstructured(record.Object, secret))
 	assert.LessOrEqual(t, len(secret.Data["release"]), corev1.MaxSecretSize)
-	got, err := storage.Init(driver.NewSecrets(fake.NewClientset(secret).CoreV1().Secrets("prod"))).Get("gw", 7)
+	secrets := fakecore.NewClientset(secret).CoreV1().Secrets("prod")
+	got, err := storage.Init(driver.NewSecrets(secrets)).Get("gw", 7)
 	require.NoError(t, err)
 	return got
 }
