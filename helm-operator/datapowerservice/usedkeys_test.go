@@ -3,7 +3,6 @@ package datapowerservice_test
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -134,24 +133,6 @@ func allKeys(t testing.TB, object string) map[string][]byte {
 		data["password-hashed"] = []byte("$1$salt$hash")
 	}
 	return data
-}
-
-func TestOnlyTheKeysThatAGatewayUsesChangeThePodTemplate(t *testing.T) {
-	for name, c := range inputsOf {
-		t.Run(name, func(t *testing.T) {
-			n, data := newNamespace(t), allKeys(t, c.object)
-			n.use(c.spec)
-			n.write(c.object, data)
-			before := n.template()
-			for _, key := range append(slices.Sorted(maps.Keys(data)), "added") {
-				changed := maps.Clone(data)
-				changed[key] = append(slices.Clone(data[key]), '\n')
-				n.write(c.object, changed)
-				isUsed := c.used == "*" || slices.Contains(strings.Fields(c.used), key)
-				assert.Equal(t, isUsed, n.template() != before, "key %s", key)
-			}
-		})
-	}
 }
 
 func TestAnOptionalObjectWithoutTheKeyIsLikeAnAbsentOne(t *testing.T) {

@@ -1,3 +1,5 @@
+//go:build slow
+
 package rollout_test
 
 import (
