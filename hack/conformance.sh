@@ -71,7 +71,7 @@ install_on_kind() {
   stage "Creating the kind cluster $cluster" "$kind" create cluster --name "$cluster" --wait 5m
   stage "Loading the operator's image" "$kind" load image-archive --name "$cluster" dist/datapower-operator.tar
   stage "Installing the operator" make deploy CLUSTER=existing KUBECONFIG="$KUBECONFIG" KUBECTL="$DATAPOWER_KUBECTL" \
-    IMAGE="datapower-operator:$(. hack/lib.sh && project_version)" NAMESPACE=datapower-system WATCH_NAMESPACE=
+    IMAGE="datapower-operator:$(bash -c '. hack/lib.sh; project_version')" NAMESPACE=datapower-system WATCH_NAMESPACE=
   stage "Waiting for the operator" "$DATAPOWER_KUBECTL" --namespace datapower-system \
     rollout status deployment/datapower-operator --timeout=5m
 }

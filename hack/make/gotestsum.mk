@@ -14,6 +14,9 @@ run_tests = $(if $(2),$(TEST_ENV) RAPID_SEED=$(RAPID_SEED) GOGC=400 \
 	$(1) $(2) $(TEST_FLAGS))
 format_for = $(if $(filter -v,$(1)),--format=standard-verbose,--format-hide-empty-pkg)
 
+# $(call folders_of,FILES) lists the packages of the files.
+folders_of = $(sort $(dir $(addprefix ./,$(1))))
+
 # $(call with_tests,PATTERNS,TAGS) lists the packages that have tests with these build tags.
 with_tests = $(patsubst $(shell $(GO) list -m)/%,./%, \
 	$(shell $(GO) list -e -find -tags=$(2) -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(1)))

@@ -9,8 +9,7 @@ UNIT_PACKAGES = ./api/... ./cmd/... ./helm-operator/... ./internal/... ./sidecar
 # SLOW_ONLY selects one of these rows. The longest packages come first, so that no package runs alone at the end.
 SLOW_ROWS = ci guides edge-cases operators fault-samples sentinel prometheus clusters harness
 SLOW_ci   = $(addprefix ./test/integration/,rollout faults monitor product takeover exposedapi histories ...) \
-	./cmd/internal/chartcheck ./cmd/kubectl-datapower/internal/importer ./internal/gatewayconfig \
-	./internal/gatewayconfig/script ./test/chart ./test/internal/histories/model
+	$(call folders_of,$(shell git ls-files --cached --others --exclude-standard '*_slow_test.go'))
 SLOW_guides        = ./test/weekly/guides/... ./cmd/kubectl-datapower/internal/weekly/guides
 SLOW_edge-cases    = ./test/weekly/edge-cases/...
 SLOW_operators     = ./test/weekly/operators/...
@@ -31,8 +30,8 @@ TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
 EXTENDED_PACKAGES = ./test/weekly/extended/... ./sidecar/mustgather ./test/cluster/binaries ./test/cluster/cmd/cluster
 
 # The race detector tests each package that starts goroutines or synchronises with them.
-CONCURRENT_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep --untracked -lE \
-	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' -- '*.go' ':!*_test.go' ':!tools'))))
+CONCURRENT_PACKAGES = $(call folders_of,$(shell git grep --untracked -lE \
+	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' -- '*.go' ':!*_test.go' ':!tools'))
 
 # Each package runs one cluster at a time, and two cores carry two clusters.
 SLOW = -tags=slow -p=2
@@ -86,8 +85,8 @@ test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test
 RACE = -race -gcflags='k8s.io/...=-dwarf=false -l'
 
 .PHONY: test-race
-test-race: _test-runner ## Unit tests of the concurrent packages under the race detector; needs a C compiler
-	CGO_ENABLED=1 $(call run_tests,$(RACE),$(call narrowed,$(CONCURRENT_PACKAGES)))
+test-race: _test-runner need-slow ## Unit tests of the concurrent packages under the race detector; needs a C compiler
+	CGO_ENABLED=1 $(call run_tests,$(RACE) -tags=slow,$(call narrowed,$(CONCURRENT_PACKAGES),slow))
 
 # The detector slows the programs down, so fewer tests run at once.
 .PHONY: test-race-rollouts
