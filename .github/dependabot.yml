@@ -25,9 +25,9 @@ updates:
     allow:
       - dependency-type: direct
       # Go marks the module of a tool line as indirect.
-      - dependency-name: github.com/golangci/golangci-lint/v2
-      - dependency-name: github.com/versity/versitygw
-      - dependency-name: istio.io/istio
+      - {dependency-name: github.com/golangci/golangci-lint/v2, dependency-type: all}
+      - {dependency-name: github.com/versity/versitygw, dependency-type: all}
+      - {dependency-name: istio.io/istio, dependency-type: all}
     groups:
       pinned: {patterns: ["*"]}
 

@@ -5,8 +5,14 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/dist/coverage
 product=./api/...,./cmd/...,./helm-operator/...,./internal/...,./sidecar/...,./webhooks/...
-target=test-${TIER:-core}
-[ "$target" != test-core ] || target='test'
+case ${TIER:-core} in
+  core) target='test' ;;
+  unit | race | slow | go | extended) target=test-$TIER ;;
+  slow/*) target=test-slow && export SLOW_ONLY=${TIER#slow/} ;;
+  *) echo "TIER is '$TIER'. Set it to unit, slow, go or extended, or leave it out." >&2 && exit 2 ;;
+esac
+flags=${TEST_FLAGS:-}
+flags=${flags//\$/\$\$} # The second make expands the flags again.
 
 rm -rf "$out" coverage.out
 mkdir -p "$out/bin" "$out/data"
@@ -16,8 +22,8 @@ ln -s "$PWD/bin/helm" "$out/bin/helm"
 
 # go test gives each package a temporary folder for the counters, and deletes it. The flag -exec sends the counters of
 # the programs to our folder instead, and -test.gocoverdir does the same for the tests.
-make "$target" --old-file=test-tools TEST_FLAGS="${TEST_FLAGS:-} -cover -coverpkg=$product \
-  -exec='$PWD/bin/killgroup env GOCOVERDIR=$out/data DATAPOWER_BIN=$out/bin' -args -test.gocoverdir=$out/data"
+make "$target" --old-file=test-tools TEST_FLAGS="$flags -cover -coverpkg=$product \
+  -exec='env GOCOVERDIR=$out/data DATAPOWER_BIN=$out/bin' -args -test.gocoverdir=$out/data"
 
 go tool covdata textfmt -i="$out/data" -o="$out/with-generated.out"
 grep -v /zz_generated "$out/with-generated.out" >coverage.out

@@ -10,7 +10,7 @@
 #   E2E_UPGRADE_FROM=name    upgrades from another release: a version in test/releases.txt, older, or a commit
 #   E2E_KEEP=1               keeps the local cluster
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd -P "$(dirname "$0")/.." # make knows its targets by their physical paths.
 mode=${1:-local}
 out=$PWD/dist/e2e
 users_kubectl=$(command -v kubectl || true) # before lib.sh puts the local cluster's kubectl on the PATH
@@ -167,10 +167,10 @@ load_images() {
   done
 }
 
-# run_tests NAME runs the package test/e2e/NAME. The tests stay in the terminal's process group, unlike those of other
+# run_tests FOLDER runs a package of test/e2e. The tests stay in the terminal's process group, unlike those of other
 # rows, because LOAD_IMAGE or the user's kubeconfig may prompt for a password.
 run_tests() {
-  GOGC=400 bin/gotestsum --format=standard-verbose --post-run-command=hack/test-verdict.sh -- \
+  GOGC=400 bin/gotestsum --format=standard-verbose --jsonfile="$(mktemp)" --post-run-command=hack/test-verdict.sh -- \
     -tags=e2e -count=1 -vet=off -parallel=8 -timeout=60m "./test/e2e/$1"
 }
 
@@ -182,10 +182,10 @@ test_traefik() {
     return
   fi
   build_images
-  test/e2e/traefik/image.sh "$programs/traefik" "$out/traefik.tar"
+  test/e2e/weekly/traefik/image.sh "$programs/traefik" "$out/traefik.tar"
   load_images
   step "requests through Traefik"
-  run_tests traefik
+  run_tests weekly/traefik
 }
 
 test_sidecars() {
@@ -193,7 +193,7 @@ test_sidecars() {
   load_images
   go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   step "a log shipper, a mounted key and a sidecar that crashes"
-  run_tests sidecars
+  run_tests weekly/sidecars
 }
 
 prepare_journey() {
@@ -212,7 +212,7 @@ test_ci() {
 test_manifests() {
   prepare_journey
   step "installation by manifests and Helm"
-  run_tests manifests
+  run_tests weekly/manifests
 }
 
 test_conformance() {
@@ -220,7 +220,7 @@ test_conformance() {
   LAYOUT=no-tar test/gateway/image/build.sh "$out/simulator-no-tar.tar" localhost/simulator:no-tar
   load_images
   step "make conformance with the variants of the simulator"
-  run_tests conformance
+  run_tests weekly/conformance
 }
 
 prepare_olm() {
@@ -232,7 +232,7 @@ prepare_olm() {
 test_olm() {
   prepare_olm
   step "installation by OLM"
-  run_tests olm
+  run_tests weekly/olm
 }
 
 test_sdk() {
@@ -245,7 +245,7 @@ test_sdk() {
   go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   go -C tools build -ldflags '-s -w' -o ../bin/ ./image/registry
   step "the Dockerfiles and the make targets of operator-sdk"
-  run_tests sdk
+  run_tests weekly/sdk
 }
 
 case ${E2E_ONLY:-} in
@@ -254,6 +254,10 @@ case ${E2E_ONLY:-} in
   *) refuse "E2E_ONLY is '$E2E_ONLY'." \
     "Set it to ci, manifests, olm, sdk, sidecars, traefik or conformance, or leave it out." ;;
 esac
+if [ -n "${E2E_UPGRADE_FROM:-}" ] && ! git cat-file -e "$(release_commit "$E2E_UPGRADE_FROM")^{commit}" 2>/dev/null; then
+  refuse "E2E_UPGRADE_FROM is '$E2E_UPGRADE_FROM', which this checkout lacks. Set it to a version in test/releases.txt," \
+    "to older, or to a commit. In a shallow clone, run git fetch --unshallow."
+fi
 case $mode in
   local) start_local_cluster ;;
   existing) use_existing_cluster ;;

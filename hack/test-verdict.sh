@@ -1,7 +1,23 @@
 #!/usr/bin/env bash
-# gotestsum calls this script after the tests, and passes the counts in variables. A green run must mean that tests ran.
+# gotestsum calls this script after the tests, and passes the counts and its JSON file in variables. The script makes
+# sure that a green run has run its tests.
 set -euo pipefail
+trap 'rm "$GOTESTSUM_JSONFILE"' EXIT
 
+# idle_packages prints each package that is "ok" without a test, as after a TestMain that returns early. Go marks a
+# package in which only -run has matched no test.
+idle_packages() {
+  awk '
+    match($0, /"Package":"[^"]+/) { package = substr($0, RSTART + 11, RLENGTH - 11) }
+    /"Action":"run"/ { hasRun[package] = 1 }
+    /"Output":"ok  / && !/no tests to run/ && !hasRun[package] { print package }' "$GOTESTSUM_JSONFILE"
+}
+
+idle=$(idle_packages)
+if [ -n "$idle" ]; then
+  echo "These packages have run none of their tests. Check their TestMain: $idle" >&2
+  exit 1
+fi
 if [ "$TESTS_TOTAL" = 0 ]; then
   echo "No test has run. Correct the errors above, or check PACKAGES and TEST_FLAGS." >&2
   exit 1

@@ -17,7 +17,7 @@ LINTED_TOOLS  = $(TESTED_TOOLS)
 
 # The linters come first, because they fail most often. They leave out govet here, because the target vet follows.
 .PHONY: check
-check: ## Run the linters, and check generated files and released names
+check: ## Run the linters, and check generated files, released names and the rows of tests
 	@$(MAKE) lint vet verify check-released LINTED_TOOLS='$(strip $(CHANGED_TOOLS))' LINT_FLAGS=--disable=govet
 	$(GO) test -count=1 -vet=off -tags=slow ./hack/internal/ci -run=TestTheRows
 

@@ -3,30 +3,31 @@
 RAPID_SEED ?= 1
 
 # $(call run_tests,FLAGS,PACKAGES) runs the tests of the packages, if there are any. make prints the call, so you can paste it.
-#   test-verdict.sh  fails the call if no test has run, or if CI is set and a test was skipped.
 #   killgroup        kills the processes that a test leaves behind at its timeout.
+#   test-verdict.sh  fails the call if tests did not run, or if CI is set and a test was skipped.
 #   -count=1         disables Go's test cache, which does not see the programs that tests start.
 #   -vet=off         saves time, because make check runs go vet.
 #   GOGC             trades memory for CPU time in the tests, and with -toolexec also in the compiler.
-run_tests = $(if $(2),$(TEST_ENV) RAPID_SEED=$(RAPID_SEED) GOGC=400 \
-	$(BIN)/gotestsum $(call format_for,$(1) $(TEST_FLAGS)) --post-run-command=$(CURDIR)/hack/test-verdict.sh -- \
-	-exec=$(BIN)/killgroup '-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB' -count=1 -vet=off -parallel=8 -timeout=30m \
-	$(1) $(2) $(TEST_FLAGS))
+run_tests = $(if $(2),$(TEST_ENV) RAPID_SEED=$(RAPID_SEED) GOGC=$(or $(GOGC),400) $(BIN)/killgroup $(BIN)/gotestsum \
+	$(call format_for,$(1) $(TEST_FLAGS)) --jsonfile="$$(mktemp)" --post-run-command=$(CURDIR)/hack/test-verdict.sh -- \
+	-count=1 -vet=off -parallel=8 -timeout=30m '-toolexec=env GOGC=1600 GOMEMLIMIT=1GiB' $(1) $(2) $(TEST_FLAGS))
 format_for = $(if $(filter -v,$(1)),--format=standard-verbose,--format-hide-empty-pkg)
+
+# $(call go_list,ARGUMENTS) lists packages as folders that begin with ./
+go_list = $(patsubst $(shell $(GO) list -m)/%,./%,$(shell $(GO) list -find $(1)))
+HAS_TESTS = '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}'
+
+# $(call expanded,PATTERNS,TAGS) lists the packages of a row that have tests and that the variable PACKAGES names.
+# An empty list is an error, and so is a folder in PACKAGES that does not exist.
+expanded = $(or $(filter $(call go_list,-tags=$(TEST_TAGS) $(PACKAGES)),$(call go_list,-e -tags=$(2) -f $(HAS_TESTS) $(1))), \
+	$(error $(strip make $@ $(SLOW_ONLY:%=SLOW_ONLY=%)) has no test in $(PACKAGES). $(PACKAGES_ADVICE)))
+PACKAGES_ADVICE = Name existing folders that begin with ./ and see test/README.md for the command of each path
+
+# $(call expanded_if_narrowed,PATTERNS,TAGS) keeps the patterns, which are shorter, unless the user has set PACKAGES.
+expanded_if_narrowed = $(if $(filter ./...,$(PACKAGES)),$(1),$(call expanded,$(1),$(2)))
 
 # $(call folders_of,FILES) lists the packages of the files.
 folders_of = $(sort $(dir $(addprefix ./,$(1))))
-
-# $(call with_tests,PATTERNS,TAGS) lists the packages that have tests with these build tags.
-with_tests = $(patsubst $(shell $(GO) list -m)/%,./%, \
-	$(shell $(GO) list -e -find -tags=$(2) -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(1)))
-
-# $(call narrowed,PATTERNS,TAGS) lists those of them that the variable PACKAGES names. An empty list is an error.
-narrowed = $(or $(filter $(call with_tests,$(PACKAGES),$(2)),$(call with_tests,$(1),$(2))), \
-	$(error $(strip make $@ $(SLOW_ONLY:%=SLOW_ONLY=%)) has no test in $(PACKAGES). See the paths in test/README.md))
-
-# $(call selected,PATTERNS,TAGS) does the same, but keeps the short patterns unless the user has set PACKAGES.
-selected = $(if $(filter ./...,$(PACKAGES)),$(1),$(call narrowed,$(1),$(2)))
 
 # $(call one_of,VARIABLE,VALUES) is the value of the variable, or all values if the variable is empty.
 one_of = $(if $(filter-out $(2),$($(1))),$(error $(1) is '$($(1))'. Set it to one of $(2), or leave it out), \

@@ -3,13 +3,13 @@
 # Each row of hack/test-rows.txt runs all tests of a list of packages. test/README.md says which path is in which row,
 # and gotestsum.mk has the call that the rows share.
 
-UNIT_PACKAGES = ./api/... ./cmd/... ./helm-operator/... ./internal/... ./sidecar/... ./webhooks/... \
-	./test/chart ./test/exposedapichart ./test/gitops ./test/guides ./test/internal/...
+PRODUCT_FOLDERS = api cmd helm-operator internal sidecar webhooks
+UNIT_PACKAGES   = $(PRODUCT_FOLDERS:%=./%/...) ./test/chart ./test/exposedapichart ./test/gitops ./test/guides ./test/internal/...
 
 # SLOW_ONLY selects one of these rows. The longest packages come first, so that no package runs alone at the end.
 SLOW_ROWS = ci guides edge-cases operators fault-samples sentinel prometheus clusters harness
 SLOW_ci   = $(addprefix ./test/integration/,rollout faults monitor product takeover exposedapi histories ...) \
-	$(call folders_of,$(shell git ls-files --cached --others --exclude-standard '*_slow_test.go'))
+	$(call folders_of,$(shell find $(PRODUCT_FOLDERS) test -name '*_ci_test.go'))
 SLOW_guides        = ./test/weekly/guides/... ./cmd/kubectl-datapower/internal/weekly/guides
 SLOW_edge-cases    = ./test/weekly/edge-cases/...
 SLOW_operators     = ./test/weekly/operators/...
@@ -30,8 +30,8 @@ TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
 EXTENDED_PACKAGES = ./test/weekly/extended/... ./sidecar/mustgather ./test/cluster/binaries ./test/cluster/cmd/cluster
 
 # The race detector tests each package that starts goroutines or synchronises with them.
-CONCURRENT_PACKAGES = $(call folders_of,$(shell git grep --untracked -lE \
-	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' -- '*.go' ':!*_test.go' ':!tools'))
+CONCURRENT_PACKAGES = $(call folders_of,$(shell grep -rlE --include='*.go' --exclude='*_test.go' \
+	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' $(PRODUCT_FOLDERS) hack test))
 
 # Each package runs one cluster at a time, and two cores carry two clusters.
 SLOW = -tags=slow -p=2
@@ -52,31 +52,32 @@ slow-programs: test-programs need-slow
 
 .PHONY: test
 test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
-	$(call run_tests,-tags=integration,$(call selected,./test/journeys $(UNIT_PACKAGES),integration))
+	$(call run_tests,-tags=integration,$(call expanded_if_narrowed,./test/journeys $(UNIT_PACKAGES),integration))
 
 .PHONY: test-unit
 test-unit: _test-runner ## Run the part of make test that needs no cluster
-	$(call run_tests,,$(call selected,$(UNIT_PACKAGES)))
+	$(call run_tests,,$(call expanded_if_narrowed,$(UNIT_PACKAGES)))
 
 .PHONY: test-slow
 test-slow: TAGS = $(if $(filter sentinel,$(or $(SLOW_ONLY),sentinel)),$(ALL_SLOW_TAGS),slow)
-test-slow: ROW = $(call narrowed,$(foreach row,$(call one_of,SLOW_ONLY,$(SLOW_ROWS)),$(SLOW_$(row))),$(TAGS))
+test-slow: ROW = $(call expanded,$(foreach row,$(call one_of,SLOW_ONLY,$(SLOW_ROWS)),$(SLOW_$(row))),$(TAGS))
 test-slow: slow-programs ## Run the slow tests; installs Debian packages as root; SLOW_ONLY=ci selects those of CI
 	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))
 	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
 
 .PHONY: test-extended
 test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, 200 edits against plan, the cluster tool, kube-score, uploads to S3
-	$(call run_tests,-tags=extended -p=2,$(call selected,$(EXTENDED_PACKAGES),extended))
+	$(call run_tests,-tags=extended -p=2,$(call expanded_if_narrowed,$(EXTENDED_PACKAGES),extended))
 
 .PHONY: test-tools
+test-tools: override TEST_FLAGS =
 test-tools: _test-runner ## Tests of the modules in tools/
 	cd tools && $(call run_tests,,./bundle ./image ./snmp)
 	cd tools/bench && $(call run_tests,,./...)
 
 .PHONY: test-go
 test-go: TAGS = integration,$(ALL_SLOW_TAGS)
-test-go: ROW = $(call narrowed,$(foreach row,$(SLOW_ROWS),$(SLOW_$(row))) ./test/journeys $(UNIT_PACKAGES),$(TAGS))
+test-go: ROW = $(call expanded,$(foreach row,$(SLOW_ROWS),$(SLOW_$(row))) ./test/journeys $(UNIT_PACKAGES),$(TAGS))
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
 	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))
 	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
@@ -85,8 +86,8 @@ test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test
 RACE = -race -gcflags='k8s.io/...=-dwarf=false -l'
 
 .PHONY: test-race
-test-race: _test-runner need-slow ## Unit tests of the concurrent packages under the race detector; needs a C compiler
-	CGO_ENABLED=1 $(call run_tests,$(RACE) -tags=slow,$(call narrowed,$(CONCURRENT_PACKAGES),slow))
+test-race: _test-runner need-slow ## Unit tests of the concurrent packages under the race detector; needs a C compiler, and installs Debian packages as root
+	CGO_ENABLED=1 $(call run_tests,$(RACE) -tags=slow,$(call expanded,$(CONCURRENT_PACKAGES),slow))
 
 # The detector slows the programs down, so fewer tests run at once.
 .PHONY: test-race-rollouts
@@ -127,7 +128,7 @@ ONLY_LOOPBACK = unshare --map-root-user --net sh -c 'PATH=\$$PATH:/usr/sbin ip l
 
 .PHONY: test-argocd
 test-argocd: slow-programs $(BIN)/argocd $(BIN)/kustomize ## Good and bad commits under Argo CD's real controllers; needs Linux, and micromamba, mamba or conda
-	$(call run_tests,$(SLOW) -v -parallel=4 -exec="$(BIN)/killgroup $(ONLY_LOOPBACK)",./test/weekly/argocd)
+	$(call run_tests,$(SLOW) -v -parallel=4 -exec="$(ONLY_LOOPBACK)",./test/weekly/argocd)
 
 # The test finds the programs of the real node itself. TEST_ENV would name those of the simulated nodes.
 .PHONY: test-node
@@ -153,6 +154,7 @@ FAULTS_writes  = ./test/weekly/fault-samples/writes
 FAULTS_sidecar = ./test/weekly/fault-samples/sidecar
 
 .PHONY: test-faults
+test-faults: override TEST_FLAGS =
 test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar, FAULTS_SEED=n
 	$(foreach part,$(call one_of,FAULTS_ONLY,$(FAULT_PARTS)),FAULTS=full $(call run_tests,$(LONG),$(FAULTS_$(part))) &&) true
 

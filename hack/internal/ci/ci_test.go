@@ -70,14 +70,15 @@ func TestTheGateEndsWithACountOfTheTestsAndTheStartOfEachFailure(t *testing.T) {
 	passing.Env = append(passing.Env, `PRINTS=DONE 10 tests in 1s\n`)
 	output, err := passing.Output()
 	require.NoError(t, err)
-	assert.Regexp(t, `\n50 passed, 0 failed, 0 skipped\n$`, string(output))
+	assert.Regexp(t, `\nTotal: 50 tests, 0 skipped, 0 failures\n$`, string(output))
 
 	const failure = "=== FAIL: p TestA (1s)\n    a_test.go:3: the cause\n"
 	failing := stubbedMake(t, ".ci/run", "check")
 	failing.Env = append(failing.Env, "PRINTS="+failure+"\nDONE 10 tests, 1 skipped, 2 failures, 1 error in 1s\n")
 	output, err = failing.Output()
 	require.Error(t, err)
-	assert.True(t, strings.HasSuffix(string(output), failure+"\n7 passed, 2 failed, 1 skipped\n"), string(output))
+	const end = failure + "\nTotal: 10 tests, 1 skipped, 2 failures\n"
+	assert.True(t, strings.HasSuffix(string(output), end), string(output))
 }
 
 func TestTestAllRefusesASelectionOfTests(t *testing.T) {

@@ -40,6 +40,7 @@ func TestEndToEndTestsRefuseAnUnfitClusterBeforeTheyChangeIt(t *testing.T) {
 		"DOWN=true":                                   "does not respond",
 		"KINDS=validatingadmissionpolicies":           "does not serve MutatingAdmissionPolicy",
 		"CLASSES=standard":                            "no default StorageClass",
+		"E2E_UPGRADE_FROM=oldr":                       "Set it to a version in test/releases.txt",
 		"E2E_ONLY=helm":                               "Set it to ci, manifests, olm, sdk, sidecars, traefik",
 	} {
 		t.Run(variable, func(t *testing.T) {

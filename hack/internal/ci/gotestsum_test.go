@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -35,13 +36,17 @@ func moduleWith(t *testing.T, testFile string) string {
 	return module
 }
 
-// makeIn runs a test target for the package ./api, with the programs that have been built for this test.
-func makeIn(module string, args ...string) (string, error) {
+// makeCommand returns a command for a test target and the package ./api. It uses the programs that are already built.
+func makeCommand(module string, args ...string) *exec.Cmd {
 	cmd := exec.Command("make", "--old-file=_test-runner", "--old-file=slow-programs", "PACKAGES=./api")
 	cmd.Args = append(cmd.Args, args...)
 	cmd.Dir = module
 	cmd.Env = plainEnvironment()
-	output, err := cmd.CombinedOutput()
+	return cmd
+}
+
+func makeIn(module string, args ...string) (string, error) {
+	output, err := makeCommand(module, args...).CombinedOutput()
 	return string(output), err
 }
 
@@ -62,11 +67,12 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 		"a failure":          {"test-unit", fails, "the cause", false},
 		"a crash":            {"test-unit", panics, "panic: boom", false},
 		"a compiler's error": {"test-unit", passes + "\nvar _ = missing", "undefined: missing", false},
-		"an idle TestMain":   {"test-unit", passes + "\nfunc TestMain(*testing.M) {}", "No test has run", false},
+		"an idle TestMain":   {"test-unit", passes + "\nfunc TestMain(*testing.M) {}", "run none of their tests", false},
 		"an empty selection": {"test-unit TEST_FLAGS=-run=None", passes, "No test has run", false},
 		"only slow tests":    {"test-unit", "//go:build slow\n\n" + passes, "has no test in ./api", false},
 		"another row":        {"test-slow SLOW_ONLY=sentinel", passes, "sentinel has no test in ./api", false},
 		"an empty row":       {"test-slow SLOW_ONLY=operators PACKAGES=./...", passes, "has no test in ./...", false},
+		"an absent folder":   {"test-unit PACKAGES+=./apl", passes, "Name existing folders", false},
 		"an unknown row":     {"test-slow SLOW_ONLY=cl", passes, "Set it to one of ci guides", false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -99,17 +105,48 @@ func TestThePrintedCallWorksWithoutMake(t *testing.T) {
 	assert.Contains(t, string(output), "DONE 1 tests")
 }
 
+// hangs is a test whose child knows nothing of the harness. The file pid appears when the child runs.
+const hangs = header + `import ("fmt"; "os"; "os/exec")
+	func TestA(*testing.T) {
+		child := exec.Command("sleep", "120")
+		child.Start()
+		os.WriteFile("new", fmt.Append(nil, child.Process.Pid), 0o600)
+		os.Rename("new", "pid")
+		child.Wait()
+	}`
+
 func TestATestThatTimesOutLeavesNoChild(t *testing.T) {
-	module := moduleWith(t, header+`import ("fmt"; "os"; "os/exec")
-		func TestA(*testing.T) {
-			child := exec.Command("sleep", "120")
-			child.Start()
-			os.WriteFile("pid", fmt.Append(nil, child.Process.Pid), 0o600)
-			child.Wait()
-		}`)
+	module := moduleWith(t, hangs)
 	output, err := makeIn(module, "test-unit", "TEST_FLAGS=-timeout=3s")
 	require.Error(t, err)
 	require.Contains(t, output, "test timed out")
+	assertThatTheChildEnds(t, module)
+}
+
+func TestAStoppedRunLeavesNoChild(t *testing.T) {
+	for name, stop := range map[string]func(pid int) error{
+		"Ctrl-C":     func(pid int) error { return syscall.Kill(-pid, syscall.SIGINT) },
+		"kill":       func(pid int) error { return syscall.Kill(pid, syscall.SIGTERM) },
+		"a CI's end": func(pid int) error { return syscall.Kill(-pid, syscall.SIGKILL) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			module := moduleWith(t, hangs)
+			cmd := makeCommand(module, "test-unit")
+			cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+			require.NoError(t, cmd.Start())
+			assert.Eventually(t, func() bool {
+				_, err := os.Stat(filepath.Join(module, "api/pid"))
+				return err == nil
+			}, 2*time.Minute, 10*time.Millisecond)
+			require.NoError(t, stop(cmd.Process.Pid))
+			assertThatTheChildEnds(t, module)
+			assert.Error(t, cmd.Wait())
+		})
+	}
+}
+
+func assertThatTheChildEnds(t *testing.T, module string) {
+	t.Helper()
 	pid, err := os.ReadFile(filepath.Join(module, "api/pid"))
 	require.NoError(t, err)
 	assert.Eventually(t, func() bool {

@@ -23,14 +23,14 @@ import (
 var paths = []struct{ pattern, command string }{
 	{`^tools/`, "test-tools"},
 	{`^test/bench/`, "bench-storm bench-metrics bench-inputs bench-fleet"},
+	{`^test/e2e/(?:weekly/([^/]+)|(ci))/`, "e2e E2E_ONLY=$1$2"},
 	{`(?:^|/)weekly/(extended|istio|argocd|node)/`, "test-$1"},
 	{`(?:^|/)weekly/([^/]+)/`, "test-slow SLOW_ONLY=$1"},
 	{`_extended_test.go$`, "test-extended"},
 	{`_sentinel_test.go$`, "test-slow SLOW_ONLY=sentinel"},
 	{`^test/e2e/gateways/conformance_test.go$`, "e2e E2E_ONLY=conformance"},
 	{`^(hack|test/(cluster|env|gateway|e2e/gateways))/`, "test-slow SLOW_ONLY=harness"},
-	{`^test/e2e/([^/]+)/`, "e2e E2E_ONLY=$1"},
-	{`^test/integration/|_slow_test.go$`, "test-slow SLOW_ONLY=ci"},
+	{`^test/integration/|_ci_test.go$`, "test-slow SLOW_ONLY=ci"},
 	{``, "test"},
 }
 
@@ -111,7 +111,9 @@ type call struct {
 func callsOf(t *testing.T, command string) []call {
 	t.Helper()
 	if name, isEndToEnd := strings.CutPrefix(command, "e2e E2E_ONLY="); isEndToEnd { // hack/e2e.sh makes these calls.
-		calls := []call{{folder: ".", tags: "e2e", packages: []string{"./test/e2e/" + name}}}
+		folder := printed(t, "sed", "-n", "/^test_"+name+"()/,/^}/s|^  run_tests |./test/e2e/|p", "hack/e2e.sh")
+		require.NotEmpty(t, folder, "hack/e2e.sh needs a function test_%s that calls run_tests.", name)
+		calls := []call{{folder: ".", tags: "e2e", packages: strings.Fields(folder)}}
 		if name == "conformance" {
 			calls = append(calls, call{folder: ".", tags: "manual", packages: []string{"./test/e2e/gateways"}})
 		}

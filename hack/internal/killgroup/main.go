@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Command killgroup runs a command in a process group, and kills the whole group when the command ends.
+// Command killgroup runs a command in a process group. It kills the whole group when the command ends, or when
+// killgroup itself is killed.
 //
-//	go test -exec=/path/to/killgroup PACKAGE...
+//	killgroup go test ./...
 //
 // A test that times out runs no cleanup. Without killgroup, the programs that the test has started would keep running.
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
-	"syscall"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 )
@@ -41,18 +42,17 @@ func run(cmd *exec.Cmd) error {
 	}
 	defer group.Kill()
 
-	// Ctrl-C does not reach the group. go test sends SIGQUIT to a test that hangs, to get its stack traces.
-	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, syscall.SIGINT, syscall.SIGQUIT)
+	interrupted, restoreSignal := signal.NotifyContext(context.Background(), os.Interrupt)
 	cmd.Stdout = os.Stdout
 	cmd.Stderr = os.Stderr
 	if err := group.Start(cmd); err != nil {
+		restoreSignal()
 		return err
 	}
-	go func() {
-		for received := range signals {
-			_ = cmd.Process.Signal(received) // The call fails only if the command has ended.
-		}
-	}()
+	// Ctrl-C does not reach the group by itself. A second Ctrl-C ends this program, and with it the group.
+	context.AfterFunc(interrupted, func() {
+		restoreSignal()
+		_ = group.Interrupt() // The call fails only if no member is left.
+	})
 	return cmd.Wait()
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
 )
 
-// TestTheShortJourneyOfCI has the phases of test/e2e/manifests that every change must pass.
+// TestTheShortJourneyOfCI has the phases of test/e2e/weekly/manifests that every change must pass.
 func TestTheShortJourneyOfCI(t *testing.T) {
 	w := bymanifests.New(t)
 	w.InstallAndUpgrade(w.NewCertificate())

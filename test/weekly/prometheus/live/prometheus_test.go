@@ -41,7 +41,7 @@ const (
 	conversionJob = system + "/datapower-operator-conversion-webhook"
 )
 
-// startPrometheus starts the one of the PATH for all replicas; the test is skipped when there is none.
+// startPrometheus starts the one of the PATH for all replicas; the test fails when there is none.
 func startPrometheus(w *installation, token, conversion string) *prometheus {
 	w.Helper()
 	program, err := exec.LookPath("prometheus")

@@ -7,5 +7,5 @@ stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 ln -s "$(realpath "$1")" "$stage/traefik"
 install -D "$loader" "$stage$loader"
-"$(dirname "$0")/../../../bin/image" --repository="$stage" --output="$2" --arch="$(go env GOARCH)" \
+"$(dirname "$0")/../../../../bin/image" --repository="$stage" --output="$2" --arch="$(go env GOARCH)" \
   --name=localhost/traefik --version=1 --programs= --files=.:
