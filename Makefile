@@ -168,8 +168,11 @@ verify: ## Fail if generated files are not up to date
 ##@ Tools
 
 # Each of these programs has a tool line in tools/go.mod.
-$(addprefix $(BIN)/,apidiff controller-gen crd-ref-docs gotestsum kind): tools/go.sum
-	cd tools && $(BUILD) -o $@ $$($(GO) list tool | grep '/$(@F)$$')
+TOOL_PACKAGES := github.com/elastic/crd-ref-docs golang.org/x/exp/cmd/apidiff gotest.tools/gotestsum \
+	sigs.k8s.io/controller-tools/cmd/controller-gen sigs.k8s.io/kind
+
+$(addprefix $(BIN)/,$(notdir $(TOOL_PACKAGES))): tools/go.sum
+	cd tools && $(BUILD) -o $@ $(filter %/$(@F),$(TOOL_PACKAGES))
 
 $(BIN)/olm/opm: tools/go.sum
 	cd tools && $(BUILD) -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 \
