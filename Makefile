@@ -174,6 +174,9 @@ TOOL_PACKAGES := github.com/elastic/crd-ref-docs golang.org/x/exp/cmd/apidiff go
 $(addprefix $(BIN)/,$(notdir $(TOOL_PACKAGES))): tools/go.sum
 	cd tools && $(BUILD) -o $@ $(filter %/$(@F),$(TOOL_PACKAGES))
 
+# make test waits for this build, and gotestsum itself has little to do.
+$(BIN)/gotestsum: BUILD += -gcflags='all=-dwarf=false -N -l' -gcflags=std=-dwarf=false
+
 $(BIN)/olm/opm: tools/go.sum
 	cd tools && $(BUILD) -tags containers_image_openpgp,exclude_graphdriver_btrfs,exclude_graphdriver_devicemapper,json1 \
 		-o $@ github.com/operator-framework/operator-registry/cmd/opm

@@ -4,7 +4,8 @@
 # and gotestsum.mk has the call that the rows share.
 
 PRODUCT_FOLDERS = api cmd helm-operator internal sidecar webhooks
-UNIT_PACKAGES   = $(PRODUCT_FOLDERS:%=./%/...) ./test/chart ./test/exposedapichart ./test/gitops ./test/guides ./test/internal/...
+UNIT_PACKAGES   = $(PRODUCT_FOLDERS:%=./%/...) ./test/chart ./test/exposedapichart ./test/gitops ./test/guides \
+	./test/internal/histories/...
 
 # SLOW_ONLY selects one of these rows. The longest packages come first, so that no package runs alone at the end.
 SLOW_ROWS = ci guides edge-cases operators fault-samples sentinel prometheus clusters harness
