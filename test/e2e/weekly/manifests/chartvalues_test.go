@@ -50,8 +50,8 @@ func (w *journey) sequences() {
 	}
 }
 
-// chartValuesByHelm upgrades the Helm release from the packaged chart. The node has the image, which is of another registry
-// than that of the edition production.
+// chartValuesByHelm upgrades the Helm release from the packaged chart. The node has the image, which is of another
+// registry than that of the edition production.
 func (w *journey) chartValuesByHelm(image string) {
 	s, folder := w.Operator(), w.TempDir()
 	s.Helm("", "package", filepath.Join(w.Current.Root, "config/chart"), "--destination="+folder)
@@ -64,7 +64,8 @@ func (w *journey) chartValuesByHelm(image string) {
 	}
 	before, operators := w.Pods(bymanifests.Identity), mirror.Operators(s)
 	require.NoError(w, upgrade("--set-json=chartValues.datapowerservice="+mirror.Values(image)))
-	require.ErrorContains(w, upgrade("--set=chartValues.datapowerservice.registrys.production=typo.example.com"), "registrys")
+	const typo = "--set=chartValues.datapowerservice.registrys.production=typo.example.com"
+	require.ErrorContains(w, upgrade(typo), "registrys")
 	mirror.Serves(w.Env, image)
 	assert.Equal(w, before, w.Pods(bymanifests.Identity), "gateways of other editions were restarted")
 	assert.Equal(w, operators, mirror.Operators(s), "the operator's containers were restarted")

@@ -41,11 +41,20 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 	w.Phase("a chart value shortens the list of versions, and no gateway restarts", w.shortenVersionList)
 	w.Phase("gateways", func() {
 		w.sideBySide(map[string]func(*journey){
-			"peers are updated and scaled":                                     func(w *journey) { w.updateAndScale(shown) },
-			"peers get a password and are evicted":                             func(w *journey) { w.removePeers(); w.rotateAndEvict(shown) },
-			"a corrected image gets through with both pod management policies": func(w *journey) { w.correctImages(true) },
-			"also when Kubernetes updates the pods":                            func(w *journey) { w.correctImages(false) },
-			"a gateway may start slowly, but not hang":                         (*journey).startSlowly,
+			"peers are updated and scaled": func(w *journey) {
+				w.updateAndScale(shown)
+			},
+			"peers get a password and are evicted": func(w *journey) {
+				w.removePeers()
+				w.rotateAndEvict(shown)
+			},
+			"a corrected image gets through with both pod management policies": func(w *journey) {
+				w.correctImages(true)
+			},
+			"also when Kubernetes updates the pods": func(w *journey) {
+				w.correctImages(false)
+			},
+			"a gateway may start slowly, but not hang": (*journey).startSlowly,
 			"conformance": func(w *journey) {
 				report := filepath.Join(w.Current.Root, "dist/e2e/report")
 				gateways.Test(w.Context(), w.TB.(*testing.T), w.Env, gateways.Options{
@@ -63,7 +72,9 @@ func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 	w.Phase("another replica leads when the leader dies", w.failOver)
 	w.Phase("the health check finds all well", w.checkHealth)
 	w.Phase("Helm takes the installation over, removes the operator and installs it again", w.byHelm)
-	w.Phase("chart values change the registry", func() { w.chartValuesByHelm("icr.io/cpopen/datapower/datapower-limited:10.6.0.11") })
+	w.Phase("chart values change the registry", func() {
+		w.chartValuesByHelm("icr.io/cpopen/datapower/datapower-limited:10.6.0.11")
+	})
 	w.Phase("gateways run on OpenShift as installed", w.openShift)
 	w.Phase("the uninstallation leaves the gateways' data and nothing else", w.Uninstall)
 	w.Phase("the objects of the test are removed", func() {
@@ -96,7 +107,8 @@ func (w *journey) rolledOut() {
 // convert asks for the same service in all versions, and applies one in the oldest.
 func (w *journey) convert() {
 	for _, version := range []string{"v1beta1", "v1beta2", "v1beta3"} {
-		assert.Equal(w, "datapower.ibm.com/"+version, w.Field("datapowerservices."+version+".datapower.ibm.com/peers", ".apiVersion"))
+		assert.Equal(w, "datapower.ibm.com/"+version,
+			w.Field("datapowerservices."+version+".datapower.ibm.com/peers", ".apiVersion"))
 	}
 	w.Apply(`apiVersion: datapower.ibm.com/v1beta1
 kind: DataPowerService
@@ -133,8 +145,10 @@ func (w *journey) scrape() {
 			all += body + "\n"
 		}
 	}
-	assert.Equal(w, 1, strings.Count(all, `datapower_operator_resources{kind="DataPowerService",phase="Running"} 3`), "the leader counts the services")
-	assert.Equal(w, 4, strings.Count(all, "go_gc_gomemlimit_bytes 4.8318382e+08"), "90% of the containers' memory limit")
+	assert.Equal(w, 1, strings.Count(all, `datapower_operator_resources{kind="DataPowerService",phase="Running"} 3`),
+		"the leader counts the services")
+	assert.Equal(w, 4, strings.Count(all, "go_gc_gomemlimit_bytes 4.8318382e+08"),
+		"90% of the containers' memory limit")
 }
 
 // failOver kills the leader's pod without notice, and sees another reconcile.
@@ -166,8 +180,8 @@ func (w *journey) checkHealth() {
 	})
 }
 
-// byHelm follows docs/install.md from the manifests to Helm. The gateways run on, whatever happens to the operator. The first gateway of
-// README.md becomes ready.
+// byHelm follows docs/install.md from the manifests to Helm. The gateways run on, whatever happens to the operator. The
+// first gateway of README.md becomes ready.
 func (w *journey) byHelm() {
 	const release = "datapower-operator"
 	before, s, chart := w.Pods(bymanifests.Identity), w.Operator(), filepath.Join(w.Current.Root, "config/chart")

@@ -59,7 +59,8 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	w.Phase("uninstalled, the gateways run on", func() {
 		unregistered := w.deletions()
 		w.Unsubscribe(byolm.Gateways, w.next)
-		w.Eventually("it was seen that the webhooks went", func() bool { return len(unregistered()) == 2 }) // the other kinds have none
+		// The other kinds have no webhooks.
+		w.Eventually("it was seen that the webhooks went", func() bool { return len(unregistered()) == 2 })
 	})
 	w.Phase(w.next+" for all namespaces takes them over", func() {
 		w.Subscribe(byolm.Everywhere, has.Catalogues[w.next])
@@ -118,8 +119,8 @@ func (w *journey) leftovers() error {
 	return nil
 }
 
-// upgrade gives OLM a catalogue with the next version. Meanwhile no webhook configuration may go, as the API server would let
-// everything pass, and no gateway may be restarted.
+// upgrade gives OLM a catalogue with the next version. Meanwhile no webhook configuration may go, as the API server
+// would let everything pass, and no gateway may be restarted.
 func (w *journey) upgrade(has byolm.Images) {
 	w.Helper()
 	s := w.At(byolm.Gateways)
@@ -142,13 +143,14 @@ func (w *journey) upgrade(has byolm.Images) {
 	w.Running(2)
 	assert.Equal(w, before, w.Identities(), "gateways are not restarted")
 
-	_, err := s.TryKubectl("", "patch", "dp", "gateway", "--type=merge", `--patch={"spec":{"license":{"accept":false}}}`)
+	_, err := s.TryKubectl("", "patch", "dp", "gateway", "--type=merge",
+		`--patch={"spec":{"license":{"accept":false}}}`)
 	require.ErrorContains(w, err, "license")
 	assert.NotNil(w, s.Get("datapowerservices.v1beta1.datapower.ibm.com/gateway"), "conversion works")
 }
 
-// deletions watches the validating webhook configurations to the end of the phase. The function that it returns names those that were
-// deleted so far.
+// deletions watches the validating webhook configurations to the end of the phase. The function that it returns names
+// those that were deleted so far.
 func (w *journey) deletions() func() []string {
 	w.Helper()
 	watcher, err := w.Kube.Watch(w.Context(), &admissionv1.ValidatingWebhookConfigurationList{})
@@ -158,7 +160,8 @@ func (w *journey) deletions() func() []string {
 	var names []string
 	go func() {
 		for event := range watcher.ResultChan() {
-			if configuration, is := event.Object.(*admissionv1.ValidatingWebhookConfiguration); is && event.Type == watch.Deleted {
+			configuration, is := event.Object.(*admissionv1.ValidatingWebhookConfiguration)
+			if is && event.Type == watch.Deleted {
 				mutex.Lock()
 				names = append(names, configuration.Name)
 				mutex.Unlock()
@@ -172,8 +175,9 @@ func (w *journey) deletions() func() []string {
 	}
 }
 
-// asking asks the webhooks about a harmless change, again and again to the end of the phase. The function that it returns tells what
-// went wrong so far, if it went wrong twice in a row: the proxies of a busy node learn of a pod's end late.
+// asking asks the webhooks about a harmless change, again and again to the end of the phase. The function that it
+// returns tells what went wrong so far, if it went wrong twice in a row: the proxies of a busy node learn of a pod's
+// end late.
 func (w *journey) asking() func() []string {
 	w.Helper()
 	s := w.At(byolm.Gateways)
@@ -201,7 +205,8 @@ func (w *journey) asking() func() []string {
 	}
 }
 
-// examples applies what catalogues show as examples, waits until the operator has taken notice of them, and deletes them.
+// examples applies what catalogues show as examples, waits until the operator has taken notice of them, and deletes
+// them.
 func (w *journey) examples(version string) {
 	w.Helper()
 	s := w.At(byolm.Gateways)
