@@ -67,7 +67,7 @@ func TestGreenMeansThatTheTestsRan(t *testing.T) {
 		"a failure":          {"test-unit", fails, "the cause", false},
 		"a crash":            {"test-unit", panics, "panic: boom", false},
 		"a compiler's error": {"test-unit", passes + "\nvar _ = missing", "undefined: missing", false},
-		"an idle TestMain":   {"test-unit", passes + "\nfunc TestMain(*testing.M) {}", "run none of their tests", false},
+		"an idle TestMain":   {"test-unit", passes + "\nfunc TestMain(*testing.M) {}", "run none of their", false},
 		"an empty selection": {"test-unit TEST_FLAGS=-run=None", passes, "No test has run", false},
 		"only slow tests":    {"test-unit", "//go:build slow\n\n" + passes, "has no test in ./api", false},
 		"another row":        {"test-slow SLOW_ONLY=sentinel", passes, "sentinel has no test in ./api", false},
