@@ -79,7 +79,10 @@ func build(t *testing.T, args ...string) built {
 
 func TestTwoBuildsAreEqualAndHoldWhatTheyShould(t *testing.T) {
 	// A small program of this module stands in for the operator's.
-	args := []string{"--repository=.", "--programs=.", "--files=go.mod,go.sum", "--arch=amd64,arm64", "--name=test", "--version=1.2.3"}
+	args := []string{
+		"--repository=.", "--programs=.", "--files=main.go,notices.go", "--arch=amd64,arm64", "--name=test",
+		"--version=1.2.3",
+	}
 	b := build(t, args...)
 	if !bytes.Equal(b.bytes, build(t, args...).bytes) {
 		t.Fatal("two builds differ")
@@ -93,7 +96,7 @@ func TestTwoBuildsAreEqualAndHoldWhatTheyShould(t *testing.T) {
 	if want := []string{"docker.io/library/test:1.2.3"}; !reflect.DeepEqual(b.names, want) {
 		t.Errorf("a node would look for another name than %s", b.names)
 	}
-	if want := map[string]int64{"go.mod": 0o644, "go.sum": 0o644}; !reflect.DeepEqual(b.modes, want) {
+	if want := map[string]int64{"main.go": 0o644, "notices.go": 0o644}; !reflect.DeepEqual(b.modes, want) {
 		t.Errorf("files: %v", b.modes)
 	}
 }
