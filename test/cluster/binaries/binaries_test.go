@@ -26,7 +26,7 @@ func write(t *testing.T, content string, mode os.FileMode, path ...string) {
 // fakeGo stands for the go command: `go build` appends a line to the file "builds" of the repository, fails if there is a file "fail",
 // waits while there is a file "gate", and writes programs that name the flags they were built with.
 const fakeGo = `#!/bin/sh
-root=$(dirname "$0")/..
+root=${0%/*}/..
 case "$1" in
 env) echo "$FAKE_GO_VERSION";;
 list) printf '\nk8s.io/kubernetes@v1.36.3\n';;
