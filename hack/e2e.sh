@@ -17,7 +17,7 @@ users_kubectl=$(command -v kubectl || true) # before lib.sh puts the local clust
 # shellcheck source=hack/lib.sh
 . hack/lib.sh
 
-sdk_needs_node='The test sdk runs a registry on the real node, which needs root and cgroup v1. No other cluster will do.'
+sdk_needs_node='The test sdk runs a registry on the real node, which needs root and cgroup v1. Run it there without CLUSTER=existing.'
 
 step() { printf '\n[%4ds] %s\n' "$SECONDS" "$*"; }
 

@@ -4,8 +4,8 @@
 set -euo pipefail
 trap 'rm "$GOTESTSUM_JSONFILE"' EXIT
 
-# idle_packages prints each package that is "ok" without a test, as after a TestMain that returns early. Go marks a
-# package in which only -run has matched no test.
+# idle_packages prints each package that is "ok" without a test, as after a TestMain that returns early. A package
+# in which -run matches no test is not idle. Go prints "no tests to run" for such a package.
 idle_packages() {
   awk '
     match($0, /"Package":"[^"]+/) { package = substr($0, RSTART + 11, RLENGTH - 11) }

@@ -175,7 +175,7 @@ func (s *Service) RetriesObjects(canary string) {
 	s.Becomes("dp/gw", "{.status.canary.pod} {.status.canary.checks[*].result}", canary+" Retrying")
 }
 
-// Accept tells the operator to roll out a revision although the revision is rejected or blocked.
+// Accept sets the annotation that makes the operator roll out a rejected or blocked revision.
 func (s *Service) Accept(revision string) {
 	s.Helper()
 	s.Patch("dp/gw", fmt.Sprintf(`{"metadata":{"annotations":{"datapower.ibm.com/accept-revision":%q}}}`, revision))

@@ -88,7 +88,8 @@ func (w *Site) InstallLifecycleManager(has Images) {
 	w.At(lifecycle).Becomes("csv/packageserver", ".status.phase", "Succeeded")
 }
 
-// RemoveLifecycleManager takes OLM away, the API that it adds first: while nobody serves that, no namespace can go.
+// RemoveLifecycleManager uninstalls OLM. It deletes OLM's APIService first, because Kubernetes cannot delete a
+// namespace while an APIService is unavailable.
 func (w *Site) RemoveLifecycleManager(has Images) {
 	w.Helper()
 	definitions, rest := w.chart(has)
