@@ -36,8 +36,11 @@ type source struct {
 var sources = []source{
 	{
 		folder: "helm-charts/datapowerservice", version: "v1beta3", readme: "README.md.tmpl",
-		crd:    "config/crd/bases/datapower.ibm.com_datapowerservices.yaml",
-		copies: map[string]string{"templates/_tracking.tpl": "helm-charts/exposedapi/templates/_tracking.tpl"},
+		crd: "config/crd/bases/datapower.ibm.com_datapowerservices.yaml",
+		copies: map[string]string{
+			"templates/_capabilities.tpl": "helm-charts/exposedapi/templates/_capabilities.tpl",
+			"templates/_tracking.tpl":     "helm-charts/exposedapi/templates/_tracking.tpl",
+		},
 	},
 	{
 		folder: "helm-charts/exposedapi", version: "v1", readme: "exposedapi.md.tmpl",

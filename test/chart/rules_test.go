@@ -70,7 +70,7 @@ func TestEveryRefusalOfTheValidationTemplateHasASharedExample(t *testing.T) {
 	extra, err := os.ReadFile(chartFolder + "/templates/_validate_extra.tpl")
 	require.NoError(t, err)
 	template = append(template, extra...)
-	formats := regexp.MustCompile(`\bfail (?:\(printf )?"([^"]+)"`).FindAllStringSubmatch(string(template), -1)
+	formats := regexp.MustCompile(`\bfail (?:\(printf? )?"([^"]+)"`).FindAllStringSubmatch(string(template), -1)
 	require.Len(t, formats, strings.Count(string(template), " fail "))
 	for _, format := range formats {
 		pattern := regexp.MustCompile(`%[sdq]`).ReplaceAllString(regexp.QuoteMeta(format[1]), ".+")

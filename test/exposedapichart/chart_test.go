@@ -209,7 +209,7 @@ func TestFieldsOfOtherOperatorsHinderNothing(t *testing.T) {
 func TestTheVersionOfARouteIsTheOldestThatIsServed(t *testing.T) {
 	b := newBench(t)
 	for offered, want := range map[string]string{"v1alpha3 v1beta1 v1": "v1alpha3", "v1beta1 v1": "v1beta1", "v1": "v1", "": ""} {
-		var set chartutil.VersionSet
+		set := chartutil.VersionSet{"apps/v1/StatefulSet"} // Every cluster serves this kind.
 		for _, v := range strings.Fields(offered) {
 			set = append(set, "networking.istio.io/"+v+"/VirtualService")
 		}

@@ -13,7 +13,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 )
 
-// optionalKinds are the kinds that a render without a cluster assumes to be installed.
+// optionalKinds are the kinds that a render without a cluster assumes to be installed. The charts have the same
+// list in _capabilities.tpl.
 var optionalKinds = chartutil.VersionSet{
 	"autoscaling.k8s.io/v1/VerticalPodAutoscaler", "monitoring.coreos.com/v1/ServiceMonitor",
 	"networking.istio.io/v1alpha3/VirtualService", "networking.istio.io/v1beta1/VirtualService",

@@ -5,7 +5,8 @@ this earlier; these checks are for `helm template` and for clusters without the 
 
 {{- define "datapowerservice.validate" -}}
 {{- if not (.Values.license).accept -}}
-{{- fail "spec.license.accept: must be true, which accepts the licence named in spec.license.license" -}}
+{{- $hint := include "capabilities.valuesHint" (dict "root" . "field" "license.accept") -}}
+{{- fail (print "spec.license.accept: must be true, which accepts the licence named in spec.license.license" $hint) -}}
 {{- end -}}
 {{- include "datapowerservice.validate.users" . -}}
 {{- include "datapowerservice.validate.domains" . -}}

@@ -7,7 +7,7 @@ The lists of a route are atomic. They include the API server's defaults, so the 
 {{- range $port := (.Values.expose).ports }}
 {{- with .route }}
 {{- $kind := .passthrough | default false | ternary "TLSRoute" "HTTPRoute" }}
-{{- if $.Capabilities.APIVersions.Has (printf "%s/v1/%s" $group $kind) }}
+{{- if include "capabilities.has" (dict "root" $ "kind" (printf "%s/v1/%s" $group $kind)) }}
 ---
 apiVersion: {{ $group }}/v1
 kind: {{ $kind }}

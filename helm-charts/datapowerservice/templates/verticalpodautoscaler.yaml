@@ -1,5 +1,5 @@
 {{- /* Clusters without this kind get the other objects, and the operator reports the missing kind. */ -}}
-{{- $served := .Capabilities.APIVersions.Has "autoscaling.k8s.io/v1/VerticalPodAutoscaler" -}}
+{{- $served := include "capabilities.has" (dict "root" . "kind" "autoscaling.k8s.io/v1/VerticalPodAutoscaler") -}}
 {{- if and $served (eq (include "datapowerservice.autoscaling" .) "VPA") -}}
 {{- $bounds := include "datapowerservice.vpa.bounds" . | fromJson -}}
 apiVersion: autoscaling.k8s.io/v1

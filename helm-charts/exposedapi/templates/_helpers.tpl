@@ -17,7 +17,9 @@ labels:
 
 {{/* "true" when the API is served in this cluster. A name with a dot would expose a Service of another namespace. */}}
 {{- define "exposedapi.local" -}}
-{{- $name := toString (required "spec.implementation: the name of a Service is required" .Values.implementation) -}}
+{{- $hint := include "capabilities.valuesHint" (dict "root" . "field" "implementation") -}}
+{{- $missing := print "spec.implementation: the name of a Service is required" $hint -}}
+{{- $name := toString (required $missing .Values.implementation) -}}
 {{- if ne $name "<external>" -}}
 {{- if not (regexMatch "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$" $name) -}}
 {{- fail (printf "spec.implementation: %q is not the name of a Service in the namespace of the API, such as \"orders\"" $name) -}}
@@ -46,7 +48,8 @@ true
 {{- with .Values.settings.virtualServiceVersion -}}{{- $wanted = list . -}}{{- end -}}
 {{- $found := "" -}}
 {{- range $wanted -}}
-{{- if and (not $found) ($.Capabilities.APIVersions.Has (printf "networking.istio.io/%s/VirtualService" .)) -}}
+{{- $kind := printf "networking.istio.io/%s/VirtualService" . -}}
+{{- if and (not $found) (include "capabilities.has" (dict "root" $ "kind" $kind)) -}}
 {{- $found = . -}}
 {{- end -}}
 {{- end -}}

@@ -1,4 +1,5 @@
-{{- if and (include "exposedapi.monitored" .) (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/ServiceMonitor") -}}
+{{- $served := include "capabilities.has" (dict "root" . "kind" "monitoring.coreos.com/v1/ServiceMonitor") -}}
+{{- if and (include "exposedapi.monitored" .) $served -}}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
