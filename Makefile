@@ -5,6 +5,12 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 
+ifneq ($(words "$(CURDIR)"),1)
+$(error The path "$(CURDIR)" contains a space, which make cannot handle. Move the checkout to a path without spaces)
+endif
+# make resolves symbolic links in its own paths. Scripts and tests must see the same paths.
+export PWD := $(CURDIR)
+
 export CGO_ENABLED ?= 0
 # Targets that share packages use the same flags, or Go compiles them again. Programs are stripped, so DWARF is wasted work.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(GOFLAGS)) -trimpath -gcflags=all=-dwarf=false

@@ -6,7 +6,7 @@
 # For each process, .cluster/operator has the log (NAME.log) and the process ID (NAME.pid). For the operator's
 # processes, it also has the URL of the metrics (NAME.url). The names of the second replica end in "-2".
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd -P "$(dirname "$0")/.." # /proc names a program by its physical path.
 # Ignore KUBECONFIG of the environment: it may be another cluster.
 KUBECONFIG=$PWD/.cluster/kubeconfig
 # shellcheck source=hack/lib.sh
