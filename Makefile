@@ -41,6 +41,7 @@ TEST_ENV     = PATH="$(BIN):$(CLUSTER_BIN):$$PATH" DATAPOWER_CLUSTER_BIN=$(CLUST
 demo: ## Show each feature on a local cluster, or with CLUSTER=existing in real pods
 ifeq ($(CLUSTER),existing)
 	@hack/quietly.sh "Building the images (some minutes the first time)" $(MAKE) demo-images
+	@$(MAKE) $(BIN)/kubectl-datapower
 	@hack/demo/existing.sh
 else
 	@hack/quietly.sh "Building the programs (some minutes the first time)" $(MAKE) --jobs=2 build-demo _prefetch-cluster
@@ -78,6 +79,10 @@ help: ## List every target
 build: ## Build the operator's programs into bin/
 	@hack/quietly.sh "Building the programs (some minutes the first time)" env $(BUILD_OURS) -v -o $(BIN)/ ./cmd/...
 	@ln -sf kubectl-datapower $(BIN)/kubectl_complete-datapower
+
+.PHONY: $(BIN)/kubectl-datapower
+$(BIN)/kubectl-datapower:
+	@hack/quietly.sh "Building the kubectl plugin" env $(BUILD_OURS) -v -o $@ ./cmd/kubectl-datapower
 
 .PHONY: $(BIN)/gateway
 $(BIN)/gateway:

@@ -191,7 +191,6 @@ test_traefik() {
 test_sidecars() {
   build_images
   load_images
-  go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   step "a log shipper, a mounted key and a sidecar that crashes"
   run_tests weekly/sidecars
 }
@@ -200,7 +199,6 @@ prepare_journey() {
   build_images
   build_previous
   load_images
-  go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
 }
 
 test_ci() {
@@ -243,7 +241,6 @@ test_sdk() {
   make "$PWD/bin/controller-gen" "$PWD/bin/crd-ref-docs"
   go mod download # The builds in the test download nothing.
   go -C tools list -deps ./bundle >/dev/null
-  go build -ldflags '-s -w' -o bin/ ./cmd/kubectl-datapower
   go -C tools build -ldflags '-s -w' -o ../bin/ ./image/registry
   step "the Dockerfiles and the make targets of operator-sdk"
   run_tests weekly/sdk

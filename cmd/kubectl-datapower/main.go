@@ -18,10 +18,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/interrupt"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/plugin"
+	"github.com/datapower-operator/datapower-operator/internal/version"
 )
-
-// version is set when a release is built.
-var version string
 
 func main() { os.Exit(run()) }
 
@@ -38,7 +36,7 @@ func run() int {
 		IOStreams: genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
 		Clock:     clock.RealClock{},
 		Connect:   func() (cli.Clients, error) { return cli.ConnectWith(flags) },
-		Version:   version,
+		Version:   version.Get(),
 		Target:    target,
 	})
 	plugin.AddConnectionFlags(cmd, flags)

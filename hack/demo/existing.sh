@@ -13,7 +13,6 @@ need_cluster
 check_namespace
 loader=$(image_loader)
 trap '[ $? = 0 ] || explain_failure "kubectl -n datapower-system logs deployment/datapower-operator --all-containers"' EXIT
-hack/quietly.sh "Building the kubectl plugin" go build -v -o bin/ ./cmd/kubectl-datapower
 
 step "Install the operator in the cluster $(kubectl config current-context)."
 start_progress Waiting

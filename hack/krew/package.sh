@@ -12,6 +12,7 @@ cd "$(dirname "$0")/../.."
 mkdir -p "$out"
 out=$(cd "$out" && pwd)
 url=${KREW_URL:-https://github.com/datapower-operator/datapower-operator/releases/download/v$version}
+ldflags="-s -w -X github.com/datapower-operator/datapower-operator/internal/version.linked=$version"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 sed "s/@VERSION@/$version/" hack/krew/datapower.yaml > "$out/datapower.yaml"
@@ -20,7 +21,7 @@ for platform in "$@"; do
   [ "$os" != windows ] || program=$program.exe
   tree=$work/$os-$arch
   mkdir -p "$tree"
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build -trimpath -ldflags "-s -w -X main.version=v$version" -o "$tree/$program" ./cmd/kubectl-datapower
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build -trimpath -ldflags "$ldflags" -o "$tree/$program" ./cmd/kubectl-datapower
   cp LICENSE "$tree/"
   go run ./hack/internal/notices -os="$os" -arch="$arch" ./cmd/kubectl-datapower >"$tree/THIRD_PARTY_LICENSES"
   archive=kubectl-datapower-$os-$arch.tar.gz

@@ -62,7 +62,7 @@ type Options struct {
 	Clock clock.PassiveClock
 	// Connect creates the clients. It is called once per command, and not for completion scripts.
 	Connect func() (Clients, error)
-	// Version is that of the release, if the build knows it.
+	// Version is the version of this build.
 	Version string
 	// Target is the cluster that the command line has chosen.
 	Target Target

@@ -3,10 +3,8 @@
 package plugin
 
 import (
-	"cmp"
 	"fmt"
 	"runtime"
-	"runtime/debug"
 
 	"github.com/spf13/cobra"
 
@@ -21,15 +19,6 @@ type Versions struct {
 	Go     string `json:"go"`
 }
 
-// versionOf returns the version of a release, else that of the module, which go install records.
-func versionOf(o cli.Options) string {
-	module := ""
-	if info, ok := debug.ReadBuildInfo(); ok {
-		module = info.Main.Version
-	}
-	return cmp.Or(o.Version, module, "(devel)")
-}
-
 func newVersion(o cli.Options) *cobra.Command {
 	var output cli.Format
 	cmd := &cobra.Command{
@@ -42,7 +31,7 @@ func newVersion(o cli.Options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			v := Versions{Plugin: versionOf(o), Chart: loaded.Version(), Go: runtime.Version()}
+			v := Versions{Plugin: o.Version, Chart: loaded.Version(), Go: runtime.Version()}
 			if output == "json" {
 				return cli.WriteJSON(o.Out, v)
 			}
