@@ -31,6 +31,10 @@ updates:
     groups:
       pinned: {patterns: ["*"]}
 
+  - package-ecosystem: docker
+    directory: /.github/base-image
+    schedule: {interval: weekly}
+
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
     schedule: {interval: weekly}
