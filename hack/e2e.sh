@@ -5,7 +5,8 @@
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
-#   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, sdk, sidecars, traefik or conformance
+#   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, sdk, sidecars, traefik, conformance
+#                            or release
 #   E2E_FULL=1               also runs the slow steps, and the tests traefik and conformance
 #   E2E_UPGRADE_FROM=name    upgrades from another release: a version in test/releases.txt, older, or a commit
 #   E2E_KEEP=1               keeps the local cluster
@@ -148,12 +149,17 @@ build_previous() {
   export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
 }
 
-# build_images empties the folder of the archives, and builds the images of the simulator and the operator there.
-build_images() {
+# build_simulator empties the folder of the archives, and builds the simulator's image there.
+build_simulator() {
   step "images"
   rm -rf "$out"
   mkdir -p "$out"
   test/gateway/image/build.sh "$out/simulator.tar"
+}
+
+# build_images builds the images of the simulator and the operator.
+build_images() {
+  build_simulator
   local version
   version=$(VERSION='' project_version) # The manifests name this version.
   build_operator --repository=. --output="$out/operator.tar" --version="$version"
@@ -246,11 +252,22 @@ test_sdk() {
   run_tests weekly/sdk
 }
 
+test_release() {
+  step "make release"
+  make release
+  build_simulator
+  load_images
+  step "installation from the files of the release"
+  E2E_VERSION=$(project_version)
+  export E2E_VERSION
+  run_tests weekly/release
+}
+
 case ${E2E_ONLY:-} in
   '') tests="${E2E_FULL:+traefik conformance} manifests olm" ;;
-  ci | manifests | olm | sdk | sidecars | traefik | conformance) tests=$E2E_ONLY ;;
+  ci | manifests | olm | sdk | sidecars | traefik | conformance | release) tests=$E2E_ONLY ;;
   *) refuse "E2E_ONLY is '$E2E_ONLY'." \
-    "Set it to ci, manifests, olm, sdk, sidecars, traefik or conformance, or leave it out." ;;
+    "Set it to ci, manifests, olm, sdk, sidecars, traefik, conformance or release, or leave it out." ;;
 esac
 if [ -n "${E2E_UPGRADE_FROM:-}" ] && ! git cat-file -e "$(release_commit "$E2E_UPGRADE_FROM")^{commit}" 2>/dev/null; then
   refuse "E2E_UPGRADE_FROM is '$E2E_UPGRADE_FROM', which this checkout lacks. Set it to a version in test/releases.txt," \

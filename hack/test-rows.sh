@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # test-rows.sh [PLACE...]: prints the arguments of make for each row of test-rows.txt, or for the rows of some places.
 set -euo pipefail
-known='ci weekly local'
+known='ci release weekly local'
 wanted=${*:-$known}
 
 need_place() {

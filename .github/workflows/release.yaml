@@ -7,10 +7,14 @@ on:
 permissions:
   contents: read
 jobs:
-  test:
-    uses: ./.github/workflows/weekly.yaml
+  # A release does not wait for the other weekly rows, because some of them draw random cases.
+  rows:
+    uses: ./.github/workflows/rows.yaml
+    with: {places: ci release}
+  vulncheck:
+    uses: ./.github/workflows/vulncheck.yaml
   release:
-    needs: test
+    needs: [rows, vulncheck]
     permissions:
       contents: write
       packages: write

@@ -1,25 +1,18 @@
-# The rows of make test-all and the search for known vulnerabilities, each week and before each release.
+# The rows of make test-all and the search for known vulnerabilities, each week.
 name: Weekly
 on:
   schedule:
     - cron: "17 2 * * 1"
   workflow_dispatch:
-  workflow_call:
 permissions:
   contents: read
 jobs:
   rows:
     uses: ./.github/workflows/rows.yaml
-    with: {places: ci weekly}
+    with: {places: ci release weekly}
 
   vulncheck:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
-        with: {persist-credentials: false}
-      - uses: ./.github/actions/setup
-      - run: make vulncheck
+    uses: ./.github/workflows/vulncheck.yaml
 
   # The real node needs root and cgroup v1, which GitHub's own runners lack.
   real-node:
