@@ -13,6 +13,9 @@ old=$(mktemp -d)
 trap 'rm -rf "$old"' EXIT
 git archive "$release" | tar -x -C "$old"
 rm -r "$old/test" "$old/hack" "$old/cmd" # not part of the promise
+# The repository may have moved since the release.
+released_module=$(go -C "$old" list -m)
+grep -rlF "$released_module" "$old" | xargs perl -pi -e "s|\Q$released_module\E|$module|g"
 (cd "$old" && "$apidiff" -m -w api.data "$module")
 # A constant may get a corrected value.
 broken=$("$apidiff" -m -incompatible "$old/api.data" "$module" 2> >(grep -v '^Ignoring internal package' >&2) |
