@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Dependabot reads only a FROM with a literal image. A second stage with such a line is no alternative, because Docker's
-// classic builder would pull that image even if GO_IMAGE names a mirror.
+// Dependabot reads only a FROM with a literal image. A second stage with such a line is no alternative, because
+// Docker's classic builder would pull that image even if GO_IMAGE names a mirror.
 func TestTheDockerfileHasTheBaseImageThatDependabotFollows(t *testing.T) {
 	imageAfter := func(instruction, file string) string {
 		line := regexp.MustCompile(`(?m)^` + instruction + `(\S+)$`)

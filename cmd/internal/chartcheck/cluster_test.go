@@ -36,7 +36,8 @@ const statefulSet = "apps/v1/StatefulSet"
 // optionalKinds returns what the plugin assumes in addition to Helm's capabilities.
 func optionalKinds(t *testing.T) []string {
 	t.Helper()
-	kinds := slices.DeleteFunc(chartcheck.AssumedCapabilities().APIVersions, chartutil.DefaultCapabilities.APIVersions.Has)
+	assumed := chartcheck.AssumedCapabilities().APIVersions
+	kinds := slices.DeleteFunc(assumed, chartutil.DefaultCapabilities.APIVersions.Has)
 	require.NotEmpty(t, kinds)
 	return kinds
 }
@@ -81,8 +82,9 @@ func TestNoKindIsAssumedInAClusterOrBesideANamedKind(t *testing.T) {
 
 func TestOnlyHelmWithoutAClusterExplainsItsValues(t *testing.T) {
 	const explanation = "The values of this chart are the content of spec"
+	callers := map[string][]string{"helm": nil, "operator": {statefulSet}, "plugin": optionalKinds(t)}
 	for chartName := range specsWithOptionalKinds {
-		for caller, kinds := range map[string][]string{"helm": nil, "operator": {statefulSet}, "plugin": optionalKinds(t)} {
+		for caller, kinds := range callers {
 			_, err := renderWith(t, chartName, "{}", kinds...)
 			require.Error(t, err)
 			assert.Equal(t, caller == "helm", strings.Contains(err.Error(), explanation), "%s: %v", caller, err)

@@ -22,7 +22,8 @@ func TestHelmTemplateShowsOptionalKindsWithoutFlags(t *testing.T) {
 		spec  string
 		kinds []string
 	}{
-		"datapowerservice": {`{license: {accept: true, use: production}, version: 10.6-lts, podAutoScaling: {method: VPA},
+		"datapowerservice": {`{license: {accept: true, use: production}, version: 10.6-lts,
+			podAutoScaling: {method: VPA},
 			expose: {ports: [{name: http, port: 80, route: {parentRefs: [{name: public}]}}]}}`,
 			[]string{"HTTPRoute", "VerticalPodAutoscaler"}},
 		"exposedapi": {`{implementation: orders, path: /metrics, port: 8080, apiType: prometheus}`,

@@ -36,7 +36,9 @@ func New(o cli.Options) *cobra.Command {
 		gateways.NewLogs(data), requests.NewCommand(data), mustgather.NewCommand(data), preview.NewCommand(data),
 		export.NewCommand(data))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"}
-	root.Version, root.SilenceUsage, root.SilenceErrors = o.Version, true, true
+	root.Version = o.Version
+	root.SilenceUsage = true
+	root.SilenceErrors = true
 	root.SetIn(o.In)
 	root.SetOut(data.Out)
 	root.SetErr(o.ErrOut)

@@ -97,7 +97,9 @@ func (d download) runFirstGateway() {
 	// Another program may listen on the README's local port.
 	_, port, err := net.SplitHostPort(env.FreeAddress(d))
 	require.NoError(d, err)
-	freePort := strings.NewReplacer("service/shop 8080", "service/shop "+port+":8080", "localhost:8080", "localhost:"+port)
+	freePort := strings.NewReplacer(
+		"service/shop 8080", "service/shop "+port+":8080",
+		"localhost:8080", "localhost:"+port)
 	commands := freePort.Replace(guide.FirstBlock(d, "README.md", "Run a first gateway"))
 
 	printed := d.shell(d.home, strings.Join([]string{ownContext + d.Namespace, endForwarding, commands}, "\n"))
