@@ -8,7 +8,7 @@ MAKEFLAGS += --no-print-directory
 ifneq ($(words "$(CURDIR)"),1)
 $(error The path "$(CURDIR)" contains a space, which make cannot handle. Move the checkout to a path without spaces)
 endif
-# make resolves symbolic links in its own paths. Scripts and tests must see the same paths.
+# Give scripts and tests the physical path, because they compare it with paths that make has derived from CURDIR.
 export PWD := $(CURDIR)
 
 export CGO_ENABLED ?= 0

@@ -26,7 +26,8 @@ check_openssl() {
 # needs_kind succeeds unless the user has a cluster that runs pods. The cluster of make demo runs none.
 needs_kind() {
   [ "${CLUSTER:-}" != kind ] || return 0
-  [ "${KUBECONFIG:-}" = "$PWD/.cluster/kubeconfig" ] && [ ! -S .cluster/run/node/containerd.sock ]
+  [ ! -S .cluster/run/node/containerd.sock ] || return 1
+  [ "${KUBECONFIG:-}" = "$PWD/.cluster/kubeconfig" ] || [ "${KUBECONFIG:-}" -ef .cluster/kubeconfig ]
 }
 
 check_docker() {

@@ -6,7 +6,7 @@
 # For each process, .cluster/operator has the log (NAME.log) and the process ID (NAME.pid). For the operator's
 # processes, it also has the URL of the metrics (NAME.url). The names of the second replica end in "-2".
 set -euo pipefail
-cd -P "$(dirname "$0")/.." # /proc names a program by its physical path.
+cd "$(dirname "$0")/.."
 # Ignore KUBECONFIG of the environment: it may be another cluster.
 KUBECONFIG=$PWD/.cluster/kubeconfig
 # shellcheck source=hack/lib.sh
@@ -15,12 +15,14 @@ KUBECONFIG=$PWD/.cluster/kubeconfig
 state=.cluster/operator
 pods=hack/demo/operator-pods.yaml
 
-# running NAME succeeds if the process that this script started is still running.
+# running NAME succeeds if the process that this script started is still running. The function compares no
+# paths, because the checkout or its folder bin may be a symbolic link.
 running() {
   local pid program
   pid=$(cat "$state/$1.pid" 2>/dev/null) || return 1
   program=$(readlink "/proc/$pid/exe" 2>/dev/null) || return 1
-  [ "${program% (deleted)}" = "$PWD/bin/${1%-2}" ]
+  program=${program% (deleted)}
+  [ "${program##*/}" = "${1%-2}" ] && [ "/proc/$pid/cwd" -ef . ]
 }
 
 # free_port prints an unused TCP port. The range is below the ports that the kernel and test/cluster/ports assign.

@@ -25,23 +25,31 @@ func TestMakeStopsAtOnceInAPathWithASpace(t *testing.T) {
 // Scripts and Go's tests compare their working directory with paths from make and from /proc.
 func TestRecipesSeeTheRealPathBelowASymbolicLink(t *testing.T) {
 	output, err := stubbedClone(t)(`ln -s . "a link"
-		(cd "a link" && make --eval='compare: ; test "$$PWD" = "$(CURDIR)"' compare)`)
+		echo 'compare: ; test "$$PWD" = "$(CURDIR)"' >hack/make/compare.mk
+		(cd "a link" && make compare)`)
 	require.NoError(t, err, output)
 }
 
-func TestTheOperatorsProcessesEndBelowASymbolicLink(t *testing.T) {
+// A copy of sleep stands for the sidecar. Both the checkout and its folder bin are symbolic links.
+const stopBelowLinks = `set -e
+	mkdir -p real/.cluster/operator programs
+	cp -R "$scripts" real/
+	cp "$(command -v sleep)" programs/sidecar
+	ln -s ../programs real/bin
+	ln -s real link
+	(cd "$started_in" && exec ~/link/bin/sidecar 20) &
+	echo $! >real/.cluster/operator/sidecar.pid
+	for _ in $(seq 100); do [ /proc/$!/exe -ef programs/sidecar ] || sleep 0.1; done
+	link/hack/operator.sh stop
+	kill -USR1 $! || true
+	wait $! || echo "ended by $(kill -l $?)"`
+
+func TestTheStopEndsOnlyTheProcessesOfItsCheckoutBelowSymbolicLinks(t *testing.T) {
 	scripts, err := filepath.Abs(root + "/hack")
 	require.NoError(t, err)
-	output, err := stubbedClone(t)(`set -e
-		mkdir -p real/bin real/.cluster/operator
-		cp -R "` + scripts + `" real/
-		cp "$(command -v sleep)" real/bin/sidecar
-		ln -s real link
-		link/bin/sidecar 20 &
-		echo $! >real/.cluster/operator/sidecar.pid
-		until [ /proc/$!/exe -ef real/bin/sidecar ]; do sleep 0.1; done
-		link/hack/operator.sh stop
-		wait $! || echo "status $?"`)
-	require.NoError(t, err, output)
-	assert.Contains(t, output, "status 143", "SIGTERM has ended the process")
+	for folder, signal := range map[string]string{"link": "TERM", "real": "TERM", "programs": "USR1"} {
+		output, err := stubbedClone(t)("scripts=" + scripts + " started_in=" + folder + "\n" + stopBelowLinks)
+		require.NoError(t, err, output)
+		assert.Contains(t, output, "ended by "+signal, "a process that was started in %s", folder)
+	}
 }
