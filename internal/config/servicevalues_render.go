@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
@@ -46,7 +47,10 @@ func tryGivenValues(c *chart.Chart, defaults, given map[string]any) error {
 func renderTrial(c *chart.Chart) error {
 	spec := MinimalServiceSpec(c.Values)
 	release := chartutil.ReleaseOptions{Name: "trial", Namespace: "trial"}
-	values, err := chartutil.ToRenderValuesWithSchemaValidation(c, spec, release, chartutil.DefaultCapabilities, true)
+	// With this kind, the chart sees a cluster, and assumes no optional kinds.
+	cluster := chartutil.DefaultCapabilities.Copy()
+	cluster.APIVersions = slices.Concat(cluster.APIVersions, []string{"apps/v1/StatefulSet"})
+	values, err := chartutil.ToRenderValuesWithSchemaValidation(c, spec, release, cluster, true)
 	if err == nil {
 		_, err = engine.Render(c, values)
 	}
