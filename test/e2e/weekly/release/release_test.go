@@ -21,10 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
-const (
-	imageArchive = "datapower-operator.tar"
-	helmRelease  = "datapower-operator"
-)
+const helmRelease = "datapower-operator"
 
 // download is a copy of the release's files outside the checkout. It sees the cluster from the gateways' namespace.
 type download struct {
@@ -42,6 +39,8 @@ func TestTheFilesOfAReleaseRunTheFirstGateway(t *testing.T) {
 	d.Phase("each file has the right checksum", d.verifyChecksums)
 	d.Phase("krew finds a plugin for each platform", d.verifyPlugins)
 	d.Phase("the chart and the plain manifests name the digest of the image", d.compareDigests)
+	d.Phase("the catalogue names the bundle, and the bundle names the image", d.compareDigestsOfOLM)
+	d.Phase("the plain manifests have the objects of the chart", d.compareObjects)
 	d.Phase("the packaged chart installs the operator", d.install)
 	d.Phase("all programs report the version of the release", d.compareVersions)
 	d.Phase("the README's first gateway responds", d.runFirstGateway)
@@ -70,7 +69,7 @@ func (d download) install() {
 	operator.Helm("", "install", helmRelease, d.chart(), "--create-namespace", "--wait", "--set=image.digest=")
 	operator.Helm("", "test", helmRelease)
 
-	d.shell(d.home, "tar -xzf "+filepath.Join(d.folder, pluginArchive(runtime.GOOS, runtime.GOARCH)))
+	d.shell(d.home, "tar -xzf "+filepath.Join(d.folder, pluginArchive(runtime.GOOS+"-"+runtime.GOARCH)))
 	kubectl, err := exec.LookPath(d.KubectlPath())
 	require.NoError(d, err)
 	require.NoError(d, os.Symlink(kubectl, filepath.Join(d.home, "kubectl")))
