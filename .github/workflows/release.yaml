@@ -7,6 +7,19 @@ on:
 permissions:
   contents: read
 jobs:
+  # The CRDs and the charts inside the programs have the version of the sources, whatever the tag says.
+  tag:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with: {persist-credentials: false}
+      - shell: bash
+        run: |
+          . hack/lib.sh
+          tag=v$(project_version)
+          [[ $GITHUB_REF_NAME =~ ^"$tag"(-[0-9A-Za-z.-]+)?$ ]] ||
+            fail "The tag $GITHUB_REF_NAME does not match VERSION in the Makefile. Push $tag, or a tag such as $tag-rc.1."
   # A release does not wait for the other weekly rows, because some of them draw random cases.
   rows:
     uses: ./.github/workflows/rows.yaml
@@ -14,7 +27,7 @@ jobs:
   vulncheck:
     uses: ./.github/workflows/vulncheck.yaml
   release:
-    needs: [rows, vulncheck]
+    needs: [tag, rows, vulncheck]
     permissions:
       contents: write
       packages: write

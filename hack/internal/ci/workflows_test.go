@@ -6,6 +6,7 @@ package ci_test
 
 import (
 	"os"
+	"os/exec"
 	"slices"
 	"testing"
 
@@ -18,6 +19,7 @@ import (
 type job struct {
 	Needs []string
 	With  struct{ Places string }
+	Steps []struct{ Run string }
 }
 
 func jobsOf(t *testing.T, workflow string) map[string]job {
@@ -31,7 +33,7 @@ func jobsOf(t *testing.T, workflow string) map[string]job {
 
 func TestTheRowsOfAReleaseAreTheGateAndTheInstallationOfItsFiles(t *testing.T) {
 	jobs := jobsOf(t, "release.yaml")
-	assert.ElementsMatch(t, []string{"rows", "vulncheck"}, jobs["release"].Needs)
+	assert.ElementsMatch(t, []string{"tag", "rows", "vulncheck"}, jobs["release"].Needs)
 	want := append(rows(t, "ci"), "e2e E2E_ONLY=release")
 	assert.Equal(t, want, rows(t, jobs["rows"].With.Places))
 }
@@ -39,4 +41,18 @@ func TestTheRowsOfAReleaseAreTheGateAndTheInstallationOfItsFiles(t *testing.T) {
 func TestTheRowsAllRunEachWeek(t *testing.T) {
 	hosted := rows(t, jobsOf(t, "weekly.yaml")["rows"].With.Places)
 	assert.ElementsMatch(t, rows(t), slices.Concat(hosted, rows(t, "local")))
+}
+
+func TestAReleaseNeedsTheTagOfItsVersion(t *testing.T) {
+	steps := jobsOf(t, "release.yaml")["tag"].Steps
+	require.NotEmpty(t, steps)
+	for tag, isAccepted := range map[string]bool{
+		"v1.2.3": true, "v1.2.3-rc.1": true, "v1.2": false, "v1.2.30": false, "v1.3.0": false, "v1.2.3+b1": false,
+	} {
+		cmd := exec.Command("bash", "-eo", "pipefail", "-c", steps[len(steps)-1].Run)
+		cmd.Dir = root
+		cmd.Env = append(plainEnvironment(), "VERSION=1.2.3", "GITHUB_REF_NAME="+tag)
+		output, err := cmd.CombinedOutput()
+		assert.Equal(t, isAccepted, err == nil, "%s: %s", tag, output)
+	}
 }
