@@ -21,8 +21,8 @@ import (
 // fatal matches the objects whose writes make up a rollout or an expansion.
 var fatal = regexp.MustCompile(`/(pods|statefulsets|datapowerrollouts|persistentvolumeclaims|configmaps)(/|$)`)
 
-// crasher stands between a program and the API server. Once armed, it kills the program after each write, before the response
-// arrives, and starts it again.
+// crasher stands between a program and the API server. Once armed, it kills the program after each write, before
+// the response arrives, and starts it again.
 type crasher struct {
 	armed   atomic.Bool
 	crashes atomic.Int32

@@ -235,7 +235,8 @@ func newScreen(
 
 func podView(pod corev1.Pod) PodView {
 	out := PodView{
-		Name: pod.Name, State: string(pod.Status.Phase), IP: pod.Status.PodIP, Node: pod.Spec.NodeName, Created: pod.CreationTimestamp,
+		Name: pod.Name, State: string(pod.Status.Phase), IP: pod.Status.PodIP, Node: pod.Spec.NodeName,
+		Created: pod.CreationTimestamp,
 	}
 	container := gatewaypod.Container(&pod)
 	out.Ready, _ = gatewaypod.Ready(&pod)
