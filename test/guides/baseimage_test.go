@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Dependabot reads only a FROM with a literal image. A second stage with such a line is no alternative, because
+// Dependabot reads only a FROM with a literal image. A second stage with such a line would not work, because
 // Docker's classic builder would pull that image even if GO_IMAGE names a mirror.
 func TestTheDockerfileHasTheBaseImageThatDependabotFollows(t *testing.T) {
 	imageAfter := func(instruction, file string) string {

@@ -3,9 +3,9 @@ The charts render an optional kind only if the cluster serves it. Without a clus
 assume that all optional kinds exist, so that a reviewer sees every object.
 
 Edit only the file in the chart exposedapi. `make generate` copies it into the chart datapowerservice.
-
-The list has one kind for each line. `kubectl datapower render --local` assumes the same kinds.
 */}}
+
+{{/* `kubectl datapower render --local` assumes the same kinds. */}}
 {{- define "capabilities.optionalKinds" -}}
 autoscaling.k8s.io/v1/VerticalPodAutoscaler
 gateway.networking.k8s.io/v1/HTTPRoute
@@ -20,7 +20,7 @@ networking.istio.io/v1beta1/VirtualService
 "true" if Helm has no cluster, and --api-versions names no optional kind. Every cluster serves StatefulSets, but Helm's
 built-in capabilities list only groups and versions.
 */}}
-{{- define "capabilities.unknown" -}}
+{{- define "capabilities.areAssumed" -}}
 {{- $served := .Capabilities.APIVersions -}}
 {{- if not ($served.Has "apps/v1/StatefulSet") -}}
 {{- $isNamed := false -}}
@@ -31,15 +31,17 @@ built-in capabilities list only groups and versions.
 {{- end -}}
 {{- end -}}
 
-{{/* "true" if a kind is served or assumed. Arguments (dict): root, kind. */}}
+{{/* "true" if an optional kind is served or assumed. Arguments (dict): root, kind. */}}
 {{- define "capabilities.has" -}}
-{{- $isAssumed := and (include "capabilities.unknown" .root) (contains .kind (include "capabilities.optionalKinds" .)) -}}
-{{- if or $isAssumed (.root.Capabilities.APIVersions.Has .kind) -}}true{{- end -}}
+{{- if include "capabilities.areAssumed" .root -}}
+{{- $optional := regexFindAll `\S+` (include "capabilities.optionalKinds" .root) -1 -}}
+{{- if has .kind $optional -}}true{{- end -}}
+{{- else if .root.Capabilities.APIVersions.Has .kind -}}true{{- end -}}
 {{- end -}}
 
-{{/* Continues the error about a missing field for a user of `helm template`. Arguments (dict): root, field. */}}
+{{/* Ends the error about a missing field, and adds a sentence for `helm template`. Arguments (dict): root, field. */}}
 {{- define "capabilities.valuesHint" -}}
-{{- if include "capabilities.unknown" .root -}}
-. The values of this chart are the content of spec, so set the value {{ .field }}
+{{- if include "capabilities.areAssumed" .root -}}
+. The values of this chart are the content of spec, so set "{{ .field }}" without "spec."
 {{- end -}}
 {{- end -}}
