@@ -4,7 +4,6 @@
 package version
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"runtime"
@@ -15,10 +14,13 @@ import (
 	"github.com/spf13/pflag"
 )
 
+// declared is the VERSION of the Makefile, for builds without make.
+const declared = "0.6.0"
+
 // linked is set through the linker by the Makefile, the Dockerfile, tools/image and hack/krew/package.sh.
 var linked string
 
-// Get returns the version of this build. After a plain go build, that is the version of the Go module.
+// Get returns the version of this build.
 func Get() string {
 	module := ""
 	if info, ok := debug.ReadBuildInfo(); ok {
@@ -27,9 +29,16 @@ func Get() string {
 	return choose(linked, module)
 }
 
-// choose prefers the linker's version. A module's version loses its "v", because images and charts have none.
+// choose prefers the linker's version. Otherwise it returns the declared version, with the suffix of a tag such as
+// v1.2.0-rc.1.
 func choose(fromLinker, module string) string {
-	return cmp.Or(fromLinker, strings.TrimPrefix(module, "v"), "unknown")
+	if fromLinker != "" {
+		return fromLinker
+	}
+	if suffix, isTagged := strings.CutPrefix(module, "v"+declared); isTagged {
+		return declared + suffix
+	}
+	return declared
 }
 
 // Flag adds --version to a program's flags.
