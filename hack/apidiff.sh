@@ -13,9 +13,15 @@ old=$(mktemp -d)
 trap 'rm -rf "$old"' EXIT
 git archive "$release" | tar -x -C "$old"
 rm -r "$old/test" "$old/hack" "$old/cmd" # not part of the promise
-# The repository may have moved since the release.
 released_module=$(go -C "$old" list -m)
-grep -rlF "$released_module" "$old" | xargs perl -pi -e "s|\Q$released_module\E|$module|g"
+if [ "$released_module" != "$module" ]; then
+  # The module path may change only until a release has a tag.
+  if [ -n "$(git tag --points-at "$release")" ]; then
+    echo "The release $release has the module path $released_module, which users import. Restore that path." >&2
+    exit 1
+  fi
+  grep -rlF "$released_module" "$old" | xargs perl -pi -e "s|\Q$released_module\E|$module|g"
+fi
 (cd "$old" && "$apidiff" -m -w api.data "$module")
 # A constant may get a corrected value.
 broken=$("$apidiff" -m -incompatible "$old/api.data" "$module" 2> >(grep -v '^Ignoring internal package' >&2) |
