@@ -1,3 +1,4 @@
-# Nothing builds this file. Dependabot reads no ARG, so it follows the base image of the operator's Dockerfile here.
-# When it proposes another image, set GO_IMAGE in that Dockerfile too. make test fails until both files agree.
+# Dependabot cannot read an image from an ARG, so this file repeats the base image of the operator's Dockerfile.
+# Nothing builds this file. When Dependabot changes the image here, copy the new image to GO_IMAGE in that Dockerfile.
+# make test fails until both files agree.
 FROM docker.io/library/golang:1.26

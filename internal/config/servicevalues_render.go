@@ -47,7 +47,7 @@ func tryGivenValues(c *chart.Chart, defaults, given map[string]any) error {
 func renderTrial(c *chart.Chart) error {
 	spec := MinimalServiceSpec(c.Values)
 	release := chartutil.ReleaseOptions{Name: "trial", Namespace: "trial"}
-	// With this kind, the chart sees a cluster, and assumes no optional kinds.
+	// The chart assumes all optional kinds unless the capabilities list StatefulSets. The cluster may lack those kinds.
 	cluster := chartutil.DefaultCapabilities.Copy()
 	cluster.APIVersions = slices.Concat(cluster.APIVersions, []string{"apps/v1/StatefulSet"})
 	values, err := chartutil.ToRenderValuesWithSchemaValidation(c, spec, release, cluster, true)

@@ -22,7 +22,7 @@ func TestMakeStopsAtOnceInAPathWithASpace(t *testing.T) {
 	}
 }
 
-// Scripts and Go's tests compare their working directory with paths from make and from /proc.
+// Scripts and Go's tests compare their working directory with paths from make.
 func TestRecipesSeeTheRealPathBelowASymbolicLink(t *testing.T) {
 	output, err := stubbedClone(t)(`ln -s . "a link"
 		echo 'compare: ; test "$$PWD" = "$(CURDIR)"' >hack/make/compare.mk

@@ -30,7 +30,7 @@ const (
 	krewManifest      = "datapower.yaml"
 )
 
-// platforms are those of the plugin.
+// platforms lists the systems and architectures for which a release has the plugin.
 var platforms = []string{"linux-amd64", "linux-arm64", "darwin-amd64", "darwin-arm64", "windows-amd64"}
 
 func (d download) read(name string) []byte {
