@@ -75,3 +75,18 @@ func TestTrackingLabelsAreNotCopied(t *testing.T) {
 		assert.Equal(t, kept, o.GetLabels(), o.GetKind())
 	}
 }
+
+func TestNamesThatLookLikeOtherYAMLValuesStayText(t *testing.T) {
+	b := newBench(t)
+	for _, name := range []string{"620", "1e3", "0x1f", "1.5", "true", "no", "y", "null", "2027-01-04"} {
+		cr := api2(t, "")
+		cr.SetName(name)
+		cr.SetNamespace(name)
+		objects, err := b.render(cr, served, nil)
+		require.NoError(t, err, name)
+		require.Len(t, objects, 2, name)
+		for _, o := range objects {
+			assert.Equal(t, name+"/"+name, o.GetNamespace()+"/"+o.GetName(), o.GetKind())
+		}
+	}
+}

@@ -5,8 +5,8 @@
 
 {{/* The metadata of every object. */}}
 {{- define "exposedapi.metadata" -}}
-name: {{ include "exposedapi.name" . }}
-namespace: {{ .Release.Namespace }}
+name: {{ include "exposedapi.name" . | toJson }}
+namespace: {{ .Release.Namespace | toJson }}
 {{- $labels := deepCopy (.Values.operator.labels | default dict) }}
 {{- include "tracking.remove" $labels }}
 {{- with $labels }}

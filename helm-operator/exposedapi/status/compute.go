@@ -35,9 +35,9 @@ func apiStatusOf(in Input) *odav1.APIStatus {
 	api := in.API
 	s := &odav1.APIStatus{Name: api.Name, Path: api.Path, Port: int32(api.Port), Implementation: api.Implementation}
 	if _, exposure := in.Settings.Route(api); exposure == oda.Internal {
-		s.URL = api.InternalURL(api.Path)
+		s.URL = urlOf(api.InternalURL(""), api.Path)
 		if api.DeveloperUI != "" {
-			s.DeveloperUI = api.InternalURL(api.DeveloperUI)
+			s.DeveloperUI = urlOf(api.InternalURL(""), api.DeveloperUI)
 		}
 		return s
 	}
@@ -49,11 +49,27 @@ func apiStatusOf(in Input) *odav1.APIStatus {
 	if base == "" {
 		return s
 	}
-	s.URL, s.IP = base+api.Path, ip
+	s.IP = ip
+	s.URL = urlOf(base, api.Path)
 	if api.DeveloperUI != "" {
-		s.DeveloperUI = base + api.DeveloperUI
+		s.DeveloperUI = urlOf(base, api.DeveloperUI)
 	}
 	return s
+}
+
+// urlOf returns the URL for a path of the spec. If the user has written a whole URL instead, a web address stays as it
+// is, and any other URL yields "". The user's text never becomes part of the host or the port of base.
+func urlOf(base, path string) string {
+	scheme, _, hasScheme := strings.Cut(strings.ToLower(path), "://")
+	switch {
+	case path == "" || strings.HasPrefix(path, "/"):
+		return base + path
+	case !hasScheme:
+		return base + "/" + path
+	case scheme == "http" || scheme == "https":
+		return path
+	}
+	return ""
 }
 
 // addressOf returns the beginning of URLs, and the address that upstream calls ip. Both are empty while there is no

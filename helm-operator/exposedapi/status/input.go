@@ -27,7 +27,7 @@ type Input struct {
 	Route, Monitor types.UID
 	// Conflict is the reason why the API does not get its path; nil when it does.
 	Conflict *paths.Conflict
-	// HeldBack is true if the API is paused and its VirtualService differs from the spec.
+	// HeldBack is true if the API is paused and its VirtualService differs from the spec or has an outdated copy.
 	HeldBack bool
 	// TooMany is true when rules of longer paths were omitted.
 	TooMany    bool

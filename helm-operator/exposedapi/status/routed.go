@@ -41,7 +41,7 @@ func routed(in Input) metav1.Condition {
 	route, exposure := in.Settings.Route(in.API)
 	problem := cmp.Or(unrouted(in, exposure), undeployedRoute(in, route))
 	if problem == nil {
-		problem = gravest(wrongPort(in), unreachable(in, route), unusableService(in))
+		problem = gravest(wildcardPath(in), wrongPort(in), unreachable(in, route), unusableService(in))
 	}
 	if problem != nil {
 		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s", problem.message)
@@ -103,13 +103,26 @@ func undeployedRoute(in Input, route oda.Route) *finding {
 		return refusal(ReasonRouteMissing, "There is no VirtualService %s/%s. %s",
 			in.API.Namespace, in.API.Name, checkPause)
 	case in.HeldBack:
-		return refusal(ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec. "+
-			"To end the pause, remove the annotation %s.", in.API.Namespace, in.API.Name, datapower.PauseAnnotation)
+		return refusal(ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec, or has "+
+			"an outdated rule of an API below its path. To end the pause, remove the annotation %s.",
+			in.API.Namespace, in.API.Name, datapower.PauseAnnotation)
 	case in.Entrypoint.Gateway == nil && !in.Entrypoint.Hidden:
 		return refusal(ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
 			"(the form namespace/name names one of another namespace).", route.Gateway, oda.EnvGateway)
 	}
 	return nil
+}
+
+// wildcardPath reports a path with a wildcard or a placeholder of other gateways. The route stays, because a client may
+// really send these characters.
+func wildcardPath(in Input) *finding {
+	at := strings.IndexAny(in.API.Path, "*{")
+	if at < 0 {
+		return nil
+	}
+	above := in.API.Path[:strings.LastIndex(in.API.Path[:at], "/")+1]
+	return uncertainty("Istio has no wildcards in a path, so only requests that literally begin with %s arrive. To "+
+		"route all paths below %[2]s, set spec.path to %[2]s.", in.API.Path, above)
 }
 
 // wrongPort reports a Service that lacks the API's port.
