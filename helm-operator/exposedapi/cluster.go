@@ -6,10 +6,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -38,6 +40,8 @@ type Cluster struct {
 	firstOnce sync.Once
 	annotator *pods.Annotator // nil unless pods are annotated
 	guard     *guard          // nil until GuardRoutes is called
+	// routeKind is the watched version of VirtualService. It is nil until the first VirtualService is observed.
+	routeKind atomic.Pointer[schema.GroupVersionKind]
 
 	mu sync.Mutex
 	// entrypoints caches the entrypoints of the APIs' gateways by "namespace/name".

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -21,9 +23,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
+	release "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
 )
 
 const (
@@ -61,9 +63,14 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 		key := keyOf(before)
 		s.cluster.paths.Forget(key)
 		s.cluster.metrics.setConditions(key, nil)
+		s.cluster.guard.observeAPI(before, false)
+		s.cluster.guard.observe(before, s.settings.Settings) // A restored route outlives its API.
 	} else {
 		api := oda.Read(after)
 		s.cluster.paths.Set(api, s.settings.Settings)
+		if isPaused(after) || after.GetDeletionTimestamp() != nil { // Otherwise the reconcile knows better.
+			s.cluster.guard.observeAPI(after, true)
+		}
 	}
 	s.cluster.follow(before, after)
 }
@@ -164,8 +171,10 @@ func (s *Source) Report(ctx context.Context, cr *unstructured.Unstructured, obje
 	isUnprotected := isPublished && len(in.Unenforced) > 0 && lacksProtection(cr, in.API, s.settings)
 	s.cluster.metrics.setUnprotected(in.API.Key, isUnprotected)
 	s.cluster.metrics.setConditions(in.API.Key, computed.Conditions)
+	s.cluster.guard.observeAPI(cr, isUndeployable(in.Conditions))
 	if _, known := s.cluster.paths.Place(in.API, s.settings.Settings); !known {
 		s.cluster.metrics.setConditions(in.API.Key, nil) // it was deleted during the reconcile
+		s.cluster.guard.observeAPI(cr, false)
 	}
 	if kind, listed := objects.Listed(componentKind); listed && in.API.Component != "" {
 		if in.API.External() {
@@ -174,6 +183,12 @@ func (s *Source) Report(ctx context.Context, cr *unstructured.Unstructured, obje
 		report.AfterWrite = func(ctx context.Context) error { return s.cluster.report(ctx, in.API, kind, computed) }
 	}
 	return report, nil
+}
+
+// isUndeployable reports whether the conditions of a release say that the spec cannot be deployed.
+func isUndeployable(conditions []metav1.Condition) bool {
+	return meta.IsStatusConditionTrue(conditions, release.Irreconcilable) ||
+		meta.IsStatusConditionTrue(conditions, release.ReleaseFailed)
 }
 
 // observe reads the inputs of the status.
@@ -187,7 +202,7 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		Unenforced:   slices.Concat(unenforced(cr, api, s.settings), mistakes(cr, api, s.settings)),
 		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Now: time.Now(),
 	}
-	if operating.Of(cr.GetAnnotations()).Pause.Active() {
+	if isPaused(cr) {
 		in.HeldBack = !s.cluster.paths.IsDeployed(api.Key, corsPolicyOf(cr, s.settings))
 	}
 	if api.External() {

@@ -64,11 +64,12 @@ func either(before, after client.Object) client.Object {
 // requests the VirtualService may have taken or given back.
 func (s *Source) routeChanged(before, after client.Object) []reconcile.Request {
 	if vs, ok := after.(*unstructured.Unstructured); ok {
+		s.cluster.routeKind.Store(new(vs.GroupVersionKind()))
 		s.cluster.paths.SetVirtualService(vs)
-		s.cluster.guard.observe(vs, s.settings.Settings)
 	} else {
 		s.cluster.paths.ForgetVirtualService(client.ObjectKeyFromObject(before))
 	}
+	s.cluster.guard.observe(either(before, after), s.settings.Settings)
 	var bindings []paths.Binding
 	contested := map[string]bool{}
 	for _, state := range []client.Object{before, after} {
@@ -120,7 +121,9 @@ func (s *Source) serviceChanged(before, after client.Object) []reconcile.Request
 		was.Annotations[status.ExportAnnotation] == is.Annotations[status.ExportAnnotation] {
 		return nil
 	}
-	s.cluster.guard.observe(is, s.settings.Settings)
+	if isAlias(is) {
+		s.cluster.guard.observe(is, s.settings.Settings)
+	}
 	gateways := s.cluster.invalidate(func(_ string, d status.Entrypoint) bool { return d.Concerns(was) || d.Concerns(is) })
 	changed := client.ObjectKeyFromObject(either(before, after))
 	aliases := s.aliases.update(changed, is)

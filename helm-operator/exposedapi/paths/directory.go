@@ -29,6 +29,8 @@ type Directory struct {
 	mu     sync.Mutex
 	apis   map[oda.Key]*api
 	routes map[types.NamespacedName]virtualService // VirtualServices
+	// uncontrolled are the operator's VirtualServices without a controller. Their owner depends on the APIs that exist.
+	uncontrolled map[types.NamespacedName]*unstructured.Unstructured
 	// decided is true after the first call of Place. Before that, the directory is being filled.
 	decided bool
 }
@@ -58,7 +60,10 @@ type Place struct {
 
 // NewDirectory returns an empty Directory. changed must not call its methods.
 func NewDirectory(changed func([]oda.Key)) *Directory {
-	return &Directory{changed: changed, apis: map[oda.Key]*api{}, routes: map[types.NamespacedName]virtualService{}}
+	return &Directory{
+		changed: changed, apis: map[oda.Key]*api{}, routes: map[types.NamespacedName]virtualService{},
+		uncontrolled: map[types.NamespacedName]*unstructured.Unstructured{},
+	}
 }
 
 // Set records an API and the settings that determine its route.
@@ -90,7 +95,7 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 		if same && before.Key == a.Key && before.Created.Equal(a.Created) && before.Implementation == a.Implementation && before.Port == a.Port {
 			return nil
 		}
-		return []string{before.route.Gateway, route.Gateway}
+		return append(d.reassign(nameOf(a.Key)), before.route.Gateway, route.Gateway)
 	})
 }
 
@@ -102,13 +107,21 @@ func (d *Directory) Forget(key oda.Key) {
 			return nil
 		}
 		delete(d.apis, key)
-		return []string{before.route.Gateway}
+		return append(d.reassign(nameOf(key)), before.route.Gateway)
 	})
 }
 
 // SetVirtualService records a VirtualService in the served apiVersion.
 func (d *Directory) SetVirtualService(vs *unstructured.Unstructured) {
-	d.serve(client.ObjectKeyFromObject(vs), readVirtualService(vs))
+	name := client.ObjectKeyFromObject(vs)
+	if !lacksController(vs) {
+		d.serve(name, readVirtualService(vs))
+		return
+	}
+	d.update(func() []string {
+		d.uncontrolled[name] = vs.DeepCopy()
+		return d.reassign(name)
+	})
 }
 
 // ForgetVirtualService removes a VirtualService.
@@ -116,19 +129,25 @@ func (d *Directory) ForgetVirtualService(name types.NamespacedName) { d.serve(na
 
 func (d *Directory) serve(name types.NamespacedName, now virtualService) {
 	d.update(func() []string {
-		before := d.routes[name]
-		if reflect.DeepEqual(before, now) {
-			return nil
-		}
-		if d.routes[name] = now; len(now.binding.gateways) == 0 {
-			delete(d.routes, name)
-		}
-		var gateways []string
-		for _, c := range slices.Concat(before.claims, now.claims) {
-			gateways = append(gateways, c.Gateway)
-		}
-		return gateways
+		delete(d.uncontrolled, name)
+		return d.store(name, now)
 	})
+}
+
+// store replaces a VirtualService, and returns the affected gateways.
+func (d *Directory) store(name types.NamespacedName, now virtualService) (gateways []string) {
+	before := d.routes[name]
+	if reflect.DeepEqual(before, now) {
+		return nil
+	}
+	d.routes[name] = now
+	if len(now.binding.gateways) == 0 {
+		delete(d.routes, name)
+	}
+	for _, c := range slices.Concat(before.claims, now.claims) {
+		gateways = append(gateways, c.Gateway)
+	}
+	return gateways
 }
 
 // Place returns the place of an API. It returns false for an unrecorded API: it was deleted, or the event of its
@@ -213,7 +232,7 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 
 // virtualServiceOf returns the VirtualService of an API. Both have the same name.
 func (d *Directory) virtualServiceOf(key oda.Key) virtualService {
-	s := d.routes[types.NamespacedName{Namespace: key.Namespace, Name: key.Name}]
+	s := d.routes[nameOf(key)]
 	if s.owner != key {
 		return virtualService{}
 	}

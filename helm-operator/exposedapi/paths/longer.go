@@ -39,10 +39,7 @@ func (d *Directory) longer(a *api, next []*api, lost map[oda.Key]Conflict) (rule
 	}
 	// A longer path comes before its prefixes, and one host comes before all hosts. Of two APIs that share a path, only
 	// the older rule is copied, because Istio never reaches the other rule.
-	slices.SortFunc(copies, func(x, y copied) int {
-		return cmp.Or(cmp.Compare(y.path, x.path), cmp.Compare(y.host, x.host),
-			cmp.Compare(x.from.created, y.from.created), cmp.Compare(x.name, y.name))
-	})
+	slices.SortFunc(copies, inRuleOrder)
 	copies = slices.CompactFunc(copies, func(x, y copied) bool { return x.path == y.path && x.host == y.host })
 	size := 0
 	for _, c := range copies {
@@ -52,6 +49,11 @@ func (d *Directory) longer(a *api, next []*api, lost map[oda.Key]Conflict) (rule
 		rules = append(rules, c.rule())
 	}
 	return rules, false
+}
+
+func inRuleOrder(x, y copied) int {
+	return cmp.Or(cmp.Compare(y.path, x.path), cmp.Compare(y.host, x.host),
+		cmp.Compare(x.from.created, y.from.created), cmp.Compare(x.name, y.name))
 }
 
 // below returns the APIs of next whose paths begin with the path of a.

@@ -112,14 +112,17 @@ func (d *Directory) Rivals(key oda.Key) []Rival {
 	return rivals
 }
 
-// IsDeployed reports whether the VirtualService of an API has the API's current hosts, path and destination, and the
-// given corsPolicy, which is nil for none.
+// IsDeployed reports whether the VirtualService of an API has the API's current hosts, path and destination, no
+// outdated copy of another API's rule, and the given corsPolicy, which is nil for none.
 func (d *Directory) IsDeployed(key oda.Key, corsPolicy map[string]any) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	a, own := d.apis[key], d.virtualServiceOf(key)
+	if a == nil || own.hasOutdatedCopy(a.place) {
+		return false
+	}
 	deployed, _ := own.rule["corsPolicy"].(map[string]any)
-	return a != nil && own.isCurrent(a) && equality.Semantic.DeepEqual(deployed, corsPolicy)
+	return own.isCurrent(a) && equality.Semantic.DeepEqual(deployed, corsPolicy)
 }
 
 // inIstioOrder sorts VirtualServices as Istio does: by age, then by name, then by namespace.

@@ -56,7 +56,6 @@ type matcher struct {
 // matchersOf returns the matches of all HTTP rules of a VirtualService, in order.
 func matchersOf(vs *unstructured.Unstructured) []matcher {
 	var out []matcher
-	isOfAPI := ownerOf(vs) != oda.Key{}
 	value, _, _ := unstructured.NestedFieldNoCopy(vs.Object, "spec", "http")
 	rules, _ := value.([]any)
 	for _, item := range rules {
@@ -69,7 +68,8 @@ func matchersOf(vs *unstructured.Unstructured) []matcher {
 		for _, match := range matches {
 			fields, _ := match.(map[string]any)
 			m := readMatcher(fields, vs.GetNamespace())
-			m.action, m.isOfAPI, m.conditional = does, isOfAPI, m.conditional || rule["delegate"] != nil
+			m.action = does
+			m.conditional = m.conditional || rule["delegate"] != nil
 			out = append(out, m)
 		}
 	}

@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
@@ -32,17 +30,25 @@ type virtualService struct {
 	rule   map[string]any
 	size   int
 	action action
+	// copies are the rules of APIs with longer paths.
+	copies []any
 }
 
-// readVirtualService reads the paths of a VirtualService. In that of an API the last rule is its own; the others belong
-// to APIs with longer paths.
+// readVirtualService reads a VirtualService whose owner, if it has one, is its controller.
 func readVirtualService(vs *unstructured.Unstructured) virtualService {
-	out := virtualService{owner: ownerOf(vs), binding: BindingOf(vs), created: vs.GetCreationTimestamp().Unix()}
+	return readAs(controllerOf(vs), vs)
+}
+
+// readAs reads the paths of a VirtualService of an owner, which may be zero. In that of an API the last rule is its
+// own; the others belong to APIs with longer paths.
+func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
+	out := virtualService{owner: owner, binding: BindingOf(vs), created: vs.GetCreationTimestamp().Unix()}
 	out.exportTo, _, _ = unstructured.NestedStringSlice(vs.Object, "spec", "exportTo")
 	key := oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}
 	hosts, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "hosts")
 	gateways, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "gateways")
 	rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
+	all := rules
 	if out.owner != (oda.Key{}) {
 		key, rules = out.owner, rules[max(0, len(rules)-1):]
 	}
@@ -74,22 +80,34 @@ func readVirtualService(vs *unstructured.Unstructured) virtualService {
 	}
 	if out.owner == (oda.Key{}) {
 		out.rule = nil
-	} else if data, err := json.Marshal(out.rule); err == nil { // JSON from the API server always is
-		out.size, out.action = len(data), actionOf(out.rule, vs.GetNamespace())
+		return out
 	}
-	return out
+	return out.ofAPI(all, vs.GetNamespace())
 }
 
-func ownerOf(vs *unstructured.Unstructured) oda.Key {
-	owner := metav1.GetControllerOf(vs)
-	if owner == nil {
-		return oda.Key{}
+// ofAPI adds what only the VirtualService of an API has.
+func (s virtualService) ofAPI(rules []any, namespace string) virtualService {
+	if data, err := json.Marshal(s.rule); err == nil { // JSON from the API server always is
+		s.size = len(data)
+		s.action = actionOf(s.rule, namespace)
 	}
-	gv, err := schema.ParseGroupVersion(owner.APIVersion)
-	if err != nil || gv.Group != oda.Group || !slices.Contains([]string{oda.KindExposedAPI, oda.KindLegacyAPI, oda.KindLegacyLowercase}, owner.Kind) {
-		return oda.Key{}
+	for i := range s.binding.matchers {
+		s.binding.matchers[i].isOfAPI = true
 	}
-	return oda.Key{Kind: owner.Kind, Namespace: vs.GetNamespace(), Name: owner.Name}
+	for _, rule := range rules {
+		if isCopy(rule, s.route()) {
+			s.copies = append(s.copies, rule)
+		}
+	}
+	return s
+}
+
+// route returns the route that the VirtualService of an API serves. It is zero if the last rule takes no path.
+func (s virtualService) route() oda.Route {
+	if len(s.claims) == 0 || len(s.claims[0].Hosts) == 0 {
+		return oda.Route{}
+	}
+	return s.claims[0].Route
 }
 
 // serves reports whether a VirtualService has the route of its API.
