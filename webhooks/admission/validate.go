@@ -45,21 +45,28 @@ func (w *Webhooks) validate(ctx context.Context, kind Kind, request admission.Re
 	}
 	switch request.Kind.Version {
 	case "v1beta1":
-		return validateOlder[v1beta1.DataPowerService](raw, old, w.Catalogue)
+		return validateOlder[v1beta1.DataPowerService](w, raw, old)
 	case "v1beta2":
-		return validateOlder[v1beta2.DataPowerService](raw, old, w.Catalogue)
+		return validateOlder[v1beta2.DataPowerService](w, raw, old)
 	}
 	return decodeAndValidate(raw, old, func(svc, was *v1beta3.DataPowerService) (field.ErrorList, []string) {
 		errs, warnings := validation.Service(svc, was, w.Catalogue)
-		effective := w.effective(svc, raw)
-		effectiveBefore := w.effective(was, old)
-		exposureErrs, exposureWarnings := validation.Exposure(effective, effectiveBefore)
-		ofEffective := append(validation.Mounts(effective, effectiveBefore), exposureErrs...)
-		if len(ofEffective) > 0 {
-			config.NameChartValues(ofEffective, specOf(svc), specOf(effective))
-		}
-		return append(errs, ofEffective...), append(warnings, exposureWarnings...)
+		ofEffective := w.validateEffective(svc, was, raw, old)
+		return append(errs, ofEffective.errors...), append(warnings, ofEffective.warnings...)
 	})
+}
+
+// validateEffective validates the mounts and the exposure, which depend on the chart values. raw and old are the JSON
+// of svc and was. was is nil for a creation.
+func (w *Webhooks) validateEffective(svc, was *v1beta3.DataPowerService, raw, old []byte) findings {
+	effective := w.effective(svc, raw)
+	effectiveBefore := w.effective(was, old)
+	exposureErrs, warnings := validation.Exposure(effective, effectiveBefore)
+	errs := append(validation.Mounts(effective, effectiveBefore), exposureErrs...)
+	if len(errs) > 0 {
+		config.NameChartValues(errs, specOf(svc), specOf(effective))
+	}
+	return findings{errors: errs, warnings: warnings}
 }
 
 func specOf(service *v1beta3.DataPowerService) map[string]any {
@@ -78,19 +85,6 @@ func (w *Webhooks) effective(stored *v1beta3.DataPowerService, raw []byte) *v1be
 		return effective
 	}
 	return stored
-}
-
-// validateOlder validates a DataPowerService of an older version, whose type is T.
-func validateOlder[T any](raw, old []byte, catalogue validation.Catalogue) (findings, error) {
-	return decodeAndValidate(raw, old, func(_, was *T) (field.ErrorList, []string) {
-		var svc, replaced unstructured.Unstructured
-		_ = utiljson.Unmarshal(raw, &svc.Object) // both have been decoded before
-		if was == nil {
-			return validation.OlderService(&svc, nil, catalogue)
-		}
-		_ = utiljson.Unmarshal(old, &replaced.Object)
-		return validation.OlderService(&svc, &replaced, catalogue)
-	})
 }
 
 // decodeAndValidate decodes an object and the object that it replaces, which is nil for a creation, and validates them.

@@ -257,5 +257,6 @@ func heldBack(in Input) string {
 	if len(ids) == 0 {
 		ids = in.Catalogue.LicensesOf(spec.Version)
 	}
-	return fmt.Sprintf("version %s is held back until spec.license.license names its licence, %s", asked, strings.Join(ids, " or "))
+	return fmt.Sprintf("version %s is held back until spec.license.license names its licence, %s "+
+		"(the field needs v1beta3)", asked, strings.Join(ids, " or "))
 }

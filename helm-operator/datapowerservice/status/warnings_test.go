@@ -33,7 +33,7 @@ func TestWarning(t *testing.T) {
 		`metadata: {annotations: {datapower.ibm.com/hibernate: "true"}}`:                                                     "the service hibernates by annotation datapower.ibm.com/hibernate",
 
 		"{spec: {version: 10.5.0.0}, status: {requestedVersion: 10.5.0.0}}": "version 10.5.0.0 is held back until " +
-			"spec.license.license names its licence, L-OTHR-ABCDEF",
+			"spec.license.license names its licence, L-OTHR-ABCDEF (the field needs v1beta3)",
 	} {
 		t.Run(fields, func(t *testing.T) {
 			got := Compute(healthy(t, service(fields)))

@@ -14,7 +14,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 
 // Kinds that have defaults.
@@ -91,7 +90,7 @@ func Update(object, old map[string]any, d Defaults) error {
 	if err != nil {
 		return err
 	}
-	keepsLimitUnset := keepsSmallCPULimit(object, old)
+	keepsLimitUnset := keepsCPULimitUnset(object, old)
 	if object["kind"] == serviceKind && object["apiVersion"] == old["apiVersion"] {
 		refresh(object, old, fill)
 	}
@@ -166,9 +165,8 @@ func filler(object map[string]any, d Defaults) (func(spec map[string]any), error
 	switch {
 	case err != nil || gv.Group != datapower.Group:
 	case object["kind"] == serviceKind && specFields[gv.Version] != nil:
-		preserved, _ := at(object, "metadata", "annotations", conversion.DataAnnotation).(string)
-		keep := conversion.Preserves(preserved, "spec", "resources")
-		return func(spec map[string]any) { fillService(gv.Version, spec, d, keep) }, nil
+		hidden := hiddenFieldsOf(object)
+		return func(spec map[string]any) { fillService(gv.Version, spec, d, hidden) }, nil
 	case object["kind"] == monitorKind && gv == v1beta2.GroupVersion:
 		return fillMonitor, nil
 	}

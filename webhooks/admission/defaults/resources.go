@@ -60,14 +60,23 @@ func pair(given, defaults map[string]any, name string) (request, limit any) {
 	return request, limit
 }
 
-// keepsSmallCPULimit reports whether an update must leave the CPU limit unset. The chart sets a missing limit to the
-// request, even below the minimum of the CRD. Writing that minimum into a stored service would restart its gateways.
-func keepsSmallCPULimit(object, old map[string]any) bool {
+// keepsCPULimitUnset reports whether an update keeps the CPU request of a service without a CPU limit, and so must add
+// no limit. A manifest in an older version could not raise that limit again. And the chart sets a missing limit to the
+// request, even below the minimum of the CRD, so writing that minimum would restart the gateways.
+func keepsCPULimitUnset(object, old map[string]any) bool {
 	cpu := func(service map[string]any, half string) any { return at(service, "spec", "resources", half, "cpu") }
-	request := cpu(object, "requests")
-	isUnchanged := textOf(request) == textOf(cpu(old, "requests"))
 	hasLimit := cpu(object, "limits") != nil || cpu(old, "limits") != nil
-	return isUnchanged && !hasLimit && less(request, config.MinimumCPULimit)
+	return !hasLimit && isSameQuantity(cpu(object, "requests"), cpu(old, "requests"))
+}
+
+// isSameQuantity ignores the notation, because a client may send 4000m back as 4.
+func isSameQuantity(a, b any) bool {
+	left, errLeft := parse(a)
+	right, errRight := parse(b)
+	if errLeft != nil || errRight != nil {
+		return textOf(a) == textOf(b)
+	}
+	return left.Cmp(right) == 0
 }
 
 // setResource sets an absent request or limit in the form of the version. If the version cannot express it, the chart

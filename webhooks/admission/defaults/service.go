@@ -8,17 +8,20 @@ import (
 // alwaysFilled are the fields that [fillService] sets even without a chart value of their name.
 var alwaysFilled = []string{"users", "affinity", "resources", "readinessProbe", "livenessProbe"}
 
-// fillService sets the defaults of a version in a spec. keepResources skips resources: they are preserved in an
-// annotation because this version cannot express them, and defaults would replace them.
-func fillService(version string, spec map[string]any, d Defaults, keepResources bool) {
+// fillService sets the defaults of a version in a spec.
+func fillService(version string, spec map[string]any, d Defaults, hidden hiddenFields) {
 	coalesce(spec, d.plain[version])
 	if users, _ := spec["users"].([]any); len(users) == 0 && len(d.typed.Users) > 0 {
 		spec["users"] = runtime.DeepCopyJSONValue(d.raw["users"])
 	}
 	setDefault(spec, "affinity", d.raw["affinity"])
 	fillHealthCheck(spec, d.typed)
-	if !keepResources {
+	if !hidden.hasResources {
 		fillResources(version, spec, d)
+	}
+	if hidden.healthCheck != nil && spec["healthCheck"] == nil {
+		spec["healthCheck"] = hidden.healthCheck // The probes read it, but this version must not store it.
+		defer delete(spec, "healthCheck")
 	}
 	fillProbe(spec, "readinessProbe", d)
 	fillLivenessProbe(spec, d)

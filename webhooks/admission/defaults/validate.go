@@ -45,7 +45,7 @@ func mistakesOf(site *config.Service, d Defaults) config.Mistakes {
 	spec["expose"] = map[string]any{ // All chart values of expose apply to this type.
 		"type": "LoadBalancer", "ports": []any{map[string]any{"name": "trial", "port": int64(8080)}},
 	}
-	fillService(v1beta3.GroupVersion.Version, spec, d, false)
+	fillService(v1beta3.GroupVersion.Version, spec, d, hiddenFields{})
 	service, err := site.Decode(&unstructured.Unstructured{Object: map[string]any{"spec": spec}})
 	if err != nil {
 		return nil // Loading the configuration has checked the types of the values.
@@ -84,7 +84,7 @@ func admitMonitor(spec map[string]any) error {
 // admitMinimal defaults and validates a service that takes all it can from the defaults.
 func admitMinimal(use string, d Defaults, catalogue *config.Catalogue) error {
 	spec := map[string]any{"license": map[string]any{"accept": true, "use": use}, "healthCheck": map[string]any{}}
-	fillService(v1beta3.GroupVersion.Version, spec, d, false)
+	fillService(v1beta3.GroupVersion.Version, spec, d, hiddenFields{})
 	setDefault(spec, "version", "10.6.0.11")
 	service := &v1beta3.DataPowerService{}
 	service.Name = "trial"

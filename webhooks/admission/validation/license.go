@@ -26,6 +26,12 @@ const (
 func (f *findings) license(spec *v1beta3.DataPowerServiceSpec, catalogue Catalogue, missing missingLicense) {
 	path := specPath.Child("license", "license")
 	switch {
+	case spec.License.License != "" && missing == accepted: // The request's version does not show the ID.
+		hidden := &findings{}
+		hidden.knownLicense(spec, catalogue)
+		for _, warning := range hidden.warnings {
+			f.warnings = append(f.warnings, warning+" (the field needs v1beta3)")
+		}
 	case spec.License.License != "":
 		f.knownLicense(spec, catalogue)
 	case missing == warned:

@@ -44,9 +44,10 @@ func (f *findings) olderService(svc, old *unstructured.Unstructured, catalogue C
 		return
 	}
 	f.annotations(current, stored)
+	keepsShownFields := old != nil && equality.Semantic.DeepEqual(old.Object["spec"], svc.Object["spec"])
 	if old == nil {
 		f.name(current.Name)
-	} else if equality.Semantic.DeepEqual(old.Object["spec"], svc.Object["spec"]) {
+	} else if keepsShownFields && !editsHidden(svc, current, stored) {
 		return
 	}
 	f.schema(current, stored)
@@ -56,6 +57,12 @@ func (f *findings) olderService(svc, old *unstructured.Unstructured, catalogue C
 	f.spec(&current.Spec, catalogue)
 	f.oldMemory(svc)
 	f.monitorSettings(svc)
+}
+
+// editsHidden reports whether the annotation of an older version brings other hidden fields than the stored ones.
+func editsHidden(written *unstructured.Unstructured, current, stored *v1beta3.DataPowerService) bool {
+	hasHidden := conversion.Preserves(written.GetAnnotations()[conversion.DataAnnotation], "spec")
+	return hasHidden && !equality.Semantic.DeepEqual(current.Spec, stored.Spec)
 }
 
 func (f *findings) unconvertible(err error) {
