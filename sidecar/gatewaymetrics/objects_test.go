@@ -4,6 +4,7 @@ package gatewaymetrics
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -74,6 +75,27 @@ func TestTheOperatorsHealthServiceIsNoObjectThatIsDown(t *testing.T) {
 	require.NotEmpty(t, s.served())
 	for series := range s.served() {
 		assert.NotContains(t, series, "object_down")
+	}
+}
+
+func TestBuiltInObjectsAreDownOnlyWhileThePeeringManagerIsEnabled(t *testing.T) {
+	for managerState, want := range map[string]int{"disabled": 0, "enabled": 1} {
+		s := newShop(t, on(), "", "gw-0")
+		s.gateway["gw-0"].SetStatus("shop", "ObjectStatus", map[string]any{
+			"Class": "RateLimitConfiguration", "Name": "rate-limit-config",
+			"AdminState": "enabled", "OpState": "down", "EventCode": "0x0036000e",
+		}, map[string]any{
+			"Class": "GatewayPeeringManager", "Name": "gateway-peering-manager",
+			"AdminState": managerState, "OpState": "down", "EventCode": "0x00000000",
+		})
+		s.makeReady()
+		condition := gatewaypod.Condition(s.readPod(), datapower.PodConditionObjectsHealthy)
+		assert.Equal(t, want > 0, condition.Status == corev1.ConditionFalse, managerState)
+		down := 0
+		for series := range s.served() {
+			down += strings.Count(series, "object_down")
+		}
+		assert.Equal(t, want, down, managerState)
 	}
 }
 

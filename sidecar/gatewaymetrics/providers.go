@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/objectstatus"
 )
 
 // provider says how the rows of a status provider become metrics.
@@ -172,24 +172,8 @@ func enabledClasses(objects []gateway.Row) map[string]bool {
 	return classes
 }
 
-// neverConfigured is the event code 0x00350022, "The object has not processed any configuration". Healthy gateways have
-// it for the built-in objects of API Connect that nobody uses.
-const neverConfigured = "350022"
-
-// downObjects returns the objects that should be up. Healthy gateways also have objects that are down without an error.
-func downObjects(rows []gateway.Row, _ string) []gateway.Row {
-	var found []gateway.Row
-	for _, row := range rows {
-		if gatewayconfig.IsHealthObject(row.Text("Name")) {
-			continue
-		}
-		code := strings.TrimLeft(strings.TrimPrefix(row.Text("EventCode"), "0x"), "0")
-		if row.Text("AdminState") == string(gateway.Enabled) && row.Text("OpState") != "up" && code != "" && code != neverConfigured {
-			found = append(found, row)
-		}
-	}
-	return found
-}
+// downObjects returns the objects that should be up.
+func downObjects(rows []gateway.Row, _ string) []gateway.Row { return objectstatus.FaultyRows(rows) }
 
 // fieldMembers is added to the rows of peerings.
 const fieldMembers = "Members"

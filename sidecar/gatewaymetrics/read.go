@@ -127,7 +127,7 @@ func (r reader) readDomain(ctx context.Context, domain string, found *sample) er
 		}
 		if at == 0 && len(rows) > 0 {
 			classes = enabledClasses(rows)
-			found.down = append(found.down, objectstatus.Faulty(truncate(domain), r.choose(p, rows), r.ignore)...)
+			found.down = append(found.down, objectstatus.Faulty(truncate(domain), rows, r.ignore)...)
 		}
 		found.rows(p, r.choose(p, rows), truncate(domain))
 	}

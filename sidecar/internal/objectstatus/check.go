@@ -5,13 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
-	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 )
 
@@ -135,19 +132,4 @@ func Faulty(domain string, rows []gateway.Row, ignore []v1beta3.IgnoredObject) [
 func relevant(all []Finding, ignore []v1beta3.IgnoredObject) []Finding {
 	all = slices.DeleteFunc(all, func(f Finding) bool { return ignored(ignore, f.Key) })
 	return slices.Clone(all[:min(len(all), maxFindings)])
-}
-
-func objectsOf(domain string, rows []gateway.Row) objects {
-	found := make(objects, len(rows))
-	for _, row := range rows {
-		if gatewayconfig.IsHealthObject(row.Text("Name")) {
-			continue
-		}
-		field := func(name string) string { return strings.Clone(text.Cut(row.Text(name), maxField)) }
-		found[Key{domain, field("Class"), field("Name")}] = state{
-			enabled: strings.EqualFold(field("AdminState"), "enabled"), up: strings.EqualFold(field("OpState"), "up"),
-			code: field("EventCode"), text: field("ErrorCode"),
-		}
-	}
-	return found
 }

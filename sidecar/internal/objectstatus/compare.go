@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -20,31 +19,6 @@ type Key struct{ Domain, Class, Name string }
 type Finding struct {
 	Key
 	Error string
-}
-
-// state is a row of ObjectStatus.
-type state struct {
-	enabled, up bool
-	// code and text are the columns EventCode and ErrorCode.
-	code, text string
-}
-
-// objects are the rows of one domain.
-type objects map[Key]state
-
-// codeNotConfigured is "The object has not processed any configuration".
-const codeNotConfigured = 0x00350022
-
-// faulty reports whether the code names an error. Healthy gateways have default objects that are down without one.
-func (s state) faulty() bool {
-	code, err := strconv.ParseUint(s.code, 0, 64)
-	return err == nil && code != 0 && code != codeNotConfigured
-}
-
-// configured reports whether a command has configured the object. Every domain has default objects without one.
-func (s state) configured() bool {
-	code, _ := strconv.ParseUint(s.code, 0, 64)
-	return code != codeNotConfigured
 }
 
 // compare returns the objects that are worse off than on the old gateway. old is nil without such a gateway. declared
@@ -63,12 +37,11 @@ func compare(updated, old objects, declared func(Key) bool) []Finding {
 	}
 	var silent []Finding
 	for key, is := range updated {
-		switch was := old[key]; {
-		case !is.enabled || is.up || was.enabled && !was.up:
-		case is.faulty():
+		switch result := judge(is, old[key]); {
+		case result == downWithError:
 			found = append(found, Finding{key, cmp.Or(is.text, is.code)})
 		case serviceRemoved && strings.HasSuffix(key.Class, "Handler"): // it stops listening with its service
-		case was.up:
+		case result == downWithoutError:
 			silent = append(silent, Finding{key, cmp.Or(is.text, errorNone)})
 		}
 	}
