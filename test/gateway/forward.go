@@ -90,7 +90,6 @@ func targetURL(t *processing.Transaction, backend config.Backend) (*url.URL, err
 // rewriteRequest sets the headers that a service adds or replaces. It follows the descriptions of the settings in
 // gen/definitions/MultiProtocolGateway.yaml of ScottW514/terraform-provider-datapower, and so does [rewriteLocation].
 func rewriteRequest(request *http.Request, service *config.Object, backend config.Backend) {
-	request.Header.Add("Via", "1.1 simulator")
 	request.Host = request.Header.Get("Host")
 	if service.On("DoHostRewriting") {
 		request.Host = request.URL.Host

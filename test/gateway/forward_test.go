@@ -21,7 +21,8 @@ import (
 // through sends a request to a gateway whose service has further settings, and returns the status and the body.
 func through(t *testing.T, dial DialFunc, settings string) string {
 	t.Helper()
-	commands := strings.Replace(config.WebService("web", 8080), "type dynamic-backend", settings, 1)
+	commands := strings.Replace(config.WebService("web", 8080), "type dynamic-backend",
+		"proxy-http-response; "+settings, 1)
 	w := newWire(t)
 	w.add("10.0.0.1", commands, func(o *InstanceOptions) { o.Dial = dial })
 	transport := w.web(nil)
@@ -65,7 +66,8 @@ func TestARequestThatGoesInACircleFails(t *testing.T) {
 	const settings = "backend-url http://10.0.0.2:8080"
 	w := newWire(t)
 	dial := func(ctx context.Context, _, address string) (net.Conn, error) { return w.Dial(ctx, address) }
-	commands := strings.Replace(config.WebService("web", 8080), "type dynamic-backend", settings, 1)
+	commands := config.WebService("web", 8080) + "mpgw web; type static-backend; proxy-http-response; " +
+		settings + "; exit"
 	require.Empty(t, w.add("10.0.0.2", commands, func(o *InstanceOptions) { o.Dial = dial }).Config().Errors)
 	assert.Regexp(t, "^500 .*too many gateways", through(t, dial, settings))
 }

@@ -35,6 +35,9 @@ func (e exchange) run(t *testing.T) (response *httptest.ResponseRecorder, log st
 	fleet.ServeBackend("orders:80", nil, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		w.Header().Set("Location", "http://orders/next")
+		if r.URL.Path == "/missing" {
+			w.WriteHeader(http.StatusNotFound)
+		}
 		fmt.Fprintf(w, "%s %s%s %s %s", r.Method, r.Host, r.RequestURI, r.Header.Get("Cache-Control"), body)
 	}))
 	commands := config.HTTPHandler("web", 8080, "GET") + config.ScriptedService("shop", "web") + e.commands
@@ -98,6 +101,25 @@ func TestTheSettingsOfAProxyChangeItsHeaders(t *testing.T) {
 	} {
 		response, _ := exchange{commands: scriptedProxy + "mpgw shop; " + settings + "; exit", uri: "/a"}.run(t)
 		assert.Equal(t, want, response.Body.String()+" "+response.Header().Get("Location"), settings)
+	}
+}
+
+func TestABackendsStatusReachesTheClientOnlyWithProxyHTTPResponse(t *testing.T) {
+	const current = "const current = require('header-metadata').current;"
+	for _, c := range []struct {
+		setting, script string
+		want            int
+	}{
+		{"no proxy-http-response", "", http.StatusOK},
+		{"proxy-http-response", "", http.StatusNotFound},
+		{"response-type unprocessed", "", http.StatusNotFound},
+		{"no proxy-http-response", "current.statusCode = current.statusCode;", http.StatusNotFound},
+		{"proxy-http-response", "throw 1;", http.StatusInternalServerError},
+	} {
+		commands := scriptedProxy + "mpgw shop; " + c.setting + "; exit"
+		response, log := exchange{commands: commands, responseScript: current + c.script, uri: "/missing"}.run(t)
+		assert.Equal(t, c.want, response.Code, c)
+		assert.Equal(t, c.want == http.StatusOK, strings.Contains(log, "lacks proxy-http-response"), c)
 	}
 }
 

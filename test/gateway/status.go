@@ -172,7 +172,7 @@ func (c *call) objectStatus(domain string) []fields {
 			{"ConfigState", configState(saved, object)},
 		})
 	}
-	return rows
+	return append(rows, c.builtInStatus(domain)...)
 }
 
 // reason returns why an object is not up.

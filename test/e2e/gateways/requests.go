@@ -98,6 +98,12 @@ func rows[Row any](r *Run, pod, domain, provider string) ([]Row, error) {
 
 type objectStatus struct{ Class, Name, OpState, AdminState, EventCode, ErrorCode string }
 
+// isBuiltIn reports whether an object is one of the firmware's objects of peering, which no step uses.
+func (o objectStatus) isBuiltIn() bool {
+	return o.Class == "RateLimitConfiguration" || o.Class == "GatewayPeeringManager" ||
+		o.Name == "default-gateway-peering"
+}
+
 // objectsAreUp asserts that the objects "Class/name" are up, and that no other is down for a reason.
 func (r *Run) objectsAreUp(pod, domain string, objects ...string) {
 	r.Helper()
@@ -106,9 +112,10 @@ func (r *Run) objectsAreUp(pod, domain string, objects ...string) {
 	harmless := []string{"0x00000000", "0x00350022"} // the second: API Connect has not configured it
 	var up []string
 	for _, object := range all {
+		mayBeDown := object.isBuiltIn() || slices.Contains(harmless, object.EventCode)
 		if object.OpState == "up" {
 			up = append(up, object.Class+"/"+object.Name)
-		} else if object.AdminState == "enabled" && !slices.Contains(harmless, object.EventCode) {
+		} else if object.AdminState == "enabled" && !mayBeDown {
 			r.Errorf("down in %s: %+v", domain, object)
 		}
 	}

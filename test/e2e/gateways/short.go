@@ -69,6 +69,7 @@ func short(r *Run) {
 	r.Check("a GET has the script's output", r.shopAnswers)
 	r.Check("the gateway refuses none of the commands", r.refusesOnlyMkdir)
 	r.noteAnswers(pod)
+	r.noteObjectsThatAreDown(pod, gateway.DefaultDomain, recording.Domain)
 	r.Check("the operator's client reads the responses to all of its REST calls", func() {
 		r.call(recording.Calls()...)
 	})
@@ -106,6 +107,20 @@ func (r *Run) addTLS(project guide.Project) {
 	project.Edit(guide.ServiceFile, domain, domain+"      certs: [{certType: usrcerts, secret: shop-tls}]\n")
 	project.Edit(guide.DomainFile, gatewayService, tlsObjects+gatewayService)
 	project.Edit(guide.DomainFile, handler, handler+"  front-protocol \"https\"\n")
+}
+
+// noteObjectsThatAreDown reports each enabled object that is down. No public record shows which objects a healthy
+// gateway of current firmware has in that state.
+func (r *Run) noteObjectsThatAreDown(pod string, domains ...string) {
+	for _, domain := range domains {
+		objects, _ := rows[objectStatus](r, pod, domain, "ObjectStatus") // A later check names the error.
+		for _, object := range objects {
+			if object.AdminState == "enabled" && object.OpState != "up" {
+				cause := strings.TrimSpace(object.EventCode + " " + object.ErrorCode)
+				r.Note("down: %s %s/%s: %s", object.Class, domain, object.Name, cause)
+			}
+		}
+	}
 }
 
 // refusesOnlyMkdir allows the operator's own mkdir, because the report has that question among its answers.

@@ -73,8 +73,9 @@ var cryptoClasses = []*Class{
 	)},
 	{Name: ClassValcred, Command: "valcred", Crypto: true, Attributes: common(Enabled,
 		reference("Certificate", "certificate", ClassCertificate).repeated(),
-		choice("CertValidationMode", "cert-validation-mode", "legacy", "pkix exact-match"),
-		toggle("UseCRL", "use-crl", "on"), toggle("RequireCRL", "require-crl", "off"), toggle("CheckDates", "check-dates", "on"),
+		choice("CertValidationMode", "cert-validation-mode", "legacy", "pkix exact-match").ignored(),
+		toggle("UseCRL", "use-crl", "on").ignored(), toggle("RequireCRL", "require-crl", "off").ignored(),
+		toggle("CheckDates", "check-dates", "on"),
 	)},
 	{Name: ClassTLSServer, Command: "ssl-server", Crypto: true, Attributes: common(Enabled,
 		protocols, idcred.required(always), valcred.required(validatesClients), ciphers,
@@ -133,12 +134,12 @@ var systemClasses = []*Class{
 	{Name: "RBMSettings", Command: "rbm", Singleton: "RBM-Settings", StatusName: "rbm", DefaultOnly: true, OnDemand: true,
 		Attributes: common(Enabled, choice("PasswordHashAlgorithm", "password-hash-algorithm", "md5crypt", "sha256crypt"))},
 	{Name: "SNMPSettings", Command: "snmp", Singleton: "SNMP-Settings", StatusName: "snmp", DefaultOnly: true, OnDemand: true,
-		Attributes: common(Disabled,
+		Attributes: common(Disabled, allIgnored(
 			choice("Version", "version", "2c", "1 3"), port(LocalPort, "port", "161"),
 			Attribute{Name: LocalAddress, Command: "ip-address", Default: "0.0.0.0"},
 			tuple("Policies", "community",
 				Attribute{}, Attribute{}, Attribute{Choices: "none read-only read-write"}, Attribute{Default: "0.0.0.0/0"}),
-		)},
+		)...)},
 	{Name: ClassHostAlias, Command: "host-alias", DefaultOnly: true, Complete: true, Attributes: common(Enabled,
 		Attribute{Name: "IPAddress", Command: "ip-address", Required: always},
 	)},
@@ -151,7 +152,7 @@ var systemClasses = []*Class{
 		Attribute{Name: "LoadInterval", Kind: Number, Default: "1000"},
 	)},
 	{Name: "LogLabel", Command: "logging category", Complete: true, Attributes: common(Enabled)},
-	{Name: ClassLogTarget, Command: "logging target", Attributes: common(Enabled,
+	{Name: ClassLogTarget, Command: "logging target", Attributes: common(Enabled, allIgnored(
 		Attribute{Name: "Type", Command: "type", Default: "file"}, Attribute{Name: "LocalFile", Command: "local-file"},
 		Attribute{Name: "Format", Command: "format"}, Attribute{Name: "Size", Command: "size"},
 		Attribute{Name: "ArchiveMode", Command: "archive-mode"}, Attribute{Name: "Rotate", Command: "rotate"},
@@ -159,7 +160,7 @@ var systemClasses = []*Class{
 		Attribute{Name: "RemoteAddress", Command: "remote-address"},
 		Attribute{Name: "RemotePort", Command: "remote-port"},
 		tuple("LogEvents", "event", Attribute{}, Attribute{}),
-	)},
+	)...)},
 }
 
 var serviceClasses = []*Class{
@@ -192,7 +193,7 @@ var serviceClasses = []*Class{
 	{Name: ClassRule, Command: "rule", Attributes: common(Enabled,
 		reference("Actions", "action", ClassAction).repeated(),
 		choice("Direction", "type", "rule", "request-rule response-rule error-rule"),
-		toggle("NonXMLProcessing", "non-xml-processing", "off"),
+		toggle("NonXMLProcessing", "non-xml-processing", "off").ignored(),
 	)},
 	{Name: ClassPolicy, Command: "stylepolicy", Attributes: common(Enabled,
 		tuple("PolicyMaps", "match", reference("", "", ClassMatching), reference("", "", ClassRule)),
@@ -203,22 +204,22 @@ var serviceClasses = []*Class{
 	)},
 	{Name: ClassHTTPService, Command: "httpserv", Attributes: common(Enabled,
 		address, port(LocalPort, "port", "80"), choice("Mode", "mode", "normal", "webgui echo filetrace"),
-		Attribute{Name: "BaseDir", Command: "local-directory", Default: "store:///"},
-		Attribute{Name: "StartPage", Command: "start-page"},
+		Attribute{Name: "BaseDir", Command: "local-directory", Default: "store:///"}.ignored(),
+		Attribute{Name: "StartPage", Command: "start-page"}.ignored(),
 	)},
 	{Name: ClassGateway, Command: "mpgw", Attributes: common(Enabled,
 		reference(FrontProtocol, "front-protocol", anyHandler).repeated().required(always),
 		Attribute{Name: "XMLManager", Command: "xml-manager", Default: "default"},
 		choice("Type", "type", "static-backend", "dynamic-backend static-from-wsdl"),
 		Attribute{Name: "BackendUrl", Command: "backend-url"},
-		toggle("PropagateURI", "propagate-uri", "on"), toggle("FollowRedirects", "follow-redirects", "on"),
+		toggle("PropagateURI", "propagate-uri", "on"), toggle("FollowRedirects", "follow-redirects", "on").ignored(),
 		toggle("ProxyHTTPResponse", "proxy-http-response", "off"), toggle("DoHostRewriting", "host-rewriting", "on"),
 		toggle("RewriteLocationHeader", "rewrite-location-header", "off"),
 		toggle("AllowCacheControlHeader", "allow-cache-control", "off"), parameters,
 		Attribute{Name: "SSLClientConfigType", Command: "ssl-client-type", Choices: "proxy client"},
 		reference("SSLClient", "ssl-client", ClassTLSClient),
-		choice("RequestAttachments", "request-attachments", "strip", "reject allow streaming unprocessed"),
-		choice("ResponseAttachments", "response-attachments", "strip", "reject allow streaming unprocessed"),
+		choice("RequestAttachments", "request-attachments", "strip", "reject allow streaming unprocessed").ignored(),
+		choice("ResponseAttachments", "response-attachments", "strip", "reject allow streaming unprocessed").ignored(),
 		choice("RequestType", "request-type", "soap", "xml unprocessed preprocessed json"),
 		choice("ResponseType", "response-type", "soap", "xml unprocessed preprocessed json"),
 		toggle("ForcePolicyExec", "force-policy-exec", "off"), reference("StylePolicy", "stylepolicy", ClassPolicy),
@@ -236,10 +237,10 @@ var (
 	valcred     = reference("Valcred", "valcred", ClassValcred)
 	parameters  = tuple("StylesheetParameters", "parameter", Attribute{}, Attribute{})
 	// ciphers is required in the Terraform provider. [Variant] decides whether a profile is down without it.
-	ciphers   = Attribute{Name: "Ciphers", Command: "ciphers", Repeated: true}
+	ciphers   = Attribute{Name: "Ciphers", Command: "ciphers", Repeated: true}.ignored()
 	protocols = Attribute{
 		Name: "Protocols", Command: "protocols", Kind: Flags, Choices: "SSLv3 TLSv1d0 TLSv1d1 TLSv1d2 TLSv1d3",
-	}
+	}.ignored()
 	tlsType   = choice("SSLConfigType", "ssl-config-type", "server", "proxy sni")
 	tlsServer = reference("SSLServer", "ssl-server", ClassTLSServer)
 	features  = Attribute{
@@ -291,6 +292,19 @@ func tuple(name, command string, parts ...Attribute) Attribute {
 func (a Attribute) repeated() Attribute {
 	a.Repeated = true
 	return a
+}
+
+func (a Attribute) ignored() Attribute {
+	a.Ignored = true
+	return a
+}
+
+// allIgnored marks the attributes of a class whose objects do nothing in the simulator.
+func allIgnored(attributes ...Attribute) []Attribute {
+	for i := range attributes {
+		attributes[i].Ignored = true
+	}
+	return attributes
 }
 
 func (a Attribute) required(condition func(*Object) bool) Attribute {

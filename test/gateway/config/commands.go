@@ -56,7 +56,7 @@ func (s *session) object(class *Class, name string) *Object {
 func (s *session) singleton(c command, class *Class) {
 	switch object := s.object(class, class.Singleton); {
 	case c.no:
-		object.Values = nil
+		s.reset(object)
 	case len(c.args) > 0 && takesAddressAndPort(class):
 		object.set(AdminState, Enabled)
 		s.listenOn(c, object)
@@ -76,6 +76,7 @@ func (s *session) named(c command, class *Class) {
 	case len(c.args) != 1:
 		s.refuse(c, "takes a name and opens a mode, but has %d arguments", len(c.args))
 	case c.no:
+		delete(s.config.ignored, s.subjectOf(class.Command, c.arg(0)))
 		s.domain.Objects = slices.DeleteFunc(s.domain.Objects, func(o *Object) bool { return o.Class == class && o.Name == c.arg(0) })
 	default:
 		s.open, s.opener = s.object(class, c.arg(0)), c
@@ -85,7 +86,7 @@ func (s *session) named(c command, class *Class) {
 // inOneLine makes an object from its name, positional values and further settings.
 func (s *session) inOneLine(c command, class *Class) {
 	object, rest := s.object(class, c.arg(0)), c.args[1:]
-	object.Values = nil
+	s.reset(object)
 	for _, name := range class.Positional {
 		s.assign(c, object, class.attribute(name), rest[:1])
 		rest = rest[1:]
@@ -111,11 +112,11 @@ func (s *session) inObject(c command) {
 	case c.name == "exit":
 		s.open = nil
 	case c.name == "reset":
-		object.Values = nil
+		s.reset(object)
 	case attribute == nil && (object.Class.Complete || classFor(c) != nil && c.indent <= s.opener.indent):
 		s.refuse(c, "does not exist in the mode of %s", s.opener.name)
 	case attribute == nil:
-		s.skip(c)
+		s.skipSetting(c, object, c.name)
 		if c.indent > s.opener.indent {
 			s.foreign = &c
 		}
@@ -145,6 +146,9 @@ func (s *session) assign(c command, object *Object, attribute *Attribute, args [
 	if err != nil {
 		s.refuse(c, "%v", err)
 		return
+	}
+	if attribute.Ignored {
+		s.ignore(s.subjectOf(object.Class.Command, object.Name), attribute.Command)
 	}
 	for _, to := range attribute.targets(value) {
 		s.early = slices.DeleteFunc(s.early, func(r earlyReference) bool { return r.from == object && r.to == to })

@@ -22,12 +22,15 @@ type Config struct {
 	Domains []*Domain
 	// Errors are the commands that a gateway would refuse.
 	Errors []Error
-	// Unchecked are the commands that the simulator does not know. Users' files may have them, the operator's may not.
+	// Unchecked are the commands that the simulator cannot judge. Users' files may have them, the operator's may not.
 	Unchecked []Error
 
 	variant Variant
 	files   Files
 	faults  map[objectKey]Fault
+	ignored ignoredNames
+	// doubts are log lines about commands that a gateway may refuse.
+	doubts []string
 }
 
 // Domain is an application domain with its objects, ordered by class and name.

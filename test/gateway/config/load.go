@@ -2,8 +2,10 @@ package config
 
 import (
 	"cmp"
+	"fmt"
 	"path"
 	"slices"
+	"strings"
 )
 
 // Files that a gateway reads at its start.
@@ -26,7 +28,7 @@ func (v Variant) Load(files Files, unavailable ...string) *Config {
 	home.put(&Object{Class: ClassOf(ClassUser), Name: builtIn.Name, Values: map[string][]string{
 		"HashedPassword": {builtIn.PasswordHash}, "AccessLevel": {builtIn.AccessLevel},
 	}})
-	loaded := &Config{variant: v, files: files}
+	loaded := &Config{variant: v, files: files, ignored: ignoredNames{}}
 	load := func(domain *Domain, file string) {
 		loaded.Domains = append(loaded.Domains, domain)
 		s := &session{config: loaded, domain: domain, unavailable: unavailable, mode: modeGlobal}
@@ -76,6 +78,22 @@ type earlyReference struct {
 	to   target
 }
 
+// orderedSettings must follow the object that they name, as the operator's lint demands. Files that gateways have saved
+// keep that order. For some other settings they do not, such as rule and slm in an action (DEV_MARSHA.cfg in
+// ibm-mrrt-workshop/datapower-operator-scripts).
+var orderedSettings = []string{"front-protocol", "stylepolicy", "ssl-client", "ssl-server", "idcred", "valcred"}
+
+// isRefused reports whether the reference is an error. A name with the prefix default may be one of the firmware's.
+func (r earlyReference) isRefused() bool {
+	isSetting := r.from.Class.setting(r.at.name) != nil
+	mayBeBuiltIn := r.to.name == "default" || strings.HasPrefix(r.to.name, "default-")
+	isUnknownToLint := r.from.Class.Name == ClassPeeringGroup || r.from.Class.Name == ClassWebMgmt
+	if !isSetting || mayBeBuiltIn || isUnknownToLint {
+		return false
+	}
+	return slices.Contains(orderedSettings, r.at.name)
+}
+
 func (s *session) exec(file string) {
 	s.running = append(s.running, file)
 	for _, c := range parse(string(s.config.files[file]), s.holds) {
@@ -110,6 +128,10 @@ func (s *session) inForeignMode(c command) bool {
 	}
 	if c.name == "front-protocol" {
 		s.domain.usedByForeign = append(s.domain.usedByForeign, c.arg(0))
+	}
+	isOfUnknownClass := s.open == nil && classFor(*opener) == nil
+	if isOfUnknownClass && c.name != "reset" && c.name != "exit" {
+		s.ignore(s.subjectOf(opener.name, opener.arg(0)), c.name)
 	}
 	return true
 }
@@ -161,8 +183,13 @@ func (s *session) end() {
 		s.refuse(s.opener, "has no exit")
 	}
 	for _, reference := range s.early {
-		if s.domain.find(reference.to) != nil {
-			s.refuse(reference.at, "refers to %s, which is defined later", reference.to.name)
+		problem := fmt.Sprintf("refers to %s, which is defined later", reference.to.name)
+		switch {
+		case s.domain.find(reference.to) == nil:
+		case reference.isRefused():
+			s.refuse(reference.at, "%s", problem)
+		default:
+			s.doubt(reference.at, problem)
 		}
 	}
 }

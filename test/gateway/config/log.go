@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -29,10 +30,6 @@ func (s *session) refuse(c command, format string, args ...any) {
 	s.config.Errors = append(s.config.Errors, Error{s.domain.Name, c.file, c.line, c.name, fmt.Sprintf(format, args...)})
 }
 
-func (s *session) skip(c command) {
-	s.config.Unchecked = append(s.config.Unchecked, Error{s.domain.Name, c.file, c.line, c.name, "is not known to the simulator"})
-}
-
 // Down returns a log line for each enabled object that is down for a reason.
 func (c *Config) Down() []string {
 	var lines []string
@@ -51,6 +48,10 @@ func (c *Config) Down() []string {
 func (c *Config) Log() string {
 	var log strings.Builder
 	log.WriteString("[0x8100006e][system][notice] : Executing startup configuration.\n")
+	// These lines come first, so that the errors stay in the end of a long log.
+	for _, line := range slices.Concat(c.ignored.lines(), c.doubts) {
+		fmt.Fprintln(&log, line)
+	}
 	for _, refused := range c.Errors {
 		fmt.Fprintln(&log, refused)
 	}

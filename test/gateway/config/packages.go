@@ -102,7 +102,8 @@ func (s *session) importObject(c command, e element, external bool) {
 		return
 	}
 	object := s.object(class, e.Name)
-	object.Values, object.External = nil, external
+	s.reset(object)
+	object.External = external
 	for _, property := range e.Children {
 		if class.Name == ClassMatching {
 			property = property.asMatch()
@@ -113,7 +114,7 @@ func (s *session) importObject(c command, e element, external bool) {
 		}
 		attribute := class.attribute(name)
 		if attribute == nil {
-			s.skip(c.about(name))
+			s.skipSetting(c.about(name), object, name)
 		} else if args := property.arguments(attribute); len(args) > 0 {
 			s.assign(c.about(name), object, attribute, args)
 		}
@@ -127,6 +128,7 @@ func (s *session) importForeign(c command, e element) {
 		s.domain.foreignHandlers = append(s.domain.foreignHandlers, e.Name)
 	}
 	for _, property := range e.Children {
+		s.ignore(s.subjectOf(e.XMLName.Local, e.Name), property.XMLName.Local)
 		if property.XMLName.Local == FrontProtocol {
 			s.domain.usedByForeign = append(s.domain.usedByForeign, property.Text)
 		}

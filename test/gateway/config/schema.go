@@ -46,6 +46,8 @@ type Attribute struct {
 	Parts []Attribute
 	// Optional parts of a tuple may be absent or empty.
 	Optional bool
+	// Ignored attributes are checked and shown, but change nothing that the simulator does. The log names them.
+	Ignored bool
 	// Required reports whether an object is down without a value. Nil means never.
 	Required func(*Object) bool
 }

@@ -21,6 +21,8 @@ type Variant struct {
 	CiphersOptional bool
 	// CheckerOnlyHealthz makes IBM's health check refuse every path except /healthz.
 	CheckerOnlyHealthz bool
+	// BuiltInsDown gives each domain the firmware's objects of peering, one of which is down with an error.
+	BuiltInsDown bool
 }
 
 // ParseVariant reads a list such as "health=down,mkdir=refused".
@@ -38,9 +40,11 @@ func ParseVariant(text string) (v Variant, err error) {
 			v.CiphersOptional = true
 		case "checker=healthz":
 			v.CheckerOnlyHealthz = true
+		case "builtins=down":
+			v.BuiltInsDown = true
 		default:
-			return v, fmt.Errorf("unknown start option %q: "+
-				"use health=down|taken, checker=healthz, mkdir=refused|default-only, ciphers=optional", option)
+			return v, fmt.Errorf("unknown start option %q: use health=down|taken, checker=healthz, "+
+				"mkdir=refused|default-only, ciphers=optional, builtins=down", option)
 		}
 	}
 	return v, nil

@@ -16,6 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 )
 
@@ -32,7 +33,8 @@ type Site struct {
 func Start(t testing.TB) Site {
 	e := env.New(t, cluster.Options{Nodes: 3, AuditLog: true}, env.File(t, "config/crd/bases"),
 		env.File(t, "config/crd/oda/bases"), env.IstioCRDs(t), env.ServiceMonitorCRD(t))
-	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
+	settings := gateway.Settings{Start: config.Variant{BuiltInsDown: true}} // The manual must work with such gateways.
+	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{Settings: settings})
 	ServePortForwarding(e, fleet)
 	const setting = "APIOPERATORISTIO_INTERNALSEGMENTS=securityFunction"
 	e.In(t, "datapower-system").Kubectl("create", "cm", "datapower-operator-settings", "--from-literal="+setting)

@@ -34,6 +34,9 @@ var answers = []string{
 	"mkdir: it works in the start-up files of all", "ciphers: a TLS server profile without them stays down",
 }
 
+// none marks a variant that only adds a line to the report.
+const none = -1
+
 // variants have a setting that selects the variant, and the answer that replaces one of the usual answers.
 var variants = []struct {
 	name, setting string
@@ -47,6 +50,7 @@ var variants = []struct {
 	{"mkdir refused", start("mkdir=refused"), 3, "mkdir: it does not work"},
 	{"mkdir in default", start("mkdir=default-only"), 3, "mkdir: it works only in"},
 	{"ciphers", start("ciphers=optional"), 4, "ciphers: a TLS server profile comes up"},
+	{"built-ins down", start("builtins=down"), none, "down: RateLimitConfiguration shop/rate-limit-config"},
 }
 
 // start selects a variant. The domain loads for longer than a probe's period, so a pod that does not wait for the
@@ -85,11 +89,11 @@ func withVariants(t *testing.T, e *env.Env) {
 			t.Parallel()
 			result := run(e.With(t), "", "STEPS=short", variant.setting)
 			require.NoError(t, result.err, result.output)
+			assert.Contains(t, result.report, variant.answer)
 			for i, answer := range answers {
-				if i == variant.replaces {
-					answer = variant.answer
+				if i != variant.replaces {
+					assert.Contains(t, result.report, answer)
 				}
-				assert.Contains(t, result.report, answer)
 			}
 		})
 	}

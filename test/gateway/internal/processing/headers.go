@@ -3,7 +3,7 @@
 package processing
 
 import (
-	"maps"
+	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -32,11 +32,11 @@ func (s *script) headerMetadata() *goja.Object {
 
 func (s *script) readableHeaders(header http.Header) map[string]member {
 	all := func() any {
-		object := s.vm.NewObject()
-		for _, name := range slices.Sorted(maps.Keys(header)) {
-			must(object.Set(name, s.headerValue(header, name)))
+		copied := headerCopy{}
+		for name := range header {
+			copied.Set(cmp.Or(gatewaySpelling[name], name), s.headerValue(header, name))
 		}
-		return object
+		return s.vm.NewDynamicObject(copied)
 	}
 	return map[string]member{
 		"headers": {get: all},
@@ -91,4 +91,5 @@ func (s *script) setStatus(value goja.Value) {
 		panic(unsupported("the status %q", value.String()))
 	}
 	s.transaction.response.Status = status
+	s.transaction.hasSetStatus = true
 }

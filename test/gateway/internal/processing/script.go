@@ -17,7 +17,7 @@ import (
 
 // missingGlobals are globals that a gateway has or may have. Their use must not look like a mistake of the script.
 var missingGlobals = []string{
-	"XML", "DOMParser", "XMLSerializer", "Buffers", "Intl", "WebAssembly",
+	"script", "XML", "DOMParser", "XMLSerializer", "Buffers", "Intl", "WebAssembly",
 	"setTimeout", "setInterval", "setImmediate", "clearTimeout", "clearInterval", "clearImmediate",
 }
 
@@ -88,6 +88,7 @@ func (s *script) defineGlobals() {
 	json := s.vm.Get("JSON").ToObject(s.vm)
 	s.parseJSON, s.stringifyJSON = json.Get("parse"), json.Get("stringify")
 	s.guardBuiltIns()
+	s.defineErrorProperties()
 	s.defineGlobal("session", s.session)
 	s.defineGlobal("console", func() *goja.Object { return s.console(userCategory) })
 	s.defineGlobal("Buffer", s.buffer)

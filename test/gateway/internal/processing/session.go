@@ -118,7 +118,7 @@ func (s *script) readLater(body []byte, decode func([]byte) goja.Value, callback
 
 func (s *script) decodeJSON(body []byte) goja.Value {
 	if !json.Valid(body) { // This check also bounds the nesting.
-		panic(s.newError("SyntaxError", "Invalid JSON format"))
+		panic(s.invalidJSON())
 	}
 	return s.call(s.parseJSON, s.vm.ToValue(string(body)))
 }

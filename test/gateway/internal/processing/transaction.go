@@ -9,6 +9,7 @@
 package processing
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,8 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"net/netip"
+	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -95,18 +98,40 @@ type Transaction struct {
 	contexts     map[string]*messageContext
 	skipsBackend bool
 	errorMessage string
+	// hasSetStatus is true if a script has set the status since the backend has responded.
+	hasSetStatus bool
 }
 
 // NewTransaction begins a transaction of a service in a domain.
 func NewTransaction(c *config.Config, domain string, service *config.Object, r *http.Request, log Log) *Transaction {
-	header := r.Header.Clone()
-	header.Set("Host", r.Host)
+	id := lastID.Add(1)
 	return &Transaction{
-		Service: service, Request: Message{Header: header}, Method: r.Method, URI: r.URL.RequestURI(),
-		config: c, domain: c.Domain(domain), log: log, id: lastID.Add(1), client: r, timeLimit: maxDuration,
+		Service: service, Request: Message{Header: requestHeader(r, id)}, Method: r.Method, URI: r.URL.RequestURI(),
+		config: c, domain: c.Domain(domain), log: log, id: id, client: r, timeLimit: maxDuration,
 		response: Message{Status: http.StatusOK, Header: http.Header{}},
 		contexts: map[string]*messageContext{},
 	}
+}
+
+// A gateway adds these headers to each request, unless a gateway before it has added them.
+const (
+	clientIPHeader = "X-Client-IP"
+	globalIDHeader = "X-Global-Transaction-ID"
+)
+
+// requestHeader returns the client's headers, and the further headers that a script has logged in
+// gatewayscript/gatewayscript-101.md of ibm-datapower/datapower-tutorials.
+func requestHeader(r *http.Request, id int64) http.Header {
+	clientIP := "127.0.0.1" // A connection in memory has no address.
+	if address, err := netip.ParseAddrPort(r.RemoteAddr); err == nil {
+		clientIP = address.Addr().String()
+	}
+	header := r.Header.Clone()
+	header.Set("Host", r.Host)
+	header.Add("Via", "1.1 simulator")
+	header.Set(clientIPHeader, cmp.Or(header.Get(clientIPHeader), clientIP))
+	header.Set(globalIDHeader, cmp.Or(header.Get(globalIDHeader), strconv.FormatInt(id, 10)))
+	return header
 }
 
 // HasPolicy reports whether the service has a processing policy other than the firmware's default.
@@ -152,6 +177,7 @@ func (t *Transaction) processRequest(ctx context.Context, body io.Reader) (err e
 func (t *Transaction) ProcessResponse(ctx context.Context, received Message) Message {
 	maps.Copy(received.Header, t.response.Header) // The request rule may have set headers of the response.
 	t.response = received
+	t.hasSetStatus = false
 	if t.Service.Text("ResponseType") == "unprocessed" {
 		return t.response
 	}
@@ -162,5 +188,18 @@ func (t *Transaction) ProcessResponse(ctx context.Context, received Message) Mes
 	if err != nil {
 		return t.Fail(ctx, err)
 	}
+	t.replaceStatus()
 	return t.response
+}
+
+// replaceStatus responds with 200 for any status of the backend, as IBM's technote swg21635555 describes. The setting
+// proxy-http-response keeps the backend's status, and a script can set another.
+func (t *Transaction) replaceStatus() {
+	keepsStatus := t.hasSetStatus || t.Service.On("ProxyHTTPResponse")
+	if keepsStatus || t.response.Status == http.StatusOK {
+		return
+	}
+	const format = "The client gets the status 200 instead of %d, because the mpgw %s lacks proxy-http-response"
+	t.log(Simulator, "warn", fmt.Sprintf(format, t.response.Status, t.Service.Name))
+	t.response.Status = http.StatusOK
 }
