@@ -9,7 +9,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	simulated "github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/pki"
@@ -38,6 +41,26 @@ func assertProxyStarts(t *testing.T, url, ca string) {
 	assert.Empty(t, gateway.Down())
 	backend, _ := gateway.Backend("shop", "http")
 	assert.Equal(t, url, backend.URL)
+	assertPassesResponsesOn(t, gateway)
+	assertProbesHealthz(t, service.Spec)
+}
+
+// assertPassesResponsesOn checks the settings without which a gateway changes a backend's status, redirects or caching.
+func assertPassesResponsesOn(t *testing.T, gateway *simulated.Config) {
+	service := gateway.Domain("shop").ServiceBehind("http")
+	for setting, want := range map[string]bool{
+		"ProxyHTTPResponse": true, "FollowRedirects": false,
+		"RewriteLocationHeader": true, "AllowCacheControlHeader": true,
+	} {
+		assert.Equal(t, want, service.On(setting), setting)
+	}
+}
+
+func assertProbesHealthz(t *testing.T, spec v1beta3.DataPowerServiceSpec) {
+	want := &corev1.Probe{}
+	want.HTTPGet = &corev1.HTTPGetAction{Path: "/healthz", Port: intstr.FromString("health-check")}
+	assert.Equal(t, want, spec.LivenessProbe)
+	assert.Equal(t, want, spec.ReadinessProbe)
 }
 
 func TestAProxyForAnHTTPSBackendPassesLintAndStarts(t *testing.T) {

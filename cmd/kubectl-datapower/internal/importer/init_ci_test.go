@@ -35,6 +35,8 @@ func TestTheProjectOfEachEditionPassesLintAndStarts(t *testing.T) {
 			assert.Empty(t, gateway.Unchecked, "The simulator knows only commands that have a public record.")
 			assert.Empty(t, gateway.Down())
 			assert.Equal(t, map[string]int{"http": 8080}, handlerPorts(gateway.Domain("shop")))
+			assertPassesResponsesOn(t, gateway)
+			assertProbesHealthz(t, service.Spec)
 		})
 	}
 }

@@ -55,11 +55,20 @@ func TestEachAPIOfOnePortGetsItsOwnRequests(t *testing.T) {
 			curl -s --retry 5 --retry-connrefused "http://localhost:8080/$path"
 		done`)
 	assert.Equal(t, `{"stock":12}{"hello":"orders"}{"hello":"shop"}`, printed)
+
+	t.Log("The backend's error reaches the client, and fails the guide's request although the body has the text.")
+	f.save("orders/domains/orders/scripts/hello.js", `if (require("service-metadata").URI === "/orders/17") {
+		require("header-metadata").response.statusCode = 404;
+	}
+	session.output.write({"hello": "orders"});`)
+	f.run("orders/deploy.sh")
+	assert.Regexp(t, `to-orders +404 `, f.refusal("kubectl datapower test shop"))
 }
 
 func TestARenamedDomainKeepsItsPassphrase(t *testing.T) {
 	t.Parallel()
 	f := startShop(shared.In(t, "renamed-domain"))
+	f.Says("dp/shop", "Warning", "False") // The fleet's gateways have built-in objects that are down.
 	f.followSections("docs/guides/domains-and-certificates.md", "Add a domain")
 	const secret = "secret/shop-partners-passphrase"
 	passphrase := f.Field(secret, ".data.passphrase")
