@@ -19,7 +19,7 @@ runs:
         check-latest: true
         cache: false
     - if: inputs.cache != '' && github.ref_type != 'tag' # a release is built from sources alone
-      uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         key: ${{ inputs.cache }}-${{ steps.setup.outputs.go-version }}-${{ hashFiles('**/go.sum', 'hack/download.sh') }}
         path: |
