@@ -45,7 +45,7 @@ type progress struct {
 	reason string
 	// stopName names the reason of a stopped or paused rollout in one word, such as RequestFailed.
 	stopName string
-	gateways []v1beta1.RolloutGateway // none while Kubernetes replaces them
+	gateways []v1beta1.RolloutGateway // none unless the sidecar is replacing them
 	// awaitsOnlySite is true if all gateways are ready with the stable revision, and only a site change waits.
 	awaitsOnlySite bool
 	// unchecked names the inputs whose changes the command cannot notice.
@@ -83,11 +83,11 @@ func appliedProgress(r revisions.Revisions) progress {
 	ready := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionReady)
 	p, desired := progress{state: stateInProgress, reason: ready.Message}, ptr.Deref(r.Set.Spec.Replicas, 1)
 	var step metav1.Condition // The step is empty unless the sidecar is replacing gateways.
-	if current := r.Current(); current != nil && !r.ByKubernetes() {
-		p.gateways = current.Status.Gateways[:min(len(current.Status.Gateways), int(desired))]
-		if !current.Status.WorkComplete {
-			step = ptr.Deref(progressing(current), metav1.Condition{Reason: datapower.ReasonRolloutStarting})
-			p.reason = cli.Explain(step.Reason, step.Message)
+	if current := r.Current(); current != nil && !r.ByKubernetes() && !current.Status.WorkComplete {
+		step = ptr.Deref(progressing(current), metav1.Condition{Reason: datapower.ReasonRolloutStarting})
+		p.reason = cli.Explain(step.Reason, step.Message)
+		if listed := current.Status.Gateways; len(listed) >= int(desired) { // After a scale-up, the list is outdated.
+			p.gateways = listed[:desired]
 		}
 	}
 	if shown := r.Service.Status.Step; shown != nil { // An earlier operator has no step in the service's status.
@@ -115,12 +115,9 @@ func appliedProgress(r revisions.Revisions) progress {
 		p.stopName = datapower.ReasonRolloutPausedByUser
 		p.state, p.reason = statePaused, "Paused: to continue, run "+rolloutstate.Command("resume", r.Service)
 	case waits:
-		p.gateways = nil // The gateways belong to the previous rollout.
 		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
 	case allServe:
-		result := completed(r)
-		result.gateways = p.gateways
-		return result
+		return completed(r)
 	}
 	return p
 }

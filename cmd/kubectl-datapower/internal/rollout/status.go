@@ -90,6 +90,7 @@ func followRollout(
 	var last reading
 	steps := stepPrinter{out: o.Out}
 	stopped := 0
+	var watched check
 	err := wait.PollUntilContextCancel(ctx, watchInterval, true, func(ctx context.Context) (bool, error) {
 		next, err := readProgress(ctx, c, name, ignoreSiteChange)
 		if err != nil {
@@ -100,7 +101,12 @@ func followRollout(
 		if last.state == stateInProgress {
 			stopped = 0
 		}
-		isDone := !watch || last.state == stateComplete || stopped == stoppedReadings
+		plan := rolloutstate.PlanOf(last.Set)
+		if plan.State == rolloutstate.Verifying {
+			watched = checkOf(plan)
+		}
+		isFinal := last.state == stateComplete || last.rejects(watched)
+		isDone := !watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
 		}
@@ -118,6 +124,19 @@ func followRollout(
 type reading struct {
 	revisions.Revisions
 	progress
+}
+
+// check identifies one check of a revision by the rollout gate.
+type check struct{ revision, retry string }
+
+func checkOf(plan rolloutstate.Plan) check { return check{plan.Desired, plan.Policy.Retry} }
+
+// rejects reports whether the rollout is stopped by the result of a check. If the command has watched that check, the
+// rejection cannot be left over from an earlier change.
+func (r reading) rejects(watched check) bool {
+	plan := rolloutstate.PlanOf(r.Set)
+	isRejected := r.state == stateStopped && plan.State == rolloutstate.Rejected && r.stopName == plan.Verdict.Reason
+	return isRejected && watched.revision != "" && watched == checkOf(plan)
 }
 
 func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteChange bool) (reading, error) {
