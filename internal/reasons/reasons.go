@@ -75,8 +75,9 @@ func UndoFirst(steps string) string {
 	return strings.Join(slices.Insert(others, 0, c.Steps[undo]), Separator)
 }
 
-// WithoutUndo returns next steps for a service that has no earlier revision. A correction replaces the undo.
-func WithoutUndo(steps string) string {
+// WithoutUndo returns next steps for a change that an undo cannot take back. The step instead replaces the undo. If
+// that step is empty, a correction does.
+func WithoutUndo(steps, instead string) string {
 	c, _ := Load()
-	return strings.ReplaceAll(steps, c.Steps[undo], c.Steps[correct])
+	return strings.ReplaceAll(steps, c.Steps[undo], cmp.Or(instead, c.Steps[correct]))
 }

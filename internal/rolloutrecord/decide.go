@@ -21,6 +21,7 @@ func Decide(r Record, o Observation) rolloutstate.Plan {
 		Desired:           r.Desired.Name,
 		Hash:              r.Desired.Hash,
 		Cause:             rolloutstate.CleanCause(r.Cause),
+		WayBack:           wayBackOf(r),
 		FirstInstallation: r.Stable == nil,
 		Splits:            splits(r, o),
 		IsNarrowed:        r.IsNarrowed,

@@ -90,7 +90,7 @@ func TestTheUserEndsARejectionThatHasOutlastedASiteChange(t *testing.T) {
 
 	s = keptUnder(Policy{})
 	assert.False(t, InUse(s.Record, nil)[0].IsNext, "the client Service must not follow the rejected revision")
-	assert.NotContains(t, s.Rejection.Advice(&metav1.ObjectMeta{Namespace: "ns", Name: "gw"}), "retry")
+	assert.NotContains(t, Plan{}.Advice(s.Rejection, &metav1.ObjectMeta{Namespace: "ns", Name: "gw"}), "retry")
 	s.o.Accepted = s.Desired.Name
 	assert.Equal(t, "bad+new", Next(s.Record, s.o, nil).Stable.Name)
 }

@@ -29,6 +29,7 @@ func MoveTo(r Record, namespace, service string) Record {
 
 	superseded := slices.Clone(r.Superseded) // A backup can also have pods of these revisions.
 	r.Superseded = nil
+	wasReplaced := r.Replaced != nil
 	r.Replaced = nil // This revision has no template that could move.
 	r = editRevisions(r, func(moved *Revision) {
 		renewed := rolloutstate.NewRevision([]byte(inTemplate.Replace(string(moved.Template))))
@@ -40,6 +41,9 @@ func MoveTo(r Record, namespace, service string) Record {
 		moved.Hash = renewed.Hash
 		moved.Template = renewed.Template
 	})
+	if wasReplaced { // An undo must still know that the newest change was no edit.
+		r.Replaced = &Revision{}
+	}
 	r.Superseded = superseded
 	r.Selected = ""
 	r.Arranged = nil

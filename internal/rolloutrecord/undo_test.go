@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // complete lets all pods serve the desired revision.
@@ -50,7 +52,7 @@ func TestOnlyAnEditReplacesTheRevisionThatAnUndoRestores(t *testing.T) {
 		}
 		s.complete()
 		require.Equal(t, next.Name, s.Stable.Name)
-		require.Equal(t, beforeEdit.Name, UndoTarget(s.Record, false).Name)
+		require.Equal(t, beforeEdit.Name, BeforeLastEdit(s.Record, false).Name)
 		require.Equal(t, beforeEdit.Name, KeptForUndo(s.Record).Name)
 	}
 }
@@ -61,7 +63,49 @@ func TestAnUndoDuringARestartTakesBackTheEditBeforeIt(t *testing.T) {
 	assert.Equal(t, "a", UndoTarget(r, false).Name)
 	assert.Equal(t, "b", UndoTarget(r, true).Name)
 	r.Rejection = Verdict{Reason: "ObjectsDown"}
-	assert.Equal(t, "b", UndoTarget(r, false).Name)
+	assert.Equal(t, "a", UndoTarget(r, false).Name)
+	assert.Equal(t, rolloutstate.NoWayBack, wayBackOf(r), "the rejection of a restart must not advise that undo")
+}
+
+func TestARestoreIntoAnotherNamespaceDoesNotHideARenewalFromTheUndo(t *testing.T) {
+	r := Record{Namespace: "old", Previous: new(named("a")), Stable: new(named("c")), Desired: named("c")}
+	assert.NotNil(t, UndoTarget(MoveTo(r, "new", "gw"), false))
+	r.Replaced = &Revision{Name: "b", Hash: "b"}
+	moved := MoveTo(r, "new", "gw")
+	assert.Nil(t, UndoTarget(moved, false))
+	assert.False(t, wasStable(moved, "b"), "the old name means nothing in the new namespace")
+
+	data, err := moved.Encode()
+	require.NoError(t, err)
+	stored, err := rolloutstate.DecodeRecord(data)
+	require.NoError(t, err)
+	assert.Nil(t, UndoTarget(stored, false))
+}
+
+func TestTheWayBackFollowsTheCauseOfTheChange(t *testing.T) {
+	revision := func(file, secret, site string) Revision {
+		r := named(file + secret + site)
+		r.Spec, r.Site = []byte("{}"), site
+		r.ConfigMaps, r.Secrets = map[string]string{"shop": file}, map[string]string{"tls": secret}
+		return r
+	}
+	for _, c := range []struct {
+		desired         Revision
+		begun, finished rolloutstate.WayBack
+	}{
+		{revision("b", "a", "a"), rolloutstate.ByUndo, rolloutstate.ByUndo},
+		{revision("b", "b", "b"), rolloutstate.ByUndo, rolloutstate.ByUndo},
+		{revision("a", "b", "a"), rolloutstate.BySecrets, rolloutstate.BySecretsOrSite},
+		{revision("a", "a", "b"), rolloutstate.BySite, rolloutstate.BySecretsOrSite},
+		{revision("a", "b", "b"), rolloutstate.BySecretsOrSite, rolloutstate.BySecretsOrSite},
+		{revision("a", "a", "a"), rolloutstate.NoWayBack, rolloutstate.NoWayBack},
+	} {
+		r := Record{Stable: new(revision("a", "a", "a")), Desired: c.desired}
+		assert.Equal(t, c.begun, wayBackOf(r), c.desired.Name)
+		r = retireStable(r)
+		r.Stable = &c.desired
+		assert.Equal(t, c.finished, wayBackOf(r), c.desired.Name)
+	}
 }
 
 // halfWayThroughASiteChange returns a gated service whose revision good+new is promoted, and runs in one of two pods.

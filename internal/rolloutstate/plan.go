@@ -56,6 +56,8 @@ type Plan struct {
 	Desired string `json:"desired,omitempty"`
 	// Cause is [Record.Cause], for the DataPowerRollout.
 	Cause string `json:"cause,omitempty"`
+	// WayBack says how the user can take back the change that has this cause.
+	WayBack WayBack `json:"wayBack,omitempty"`
 	// Withheld is the hash of a stopped candidate while the StatefulSet must keep the stable template. Such a candidate
 	// gets neither a name nor a DataPowerRollout, so the user accepts it by this hash.
 	Withheld string `json:"withheld,omitempty"`

@@ -26,7 +26,7 @@ type Record struct {
 	// ConfigMaps are kept for rollout undo.
 	Previous *Revision `json:"previous,omitempty"`
 	// Replaced has the name, the hash and the support of the revision that was stable before Stable. It is nil if that
-	// revision is Previous, so only a renewal or a site change sets it.
+	// revision is Previous, so only a renewal or a site change sets it. A restore into another namespace empties it.
 	Replaced *Revision `json:"replaced,omitempty"`
 	// Superseded has the name, the support and the peerings of each other revision that pods still run. After a
 	// restore into another namespace, each original revision also has the hash of its moved template.

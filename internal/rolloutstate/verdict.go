@@ -43,21 +43,6 @@ type Verdict struct {
 // Rejected reports whether the revision must get no traffic.
 func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 
-// Advice returns the message of a rejection, followed by what the user can do about it. It ends with a command.
-func (v Verdict) Advice(service metav1.Object) string {
-	message := v.Message
-	if v.LacksRoom {
-		message += "; " + WithoutExtraPod
-	}
-	switch {
-	case v.FirstInstallation:
-		return message + ": correct or accept the configuration, or run " + Command("retry", service)
-	case v.MayPassLater():
-		return message + ": correct, retry or accept the change, or run " + Command("undo", service)
-	}
-	return message + ": correct or accept the change, or run " + Command("undo", service)
-}
-
 // MayPassLater reports whether a retry could give another result.
 func (v Verdict) MayPassLater() bool {
 	hasNoGate := v.IsKept && v.Settings == ""

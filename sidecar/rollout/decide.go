@@ -176,7 +176,7 @@ func nextStep(state State, discarded *corev1.Pod) Step {
 			Message: "pod " + pod.Name + " is the extra pod, and another pod needs its room"}
 	case state.Verdict.Rejected():
 		return Step{Delete: discarded, Ordinal: max(0, ptr.Deref(state.Set.Spec.Replicas, 1)-1), Stopped: true,
-			Reason: state.Verdict.Reason, Message: state.Verdict.Advice(state.Set)}
+			Reason: state.Verdict.Reason, Message: state.Plan.Advice(state.Verdict, state.Set)}
 	case discarded != nil:
 		return Step{Delete: discarded, Ordinal: ordinal(discarded), Reason: ReasonReplacingGateway,
 			Message: "returning pod " + discarded.Name + " from an unverified revision to the stable revision"}
@@ -269,7 +269,10 @@ func starting(state State, pod *corev1.Pod) Step {
 		why = "the gateway is running, but did not become ready in time"
 	}
 	if why != "" && !slices.ContainsFunc(gatewaypod.Problems(pod), hasGrace) {
-		remedy := "correct the DataPowerService, or run " + rolloutstate.Command("undo", state.Set)
+		remedy := state.Plan.Remedy()
+		if state.Plan.WayBack == rolloutstate.ByUndo {
+			remedy = "correct the DataPowerService, or run " + rolloutstate.Command("undo", state.Set)
+		}
 		if state.Plan.LacksRoomFor(rolloutstate.PodOf(pod)) {
 			remedy = rolloutstate.WithoutExtraPod + "; otherwise " + remedy
 		}

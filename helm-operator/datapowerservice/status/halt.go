@@ -22,7 +22,7 @@ func haltsOf(in Input, r rollout) problems {
 	switch reported, failure := progressingOf(in, plan), sidecarError(in); {
 	case plan.Verdict.Rejected():
 		plan.Verdict.Message = text.OneLine(plan.Verdict.Message, maxCauseBytes)
-		message := plan.Verdict.Advice(in.Service)
+		message := plan.Advice(plan.Verdict, in.Service)
 		if isStop(reported) && reported.Reason == plan.Verdict.Reason { // The sidecar also says why a pod is kept.
 			message = reported.Message
 		}

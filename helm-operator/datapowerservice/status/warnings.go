@@ -140,7 +140,7 @@ func controlWarnings(in Input) (warnings problems) {
 }
 
 const withheldEditText = "pods of the edited StatefulSet get no traffic, because its template may contain an " +
-	"unverified change: remove annotation " + datapower.PauseAnnotation + ", and finish or undo that change first"
+	"unverified change: remove annotation " + datapower.PauseAnnotation + ", and finish or revert that change first"
 
 // withholdsEdit reports whether the user has edited the StatefulSet during a pause, and the gate admits no such pod.
 func withholdsEdit(in Input) bool {

@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"slices"
 	"sync"
 
@@ -162,6 +161,5 @@ func (s *Sender) compare(ctx context.Context, j job, failed []attempt) (message,
 	if failedOnOld[0].wasNotSent() {
 		return first, ""
 	}
-	return failed[0].result.Message(), fmt.Sprintf("%s fails the request too (%s), so the cause may be the backend, "+
-		"a NetworkPolicy, or the request's port, tls or expectation", gateway, failedOnOld[0].result.Problem)
+	return failed[0].result.Message(), gateway + " fails the request too (" + failedOnOld[0].result.Problem + ")"
 }

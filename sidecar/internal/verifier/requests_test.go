@@ -51,8 +51,7 @@ func TestAFailingRequestIsRejectedAtTheTimeout(t *testing.T) {
 		"only the canary fails": {broken, func(*bench) {}, "request b failed: the status is 500 instead of 2xx; " +
 			"the rollout gate found this in pod gw-1; the old gateway in pod gw-0 passes the request"},
 		"both fail": {func(string, string, int) int { return 503 }, func(*bench) {},
-			"fails the request too (the status is 503 instead of 2xx), so the cause may be the backend, " +
-				"a NetworkPolicy, or the request's port, tls or expectation"},
+			"fails the request too (the status is 503 instead of 2xx)"},
 		"the response flaps":     {flapping, func(*bench) {}, "request a failed"},
 		"the container restarts": {broken, (*bench).restartCanary, "request b failed"},
 		"the sidecar restarts":   {broken, (*bench).restart, "request b failed"},
@@ -63,6 +62,7 @@ func TestAFailingRequestIsRejectedAtTheTimeout(t *testing.T) {
 			verdict, took := b.decide(b.verifying("shop", "gw", get("/a"), get("/b")), func() { c.between(b) })
 			assert.Equal(t, datapower.ReasonRequestFailed, verdict.Reason, name)
 			assert.Contains(t, verdict.Message, c.message, name)
+			assert.NotRegexp(t, "backend|NetworkPolicy", verdict.Message, "the gate does not guess a cause")
 			assert.Equal(t, benchTimeout, took, name)
 			assert.ElementsMatch(t, []string{"/a", "/b"}, b.received[oldIP], "an old gateway gets each request once")
 		})
@@ -79,7 +79,8 @@ func TestOnlyARejectedChangeSuggestsAnUndo(t *testing.T) {
 			key := b.verifying("shop", "gw", get("/a"))
 			b.editPlan(func(plan *rolloutstate.Plan) { plan.FirstInstallation = isFirst })
 			verdict, _ := b.decide(key)
-			assert.Equal(t, verdict.Message+advice, verdict.Advice(&metav1.ObjectMeta{Namespace: "ns", Name: "gw"}))
+			service := &metav1.ObjectMeta{Namespace: "ns", Name: "gw"}
+			assert.Equal(t, verdict.Message+advice, rolloutstate.Plan{}.Advice(verdict, service))
 		})
 	}
 }

@@ -272,7 +272,7 @@ func (r *run) undo() {
 	const setting = "spec.expose, which an earlier edit added,"
 	guarded := r.exposeGuarded && r.files[badFile] != ""
 	before := r.service()
-	if !r.rollout("undo") {
+	if !r.rollout("undo") && !r.rollout("undo", "--to-revision=previous") {
 		r.checker.UndoRefused()
 		return
 	}

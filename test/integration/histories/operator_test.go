@@ -141,10 +141,10 @@ func (p *program) ready() bool {
 
 // rollout runs a command of the plugin, and reports whether it succeeded. The plugin may refuse, for example if there
 // is nothing to undo.
-func (r *run) rollout(command string) bool {
+func (r *run) rollout(command string, flags ...string) bool {
 	plugin := filepath.Join(env.NeedPrograms(r), "kubectl-datapower")
-	output, err := exec.CommandContext(r.Context(), plugin,
-		"--kubeconfig", r.Kubeconfig, "-n", r.Namespace, "rollout", command, "gw", "--yes").CombinedOutput()
+	args := []string{"--kubeconfig", r.Kubeconfig, "-n", r.Namespace, "rollout", command, "gw", "--yes"}
+	output, err := exec.CommandContext(r.Context(), plugin, append(args, flags...)...).CombinedOutput()
 	r.note("the plugin says: %s", lastLine(string(output)))
 	return err == nil
 }

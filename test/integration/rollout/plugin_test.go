@@ -30,6 +30,18 @@ func TestThePluginUndoesOrAcceptsARejectedChange(t *testing.T) {
 	rollout("status gw --timeout 3m", 0)
 }
 
+func TestAnUndoAfterARenewalChangesNothingUnlessItIsToldToSkipTheRenewal(t *testing.T) {
+	s := shared.Start(t, "undo-renewal", "replicas: 1")
+	s.Promotes(s.Desired())
+	s.Promotes(s.Change("dp/gw", rollouttest.NewEnv))
+	s.Promotes(s.Change("secret/gw-admin", `{"stringData":{"password":"a-renewed-password"}}`))
+	assert.Regexp(t, `(?s)Secret gw-admin\n.*--to-revision=previous`, s.Plugin("undo gw --yes", 1))
+	assert.Equal(t, "TZ", s.Field("dp/gw", ".spec.env[*].name"))
+
+	assert.Contains(t, s.Plugin("undo gw --yes --to-revision=previous", 0), "restore them yourself: gw-admin")
+	assert.Empty(t, s.Field("dp/gw", ".spec.env[*].name"))
+}
+
 func TestARetryRepeatsTheCheckOfARejectedChangeOnce(t *testing.T) {
 	s := shared.Start(t, "retry", rollouttest.QuickGate, "replicas: 2")
 	good, serving := s.Field("statefulset/gw", rollouttest.UpdateRevision), s.UIDs("pod/gw-0")
@@ -65,15 +77,15 @@ func TestAnUndoRestoresTheFirmwareIfVersionAndLicenceCameInTwoEdits(t *testing.T
 
 func undoesFirmware(s *rollouttest.Service, edits [2]string) {
 	const firmware = `{.metadata.labels.app\.kubernetes\.io/version}`
-	channel, old := s.Field("dp/gw", ".spec.version"), s.Field("pod/gw-0", firmware)
+	old := s.Field("pod/gw-0", firmware)
 	s.Promotes(s.Desired())
 	s.Patch("dp/gw", edits[0])
 	s.Says("dp/gw", "Warning", "True", "L-MBWD-G64ATA")
 	s.Promotes(s.Change("dp/gw", edits[1]))
 	s.Ready("gw")
 
-	s.Plugin("undo gw --yes", 0)
-	assert.Equal(s, channel, s.Field("dp/gw", ".spec.version"))
+	assert.Contains(s, s.Plugin("undo gw --yes", 0), "no longer follows the channel")
+	assert.Equal(s, old, s.Field("dp/gw", ".spec.version"))
 	s.Becomes("pod/gw-0", firmware, old)
 	s.Ready("gw")
 }

@@ -24,7 +24,6 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/kubernetes/scheme"
-	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -88,7 +87,7 @@ func ConnectWith(flags *genericclioptions.ConfigFlags) (Clients, error) {
 	if err != nil {
 		return Clients{}, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	config.WarningHandler = rest.NewWarningWriter(os.Stderr, rest.WarningWriterOptions{Deduplicate: true})
+	config.WarningHandlerWithContext = newWarningPrinter(os.Stderr)
 	config.QPS = -1 // a service can have hundreds of ConfigMaps; the API server limits fairly itself
 	s, err := Scheme()
 	if err != nil {

@@ -47,7 +47,9 @@ var examples = map[string][]string{
 		"rollout status shop                 # Show the state.",
 		"rollout status shop --timeout 15m   # Wait for the end.",
 	},
-	"rollout undo": {"rollout undo shop", "rollout undo shop --to-revision 3"},
+	"rollout undo": {
+		"rollout undo shop", "rollout undo shop --to-revision=previous", "rollout undo shop --to-revision 3",
+	},
 	"status": {
 		"status shop      # Show one service.",
 		"status shop -w   # Watch a rollout.",

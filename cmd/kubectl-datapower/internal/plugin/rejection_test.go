@@ -25,7 +25,8 @@ func rejectedService(t *testing.T, revision string) *Terminal {
 	service := Running(2, "False")
 	service.Status.RolloutState = string(rolloutstate.Rejected)
 	service.Status.Conditions = append(service.Status.Conditions, metav1.Condition{
-		Type: datapower.ConditionStalled, Status: "True", Reason: verdict.Reason, Message: verdict.Advice(service),
+		Type: datapower.ConditionStalled, Status: "True", Reason: verdict.Reason,
+		Message: rolloutstate.Plan{}.Advice(verdict, service),
 	})
 	set := StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType)
 	plan := rolloutstate.Plan{State: rolloutstate.Rejected, Hash: "hash", Desired: "gw-2", Verdict: verdict}

@@ -86,7 +86,7 @@ func historyOf(r revisions.Revisions, restorable map[string]*bool) History {
 // write prints the messages below the table and on standard error, so that standard output has only rows.
 func (h History) write(o cli.Options) {
 	if len(h.Revisions) == 0 {
-		fmt.Fprintf(o.Out, "No revisions. %s. rollout undo still takes back the last change.\n", whenRecorded)
+		fmt.Fprintf(o.Out, "No revisions. %s. rollout undo needs no number.\n", whenRecorded)
 		return
 	}
 	const columns = "REVISION\tNAME\tCOMPLETE\tAGE\tSTATE\tREASON\tVERSION\tCAUSE\tRESTORABLE"

@@ -67,7 +67,7 @@ func restartObstacle(r revisions.Revisions, now string) string {
 	case asked.PauseRollout:
 		return "the rollout is paused: first run " + rolloutstate.Command("resume", r.Service)
 	case r.Rejected():
-		return "the last rollout is rejected or blocked: correct, undo or retry that rollout first; " + seeStatus
+		return "the last rollout is rejected or blocked: correct or retry that rollout first; " + seeStatus
 	case r.Set.Spec.Template.Annotations[restartedAtAnnotation] == now:
 		return "a restart began less than a second ago: " + seeStatus
 	}

@@ -33,7 +33,7 @@ func newRetry(o cli.Options) *cobra.Command {
 				ErrNotRetryable, p.state, cli.OneLine(p.reason))
 		}
 		if plan.Policy.Gate == nil {
-			return fmt.Errorf("%w, because the service no longer has a rollout gate: correct or undo the change, "+
+			return fmt.Errorf("%w, because the service no longer has a rollout gate: correct or revert the change, "+
 				"or run %s", ErrNotRetryable, rolloutstate.Command("accept", r.Service))
 		}
 		now := time.Now().UTC().Format(time.RFC3339Nano)

@@ -186,9 +186,7 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	if isFirst && p.Kind == "" && s.undoMayEndOutage() {
 		step = reasons.UndoFirst(step)
 	}
-	if s.plan.Verdict.FirstInstallation {
-		step = reasons.WithoutUndo(step)
-	}
+	step = withWayBack(step, s.plan)
 	isFailure := p.Kind == "" && p.Reason != datapower.ReasonRolloutPausedByUser
 	if isFailure && status.SiteChange == string(rolloutstate.PlaceHeld) {
 		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. " +
@@ -196,6 +194,17 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	}
 	name := s.Service.Name + " -n " + s.Service.Namespace
 	return strings.NewReplacer("NAME", name, "SELECTOR", datapower.ServiceLabel+"="+name).Replace(step)
+}
+
+// withWayBack replaces an undo that would be refused.
+func withWayBack(steps string, plan rolloutstate.Plan) string {
+	switch {
+	case plan.Verdict.FirstInstallation, plan.WayBack == rolloutstate.NoWayBack:
+		return reasons.WithoutUndo(steps, "")
+	case plan.WayBack == rolloutstate.ByUndo:
+		return steps
+	}
+	return reasons.WithoutUndo(steps, "To take the change back, "+plan.Remedy()+".")
 }
 
 // peeringCause returns the message of the first gateway that has the condition's reason, because the condition often

@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/reasons"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -187,5 +188,20 @@ func TestARejectedFirstInstallationIsNeverOfferedAnUndo(t *testing.T) {
 		step := stepFor(screen, ProblemView{Reason: reason}, true)
 		assert.NotEmpty(t, step, reason)
 		assert.NotContains(t, step, "rollout undo", reason)
+	}
+}
+
+func TestNoNextStepAdvisesAnUndoThatWouldBeRefused(t *testing.T) {
+	catalogue, err := reasons.Load()
+	require.NoError(t, err)
+	for wayBack, want := range map[rolloutstate.WayBack]string{
+		rolloutstate.BySecrets: "restore the earlier content of Secret tls", rolloutstate.BySite: "chart values",
+		rolloutstate.BySecretsOrSite: "Secrets or the chart values", rolloutstate.NoWayBack: "Correct",
+	} {
+		screen := Screen{Object: Service(), plan: rolloutstate.Plan{WayBack: wayBack, Cause: "Secret tls"}}
+		assert.Contains(t, stepFor(screen, ProblemView{Reason: datapower.ReasonRequestFailed}, true), want)
+		for reason := range catalogue.Service {
+			assert.NotContains(t, stepFor(screen, ProblemView{Reason: reason}, true), "rollout undo", reason)
+		}
 	}
 }

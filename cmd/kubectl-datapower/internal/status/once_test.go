@@ -122,7 +122,7 @@ func TestStatusSaysWhyNoClientIsServed(t *testing.T) {
 func TestARejectionIsToldOnce(t *testing.T) {
 	const failure = "the status is 500 instead of 2xx"
 	verdict := rolloutstate.Verdict{Reason: "RequestFailed", Message: "request greeting failed: " + failure}
-	s := serviceWith(condition("Stalled", verdict.Reason, verdict.Advice(Service())))
+	s := serviceWith(condition("Stalled", verdict.Reason, rolloutstate.Plan{}.Advice(verdict, Service())))
 	s.Status.Canary = &v1beta3.Canary{Checks: []v1beta3.Check{
 		{Name: "request greeting", Result: v1beta3.CheckFailed, Message: failure},
 	}}

@@ -92,5 +92,5 @@ func TestThereIsNothingToUndoAfterOnlyRenewals(t *testing.T) {
 	shop := NewShop(t).Deploy().Promote()
 	shop.Record.Previous, shop.Record.Replaced = nil, shop.Record.Previous
 	u := shop.Terminal(newTerminal, Rollout(1, true), Rollout(2, true))
-	assert.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), ErrNoRevision)
+	assert.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), errNoEdit)
 }

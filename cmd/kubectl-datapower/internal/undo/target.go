@@ -3,30 +3,60 @@
 package undo
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
-
-	"k8s.io/utils/ptr"
+	"strconv"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
-
-var errUnlicensed = errors.New("the earlier spec lacks the licence")
 
 // undoTarget is the revision that rollout undo goes back to. Its Template is empty if only a DataPowerRollout is known.
 type undoTarget struct {
 	rolloutstate.Revision
 	title string
+	// firmware is the exact version of the revision's gateways, or empty if that version is unknown.
+	firmware string
 }
 
-// findTarget returns the revision with a number of rollout history, or for 0 the revision before the last change.
+// previous is the value of --to-revision that selects the revision before the last edit.
+const previous = "previous"
+
+var errNoSelection = errors.New("give a number of rollout history, or " + previous)
+
+// selection is the value of --to-revision. The zero value selects the revision before the newest change.
+type selection struct {
+	number     int64
+	isPrevious bool
+}
+
+// Set implements pflag.Value.
+func (s *selection) Set(value string) error {
+	number, err := strconv.ParseInt(value, 0, 64)
+	if err != nil && value != previous {
+		return errNoSelection
+	}
+	*s = selection{number: number, isPrevious: value == previous}
+	return nil
+}
+
+// String implements pflag.Value.
+func (s *selection) String() string {
+	if s.isPrevious {
+		return previous
+	}
+	return strconv.FormatInt(s.number, 10)
+}
+
+// Type implements pflag.Value.
+func (*selection) Type() string { return "revision" }
+
+// findTarget returns the revision with a number of rollout history, or for 0 the revision before the last edit.
 func (u *undo) findTarget(number int64) (undoTarget, error) {
 	if number == 0 && u.Record != nil && !u.predatesRecord() {
 		return u.targetInRecord()
@@ -83,7 +113,7 @@ func (u *undo) predatesRecord() bool {
 }
 
 func (u *undo) targetInRecord() (undoTarget, error) {
-	earlier := rolloutrecord.UndoTarget(*u.Record, u.Undeployed())
+	earlier := rolloutrecord.BeforeLastEdit(*u.Record, u.Undeployed())
 	if earlier == nil {
 		return undoTarget{}, fmt.Errorf("%w: there is no revision with another spec or other ConfigMaps", ErrNoRevision)
 	}
@@ -93,6 +123,7 @@ func (u *undo) targetInRecord() (undoTarget, error) {
 // targetOf completes a revision, and names it as rollout history does.
 func (u *undo) targetOf(known rolloutstate.Revision) undoTarget {
 	t := undoTarget{Revision: u.Complete(known), title: "the earlier revision"}
+	t.firmware = t.Firmware()
 	if known.Name == "" {
 		return t
 	}
@@ -100,28 +131,10 @@ func (u *undo) targetOf(known rolloutstate.Revision) undoTarget {
 	for _, rollout := range u.Rollouts {
 		if rollout.Name == known.Name {
 			t.title = fmt.Sprintf("revision %d", rolloutstate.Number(&rollout))
+			t.firmware = cmp.Or(t.firmware, rollout.Labels[datapower.VersionLabel])
 		}
 	}
 	return t
-}
-
-// withFirmwareOf returns a recorded spec with the exact version of the target's gateways, if a missing licence held
-// the spec's own version back and the gateways have been upgraded since. Otherwise the undo would keep the new
-// firmware.
-func (u *undo) withFirmwareOf(spec specFields, catalogue *config.Catalogue) (specFields, error) {
-	target, err := spec.applyTo(u.Service)
-	if err != nil {
-		return nil, err
-	}
-	ran, runs := u.target.Firmware(), ptr.Deref(u.Service.Status.Versions, v1beta3.Versions{}).Reconciled
-	wasHeld := target.Spec.Image == "" && catalogue.HoldsBack(ran, target.Spec.Version, target.Spec.License.License)
-	if wasHeld && ran != runs {
-		target.Spec.Version = ran
-	}
-	if target.Spec.Image == "" && ran != runs && catalogue.HoldsBack(runs, ran, target.Spec.License.License) {
-		return nil, fmt.Errorf("%w of version %s", errUnlicensed, ran)
-	}
-	return fieldsOf(target.Spec)
 }
 
 // The consequences of an undo for the gateways. Each one completes the sentence "This changes the spec, and ...".

@@ -33,17 +33,13 @@ var ErrNoRevision = errors.New("nothing to undo")
 
 func NewCommand(o cli.Options) *cobra.Command {
 	var yes bool
-	var number int64
+	var selected selection
 	const short = "Restore the spec and the ConfigMaps of an earlier revision"
 	cmd := o.Command("undo NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
 		c.Objects = client.WithFieldOwner(c.Objects, datapower.UndoFieldManager) // The webhook checks this name.
-		u, err := planUndo(ctx, c, name, number)
+		u, err := planUndo(ctx, c, name, selected)
 		if err != nil {
 			return err
-		}
-		if len(u.changed) == 0 {
-			return fmt.Errorf("%w: %s", ErrNoRevision,
-				strings.Join(append([]string{"found no change since " + u.target.title + "."}, u.notes...), " "))
 		}
 		fmt.Fprint(cli.Verbatim(o.Out), u.diff)
 		for _, note := range u.notes {
@@ -68,13 +64,17 @@ func NewCommand(o cli.Options) *cobra.Command {
 			revisions.NextStep(u.Service))
 		return nil
 	})
-	cmd.Long = short + `, by default of the one before the last change.
+	cmd.Long = short + `, by default of the one before the newest change.
+
+If the newest change is a renewal of a Secret or a site change, the command changes nothing and fails.
+--to-revision=previous skips such changes, and takes back the last edit of the spec or of a ConfigMap.
 
 Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. The
-requests of the rollout gate go back with the revision. Secrets that differ are named, not restored. The command shows
-the difference, names the objects that will be deleted, and asks first. If the revision cannot be restored, the command
-changes nothing and fails.`
-	cmd.Flags().Int64Var(&number, "to-revision", 0, "a revision of rollout history; 0 for the last complete one")
+requests of the rollout gate go back with the revision. If a channel may give another firmware now, the command writes
+the exact version. Secrets and chart values are not restored. The command shows the difference, names what stays,
+closes or is deleted, and asks first. If the revision cannot be restored, the command changes nothing and fails.`
+	cmd.Flags().Var(&selected, "to-revision",
+		`a number of rollout history, or "previous" for the revision before the last edit`)
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
 	return cmd
 }
@@ -95,12 +95,12 @@ type undo struct {
 	changed, deleted, notes []string
 }
 
-func planUndo(ctx context.Context, c cli.Clients, name string, number int64) (*undo, error) {
+func planUndo(ctx context.Context, c cli.Clients, name string, selected selection) (*undo, error) {
 	r, err := revisions.Read(ctx, c, name)
 	if err != nil {
 		return nil, err
 	}
-	u := &undo{after: r.Service}
+	u := &undo{}
 	sealKey, err := datapowerservice.SealKey(ctx, r.Service, references.NewReader(c.Objects, c.Objects))
 	if apierrors.IsForbidden(err) {
 		u.notes = append(u.notes, "You may not read the service's hash key, so the earlier spec was not verified. "+
@@ -111,14 +111,46 @@ func planUndo(ctx context.Context, c cli.Clients, name string, number int64) (*u
 	if u.History, err = revisions.ReadHistory(ctx, c, r, sealKey); err != nil {
 		return nil, err
 	}
-	if number == 0 && u.awaitsOnlyLicense() {
+	if selected.number == 0 && u.awaitsOnlyLicense() {
 		return nil, fmt.Errorf("%w: the new version has reached no gateway: set spec.version back to %s",
 			ErrNoRevision, cmp.Or(u.Service.Status.RequestedVersion, "its previous value"))
 	}
-	if u.target, err = u.findTarget(number); err != nil {
-		return nil, err
+	if selected == (selection{}) {
+		if err := u.checkNewestChange(ctx, c); err != nil {
+			return nil, err
+		}
 	}
-	if failure := r.Failure(); failure != nil { // A Secret that was refused is in no revision.
+	return u, u.plan(ctx, c, selected.number)
+}
+
+// plan finds the target and all changes. It returns an error if there is nothing to change.
+func (u *undo) plan(ctx context.Context, c cli.Clients, number int64) (err error) {
+	u.after = u.Service
+	if u.target, err = u.findTarget(number); err != nil {
+		return err
+	}
+	u.noteCircumstances()
+	snapshot, err := u.inputsOfTarget(ctx, c)
+	if err != nil {
+		return err
+	}
+	if err := u.addSpec(ctx, c); err != nil {
+		return fmt.Errorf("compare the spec with %s: %w: edit the DataPowerService instead", u.target.title, err)
+	}
+	if err := u.addInputs(ctx, c, snapshot); err != nil {
+		return err
+	}
+	u.noteSitePart()
+	if len(u.changed) == 0 {
+		return u.nothingToUndo()
+	}
+	u.noteClosingPorts()
+	return nil
+}
+
+// noteCircumstances names a refusal of the operator, and the tools that would repeat the change.
+func (u *undo) noteCircumstances() {
+	if failure := u.Failure(); failure != nil { // A Secret that was refused is in no revision.
 		u.notes = append(u.notes, "The operator refused the last change: "+cli.OneLine(failure.Message)+".")
 	}
 	if u.Service.Labels[tracking.Flux] != "" {
@@ -129,14 +161,6 @@ func planUndo(ctx context.Context, c cli.Clients, name string, number int64) (*u
 		u.notes = append(u.notes, "Argo CD manages this service. Its next sync repeats the change, except that it "+
 			"does not remove a restored field that Git lacks. Revert the commit instead.")
 	}
-	snapshot, err := u.inputsOfTarget(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-	if err := u.addSpec(ctx, c); err != nil {
-		return nil, fmt.Errorf("compare the spec with %s: %w: edit the DataPowerService instead", u.target.title, err)
-	}
-	return u, u.addInputs(ctx, c, snapshot)
 }
 
 // leaveOut adds a note about a part of the target that the undo does not restore.

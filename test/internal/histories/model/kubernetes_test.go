@@ -23,6 +23,8 @@ type statefulSet struct {
 	appsv1.StatefulSet
 	template rolloutstate.Revision
 	plan     rolloutstate.Plan
+	// restartedAt is the annotation of kubectl rollout restart. It stays when the operator writes another template.
+	restartedAt string
 }
 
 // pod is a pod, and the inputs that its gateway starts from.
@@ -152,7 +154,7 @@ func (s *system) statefulSetController() {
 		return
 	}
 	status := &set.Status
-	status.ObservedGeneration, status.UpdateRevision = set.Generation, "gw-"+set.template.Hash
+	status.ObservedGeneration, status.UpdateRevision = set.Generation, "gw-"+set.template.Hash+set.restartedAt
 	s.revisions[status.UpdateRevision] = s.inputsOf(set.template)
 	if status.CurrentRevision == "" {
 		status.CurrentRevision = status.UpdateRevision

@@ -52,7 +52,8 @@ var requests = map[string][]v1beta3.GateRequest{
 
 // failsRequests reports whether a gateway with some inputs fails a request of a policy.
 func failsRequests(in inputs, policy rolloutstate.Policy) bool {
-	return in.response != "" && policy.Requests == rolloutstate.RequestsDigest(requests[histories.StrictRequests])
+	isWrong := in.response != "" || in.hasBadSecret
+	return isWrong && policy.Requests == rolloutstate.RequestsDigest(requests[histories.StrictRequests])
 }
 
 func (s *system) observation() rolloutrecord.Observation {

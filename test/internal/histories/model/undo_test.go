@@ -39,22 +39,61 @@ func (s *system) pruneCopies() {
 	s.copies[s.deployed.inputs.files()] = true
 }
 
-// undo restores the spec and the files of an earlier revision. Chart values stay. The files come only from the copies,
-// so the undo must work after [histories.Prune] as it does before.
+// undo takes back the last edit, as --to-revision=previous does. The tests of going back judge the plain undo.
 func (s *system) undo() {
-	isEdited := s.inputs.usersPart != s.deployed.inputs.usersPart || s.inputs.pin != s.deployed.inputs.pin
-	target := rolloutrecord.UndoTarget(s.record, s.invalid || s.inputLost || isEdited)
-	if target == nil || len(target.Spec) == 0 || !s.copies[s.inputsOf(*target).files()] {
+	if !s.restoreRevision(s.undoTarget(rolloutrecord.BeforeLastEdit)) {
 		s.checker.UndoRefused()
 		return
 	}
+	s.announceInputs()
+	s.checker.Undo()
+}
+
+// undoTarget returns the revision that the plugin chooses, or nil if that revision cannot be restored. The files come
+// only from the copies, so the undo must work after [histories.Prune] as it does before.
+func (s *system) undoTarget(choose func(rolloutstate.Record, bool) *rolloutstate.Revision) *rolloutstate.Revision {
+	target := choose(s.record, s.invalid || s.inputLost || s.inputs.edited() != s.deployed.inputs.edited())
+	if target == nil || len(target.Spec) == 0 || !s.copies[s.inputsOf(*target).files()] {
+		return nil
+	}
+	return target
+}
+
+// editable has the inputs that the user edits in the spec and in the ConfigMaps.
+type editable struct {
+	usersPart
+	pin         int
+	specVersion string
+}
+
+func (in inputs) edited() editable { return editable{in.usersPart, in.pin, in.specVersion} }
+
+// restored returns the spec and the files after an undo.
+func (s *system) restored(target rolloutstate.Revision) editable {
 	var spec v1beta3.DataPowerServiceSpec
 	s.mustSucceed(json.Unmarshal(target.Spec, &spec))
-	s.inputs.pin, _ = strconv.Atoi(spec.Annotations[valuesAnnotation]) // No annotation means no pin.
-	s.inputs.usersPart = s.inputsOf(*target).usersPart
+	after := editable{usersPart: s.inputsOf(target).usersPart}
+	after.pin, _ = strconv.Atoi(spec.Annotations[valuesAnnotation]) // No annotation means no pin.
+	if target.Firmware() == "" {
+		return after
+	}
+	after.specVersion = spec.Version
+	live := rolloutrecord.VersionChoice{Version: s.inputs.specVersion, Firmware: s.record.Stable.Firmware()}
+	if rolloutrecord.NeedsPin(s.record, target, target.Firmware(), live) {
+		after.specVersion = target.Firmware()
+	}
+	return after
+}
+
+// restoreRevision restores the spec and the files of a revision. Secrets and chart values stay.
+func (s *system) restoreRevision(target *rolloutstate.Revision) bool {
+	if target == nil {
+		return false
+	}
+	after := s.restored(*target)
+	s.inputs.usersPart, s.inputs.pin, s.inputs.specVersion = after.usersPart, after.pin, after.specVersion
 	s.namesAbsentInput, s.inputLost = false, false
 	s.asksForVersion = s.inputs.isUpgraded
 	s.applyChartValues()
-	s.announceInputs()
-	s.checker.Undo()
+	return true
 }

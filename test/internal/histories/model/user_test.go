@@ -18,6 +18,7 @@ import (
 // inputs are everything that the pod template depends on.
 type inputs struct {
 	usersPart
+	release
 	// values is the pin, or else [histories.Site.Change]. wrongValues is [histories.Site.Mistake].
 	values, wrongValues int
 	shipperKey          int
@@ -32,6 +33,7 @@ const valuesAnnotation = "values"
 // rendered returns the inputs as a pod has them.
 func (in inputs) rendered() inputs {
 	in.pin = 0
+	in.specVersion, in.channel = "", ""
 	return in
 }
 
@@ -66,7 +68,7 @@ func (in inputs) fitsNoNode() bool { return in.badNode || in.wrongValues != 0 }
 // ownSpec returns the stored spec of a deployment.
 func (s *system) ownSpec(d deployment) v1beta3.DataPowerServiceSpec {
 	spec := v1beta3.DataPowerServiceSpec{
-		Replicas: new(int32(d.replicas)), Version: fmt.Sprint(d.inputs.isUpgraded),
+		Replicas: new(int32(d.replicas)), Version: cmp.Or(d.inputs.specVersion, fmt.Sprint(d.inputs.isUpgraded)),
 		NodeSelector:   map[string]string{"missing": fmt.Sprint(d.inputs.badNode), "edit": fmt.Sprint(d.inputs.spec)},
 		UpdateStrategy: &v1beta3.UpdateStrategy{Mode: "automatic"},
 	}
@@ -89,13 +91,15 @@ func (s *system) ownSpec(d deployment) v1beta3.DataPowerServiceSpec {
 func (s *system) render(in inputs) rolloutstate.Revision {
 	name := fmt.Sprintf("%q", in.version().Name)
 	revision := rolloutstate.NewRevision(fmt.Appendf(nil,
-		`{"%s":"%s-gw","metadata":{"annotations":{%q:%q}},"inputs":%s}`,
-		datapower.InstanceLabel, s.namespace, valuesAnnotation, numberText(in.values), name))
+		`{"%s":"%s-gw","metadata":{"annotations":{%q:%q},"labels":{%q:%q}},"inputs":%s}`,
+		datapower.InstanceLabel, s.namespace, valuesAnnotation, numberText(in.values),
+		datapower.VersionLabel, in.firmware, name))
 	s.templates[name] = in.rendered()
-	revision.Site = in.version().Site
+	revision.Site = in.version().Site + in.channel
+	revision.Secrets = map[string]string{"tls": numberText(in.renewal)}
 	revision.ConfigMaps = map[string]string{"shop": in.files()}
 	if key := numberText(in.shipperKey); key != "" {
-		revision.Secrets = map[string]string{"shipper": key}
+		revision.Secrets["shipper"] = key
 		revision.Keys = map[string]rolloutstate.UsedKeys{"Secret/shipper": {Hashes: map[string]string{key: "same"}}}
 	}
 	if in.flaw != "" && s.lintFindsFlaws {
@@ -151,6 +155,7 @@ func (s *system) changeSite(event histories.Event) {
 // applyChartValues combines the spec with the chart values.
 func (s *system) applyChartValues() {
 	s.inputs.values = cmp.Or(s.inputs.pin, s.site.Change)
+	s.inputs.firmware = s.inputs.resolved()
 	s.inputs.wrongValues = s.site.Mistake
 	s.inputs.shipperKey = s.site.ShipperKey
 	s.inputs.gated = s.shape.Gate || s.site.Gate

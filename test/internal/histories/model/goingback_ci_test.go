@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package model_test
+
+import "testing"
+
+func TestNoUndoSkipsTheNewestChange(t *testing.T) {
+	const firstSeed, seeds = 101, 500
+	exploreGoingBack(t, firstSeed, seeds)
+}
