@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 const (
@@ -18,6 +20,9 @@ const (
 	FieldManager = "datapower-helm-operator"
 	// OwnerUIDLabel holds the UID of the custom resource that owns a rendered object. Caches select by it.
 	OwnerUIDLabel = "helm.sdk.operatorframework.io/owner-uid"
+	// NameHashLabel holds a hash of an object's own name. A restore from a backup keeps the name, and a copy does not.
+	// It is a label, because `kubectl expose` copies no annotations.
+	NameHashLabel = "helm.sdk.operatorframework.io/name-hash"
 	// KeepAnnotation has the value [Keep] on each rendered object, so that no Helm command deletes the object.
 	KeepAnnotation = "helm.sh/resource-policy"
 	// Keep is the value of [KeepAnnotation].
@@ -56,9 +61,10 @@ func (o Owner) Reference() metav1.OwnerReference {
 	}
 }
 
-// Label adds the owner's label and reference and the [KeepAnnotation] to an object.
+// Label adds the owner's label and reference, the [NameHashLabel] and the [KeepAnnotation] to an object.
 func (o Owner) Label(u *unstructured.Unstructured) {
-	u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{OwnerUIDLabel: string(o.UID)}))
+	marks := labels.Set{OwnerUIDLabel: string(o.UID), NameHashLabel: datapower.ShortHash(u.GetName())}
+	u.SetLabels(labels.Merge(u.GetLabels(), marks))
 	u.SetAnnotations(labels.Merge(u.GetAnnotations(), labels.Set{KeepAnnotation: Keep}))
 	u.SetOwnerReferences(append(u.GetOwnerReferences(), o.Reference()))
 }
@@ -66,14 +72,23 @@ func (o Owner) Label(u *unstructured.Unstructured) {
 // Unlabel removes what [Owner.Label] has added. The object then belongs to the user.
 func (o Owner) Unlabel(u *unstructured.Unstructured) {
 	unstructured.RemoveNestedField(u.Object, "metadata", "labels", OwnerUIDLabel)
+	unstructured.RemoveNestedField(u.Object, "metadata", "labels", NameHashLabel)
 	unstructured.RemoveNestedField(u.Object, "metadata", "annotations", KeepAnnotation)
 	isOwner := func(ref metav1.OwnerReference) bool { return ref.UID == o.UID }
 	u.SetOwnerReferences(slices.DeleteFunc(u.GetOwnerReferences(), isOwner))
 }
 
-// Owns reports whether an object has the owner's label and controller reference.
+// IsCopy reports whether an object has the labels of an object with another name. Such a copy belongs to the user,
+// whatever its owner reference says.
+func IsCopy(m metav1.Object) bool {
+	hash, hasHash := m.GetLabels()[NameHashLabel]
+	return hasHash && hash != datapower.ShortHash(m.GetName())
+}
+
+// Owns reports whether an object has the owner's label and controller reference, and is not a copy.
 func (o Owner) Owns(m metav1.Object) bool {
-	return metav1.IsControlledBy(m, &metav1.ObjectMeta{UID: o.UID}) && m.GetLabels()[OwnerUIDLabel] == string(o.UID)
+	isControlled := metav1.IsControlledBy(m, &metav1.ObjectMeta{UID: o.UID})
+	return isControlled && m.GetLabels()[OwnerUIDLabel] == string(o.UID) && !IsCopy(m)
 }
 
 // MayWrite returns nil for an object of the owner. It also accepts an object that lost its owner reference, because it
@@ -81,6 +96,10 @@ func (o Owner) Owns(m metav1.Object) bool {
 // bring it into this state.
 func (o Owner) MayWrite(live client.Object) error {
 	ref := RefOf(live)
+	if IsCopy(live) {
+		return fmt.Errorf("%w: %s (it has the labels of another object: delete or rename it, or rename the resource)",
+			ErrForeign, ref)
+	}
 	if c := metav1.GetControllerOf(live); c != nil {
 		gv, err := schema.ParseGroupVersion(c.APIVersion)
 		switch {

@@ -22,7 +22,10 @@ func TestRenderedObjectsGetTheLabelAndReferenceOfTheirOwner(t *testing.T) {
 	cr := object(t, "{apiVersion: example.test/v1, kind: Demo, metadata: {namespace: prod, name: gw, uid: uid-gw}}")
 	u := object(t, `metadata: {name: x, labels: {app: gw}, ownerReferences: [{apiVersion: v1, kind: Node, name: a-node, uid: uid-node}]}`)
 	OwnerOf(cr).Label(u)
-	assert.Equal(t, map[string]string{"app": "gw", "helm.sdk.operatorframework.io/owner-uid": "uid-gw"}, u.GetLabels())
+	assert.Equal(t, map[string]string{
+		"app": "gw", "helm.sdk.operatorframework.io/owner-uid": "uid-gw",
+		"helm.sdk.operatorframework.io/name-hash": "2d711642", // Stored objects have this hash, so it must not change.
+	}, u.GetLabels())
 	assert.Equal(t, []metav1.OwnerReference{
 		{APIVersion: "v1", Kind: "Node", Name: "a-node", UID: "uid-node"},
 		{APIVersion: "example.test/v1", Kind: "Demo", Name: "gw", UID: "uid-gw", Controller: ptr.To(true), BlockOwnerDeletion: ptr.To(true)},
@@ -81,6 +84,22 @@ func TestOnlyObjectsOfTheOwnerAreWrittenAndDeleted(t *testing.T) {
 			require.ErrorIs(t, err, test.refused)
 			assert.ErrorContains(t, err, "ConfigMap a")
 		})
+	}
+}
+
+func TestACopyUnderAnotherNameBelongsToTheUser(t *testing.T) {
+	for title, owners := range map[string][]metav1.OwnerReference{
+		"with the owner reference": {gw.Reference()},
+		"of a deleted owner":       {*controlledBy("gw", "uid-deleted")},
+		"without an owner":         nil,
+	} {
+		u := object(t, "{kind: Service, metadata: {name: gw}}")
+		gw.Label(u)
+		u.SetOwnerReferences(owners)
+		assert.NotErrorIs(t, gw.MayWrite(u), ErrForeign, "a restored object %s", title)
+		u.SetName("gw-outside")
+		assert.ErrorIs(t, gw.MayWrite(u), ErrForeign, title)
+		assert.False(t, gw.Owns(u), title)
 	}
 }
 

@@ -60,7 +60,9 @@ func foreignSelector(budget client.Object) any {
 	}
 	// GetLabels would copy the labels of each PodDisruptionBudget for each service of the namespace.
 	owner, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", apply.OwnerUIDLabel)
-	if owner != "" {
+	hash, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", apply.NameHashLabel)
+	isCopy := hash != "" && hash != datapower.ShortHash(u.GetName())
+	if owner != "" && !isCopy {
 		return nil
 	}
 	selector, _, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "selector")

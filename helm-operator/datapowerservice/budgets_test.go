@@ -53,11 +53,12 @@ func TestAllServicesOfTheNamespaceAreReconciledWhenABudgetOfOthersChanges(t *tes
 		before, after client.Object
 		want          bool
 	}{
-		"created":                  {nil, theirs, true},
-		"deleted":                  {theirs, nil, true},
-		"another selector":         {theirs, budget(t, "name: a", "{}"), true},
-		"a pod became ready":       {theirs, busy, false},
-		"the chart's own, created": {nil, budget(t, rendered, "{}"), false},
+		"created":                   {nil, theirs, true},
+		"deleted":                   {theirs, nil, true},
+		"another selector":          {theirs, budget(t, "name: a", "{}"), true},
+		"a pod became ready":        {theirs, busy, false},
+		"a copy of the chart's own": {nil, budget(t, "name: a, "+copied, "{}"), true},
+		"the chart's own, created":  {nil, budget(t, rendered, "{}"), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var want []reconcile.Request

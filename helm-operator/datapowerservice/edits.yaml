@@ -42,5 +42,6 @@
 - fields:
     - metadata.ownerReferences
     - metadata.labels.helm.sdk.operatorframework.io/owner-uid
+    - metadata.labels.helm.sdk.operatorframework.io/name-hash
     - metadata.annotations.helm.sh/resource-policy
-  cause: The object belongs to the service, and Helm must not delete it.
+  cause: The object belongs to the service, but a copy under another name does not. Helm must not delete the object.

@@ -58,6 +58,9 @@ func (r *run) monitorValues(monitor *unstructured.Unstructured) map[string]any {
 // ownerOf returns the UID of the resource that owns a monitor, "" when a user created the monitor. A rendered monitor
 // without an owner reference was orphaned or restored from a backup, and belongs to the service of its name.
 func ownerOf(monitor client.Object, service types.UID) types.UID {
+	if apply.IsCopy(monitor) {
+		return ""
+	}
 	if controller := metav1.GetControllerOf(monitor); controller != nil {
 		return controller.UID
 	}

@@ -28,6 +28,7 @@ func monitor(t *testing.T, metadata, fields string) *unstructured.Unstructured {
 
 const (
 	controlled = "ownerReferences: [{kind: DataPowerService, name: gw, uid: uid-gw, controller: true}]"
+	copied     = "labels: {helm.sdk.operatorframework.io/owner-uid: a, helm.sdk.operatorframework.io/name-hash: other}"
 	peering    = "spec: {monitorGatewayPeering: true}"
 )
 
@@ -41,6 +42,7 @@ func TestTheChartLearnsWhoseTheMonitorIsAndWhetherItMonitorsPeering(t *testing.T
 		"the service owns it, and the user enabled it":   {monitor(t, controlled, peering), false, true},
 		"the service's owner reference was removed":      {monitor(t, "labels: {helm.sdk.operatorframework.io/owner-uid: uid-gw}", ""), false, false},
 		"it was restored from a backup":                  {monitor(t, "labels: {helm.sdk.operatorframework.io/owner-uid: uid-of-a-deleted-service}", ""), false, false},
+		"it is a copy of another monitor":                {monitor(t, copied, ""), true, false},
 		"another resource owns it":                       {monitor(t, strings.Replace(controlled, "uid-gw", "other", 1), ""), true, false},
 		"the user created it, and it monitors peering":   {monitor(t, "", peering), true, true},
 		"the user created it, and it monitors only pods": {monitor(t, "", "spec: {monitorGatewayPeering: false}"), true, false},

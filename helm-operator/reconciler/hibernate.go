@@ -80,7 +80,7 @@ func (q *request) untilHibernation(o observation) time.Duration {
 
 // isOrphan reports whether an object was rendered for a resource, and has lost its owner reference.
 func isOrphan(object metav1.Object) bool {
-	wasRendered := object.GetLabels()[apply.OwnerUIDLabel] != ""
+	wasRendered := object.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(object)
 	return wasRendered && metav1.GetControllerOfNoCopy(object) == nil
 }
 

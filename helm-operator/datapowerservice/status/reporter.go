@@ -231,7 +231,8 @@ func (r *Reporter) rollouts(ctx context.Context, service *v1beta3.DataPowerServi
 
 // isOrphan reports whether the operator has created an object that has no controller any more.
 func isOrphan(object metav1.Object) bool {
-	return metav1.GetControllerOf(object) == nil && object.GetLabels()[apply.OwnerUIDLabel] != ""
+	wasRendered := object.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(object)
+	return wasRendered && metav1.GetControllerOf(object) == nil
 }
 
 // refusal returns the reason why pods cannot be created: the newest FailedCreate event of the StatefulSet, unless a pod

@@ -51,8 +51,8 @@ func linesOf(text string) []string {
 	return difflib.SplitLines(text)
 }
 
-// Plain removes the fields that the API server sets, and the owner label and reference of the operator. It hides the
-// values of Secrets.
+// Plain removes the fields that the API server sets, and the owner labels and reference of the operator. It hides
+// the values of Secrets.
 func Plain(u *unstructured.Unstructured) *unstructured.Unstructured {
 	out := u.DeepCopy()
 	delete(out.Object, "status")
@@ -63,6 +63,7 @@ func Plain(u *unstructured.Unstructured) *unstructured.Unstructured {
 	}
 	labels, annotations := out.GetLabels(), out.GetAnnotations()
 	delete(labels, apply.OwnerUIDLabel)
+	delete(labels, apply.NameHashLabel)
 	maps.DeleteFunc(annotations, func(k, _ string) bool {
 		return k == "meta.helm.sh/release-name" || k == "meta.helm.sh/release-namespace" ||
 			k == corev1.LastAppliedConfigAnnotation || k == apply.KeepAnnotation

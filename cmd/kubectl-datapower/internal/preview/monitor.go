@@ -26,7 +26,9 @@ func (p Previewer) withDefaultMonitor(ctx context.Context, c Change, objects ove
 	}
 	key, live := client.ObjectKeyFromObject(c.resource), &unstructured.Unstructured{}
 	live.SetGroupVersionKind(datapowerservice.MonitorKind)
-	if err := p.Client.Get(ctx, key, live); err != nil || live.GetLabels()[apply.OwnerUIDLabel] == "" {
+	err := p.Client.Get(ctx, key, live)
+	isDefault := live.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(live)
+	if err != nil || !isDefault {
 		return objects, client.IgnoreNotFound(err)
 	}
 	file := objects.filesOf(datapowerservice.MonitorKind.GroupKind(), key.Namespace)[key.Name]

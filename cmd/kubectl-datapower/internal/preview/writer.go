@@ -123,7 +123,7 @@ func (p Previewer) existing(
 			return nil, nil, fmt.Errorf("list %s: %w", kind.Kind, err)
 		}
 		for i := range list.Items {
-			if metav1.IsControlledBy(&list.Items[i], owner) {
+			if metav1.IsControlledBy(&list.Items[i], owner) && !apply.IsCopy(&list.Items[i]) {
 				found = append(found, list.Items[i])
 				found[len(found)-1].SetGroupVersionKind(kind)
 			}
