@@ -29,6 +29,8 @@ const (
 	ReasonKindNotListed = "KindNotListed"
 	// ReasonWaitingForDeletion says that an object of a deleted resource with the same name still exists.
 	ReasonWaitingForDeletion = "WaitingForDeletion"
+	// ReasonClaimOfAnotherService says that a PVC that the service would use has the label of another service.
+	ReasonClaimOfAnotherService = "ClaimOfAnotherService"
 	// ReasonClaimsOfDeletedService says that a PVC of a deleted service with the same name still exists.
 	ReasonClaimsOfDeletedService = "ClaimsOfDeletedService"
 )

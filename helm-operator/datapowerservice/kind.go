@@ -45,6 +45,7 @@ type serviceKind struct {
 	kind.Validator
 	values.KindRequirer
 	values.Preparer
+	kind.Retainer
 
 	source       Values
 	cached, live client.Reader
@@ -74,7 +75,7 @@ func newServiceKind(
 	source Values, cached, live client.Reader, writer client.Writer, keeper *claims.Reconciler,
 ) *serviceKind {
 	k := &serviceKind{
-		KindRequirer: source, Preparer: keeper,
+		KindRequirer: source, Preparer: keeper, Retainer: keeper,
 		source: source, cached: cached, live: live, writer: writer, claims: keeper,
 		lanes: lanes.New(clock.RealClock{}), stager: newStager(source.config, cached, live),
 	}

@@ -66,6 +66,8 @@ type request struct {
 	finalizerErr error
 	// metadataErr is the failure of [kind.Run.UpdateMetadata]. It stops nothing else.
 	metadataErr error
+	// retainErr is the failure of [kind.Retainer.Retain]. It stops nothing else.
+	retainErr error
 }
 
 // Reconcile makes the objects of one custom resource match its spec.
@@ -92,6 +94,7 @@ func (q *request) reconcile(ctx context.Context) (time.Duration, error) {
 	observed := q.observe(ctx)
 	state := decide(observed)
 	result := q.act(ctx, state, observed)
+	q.retain(ctx, state)
 	result = q.advance(ctx, state, result)
 	result = q.pruneStored(ctx, state, result)
 	releaseInputs()
@@ -130,6 +133,14 @@ func (q *request) takeAction(ctx context.Context, s state, o observation) (resul
 		return result{outcome: unchanged, requeue: o.backoff}, nil
 	default: // Install, Upgrade and Repair differ only in how they are reported.
 		return q.deploy(ctx, s, o)
+	}
+}
+
+// retain protects the data of a resource in the states in which [request.observe] may not have corrected the owners.
+func (q *request) retain(ctx context.Context, s state) {
+	isListed := q.controller.Read.Missing() == "" // A read of a kind that is not listed would block.
+	if isListed && !s.hasUsableInputs() {
+		q.retainErr = q.kind.Retain(ctx, q.cr)
 	}
 }
 

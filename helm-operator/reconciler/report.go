@@ -48,7 +48,7 @@ type results struct{ action, report repeated.Errors }
 
 // report ends a reconcile. It writes the status, and returns the time until the next reconcile.
 func (q *request) report(ctx context.Context, res result) (time.Duration, error) {
-	err := errors.Join(res.failure, q.finalizerErr, q.metadataErr)
+	err := errors.Join(res.failure, q.finalizerErr, q.metadataErr, q.retainErr)
 	if errors.Is(err, errDeleted) {
 		return 0, nil // Nothing is written for a deleted resource.
 	}

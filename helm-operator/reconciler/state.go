@@ -76,6 +76,10 @@ func (s state) advancesRollout() bool {
 	return s != stateUnknown && s != statePaused && s != stateHibernate
 }
 
+func (s state) hasUsableInputs() bool {
+	return s.advancesRollout() && s != stateWaiting && s != stateUnusable
+}
+
 // outcome says how an action has ended, and so which conditions the status gets.
 type outcome int
 

@@ -85,6 +85,9 @@ service:
   ChartValuesRejected:
     meaning: The ConfigMap of chart values is invalid.
     next: [correctValues]
+  ClaimOfAnotherService:
+    meaning: A PVC that the service would use has the label of another service.
+    next: [followMessage]
   ClaimsOfDeletedService:
     meaning: A PVC of a deleted service with the same name still exists.
     next: [removeLeftover]

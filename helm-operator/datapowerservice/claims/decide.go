@@ -2,7 +2,10 @@
 // owner references. A claim of storage with deleteClaim has the service as an owner, and the garbage collector deletes
 // it with the service. No claim has the StatefulSet as an owner, because the data must outlive it.
 //
-// It also expands the claims when spec.storage asks for more, and records which user wrote their files.
+// Data on a claim can be read only with the generated Secrets that encrypted them. So these Secrets are deleted with
+// the service only if all its claims are.
+//
+// The package also expands the claims when spec.storage asks for more, and records which user wrote their files.
 package claims
 
 import (
@@ -13,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -36,6 +40,8 @@ type service struct {
 	deleted bool
 	// taken says that another controller owns the StatefulSet with the service's name, and so the claims that it uses.
 	taken bool
+	// inactive says that the operator deploys no spec, as during a pause. The service is then not added as an owner.
+	inactive bool
 }
 
 // reference returns the owner reference that deletes a claim with the service. It is not a controller reference,
@@ -95,59 +101,92 @@ func (s service) keepsAny() bool {
 	return false
 }
 
-// change is a change to the owner references of a claim.
+// otherService returns the service that the label of a claim names, or "" if that is no other service.
+func (s service) otherService(claim metav1.Object) string {
+	if name := claim.GetLabels()[datapower.ServiceLabel]; name != s.name {
+		return name
+	}
+	return ""
+}
+
+// asksToDelete reports whether the spec asks to delete a claim with the service.
+func (s service) asksToDelete(claim metav1.Object) bool {
+	template, isUsed := s.templateOf(claim.GetName())
+	return isUsed && s.deletes[template] && s.otherService(claim) == ""
+}
+
+// adopts reports whether the service becomes an owner of a claim.
+//
+// Only a claim with the service's label is deleted with the service. Kubernetes copies this label from the
+// StatefulSet's selector. The name is not enough: template "storage" of a StatefulSet "a-gw" has claims with the same
+// names as those for the path /a of "gw".
+func (s service) adopts(claim metav1.Object, o owners) bool {
+	mayAdd := !s.deleted && !s.taken && !s.inactive
+	isFree := !o.service && !o.former && !o.foreign
+	isRequested := claim.GetLabels()[datapower.ServiceLabel] == s.name && s.asksToDelete(claim)
+	return mayAdd && isFree && isRequested
+}
+
+// change is a change to the owner references of a claim or a Secret.
 type change struct {
-	claim  *metav1.PartialObjectMetadata
+	object *metav1.PartialObjectMetadata
 	add    []metav1.OwnerReference
 	remove []types.UID
+	labels map[string]string
 }
+
+func (c change) changesOwners() bool { return len(c.add)+len(c.remove) > 0 }
 
 // decision is the result for all claims of a service.
 type decision struct {
 	changes []change
 	// inherited are claims of a deleted service of the same name that the garbage collector has not deleted yet.
 	inherited []string
+	// shared are claims that the service's StatefulSet would use, and that have the label of another service.
+	shared []*metav1.PartialObjectMetadata
 }
 
 // decide compares the claims of a namespace with the service's spec. released says that Kubernetes no longer makes the
 // StatefulSet an owner of claims. Before that, Kubernetes would restore a removed reference.
-//
-// Only a claim with the service's label is deleted with the service. Kubernetes copies this label from the
-// StatefulSet's selector. The name is not enough: template "storage" of a StatefulSet "a-gw" has claims with the same
-// names as those for the path /a of "gw".
 func decide(s service, claims []metav1.PartialObjectMetadata, released bool) decision {
 	var d decision
 	for i := range claims {
 		claim := &claims[i]
-		template, ok := s.templateOf(claim.Name)
-		if !ok {
-			continue
-		}
+		_, isUsed := s.templateOf(claim.Name)
 		o := s.ownersOf(claim)
-		if o.former {
+		if isUsed && o.former {
 			d.inherited = append(d.inherited, claim.Name)
 			continue
 		}
-		deletes := s.deletes[template]
-		if !claim.DeletionTimestamp.IsZero() || s.deleted && deletes {
-			continue
+		if isUsed && s.otherService(claim) != "" {
+			d.shared = append(d.shared, claim)
 		}
-		c := change{claim: claim}
-		switch {
-		case deletes && !o.service && !o.foreign && !s.taken && claim.Labels[datapower.ServiceLabel] == s.name:
-			c.add = []metav1.OwnerReference{s.reference()}
-		case !deletes && o.service:
-			c.remove = []types.UID{s.uid}
-		}
-		if released && !s.taken {
-			c.remove = append(c.remove, o.statefulSets...)
-		}
-		if len(c.add)+len(c.remove) > 0 {
+		if c := s.changeOf(claim, o, isUsed && released); c.changesOwners() {
 			d.changes = append(d.changes, c)
 		}
 	}
 	slices.Sort(d.inherited)
+	slices.SortFunc(d.shared, func(a, b *metav1.PartialObjectMetadata) int { return strings.Compare(a.Name, b.Name) })
 	return d
+}
+
+// changeOf returns the change of one claim, which may be empty.
+func (s service) changeOf(claim *metav1.PartialObjectMetadata, o owners, released bool) change {
+	c := change{object: claim}
+	deletes := s.asksToDelete(claim)
+	if !claim.DeletionTimestamp.IsZero() || s.deleted && deletes {
+		return c
+	}
+	switch {
+	case s.adopts(claim, o):
+		c.add = []metav1.OwnerReference{s.reference()}
+	case !deletes && o.service:
+		c.remove = []types.UID{s.uid}
+	}
+	if released && !s.taken {
+		c.remove = append(c.remove, o.statefulSets...)
+	}
+	return c
 }
 
 // owners classifies the owner references of a claim.
@@ -160,6 +199,8 @@ type owners struct {
 	statefulSets []types.UID
 	// foreign is another controller. It alone decides when the claim is deleted; another owner would delay that.
 	foreign bool
+	// others says that the claim has further owners, with or without control. The claim stays as long as they do.
+	others bool
 }
 
 func (s service) ownersOf(claim *metav1.PartialObjectMetadata) owners {
@@ -174,8 +215,9 @@ func (s service) ownersOf(claim *metav1.PartialObjectMetadata) owners {
 			out.former = true
 		case kind == statefulSetGVK.GroupKind() && ref.Name == s.name:
 			out.statefulSets = append(out.statefulSets, ref.UID)
-		case ref.Controller != nil && *ref.Controller:
-			out.foreign = true
+		default:
+			out.others = true
+			out.foreign = out.foreign || ptr.Deref(ref.Controller, false)
 		}
 	}
 	return out

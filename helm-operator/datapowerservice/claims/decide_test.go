@@ -31,7 +31,7 @@ func claim(name string, owners ...metav1.OwnerReference) metav1.PartialObjectMet
 func summary(d decision) string {
 	var lines []string
 	for _, c := range d.changes {
-		line := c.claim.Name
+		line := c.object.Name
 		for _, ref := range c.add {
 			line += " +" + string(ref.UID)
 		}

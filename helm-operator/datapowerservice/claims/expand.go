@@ -67,6 +67,10 @@ func (r *Reconciler) Compare(ctx context.Context, cr *unstructured.Unstructured,
 		if !used || !valid || claim.DeletionTimestamp != nil || !inUse(claim.Name, replicas) {
 			continue
 		}
+		if s.otherService(&claim) != "" {
+			sizes.Warnings = append(sizes.Warnings, s.describeShared(&claim))
+			continue
+		}
 		key := attempt{claim.UID, storage.Size.String()}
 		difference, patch := compareSize(&claim, storage.Size, claim.Labels[datapower.ServiceLabel] == s.name)
 		if refusal, refused := r.refusals.Get(key); patch && refused {

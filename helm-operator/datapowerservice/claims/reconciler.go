@@ -3,15 +3,16 @@ package claims
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"reflect"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	expiring "k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -30,8 +31,8 @@ const ReasonClaimsInherited = datapower.ReasonClaimsOfDeletedService
 
 var claimGVK = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 
-// Reconciler sets the owner references of claims as their services ask for. It reads claims from a cache, and
-// sends no requests while the references are correct.
+// Reconciler sets the owner references of claims and generated Secrets as their services ask for. It reads both from a
+// cache, and sends no requests while the references are correct.
 type Reconciler struct {
 	cache  cache.Cache
 	live   client.Reader
@@ -53,12 +54,12 @@ func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues ma
 
 // Watches implements values.Watcher.
 func (r *Reconciler) Watches() []values.Watch {
-	return []values.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests}}
+	return []values.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests, Required: true}}
 }
 
 // requests returns the service of a claim that was created or deleted, or whose owners, labels or size changed. It finds the service by
-// the label that Kubernetes copies from the StatefulSet's selector. The next reconcile finds claims without this label.
-// If such a claim names its user, the request has no name, and so stands for all services of the namespace.
+// the label that Kubernetes copies from the StatefulSet's selector. If that label is missing or has changed, the
+// request has no name, and so stands for all services of the namespace.
 func (r *Reconciler) requests(before, after client.Object) []reconcile.Request {
 	claim := after
 	switch {
@@ -68,7 +69,10 @@ func (r *Reconciler) requests(before, after client.Object) []reconcile.Request {
 		return nil
 	}
 	name := claim.GetLabels()[datapower.ServiceLabel]
-	if name == "" && claim.GetLabels()[userLabel] == "" {
+	switch {
+	case before != nil && before.GetLabels()[datapower.ServiceLabel] != name:
+		name = ""
+	case name == "" && !claimName.MatchString(claim.GetName()):
 		return nil
 	}
 	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: claim.GetNamespace(), Name: name}}}
@@ -85,7 +89,7 @@ func resized(before, after client.Object) bool {
 // BeforeApply implements values.Preparer.
 func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructured) error {
 	s, err := r.service(cr)
-	if err != nil || len(s.deletes) == 0 {
+	if err != nil {
 		return err
 	}
 	claims, err := r.cached(ctx, cr.GetNamespace())
@@ -103,14 +107,45 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 		}
 		d = decide(s, claims, set == nil || retains(set))
 	}
-	if err := r.write(ctx, d.changes); err != nil {
+	if err := r.write(ctx, claimGVK, d.changes); err != nil {
 		return err
 	}
 	if len(d.inherited) > 0 {
 		return &values.BlockedError{Reason: ReasonClaimsInherited, Waits: true, Message: fmt.Sprintf(
 			"waiting until the claims of a deleted DataPowerService of the same name are gone: %s", strings.Join(d.inherited, ", "))}
 	}
-	return nil
+	if err := r.waitForShared(ctx, cr, s, d.shared); err != nil {
+		return err
+	}
+	return r.updateUnnamedSecrets(ctx, cr, s, claims)
+}
+
+// Retain removes the service's owner reference from the claims and the generated Secrets that must outlive the service.
+// It adds no reference, so it can only keep data, and may run during a pause.
+func (r *Reconciler) Retain(ctx context.Context, cr *unstructured.Unstructured) error {
+	s, err := r.service(cr)
+	if err != nil {
+		return err
+	}
+	s.inactive = true
+	secrets, err := r.secrets(ctx, cr, s)
+	if err != nil {
+		return err
+	}
+	claims, err := r.cached(ctx, cr.GetNamespace())
+	if err != nil {
+		return err
+	}
+	hasChanges := len(decide(s, claims, false).changes)+len(decideSecrets(s, secrets, claims)) > 0
+	if !hasChanges {
+		return nil
+	}
+	// The cache may lack a reference that was added a moment ago, and nothing would give the Secrets their owner back.
+	if claims, err = list(ctx, r.live, cr.GetNamespace()); err != nil {
+		return err
+	}
+	secretsErr := r.write(ctx, secretGVK, decideSecrets(s, secrets, claims))
+	return errors.Join(secretsErr, r.write(ctx, claimGVK, decide(s, claims, false).changes))
 }
 
 // isDeleted reads from the API server whether the service is deleted or being deleted. `kubectl delete
@@ -151,19 +186,20 @@ func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstruct
 	if err != nil {
 		return false, err
 	}
-	if err := r.write(ctx, decide(s, claims, released).changes); err != nil {
+	if err := r.write(ctx, claimGVK, decide(s, claims, released).changes); err != nil {
+		return false, err
+	}
+	secrets, err := r.secrets(ctx, cr, s)
+	if err != nil {
+		return false, err
+	}
+	if err := r.writeSecrets(ctx, cr, decideSecrets(s, secrets, claims)); err != nil {
 		return false, err
 	}
 	if set != nil && !retains(set) {
 		return false, r.retain(ctx, set)
 	}
 	return released, nil
-}
-
-// Outlives reports whether a claim of the service must be kept after the service is deleted.
-func (r *Reconciler) Outlives(cr *unstructured.Unstructured) (bool, error) {
-	s, err := r.service(cr)
-	return slices.Contains(slices.Collect(maps.Values(s.deletes)), false), err
 }
 
 // service reads the storage of a custom resource.
@@ -248,25 +284,31 @@ func (r *Reconciler) retain(ctx context.Context, set *unstructured.Unstructured)
 }
 
 // write changes single owner references. It preserves those of other writers, even when they change at the same time.
-func (r *Reconciler) write(ctx context.Context, changes []change) error {
+func (r *Reconciler) write(ctx context.Context, kind schema.GroupVersionKind, changes []change) error {
+	noun := "claim"
+	if kind == secretGVK {
+		noun = "Secret"
+	}
 	for _, c := range changes {
+		name := c.object.Name
 		patch, err := c.patch()
 		if err != nil {
 			return err
 		}
-		claim := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: c.claim.Namespace, Name: c.claim.Name}}
-		claim.SetGroupVersionKind(claimGVK)
-		err = r.writer.Patch(ctx, claim, client.RawPatch(types.StrategicMergePatchType, patch), client.FieldOwner(datapower.HelmFieldManager))
+		object := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: c.object.Namespace, Name: name}}
+		object.SetGroupVersionKind(kind)
+		err = r.writer.Patch(ctx, object, patch, client.FieldOwner(datapower.HelmFieldManager))
 		if client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("change the owners of claim %s: %w", c.claim.Name, err)
+			return fmt.Errorf("change the owners of %s %s: %w", noun, name, err)
 		}
-		log.FromContext(ctx).Info("changed the owners of a claim", "claim", c.claim.Name, "added", len(c.add), "removed", len(c.remove))
+		log.FromContext(ctx).Info("changed the owners of a "+noun,
+			strings.ToLower(noun), name, "added", len(c.add), "removed", len(c.remove))
 	}
 	return nil
 }
 
-// patch includes the claim's UID, so that the patch fails for a new claim of the same name.
-func (c change) patch() ([]byte, error) {
+// patch includes the object's UID, so that the patch fails for a new object of the same name.
+func (c change) patch() (client.Patch, error) {
 	var references []any
 	for _, ref := range c.add {
 		references = append(references, ref)
@@ -274,9 +316,16 @@ func (c change) patch() ([]byte, error) {
 	for _, uid := range c.remove {
 		references = append(references, map[string]any{"$patch": "delete", "uid": uid})
 	}
-	data, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": c.claim.UID, "ownerReferences": references}})
-	if err != nil {
-		return nil, fmt.Errorf("encode the owners of claim %s: %w", c.claim.Name, err)
+	metadata := map[string]any{"uid": c.object.UID}
+	if len(references) > 0 {
+		metadata["ownerReferences"] = references
 	}
-	return data, nil
+	if len(c.labels) > 0 {
+		metadata["labels"] = c.labels
+	}
+	data, err := json.Marshal(map[string]any{"metadata": metadata})
+	if err != nil {
+		return nil, fmt.Errorf("encode the owners of %s: %w", c.object.Name, err)
+	}
+	return client.RawPatch(types.StrategicMergePatchType, data), nil
 }

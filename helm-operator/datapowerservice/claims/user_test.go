@@ -51,5 +51,7 @@ func TestAnotherUserOnAHandMadePVCReconcilesTheServicesOfItsNamespace(t *testing
 	all := []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: "prod"}}}
 	assert.Equal(t, all, (&Reconciler{}).requests(before, after))
 	assert.Equal(t, all, (&Reconciler{}).requests(nil, after))
-	assert.Empty(t, (&Reconciler{}).requests(nil, before))
+	assert.Equal(t, all, (&Reconciler{}).requests(nil, before), "a PVC without a label keeps the generated Secrets")
+	assert.Equal(t, all, (&Reconciler{}).requests(pvc(before.Name), before), "the service's label is removed")
+	assert.Empty(t, (&Reconciler{}).requests(nil, handMade("data-postgres-0")))
 }

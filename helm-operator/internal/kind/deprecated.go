@@ -16,6 +16,7 @@ import (
 
 // OfHooks adapts the released hooks. Each hook that is nil behaves as in [Plain] and [PlainRun].
 func OfHooks(h values.Hooks) Kind {
+	retainer, _ := h.Preparer.(Retainer)
 	return &hooksKind{
 		hooks:          h,
 		KindRequirer:   cmp.Or[values.KindRequirer](h.KindRequirer, Plain{}),
@@ -23,6 +24,7 @@ func OfHooks(h values.Hooks) Kind {
 		Notifier:       cmp.Or[values.Notifier](h.Notifier, Plain{}),
 		ChangeObserver: cmp.Or[values.ChangeObserver](h.ChangeObserver, Plain{}),
 		Preparer:       cmp.Or[values.Preparer](h.Preparer, Plain{}),
+		Retainer:       cmp.Or[Retainer](retainer, Plain{}),
 		Hibernator:     cmp.Or[values.Hibernator](h.Hibernator, Plain{}),
 	}
 }
@@ -34,6 +36,7 @@ type hooksKind struct {
 	values.Notifier
 	values.ChangeObserver
 	values.Preparer
+	Retainer
 	values.Hibernator
 }
 

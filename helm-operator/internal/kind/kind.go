@@ -45,7 +45,15 @@ type Kind interface {
 	values.Notifier
 	values.ChangeObserver
 	values.Preparer
+	Retainer
 	values.Hibernator
+}
+
+// Retainer keeps users' data from being deleted with a resource.
+type Retainer interface {
+	// Retain removes the resource's owner reference from the objects that must outlive the resource, and adds no
+	// reference. It runs in the states that deploy no spec, even during a pause.
+	Retain(ctx context.Context, cr *unstructured.Unstructured) error
 }
 
 // Validator checks the resources of a kind.

@@ -36,6 +36,7 @@ func (Plain) Changed() <-chan event.GenericEvent                            { re
 func (Plain) OnChange(_, _ *unstructured.Unstructured)                      {}
 func (Plain) OnSynced()                                                     {}
 func (Plain) BeforeApply(context.Context, *unstructured.Unstructured) error { return nil }
+func (Plain) Retain(context.Context, *unstructured.Unstructured) error      { return nil }
 func (Plain) BeforeDelete(context.Context, *unstructured.Unstructured) (bool, error) {
 	return true, nil
 }

@@ -117,6 +117,33 @@ func TestDeleteClaimMayChangeWhileTheServiceRuns(t *testing.T) {
 	assert.Equal(t, kept, s.Field("pvc/storage-goes-gw-0", ".metadata.uid"))
 }
 
+func TestAClaimChangesItsServiceByThePrintedCommandAndIsKeptDuringAPause(t *testing.T) {
+	t.Parallel()
+	const claim = "storage-data-logs-gw-0"
+	const entry = "storage: [{type: persistent, path: %s, size: 1Gi, deleteClaim: true}]"
+	s := volumes{shared.In(t, "claims-shared")}
+	s.Apply(env.Service("gw", fmt.Sprintf(entry, "/data/logs")))
+	s.Becomes("pvc/"+claim, ".metadata.ownerReferences[*].name", "gw")
+	s.Apply(env.Service("logs-gw", generated, fmt.Sprintf(entry, "/data")))
+	s.Says("dp/logs-gw", "Deployed", "False ClaimOfAnotherService")
+
+	message := s.Field("dp/logs-gw", `.status.conditions[?(@.type=="Deployed")].message`)
+	_, command, _ := strings.Cut(message, "kubectl ")
+	s.Kubectl(strings.Fields(command)...)
+	s.Becomes("pvc/"+claim, ".metadata.ownerReferences[*].name", "logs-gw")
+	s.Becomes("secret/logs-gw-default-passphrase", ".metadata.ownerReferences[*].name", "logs-gw")
+	s.Says("dp/gw", "Warning", "True", "belongs to the service logs-gw")
+
+	s.Kubectl("annotate", "dp", "logs-gw", "datapower.ibm.com/pause=true")
+	s.Kubectl("patch", "dp/logs-gw", "--type=json", "-p", `[{"op":"remove","path":"/spec/storage/0/deleteClaim"}]`)
+	s.Becomes("secret/logs-gw-default-passphrase", ".metadata.ownerReferences", "")
+	s.owners(claim)
+	// This is the check of docs/guides/persistence.md.
+	const columns = "custom-columns=NAME:.metadata.name,OWNER:.metadata.ownerReferences[*].name"
+	owners := s.Kubectl("get", "pvc", "-o", columns)
+	assert.Equal(t, []string{"NAME", "OWNER", claim, "<none>"}, strings.Fields(owners))
+}
+
 func TestANewServiceWaitsForTheClaimsOfADeletedOne(t *testing.T) {
 	t.Parallel()
 	s := newVolumes(t, "claims-inherited")

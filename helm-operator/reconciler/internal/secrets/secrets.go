@@ -99,7 +99,9 @@ func objectsTo(objection error, name string) bool {
 func (k Keeper) createGenerated(ctx context.Context, g values.GeneratedSecret, former map[string][]byte) (err error) {
 	s := &corev1.Secret{Data: former, ObjectMeta: metav1.ObjectMeta{
 		Name: g.Name, Namespace: k.Resource.GetNamespace(),
-		Labels: map[string]string{apply.OwnerUIDLabel: string(k.Resource.GetUID())},
+		Labels: map[string]string{
+			apply.OwnerUIDLabel: string(k.Resource.GetUID()), apply.NameHashLabel: datapower.ShortHash(g.Name),
+		},
 	}}
 	if err := k.AddMetadata(s); err != nil {
 		return err
