@@ -67,6 +67,14 @@ func (f File) HowToKeepPath(inLocal string) string {
 	return fmt.Sprintf("move %s to %s, %s", f.Path(), target, steps)
 }
 
+// HowToListOrExempt is [File.HowToList], and also says what to do with a file that is not meant for the gateways.
+func (f File) HowToListOrExempt() string {
+	if f.hasPrivateKey() {
+		return f.HowToList()
+	}
+	return f.HowToList() + " (to exempt a file, begin its name or its folder's name with a dot)"
+}
+
 // HowToList returns the steps that apply an unlisted file.
 func (f File) HowToList() string {
 	parts := strings.SplitN(f.name, "/", 4) // such as domains, shop, scripts and lib/util.js
@@ -113,14 +121,17 @@ func (f File) inheritedNamespace() string {
 	return ""
 }
 
-func (f File) hasPrivateKey() bool {
+func (f File) hasPrivateKey() bool { return credentials.IsPrivateKey(f.name, f.beginning()) }
+
+// beginning returns as much of the file as a ConfigMap can hold. An unreadable file has no content.
+func (f File) beginning() []byte {
 	file, err := os.Open(f.Path())
 	if err != nil {
-		return false
+		return nil
 	}
 	defer file.Close()
 	data, _ := io.ReadAll(io.LimitReader(file, corev1.MaxSecretSize))
-	return credentials.IsPrivateKey(f.name, data)
+	return data
 }
 
 // nearestGenerator returns the last ConfigMap that has other files of the same kind and folder, or "".

@@ -34,9 +34,9 @@ var (
 	gatewayFile = regexp.MustCompile(`(?i)\.(cfg|xcfg|[cm]?js|xslt?|xq|xquery|jsoniq|jsonata|json|jsv|jwks?|xml|xsd|` +
 		`wsdl|wadl|dtd|ffd|dpa|ya?ml|graphql|gql|proto|sql|[ct]sv|properties|ini|conf|dat|bin|` +
 		`pem|crt|cer|der|crl|jar|zip|tar|tgz|tar\.gz)$`)
-	// toolFile matches the files and folders of development tools.
-	toolFile = regexp.MustCompile(
-		`^(\..*|node_modules|kustomization\.ya?ml|(package|package-lock|[jt]sconfig)\.json|eslint\.config\.\w+)$`)
+	// toolFile matches the files and folders of development tools, and the usual names of tests.
+	toolFile = regexp.MustCompile(`^(\..*|node_modules|kustomization\.ya?ml|(package|package-lock|[jt]sconfig)\.json|` +
+		`(babel|commitlint|eslint|jest|prettier|vitest)\.config\.\w+|.*\.(test|spec)\.[cm]?js|__(tests|mocks)__)$`)
 	packedFile = regexp.MustCompile(`^` + Folder + `/[^/]+/` + Local + `[^/]*\.(tgz|tar\.gz)$`)
 )
 

@@ -25,7 +25,7 @@ func (f File) howToChangeBase() string {
 	if f.IsPacked() {
 		return f.howToOverride(f.packedPaths())
 	}
-	if configMaps := f.withSameKey(); len(configMaps) > 0 {
+	if configMaps := slices.DeleteFunc(f.withSameKey(), f.isListedFor); len(configMaps) > 0 {
 		return f.howToMerge(configMaps, f.name)
 	}
 	if originals := f.packedOriginals(); len(originals) > 0 {
@@ -39,6 +39,14 @@ func (f File) howToChangeBase() string {
 			inFlow(f.name), manifest.ServiceKind, f.layer.File)
 	}
 	return ""
+}
+
+// isListedFor reports whether the file's layer already lists the file for a ConfigMap.
+func (f File) isListedFor(c configMap) bool {
+	isOwn := func(key manifest.KeyFile) bool { return key.Path == f.Path() }
+	return slices.ContainsFunc(f.layer.DataGenerators(), func(generator manifest.Generator) bool {
+		return generator.Name == c.name && slices.ContainsFunc(generator.Keys, isOwn)
+	})
 }
 
 // howToMerge returns the step that adds an entry to the files of an inherited ConfigMap. If there are several
@@ -79,7 +87,7 @@ func (f File) howToOverride(paths []string) string {
 	var target configMap
 	isReplaced := false
 	for _, c := range f.layer.configMaps {
-		if c.domain != f.Domain() || c.hasCommands() {
+		if c.domain != f.Domain() || c.hasCommands {
 			continue
 		}
 		hasPath := func(name string) bool { return slices.Contains(c.keys, name) || slices.Contains(c.packed, name) }
@@ -105,7 +113,7 @@ func (f File) howToOverride(paths []string) string {
 func (f File) mergeTargets() (targets []configMap) {
 	for _, c := range f.layer.configMaps {
 		fitsDomain := f.Domain() == "" || f.Domain() == c.domain
-		if fitsDomain && c.hasCommands() == f.IsCommands() {
+		if fitsDomain && c.hasCommands == f.IsCommands() {
 			targets = slices.DeleteFunc(targets, func(earlier configMap) bool { return earlier.domain == c.domain })
 			targets = append(targets, c)
 		}

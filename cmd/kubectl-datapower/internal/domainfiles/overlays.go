@@ -15,6 +15,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
 // This file compares the folder of an overlay with what the overlay inherits. If an overlay forgets to list a file, its
@@ -42,9 +44,9 @@ type configMap struct {
 	domain string
 	// keys are the keys that come from files. packed has the paths of the files in the ConfigMap's archives.
 	keys, packed []string
+	// hasCommands is true if the first generator lists a .cfg file. A later layer may have misplaced its own files.
+	hasCommands bool
 }
-
-func (c configMap) hasCommands() bool { return slices.ContainsFunc(c.keys, isCommands) }
 
 // layersOf returns the layers of a build, and the folder's own layer as the last one.
 func layersOf(folder string) (layers []*layer) {
@@ -100,6 +102,7 @@ func configMapOf(base manifest.Layer, generator manifest.Generator) configMap {
 			c.keys = append(c.keys, key.Key)
 		}
 	}
+	c.hasCommands = slices.ContainsFunc(c.keys, isCommands)
 	return c
 }
 
@@ -135,11 +138,25 @@ func filesOfOverlay(overlay *layer) (files []File) {
 	return files
 }
 
-// mayBeOfOtherProgram reports whether a script or a .cfg file is in a subfolder of a repository's top, where other
-// programs have their files too.
+// mayBeOfOtherProgram reports whether a script or a .cfg file is in an overlay at a repository's top, where other
+// programs have their files too. Only copies, and DataPower commands in the top folder, are certainly for the gateways.
 func (f File) mayBeOfOtherProgram() bool {
-	isInSubfolder := f.layer.enclosesBase && strings.Contains(f.name, "/")
-	return isInSubfolder && programFile.MatchString(f.name) && !f.IsCopy()
+	if !f.layer.enclosesBase || !programFile.MatchString(f.name) || f.IsCopy() {
+		return false
+	}
+	return strings.Contains(f.name, "/") || !f.IsCommands() || !f.hasDataPowerCommand()
+}
+
+// hasDataPowerCommand reports whether a file has a command such as top or exit, which the .cfg files of other programs
+// lack.
+func (f File) hasDataPowerCommand() bool {
+	text, _ := textfile.Decode(f.beginning()) // A file that is not text has no commands.
+	for c := range command.All(text) {
+		if command.IsBoundary(c) && !c.Indented && c.Word(1) != "=" {
+			return true
+		}
+	}
+	return false
 }
 
 // IsMeantForGateways reports whether a file of an overlay is a program, an archive of a folder [Local] or a copy.

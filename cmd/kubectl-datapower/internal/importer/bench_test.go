@@ -8,11 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -93,6 +95,40 @@ func BenchmarkImport(b *testing.B) {
 				cmd := importer.NewCommand(cli.Options{IOStreams: genericiooptions.NewTestIOStreamsDiscard()})
 				cmd.SetArgs([]string{"backup.zip", "--name", "gw", "--output-dir", b.TempDir()})
 				require.NoError(b, cmd.ExecuteContext(b.Context()))
+			}
+		})
+	}
+}
+
+// The overlay has a new object in each domain. Its time should stay close to the time of the project.
+func BenchmarkLintOfAnOverlay(b *testing.B) {
+	const domains = 50
+	run := func(b *testing.B, cmd *cobra.Command, args ...string) {
+		cmd.SetArgs(args)
+		require.NoError(b, cmd.ExecuteContext(b.Context()))
+	}
+	o := cli.Options{IOStreams: genericiooptions.NewTestIOStreamsDiscard()}
+	b.Chdir(b.TempDir())
+	sources := []string{"--name=gw"}
+	files := Files{"prod/kustomization.yaml": "resources: [../gw]\nconfigMapGenerator:\n"}
+	for d := range domains {
+		var commands strings.Builder
+		for number := 0; commands.Len() < 512<<10; number++ {
+			fmt.Fprintf(&commands, strings.ReplaceAll(benchmarkCommands, "local:///0/", "store:///"), number)
+		}
+		name := fmt.Sprint("d", d)
+		sources = append(sources, name+"="+name)
+		files[name+"/"+name+".cfg"] = commands.String()
+		files["prod/layer1-"+name+".cfg"] = "acl " + name + "\n  allow 10.0.0.0/8\nexit\n"
+		files["prod/kustomization.yaml"] += fmt.Sprintf(
+			"- {name: gw-%s-config, behavior: merge, files: [layer1-%[1]s.cfg]}\n", name)
+	}
+	files.Write(b)
+	run(b, importer.NewCommand(o), sources...)
+	for _, folder := range []string{"gw", "prod"} {
+		b.Run(folder, func(b *testing.B) {
+			for b.Loop() {
+				run(b, lint.NewCommand(o), folder)
 			}
 		})
 	}

@@ -28,7 +28,7 @@ func TestTheExampleForAnEnvironmentChangesOnlyItsSetting(t *testing.T) {
 		require.Len(t, examples, 2)
 		Files{
 			"prod/kustomization.yaml": "resources: [../" + name + "]\n" + strings.ReplaceAll(examples[0], "#   ", ""),
-			"prod/environment.cfg":    strings.ReplaceAll(examples[1], "#   ", ""),
+			"prod/layer1-prod.cfg":    strings.ReplaceAll(examples[1], "#   ", ""),
 		}.Write(t)
 		require.NoError(t, u.Run("lint", "--strict", "prod"), u.Out.String())
 

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,9 +18,6 @@ import (
 )
 
 // This file finds the files and the settings that reach a gateway, but have no effect there.
-
-// environmentFile is the file of commands that an overlay of a project of init replaces.
-const environmentFile = "environment.cfg"
 
 // reportUndone warns of the settings of a domain that a later file undoes, once for each object and pair of files.
 func (l *Linter) reportUndone(domain v1beta3.Domain, undone []undoneSetting, in *inputs) {
@@ -68,7 +66,7 @@ func (l *Linter) remedyFor(s undoneSetting, domain v1beta3.Domain, in *inputs) s
 	earlier := in.depth(s.at)
 	later := in.depth(s.by)
 	// Neither a patch nor the output of a build has a depth, but the name of the file still shows its purpose.
-	isByOverlay := earlier < later || s.by.Key == environmentFile
+	isByOverlay := earlier < later || layerFile.MatchString(s.by.Key)
 	switch {
 	case earlier > later:
 		return l.howToRunLater(s, domain, in)
@@ -80,24 +78,22 @@ func (l *Linter) remedyFor(s undoneSetting, domain v1beta3.Domain, in *inputs) s
 	return "move the setting after that reset, or remove the setting"
 }
 
-// howToRunLater says how the setting of an overlay can run after the file of a base.
+// howToRunLater says how the setting of an overlay can run after the files of the layers below that overlay.
 func (l *Linter) howToRunLater(s undoneSetting, domain v1beta3.Domain, in *inputs) string {
-	const move = "move the setting into %s in the overlay's folder, %s"
 	last := domain.DPApp.Config[len(domain.DPApp.Config)-1]
-	keys := in.content[v1beta3.KindConfigMap][last]
-	if _, hasEnvironment := keys[environmentFile]; hasEnvironment && s.by.Name != last {
-		remedy := fmt.Sprintf(move, environmentFile, "because that file runs last")
-		if s.at.Key == environmentFile {
-			return l.howToRelist(in.position(s.at), remedy)
+	folder, depth := in.layerOf(s.at)
+	lastOfBases := ""
+	for at := range in.keysOf([]string{last}) {
+		if in.depth(at) < depth {
+			lastOfBases = at.Key
 		}
-		return remedy
 	}
-	leading := 0
-	for key := range keys {
-		leading = max(leading, len(key)-len(strings.TrimLeft(key, "z")))
+	file := filepath.Join(folder, layerFileAfter(lastOfBases, folder, depth))
+	remedy := fmt.Sprintf("move the setting into %s, because files run in the order of their names", file)
+	if at := in.position(s.at); at.File == file { // The name is right, so the ConfigMap is wrong.
+		return l.howToRelist(at, remedy)
 	}
-	name := strings.Repeat("z", leading+1) + "-" + s.at.Key
-	return fmt.Sprintf(move, name, "because files run in the order of their names")
+	return remedy
 }
 
 // notCommands matches the names of scripts, stylesheets and other files that only local: can use.

@@ -27,8 +27,8 @@ type inputs struct {
 	sources map[revision.Ref]manifest.Object
 	// isIncomplete is true if the files lack a ConfigMap of the service.
 	isIncomplete bool
-	// depths has the results of [inputs.depth].
-	depths map[finding.Place]int
+	// objectSizes has the results of [inputs.objectSizesIn].
+	objectSizes map[finding.Place]map[string]int
 	// unpacked has the files of the archive that [inputs.unpack] has read last.
 	unpacked     map[string][]byte
 	unpackedFrom finding.Place
@@ -37,7 +37,7 @@ type inputs struct {
 func newInputs() *inputs {
 	return &inputs{
 		content: map[string]gatewayconfig.Objects{v1beta3.KindConfigMap: {}, v1beta3.KindSecret: {}},
-		sources: map[revision.Ref]manifest.Object{}, depths: map[finding.Place]int{},
+		sources: map[revision.Ref]manifest.Object{}, objectSizes: map[finding.Place]map[string]int{},
 	}
 }
 
@@ -64,13 +64,16 @@ func keyOf(at finding.Place) finding.Place {
 	return finding.Place{Kind: at.Kind, Name: at.Name, Key: at.Key}
 }
 
-// depth returns the [manifest.Layer.Depth] of the kustomization that provides a key.
-func (in *inputs) depth(at finding.Place) int {
-	depth, isKnown := in.depths[keyOf(at)]
-	if source, exists := in.source(at); exists && !isKnown {
-		depth = source.Depth(at.Key)
-		in.depths[keyOf(at)] = depth
+// layerOf returns the folder and the [manifest.Layer.Depth] of the kustomization that provides a key.
+func (in *inputs) layerOf(at finding.Place) (folder string, depth int) {
+	if source, exists := in.source(at); exists {
+		return source.LayerOf(at.Key)
 	}
+	return "", 0
+}
+
+func (in *inputs) depth(at finding.Place) int {
+	_, depth := in.layerOf(at)
 	return depth
 }
 

@@ -180,6 +180,20 @@ func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerServic
 		if len(domain.DPApp.Config) > 0 {
 			l.reportUndone(domain, settings.undone[domain.Name], in)
 		}
+		l.checkLayers(domain, result, in)
+	}
+}
+
+// checkLayers checks what the overlays and components of a build do to the commands of a domain.
+func (l *Linter) checkLayers(domain v1beta3.Domain, assembled gatewayconfig.Result, in *inputs) {
+	if len(l.project.layers) < 2 {
+		return
+	}
+	replaced := in.replacedFiles(domain)
+	l.reportReplaced(domain, replaced, in)
+	hidesCommands := func(gap finding.Gap) bool { return gap.Rule == "" && gap.Covers("", domain.Name) }
+	if assembled.Parts != nil && !slices.ContainsFunc(assembled.Gaps, hidesCommands) {
+		l.reportUnusedObjects(domain, replaced, in)
 	}
 }
 

@@ -19,12 +19,8 @@ import (
 // This file finds an overlay that sets the backend of a gateway service (mpgw) under a wrong name. DataPower then
 // creates a second object without a handler, and the real service keeps the backend of the base.
 
-var (
-	// opensGateway captures the name in the command that opens a gateway service.
-	opensGateway = regexp.MustCompile(`mpgw[ \t]+"?([\w.-]+)`)
-	// loadsObjects matches the commands that create objects from other sources.
-	loadsObjects = regexp.MustCompile(`(?m)(^|;)\s*(exec|include-config|import-package|import-exec\w*)\s`)
-)
+// opensGateway captures the name in the command that opens a gateway service.
+var opensGateway = regexp.MustCompile(`mpgw[ \t]+"?([\w.-]+)`)
 
 // reportMisnamedGateways warns of each gateway service whose backend an overlay's file sets, although no other file of
 // the domain has that service.
@@ -69,7 +65,7 @@ func (in *inputs) gatewaysBeside(file finding.Place, domain v1beta3.Domain) (obj
 // mayLoadObjects reports whether a domain may have objects that its files of commands do not show.
 func (in *inputs) mayLoadObjects(domain v1beta3.Domain) bool {
 	for at, data := range in.keysOf(domain.DPApp.Config) {
-		if slices.ContainsFunc(in.filesOf(at, data), loadsObjects.Match) {
+		if slices.ContainsFunc(in.filesOf(at, data), loadsObjects) {
 			return true
 		}
 	}

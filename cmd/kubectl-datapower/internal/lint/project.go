@@ -47,13 +47,30 @@ func (l *Linter) kustomization(folder string, objects []manifest.Object) (checke
 		if file.IsPacked() {
 			l.Error(at, RuleOutdatedArchive, "this archive is not applied: "+file.HowToList())
 		} else {
-			l.warn(at, RuleUnlistedFile, "this file is not applied: "+file.HowToList())
+			l.warn(at, RuleUnlistedFile, "this file is not applied: "+file.HowToListOrExempt())
 		}
 	}
 	l.project = project{manifest.Layers(folder), domainfiles.Of(folder), domainfiles.Listed(folder)}
 	defer func() { l.project = project{} }()
 	l.reportUnused(objects)
+	if len(objects) > 0 {
+		l.reportIdlePatches()
+	}
 	return l.Objects(objects)
+}
+
+// reportIdlePatches warns of the patches that select no service. A component may have patches for several projects.
+func (l *Linter) reportIdlePatches() {
+	for _, layer := range l.project.layers {
+		if layer.IsComponent() {
+			continue
+		}
+		for _, at := range layer.IdlePatches() {
+			l.warn(at, RuleDiscardedSetting, "this patch has no effect, because its target selects no service: "+
+				"correct the target; the service gets this kustomization's prefix, suffix, namespace and labels "+
+				"only after the entries of patches")
+		}
+	}
 }
 
 // reportUnused reports the generated ConfigMaps that no other object names. An overlay may leave out a ConfigMap of its
@@ -181,6 +198,21 @@ func (l *Linter) keysAndSize(object manifest.Object) {
 	}
 	if size > corev1.MaxSecretSize {
 		l.Error(object.Field(""), finding.Limit, title+" is larger than 1 MiB: split it")
+	}
+	l.reportDoubleKeys(object)
+}
+
+// reportDoubleKeys reports the keys that are in both data and binaryData. Kustomize builds such a ConfigMap if one file
+// replaces another, and only one of the two files is valid UTF-8.
+func (l *Linter) reportDoubleKeys(configMap manifest.Object) {
+	texts, _ := configMap.Object["data"].(map[string]any)
+	binaries, _ := configMap.Object["binaryData"].(map[string]any)
+	for key := range binaries {
+		if _, isDouble := texts[key]; isDouble {
+			l.Error(configMap.Key(key, 0), RuleAdmission, fmt.Sprintf("the API server refuses the key %.260q of "+
+				"ConfigMap %s, because the key is in both data and binaryData: save the file as UTF-8",
+				key, configMap.GetName()))
+		}
 	}
 }
 

@@ -190,20 +190,26 @@ func (d *domainSettings) apply(object string) {
 	}
 }
 
-func (d *domainSettings) set(object string, c command.Command, at finding.Place) {
+func newSetting(object string, c command.Command, at finding.Place) setting {
 	s := setting{object: object, name: c.Word(0), value: joined(c.Words[1:]), at: at}
 	switch {
-	case s.name == "reset":
-		for _, earlier := range d.objects[object] {
-			d.undo(earlier, s)
-		}
-		d.objects[object] = map[string][]setting{}
-		return
 	case len(c.Words) == 1:
 		s.value = "on"
 	case len(c.Words) == 2 && s.name == "no":
 		s.name = s.value
 		s.value = "off"
+	}
+	return s
+}
+
+func (d *domainSettings) set(object string, c command.Command, at finding.Place) {
+	s := newSetting(object, c, at)
+	if c.Word(0) == "reset" {
+		for _, earlier := range d.objects[object] {
+			d.undo(earlier, s)
+		}
+		d.objects[object] = map[string][]setting{}
+		return
 	}
 	if d.objects[object] == nil {
 		d.objects[object] = map[string][]setting{}

@@ -92,40 +92,66 @@ func (in *inputs) domainOfCommands(file finding.Place, own v1beta3.Domain, other
 	if len(objects) == 0 {
 		return ""
 	}
-	if shared, _ := in.sharedObjects(file, objects, own); len(shared) > 0 {
+	isOther := func(at finding.Place) bool { return at != file }
+	if shared, _ := in.sharedObjects(file, objects, own, isOther); len(shared) > 0 {
 		return ""
 	}
+	// One layer may give several domains the same new object.
+	isOfBase := func(at finding.Place) bool { return in.depth(at) < in.depth(file) }
 	for _, other := range others {
-		if shared, isChange := in.sharedObjects(file, objects, other); isChange && len(shared) == len(objects) {
+		shared, isChange := in.sharedObjects(file, objects, other, isOfBase)
+		if isChange && len(shared) == len(objects) {
 			return other.Name
 		}
 	}
 	return ""
 }
 
-// sharedObjects returns the objects of a file that the other files of a domain have too. isChange is true if the file
-// looks like a change of those files.
+// sharedObjects returns the objects of a file that some files of a domain have too. isChange is true if the file looks
+// like a change of those files.
 func (in *inputs) sharedObjects(
-	file finding.Place, objects map[string]map[string][]setting, domain v1beta3.Domain,
+	file finding.Place, objects map[string]map[string][]setting, domain v1beta3.Domain, counts func(finding.Place) bool,
 ) (shared map[string]bool, isChange bool) {
 	shared = map[string]bool{}
-	for at, data := range in.keysOf(domain.DPApp.Config) {
-		if at == file {
+	for at := range in.keysOf(domain.DPApp.Config) {
+		if !counts(at) {
 			continue
 		}
-		for object, settings := range objectsIn(data) {
-			if own, isShared := objects[object]; isShared {
+		sizes := in.objectSizesIn(at)
+		for object, own := range objects {
+			if size, isShared := sizes[object]; isShared {
 				shared[object] = true
-				isChange = isChange || at.Key == file.Key || len(own) < len(settings)
+				isChange = isChange || at.Key == file.Key || len(own) < size
 			}
 		}
 	}
 	return shared, isChange
 }
 
+// objectSizesIn returns the number of settings of each object in a key. It parses each key only once.
+func (in *inputs) objectSizesIn(at finding.Place) map[string]int {
+	if in.objectSizes[at] == nil {
+		in.objectSizes[at] = map[string]int{}
+		for object, settings := range objectsIn(in.content[at.Kind][at.Name][at.Key]) {
+			in.objectSizes[at][object] = len(settings)
+		}
+	}
+	return in.objectSizes[at]
+}
+
 // objectsIn returns the settings of the objects in a file, except for the objects that each domain has.
 func objectsIn(data []byte) map[string]map[string][]setting {
 	text, _ := textfile.Decode(data) // Assemble reports a file that is not text.
+	objects := objectsOfText(text)
+	maps.DeleteFunc(objects, func(object string, _ map[string][]setting) bool {
+		_, name, hasName := strings.Cut(object, `"`)
+		return !hasName || command.IsFirmwareName(strings.TrimSuffix(name, `"`))
+	})
+	return objects
+}
+
+// objectsOfText returns the settings of all objects in a decoded file, by object and name.
+func objectsOfText(text string) map[string]map[string][]setting {
 	file := lint.Source{Text: text, PlaceOf: finding.Place{}.WithLine}
 	d := newDomainSettings()
 	for s := range command.Statements(text) {
@@ -134,9 +160,5 @@ func objectsIn(data []byte) map[string]map[string][]setting {
 	for object := range d.waiting {
 		d.apply(object)
 	}
-	maps.DeleteFunc(d.objects, func(object string, _ map[string][]setting) bool {
-		_, name, hasName := strings.Cut(object, `"`)
-		return !hasName || command.IsFirmwareName(strings.TrimSuffix(name, `"`))
-	})
 	return d.objects
 }

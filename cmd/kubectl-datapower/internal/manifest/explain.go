@@ -126,8 +126,9 @@ func (l Layer) missingFile() error {
 
 // wrongBehavior returns an error for the generator that Kustomize could not combine with those of the bases.
 func (l Layer) wrongBehavior(bases []Layer, cause error) error {
+	message := strings.ReplaceAll(cause.Error(), `\`, "") // Kustomize quotes the error of a component.
 	for _, generator := range l.DataGenerators() {
-		if !strings.Contains(cause.Error(), fmt.Sprintf("Name:%q", generator.Name)) {
+		if !strings.Contains(message, fmt.Sprintf("Name:%q", generator.Name)) {
 			continue
 		}
 		names := generatorNames(bases, generator.Kind)

@@ -34,6 +34,9 @@ type origin struct {
 	patchedBy []string
 	// keys has the results of [Object.findKey], which reads files.
 	keys map[objectKey]definition
+	// depths has the results of [Layer.Depth] by folder, and built has the result for [Object.History].
+	depths map[string]int
+	built  *accumulation
 	// invalid is the position of a syntax error.
 	invalid Position
 	// hint names the character that may have caused the error.
@@ -81,12 +84,24 @@ func (o Object) Key(key string, line int) Position {
 	return o.Field("")
 }
 
-// Depth returns the [Layer.Depth] of the kustomization that gives a key of a ConfigMap or Secret its content.
-func (o Object) Depth(key string) int {
+// LayerOf returns the folder and the [Layer.Depth] of the kustomization that gives a key of a ConfigMap or Secret its
+// content. If that kustomization is unknown, it returns the folder of the build and the depth 0.
+func (o Object) LayerOf(key string) (folder string, depth int) {
 	if layer := o.findKey(key).layer; layer != nil {
-		return layer.Depth(o.origin.source)
+		return layer.Folder, o.DepthOf(*layer)
 	}
-	return 0
+	return o.origin.source, 0
+}
+
+// DepthOf returns the [Layer.Depth] of a layer in the object's build.
+func (o Object) DepthOf(layer Layer) int {
+	if o.origin.depths == nil {
+		o.origin.depths = map[string]int{}
+	}
+	if _, isKnown := o.origin.depths[layer.Folder]; !isKnown {
+		o.origin.depths[layer.Folder] = layer.Depth(o.origin.source)
+	}
+	return o.origin.depths[layer.Folder]
 }
 
 // whole returns the position of a value that no single file has.
