@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -45,6 +46,14 @@ func (r reader) onlyBusyBox() string {
 	return "PATH=" + bin + " sh "
 }
 
+// These names differ from a ConfigMap of the project shop only in Kustomize's hash.
+const (
+	oldScripts   = "shop-shop-scripts-2222222222"
+	otherScripts = "shop-shop-scripts-4444444444"
+	lateScripts  = "shop-shop-scripts-5555555555"
+	usedScripts  = "shop-shop-scripts-6666666666"
+)
+
 func leftOver(name, project string) string {
 	return "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name +
 		", labels: {datapower.ibm.com/import: " + project + "}}}\n---\n"
@@ -53,9 +62,16 @@ func leftOver(name, project string) string {
 func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *testing.T) {
 	t.Parallel()
 	dev, prod := newReader(shared.In(t, "pipeline-dev")), shared.In(t, "pipeline-prod")
-	dev.Apply(leftOver("old", "shop"))
-	prod.Apply(leftOver("old", "shop") + leftOver("in-use", "shop") + leftOver("foreign", "orders") +
-		env.Service("other", "replicas: 0\ndomains: [{name: a, dpApp: {local: [in-use]}}]"))
+	dev.Apply(leftOver(oldScripts, "shop"))
+	prod.Apply(leftOver(oldScripts, "shop") + leftOver(usedScripts, "shop") + leftOver(otherScripts, "orders") +
+		env.Service("other", "replicas: 0\ndomains: [{name: a, dpApp: {local: ["+usedScripts+"]}}]"))
+	noOlderVersions := []string{
+		"dev-" + oldScripts, "shop-shop-2222222222", "shop-shop-scripts", "shop-shop-scripts-production",
+		"shop.shop-scripts-2222222222", "shop-shop-scripts-dev-2222222222",
+	}
+	for _, name := range noOlderVersions {
+		prod.Apply(leftOver(name, "shop"))
+	}
 	scripts := func() string {
 		return prod.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")
 	}
@@ -66,12 +82,12 @@ func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *test
 		"shop/create-secrets.sh -n " + prod.Namespace + "\ngit init -q\n" + commitAll)
 	commit := strings.TrimSpace(dev.run("git rev-parse HEAD"))
 	late := filepath.Join(t.TempDir(), "late.yaml")
-	require.NoError(t, os.WriteFile(late, []byte(leftOver("late", "shop")), 0o600))
+	require.NoError(t, os.WriteFile(late, []byte(leftOver(lateScripts, "shop")), 0o600))
 	// The folder bin is not committed, but belongs to neither the project nor the overlay.
 	dev.run(afterRollout("create -n "+prod.Namespace+" -f "+late) + "cd overlays/prod; dash ../../shop/deploy.sh .")
 	assert.Equal(t, "../overlays/prod "+commit, prod.Field(shopRecord, "{.data.folder} {.data.commit}"))
-	assert.Nil(t, prod.Get("configmap/old"))
-	assert.NotNil(t, prod.Get("configmap/late"), "Another deployment may be about to use this ConfigMap.")
+	assert.Nil(t, prod.Get("configmap/"+oldScripts))
+	assert.NotNil(t, prod.Get("configmap/"+lateScripts), "Another deployment may be about to use this ConfigMap.")
 	first := scripts()
 
 	dev.run(`echo 'session.output.write("wrong");' >shop/domains/shop/scripts/hello.js`)
@@ -90,11 +106,11 @@ func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *test
 	dev.run("sed -i.old s/^server_side=false/server_side=true/ shop/deploy.sh\n" +
 		dev.onlyBusyBox() + "shop/deploy.sh overlays/prod")
 	assert.Nil(t, prod.Get("configmap/"+rejected))
-	assert.Equal(t, "unknown", prod.Field(shopRecord, ".data.commit"))
-	for _, name := range []string{first, "in-use", "foreign"} {
+	assert.Equal(t, "unknown shop/deploy.sh", prod.Field(shopRecord, "{.data.commit} {.data.script}"))
+	for _, name := range append(noOlderVersions, first, usedScripts, otherScripts) {
 		assert.NotNil(t, prod.Get("configmap/"+name), name)
 	}
-	assert.NotNil(t, dev.Get("configmap/old"))
+	assert.NotNil(t, dev.Get("configmap/"+oldScripts))
 	assert.Nil(t, dev.Get(shopRecord))
 }
 
@@ -115,7 +131,7 @@ chmod +x bin/kubectl; PATH=$PWD/bin:$PATH
 func TestThePipelineNoticesAnotherPipeline(t *testing.T) {
 	t.Parallel()
 	r := newReader(shared.In(t, "pipeline-overlap"))
-	r.Apply(leftOver("old-a", "shop") + leftOver("old-b", "shop") + env.Service("other", "replicas: 0"))
+	r.Apply(leftOver(oldScripts, "shop") + leftOver(usedScripts, "shop") + env.Service("other", "replicas: 0"))
 	r.run(withOverlays + `shop/create-secrets.sh
 		sed -i.old 's/replicas: 1/replicas: 0/' shop/datapowerservice.yaml
 		cp -r shop later
@@ -124,12 +140,12 @@ func TestThePipelineNoticesAnotherPipeline(t *testing.T) {
 	output := r.run(afterRollout("apply -k later") + "dash shop/deploy.sh 2>&1 || echo failed")
 	assert.Regexp(t, "another change has replaced .*\nfailed", output)
 	assert.Empty(t, r.Field(shopRecord, ".data.commit"))
-	assert.NotNil(t, r.Get("configmap/old-a"))
+	assert.NotNil(t, r.Get("configmap/"+oldScripts))
 
-	const useOldB = `patch dp other --type=merge -p '{"spec": {"extraExe": ["old-b"]}}'`
-	r.run(afterCall("delete configmap", useOldB) + "dash shop/deploy.sh")
-	assert.Nil(t, r.Get("configmap/old-a"))
-	assert.NotNil(t, r.Get("configmap/old-b"), "A service has begun to name this ConfigMap.")
+	const useOld = `patch dp other --type=merge -p '{"spec": {"extraExe": ["` + usedScripts + `"]}}'`
+	r.run(afterCall("delete configmap", useOld) + "dash shop/deploy.sh")
+	assert.Nil(t, r.Get("configmap/"+oldScripts))
+	assert.NotNil(t, r.Get("configmap/"+usedScripts), "A service has begun to name this ConfigMap.")
 }
 
 func TestThePipelineTakesOnlyTheFolderOfItsService(t *testing.T) {
@@ -156,8 +172,78 @@ func TestThePipelineTakesOnlyTheFolderOfItsService(t *testing.T) {
 	r.Delete(shopRecord, "configmap/environment")
 	r.run(`mv overlays/dev "overlays/the team's"`)
 	const deployTeam = `shop/deploy.sh "overlays/the team's"`
-	_, assignment, found := strings.Cut(r.refusal(sh+deployTeam), "is the right folder, run:\n")
-	require.True(t, found)
-	r.run(assignment + "\n" + sh + deployTeam)
+	assignment := advisedCommands(r.refusal(sh + deployTeam))
+	require.Len(t, assignment, 1)
+	r.run(assignment[0] + "\n" + sh + deployTeam)
 	assert.Equal(t, ".", r.Field("configmap/orders-deploy-record", ".data.folder"))
+}
+
+var advisedCommand = regexp.MustCompile(`(?m)^  \S.*`)
+
+// advisedCommands returns the commands that a refusal of deploy.sh prints.
+func advisedCommands(refusal string) []string {
+	return advisedCommand.FindAllString(refusal[strings.LastIndex(refusal, "Error: "):], -1)
+}
+
+func TestEachCommandOfARefusalLeadsOn(t *testing.T) {
+	t.Parallel()
+	r := newReader(shared.In(t, "pipeline-refusals"))
+	const prod, dev = `"the \"prod\" é"`, "dev"
+	r.run(`for folder in ` + prod + " " + dev + `; do
+			kubectl datapower init shop --accept-license L-PYHE-KX6R8F -o "$folder"
+			sed -i 's/replicas: 1/replicas: 0/' "$folder/datapowerservice.yaml"
+		done
+		mkdir eu; echo 'resources: [../dev]' >eu/kustomization.yaml; echo one >notes.txt
+		dev/create-secrets.sh; git init -q
+		` + commitAll)
+	record := func() string { return r.Field(shopRecord, "{.data.script} {.data.folder}") }
+
+	r.refusal("dash dev/deploy.sh --dry-run=none")
+	r.refusal("dash dev/deploy.sh --cache-dir")
+	require.Nil(t, r.Get("dp/shop"), "No flag may turn the listing into a creation.")
+
+	t.Log("A record of an older script has no path, and gets one.")
+	r.run("kubectl create configmap shop-deploy-record --from-literal=folder=.; dash dev/deploy.sh")
+	assert.Equal(t, "dev/deploy.sh .", record())
+
+	t.Log("Another project of the same name")
+	commands := advisedCommands(r.refusal("dash " + prod + "/deploy.sh"))
+	require.Len(t, commands, 2)
+	assert.Contains(t, r.run(commands[0]), "Deployed dev to")
+	r.run(commands[1] + "\ndash " + prod + "/deploy.sh")
+	commands = advisedCommands(r.refusal("dash dev/deploy.sh eu"))
+	require.Len(t, commands, 2)
+	r.run(commands[1])
+	assert.Equal(t, "dev/deploy.sh ../eu", record())
+
+	t.Log("Another folder, for a script without the permission to run")
+	commands = advisedCommands(r.refusal("(cd dev; chmod -x deploy.sh; dash deploy.sh)"))
+	require.Len(t, commands, 2)
+	assert.Contains(t, r.run("cd dev\n"+commands[0]+"\nchmod +x deploy.sh"), "Deployed ../eu to")
+
+	t.Log("A renamed folder, and an edit of a tracked file outside of both folders")
+	r.run("git mv eu europe\n" + commitAll + "\necho two >notes.txt")
+	commands = advisedCommands(r.refusal("dash dev/deploy.sh europe"))
+	require.Len(t, commands, 1)
+	assert.Contains(t, r.run(commands[0]+"\ndash dev/deploy.sh europe"), "-dirty")
+}
+
+func TestThePipelineDeploysAnIntendedOutageAndSkipsNothingElse(t *testing.T) {
+	t.Parallel()
+	f := startShop(shared.In(t, "pipeline-outage"))
+	service := filepath.Join(f.folder, "shop/datapowerservice.yaml")
+	env.EditFile(t, service, "- name: http\n        port: 8080", "- {name: http, port: 80, targetPort: 8080}")
+	assert.Contains(t, f.refusal("ALLOW_OUTAGE=yes shop/deploy.sh"), "set it to true or false")
+
+	env.EditFile(t, service, "shop-user-admin", "absent")
+	for _, command := range []string{"shop/deploy.sh", "ALLOW_OUTAGE=true shop/deploy.sh"} {
+		assert.Contains(t, f.refusal(command), "Correct the cause that the plan names, and deploy again.")
+	}
+	env.EditFile(t, service, "absent", "shop-user-admin")
+
+	commands := advisedCommands(f.refusal(f.onlyBusyBox() + "shop/deploy.sh"))
+	require.Len(t, commands, 1)
+	assert.Equal(t, "8080", f.Field("service/shop", ".spec.ports[0].port"))
+	f.run(commands[0])
+	assert.Equal(t, "80", f.Field("service/shop", ".spec.ports[0].port"))
 }

@@ -161,9 +161,6 @@ func (f *follower) followSection(section guide.Section, skipped []string) {
 			f.edit(block)
 		case block.File != "":
 			f.save(block.File, block.Text)
-		case isInBlock("Rollout   Rejected"): // The reader waits for this screen of the live view.
-			f.Patch("dp/shop", `{"spec": {"rolloutGate": {"timeoutSeconds": 5}}}`) // The next apply restores it.
-			f.Becomes("dp/shop", ".status.rolloutState", "Rejected")
 		default: // The block is output, or an excerpt that names no file.
 			assert.Contains(f, []string{"", "text", "yaml"}, block.Language, "%s: use sh for commands", section.Heading)
 		}
@@ -186,10 +183,15 @@ func (f *follower) enter(commands, shown string) {
 	case strings.Contains(commands, "datapower peering"): // The first pod can become the primary after Ready.
 		f.Eventually("the peering is as shown", func() bool { return len(f.missing(shown, f.run(commands))) == 0 })
 		return
-	case strings.Contains(shown, "the rollout is stopped"):
-		overlay := filepath.Join(f.folder, "overlays/prod/service.yaml")
-		env.EditFile(f, overlay, "timeoutSeconds: 120", "timeoutSeconds: 5") // 120 would only lengthen the test.
-		defer env.EditFile(f, overlay, "timeoutSeconds: 5", "timeoutSeconds: 120")
+	case strings.Contains(shown, "the rollout is stopped"): // The gate's full timeout would only lengthen the test.
+		file := filepath.Join(f.folder, "shop/datapowerservice.yaml")
+		timeout := "timeoutSeconds: 30"
+		if strings.Contains(commands, "$OVERLAY") {
+			file = filepath.Join(f.folder, "overlays/prod/service.yaml")
+			timeout = "timeoutSeconds: 120"
+		}
+		env.EditFile(f, file, timeout, "timeoutSeconds: 5")
+		defer env.EditFile(f, file, "timeoutSeconds: 5", timeout)
 	}
 	script := commands
 	if errorLine.MatchString(shown) {

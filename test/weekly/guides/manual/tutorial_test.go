@@ -40,15 +40,18 @@ func TestTheTutorialWorksAsPrinted(t *testing.T) {
 	r := newReader(shared.In(t, "tutorial"))
 	liveView := filepath.Join(t.TempDir(), "live-view")
 	var printed, screens, gateway string
-	tutorial := guide.Page(t, firstPart)
-	for _, block := range tutorialBlock.FindAllStringSubmatch(tutorial, -1) {
+	blocks := tutorialBlock.FindAllStringSubmatch(guide.Page(t, firstPart), -1)
+	for i, block := range blocks {
+		showsError := i+1 < len(blocks) && errorLine.MatchString(blocks[i+1][2])
 		switch language, text := block[1], block[2]; {
 		case language == "sh" && strings.Contains(text, "--watch"):
 			r.start(text, liveView)
+		case language == "sh" && showsError:
+			gateway = r.Field("pod/shop-0", ".metadata.uid")
+			printed = r.run("exec 2>&1\n" + lastLine.ReplaceAllString(text, "! $0"))
 		case language == "sh":
 			printed = r.run(text)
 		case strings.Contains(text, "Rollout   Rejected"):
-			gateway = r.Field("pod/shop-0", ".metadata.uid")
 			r.Becomes("dp/shop", ".status.rolloutState", "Rejected")
 			r.Gone("pod/shop-1")
 			screens += text
