@@ -38,6 +38,7 @@ func Decide(r Record, o Observation) rolloutstate.Plan {
 		plan.ExtraPod = o.Replicas // A stopped service gets 0, which means no extra pod.
 		plan.TriesExtraPod = triesExtraPod(r, o, plan)
 	}
+	plan.LastGateway = lastGateway(r, o, plan)
 	if canKeepSelectedPod(r, o, plan) {
 		plan.Selected = r.Selected
 	}

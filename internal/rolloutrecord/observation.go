@@ -26,6 +26,8 @@ type Observation struct {
 	Retry string
 	// SkipsQueue is true if the site changes of this service need no place.
 	SkipsQueue bool
+	// HasOwnStrategy is true if an ignore-drift rule leaves the type or the partition of the update to the user.
+	HasOwnStrategy bool
 	// IsRefused is true if Kubernetes cannot create a pod, for example because of a quota.
 	IsRefused bool
 	// RefusedSince is the time since which IsRefused is true and no gateway serves, or zero.

@@ -41,6 +41,12 @@
 // gateways with an expired certificate. Without a gate, a change goes straight to Progressing. With or without a gate,
 // a change is not even recorded if it adds a key that does not match its certificate.
 //
+// # The last gateway
+//
+// Under the policy Parallel, Kubernetes' own rolling update deletes the highest pod without looking at the others. If
+// only that pod is ready, [Plan.LastGateway] holds the update, and the sidecar deletes the outdated pods that are not
+// ready. The hold ends when another gateway is ready, or when the user deletes the kept pod.
+//
 // # The extra pod
 //
 // With [Policy.Surge], the StatefulSet has one more replica while a rollout needs it: see [Plan.ExtraPod]. The replicas

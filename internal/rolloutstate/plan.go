@@ -79,6 +79,9 @@ type Plan struct {
 	TriesExtraPod bool `json:"triesExtraPod,omitempty"`
 	// FreesRoom is true if the former extra pod must go at once, because another pod needs its room.
 	FreesRoom bool `json:"freesRoom,omitempty"`
+	// LastGateway is the only ready pod while Kubernetes' rolling update would delete that pod first. The StatefulSet
+	// then has the desired template with the strategy OnDelete.
+	LastGateway string `json:"lastGateway,omitempty"`
 	// Hash identifies the template in the StatefulSet.
 	Hash string `json:"hash,omitempty"`
 }

@@ -22,7 +22,7 @@ func (p Plan) ReplacedBy() Replacer {
 	switch {
 	case p.Policy.Operated:
 		return BySidecar
-	case p.Stage != UseDesired:
+	case p.Stage != UseDesired, p.LastGateway != "":
 		return ByNobody
 	}
 	return ByKubernetes
@@ -38,6 +38,6 @@ func (p Plan) NeedsRollout() bool {
 // [ByKubernetes], unless the user has edited the update strategy during a pause or under an ignore-drift rule.
 func HasOpenRollingUpdate(set *appsv1.StatefulSet) bool {
 	plan := PlanOf(set)
-	isHeld := plan.Stage != UseDesired || plan.TriesExtraPod
+	isHeld := plan.Stage != UseDesired || plan.TriesExtraPod || plan.LastGateway != ""
 	return set.Spec.UpdateStrategy.Type == appsv1.RollingUpdateStatefulSetStrategyType && !isHeld
 }

@@ -35,6 +35,8 @@ func (p Plan) Strategy() map[string]any {
 		return rolling(1)
 	case p.Stage != UseDesired:
 		return p.Stage.Strategy()
+	case p.LastGateway != "":
+		return UseStable.Strategy()
 	case p.TriesExtraPod:
 		return rolling(int64(p.ExtraPod))
 	case p.Policy.Surge: // An older copy of the chart does not know maxSurge.

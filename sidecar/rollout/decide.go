@@ -85,8 +85,13 @@ func Broken(set *appsv1.StatefulSet, pods []*corev1.Pod) *corev1.Pod {
 }
 
 // Blocking returns the outdated pod that keeps Kubernetes from updating the others: with OrderedReady it waits until every pod
-// is ready.
+// is ready. While the plan keeps the last gateway, any outdated pod that is not ready may become the second gateway.
 func Blocking(set *appsv1.StatefulSet, pods []*corev1.Pod) *corev1.Pod {
+	if kept := rolloutstate.PlanOf(set).LastGateway; kept != "" {
+		// The pod of a lost node terminates for ever, so such a pod must not delay the others.
+		isSkipped := func(pod *corev1.Pod) bool { return pod.Name == kept || pod.DeletionTimestamp != nil }
+		return firstOutdated(set, slices.DeleteFunc(slices.Clone(pods), isSkipped), isUnready)
+	}
 	if broken := Broken(set, pods); broken != nil || set.Spec.PodManagementPolicy == appsv1.ParallelPodManagement {
 		return broken
 	}

@@ -134,6 +134,17 @@ func TestAPodThatIsNotReadyBlocksOnlyAnOrderedUpdate(t *testing.T) {
 	assert.Nil(t, rollout.Blocking(state.Set, state.Pods), "the new gateway starts first")
 }
 
+func TestEachUnreadyPodGetsTheChangeWhileTheLastGatewayIsKept(t *testing.T) {
+	state := stateOf(old, latest, old, old)
+	state.Set.Spec.PodManagementPolicy = appsv1.ParallelPodManagement
+	state.Set.Annotations = map[string]string{"datapower.ibm.com/rollout-plan": `{"hash":"h","lastGateway":"gw-3"}`}
+	for _, want := range []int{0, 2} {
+		assert.Same(t, state.Pods[want], rollout.Blocking(state.Set, state.Pods))
+		state.Pods[want].DeletionTimestamp = &metav1.Time{} // The node is lost, so the pod stays.
+	}
+	assert.Nil(t, rollout.Blocking(state.Set, state.Pods))
+}
+
 func TestAPeeringThatDoesNotHealStopsTheRollout(t *testing.T) {
 	state := stateOf(old, old, latest)
 	key := peering.Key{Domain: "apiconnect", Name: "gwd"}

@@ -27,6 +27,8 @@ func haltsOf(in Input, r rollout) problems {
 			message = reported.Message
 		}
 		return newStop(plan.State, plan.Verdict.Reason, message)
+	case awaitsGatewayInVain(in, r):
+		return lastGatewayStop(in)
 	case !r.updating:
 	case isStop(reported):
 		return newStop("", reported.Reason, cmp.Or(reported.Message, reported.Reason))

@@ -39,6 +39,8 @@ func stepOf(in Input, r rollout) *v1beta3.Step {
 		return step
 	case plan.State == rolloutstate.Waiting, desiredReplicas(in.StatefulSet) == 0:
 		return nil
+	case plan.LastGateway != "":
+		step.Message = lastGatewayStep(plan.LastGateway)
 	case isReported && (r.updating || r.complete || r.changing):
 		step.Reason, step.Message = validReason(reported.Reason), text.OneLine(reported.Message, maxCauseBytes)
 	case plan.AwaitsVerdict() && r.updating:

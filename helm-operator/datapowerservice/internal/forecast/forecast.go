@@ -85,6 +85,9 @@ func Of(f Facts) Forecast {
 	if out.Effect == Outage && out.Gateways > 0 && whyInterrupted != "" {
 		out.Notes = append(out.Notes, whyInterrupted)
 	}
+	if kept := f.lastGateway(); kept != "" {
+		out.Notes = append(out.Notes, kept+" is the only ready gateway, and restarts only after another one is ready")
+	}
 	if verdict := f.verdict(); out.Effect == Blocked && verdict.Rejected() && verdict.MayPassLater() {
 		retry := rolloutstate.Command("retry", f.Service)
 		out.Notes = append(out.Notes, "the gate found this earlier, so if the cause was temporary, run "+retry)

@@ -59,13 +59,14 @@ func TestAnOutageIsTheLossOfTheLastReadyGateway(t *testing.T) {
 		{"-", 1, "new", policy{}, false, Restart},
 		{"++", 2, "new", policy{}, false, Restart},
 		{"+-", 2, "new", policy{}, false, Restart},
-		{"-+", 2, "new", policy{}, false, Outage},
+		{"-+", 2, "new", policy{}, false, Restart},
+		{"-+", 2, "new", policy{Manual: true}, false, Outage},
 		{"-+", 2, "old", policy{}, false, Nothing},
 		{"-+", 2, "new", policy{}, true, Restart},
 		{"-+", 2, "new", policy{Operated: true}, false, Restart},
 		{"-+", 1, "old", surge, false, Outage},
 		{"-+", 1, "old", policy{}, true, Update},
-		{"-++", 2, "new", policy{}, false, Outage},
+		{"-++", 2, "new", policy{}, false, Restart},
 		{"+++", 1, "old", policy{}, false, Update},
 		{"+++", 1, "new", policy{}, false, Outage},
 	} {
@@ -74,6 +75,17 @@ func TestAnOutageIsTheLossOfTheLastReadyGateway(t *testing.T) {
 		f.Staged.Observation.Set.IsOrdered = c.isOrdered
 		assert.Equal(t, c.want, Of(f).Effect, "%+v", c)
 	}
+}
+
+func TestTheForecastNamesTheGatewayThatIsKept(t *testing.T) {
+	f := factsOf("-+", 2, "new")
+	f.Staged.Record.Desired.Hash = "new"
+	f.Staged.Record.Place = rolloutstate.PlaceAwaited
+	f.Staged.Observation.Paused = true
+	const last = "gw-1 is the only ready gateway, and restarts "
+	assert.Equal(t, []string{last + "only after another one is ready"}, Of(f).Notes)
+	f.Staged.Observation.HasOwnStrategy = true
+	assert.Equal(t, []string{last + "first"}, Of(f).Notes)
 }
 
 func TestARestartHidesNoWithdrawnPortOrHost(t *testing.T) {

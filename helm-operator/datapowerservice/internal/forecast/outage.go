@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -31,14 +32,29 @@ func (f Facts) interruption() (isInterrupted bool, note string) {
 		return f.restarts() > 0, ""
 	case policy.Operated, f.isOrdered(): // The gateways that are not ready are replaced first.
 		return false, ""
+	case f.lastGateway() != "":
+		return false, ""
 	}
-	// Kubernetes deletes the highest pod without looking at the others, and then waits until that pod is ready again.
+	// The user controls the update, and Kubernetes deletes the highest pod without looking at the others.
 	first := staying[0]
 	isHighest := gatewaypod.Ordinal(first.Name) == f.gateways()-1
 	if len(staying) == 1 && isHighest && f.isReplaced(first) {
 		return true, first.Name + " is the only ready gateway, and restarts first"
 	}
 	return false, ""
+}
+
+// lastGateway returns the pod that the operator will keep until another gateway is ready, or "".
+func (f Facts) lastGateway() string {
+	if f.restarts() == 0 {
+		return ""
+	}
+	// The operator decides in the same way when a pause or the wait for a place has ended.
+	record := f.Staged.Record
+	record.Place = rolloutstate.PlaceHeld
+	observed := f.Staged.Observation
+	observed.Paused = false
+	return rolloutrecord.Decide(record, observed).LastGateway
 }
 
 // isRemovedAtOnce reports whether a scale-down deletes a pod even if the lower pods are not ready.

@@ -65,6 +65,8 @@ func (s *Stager) observe(
 		o.Set.MaybeEdited = !in.Unedited(statefulSetKind, set)
 	}
 	o.Replicas = desiredReplicas(record.StatefulSet, set, in.Ignored)
+	o.HasOwnStrategy = in.Ignored.Covers(statefulSetKind.Kind, "/spec/updateStrategy/type") ||
+		in.Ignored.Covers(statefulSetKind.Kind, "/spec/updateStrategy/rollingUpdate/partition")
 	var err error
 	if o.Pods, err = s.pods(ctx, cr); err != nil {
 		return record, o, err
