@@ -51,6 +51,8 @@ func (t *trial) check() Decision {
 	// Is the reading usable?
 	case isChange && t.isStarted && t.Reading == nil:
 		return waitSilently(t.memory.NextReading.Sub(t.Now))
+	case t.isReadingPrevented():
+		return t.waitForCluster(t.found.Failure.Message)
 	case t.mustRepeatReading():
 		return waitSilently(ReadingPause)
 	case t.isInGrace: // The fault stays hidden, but the reading does not count as a clean one.
@@ -86,6 +88,8 @@ func (t *trial) check() Decision {
 	// The canary has no fault. Is the proof complete? A change needs two clean readings in a row.
 	case t.requests.State == RequestsFailing: // After the timeout, the state becomes RequestsFailed.
 		return t.waitWhileClean(datapower.ReasonRequestFailed, t.requests.Message)
+	case t.requests.State == RequestsPrevented:
+		return t.waitForCluster(t.requests.Message)
 	case t.needsSecondReading() && slices.Contains(readingFaults, t.shown.Reason):
 		return t.waitWhileClean(t.shown.Reason, t.shown.Message) // A fault that flaps must not restart its timeout.
 	case t.needsSecondReading():
@@ -102,6 +106,12 @@ var readingFaults = []string{
 	datapower.ReasonPeeringNotJoined,
 }
 
+// isReadingPrevented reports whether the gate must wait, because an error of the API server has prevented the reading.
+func (t *trial) isReadingPrevented() bool {
+	isClusterError := t.found.Failure != nil && t.found.Failure.IsClusterError
+	return isClusterError && t.requests.State != RequestsFailed && t.MayAwaitCluster(t.canary)
+}
+
 // mustRepeatReading reports whether the reading has a transient failure. After a failed request, no reading matters.
 func (t *trial) mustRepeatReading() bool {
 	return t.found.Failure != nil && t.found.Failure.IsTransient && t.requests.State != RequestsFailed
@@ -110,7 +120,8 @@ func (t *trial) mustRepeatReading() bool {
 // mayGetGrace reports whether the reading has a fault that could end when the gateway has finished its start.
 func (t *trial) mayGetGrace() bool {
 	hasFault := t.hasLostManagement() || t.hasClosedPorts() || t.hasObjectsDown()
-	return hasFault && !t.mustRepeatReading() && t.requests.State != RequestsFailed
+	isUsable := !t.isReadingPrevented() && !t.mustRepeatReading()
+	return hasFault && isUsable && t.requests.State != RequestsFailed
 }
 
 // explainsFailedRequest reports whether the check of the ports or the objects will name the cause of a failed request.

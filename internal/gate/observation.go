@@ -60,6 +60,8 @@ type Failure struct {
 	Message string
 	// IsTransient is true if the failure is expected to end by itself.
 	IsTransient bool
+	// IsClusterError is true if the API server, and not the gateway, has failed.
+	IsClusterError bool
 	// MayBeStarting is true if the gateway's REST management may still be starting.
 	MayBeStarting bool
 	// WorkedBefore is true if the old gateways can be read, or if the reading has run out of time.
@@ -131,6 +133,14 @@ func (o Observation) isCanaryDue() bool {
 	_, missing := gatewaypod.FirstMissing(o.Set, o.Pods)
 	mayCreate := isReleased && !waitsForOthers
 	return mayCreate && missing > 0 && o.Canary() == nil
+}
+
+// MayAwaitCluster reports whether the gate may wait without a limit for an error of the API server to end. That needs
+// another gateway that serves. Otherwise the timeout applies, because a rejection brings the stable revision back.
+func (o Observation) MayAwaitCluster(canary *corev1.Pod) bool {
+	return slices.ContainsFunc(o.Pods, func(pod *corev1.Pod) bool {
+		return pod.Name != canary.Name && gatewaypod.Serves(pod)
+	})
 }
 
 // OldGateways returns the ready pods of previous revisions. It leaves out terminating pods: the operator quiesces

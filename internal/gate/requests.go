@@ -12,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
 // RequestsAnnotation on a DataPowerRollout has the [RequestCheck] of the canary as JSON. The package
@@ -24,6 +25,8 @@ type RequestState string
 const (
 	// RequestsPending means that no result is known for this run of the container.
 	RequestsPending RequestState = "Pending"
+	// RequestsPrevented means that an error of the API server keeps the requests from being sent.
+	RequestsPrevented RequestState = "Prevented"
 	// RequestsFailing means that a request has not passed, and is sent again.
 	RequestsFailing RequestState = "Failing"
 	// RequestsFailed means that a request has still not passed at the end of the gate's timeout.
@@ -42,6 +45,7 @@ type RequestCheck struct {
 	// Since is the time of the first failure. Neither a later success nor a restart of the container changes it.
 	Since time.Time `json:"since,omitzero"`
 	// Message names a request that has not passed, and Comparison says how an old gateway responds to that request.
+	// In the state Prevented, Message is the error of the API server.
 	Message    string `json:"message,omitempty"`
 	Comparison string `json:"comparison,omitempty"`
 	// Problems says for each request that has not passed what is wrong.
@@ -84,6 +88,12 @@ func subjectSuffix(policy rolloutstate.Policy) string {
 
 // IsDecided reports whether no further request is needed.
 func (c RequestCheck) IsDecided() bool { return c.State == RequestsPassed || c.State == RequestsFailed }
+
+// Prevented returns the check after an error of the API server has kept the requests from being sent.
+func (c RequestCheck) Prevented(err error) RequestCheck {
+	message := text.OneLine(err.Error(), text.MaxNote)
+	return RequestCheck{Subject: c.Subject, Run: c.Run, State: RequestsPrevented, Since: c.Since, Message: message}
+}
 
 // StateAfterFailure returns the state that a check gets if a request fails now.
 func (o Observation) StateAfterFailure(c RequestCheck) RequestState {

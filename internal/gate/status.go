@@ -53,7 +53,9 @@ func (t *trial) deadline() *metav1.Time {
 	var ends []time.Time
 	reason := t.shown.Reason
 	isClean := reason == datapower.ReasonGatewayStarting && t.isStarted
-	hasOwnTimeout := reason != datapower.ReasonWaitingForRestore && reason != datapower.ReasonRequestFailed
+	hasOwnTimeout := !slices.Contains([]string{
+		datapower.ReasonWaitingForRestore, datapower.ReasonRequestFailed, datapower.ReasonClusterError,
+	}, reason)
 	if t.shown.Status == corev1.ConditionFalse && hasOwnTimeout && !isClean {
 		ends = append(ends, t.shown.LastTransitionTime.Add(t.limit(reason)))
 	}
@@ -72,6 +74,8 @@ func objectsCheck(reason, message string, areUp bool) v1beta3.Check {
 	switch {
 	case slices.Contains(readingFaults, reason):
 		check.Result = v1beta3.CheckRetrying
+		check.Message = text.OneLine(message, maxCheckMessage)
+	case reason == datapower.ReasonClusterError:
 		check.Message = text.OneLine(message, maxCheckMessage)
 	case areUp:
 		check.Result = v1beta3.CheckPassed

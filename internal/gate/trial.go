@@ -104,6 +104,15 @@ func (t *trial) waitWhileClean(reason, message string) Decision {
 	return decision
 }
 
+// waitForCluster waits without a limit for an error of the API server to end. A gateway that already serves keeps its
+// traffic meanwhile.
+func (t *trial) waitForCluster(cause string) Decision {
+	if !gatewaypod.GateClosed(t.canary) {
+		return t.wait("", "", ReadingPause)
+	}
+	return t.wait(datapower.ReasonClusterError, quote("the rollout gate waits for the API server", cause), ReadingPause)
+}
+
 // timeOutCreation waits for a canary that is due, and rejects the candidate after the timeout.
 func (t *trial) timeOutCreation() Decision {
 	left := max(t.timeout(), creationTimeout) - t.Now.Sub(t.memory.missingSince)

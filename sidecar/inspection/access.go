@@ -11,6 +11,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/cert"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -77,7 +78,11 @@ func (i *Inspector) settings(
 	if rest.TLS != nil {
 		trust, err := i.trust(ctx, service.Namespace, *rest.TLS)
 		if err != nil {
-			return to, peering.Problem{Reason: ReasonTLSSettings, Message: err.Error() + ": correct spec.restManagement.tls of the DataPowerMonitor"}
+			_, isUnread := errors.AsType[unreadError](err)
+			return to, peering.Problem{
+				Reason: ReasonTLSSettings, IsClusterError: isUnread && !apierrors.IsNotFound(err),
+				Message: err.Error() + ": correct spec.restManagement.tls of the DataPowerMonitor",
+			}
 		}
 		to.options.TLS = trust
 	}
@@ -141,6 +146,11 @@ func (to Access) Client(pod *corev1.Pod, address string) (*gateway.Client, error
 	return gateway.New(options)
 }
 
+// unreadError is the error of a request for a Secret, as opposed to a fault in the Secret's content.
+type unreadError struct{ error }
+
+func (e unreadError) Unwrap() error { return e.error }
+
 // trust reads the TLS settings of a monitor.
 func (i *Inspector) trust(ctx context.Context, namespace string, settings v1beta2.GatewayTLS) (gateway.TLSOptions, error) {
 	trust := gateway.TLSOptions{ServerName: settings.ServerName, InsecureSkipVerify: ptr.Deref(settings.InsecureSkipVerify, false)}
@@ -149,7 +159,7 @@ func (i *Inspector) trust(ctx context.Context, namespace string, settings v1beta
 	}
 	secret := &corev1.Secret{}
 	if err := i.Live.Get(ctx, client.ObjectKey{Namespace: namespace, Name: settings.SecretName}, secret); err != nil {
-		return trust, fmt.Errorf("read Secret %q: %w", settings.SecretName, err)
+		return trust, fmt.Errorf("read Secret %q: %w", settings.SecretName, unreadError{err})
 	}
 	authorities, err := certificates(secret.Data["ca.crt"])
 	if err != nil {

@@ -125,7 +125,10 @@ func (i *Inspector) accessOfPods(
 		to, err := i.ForPod(ctx, pod, settings)
 		switch {
 		case err != nil:
-			return to, peering.Problem{Reason: ReasonCredentialsMissing, Message: err.Error(), Passing: !apierrors.IsForbidden(err)}
+			return to, peering.Problem{
+				Reason: ReasonCredentialsMissing, Message: err.Error(),
+				Passing: !apierrors.IsForbidden(err), IsClusterError: true,
+			}
 		case to.options.Password != "":
 			return to, peering.Problem{}
 		}
@@ -163,7 +166,8 @@ func (i *Inspector) login(ctx context.Context, service *v1beta3.DataPowerService
 	isPrivileged := func(user v1beta3.User) bool { return user.AccessLevel == v1beta3.AccessLevelPrivileged }
 	others := slices.DeleteFunc(slices.Clone(users), isPrivileged)
 	users = append(slices.DeleteFunc(users, func(user v1beta3.User) bool { return !isPrivileged(user) }), others...)
-	reason, failures, passing := ReasonCredentialsMissing, []string(nil), false
+	problem := peering.Problem{Reason: ReasonCredentialsMissing}
+	var failures []string
 	for _, user := range users {
 		secret := &corev1.Secret{}
 		err := i.Live.Get(ctx, client.ObjectKey{Namespace: service.Namespace, Name: user.PasswordSecret}, secret)
@@ -172,7 +176,8 @@ func (i *Inspector) login(ctx context.Context, service *v1beta3.DataPowerService
 		switch {
 		case err != nil:
 			failures = append(failures, fmt.Sprintf("Secret %s of user %q: %v", user.PasswordSecret, user.Name, err))
-			passing = passing || !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err)
+			problem.Passing = problem.Passing || !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err)
+			problem.IsClusterError = problem.IsClusterError || !apierrors.IsNotFound(err)
 		case unusable == nil:
 			return login{user.Name, password, secret.Name + "/" + secret.ResourceVersion}, peering.Problem{}
 		case len(secret.Data[key]) > 0:
@@ -182,15 +187,16 @@ func (i *Inspector) login(ctx context.Context, service *v1beta3.DataPowerService
 			failures = append(failures,
 				fmt.Sprintf("Secret %s of user %q has no key %s", user.PasswordSecret, user.Name, key))
 		case len(secret.Data["password-hashed"]) > 0:
-			reason = ReasonPasswordHashed
+			problem.Reason = ReasonPasswordHashed
 			failures = append(failures, fmt.Sprintf("Secret %s of user %q has only password-hashed", user.PasswordSecret, user.Name))
 		default:
 			failures = append(failures, fmt.Sprintf("Secret %s of user %q has no password", user.PasswordSecret, user.Name))
 		}
 	}
-	return login{}, peering.Problem{Reason: reason, Passing: passing, Message: "no user of the service can log in: " + strings.Join(failures, "; ") +
+	problem.Message = "no user of the service can log in: " + strings.Join(failures, "; ") +
 		": give a user with accessLevel privileged a passwordSecret with the key password in clear text; " +
-		"if the Secret also has the key password-hashed, both keys must hold the same password"}
+		"if the Secret also has the key password-hashed, both keys must hold the same password"
+	return login{}, problem
 }
 
 // Logins has the credentials that running gateways accepted, by container. A gateway keeps the password that it started

@@ -93,7 +93,8 @@ func ProblemOf(ready bool, err error) peering.Problem {
 			break
 		}
 	}
-	if errors.Is(err, context.Canceled) || apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
+	isCacheBehind := apierrors.IsConflict(err) || apierrors.IsNotFound(err)
+	if errors.Is(err, context.Canceled) || isCacheBehind {
 		problem.Passing = true
 	}
 	if !ready && slices.Contains([]peering.Reason{ReasonInterfaceOff, ReasonUnreachable, ReasonGatewayError}, problem.Reason) {
@@ -109,6 +110,7 @@ func ProblemOf(ready bool, err error) peering.Problem {
 	if apierrors.IsConflict(err) {
 		cause, remedy = "the pod has changed during the inspection", "the operator tries again"
 	}
+	problem.IsClusterError = errors.Is(err, ErrNotRecorded) && !isCacheBehind
 	problem.Message = cause + ": " + remedy
 	return problem
 }

@@ -47,6 +47,8 @@ type Problem struct {
 	Passing bool
 	// Brief replaces a Message whose advice could do harm while the problem is still passing. It may be empty.
 	Brief string
+	// IsClusterError means that a request to the API server has failed, which says nothing about the gateway.
+	IsClusterError bool
 }
 
 // Shown returns the problem as users see it.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -35,11 +36,15 @@ func (a attempt) wasNotSent() bool { return a.result.Outcome == gaterequest.NotS
 // also sends the requests that have failed to an old gateway.
 func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	check := j.check
-	specs, err := s.planned(ctx, j)
+	live := &notingReader{Reader: s.Live}
+	specs, err := s.planned(ctx, live, j)
+	requests := gaterequest.Prepare(ctx, gaterequest.SecretsIn(live, j.Service.Namespace), specs)
+	if live.failure != nil && j.MayAwaitCluster(j.canary) {
+		return check.Prevented(live.failure), nil
+	}
 	if err != nil {
 		return check, err
 	}
-	requests := gaterequest.Prepare(ctx, gaterequest.SecretsIn(s.Live, j.Service.Namespace), specs)
 	var failed []attempt
 	for pass := 0; pass < requiredPasses && len(failed) == 0; pass++ {
 		if failed, err = s.send(ctx, j.canary, requests); err != nil {
@@ -68,6 +73,21 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	return check, nil
 }
 
+// notingReader remembers the first read that has failed. An absent object is no failure of the API server.
+type notingReader struct {
+	client.Reader
+	failure error
+}
+
+// Get implements [client.Reader].
+func (r *notingReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	err := r.Reader.Get(ctx, key, o, opts...)
+	if r.failure == nil && client.IgnoreNotFound(err) != nil {
+		r.failure = fmt.Errorf("read %s: %w", key.Name, err)
+	}
+	return err
+}
+
 // describe returns the problem of each failed request, and the exchanges for the evidence.
 func describe(failed []attempt) (problems map[string]string, exchanges []gaterequest.Exchange) {
 	if len(failed) == 0 {
@@ -83,12 +103,12 @@ func describe(failed []attempt) (problems map[string]string, exchanges []gatereq
 
 // planned returns the requests that the plan names, or nil. They are normally those of the spec. While the spec cannot
 // be deployed, they are in the rollout record. The record's seal is not checked, because the plan's digest must match.
-func (s *Sender) planned(ctx context.Context, j job) ([]v1beta3.GateRequest, error) {
+func (s *Sender) planned(ctx context.Context, live client.Reader, j job) ([]v1beta3.GateRequest, error) {
 	requests := s.requestsOf(j.Service)
 	if rolloutstate.RequestsDigest(requests) == j.Plan.Policy.Requests {
 		return requests, nil
 	}
-	record, err := rolloutstate.ReadRecord(ctx, s.Live, client.ObjectKeyFromObject(j.Service), "")
+	record, err := rolloutstate.ReadRecord(ctx, live, client.ObjectKeyFromObject(j.Service), "")
 	_, isRefusal := errors.AsType[*apierrors.StatusError](err)
 	if isRefusal && !apierrors.IsNotFound(err) {
 		return nil, err

@@ -6,12 +6,15 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net"
 	"slices"
 	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -45,7 +48,7 @@ func (r reading) summary() gate.Reading {
 	if r.problem.Reason != "" {
 		r.Failure = &gate.Failure{
 			Message: r.problem.Message, IsTransient: r.problem.Passing, WorkedBefore: r.workedBefore,
-			MayBeStarting: inspection.MayRespond(r.problem.Reason),
+			MayBeStarting: inspection.MayRespond(r.problem.Reason), IsClusterError: r.problem.IsClusterError,
 		}
 	}
 	return r.Reading
@@ -65,13 +68,34 @@ func (v Verifier) readCanary(ctx context.Context, g Gateways, canary *corev1.Pod
 func (v Verifier) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []objectstatus.Finding) reading {
 	ctx, cancel := context.WithTimeout(ctx, readingTimeout)
 	defer cancel()
+	declared := &declaredObjects{domains: g.Service.Spec.Domains}
+	declared.inputs = func() (*revision.Snapshot, error) { return v.inputs(ctx, pod) }
+	found := readObjects(ctx, g, pod, objectstatus.Check{Only: only, Declared: declared.has})
+	if isFailedRequest(declared.failure) && len(found.down) > 0 && gatewaypod.GateClosed(pod) {
+		// The objects may count as down only because of that failure.
+		found.problem = peering.Problem{
+			Reason: datapower.ReasonClusterError, Message: declared.failure.Error(), IsClusterError: true,
+		}
+	}
+	return found
+}
+
+// isFailedRequest reports whether the API server has refused a request, or has not responded.
+func isFailedRequest(err error) bool {
+	_, isRefusal := errors.AsType[*apierrors.StatusError](err)
+	_, isUnanswered := errors.AsType[net.Error](err)
+	return isRefusal || isUnanswered
+}
+
+// readObjects completes and runs a check of the gateway in a pod.
+func readObjects(ctx context.Context, g Gateways, pod *corev1.Pod, check objectstatus.Check) reading {
 	isHeld := gatewaypod.GateClosed(pod)
 	updated, problem := g.Connect(ctx, pod)
 	if problem.Reason != "" {
 		return reading{problem: problem, workedBefore: isHeld && wasManageable(ctx, g)}
 	}
 	defer updated.Close()
-	check := objectstatus.Check{Updated: updated, Only: only, Declared: v.declared(ctx, g, pod)}
+	check.Updated = updated
 	for _, domain := range g.Service.Spec.Domains {
 		check.Domains = append(check.Domains, domain.Name)
 	}
@@ -98,7 +122,7 @@ func compare(
 ) (found reading, isUsable bool) {
 	baseline, problem := g.Connect(ctx, old)
 	if problem.Reason != "" {
-		return reading{problem: problem}, problem.Passing && isHeld
+		return reading{problem: problem}, (problem.Passing || problem.IsClusterError) && isHeld
 	}
 	defer baseline.Close()
 	check.Old = baseline
@@ -121,20 +145,30 @@ func baselines(g Gateways) []*corev1.Pod {
 	return old[:min(len(old), maxBaselines)]
 }
 
-// declared returns a function that reports whether a pod's revision has an object. Only its first call sends requests.
-func (v Verifier) declared(ctx context.Context, g Gateways, pod *corev1.Pod) func(objectstatus.Key) bool {
-	load := sync.OnceValues(func() (map[objectstatus.Key]bool, error) {
-		inputs, err := v.inputs(ctx, pod)
-		if err != nil {
-			return nil, err
+// declaredObjects are the objects of a pod's revision.
+type declaredObjects struct {
+	domains []v1beta3.Domain
+	inputs  func() (*revision.Snapshot, error)
+
+	once    sync.Once
+	objects map[objectstatus.Key]bool
+	// failure is why the inputs could not be read.
+	failure error
+}
+
+// has reports whether the revision has an object. Only the first call sends requests. After a failed request, the
+// object counts as lost until the next reading.
+func (d *declaredObjects) has(key objectstatus.Key) bool {
+	d.once.Do(func() {
+		inputs, err := d.inputs()
+		switch {
+		case err == nil:
+			d.objects = objectstatus.Declared(d.domains, inputs.ConfigMaps)
+		case !errors.Is(err, revision.ErrNotKept):
+			d.failure = err
 		}
-		return objectstatus.Declared(g.Service.Spec.Domains, inputs.ConfigMaps), nil
 	})
-	return func(key objectstatus.Key) bool {
-		objects, err := load()
-		// After a failed request the object counts as lost, until the next reading.
-		return objects[key] || err != nil && !errors.Is(err, revision.ErrNotKept)
-	}
+	return d.objects[key] || d.failure != nil
 }
 
 // inputs reads the inputs of a pod's revision.
