@@ -80,8 +80,9 @@ func Object(object map[string]any, d Defaults) error {
 }
 
 // Update is Object for an update of the stored object old. It also recomputes defaults without a field manager when the
-// fields that they depend on change.
+// fields that they depend on change. Any other field that the update does not touch stays as it is stored.
 func Update(object, old map[string]any, d Defaults) error {
+	isUntouched := untouchedFields(object, old)
 	if err := keepCopiedValues(object, old, d); err != nil {
 		return err
 	}
@@ -95,7 +96,7 @@ func Update(object, old map[string]any, d Defaults) error {
 		refresh(object, old, fill)
 	}
 	if spec, ok := object["spec"].(map[string]any); ok {
-		fill(spec)
+		fillExcept(spec, isUntouched, fill)
 	}
 	if keepsLimitUnset {
 		unstructured.RemoveNestedField(object, "spec", "resources", "limits", "cpu")
