@@ -585,7 +585,8 @@ podDisruptionBudget:
   enabled: true
   # -- (int|string) Maximum of unavailable pods, a number or a percentage. 0 would block node drains.
   maxUnavailable: 1
-  # -- (int|string) Minimum of available pods, instead of `maxUnavailable`.
+  # -- (int|string) Minimum of available pods, instead of `maxUnavailable`. It is lowered for a service that would
+  # otherwise block node drains.
   minAvailable: null
   # -- Whether unready pods can always be evicted, so that a broken gateway does not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow

@@ -75,7 +75,7 @@ type fallbackRun struct {
 }
 
 // Values needs no inputs. The chart renders a pod template with placeholders, which the stager replaces. So the hash of
-// the recorded template stands in for the names of its files.
+// the recorded template stands in for the names of its files. The chart recognises a fallback by that reference.
 func (r fallbackRun) Values(ctx context.Context) (_ map[string]any, err error) {
 	if r.service, err = r.source.decode(r.cr); err != nil {
 		return nil, err

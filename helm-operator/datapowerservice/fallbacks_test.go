@@ -4,6 +4,7 @@ package datapowerservice_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -141,6 +142,32 @@ func TestAFallbackOperatesTheRecordedPodsWhateverTheChartValuesSayAboutThePod(t 
 			wantSpec["replicas"] = 2.0
 			gotSpec := n.storedRecord().Desired.Spec
 			assert.Equal(t, wantSpec, service(t, string(gotSpec)).Object["spec"], "the recorded spec")
+		})
+	}
+}
+
+func TestAFallbackRendersAlthoughAChartValueContradictsTheSpec(t *testing.T) {
+	annotation := func(key string) string {
+		return "commonMetadata: {annotations: {" + key + ": " + strings.Repeat("a", 9000) + "}}"
+	}
+	for name, c := range map[string]struct{ spec, before, after string }{
+		"a budget above the replicas": {spec: "replicas: 2", after: "podDisruptionBudget: {minAvailable: 2}"},
+		"no target for the autoscaler": {
+			spec:  "podAutoScaling: {method: HPA, hpa: {maxReplicas: 3}}",
+			after: "defaults: {podAutoScaling: {targetCPUUtilizationPercentage: 0}}",
+		},
+		"a node port without its type": {
+			spec:   "expose: {ports: [{name: web, port: 80, nodePort: 30080}]}",
+			before: "expose: {type: NodePort, ports: [{name: web, port: 80}]}",
+		},
+		"too many annotations": {spec: annotation("own"), after: annotation("site")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newNamespace(t)
+			n.specify([]string{"admin"}, []string{"shop"}, c.spec)
+			deployed := n.startWith(c.before).deploy()
+			operated := n.startWith(c.after).fallBack()
+			assert.Equal(t, specOfKind(deployed, "StatefulSet"), specOfKind(operated, "StatefulSet"))
 		})
 	}
 }

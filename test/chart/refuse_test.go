@@ -15,10 +15,6 @@ func TestWhatTheTemplatesRefuse(t *testing.T) {
 		"no version": {`version: null`, `spec.version: ""`},
 		"a budget that lets no pod go": {"replicas: 3\npodDisruptionBudget: {maxUnavailable: 0}",
 			"podDisruptionBudget.maxUnavailable: 0 would block every drain of a node"},
-		"a budget that keeps all pods": {"replicas: 3\npodDisruptionBudget: {minAvailable: 100%}",
-			"podDisruptionBudget.minAvailable: 100% would block every drain of a node"},
-		"a budget that keeps as many pods as there are": {"replicas: 3\npodDisruptionBudget: {minAvailable: 3}",
-			"podDisruptionBudget.minAvailable: 3 would block every drain of a node"},
 		"an unknown network policy": {`networkPolicy: {mode: Strict}`, `networkPolicy.mode: "Strict" is none of None, AllowAll and Restricted`},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -76,7 +76,7 @@ annotations:
 {{- include "datapowerservice.validate.commonKey" (dict "path" $path "key" $key) -}}
 {{- $size = add $size (len $key) (len $value) -}}
 {{- end -}}
-{{- if gt $size 16384 -}}
+{{- if and (gt $size 16384) (not (include "datapowerservice.isFallback" .)) -}}
 {{- fail "spec.commonMetadata.annotations: must have at most 16384 bytes in total: shorten the values" -}}
 {{- end -}}
 {{- end -}}

@@ -3,6 +3,16 @@ Validation that the schema cannot express. Each message starts with the path of 
 this earlier; these checks are for `helm template` and for clusters without the webhooks.
 */}}
 
+{{/*
+"true" if the operator renders a spec from the rollout record, which it then names as the only input. That spec has
+passed these checks with earlier chart values. The operator must still be able to scale, stop and repair the service, so
+no check that compares a chart value with the spec may fail.
+*/}}
+{{- define "datapowerservice.isFallback" -}}
+{{- $inputs := ((.Values.operator).references).configMaps | default dict -}}
+{{- if and (eq (len $inputs) 1) (hasKey $inputs (print .Release.Name "-rollout-record")) -}}true{{- end -}}
+{{- end -}}
+
 {{- define "datapowerservice.validate" -}}
 {{- if not (.Values.license).accept -}}
 {{- $hint := include "capabilities.valuesHint" (dict "root" . "field" "license.accept") -}}
@@ -11,10 +21,12 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- include "datapowerservice.validate.users" . -}}
 {{- include "datapowerservice.validate.domains" . -}}
 {{- include "datapowerservice.validate.storage" . -}}
+{{- if not (include "datapowerservice.isFallback" .) -}}
 {{- include "datapowerservice.validate.scaling" . -}}
+{{- end -}}
 {{- include "datapowerservice.validate.extra" . -}}
 {{- with .Values.expose -}}
-{{- include "datapowerservice.validate.expose" . -}}
+{{- include "datapowerservice.validate.expose" $ -}}
 {{- end -}}
 {{- with .Values.topologySpreadConstraints -}}
 {{- include "datapowerservice.validate.spread" . -}}
@@ -123,19 +135,19 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- end -}}
 {{- end -}}
 
-{{/* Argument: the value of `expose`. */}}
 {{- define "datapowerservice.validate.expose" -}}
-{{- $type := .type | default "ClusterIP" -}}
-{{- with .loadBalancerClass -}}
+{{- $expose := .Values.expose -}}
+{{- $type := $expose.type | default "ClusterIP" -}}
+{{- with $expose.loadBalancerClass -}}
 {{- include "datapowerservice.validate.qualified" (dict "path" "spec.expose.loadBalancerClass" "name" .) -}}
 {{- end -}}
-{{- range $i, $cidr := .loadBalancerSourceRanges -}}
+{{- range $i, $cidr := $expose.loadBalancerSourceRanges -}}
 {{- if not (regexMatch `^((\d{1,3}\.){3}\d{1,3}/(3[0-2]|[12]?\d)|[[:xdigit:]]*:[[:xdigit:]:.]+/\d{1,3})$` $cidr) -}}
 {{- fail (printf "spec.expose.loadBalancerSourceRanges[%d]: must be a CIDR, for example 192.0.2.0/24" $i) -}}
 {{- end -}}
 {{- end -}}
 {{- $nodePorts := list -}}
-{{- range $i, $port := .ports -}}
+{{- range $i, $port := $expose.ports -}}
 {{- with .appProtocol -}}
 {{- include "datapowerservice.validate.qualified" (dict "path" (printf "spec.expose.ports[%d].appProtocol" $i) "name" .) -}}
 {{- end -}}
@@ -144,7 +156,7 @@ this earlier; these checks are for `helm template` and for clusters without the 
 {{- fail (printf "spec.expose.ports[%d].nodePort: must differ from the node ports of the other ports" $i) -}}
 {{- end -}}
 {{- $nodePorts = append $nodePorts (int64 .) -}}
-{{- if eq $type "ClusterIP" -}}
+{{- if and (eq $type "ClusterIP") (not (include "datapowerservice.isFallback" $)) -}}
 {{- fail (printf "spec.expose.ports[%d].nodePort: needs the type NodePort or LoadBalancer: set spec.expose.type, or remove the field" $i) -}}
 {{- end -}}
 {{- end -}}
