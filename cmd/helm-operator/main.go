@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/datapower-operator/datapower-operator/cmd/helm-operator/internal/kinds"
 	"github.com/datapower-operator/datapower-operator/cmd/internal/chartcheck"
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
@@ -61,7 +62,7 @@ func run(args []string, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	access, err := manager.CheckAccess(ctx, name, opts)
+	access, err := manager.CheckAccess(ctx, name, opts, kinds.Cached(configured))
 	if err != nil {
 		return err
 	}

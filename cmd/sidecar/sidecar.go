@@ -8,10 +8,12 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -90,7 +92,7 @@ func (o *options) serve(ctx context.Context, service *config.Service) error {
 	if err != nil {
 		return err
 	}
-	access, err := manager.CheckAccess(ctx, name, o.shared)
+	access, err := manager.CheckAccess(ctx, name, o.shared, cachedKinds)
 	if err != nil {
 		return err
 	}
@@ -113,6 +115,14 @@ func (o *options) serve(ctx context.Context, service *config.Service) error {
 		return webhooks.Run(ctx, name, mgr, o.shared, service, o.webhooks)
 	}
 	return access.Run(ctx, func(ctx context.Context) error { return o.values.Run(ctx, mgr, withWebhooks) })
+}
+
+// cachedKinds are the kinds that the controllers watch in each namespace.
+var cachedKinds = []schema.GroupKind{
+	{Kind: "Pod"}, {Kind: "ResourceQuota"}, {Group: "apps", Kind: "StatefulSet"},
+	{Group: datapower.Group, Kind: "DataPowerService"}, {Group: datapower.Group, Kind: "DataPowerMonitor"},
+	{Group: datapower.Group, Kind: "DataPowerRollout"}, {Group: datapower.Group, Kind: "DataPowerMustGather"},
+	{Group: datapower.Group, Kind: "DataPowerMustGatherManager"},
 }
 
 // addControllers adds everything that works in the readable namespaces.

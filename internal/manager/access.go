@@ -11,13 +11,10 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/metadata"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -31,13 +28,6 @@ const (
 	// accessTimeout bounds the check of one namespace.
 	accessTimeout = 5 * time.Second
 )
-
-// probedResources stand for the operator's role in a namespace. Every variant of that role has both, also the role of
-// an operator for APIs only. There are two, because a role that a site gives to all ServiceAccounts can allow one.
-var probedResources = []schema.GroupVersionResource{
-	corev1.SchemeGroupVersion.WithResource("secrets"),
-	corev1.SchemeGroupVersion.WithResource("pods"),
-}
 
 var errAccessChanged = errors.New("the readable namespaces changed")
 
@@ -57,36 +47,23 @@ type Access struct {
 	log    logr.Logger
 }
 
-// CheckAccess finds the watched namespaces that the program called name can read, and reports the others. Call it
-// before [NewManager], whose cache it limits. It sends no request if the program watches all namespaces.
-func CheckAccess(ctx context.Context, name string, opts *Options) (*Access, error) {
+// CheckAccess finds the watched namespaces in which the program called name may list and watch all cached kinds that
+// the cluster serves, and reports the others. Call it before [NewManager], whose cache it limits. It sends no request
+// if the program watches all namespaces.
+func CheckAccess(ctx context.Context, name string, opts *Options, cached []schema.GroupKind) (*Access, error) {
 	cfg, err := opts.restConfig(name)
 	if err != nil {
 		return nil, err
 	}
-	client, err := metadata.NewForConfig(cfg)
+	check, err := newPermissionCheck(cfg, cached)
 	if err != nil {
 		return nil, fmt.Errorf("making a client to check the namespaces: %w", err)
 	}
-	probe := func(ctx context.Context, namespace string) error { return probeNamespace(ctx, client, namespace) }
-	opts.access = newAccess(ctx, opts.Namespaces, probe, opts.namedLogger(name))
+	opts.access = newAccess(ctx, opts.Namespaces, check.probe, opts.namedLogger(name))
 	if err := Replace(metrics.Registry, opts.access.gauge()); err != nil {
 		return nil, fmt.Errorf("registering the metric of the namespaces: %w", err)
 	}
 	return opts.access, nil
-}
-
-// probeNamespace returns the first error of the lists that the operator's role allows in a namespace.
-func probeNamespace(ctx context.Context, client metadata.Interface, namespace string) error {
-	ctx, cancel := context.WithTimeout(ctx, accessTimeout)
-	defer cancel()
-	for _, resource := range probedResources {
-		_, err := client.Resource(resource).Namespace(namespace).List(ctx, metav1.ListOptions{Limit: 1})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 func newAccess(
@@ -174,7 +151,7 @@ func (a *Access) awaitChange(ctx context.Context) error {
 			if a.hasChanged(ctx, a.listed) {
 				return errAccessChanged
 			}
-			// Only a single kind may be forbidden. The cache then reports denials again and again.
+			// A kind without a namespace may be forbidden. The cache then reports denials again and again.
 			select {
 			case <-ctx.Done():
 			case <-time.After(accessInterval):

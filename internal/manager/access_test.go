@@ -7,8 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync"
@@ -24,7 +22,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
@@ -90,31 +87,6 @@ func TestTheCacheHasTheReadableNamespacesAndNeverAllInsteadOfNone(t *testing.T) 
 	}
 }
 
-func TestOnlyADenialLeavesANamespaceOut(t *testing.T) {
-	responses := map[string]int{
-		"/api/v1/namespaces/gone/secrets":  http.StatusForbidden,
-		"/api/v1/namespaces/partly/pods":   http.StatusForbidden,
-		"/api/v1/namespaces/unstable/pods": http.StatusInternalServerError,
-	}
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if code, fails := responses[r.URL.Path]; fails {
-			w.WriteHeader(code)
-			return
-		}
-		w.Header().Set("Content-Type", "application/json")
-		_, _ = w.Write([]byte(`{"apiVersion": "meta.k8s.io/v1", "kind": "PartialObjectMetadataList"}`))
-	}))
-	t.Cleanup(server.Close)
-	opts := parsed(t, map[string]string{WatchNamespaceVariable: "good,gone,partly,unstable"})
-	opts.RESTConfig = &rest.Config{Host: server.URL, QPS: -1}
-
-	access, err := CheckAccess(t.Context(), "tester", opts)
-
-	require.NoError(t, err)
-	namespaces, _ := access.Readable()
-	assert.Equal(t, []string{"good", "unstable"}, namespaces)
-}
-
 func TestAnOperatorForAllNamespacesSendsNoProbe(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var p permissions
@@ -143,7 +115,7 @@ func TestALostNamespaceIsFoundWithoutPolling(t *testing.T) {
 		}
 		assert.EqualValues(t, 2, p.probes.Load(), "denials in a row cause one check of each namespace")
 		time.Sleep(time.Hour)
-		assert.False(t, restarts.Load(), "only a single kind is forbidden")
+		assert.False(t, restarts.Load(), "the denied kind has no namespace")
 
 		p.errs.Store("b", errForbidden)
 		failWatch(t, access, errForbidden)

@@ -10,7 +10,7 @@
 //	... flags.Parse(args), opts.ReadEnvironment(os.Getenv)
 //	opts.SetLogger(os.Stderr)
 //	ctx := ctrl.SetupSignalHandler()
-//	access, err := manager.CheckAccess(ctx, "sidecar", opts)
+//	access, err := manager.CheckAccess(ctx, "sidecar", opts, cachedKinds)
 //	mgr, err := manager.NewManager("sidecar", scheme, opts)
 //	... add controllers for access.Readable() to mgr
 //	err = access.Run(ctx, mgr.Start)

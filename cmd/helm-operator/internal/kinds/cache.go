@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
@@ -32,6 +33,36 @@ func ConfigureCache(opts *manager.Options, configured *config.Config) (err error
 	}
 	opts.NewCache = reconciler.NewCache(configured.Watches, transform, whole...)
 	return err
+}
+
+// These are the kinds that our Go code reads from the cache, in addition to the kinds of watches.yaml.
+var (
+	readForServices = []schema.GroupKind{
+		{Kind: "ConfigMap"}, {Kind: "PersistentVolumeClaim"}, {Kind: "Pod"},
+		{Group: datapower.Group, Kind: "DataPowerRollout"},
+	}
+	readForAPIs = []schema.GroupKind{
+		{Kind: "Pod"}, {Kind: "Service"}, {Group: "discovery.k8s.io", Kind: "EndpointSlice"},
+		{Group: "networking.istio.io", Kind: "Gateway"}, {Group: oda.Group, Kind: oda.KindComponent},
+	}
+)
+
+// Cached returns the kinds that the manager's cache holds in each watched namespace, if the cluster serves them.
+func Cached(configured *config.Config) []schema.GroupKind {
+	cached := []schema.GroupKind{{Kind: "Secret"}}
+	for _, w := range configured.Watches {
+		cached = append(cached, w.GroupKind())
+		for _, rendered := range w.Kinds {
+			cached = append(cached, rendered.GroupKind())
+		}
+		switch {
+		case w.Group == oda.Group:
+			cached = append(cached, readForAPIs...)
+		case w.Group == datapower.Group && w.Kind == "DataPowerService":
+			cached = append(cached, readForServices...)
+		}
+	}
+	return cached
 }
 
 func slim(object any) (any, error) {
