@@ -88,7 +88,8 @@ func (c contestedField) remedy(kind string) string {
 	if c.Pointer == "/spec/replicas" {
 		first = "let the autoscaler target the " + kind
 	}
-	return fmt.Sprintf("%s, or add %s:%s to the annotation %s", first, c.object.Kind, c.Pointer, IgnoreDriftAnnotation)
+	return fmt.Sprintf("%s, or add %s:%s to the annotation %s; with that rule, your own later edits of the field "+
+		"have no effect", first, c.object.Kind, c.Pointer, IgnoreDriftAnnotation)
 }
 
 // untilNextEnd returns the time until a warning expires, or 0 if there is none.

@@ -66,6 +66,23 @@ func TestThePlanOfAServiceThatRestsAtItsPartitionIsNothing(t *testing.T) {
 	assert.Equal(t, "nothing", rollouttest.Plan(s.Env, "")[0].Effect)
 }
 
+func TestThePlanNamesOnlyTheChangesThatARuleHoldsBack(t *testing.T) {
+	t.Parallel()
+	e := shared.In(t, "plan-ignored")
+	service := func(host string, more ...string) string {
+		const rule = "metadata:\n  annotations: {helm.sdk.operatorframework.io/ignore-drift: 'Ingress:/spec/rules'}\n"
+		exposed := "expose: {ports: [{name: web, port: 80, ingress: {host: " + host + "}}]}"
+		return strings.Replace(env.Service("gw", append(more, "replicas: 0", exposed)...), "metadata:\n", rule, 1)
+	}
+	e.Apply(service("shop.example.com"))
+	e.Becomes("ingress/gw-web", ".spec.rules[0].host", "shop.example.com")
+	e.Patch("ingress/gw-web", `{"spec":{"rules":[{"host":"of-another-program.example.com"}]}}`)
+
+	assert.Empty(t, rollouttest.Plan(e, service("shop.example.com", "debug: true"))[0].Notes)
+	assert.Contains(t, rollouttest.Plan(e, service("api.example.com"))[0].Notes,
+		"ignore-drift holds back the change of /spec/rules in Ingress gw-web")
+}
+
 func TestThePlanOfAMoveNamesWhatWouldBeLost(t *testing.T) {
 	t.Parallel()
 	e := shared.In(t, "plan-move")

@@ -146,6 +146,7 @@ func (p planner) forecastOfApply(ctx context.Context, c Change) datapowerservice
 		return withUnknown(final, forecastOf(ctx, err))
 	}
 	final = p.withMissingIngressSecrets(ctx, c, final)
+	final = p.withHeldBackFields(ctx, c, inputs, final)
 	final = p.inAnyOrder(ctx, c, inputs, final)
 	return p.withDriftKept(ctx, c, inputs, final)
 }

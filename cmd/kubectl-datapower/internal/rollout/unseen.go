@@ -12,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/observed"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/text"
@@ -73,6 +74,16 @@ func compareConfigMaps(
 	return comparison{unchecked: unchecked}, err
 }
 
+// ignoredFields names the rules of the annotation ignore-drift, because they also hold back the user's own edits. The
+// operator ignores an invalid annotation.
+func ignoredFields(annotation string) []string {
+	rules, err := config.ParseIgnoreRules(annotation)
+	if err != nil || len(rules) == 0 {
+		return nil
+	}
+	return []string{"the fields that keep their live values because of ignore-drift: " + annotation}
+}
+
 // withUnseenChanges corrects a final result that describes earlier inputs or annotations.
 func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions, p progress) (progress, error) {
 	asked := operating.Of(r.Service.Annotations)
@@ -85,7 +96,7 @@ func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions
 		return progress{state: stateInProgress}, err
 	}
 	if found.unseen == "" {
-		p.unchecked = found.unchecked
+		p.unchecked = append(found.unchecked, ignoredFields(asked.IgnoreDrift)...)
 		return p, nil
 	}
 	reason := notApplied + " (" + found.unseen + ")"

@@ -71,3 +71,21 @@ func TestVersionsThatAnOlderOperatorHasLeftBehindAreNotAwaited(t *testing.T) {
 		assert.Contains(t, u.Out.String(), want)
 	}
 }
+
+func TestACompleteRolloutNamesTheRulesThatMayHoldAChangeBack(t *testing.T) {
+	const rules = "Ingress:/spec/rules,Service:/spec/type"
+	for annotation, want := range map[string]string{
+		rules:        "Not checked: the fields that keep their live values because of ignore-drift: " + rules + ".\n",
+		"no pointer": "",
+	} {
+		s := Running(2, "True")
+		s.Annotations = map[string]string{operating.IgnoreDriftAnnotation: annotation}
+		versions := observed.Versions{"Secret/optional": ""}
+		versions.SetAnnotations(s.Annotations, operating.IgnoreDriftAnnotation)
+		s.Status.ObservedVersions = versions
+		u := newTerminal(t, s, StatefulSet("gw-2", appsv1.RollingUpdateStatefulSetStrategyType))
+		require.NoError(t, u.Run("rollout", "status", "gw"))
+		assert.Contains(t, u.Out.String(), "complete")
+		assert.Equal(t, want, u.Problem.String())
+	}
+}
