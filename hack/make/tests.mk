@@ -145,6 +145,7 @@ test-all: ## Every row of hack/test-rows.txt, also after a failure, and a table 
 .PHONY: update-golden
 update-golden: ## Rewrite the golden files; read the diff before committing it
 	$(GO) test ./test/chart ./test/exposedapichart ./test/gitops ./sidecar/support -update
+	$(GO) test ./helm-operator/reconciler -run TestTheShippedTemplates -update
 
 ##@ Long runs
 

@@ -41,7 +41,7 @@ func (q *request) deployFallback(
 		} else if err != nil {
 			return 0, err
 		}
-		if o.present.Inputs, err = q.chart.DigestOf(request); err != nil {
+		if o.present.Inputs, err = q.digestOf(request); err != nil {
 			return 0, err
 		}
 		if o.present == o.deployed && !o.mustDeploy {

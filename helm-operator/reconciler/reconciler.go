@@ -47,6 +47,8 @@ type Reconciler struct {
 	metrics      metrics.Kind
 	statusWriter *status.Writer
 	memory       memory.Map[known]
+	// askedGroups are the API groups that the chart depends on, or nil for all groups.
+	askedGroups []string
 }
 
 // request is one reconcile of one custom resource.

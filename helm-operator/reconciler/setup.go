@@ -64,6 +64,7 @@ func newReconciler(mgr manager.Manager, c *watch.Controller, caps *discovery.Cap
 		controller: c, watch: &c.Watch, kind: c.Kind, chart: chart, overrides: overrides,
 		recorder: mgr.GetEventRecorder("datapower-helm-operator"), metrics: metrics.Kind(c.Watch.Kind),
 		statusWriter: status.NewWriter(mgr.GetClient(), c.Kind.ConditionTypes()...),
+		askedGroups:  askedGroups(c.Watch),
 	}, err
 }
 

@@ -3,6 +3,7 @@ package manager
 import (
 	"context"
 	"runtime"
+	"slices"
 	"sync/atomic"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -133,6 +134,10 @@ func (c roleCore) Check(entry zapcore.Entry, checked *zapcore.CheckedEntry) *zap
 // Write implements [zapcore.Core].
 func (c roleCore) Write(entry zapcore.Entry, fields []zapcore.Field) error {
 	entry, fields = withoutStopError(entry, fields)
+	if entry.Level == zapcore.ErrorLevel && slices.ContainsFunc(fields, isAboutDeletedNamespace) {
+		entry.Level = zapcore.DebugLevel
+		entry.Stack = ""
+	}
 	if !c.Enabled(entry.Level) {
 		return nil
 	}
