@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 )
 
@@ -16,7 +15,7 @@ import (
 func (r *Roller) ReportError(
 	ctx context.Context, service *v1beta3.DataPowerService, w progress.ErrorWriter,
 ) (next time.Duration, err error) {
-	history, err := owned.History(ctx, r.Client, service)
+	history, err := r.history(ctx, service)
 	for at := 0; at < len(history) && err == nil; at++ {
 		rollout := &history[at]
 		if isUnfinished := at == 0 && !hasEnded(rollout); isUnfinished || w.Errors.Ended() {

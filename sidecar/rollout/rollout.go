@@ -83,7 +83,7 @@ func Managed(service *v1beta3.DataPowerService, set *appsv1.StatefulSet, monitor
 
 // Unblock deletes a pod that keeps Kubernetes from updating the others. It ends the rollouts that Kubernetes took over.
 func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, pods []*corev1.Pod) error {
-	history, err := owned.History(ctx, r.Client, service)
+	history, err := r.history(ctx, service)
 	if err != nil {
 		return err
 	}
@@ -113,7 +113,7 @@ func (r *Roller) Current(
 	if !gatewaypod.IsObserved(set) {
 		return nil, false, nil
 	}
-	history, err := owned.History(ctx, r.Client, service)
+	history, err := r.history(ctx, service)
 	if err != nil {
 		return nil, false, err
 	}
@@ -122,6 +122,9 @@ func (r *Roller) Current(
 			return nil, false, err
 		}
 		created, err := r.create(ctx, service, set, history, pods)
+		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+			return nil, false, nil // The service is about to be deleted too.
+		}
 		return created, err == nil, err
 	}
 	if err := r.correctEnded(ctx, history); err != nil {
@@ -180,7 +183,7 @@ func (r *Roller) create(
 			Namespace: service.Namespace, Name: set.Status.UpdateRevision,
 			Labels:          labels,
 			Annotations:     annotations,
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(service, v1beta3.GroupVersion.WithKind("DataPowerService"))},
+			OwnerReferences: []metav1.OwnerReference{controllerReference(service)},
 		},
 		Spec: v1beta1.DataPowerRolloutSpec{NextPartition: max(0, ptr.Deref(set.Spec.Replicas, 1)-1)},
 	}
