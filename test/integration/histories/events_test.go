@@ -89,6 +89,7 @@ func (r *run) edits(number string) map[histories.Kind]func() {
 
 		histories.Pin:   r.pin,
 		histories.Prune: r.prune,
+		histories.Label: r.label,
 
 		histories.BadResponse: func() { r.writeFile(greeterFile, greeter(number)) },
 		histories.FixResponse: func() { r.writeFile(greeterFile, greeter("")) },
@@ -148,6 +149,8 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 		histories.DeletePod:         func() { r.remove(&corev1.Pod{}, fmt.Sprint("gw-", number)) },
 		histories.EvictPod:          func() { r.evict(fmt.Sprint("gw-", number)) },
 		histories.NoRoom:            func() { r.lacksRoom = true },
+		histories.LoseNode:          r.loseNode,
+		histories.ReturnNode:        r.returnNode,
 		histories.MakeRoom:          r.makeRoom,
 		histories.DeleteStatefulSet: func() { r.removeStatefulSet() },
 		histories.OrphanStatefulSet: func() { r.removeStatefulSet(orphan) },
@@ -229,9 +232,15 @@ func (r *run) writeChartValues(site histories.Site) {
 // chartValues returns the data of the ConfigMap with the chart values.
 func (r *run) chartValues() map[string]string {
 	values := r.shipperValues()
+	defaults := map[string]any{}
 	if r.site.Change != 0 {
-		annotations := map[string]string{valuesAnnotation: numberText(r.site.Change)}
-		values["defaults"] = map[string]any{"annotations": annotations}
+		defaults["annotations"] = map[string]string{valuesAnnotation: numberText(r.site.Change)}
+	}
+	if r.site.ShipperKey != 0 {
+		defaults["livenessProbe"] = map[string]any{"terminationGracePeriodSeconds": histories.ProbeGrace}
+	}
+	if len(defaults) > 0 {
+		values["defaults"] = defaults
 	}
 	if r.site.Mistake != 0 {
 		values["nodeSelector"] = map[string]string{missingPool: numberText(r.site.Mistake)}

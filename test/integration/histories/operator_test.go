@@ -35,7 +35,7 @@ type program struct {
 }
 
 // startOperator starts those programs that do not run, for the history's present namespace.
-func (r *run) startOperator() {
+func (r *run) startOperator(sidecarFlags ...string) {
 	for _, name := range []string{helmOperator, sidecar} {
 		if r.programs[name] != nil {
 			continue
@@ -49,6 +49,7 @@ func (r *run) startOperator() {
 			// Without --conversion=off, the sidecars of all histories would compete for the service's definition.
 			args = append(args, "--webhooks=false", "--conversion=off", "--monitor-retry-interval=2s",
 				"--must-gather-bind-address="+env.FreeAddress(r), "--must-gather-folder="+r.TempDir())
+			args = append(args, sidecarFlags...)
 		}
 		variables := append(env.GatewayProxy(r.world.fleet.ProxyURL().String()), "POD_NAMESPACE="+r.Namespace,
 			"WATCH_NAMESPACE="+r.Namespace, chartvalues.Variable+"="+config.ChartValuesConfigMap)

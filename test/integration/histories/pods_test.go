@@ -86,6 +86,9 @@ func (r *run) observePod(pod *corev1.Pod, s sighting) {
 			changed("is deleted by %s", user)
 			delete(r.pods.ready, pod.UID)
 			delete(r.pods.running, ordinal)
+			if user == statefulSetController {
+				r.checker.PodRolled(ordinal)
+			}
 			r.checker.PodDeleted(ordinal, user == operatorUser)
 		}
 		return

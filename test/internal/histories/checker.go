@@ -18,7 +18,8 @@ const (
 	// have.
 	Safe Property = "safe"
 	// Available means that the operator takes at most one gateway out of service at a time, or none with an extra pod,
-	// and that the Service selects all admitted gateways unless listeners differ.
+	// that no change takes the last ready gateway of several, and that the Service selects all admitted gateways unless
+	// listeners differ.
 	Available Property = "available"
 	// Live means that all pods get the desired version, or that the status says why not.
 	Live Property = "live"
@@ -100,6 +101,10 @@ type Checker struct {
 	pods map[int]*pod
 	// takenDown has the ordinals of the gateways that are unavailable because the operator deleted them.
 	takenDown map[int]bool
+	// readinessChangedAt is when a gateway last began or stopped serving.
+	readinessChangedAt time.Duration
+	// lacksNode is true from [LoseNode] to [ReturnNode].
+	lacksNode bool
 	// deletions counts how often the operator has deleted a pod since the last event of the history.
 	deletions map[podOfVersion]int
 	kept      map[string]string

@@ -145,6 +145,8 @@ func (c *Checker) notOperated(view View) string {
 		return "the StatefulSet is not created again"
 	case !c.isWantedNumber(view.SetReplicas):
 		return fmt.Sprintf("the StatefulSet has %d replicas instead of %d", view.SetReplicas, c.replicas)
+	case c.lacksNode:
+		return "" // Kubernetes creates no successor for the pod of a lost node.
 	case !c.isWantedNumber(len(c.pods)) && c.readyPods() == len(c.pods):
 		// With OrderedReady, a pod that is not ready keeps Kubernetes from creating and deleting others.
 		return "the StatefulSet is correct, but " + c.describePods()

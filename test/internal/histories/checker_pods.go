@@ -77,6 +77,7 @@ func (c *Checker) PodReady(ordinal int, ready bool) {
 		return
 	}
 	p.ready = ready
+	c.readinessChangedAt = c.now
 	if ready {
 		delete(c.takenDown, ordinal)
 		c.started[p.version.User] = true
@@ -113,6 +114,9 @@ func (c *Checker) PodDeleted(ordinal int, byOperator bool) {
 		return
 	}
 	delete(c.pods, ordinal)
+	if p.ready {
+		c.readinessChangedAt = c.now
+	}
 	c.promoteWhatAllPodsRun()
 	c.checkCapacity(ordinal, p, byOperator)
 	if !byOperator {

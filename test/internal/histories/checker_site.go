@@ -50,6 +50,8 @@ func (c *Checker) Expect(kind Kind) {
 		c.rejected, c.rechecked, c.mustWait, c.isTried, c.actedAt = nil, nil, false, false, c.now
 	case Undo:
 		c.actedAt = c.now
+	case LoseNode, ReturnNode:
+		c.lacksNode = kind == LoseNode
 	case GateValueOn, GateValueOff:
 		c.lostGate = kind == GateValueOff && !c.shape.Gate
 	default:

@@ -89,6 +89,9 @@ var allOdds = []odds{
 	{kind: Shipper, calm: 20, troubled: 15},
 	{kind: BadShipper, calm: 10, troubled: 5},
 	{kind: FixShipper, troubled: 40, ends: BadShipper},
+	{kind: Label},
+	{kind: LoseNode},
+	{kind: ReturnNode, ends: LoseNode},
 }
 
 var moves = []Kind{Move, BadMove, MoveFileFirst, MoveSpecFirst, Ports, BadPorts}

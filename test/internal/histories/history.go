@@ -115,6 +115,8 @@ const (
 	Pin Kind = "pin"
 	// Prune deletes the ConfigMaps that the spec no longer names, as a pipeline does. It changes no pod.
 	Prune Kind = "prune"
+	// Label adds a label to the service through the defaulting webhook. It changes no pod. Only an [opening] draws it.
+	Label Kind = "label"
 )
 
 // These events change the chart values of the site.
@@ -135,12 +137,16 @@ const (
 	HoldSite    Kind = "hold-site"
 	ReleaseSite Kind = "release-site"
 	// Shipper adds a sidecar that reads a key of a Secret. A further such event only selects the Secret's other key.
+	// The sidecar comes with the default [ProbeGrace], which the defaulting webhook could store in the spec.
 	Shipper Kind = "shipper"
 	// BadShipper adds a mount below the volume of a shape with Volumes, so the operator refuses the service's changes.
 	// FixShipper removes that mount.
 	BadShipper Kind = "bad-shipper"
 	FixShipper Kind = "fix-shipper"
 )
+
+// ProbeGrace is the chart value defaults.livenessProbe.terminationGracePeriodSeconds after [Shipper].
+const ProbeGrace = 30
 
 // Site has the chart values that a history changes.
 type Site struct {
@@ -331,7 +337,7 @@ func Recovery() []Event {
 	var events []Event
 	for _, kind := range []Kind{
 		WebhookUp, MakeRoom, RestoreInput, FixInvalid, FixFile, FixResponse, FixNode, License, FixValues, ReleaseSite,
-		FixShipper, RepairDrift, Resume, Wake, Start,
+		FixShipper, RepairDrift, ReturnNode, Resume, Wake, Start,
 	} {
 		events = append(events, Event{Kind: kind, Wait: NoWait})
 	}

@@ -18,6 +18,9 @@ var openings = []opening{
 	{[]Kind{Values, HoldSite, Shipper, Pin}, func(s *Shape) { s.Held = false }},
 	{[]Kind{Shipper, HoldSite, Shipper}, func(s *Shape) { s.Held = false }},
 	{[]Kind{BadShipper, Scale}, func(s *Shape) { s.Volumes, s.Surge = true, false }},
+	{[]Kind{Shipper, Label}, func(s *Shape) { s.Held = true }},
+	{[]Kind{LoseNode, GoodFile, ReturnNode}, leaveToKubernetes},
+	{[]Kind{LoseNode, Move, ReturnNode}, leaveToKubernetes},
 }
 
 // openingOf returns an opening for a fifth of all seeds, and else nil.

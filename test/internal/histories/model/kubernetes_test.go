@@ -33,6 +33,8 @@ type pod struct {
 	inputs                        inputs
 	created, scheduled, exits     int
 	isScheduled, started, isReady bool
+	// isLost is true while the pod's node does not report.
+	isLost bool
 }
 
 func (p *pod) revision() string { return p.Labels[appsv1.ControllerRevisionHashLabelKey] }
@@ -121,7 +123,7 @@ func (s *system) deletePod(ordinal int, byOperator bool) {
 func (s *system) kubelet() {
 	for ordinal, p := range s.pods {
 		switch {
-		case p == nil:
+		case p == nil, p.isLost:
 		case p.terminating() && s.now >= p.exits:
 			s.pods[ordinal], s.active = nil, s.now
 		case p.terminating():
@@ -204,6 +206,7 @@ func (s *system) updateNextPod(partition int) {
 	for ordinal := int(*s.set.Spec.Replicas) - 1; ordinal >= partition; ordinal-- {
 		p := s.pods[ordinal]
 		if p.revision() != s.set.Status.UpdateRevision {
+			s.checker.PodRolled(ordinal)
 			s.deletePod(ordinal, false)
 		}
 		if !p.serves() {

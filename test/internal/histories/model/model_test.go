@@ -133,13 +133,14 @@ func (s *system) await(wait histories.Wait) bool {
 func (s *system) rest() histories.Rest {
 	s.announceInputs()
 	cannotStart := slices.ContainsFunc(s.pods[:], func(p *pod) bool { return p != nil && !p.isScheduled })
+	cannotStart = cannotStart || s.hasLostNode()
 	isRefused := s.hasQuota && !s.hasRoom() && s.set != nil && slices.Contains(s.pods[:*s.set.Spec.Replicas], nil)
 	isHalted := s.set != nil && (s.set.plan.Verdict.Rejected() || s.set.plan.State == rolloutstate.Paused)
 	isHalted = isHalted || (s.paused && s.record.Place == rolloutstate.PlaceAwaited)
 	hasOrphans := s.hibernating && s.set == nil // Hibernation deletes no pod that the user has orphaned.
 	return histories.Rest{
 		Explained:  cannotStart || isRefused || isHalted || hasOrphans || s.invalid || s.inputLost,
-		IsHindered: hasOrphans || isRefused,
+		IsHindered: hasOrphans || isRefused || s.hasLostNode(),
 	}
 }
 

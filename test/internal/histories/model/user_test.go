@@ -25,6 +25,8 @@ type inputs struct {
 	gated               bool
 	// pin is the value that the spec has, or 0. The pod template does not show whether values comes from the spec.
 	pin int
+	// storesProbe is true if the spec has the probe of [histories.Shipper]. The pod template does not show that either.
+	storesProbe bool
 }
 
 // valuesAnnotation is the annotation of the pods that has [inputs.values].
@@ -32,7 +34,7 @@ const valuesAnnotation = "values"
 
 // rendered returns the inputs as a pod has them.
 func (in inputs) rendered() inputs {
-	in.pin = 0
+	in.pin, in.storesProbe = 0, false
 	in.specVersion, in.channel = "", ""
 	return in
 }
@@ -75,6 +77,9 @@ func (s *system) ownSpec(d deployment) v1beta3.DataPowerServiceSpec {
 	if d.inputs.pin != 0 {
 		spec.Annotations = map[string]string{valuesAnnotation: numberText(d.inputs.pin)}
 	}
+	if d.inputs.storesProbe {
+		spec.LivenessProbe = siteProbe()
+	}
 	if s.shape.Gate {
 		spec.RolloutGate = &v1beta3.RolloutGate{Requests: requests[d.requests]}
 	}
@@ -91,9 +96,9 @@ func (s *system) ownSpec(d deployment) v1beta3.DataPowerServiceSpec {
 func (s *system) render(in inputs) rolloutstate.Revision {
 	name := fmt.Sprintf("%q", in.version().Name)
 	revision := rolloutstate.NewRevision(fmt.Appendf(nil,
-		`{"%s":"%s-gw","metadata":{"annotations":{%q:%q},"labels":{%q:%q}},"inputs":%s}`,
+		`{"%s":"%s-gw","metadata":{"annotations":{%q:%q},"labels":{%q:%q}},"spec":%s,"inputs":%s}`,
 		datapower.InstanceLabel, s.namespace, valuesAnnotation, numberText(in.values),
-		datapower.VersionLabel, in.firmware, name))
+		datapower.VersionLabel, in.firmware, s.podSpecOf(in), name))
 	s.templates[name] = in.rendered()
 	revision.Site = in.version().Site + in.channel
 	revision.Secrets = map[string]string{"tls": numberText(in.renewal)}
@@ -201,6 +206,8 @@ func (s *system) edit(event histories.Event) {
 		s.namesAbsentInput = kind == histories.Invalid
 	case histories.Pin:
 		s.inputs.pin = cmp.Or(s.site.Change, s.inputs.pin)
+	case histories.Label:
+		s.label()
 	case histories.DeleteInput, histories.RestoreInput:
 		s.inputLost = kind == histories.DeleteInput
 	default:
@@ -250,6 +257,8 @@ func (s *system) lose(event histories.Event) {
 	case histories.DeletePod:
 		s.checker.Disturb()
 		s.deletePod(event.Number, false)
+	case histories.LoseNode, histories.ReturnNode:
+		s.changeNode(kind)
 	case histories.EvictPod:
 		s.checker.Disturb()
 		s.evictPod(event.Number)
