@@ -28,6 +28,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 )
 
@@ -37,8 +38,8 @@ const guardDelay = 2 * time.Second
 // guard corrects the operator's routes that no reconcile of an API corrects:
 //
 //   - Every route loses the rules that lead to a forbidden ExternalName Service, also a paused or orphaned route.
-//   - The route of a stuck API loses its outdated copies of other APIs' rules. An API is stuck if it is not paused, but
-//     cannot be deployed or is being deleted.
+//   - The route of a stuck API loses its outdated copies of other APIs' rules. An API is stuck if it cannot be
+//     deployed or is being deleted, unless a pause or an ignore-drift rule leaves its rules to the user.
 type guard struct {
 	cluster *Cluster
 	// changed receives objects of the namespaces to check.
@@ -110,13 +111,23 @@ func (g *guard) observeAPI(cr *unstructured.Unstructured, isUndeployable bool) {
 	if g == nil {
 		return
 	}
-	if !isUndeployable || isPaused(cr) {
+	if !isUndeployable || isPaused(cr) || g.ignoresRules(cr) {
 		g.stuck.Delete(keyOf(cr))
 	} else if _, wasStuck := g.stuck.LoadOrStore(keyOf(cr), true); !wasStuck {
 		g.changed <- event.GenericEvent{Object: &metav1.PartialObjectMetadata{
 			ObjectMeta: metav1.ObjectMeta{Namespace: cr.GetNamespace()},
 		}}
 	}
+}
+
+// ignoresRules reports whether the user may edit the rules of an API's route. The user's rules can look like copies.
+func (g *guard) ignoresRules(cr *unstructured.Unstructured) bool {
+	// The reconcile reports an invalid annotation, which has no effect.
+	ignored, _ := config.ParseIgnoreRules(operating.Of(cr.GetAnnotations()).IgnoreDrift)
+	if s := g.cluster.kinds[cr.GetKind()]; s != nil {
+		ignored = append(ignored, s.settings.IgnoreDrift...)
+	}
+	return apply.Ignored(ignored).Covers(paths.KindVirtualService, "/spec/http")
 }
 
 func isPaused(cr *unstructured.Unstructured) bool {

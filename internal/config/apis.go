@@ -24,6 +24,8 @@ type APISettings struct {
 	CORS bool
 	// RefuseUnsupported is true when the operator must not expose an API with a policy that the gateway cannot enforce.
 	RefuseUnsupported bool
+	// IgnoreDrift has the rules of the kind's watch.
+	IgnoreDrift []IgnoreRule
 }
 
 // istioVersions are the versions that the chart supports, in the same order.

@@ -157,7 +157,10 @@ func (c *Config) add(w Watch, defaults map[string]any, getenv func(string) strin
 	c.Watches = append(c.Watches, w)
 	switch {
 	case w.Group == oda.Group:
-		c.APIs[w.Kind], err = ReadAPISettings(defaults, w.OverrideValues, getenv)
+		var settings APISettings
+		settings, err = ReadAPISettings(defaults, w.OverrideValues, getenv)
+		settings.IgnoreDrift = w.IgnoreDrift
+		c.APIs[w.Kind] = settings
 	case w.GroupVersionKind == v1beta3.GroupVersion.WithKind("DataPowerService"):
 		if c.Service, err = NewService(defaults, w.OverrideValues, getenv); err == nil {
 			c.Service.ChartFiles = w.ChartFiles
