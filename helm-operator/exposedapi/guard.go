@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -150,7 +151,8 @@ func (g *guard) check(ctx context.Context, vs *unstructured.Unstructured, all []
 	owner, route := g.cluster.paths.OwnerOf(vs)
 	deployed, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
 	rules := deployed
-	if _, isStuck := g.stuck.Load(owner); isStuck && len(rules) > 0 {
+	_, isStuck := g.stuck.Load(owner)
+	if isStuck && len(rules) > 0 {
 		rules = g.cluster.paths.RefreshCopies(route, rules, all)
 	}
 	if len(rules) > 0 && g.forbidsAliases(owner) {
@@ -158,6 +160,10 @@ func (g *guard) check(ctx context.Context, vs *unstructured.Unstructured, all []
 	}
 	if err != nil || reflect.DeepEqual(rules, deployed) {
 		return err
+	}
+	isOwnRule := func(rule any) bool { return reflect.DeepEqual(rule, deployed[len(deployed)-1]) }
+	if isStuck && !slices.ContainsFunc(rules, isOwnRule) {
+		rules = nil // Otherwise the last copy would pass for the API's own rule, and would never be removed.
 	}
 	log.FromContext(ctx).Info("Removing outdated or forbidden rules from a route", "virtualService", vs.GetName())
 	if err := g.keepOnly(ctx, vs, rules); client.IgnoreNotFound(err) != nil {

@@ -87,3 +87,28 @@ func TestTheGuardKeepsRulesWhoseDriftIsIgnored(t *testing.T) {
 		assert.Equal(t, want, destinationsWhileInvalid(t, s, nil), "watch %s", rules)
 	}
 }
+
+// Without its own rule, the last copy would pass for that rule, and would outlive its API.
+func TestAnInvalidAPILosesItsCopiesWithItsOwnRule(t *testing.T) {
+	alias := object(t, `
+apiVersion: v1
+kind: Service
+metadata: {name: shop, namespace: a}
+spec: {type: ExternalName}`)
+	original := object(t, `
+apiVersion: networking.istio.io/v1
+kind: VirtualService
+metadata:
+  name: admin
+  namespace: a
+  ownerReferences: [{apiVersion: oda.tmforum.org/v1, kind: ExposedAPI, name: admin, uid: v, controller: true}]
+spec:
+  hosts: ['*']
+  gateways: [g]
+  http: [{match: [{uri: {prefix: /shop/admin}}], route: [{destination: {host: admin}}]}]`)
+	s := guardedShop(t, config.APISettings{}, alias, original)
+	assert.NotContains(t, destinationsWhileInvalid(t, s, nil), "shop")
+
+	require.NoError(t, s.cluster.client.Delete(t.Context(), original))
+	assert.Empty(t, destinationsWhileInvalid(t, s, nil))
+}
