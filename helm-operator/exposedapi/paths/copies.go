@@ -12,28 +12,43 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
-// RefreshCopies returns the rules of a deployed route without outdated copies. A copy gets the present destination and
-// policies of its original, and is removed if the original has been deleted or has moved. No copy is added, and other
-// rules stay. neighbours are all VirtualServices of the route's namespace.
+// RefreshCopies returns the rules of a deployed route without outdated copies. The copies for a path are replaced by
+// the present rules for that path, of which there are none if the API has been deleted or has moved. No path is added,
+// and other rules stay. neighbours are all VirtualServices of the route's namespace.
 //
 // It is for an API whose spec cannot be deployed. Every other API gets [Place.Longer].
 func (d *Directory) RefreshCopies(deployed oda.Route, rules []any, neighbours []unstructured.Unstructured) []any {
+	copiedPaths := map[string]bool{}
+	for _, rule := range rules {
+		if isCopy(rule, deployed) {
+			copiedPaths[pathOf(rule)] = true
+		}
+	}
+	if len(copiedPaths) == 0 {
+		return rules
+	}
 	originals := d.originals(deployed, neighbours)
+	originals = slices.DeleteFunc(originals, func(c copied) bool { return !copiedPaths[c.path] })
+	present, _ := rulesOf(originals)
+	replacements := map[string][]any{}
+	for _, rule := range present {
+		replacements[pathOf(rule)] = append(replacements[pathOf(rule)], rule)
+	}
+
 	refreshed := make([]any, 0, len(rules))
 	for _, rule := range rules {
-		fields, _ := rule.(map[string]any)
-		hasSameMatch := func(other map[string]any) bool { return reflect.DeepEqual(other["match"], fields["match"]) }
 		if !isCopy(rule, deployed) {
 			refreshed = append(refreshed, rule)
-		} else if i := slices.IndexFunc(originals, hasSameMatch); i >= 0 {
-			refreshed = append(refreshed, originals[i])
+			continue
 		}
+		refreshed = append(refreshed, replacements[pathOf(rule)]...)
+		delete(replacements, pathOf(rule)) // A path can have a copy for each host.
 	}
 	return refreshed
 }
 
-// originals returns the deployed rules of the APIs below a route, in the form in which that route would copy them.
-func (d *Directory) originals(outer oda.Route, neighbours []unstructured.Unstructured) (rules []map[string]any) {
+// originals returns the deployed rules of the APIs below a route.
+func (d *Directory) originals(outer oda.Route, neighbours []unstructured.Unstructured) []copied {
 	var copies []copied
 	for i := range neighbours {
 		owner := d.ownerOf(&neighbours[i])
@@ -49,24 +64,29 @@ func (d *Directory) originals(outer oda.Route, neighbours []unstructured.Unstruc
 			copies = append(copies, copied{name: owner.Name, path: inner.Path, host: host, from: s})
 		}
 	}
-	slices.SortFunc(copies, inRuleOrder)
-	for _, c := range copies {
-		rules = append(rules, c.rule())
-	}
-	return rules
+	return copies
 }
 
 // isCopy reports whether a rule in the VirtualService of a route sends a longer path to a Service, as a copy does.
 func isCopy(rule any, of oda.Route) bool {
 	fields, _ := rule.(map[string]any)
-	matches, _ := fields["match"].([]any)
-	if of.Path == "" || len(matches) == 0 || fields["route"] == nil {
+	if of.Path == "" || fields["route"] == nil {
 		return false
+	}
+	path := pathOf(rule)
+	return path != of.Path && strings.HasPrefix(path, of.Path)
+}
+
+// pathOf returns the path in the first match of a rule, or "" if there is none.
+func pathOf(rule any) string {
+	fields, _ := rule.(map[string]any)
+	matches, _ := fields["match"].([]any)
+	if len(matches) == 0 {
+		return ""
 	}
 	first, _ := matches[0].(map[string]any)
 	uri := readTextMatch(first, "uri")
-	path := uri.exact + uri.prefix // A match has only one of them.
-	return path != of.Path && strings.HasPrefix(path, of.Path)
+	return uri.exact + uri.prefix // A match has only one of them.
 }
 
 // hasOutdatedCopy reports whether a VirtualService has a copy that the place of its API no longer has.

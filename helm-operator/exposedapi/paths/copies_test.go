@@ -4,6 +4,7 @@ package paths
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -26,7 +27,7 @@ func withRoutes(all []oda.API, s oda.Settings) (*Directory, []unstructured.Unstr
 	return d, routes
 }
 
-// The refreshed copies are those that a deployment would render, as far as the route had a copy for their requests.
+// The refreshed copies are those that a deployment would render, as far as the route had a copy for their path.
 func TestRefreshedCopiesLeadOnlyToPresentAPIs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := oda.Settings{Gateway: "canvas/g", HostFromSpec: true, SegmentSafePrefix: rapid.Bool().Draw(t, "safe")}
@@ -46,14 +47,13 @@ func TestRefreshedCopiesLeadOnlyToPresentAPIs(t *testing.T) {
 		}
 		before, _ := withRoutes(draw(), s)
 		copies := placeOf(before, shop, s).Longer
+		s.SegmentSafePrefix = rapid.Bool().Draw(t, "safe afterwards")
 		after, routes := withRoutes(draw(), s)
 
 		want := []any{}
 		for _, rule := range placeOf(after, shop, s).Longer {
-			for _, old := range copies {
-				if assert.ObjectsAreEqual(rule.(map[string]any)["match"], old.(map[string]any)["match"]) {
-					want = append(want, rule)
-				}
+			if slices.ContainsFunc(copies, func(old any) bool { return pathOf(old) == pathOf(rule) }) {
+				want = append(want, rule)
 			}
 		}
 		vs := routeOf(shop, s, copies...)
@@ -76,4 +76,14 @@ func TestOnlyAPresentAPIKeepsACopyAndOtherRulesStay(t *testing.T) {
 	assert.Equal(t, rules[1:], d.RefreshCopies(route, rules, neighbours), "the original is an orphan")
 	d.Set(admin, shared)
 	assert.Equal(t, rules, d.RefreshCopies(route, rules, neighbours), "the original is restored")
+}
+
+// The guard calls RefreshCopies for each invalid API, after each change of a route in the namespace.
+func TestARouteWithoutCopiesReadsNoNeighbour(t *testing.T) {
+	shop := newAPI("a", "shop", "/shop", 1)
+	route, _ := shared.Route(shop)
+	rules := []any{ownRule(shop, shared)}
+	d, routes := withRoutes([]oda.API{shop, newAPI("a", "other", "/other", 2)}, shared)
+	alone := testing.AllocsPerRun(1, func() { d.RefreshCopies(route, rules, nil) })
+	assert.InDelta(t, alone, testing.AllocsPerRun(1, func() { d.RefreshCopies(route, rules, routes) }), 10)
 }

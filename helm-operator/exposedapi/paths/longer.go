@@ -37,6 +37,11 @@ func (d *Directory) longer(a *api, next []*api, lost map[oda.Key]Conflict) (rule
 			copies = append(copies, copied{name: b.Name, path: b.route.Path, host: host, from: s})
 		}
 	}
+	return rulesOf(copies)
+}
+
+// rulesOf returns the rules for the copies that fit into one VirtualService. It reorders the copies.
+func rulesOf(copies []copied) (rules []any, tooMany bool) {
 	// A longer path comes before its prefixes, and one host comes before all hosts. Of two APIs that share a path, only
 	// the older rule is copied, because Istio never reaches the other rule.
 	slices.SortFunc(copies, inRuleOrder)
