@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -137,22 +138,26 @@ func (o olderWrite) nameHiddenCauses(errs field.ErrorList, whole, shown *unstruc
 	}
 	wholeSpec, _ := whole.Object["spec"].(map[string]any)
 	shownSpec, _ := shown.Object["spec"].(map[string]any)
-	causes := make([][]hiddenField, len(errs))
+	causes := make([][]string, len(errs))
 	for _, name := range slices.Sorted(maps.Keys(wholeSpec)) {
 		hidden := hiddenFields(wholeSpec[name], shownSpec[name], field.NewPath("spec", name))
 		if len(hidden) == 0 {
 			continue
 		}
-		remaining := o.errorsWith(whole, name, shownSpec[name])
+		names := namesOf(hidden)
+		remaining := map[string]bool{}
+		for _, problem := range o.errorsWith(whole, name, shownSpec[name]) {
+			remaining[problem.Error()] = true
+		}
 		for i, problem := range errs {
-			if !slices.ContainsFunc(remaining, func(e *field.Error) bool { return e.Error() == problem.Error() }) {
-				causes[i] = append(causes[i], hidden...)
+			if !remaining[problem.Error()] {
+				causes[i] = append(causes[i], names)
 			}
 		}
 	}
-	for i, hidden := range causes {
-		if len(hidden) > 0 {
-			errs[i].Detail += o.needsNewest(namesOf(hidden))
+	for i, names := range causes {
+		if len(names) > 0 {
+			errs[i].Detail += o.needsNewest(strings.Join(names, ", "))
 		}
 	}
 }

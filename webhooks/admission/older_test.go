@@ -4,6 +4,7 @@ package admission_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -182,4 +183,17 @@ func TestAnUpgradeInAnOlderVersionSaysThatTheLicenceNeedsV1beta3(t *testing.T) {
 		assert.Equal(t, []string{"spec.license.license does not belong to spec.version: " +
 			"accept one of L-EYGU-PVGRBC (the field needs v1beta3)"}, response.Warnings, version)
 	}
+}
+
+// Allocations stand for the work, because they do not depend on the machine's load.
+func TestTheWorkOfARefusalGrowsLinearlyWithItsErrors(t *testing.T) {
+	r := newOlderRig(t, "{}")
+	stored := r.stored("v1beta3", "runAsRoot: true", "v1beta2")
+	allocations := func(mistakes int) float64 {
+		edit := fmt.Sprintf("imagePullSecrets: [%s]", strings.Repeat("No_Name, ", mistakes))
+		return testing.AllocsPerRun(1, func() {
+			require.GreaterOrEqual(t, len(r.update(validateService, stored, edit).Result.Details.Causes), mistakes)
+		})
+	}
+	assert.Less(t, allocations(400), 5*allocations(100))
 }
