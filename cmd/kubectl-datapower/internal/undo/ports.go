@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/internal/expose"
@@ -14,7 +15,8 @@ import (
 
 // noteClosingPorts names the ports that clients can no longer use after the undo.
 func (u *undo) noteClosingPorts() {
-	exposed := expose.Entries(u.Service.Spec.Expose)
+	live := expose.Entries(u.Service.Spec.Expose)
+	exposed := live
 	var listening []int32
 	if u.Record != nil && u.Record.Arranged != nil { // An entry that the operator holds back has never been open.
 		exposed = u.Record.Arranged.Entries
@@ -23,6 +25,9 @@ func (u *undo) noteClosingPorts() {
 		listening = u.Record.Stable.Needs().Listeners.Open
 	}
 	restored := expose.Entries(u.after.Spec.Expose)
+	if equality.Semantic.DeepEqual(restored, live) { // The chart values can expose ports that the spec does not name.
+		restored = append(restored, exposed...)
+	}
 	var numbers []string
 	for _, port := range closingPorts(exposed, listening, restored, u.target.Needs().Listeners) {
 		numbers = append(numbers, strconv.Itoa(int(port)))

@@ -43,3 +43,17 @@ func TestAnUndoNamesEachPortThatCloses(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUndoDoesNotAnnounceThatAPortOfTheChartValuesCloses(t *testing.T) {
+	entries := expose.Entries(SpecWith(t, "expose: {ports: [{name: web, port: 80, targetPort: 8080}]}").Expose)
+	for listener, closes := range map[int32]bool{8080: false, 8081: true} {
+		shop := NewShop(t)
+		listeners := expose.Listeners{Open: []int32{listener}, IsComplete: true}
+		shop.Record.Stable.Support = &traffic.Needs{Listeners: listeners}
+		shop.Deploy().Promote()
+		shop.Record.Arranged = &traffic.Arrangement{Entries: entries}
+		u := shop.Terminal(newTerminal)
+		assertUndone(t, u)
+		assert.Equal(t, closes, strings.Contains(u.Problem.String(), "These ports will close: 80."), listener)
+	}
+}
