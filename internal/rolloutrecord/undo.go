@@ -75,6 +75,11 @@ func wayBackOf(r Record) rolloutstate.WayBack {
 // VersionChoice is a value of spec.version, and the firmware that the gateways have got for that value.
 type VersionChoice struct{ Version, Firmware string }
 
+// VersionChoiceOf returns the spec.version and the firmware of a revision.
+func VersionChoiceOf(r Revision) VersionChoice {
+	return VersionChoice{Version: ownSpec(r).Version, Firmware: r.Firmware()}
+}
+
 // NeedsPin reports whether an undo must write the exact version of its target, because the target's own spec.version
 // may give another firmware now. firmware is the target's, and live describes the service. The record may be empty.
 //
@@ -87,7 +92,7 @@ func NeedsPin(r Record, target Revision, firmware string, live VersionChoice) bo
 	if isStable || !canPin || restored.Version == firmware {
 		return false
 	}
-	desired := VersionChoice{Version: ownSpec(r.Desired).Version, Firmware: r.Desired.Firmware()}
+	desired := VersionChoiceOf(r.Desired)
 	if desired.Version == restored.Version && desired.Firmware != "" {
 		return desired.Firmware != firmware
 	}

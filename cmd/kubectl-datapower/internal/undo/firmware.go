@@ -53,10 +53,14 @@ func (u *undo) noteSitePart() {
 	}
 	note := "A site change stays: the chart values or the operator have changed since " + u.target.title + "."
 	restored := u.after.Spec
-	newest := u.Record.Desired.Firmware()
+	newest := rolloutrecord.VersionChoiceOf(u.Record.Desired)
 	followsChannel := restored.Image == "" && !config.ExactVersion.MatchString(restored.Version)
-	if followsChannel && newest != u.target.firmware {
-		note += fmt.Sprintf(" That change may move the channel %s to version %s.", restored.Version, newest)
+	switch {
+	case !followsChannel:
+	case newest.Version != restored.Version: // The newest firmware says nothing about the restored channel.
+		note += fmt.Sprintf(" That change may move the channel %s to another version.", restored.Version)
+	case newest.Firmware != u.target.firmware:
+		note += fmt.Sprintf(" That change may move the channel %s to version %s.", restored.Version, newest.Firmware)
 	}
 	u.notes = append(u.notes, cli.OneLine(note))
 }

@@ -83,3 +83,19 @@ func TestAnUndoKeepsTheFirmwareThatAMissingLicenceHadKeptFromTheStableRevision(t
 	require.NoError(t, u.Objects.Update(t.Context(), service))
 	assertUndone(t, u, old, "version: 10.6.0.11")
 }
+
+func TestAnUndoNamesTheFirmwareOfAChannelOnlyIfTheDesiredRevisionFollowsThatChannel(t *testing.T) {
+	const firmware = "10.6.0.11"
+	for edit, isKnown := range map[string]bool{"": true, "version: " + firmware: false} {
+		shop := NewShop(t)
+		setFirmware(t, shop.Record.Stable, "10.6.0.10")
+		shop.Record.Stable.Site = "old"
+		shop.Deploy(edit)
+		setFirmware(t, &shop.Record.Desired, firmware)
+		shop.Record.Desired.Site = "new"
+		u := shop.Terminal(newTerminal)
+		assertUndone(t, u)
+		assert.Contains(t, u.Problem.String(), "may move the channel")
+		assert.Equal(t, isKnown, strings.Contains(u.Problem.String(), firmware), u.Problem.String())
+	}
+}
