@@ -49,9 +49,10 @@ func CauseWithoutEdit(r Record) string {
 // wayBackOf says how the user can take back the change that a rollout carries out.
 func wayBackOf(r Record) rolloutstate.WayBack {
 	target := UndoTarget(r, false)
-	isRestart := r.HasBegunChange() && !hasBegunTemplate(r)
+	isBegunRestart := r.HasBegunChange() && !hasBegunTemplate(r)
+	isPromotedRestart := !r.HasCandidate() && r.Cause == rolloutstate.RestartCause
 	switch {
-	case isRestart, r.Stable == nil:
+	case isBegunRestart, isPromotedRestart, r.Stable == nil:
 		return rolloutstate.NoWayBack
 	case target != nil && len(target.Spec) > 0:
 		return rolloutstate.ByUndo

@@ -67,6 +67,15 @@ func TestAnUndoDuringARestartTakesBackTheEditBeforeIt(t *testing.T) {
 	assert.Equal(t, rolloutstate.NoWayBack, wayBackOf(r), "the rejection of a restart must not advise that undo")
 }
 
+func TestARestartThatHasPassedTheGateAdvisesNoUndoOfTheEditBeforeIt(t *testing.T) {
+	before := named("a")
+	before.Spec = []byte("{}")
+	r := Record{Previous: &before, Stable: new(named("b")), Desired: named("b"), Cause: "spec.env"}
+	assert.Equal(t, rolloutstate.ByUndo, wayBackOf(r))
+	r.Cause = rolloutstate.RestartCause
+	assert.Equal(t, rolloutstate.NoWayBack, wayBackOf(r))
+}
+
 func TestARestoreIntoAnotherNamespaceDoesNotHideARenewalFromTheUndo(t *testing.T) {
 	r := Record{Namespace: "old", Previous: new(named("a")), Stable: new(named("c")), Desired: named("c")}
 	assert.NotNil(t, UndoTarget(MoveTo(r, "new", "gw"), false))
