@@ -186,12 +186,15 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 	if isFirst && p.Kind == "" && s.undoMayEndOutage() {
 		step = reasons.UndoFirst(step)
 	}
-	step = withWayBack(step, s.plan)
 	isFailure := p.Kind == "" && p.Reason != datapower.ReasonRolloutPausedByUser
 	if isFailure && status.SiteChange == string(rolloutstate.PlaceHeld) {
+		if s.plan.WayBack == rolloutstate.BySite { // The next sentence already names the way back.
+			step = reasons.WithoutUndo(step, "")
+		}
 		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. " +
 			"Otherwise: " + step
 	}
+	step = withWayBack(step, s.plan)
 	name := s.Service.Name + " -n " + s.Service.Namespace
 	return strings.NewReplacer("NAME", name, "SELECTOR", datapower.ServiceLabel+"="+name).Replace(step)
 }

@@ -205,3 +205,11 @@ func TestNoNextStepAdvisesAnUndoThatWouldBeRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedSiteChangeAdvisesTheRevertOnlyOnce(t *testing.T) {
+	screen := Screen{Object: Service(), plan: rolloutstate.Plan{WayBack: rolloutstate.BySite}}
+	screen.Object.Status.SiteChange = string(rolloutstate.PlaceHeld)
+	step := stepFor(screen, ProblemView{Reason: datapower.ReasonRequestFailed}, true)
+	assert.Equal(t, 1, strings.Count(step, "chart values"), step)
+	assert.NotContains(t, step, "rollout undo")
+}
