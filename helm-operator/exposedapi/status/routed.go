@@ -120,7 +120,11 @@ func wildcardPath(in Input) *finding {
 	if at < 0 {
 		return nil
 	}
-	above := in.API.Path[:strings.LastIndex(in.API.Path[:at], "/")+1]
+	literal := strings.TrimRight(in.API.Path[:at], "(.") // The wildcard of a regular expression is .* or (.*).
+	above := literal[:strings.LastIndex(literal, "/")+1]
+	if above == "/" { // For /orders*, that path would publish the whole Service.
+		above = literal
+	}
 	return uncertainty("Istio has no wildcards in a path, so only requests that literally begin with %s arrive. To "+
 		"route all paths below %[2]s, set spec.path to %[2]s.", in.API.Path, above)
 }

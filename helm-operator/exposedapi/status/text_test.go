@@ -11,13 +11,16 @@ import (
 )
 
 func TestAPathWithAWildcardIsNotReportedAsRouted(t *testing.T) {
-	for _, path := range []string{"/orders/*", "/orders/**", "/orders/v*/items", "/orders/{id}", "/orders/(.*)"} {
+	for path, prefix := range map[string]string{
+		"/orders/*": "/orders/", "/orders/**": "/orders/", "/orders/{id}": "/orders/", "/orders/(.*)": "/orders/",
+		"/orders/v*/items": "/orders/", "/orders*": "/orders", "/orders.*": "/orders", "/*": "/",
+	} {
 		api := catalog()
 		api.Path = path
 		input := in(t, api)
 		got := Compute(input)
 		assert.Equal(t, "Unknown RouteNotVerified", says(got, oda.ConditionRouted), path)
-		assert.Contains(t, message(t, got, oda.ConditionRouted), "set spec.path to /orders/.", path)
+		assert.Contains(t, message(t, got, oda.ConditionRouted), "set spec.path to "+prefix+".", path)
 		assert.Empty(t, Progress(input, got.Conditions), "%s may work, so it must not stop a pipeline", path)
 	}
 }
