@@ -75,9 +75,9 @@ func UndoFirst(steps string) string {
 	return strings.Join(slices.Insert(others, 0, c.Steps[undo]), Separator)
 }
 
-// WithoutUndo returns next steps for a change that an undo cannot take back. The step instead replaces the undo. If
-// that step is empty, a correction does.
-func WithoutUndo(steps, instead string) string {
+// WithoutUndo returns next steps for a change that an undo cannot take back. The undo gives way to replacement, or to
+// the advice to correct the change if replacement is empty.
+func WithoutUndo(steps, replacement string) string {
 	c, _ := Load()
-	return strings.ReplaceAll(steps, c.Steps[undo], cmp.Or(instead, c.Steps[correct]))
+	return strings.ReplaceAll(steps, c.Steps[undo], cmp.Or(replacement, c.Steps[correct]))
 }

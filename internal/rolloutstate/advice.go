@@ -38,7 +38,8 @@ func (p Plan) Remedy() string {
 	}
 }
 
-// Advice returns the message of a rejection, followed by what the user can do about it. A command is always at the end.
+// Advice returns the message of a rejection, followed by what the user can do about it. If the advice has a command,
+// that command comes last, so that it can be pasted.
 func (p Plan) Advice(v Verdict, service metav1.Object) string {
 	message := v.Message
 	if v.LacksRoom {

@@ -21,8 +21,8 @@ var errNoEdit = errors.New("nothing was changed, because the newest change is a 
 
 // waysBack says how to take back what an undo does not restore.
 const waysBack = "To take back a renewal, restore the earlier content of the Secret.\n" +
-	"To take back a site change, revert the chart values or the upgrade of the operator. " +
-	"If a channel has moved, you can also write the earlier version into spec.version."
+	"To take back a site change, revert the chart values or the upgrade of the operator.\n" +
+	"If a channel has brought new firmware, you can also write the earlier version into spec.version."
 
 // checkNewestChange returns an error if a plain undo would skip the newest change, and take back an older one.
 func (u *undo) checkNewestChange(ctx context.Context, c cli.Clients) error {

@@ -106,6 +106,6 @@ func TestAPlainUndoRefusesToSkipARenewalThatTheOperatorHasNotSeen(t *testing.T) 
 
 func TestAnUnknownValueOfToRevisionChangesNothing(t *testing.T) {
 	u := NewShop(t).Deploy(edit).Terminal(newTerminal)
-	require.ErrorContains(t, u.Run("rollout", "undo", "gw", "--yes", "--to-revision=last"), "or previous")
+	require.ErrorContains(t, u.Run("rollout", "undo", "gw", "--yes", "--to-revision=last"), "or the word previous")
 	assert.Equal(t, SpecWith(t, edit), ServiceOf(t, u).Spec)
 }

@@ -27,7 +27,7 @@ type undoTarget struct {
 // previous is the value of --to-revision that selects the revision before the last edit.
 const previous = "previous"
 
-var errNoSelection = errors.New("give a number of rollout history, or " + previous)
+var errNoSelection = errors.New("use a revision number from rollout history, or the word " + previous)
 
 // selection is the value of --to-revision. The zero value selects the revision before the newest change.
 type selection struct {

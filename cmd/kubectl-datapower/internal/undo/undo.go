@@ -71,10 +71,12 @@ If the newest change is a renewal of a Secret or a site change, the command chan
 
 Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. The
 requests of the rollout gate go back with the revision. If a channel may give another firmware now, the command writes
-the exact version. Secrets and chart values are not restored. The command shows the difference, names what stays,
-closes or is deleted, and asks first. If the revision cannot be restored, the command changes nothing and fails.`
+the exact version. Secrets and chart values are not restored.
+
+The command shows the difference, and asks first. It names the Secrets that differ, the ports that will close and the
+objects that will be deleted. If the revision cannot be restored, the command changes nothing and fails.`
 	cmd.Flags().Var(&selected, "to-revision",
-		`a number of rollout history, or "previous" for the revision before the last edit`)
+		`a number from rollout history, or "previous" for the revision before the last edit`)
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
 	return cmd
 }
