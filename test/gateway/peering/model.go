@@ -57,6 +57,8 @@ type modelNode struct {
 	known        map[string]sighting
 	voters       map[string]bool
 	nextRefresh  time.Time
+	// demoted is since when the primary has reported the role of a replica, or zero.
+	demoted time.Time
 }
 
 // sighting is the last response of a store.
@@ -139,7 +141,12 @@ func (n *modelNode) reach(address string) *modelNode {
 
 func (n *modelNode) writable() bool { return n.source == n.options.Address }
 
-func (n *modelNode) down(address string) bool { return n.now.Sub(n.known[address].at) >= n.period() }
+// down reports whether a store has not responded for a period. Sentinel also takes its primary for down once that store
+// has been a replica for three periods.
+func (n *modelNode) down(address string) bool {
+	isDemoted := address == n.primary && !n.demoted.IsZero() && n.now.Sub(n.demoted) >= 3*n.period()
+	return isDemoted || n.now.Sub(n.known[address].at) >= n.period()
+}
 
 func (n *modelNode) learn(address string) {
 	if _, known := n.known[address]; !known {
@@ -153,12 +160,17 @@ func (n *modelNode) forget() {
 }
 
 func (n *modelNode) follow(primary string, epoch int) {
-	n.primary, n.primaryEpoch = primary, epoch
+	n.primary, n.primaryEpoch, n.demoted = primary, epoch, time.Time{}
 	n.learn(primary)
 }
 
+// replicate copies the store of a primary, or of one of its connected replicas, as Redis does.
 func (n *modelNode) replicate() {
-	if source := n.reach(n.source); source != nil && source.writable() {
+	source := n.reach(n.source)
+	if source != nil && !source.writable() {
+		source = source.reach(source.source)
+	}
+	if source != nil && source.writable() {
 		n.data, n.offset = slices.Clip(source.data), modelOffset+len(source.data)
 	}
 }
@@ -198,6 +210,11 @@ func (n *modelNode) ping() {
 		if other := n.reach(address); other != nil {
 			n.known[address] = sighting{other.state(), n.now}
 		}
+	}
+	if primary := n.reach(n.primary); primary == nil || primary.writable() {
+		n.demoted = time.Time{}
+	} else if n.demoted.IsZero() {
+		n.demoted = n.now
 	}
 }
 
