@@ -34,6 +34,7 @@ const (
 	WarningGateClosed             = "GateClosed"
 	WarningObjectsDown            = "ObjectsDown"
 	WarningObjectsNotChecked      = "ObjectsNotChecked"
+	WarningPeeringNotMonitored    = "PeeringNotMonitored"
 	WarningPeeringUnhealthy       = "PeeringUnhealthy"
 	WarningCertificateExpired     = "CertificateExpired"
 	WarningCertificateExpiring    = "CertificateExpiring"

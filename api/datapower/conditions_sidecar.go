@@ -53,8 +53,12 @@ const (
 	ReasonResetFailed = "ResetFailed"
 	// ReasonPeeringLeftDisabled says that a reset disabled the peering, and the peering is not enabled again yet.
 	ReasonPeeringLeftDisabled = "PeeringLeftDisabled"
-	// ReasonPeeringMissing says that a gateway does not run a peering of spec.peering.
+	// ReasonPeeringMissing says that a gateway does not run a peering of spec.peering, or one that its peers run.
 	ReasonPeeringMissing = "PeeringMissing"
+	// ReasonForeignMember says that a connected member of a peering is no pod of the service.
+	ReasonForeignMember = "ForeignMember"
+	// ReasonGatewayKept says that a gateway has exceeded its readiness timeout, but that a peering needs the gateway.
+	ReasonGatewayKept = "GatewayKept"
 	// ReasonBadAnswer says that the operator cannot interpret the gateway's response.
 	ReasonBadAnswer = "BadAnswer"
 )

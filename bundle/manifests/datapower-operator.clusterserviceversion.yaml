@@ -166,7 +166,7 @@ spec:
       specDescriptors:
       - description: LifecycleDebounceMs is the time between the last pod event and
           the inspection of the gateways, in milliseconds. Every pod event restarts
-          the wait.
+          the wait, for at most ten times this value or one minute, whichever is longer.
         displayName: Lifecycle Debounce Ms
         path: lifecycleDebounceMs
         x-descriptors:

@@ -38,6 +38,7 @@ steps:
   installIstio: Install Istio, or let another operator serve the API.
   installKind: Install the CustomResourceDefinition that the message names.
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
+  monitorPeering: "Set spec.monitorGatewayPeering of your monitor to true: kubectl edit dpm NAME"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.
@@ -132,12 +133,18 @@ service:
   Forbidden:
     meaning: The operator may not replace an object of another operator.
     next: [repairCluster]
+  ForeignMember:
+    meaning: A connected member of a peering is no pod of the service.
+    next: [correctPeering]
   GatewayError:
     meaning: The gateway responded with an error, such as status 500.
     next: [readLogs]
   GatewayFailed:
     meaning: An updated gateway cannot start, or does not become ready.
     next: [undo]
+  GatewayKept:
+    meaning: A gateway has exceeded its readiness timeout, but is not restarted, because a peering needs the gateway.
+    next: [correctPeering]
   GatewayReplaced:
     meaning: The operator deleted a gateway pod.
   GatewayStarting:
@@ -255,7 +262,7 @@ service:
     meaning: A reset disabled the peering, and the peering is not enabled again yet.
     next: [correctPeering]
   PeeringMissing:
-    meaning: A gateway does not run a peering of spec.peering.
+    meaning: A gateway does not run a peering of spec.peering, or a peering that the other gateways run.
     next: [correctPeering]
   PeeringNotHealthy:
     meaning: A peering must recover before the next pod is replaced.
@@ -464,6 +471,9 @@ warnings:
   ObjectsNotChecked:
     meaning: The rollout gate could not read the objects of a gateway.
     next: [restoreManagement]
+  PeeringNotMonitored:
+    meaning: The service has spec.peering, but its monitor does not repair peering.
+    next: [monitorPeering]
   PeeringUnhealthy:
     meaning: The monitor has found a problem with a peering.
     next: [correctPeering]

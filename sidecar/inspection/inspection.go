@@ -3,6 +3,7 @@
 package inspection
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
@@ -76,7 +78,10 @@ func Of(set *appsv1.StatefulSet, pods []*corev1.Pod) *Inspection {
 	result := &Inspection{Pods: pods, Problems: map[types.UID]peering.Problem{}, clients: map[types.UID]*gateway.Client{}}
 	result.plan = rolloutstate.PlanOf(set)
 	for _, pod := range pods {
-		result.Gateways = append(result.Gateways, gatewayOf(pod, set))
+		gw := gatewayOf(pod, set)
+		// The ordinal of an extra pod is the number of the other pods.
+		gw.Replicas = int(cmp.Or(result.plan.ExtraPod, ptr.Deref(set.Spec.Replicas, 1)))
+		result.Gateways = append(result.Gateways, gw)
 	}
 	return result
 }
@@ -136,6 +141,7 @@ func (i *Inspection) add(at int, read *reading, logins Logins) {
 	}
 	i.clients[gw.UID], gw.Peerings = read.connection, read.peerings
 	if read.err != nil {
+		gw.Partial = read.peerings != nil
 		i.Problems[gw.UID] = ProblemOf(gw.Ready && !gw.Terminating, read.err)
 		gw.Booting = gw.Alive && !gatewaypod.Container(i.Pods[at]).Ready && errors.Is(read.err, gateway.ErrRefused)
 		gw.Unanswered = read.peerings == nil && MayRespond(i.Problems[gw.UID].Reason)
@@ -173,7 +179,8 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 		Alive:   gatewaypod.Container(pod).State.Running != nil && !gatewaypod.Lost(pod),
 		Running: pod.Status.Phase == corev1.PodRunning, Terminating: pod.DeletionTimestamp != nil,
 		Outdated: Outdated(set, pod), Resets: FactsOf(pod).Resets, Started: started, Stopped: stopped(pod),
-		NeverReady: gatewaypod.NeverReady(pod),
+		NeverReady:  gatewaypod.NeverReady(pod),
+		Unscheduled: !address.IsValid() && gatewaypod.Condition(pod, corev1.PodScheduled).Status != corev1.ConditionTrue,
 	}
 }
 

@@ -60,6 +60,11 @@ func TestAgainstRealSentinels(t *testing.T) {
 		}
 	}
 	run("update of 5", 5, update, "switch=sentinel")
+	run("a node is silent during a rollout", 2, nodeIsSilentDuringARollout, "switch=sentinel")
+	run("the only copy is not ready", 3, onlyCopyIsNotReady, "switch=sentinel")
+	run("the primary's address returns in an empty group", 3, primarysAddressReturnsInAnEmptyGroup, "join=alive")
+	run("a restarted primary answers before its peering", 2, primaryAnswersBeforeItsPeering, "switch=sentinel")
+	run("a restarted primary fails without a refusal", 2, primaryFailsWithoutARefusal, "link=eager,switch=direct")
 	run("primary crashes during an update", 3, crashDuringUpdate, "link=eager,switch=pause")
 	run("new primary crashes during an update", 3, crashAfterSwitchover, "own=always,switch=pause")
 	run("update of 3", 3, update, "switch=sentinel", "own=always,switch=direct", "link=eager,switch=pause")

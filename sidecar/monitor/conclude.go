@@ -5,11 +5,11 @@ package monitor
 import (
 	"context"
 	"errors"
+	"hash/crc32"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
@@ -52,8 +52,14 @@ func (q *request) planInspection(word string) {
 	}
 	q.schedule = schedule{
 		settings: settingsOf(q.monitor, q.service.UID), wasPassive: !q.mayChangePeerings(), unhealthy: unhealthy,
-		next: q.Clock.Now().Add(wait.Jitter(q.Policy.pause(unhealthy), 0.2)),
+		next: q.Clock.Now().Add(spread(q.Policy.pause(unhealthy), q.service.UID)),
 	}
+}
+
+// spread lengthens a pause by up to a fifth, so that the inspections of different services drift apart.
+func spread(pause time.Duration, service types.UID) time.Duration {
+	perMille := time.Duration(crc32.ChecksumIEEE([]byte(service)) % 200)
+	return pause + pause*perMille/1000
 }
 
 // pause returns the time until the next inspection, after a number of inspections in a row that found something.

@@ -20,7 +20,15 @@ type podEvents struct {
 	last atomic.Pointer[time.Time]
 	// first is the time of the oldest event.
 	first time.Time
+	// isOverdue means that events have delayed the work for too long. The pods count as quiet until that work ends.
+	isOverdue bool
 }
+
+// Events delay the work by at most maxPeriods of the debounce, or by minDelayLimit if that is longer.
+const (
+	maxPeriods    = 10
+	minDelayLimit = time.Minute
+)
 
 func (e *podEvents) notify(at time.Time) { e.last.Store(&at) }
 
@@ -37,10 +45,17 @@ func (e *podEvents) newest(
 		}
 		e.last.CompareAndSwap(nil, new(now.Add(-age)))
 	}
-	if last := e.last.Load(); last != nil {
-		return *last, max(quiet-now.Sub(*last), 0)
+	last := e.last.Load()
+	if last == nil {
+		return time.Time{}, 0
 	}
-	return time.Time{}, 0
+	untilQuiet := quiet - now.Sub(*last)
+	untilLimit := max(maxPeriods*quiet, minDelayLimit) - now.Sub(cmp.Or(e.first, *last))
+	e.isOverdue = e.isOverdue || (untilQuiet > 0 && untilLimit <= 0)
+	if e.isOverdue {
+		return *last, 0
+	}
+	return *last, max(min(untilQuiet, untilLimit), 0)
 }
 
 // forget drops an event that a work has processed, unless a newer event has come meanwhile.
@@ -86,6 +101,7 @@ func (q *request) endWork(result string) {
 	}
 	q.Metrics.worked(q.status.LastWork)
 	q.work = work{}
+	q.events.isOverdue = false
 }
 
 func seconds(at time.Time) metav1.Time { return metav1.NewTime(at).Rfc3339Copy() }

@@ -5,6 +5,7 @@ package monitor
 import (
 	"context"
 	"fmt"
+	"net/netip"
 	"slices"
 	"time"
 
@@ -30,16 +31,47 @@ type failover struct {
 	leaderless bool
 	// promotions counts the attempts to give each peering a primary.
 	promotions map[peering.Key]attempts
+	// leaders has the gateway that last reported itself as the primary of each peering.
+	leaders map[peering.Key]leader
 }
 
+// leader identifies the container of a primary.
+type leader struct {
+	address netip.Addr
+	started time.Time
+}
+
+// recall tells each gateway which primaries were last seen at its address. It forgets the addresses of no gateway.
+func (f *failover) recall(gateways []*peering.Gateway) {
+	kept := map[peering.Key]leader{}
+	for _, gw := range gateways {
+		gw.LastPrimary = map[peering.Key]time.Time{}
+		for key, last := range f.leaders {
+			if last.address == gw.Address {
+				gw.LastPrimary[key] = last.started
+				kept[key] = last
+			}
+		}
+	}
+	f.leaders = kept
+}
+
+// observe remembers the result of an inspection. Call [failover.recall] before the plan is made.
 func (f *failover) observe(found *inspection.Inspection, plan peering.Plan) {
-	before := f.promotions
-	*f = failover{leaderless: plan.Leaderless, promotions: map[peering.Key]attempts{}}
+	before := *f
+	*f = failover{leaderless: plan.Leaderless, promotions: map[peering.Key]attempts{}, leaders: before.leaders}
+	for _, gw := range found.Gateways {
+		for key := range gw.Peerings {
+			if plan.Findings[peering.Target{UID: gw.UID, Key: key}].Primary && !gw.GivenUp[key] {
+				f.leaders[key] = leader{gw.Address, gw.Started}
+			}
+		}
+	}
 	for _, uid := range plan.Primaries {
 		f.primaries = append(f.primaries, gatewaypod.Run(podOf(found, uid)))
 	}
 	for _, promotion := range plan.Promote {
-		f.promotions[promotion.Key] = before[promotion.Key]
+		f.promotions[promotion.Key] = before.promotions[promotion.Key]
 	}
 }
 

@@ -27,6 +27,7 @@ type memory struct {
 
 	events     podEvents          // debounce.go
 	work       work               // debounce.go
+	completed  completedResets    // repair.go
 	schedule   schedule           // conclude.go
 	failover   failover           // failover.go
 	drained    []types.UID        // failover.go
@@ -44,7 +45,8 @@ type memory struct {
 type memories struct{ sync.Map }
 
 func (m *memories) of(key types.NamespacedName, c clock.PassiveClock) *memory {
-	stored, _ := m.LoadOrStore(key, &memory{patience: peering.NewPatience(c), logins: inspection.Logins{}})
+	empty := &memory{patience: peering.NewPatience(c), logins: inspection.Logins{}, completed: completedResets{}}
+	stored, _ := m.LoadOrStore(key, empty)
 	return stored.(*memory) // The map has nothing else.
 }
 

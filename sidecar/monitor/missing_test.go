@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -31,6 +32,7 @@ func TestAMissingPeeringIsAFaultUnlessTheGatewayMayStillGetIt(t *testing.T) {
 		service.Status.Conditions = []metav1.Condition{{Type: datapower.ConditionReady, ObservedGeneration: 1}}
 		problems := map[types.UID]peering.Problem{}
 		found := &inspection.Inspection{Gateways: []*peering.Gateway{&c.gateway}, Problems: problems}
+		found.Pods = []*corev1.Pod{{}}
 		addMissing(found, peering.Plan{}, service)
 		assert.EqualValues(t, datapower.ReasonPeeringMissing, problems[""].Reason, name)
 		assert.Equal(t, c.isFault, !problems[""].Passing, name)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -23,6 +24,25 @@ const (
 	dropTime   = 2 * time.Second
 	enableTime = 5 * time.Second
 )
+
+// completedResets has the recorded resets whose requests have all succeeded in this process.
+type completedResets map[peering.Target]bool
+
+func (c completedResets) remember(target peering.Target, result error) { c[target] = result == nil }
+
+// apply hides the record of a completed reset from the plan if its peering is disabled. A person has disabled that
+// peering, so the operator must not enable it. apply also forgets the resets that are no longer recorded.
+func (c completedResets) apply(gateways []*peering.Gateway) {
+	before := maps.Clone(c)
+	clear(c)
+	for _, gw := range gateways {
+		gw.Resets = slices.DeleteFunc(gw.Resets, func(reset peering.Reset) bool {
+			target := peering.Target{UID: gw.UID, Key: reset.Key()}
+			c[target] = before[target]
+			return c[target] && gw.Peerings[target.Key].Disabled
+		})
+	}
+}
 
 // awaitPeerings asks for the next inspection while a peering recovers or is being repaired.
 func (q *request) awaitPeerings(context.Context) outcome {
@@ -111,6 +131,9 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 		q.work.resets++
 	}
 	err := toggle(ctx, reset, connections...)
+	for _, target := range targets {
+		q.completed.remember(target, err)
+	}
 	q.Log.Info("Restarted the peering of disconnected gateways",
 		"Monitor.Name", q.monitor.Name, "Pod.Namespace", q.monitor.Namespace, "Pods", pods,
 		"Peering", key.String(), "error", errorText(err))
@@ -140,6 +163,7 @@ func (q *request) reset(ctx context.Context, pod *corev1.Pod, resets []peering.R
 	facts, anyRefused := inspection.FactsOf(pod), false
 	for _, reset := range resets {
 		err := execute(ctx, q.found.Client(pod.UID), reset)
+		q.completed.remember(peering.Target{UID: pod.UID, Key: reset.Key()}, err)
 		q.logOf(q.monitor, pod).Info("Reset the peering of a gateway",
 			"Peering", reset.Key().String(), "Strategy", reset.Strategy, "error", errorText(err))
 		if at := slices.Index(facts.Resets, reset); at >= 0 && refused(err) {

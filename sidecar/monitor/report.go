@@ -64,8 +64,8 @@ func (q *request) untilNextReconcile(done outcome) time.Duration {
 	if q.isInspected || !q.isMonitored {
 		q.patience.Forget()
 	}
-	if done.isConcluded && q.rollout != nil { // No event resumes or stops a waiting rollout.
-		next = delay.Soonest(next, q.patience.Timers().Next())
+	if untilTimeout := q.patience.Timers().Next(); done.isConcluded && untilTimeout > 0 {
+		q.schedule.next = now.Add(min(untilTimeout, q.schedule.next.Sub(now))) // No event announces a timeout.
 	}
 	// After an inspection that is not concluded, an action or the debounce has asked for the next reconcile.
 	if isAtRest := done.isConcluded || !q.isInspected; q.isMonitored && isAtRest {

@@ -14,7 +14,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -146,6 +145,7 @@ func (q *request) resultWith(plan peering.Plan) *result {
 	shown := *q.found
 	shown.Problems = maps.Clone(shown.Problems) // A missing peering must not delay the rollout that brings it.
 	addMissing(&shown, plan, q.service)
+	q.addKept(&shown)
 	found := resultOf(&shown, plan)
 	switch {
 	case found.lasting() != nil:
@@ -158,28 +158,6 @@ func (q *request) resultWith(plan peering.Plan) *result {
 		found.word = resultClean
 	}
 	return found
-}
-
-// addMissing gives a problem to each inspected gateway that lacks a peering of spec.peering. An outdated or
-// starting gateway may still get the peering.
-func addMissing(found *inspection.Inspection, plan peering.Plan, service *v1beta3.DataPowerService) {
-	ready := meta.FindStatusCondition(service.Status.Conditions, datapower.ConditionReady)
-	isDeployed := ready != nil && ready.ObservedGeneration == service.Generation
-	for _, gw := range found.Gateways {
-		for _, wanted := range service.Spec.Peering {
-			key := peering.Key{Domain: wanted.Domain, Name: wanted.Name}
-			_, runs := plan.Findings[peering.Target{UID: gw.UID, Key: key}]
-			if runs || gw.Terminating || found.Problems[gw.UID].Reason != "" {
-				continue
-			}
-			found.Problems[gw.UID] = peering.Problem{
-				Reason: datapower.ReasonPeeringMissing, Passing: gw.Outdated || !gw.Ready || !isDeployed,
-				Message: "the gateway does not run the peering " + key.String() + " of spec.peering: " +
-					"if the pod is up to date, read the gateway's log, and check that the domain's " +
-					"configuration does not disable or delete the peering",
-			}
-		}
-	}
 }
 
 // gatewaysOf returns an inspection as data.

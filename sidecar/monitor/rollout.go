@@ -4,10 +4,13 @@ package monitor
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -36,6 +39,20 @@ func (q *request) rollOut(ctx context.Context) outcome {
 // unblockUpdate deletes a broken pod that holds up Kubernetes' own rolling update.
 func (q *request) unblockUpdate(ctx context.Context) outcome {
 	return outcome{err: q.Rollout.Unblock(ctx, q.service, q.set, q.pods)}
+}
+
+// addKept gives a problem to the gateway that [request.restartUnready] keeps for its peerings.
+func (q *request) addKept(found *inspection.Inspection) {
+	pod, _ := q.readiness.Due(q.service, q.set, q.pods, q.Clock.Now())
+	if pod == nil {
+		return
+	}
+	if why := peering.MayEnd(found.Gateways, pod.UID); why != "" {
+		found.Problems[pod.UID] = peering.Problem{Reason: datapower.ReasonGatewayKept, Message: fmt.Sprintf(
+			"the gateway has exceeded spec.readinessTimeoutSeconds, but is not restarted (%s): bring the other "+
+				"gateways up; to give up the pod's data instead, run kubectl delete pod %s -n %s",
+			why, pod.Name, pod.Namespace)}
+	}
 }
 
 // restartUnready deletes a pod that was not ready for spec.readinessTimeoutSeconds, unless a monitored peering needs

@@ -51,28 +51,52 @@ func (g *group) lostPrimary(gw *Gateway) bool {
 		return false
 	}
 	if owner := g.owners[row.Address]; owner != nil {
-		return owner.Stopped || owner.Booting && owner.Started.After(gw.Started)
+		return g.hasLostMember(owner) || (owner.Booting && owner.Started.After(gw.Started))
 	}
 	return !g.aliased || len(g.uninspected()) == 0
+}
+
+// hasLostMember reports whether the member that the others know at a gateway's address is certainly gone. A partial
+// reading or an unknown value proves nothing, unless the primary's container has been replaced.
+func (g *group) hasLostMember(gw *Gateway) bool {
+	member, has := gw.Peerings[g.key]
+	if member.StateUnknown {
+		return false
+	}
+	isReadingComplete := gw.Peerings != nil && !gw.Partial
+	isAbsent := isReadingComplete && (!has || member.Disabled)
+	_, hadPrimary := gw.LastPrimary[g.key]
+	isRestartedPrimary := hadPrimary && !g.wasSeenLeading(gw)
+	isStillLoading := !gw.Ready && len(member.Rows)+len(member.Unreadable) == 0
+	return gw.Stopped || isAbsent || (isRestartedPrimary && isStillLoading)
+}
+
+// wasSeenLeading reports whether a gateway's present container is the last one that was seen as the primary.
+func (g *group) wasSeenLeading(gw *Gateway) bool {
+	started, hadPrimary := gw.LastPrimary[g.key]
+	return hadPrimary && started.Equal(gw.Started)
 }
 
 // uninspected returns the gateways that may run a member and did not report it.
 func (g *group) uninspected() []*Gateway {
 	return slices.DeleteFunc(slices.Concat(g.members, g.terminating), func(gw *Gateway) bool {
-		return gw.Peerings != nil || gw.Stopped || gw.Booting
+		return !gw.isUninspected(g.key) || gw.Booting || g.hasLostMember(gw)
 	})
 }
 
-// uninspectedMayLead reports whether the uninspected gateways could elect a primary, or have data that the best survivor lacks.
+// uninspectedMayLead reports whether the uninspected gateways may have or elect a primary, or have data that the best
+// survivor lacks.
 func (g *group) uninspectedMayLead(best *Gateway) bool {
-	unknown := len(g.uninspected())
-	return unknown >= electionQuorum || unknown > 0 && g.blank(best)
+	unknown := g.uninspected()
+	mayHaveMoreData := len(unknown) > 0 && g.blank(best)
+	return len(unknown) >= electionQuorum || mayHaveMoreData || slices.ContainsFunc(unknown, g.wasSeenLeading)
 }
 
 // mayHaveHiddenPrimary reports whether a promotion could make a second primary, or pass over the only member with data.
 func (g *group) mayHaveHiddenPrimary(best *Gateway) bool {
 	opaque := slices.ContainsFunc(g.members, func(gw *Gateway) bool { return g.uninterpretable(gw) != "" })
-	if g.uninspectedMayLead(best) || opaque && g.blank(best) {
+	mayPassOverData := opaque && g.blank(best)
+	if g.uninspectedMayLead(best) || mayPassOverData || g.hasHeir(best) {
 		return true
 	}
 	if slices.ContainsFunc(best.Peerings[g.key].Rows, func(row Row) bool { return row.Up && g.owners[row.Address] == nil }) {
@@ -141,8 +165,32 @@ func (g *group) mayHoldLastCopy(gw *Gateway) bool {
 	}
 	newcomer := g.blank(gw) || !g.lostPrimary(gw)
 	return !g.anyActive(func(other *Gateway) bool {
-		_, sameOrigin := other.Peerings[g.key].row(followed.Address)
-		return sameOrigin || newcomer && other.Started.Before(gw.Started)
+		return g.sharesOrigin(other, gw) || (newcomer && other.Started.Before(gw.Started))
+	})
+}
+
+// sharesOrigin reports whether a gateway lists the primary that a member follows.
+func (g *group) sharesOrigin(gw, member *Gateway) bool {
+	followed, _ := member.Peerings[g.key].followed()
+	_, isListed := gw.Peerings[g.key].row(followed.Address)
+	return isListed
+}
+
+// hasHeir reports whether a gateway has taken over from the primary that a survivor has lost, or still leads while its
+// pod terminates. Such a primary may have no replicas, so it need not be the group's primary. After a reset, only the
+// survivor's list shows that a running group consists of its former peers.
+func (g *group) hasHeir(survivor *Gateway) bool {
+	isFormerPeer := func(gw *Gateway) bool {
+		_, isListed := g.rowOf(survivor, gw)
+		return isListed && gw.Ready
+	}
+	if g.anyActive(isFormerPeer) {
+		return true
+	}
+	return slices.ContainsFunc(slices.Concat(g.members, g.terminating), func(gw *Gateway) bool {
+		own, _ := g.rowOf(gw, gw)
+		leads := own.Primary && own.Up
+		return leads && (gw.Terminating || g.sharesOrigin(gw, survivor))
 	})
 }
 

@@ -16,6 +16,10 @@ type group struct {
 	members []*Gateway
 	// terminating are gateways that end. They are members until their pod is deleted.
 	terminating []*Gateway
+	// expected are the gateways that should be members, also those that do not run. wanted is the number of members
+	// that the service wants.
+	expected []*Gateway
+	wanted   int
 	// owners are the gateways of known addresses.
 	owners map[netip.Addr]*Gateway
 	// aliased means that members know each other by other addresses than those of the pods.
@@ -49,7 +53,9 @@ func groupsOf(gateways []*Gateway) []*group {
 	var groups []*group
 	for key, cluster := range clusters {
 		if !cluster {
-			groups = append(groups, groupOf(withoutGivenUp(gateways, key), key))
+			g := groupOf(withoutGivenUp(gateways, key), key)
+			g.findExpected(gateways)
+			groups = append(groups, g)
 		}
 	}
 	slices.SortFunc(groups, func(a, b *group) int { return a.key.Compare(b.key) })
@@ -73,8 +79,9 @@ func groupOf(gateways []*Gateway, key Key) *group {
 		if gw.Running && gw.Terminating {
 			g.terminating = append(g.terminating, gw)
 		}
-		_, resetting := gw.reset(key)
-		if gw.serving() && (gw.Peerings == nil && !predates(gateways, gw, key) || has && (!member.Disabled || resetting)) {
+		isMember := has && (!member.Disabled || gw.isDisabledByReset(key))
+		mayBeMember := gw.isUninspected(key) && !predates(gateways, gw, key)
+		if gw.serving() && (isMember || mayBeMember) {
 			g.members = append(g.members, gw)
 		}
 	}
@@ -86,9 +93,11 @@ func groupOf(gateways []*Gateway, key Key) *group {
 }
 
 // predates reports whether an uninspected gateway is older than the peering: only updated gateways have it, and none lists
-// this one. An update that adds the first peering also opens the REST management interface.
+// this one. An update that adds the first peering also opens the REST management interface. A gateway that hangs, hides
+// a domain or is on a silent node has another reason not to report the peering.
 func predates(gateways []*Gateway, gw *Gateway, key Key) bool {
-	return gw.Outdated && !slices.ContainsFunc(gateways, func(other *Gateway) bool {
+	hasOtherCause := gw.Partial || gw.mayHideData() || gw.isOnSilentNode()
+	return gw.Outdated && !hasOtherCause && !slices.ContainsFunc(gateways, func(other *Gateway) bool {
 		member, has := other.Peerings[key]
 		_, listed := member.row(gw.Address)
 		return listed || has && other.Outdated
@@ -130,7 +139,7 @@ func (g *group) findPrimary(gateways []*Gateway) {
 		}
 	}
 	for _, gw := range gateways {
-		if !g.claimed[gw.UID] || gw.Stopped { // rows show a dead member as up for 10 s
+		if !g.claimed[gw.UID] || g.hasLostMember(gw) { // rows show a dead member as up for 10 s
 			continue
 		}
 		if active := g.connectedTo(gw); g.outranks(active, g.active) {
@@ -152,7 +161,7 @@ func (g *group) outranks(a, b map[types.UID]bool) bool {
 func (g *group) connectedTo(primary *Gateway) map[types.UID]bool {
 	connected, seen := map[types.UID]bool{}, map[types.UID]bool{}
 	for _, gw := range g.members {
-		if gw.Peerings == nil {
+		if gw.isUninspected(g.key) {
 			continue
 		}
 		member := gw.Peerings[g.key]
@@ -173,7 +182,7 @@ func (g *group) connectedTo(primary *Gateway) map[types.UID]bool {
 		}
 	}
 	for _, gw := range g.members {
-		if gw.Peerings == nil && !gw.Stopped && seen[gw.UID] {
+		if gw.isUninspected(g.key) && !g.hasLostMember(gw) && seen[gw.UID] {
 			connected[gw.UID] = true
 		}
 	}
@@ -197,7 +206,7 @@ func (g *group) findDisconnected() {
 		return
 	}
 	for _, gw := range g.members {
-		if gw.Peerings == nil || gw.Peerings[g.key].Disabled || g.uninterpretable(gw) != "" {
+		if gw.isUninspected(g.key) || gw.Peerings[g.key].Disabled || g.uninterpretable(gw) != "" {
 			continue
 		}
 		connected := g.connections(gw)

@@ -80,10 +80,12 @@ func (g *group) hosts(gw *Gateway) []*Gateway {
 func (g *group) runningPrimaries(gw *Gateway) (primaries []*Gateway) {
 	for _, host := range g.hosts(gw) {
 		row, _ := host.Peerings[g.key].followed()
-		if seen, _ := g.rowOf(gw, host); host.Peerings == nil && seen.Primary {
+		if seen, _ := g.rowOf(gw, host); host.isUninspected(g.key) && seen.Primary {
 			row = seen // The new member knows what the host did not say.
 		}
-		if primary := g.owners[row.Address]; row.Up && primary != nil && !primary.Stopped && !primary.Booting {
+		primary := g.owners[row.Address]
+		isLive := primary != nil && !g.hasLostMember(primary) && !primary.Booting
+		if row.Up && isLive {
 			primaries = append(primaries, primary)
 		}
 	}

@@ -11,7 +11,11 @@ import (
 
 // MayEnd returns why a gateway must not terminate now, or "".
 func MayEnd(gateways []*Gateway, uid types.UID) string {
-	_, why := needing(groupsOf(gateways), uid)
+	groups := groupsOf(gateways)
+	if len(groups) == 0 {
+		return neededWithoutReports(gateways, uid)
+	}
+	_, why := needing(groups, uid)
 	return why
 }
 
@@ -29,8 +33,11 @@ func needing(groups []*group, uid types.UID) (*group, string) {
 		if gw.Ready && !g.hasQuorum() {
 			return g, "peering " + g.key.String() + " has no quorum"
 		}
-		if g.mayHoldLastCopy(gw) {
+		if g.mayHoldLastCopy(gw) || g.isOnlyMemberWithData(gw) {
 			return g, "pod " + gw.Name + " may hold the last copy of the data of peering " + g.key.String()
+		}
+		if survivor := g.survivorKnownOnlyTo(gw); survivor != nil {
+			return g, "pod " + survivor.Name + " must rejoin peering " + g.key.String() + " first"
 		}
 		if _, message := g.atRisk(gw); message != "" {
 			return g, "peering " + g.key.String() + ": " + message
@@ -84,5 +91,7 @@ func (g *group) harmedByDeleting(gw *Gateway) bool {
 	}
 	reason, _ := g.atRisk(gw)
 	hasOwnGroup := gw != g.primary && slices.Contains(g.primaries(), gw)
-	return gw.Peerings == nil || g.unknown != "" || reason != "" || hasOwnGroup || g.mayHoldLastCopy(gw)
+	isUnknown := gw.isUninspected(g.key) || g.unknown != ""
+	mayLoseData := hasOwnGroup || g.mayHoldLastCopy(gw) || g.isOnlyMemberWithData(gw)
+	return isUnknown || reason != "" || mayLoseData
 }

@@ -52,6 +52,8 @@ var (
 	forReplacement = waitKind{"replacement", 30 * time.Second}
 	// After a switchover, members need three periods to list each other.
 	forConnection = waitKind{"connection", time.Minute}
+	// A pod that neither runs in the group nor starts counts as lost.
+	forLoss = waitKind{"loss", time.Minute}
 	// A gateway starts, may be lost with its node, or copies data.
 	forRecovery = waitKind{"recovery", 2 * time.Minute}
 	forBoot     = waitKind{"boot", 0}

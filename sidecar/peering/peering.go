@@ -1,35 +1,3 @@
-// Package peering decides how the gateways of one service keep their peerings healthy. It only computes. The package
-// inspection reads what gateways report, and the packages monitor and rollout act.
-//
-// # Stale peers
-//
-// A peer is stale when a gateway has no connection to it and its address belongs to no pod of the service. A terminating
-// pod keeps its address until it is deleted. While a pod has no address yet, no address is stale: the pod could get it.
-//
-// # Quorum
-//
-// A member is active when it is connected to the primary. A peering has a quorum when the primary and at least n/2+1 of n
-// members are active (IBM's documentation of "show gateway-peering-status"). An active member is only reset or
-// restarted while n/2+1 others stay active. With one or two members, all must be active.
-//
-// # Resets and failover
-//
-// The rules assume that a peering behaves as Redis Sentinel. A reset keeps replication going, but the member forgets all
-// replicas until the primary names them again. Until then it can promote none. Therefore:
-//
-//   - No member is reset without a live primary.
-//   - Members are reset one at a time, the primary last. The next waits until the previous lists all active members.
-//   - When the primary's container is certainly gone and no election follows, a survivor with the data is promoted.
-//   - Disabling a peering erases the member's data. It is never done to a primary, or to what may be the last copy.
-//   - Peerings in cluster mode are left alone.
-//   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
-//     unless the unknown value is the own role of a member that is disconnected from a primary with a quorum.
-//
-// # New members
-//
-// A new member has joined when it follows the live primary that the ready members follow. A member that fails to join
-// is replaced only if it cannot have data of its own: it is a replica that never reached its primary, or no pod of its
-// group has ever been ready.
 package peering
 
 import (
@@ -74,6 +42,10 @@ type Gateway struct {
 	Stopped bool
 	// Booting means that the container runs, is not ready, and refuses connections.
 	Booting bool
+	// Unscheduled means that the pod has no node.
+	Unscheduled bool
+	// Replicas is the number of gateways that the service wants, without an extra pod. All gateways have the same value.
+	Replicas int
 	// Outdated means that the pod has a former revision of the StatefulSet.
 	Outdated bool
 	// NeverReady means that the pod has not been ready since the gateway started, so the gateway never had traffic.
@@ -84,6 +56,10 @@ type Gateway struct {
 	GivenUp map[Key]bool
 	// Peerings are the peerings with a peer group. Nil means that the gateway was not inspected.
 	Peerings map[Key]Member
+	// Partial means that the gateway did not show some of its domains, so Peerings may lack a peering.
+	Partial bool
+	// LastPrimary has the peerings whose primary was last seen at this address, with the start of that container.
+	LastPrimary map[Key]time.Time
 	// Unanswered means that the inspection failed, and that another attempt may succeed.
 	Unanswered bool
 	// Resets are those that were begun on this gateway and whose effect is not confirmed.
@@ -92,6 +68,18 @@ type Gateway struct {
 
 // serving reports whether the gateway can be inspected and changed.
 func (g *Gateway) serving() bool { return g.Running && !g.Terminating && g.Address.IsValid() }
+
+// isUninspected reports whether it is unknown if the gateway has a peering.
+func (g *Gateway) isUninspected(key Key) bool {
+	_, has := g.Peerings[key]
+	return g.Peerings == nil || (g.Partial && !has)
+}
+
+// isDisabledByReset reports whether the operator has disabled a peering. Otherwise a person may have done so.
+func (g *Gateway) isDisabledByReset(key Key) bool {
+	reset, _ := g.reset(key)
+	return g.Peerings[key].Disabled && reset.Strategy == StrategyAdminState
+}
 
 // reset returns the unconfirmed reset of a peering.
 func (g *Gateway) reset(key Key) (Reset, bool) {
@@ -105,10 +93,9 @@ func (g *Gateway) reset(key Key) (Reset, bool) {
 // Unfinished returns the resets to remember when the work ends: those that may have left a peering disabled. The others had
 // no effect, and the next work may try again.
 func (g *Gateway) Unfinished() []Reset {
-	if g.Peerings == nil {
-		return g.Resets
-	}
-	return slices.DeleteFunc(slices.Clone(g.Resets), func(reset Reset) bool { return !g.Peerings[reset.Key()].Disabled })
+	return slices.DeleteFunc(slices.Clone(g.Resets), func(reset Reset) bool {
+		return !g.isUninspected(reset.Key()) && !g.isDisabledByReset(reset.Key())
+	})
 }
 
 // Reset is a reset of one peering of one gateway. It is recorded on the pod before it begins, so that another process can

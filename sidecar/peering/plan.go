@@ -148,7 +148,7 @@ func Decide(gateways []*Gateway, overdue func(Wait) bool) Plan {
 	}
 	for _, g := range p.groups {
 		for _, gw := range g.members {
-			if gw.Peerings != nil {
+			if !gw.isUninspected(g.key) {
 				p.Findings[Target{gw.UID, g.key}] = p.inspect(g, gw)
 			}
 		}
@@ -168,6 +168,8 @@ func Decide(gateways []*Gateway, overdue func(Wait) bool) Plan {
 	p.replace()
 	for _, g := range p.groups {
 		p.findBystanders(g)
+		p.reportForeignMembers(g)
+		p.reportMajority(g)
 	}
 	p.reportGivenUp()
 	p.waiting = p.waiting || len(p.Ended) > 0
@@ -202,7 +204,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 			": set the peering's local address to the pod's IP address, for example with a host alias"}
 		return finding
 	}
-	starting := !gw.Ready
+	isOtherStarting := false
 	for _, row := range member.Rows {
 		switch owner := g.owners[row.Address]; {
 		case row.Up && owner == nil:
@@ -213,7 +215,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 			finding.Stale = append(finding.Stale, row.Address)
 		default:
 			finding.Disconnected = append(finding.Disconnected, row.Address)
-			starting = starting || !owner.Ready || !owner.serving()
+			isOtherStarting = isOtherStarting || !owner.Ready || !owner.serving()
 		}
 	}
 	switch primaries := g.primaries(); {
@@ -222,12 +224,16 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 	case len(primaries) > 1:
 		finding.Problem = p.split(g, primaries)
 	case !g.hasQuorum():
-		finding.Problem = p.lost(g)
+		finding.Problem = p.lost(g, gw)
 	case g.disconnected[gw.UID]:
-		connecting := p.wait(forConnection, gw.UID, g.key)
-		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: starting || connecting, Message: p.missing(g, gw, finding) +
-			": check the network policies between the gateways and the gateway's log" + p.rejoinAdvice(g, gw)}
-		finding.Brief = p.missing(g, gw, finding)
+		isStarting := !gw.Ready && !p.overdue(forBoot.of(gw.Name, g.key))
+		isExcused := isStarting || (isOtherStarting && g.active[gw.UID])
+		brief := p.missing(g, gw, finding)
+		finding.Problem = Problem{
+			Reason: ReasonLinkDown, Passing: p.wait(forConnection, gw.UID, g.key) || isExcused, Brief: brief,
+			Message: brief + ": check the network policies between the gateways and the gateway's log" +
+				p.rejoinAdvice(g, gw),
+		}
 	case len(finding.Disconnected) > 0:
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: true, Message: "no connection to " + Join(finding.Disconnected)}
 	}
@@ -253,12 +259,18 @@ func (p *planner) rejoinAdvice(g *group, members ...*Gateway) string {
 			return "; to make the disconnected gateway join again, run kubectl delete pod " + gw.Name
 		}
 	}
+	if at := slices.IndexFunc(members, g.mayHoldLastCopy); at >= 0 {
+		return "; pod " + members[at].Name + " may have data that the primary lacks, " +
+			"and you give up that data if you delete the pod"
+	}
 	return ""
 }
 
-// lost describes a peering without a quorum.
-func (p *planner) lost(g *group) Problem {
-	starting := slices.ContainsFunc(p.gateways, func(gw *Gateway) bool { return !gw.Ready || !gw.serving() })
+// lost describes a peering without a quorum, for one member. Members that are still awaited excuse that, but not for a
+// ready gateway outside the group.
+func (p *planner) lost(g *group, member *Gateway) Problem {
+	isOutside := member.Ready && !g.active[member.UID]
+	starting := p.censusOf(g).awaited > 0 && !isOutside
 	if g.primary == nil {
 		followed := slices.ContainsFunc(g.members, func(gw *Gateway) bool { return len(gw.Peerings[g.key].Rows) > 0 })
 		isPassing := p.wait(forConnection, g.key, "primary") || (starting && !followed)

@@ -58,9 +58,9 @@ func TestDecide(t *testing.T) {
 			},
 			reasons: map[types.UID]peering.Reason{"gw-0": peering.ReasonLinkDown},
 		},
-		"a pod without an address could get any": {
+		"a pod without an address stops no reset": {
 			gateways: []*peering.Gateway{running(1, []byte{2, 3}, []byte{9}), running(2, []byte{1, 3}, nil), running(3, []byte{1, 2}, nil), {Name: "gw-3", UID: "gw-3"}},
-			reasons:  map[types.UID]peering.Reason{"gw-0": peering.ReasonWaitingForPods},
+			next:     "gw-0", reasons: map[types.UID]peering.Reason{"gw-0": peering.ReasonStalePeers},
 		},
 		"a reset that would take the quorum away waits": {
 			gateways: []*peering.Gateway{

@@ -46,7 +46,7 @@ func MovesFrom(gateways []*Gateway, uid types.UID) []Move {
 // eligible reports whether a member can take over from a live primary.
 func (g *group) eligible(gw *Gateway) bool {
 	return g.unknownInQuorum == "" && g.active[gw.UID] && gw.Ready &&
-		gw.Peerings != nil && !gw.Peerings[g.key].NeverPrimary
+		!gw.isUninspected(g.key) && !gw.Peerings[g.key].NeverPrimary
 }
 
 // switching reports whether a switchover is under way: some member takes a replica of the primary for the primary.

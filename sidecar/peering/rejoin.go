@@ -15,7 +15,9 @@ func (p *planner) rejoin(g *group) {
 	var strays []Target
 	untried := false
 	for _, gw := range g.members {
-		if !g.stray(gw) || !g.mayDisable(gw) {
+		_, foreign := p.foreignAddresses(g, gw)
+		mayFollowForeignPrimary := len(foreign) > 0 && !g.blank(gw)
+		if !g.stray(gw) || !g.mayDisable(gw) || mayFollowForeignPrimary {
 			continue
 		}
 		if hopeless := g.blank(gw) && g.lostPrimary(gw); !hopeless && p.wait(forRejoin, gw.UID, g.key) {
@@ -29,17 +31,27 @@ func (p *planner) rejoin(g *group) {
 	}
 }
 
-// stray reports whether a member follows a dead primary, or a live one that does not list it.
+// stray reports whether a member follows a dead primary, or reaches a live one that does not list it, as when the
+// member copies from another replica. A member behind a network fault is no stray, because it would found a second
+// group.
 func (g *group) stray(gw *Gateway) bool {
 	followed, follows := gw.Peerings[g.key].followed()
-	if !follows || g.active[gw.UID] {
+	if !follows || gw == g.primary {
 		return false
 	}
-	if g.lostPrimary(gw) {
+	if g.lostPrimary(gw) && !g.active[gw.UID] {
 		return true
 	}
 	_, listed := g.rowOf(g.primary, gw)
-	return !listed && g.owners[followed.Address] == g.primary
+	listed = listed || g.primary.isUninspected(g.key)
+	return !listed && followed.Up && g.owners[followed.Address] == g.primary
+}
+
+// isStillUnlisted reports whether a member that has rejoined looks connected, although its primary does not list it.
+func (p *planner) isStillUnlisted(gw *Gateway, reset Reset) bool {
+	return reset.Strategy == StrategyAdminState && slices.ContainsFunc(p.groups, func(g *group) bool {
+		return g.key == reset.Key() && g.active[gw.UID] && g.stray(gw)
+	})
 }
 
 // mayDisable reports whether a member gets its data back after it was disabled. It must name an active peer: a member that
@@ -48,7 +60,7 @@ func (g *group) mayDisable(gw *Gateway) bool {
 	if own, _ := g.rowOf(gw, gw); own.Primary || g.claimed[gw.UID] || g.mayHoldLastCopy(gw) {
 		return false
 	}
-	if g.primary == nil || g.primary.Peerings == nil || !g.primary.serving() {
+	if g.primary == nil || g.primary.isUninspected(g.key) || !g.primary.serving() {
 		return false
 	}
 	return slices.ContainsFunc(gw.Peerings[g.key].Peers, func(peer string) bool {

@@ -105,7 +105,7 @@ func (g *group) inUnusedGroup(gw *Gateway) bool {
 func (g *group) isYoungerThanService(founder *Gateway) bool {
 	for _, other := range g.owners {
 		_, hasPeering := other.Peerings[g.key]
-		isWitness := other.Peerings != nil && (g.active[other.UID] || !hasPeering)
+		isWitness := !other.isUninspected(g.key) && (g.active[other.UID] || !hasPeering)
 		if isWitness && other.Ready && other.Started.Before(founder.Started) {
 			return true
 		}

@@ -16,7 +16,7 @@ func (p *planner) review(gw *Gateway, reset Reset) {
 	finding, found := p.Findings[target]
 	member, exists := gw.Peerings[reset.Key()]
 	switch {
-	case gw.Peerings == nil:
+	case gw.isUninspected(reset.Key()):
 		if gw.serving() && gw.Unanswered && p.wait(forReset, gw.UID, reset.Key(), reset.Strategy) {
 			p.unconfirmed[gw.UID] = true
 		}
@@ -34,7 +34,7 @@ func (p *planner) review(gw *Gateway, reset Reset) {
 			p.unconfirmed[gw.UID] = true
 		}
 		p.Findings[target] = finding
-	case reset.ineffective(finding):
+	case reset.ineffective(finding) || p.isStillUnlisted(gw, reset):
 		kind := forReset
 		if reset.repeatable() {
 			kind = forFirstReset
@@ -166,8 +166,14 @@ func (p *planner) obstacle(g *group, gw *Gateway) Problem {
 		return soon(message)
 	}
 	// The rows of a primary that has just died are still up.
-	if g.primary.Peerings == nil && (!g.primary.Ready || p.wait(forResponse, g.primary.UID)) {
+	if g.primary.isUninspected(g.key) && (!g.primary.Ready || p.wait(forResponse, g.primary.UID)) {
 		return soon("the primary in pod " + g.primary.Name + " must respond first")
+	}
+	if survivor := g.survivorKnownOnlyTo(gw); survivor != nil {
+		return soon("the gateway in pod " + survivor.Name + " must rejoin first")
+	}
+	if gw.NeverReady && len(g.active) == 1 { // Only its stale peers show that it has inherited data.
+		return soon("the gateway must become ready first")
 	}
 	if reason, message := g.atRisk(gw); reason != "" {
 		changing := len(g.terminating) > 0 || slices.ContainsFunc(g.members, func(m *Gateway) bool { return !m.Ready && !g.active[m.UID] })
@@ -191,9 +197,7 @@ func (p *planner) unknownAddresses(g *group) string {
 		case gw.Terminating && gw == g.primary:
 			return "the primary's pod " + gw.Name + " is terminating"
 		case gw.Terminating:
-		case !gw.Address.IsValid():
-			return "pod " + gw.Name + " has no address yet"
-		case g.aliased && gw.serving() && gw.Peerings == nil:
+		case g.aliased && gw.serving() && gw.isUninspected(g.key):
 			return "the peering address of the gateway in pod " + gw.Name + " is not known yet"
 		}
 	}

@@ -36,9 +36,14 @@ func (g *group) isHarmlessOutsider(gw *Gateway) bool {
 			return false
 		}
 	}
+	return g.isListedOrYounger(gw)
+}
+
+// isListedOrYounger reports whether another active member lists a gateway, or has started before it.
+func (g *group) isListedOrYounger(gw *Gateway) bool {
 	return g.anyActive(func(other *Gateway) bool {
 		_, lists := g.rowOf(other, gw)
-		return lists || other.Started.Before(gw.Started)
+		return other != gw && (lists || other.Started.Before(gw.Started))
 	})
 }
 

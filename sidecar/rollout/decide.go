@@ -216,7 +216,10 @@ func advance(state State) Step {
 	}
 	next, nextReady := nextOutdated(state)
 	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
-	if next != nil && !nextReady && mayDelete && peering.MayEnd(state.Gateways, next.UID) == "" {
+	if next != nil && !nextReady && mayDelete {
+		if needed := peering.MayEnd(state.Gateways, next.UID); needed != "" {
+			return awaitPeering(state, next, needed)
+		}
 		return remove(state, next, "is not ready and has a previous revision")
 	}
 	switch first, missing := gatewaypod.FirstMissing(state.Set, state.Pods); {
@@ -320,25 +323,6 @@ func replace(state State, next *corev1.Pod) Step {
 		return remove(state, next, "has a previous revision, and is replaced without a switchover: "+state.Unknown)
 	}
 	return remove(state, next, "has a previous revision")
-}
-
-// awaitPeering returns the step while a peering needs the gateway that is next. needed is the peering's reason. The
-// rollout stops if the peering does not recover in time.
-func awaitPeering(state State, next *corev1.Pod, needed string) Step {
-	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
-	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
-	remedy := "run kubectl describe dpm " + state.Set.Name + " to see how to repair the peering"
-	if cause := peering.BlockingDisconnection(state.Gateways, next.UID); cause != nil {
-		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
-		if cause.Deletable {
-			remedy = "run kubectl delete pod " + cause.Member.Name +
-				"; if the new pod does not connect either, " + remedy
-		}
-	}
-	if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
-		step.Message += ": " + remedy
-	}
-	return step
 }
 
 // finish moves the primaries to the lowest gateway, once all are up to date.

@@ -57,7 +57,7 @@ type DataPowerMonitorList struct {
 // DataPowerMonitorSpec holds the settings of a DataPowerMonitor.
 type DataPowerMonitorSpec struct {
 	// LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
-	// Every pod event restarts the wait.
+	// Every pod event restarts the wait, for at most ten times this value or one minute, whichever is longer.
 	// +optional
 	// +kubebuilder:default=10000
 	// +kubebuilder:validation:Minimum=1000

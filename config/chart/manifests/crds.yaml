@@ -92,7 +92,7 @@ spec:
                 default: 10000
                 description: |-
                   LifecycleDebounceMs is the time between the last pod event and the inspection of the gateways, in milliseconds.
-                  Every pod event restarts the wait.
+                  Every pod event restarts the wait, for at most ten times this value or one minute, whichever is longer.
                 format: int32
                 minimum: 1000
                 type: integer

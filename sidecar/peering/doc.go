@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package peering decides how the gateways of one service keep their peerings healthy. It only computes. The package
+// inspection reads what gateways report, and the packages monitor and rollout act.
+//
+// # Properties
+//
+// These properties hold for a monitored peering outside cluster mode, after any sequence of events. The model in
+// sidecar/monitor/model_test.go checks them against the members' real roles and data.
+//
+//   - Keeping: while a running gateway has the group's data, no action of the operator loses that data. If the primary
+//     is certainly gone and no election follows, the operator promotes such a gateway within 30 seconds. "What can be
+//     lost" in docs/guides/peering.md lists the exceptions.
+//   - Single: the operator never promotes a member while another primary with the data may run, except for a peer
+//     outside the service, a pod that was deleted by force, or a primary that is cut off and was already replaced.
+//   - Truthful: PeeringHealthy is True only if, at the last inspection, all ready gateways that should have the peering
+//     were in one group, with one primary, a majority, and no stale or foreign member. A fault that lasts makes the
+//     condition False within six minutes of the first inspection that can see the fault.
+//   - Live: when the faults have ended, the peering becomes healthy, or the status says what the user must do.
+//   - Quiet: a healthy peering gets no reset. The operator leaves no peering disabled, and enables none that a person
+//     has disabled.
+//
+// # One failover
+//
+// The primary's container in pod 0 crashes, and pod 1 cannot elect a primary alone.
+//
+//  1. The monitor sees that the primary's container has changed, and calls [Decide] once a second.
+//  2. group.hasLostMember finds that the old member is certainly gone, so group.findPrimary finds no primary.
+//  3. After ten seconds, pod 1 lists its primary as down, and group.survivors returns pod 1.
+//  4. planner.failOver checks that no hidden primary may run, waits five seconds for an election, and then adds pod 1
+//     to [Plan.Promote]. The monitor promotes pod 1.
+//  5. The new container in pod 0 joins pod 1. If it had asked for the primary before step 4, planner.rejoin restarts
+//     its peering. If pod 0 has returned at another address, planner.schedule removes the stale peer.
+//
+// # Stale peers
+//
+// A peer is stale when a gateway has no connection to it and its address belongs to no pod of the service. A
+// terminating pod keeps its address until it is deleted. A connected peer that belongs to no pod is a foreign member.
+//
+// # Quorum
+//
+// A member is active when it is connected to the primary. A peering has a quorum when the primary and at least n/2+1 of
+// n members are active (IBM's documentation of "show gateway-peering-status"). An active member is only reset or
+// restarted while n/2+1 others stay active. With one or two members, all must be active. Here n counts the running
+// members. Only planner.reportMajority counts the members that the service wants.
+//
+// # Resets
+//
+// The rules assume that a peering behaves as Redis Sentinel. A reset keeps replication going, but the member forgets
+// all replicas until the primary names them again. Until then it can promote none. Therefore:
+//
+//   - No member is reset without a live primary.
+//   - Members are reset one at a time, the primary last. The next waits until the previous lists all active members.
+//   - Disabling a peering erases the member's data. It is never done to a primary, or to what may be the last copy.
+//   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
+//     unless the unknown value is the own role of a member that is disconnected from a primary with a quorum.
+//
+// # New members
+//
+// A new member has joined when it follows the live primary that the ready members follow. A member that fails to join
+// is replaced only if it cannot have data of its own: it is a replica that never reached its primary, or no pod of its
+// group has ever been ready.
+package peering
