@@ -14,6 +14,8 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/hashicorp/go-retryablehttp"
+
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/inmemory"
 )
 
 // errProxy is returned when the proxy refused the tunnel, so that the request never reached the gateway.
@@ -81,7 +83,7 @@ func (t *bufferingTransport) CloseIdleConnections() { t.next.CloseIdleConnection
 
 // RoundTrip implements [http.RoundTripper].
 func (t *bufferingTransport) RoundTrip(request *http.Request) (*http.Response, error) {
-	response, err := t.next.RoundTrip(request)
+	response, err := inmemory.Or(request.Context(), t.next).RoundTrip(request)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package monitor
+
+import (
+	"flag"
+	"os"
+	"testing"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+)
+
+// The files model_*_test.go are the model of peering. The real Reconciler looks after simulated pods (pods) and
+// gateways (gateways), through a fake client (api) and with a fake clock (world). A history (history) says what
+// happens to them. The judge (judge) compares the operator's actions with the members' roles and data (truth).
+
+// play runs a history, and returns the first violation of a property, or "".
+func play(h history, metrics *Metrics, trace func(string, ...any)) string {
+	const healingTime, restTime = 3600, 800
+	w := newWorld(h.setup, metrics, trace)
+	j := w.judge
+	runUntil := func(end int, isDone func() bool) bool {
+		for w.now < end && j.failure == "" && !isDone() {
+			w.tick()
+		}
+		return w.now < end
+	}
+	never := func() bool { return false }
+	j.require(runUntil(healingTime, j.isHealthy), "live: the service does not start")
+	j.isHarmless = true
+	for _, e := range h.events {
+		w.happen(e)
+		runUntil(w.now+e.pause, never)
+	}
+	for _, end := range w.faults {
+		runUntil(end, never)
+	}
+	runUntil(w.now+lagTime, never)
+	isResolved := func() bool { return w.now%sentinelPeriod == 0 && (j.isHealthy() || j.advisesUser()) }
+	j.require(runUntil(w.now+healingTime, isResolved), "live: the peerings stay unhealthy without advice")
+	runUntil(w.now+restTime, never)
+	j.checkNothingStaysDisabled()
+	if version := w.api.version; j.isHealthy() {
+		runUntil(w.now+restTime, never)
+		j.require(w.api.version == version, "quiet: the operator writes although the peerings are healthy")
+	}
+	return j.failure
+}
+
+func modelMetrics(t *testing.T) *Metrics {
+	metrics, err := NewMetrics(prometheus.NewRegistry())
+	require.NoError(t, err)
+	return metrics
+}
+
+// TestThePeeringKeepsItsPropertiesAfterAnyHistory draws as many histories as RAPID_CHECKS says. With the variable
+// HISTORY, it replays one history instead, and logs its course.
+func TestThePeeringKeepsItsPropertiesAfterAnyHistory(t *testing.T) {
+	metrics := modelMetrics(t)
+	if text := os.Getenv("HISTORY"); text != "" {
+		h, err := parseHistory(text)
+		require.NoError(t, err)
+		require.Empty(t, play(h, metrics, t.Logf))
+		return
+	}
+	require.NoError(t, flag.Set("rapid.nofailfile", "true")) // The message has a shorter way to replay a history.
+	name := t.Name()
+	rapid.Check(t, func(t *rapid.T) {
+		h := drawHistory(t)
+		if violation := play(h, metrics, nil); violation != "" {
+			t.Fatalf("%s\nTo replay, run: HISTORY='%s' go test ./sidecar/monitor -v -run %s", violation, h, name)
+		}
+	})
+}
+
+// Each of these histories has violated a property.
+var pastViolations = []struct{ name, history string }{
+	{"a restarted primary answers before its peering starts", "2 generated early-rest slow; crash 0 0 0"},
+	{"a restarted primary fails without a refusal", "2 generated slow; mute 0 400 0; crash 0 0 0"},
+	{"the only copy is not ready", "3; no-room 0 1800 0; evict 1 0 0; evict 2 0 30; unready 0 400 0"},
+	{"the only copy hangs", "2; no-room 0 1800 0; evict 1 0 30; unready 0 400 0; mute 0 400 0"},
+	{"a person disables a hand-written peering", "3; disable 2 1800 0"},
+	{"a stranger joins", "3; stranger 0 1800 0"},
+	{"a pod finds no node", "3; evict 1 0 20; no-room 0 1800 0; scale 3 0 0"},
+	{"a pod is restless", "4; restless 1 400 0; scale 2 0 0"},
+	{"an old gateway's node is silent during a rollout", "2; rollout 0 0 20; silent-node 0 90 0"},
+	{"the last copy is cut off", "4; partition 3 1800 0; disable 0 5 0"},
+	{"a terminating primary has no replicas", "3; evict 0 0 120; partition 2 400 30; evict 1 0 12; evict 0 0 0"},
+	{"a newcomer outranks the promoted survivor", "3; partition 1 400 0; partition 2 400 30; evict 0 0 0"},
+	{"a person disables a peering after its reset", "3; evict 2 0 57; disable 1 400 0"},
+	{"the only other member terminates", "2; disable 1 400 30; disable 0 5 30; evict 1 0 0"},
+	{
+		"a person disables a member that has rejoined",
+		"4 slow; partition 1 1800 0; crash 2 0 20; evict 0 0 120; disable 3 90 0",
+	},
+	{"the survivor has never been ready", "2; evict 0 0 30; unready 0 400 30; mute 0 400 12; evict 1 0 0"},
+	{
+		"an old gateway hides its domain",
+		"3; hidden-domain 2 400 120; evict 1 0 3; rollout 0 0 30; partition 2 400 30; dead-node 0 90 0",
+	},
+	{
+		"a member copies from another replica",
+		"3 two-peerings slow own=always; evict 1 0 12; crash 1 0 20; mute 0 1800 120; crash 0 0 0",
+	},
+	{"a reset hides where a survivor came from", "3; rollout 0 0 30; no-room 0 90 120; scale 4 0 0; partition 2 1800 0"},
+	{"the promoted survivor cannot be inspected", "3; partition 1 1800 30; dead-node 0 5 20; hidden-domain 1 90 0"},
+	{"a new member never joins", "5 gated; reuse-address 0 1800 45; dead-node 2 90 12; partition 2 400 0"},
+	{"the nodes of both replicas are lost", "3; dead-node 1 1800 0; dead-node 2 1800 0"},
+}
+
+func TestPastViolationsStayMended(t *testing.T) {
+	for _, past := range pastViolations {
+		t.Run(past.name, func(t *testing.T) {
+			h, err := parseHistory(past.history)
+			require.NoError(t, err)
+			require.Empty(t, play(h, modelMetrics(t), nil), "HISTORY='%s'", h)
+		})
+	}
+}
