@@ -71,11 +71,21 @@ func progressOf(r revisions.Revisions) progress {
 		step := r.Service.Status.Step
 		return progress{state: stateInProgress, reason: cli.Explain(step.Reason, step.Message)}
 	case !r.Applied():
-		return progress{state: stateInProgress, reason: notApplied}
+		return progress{state: stateInProgress, reason: whyNotApplied(r)}
 	case r.AwaitsRetry():
 		return progress{state: stateInProgress, reason: notRetried}
 	}
 	return appliedProgress(r)
+}
+
+// whyNotApplied names what the operator waits for, such as a PVC, if the operator has already seen the present spec.
+func whyNotApplied(r revisions.Revisions) string {
+	deployed := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionDeployed)
+	isCurrent := deployed != nil && deployed.ObservedGeneration >= r.Service.Generation
+	if isCurrent && deployed.Status == metav1.ConditionFalse {
+		return notApplied + ": " + deployed.Message
+	}
+	return notApplied
 }
 
 // appliedProgress shows what the operator reports about a change that has reached the StatefulSet.

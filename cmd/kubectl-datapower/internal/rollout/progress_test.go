@@ -170,3 +170,18 @@ func TestACompleteRolloutShowsNoStepThatTheServiceStillHas(t *testing.T) {
 	require.NoError(t, u.Run("rollout", "status", "gw"))
 	assert.Contains(t, u.Out.String(), "complete\nReason    StatefulSet replicas ready: 2/2\n")
 }
+
+func TestRolloutStatusSaysWhyTheOperatorWaitsWithASpec(t *testing.T) {
+	const cause = "PVC data belongs to the service other"
+	for generation, reason := range map[int64]string{7: notApplied + ": " + cause, 6: notApplied} {
+		s := Running(1, "False")
+		s.Generation = 7
+		s.Status.Conditions = append(s.Status.Conditions, metav1.Condition{
+			Type: datapower.ConditionDeployed, Status: "False", ObservedGeneration: generation,
+			Reason: datapower.ReasonClaimOfAnotherService, Message: cause,
+		})
+		u := newTerminal(t, s)
+		require.NoError(t, u.Run("rollout", "status", "gw"))
+		assert.Contains(t, u.Out.String(), "Reason    "+reason+"\n")
+	}
+}
