@@ -154,8 +154,9 @@ func TestOnlyANewServiceWaitsForTheClaimOfAnotherService(t *testing.T) {
 	w.deploy("gw", nil, volume("/data/logs", true))
 	w.deploy("logs-gw", nil, volume("/data", false))
 	assert.Equal(t, "False ClaimOfAnotherService: PVC storage-data-logs-gw-0 belongs to the service gw. "+
-		"Choose another path in spec.storage, as docs/guides/persistence.md shows. If the PVC has the data of logs-gw, "+
-		"run instead: kubectl label --overwrite -n prod pvc/storage-data-logs-gw-0 datapower.ibm.com/service=logs-gw",
+		"Create logs-gw again with another path in spec.storage, as docs/guides/persistence.md shows. "+
+		"If the PVC has the data of logs-gw, run instead: "+
+		"kubectl label --overwrite -n prod pvc/storage-data-logs-gw-0 datapower.ibm.com/service=logs-gw",
 		w.condition("logs-gw", "Deployed"))
 	assert.Nil(t, w.find(setKind, "logs-gw"))
 

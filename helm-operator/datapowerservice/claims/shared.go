@@ -37,8 +37,9 @@ func (s service) describeShared(claim metav1.Object) string {
 	name := claim.GetName()
 	relabel := fmt.Sprintf("kubectl label --overwrite -n %s pvc/%s %s=%s",
 		claim.GetNamespace(), name, datapower.ServiceLabel, s.name)
-	return fmt.Sprintf("PVC %s belongs to the service %s. Choose another path in spec.storage, as %s shows. "+
-		"If the PVC has the data of %s, run instead: %s", name, s.otherService(claim), guide, s.name, relabel)
+	return fmt.Sprintf("PVC %[1]s belongs to the service %[2]s. Create %[3]s again with another path in spec.storage, "+
+		"as %[4]s shows. If the PVC has the data of %[3]s, run instead: %[5]s",
+		name, s.otherService(claim), s.name, guide, relabel)
 }
 
 // hasRun reports whether the cache has a StatefulSet or a rollout record of the service. An orphaned or restored object
