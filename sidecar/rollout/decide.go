@@ -290,6 +290,8 @@ func starting(state State, pod *corev1.Pod) Step {
 	}
 	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "starting pod " + pod.Name}
 	switch gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); {
+	case gate.Status == corev1.ConditionFalse && gate.Reason == datapower.ReasonClusterError:
+		step.Message = "waiting to check " + pod.Name + ", because a request to the API server fails"
 	case state.Plan.AwaitsVerdict(): // The status has the results of the checks.
 		step.Message = "checking " + pod.Name
 	case gate.Status == corev1.ConditionFalse && gate.Reason == datapower.ReasonPeeringNotJoined:
