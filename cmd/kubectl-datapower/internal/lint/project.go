@@ -67,8 +67,7 @@ func (l *Linter) reportIdlePatches() {
 		}
 		for _, at := range layer.IdlePatches() {
 			l.warn(at, RuleDiscardedSetting, "this patch has no effect, because its target selects no service: "+
-				"correct the target; the service gets this kustomization's prefix, suffix, namespace and labels "+
-				"only after the entries of patches")
+				"correct the target, and leave out any prefix, suffix, namespace or label that this kustomization adds")
 		}
 	}
 }
