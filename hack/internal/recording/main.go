@@ -21,9 +21,9 @@ import (
 const (
 	setUp = `kubectl datapower init shop --accept-license L-PYHE-KX6R8F
 shop/create-secrets.sh
-kubectl apply -k shop
-kubectl datapower rollout status shop --timeout=3m`
-	tearDown = "kubectl delete -k shop; kubectl delete secret shop-user-admin"
+shop/deploy.sh`
+	tearDown = `kubectl delete dp/shop secret/shop-user-admin configmap/shop-deploy-record
+kubectl delete configmap --selector datapower.ibm.com/import=shop`
 	liveView = "kubectl datapower status shop --watch"
 
 	timeout = 5 * time.Minute
@@ -34,7 +34,7 @@ kubectl datapower rollout status shop --timeout=3m`
 // scenes are the commands of the picture. A scene ends when the live view shows the state and has no extra pod.
 var scenes = []struct{ command, state string }{
 	{`echo 'session.output.write({"error": "oops"});' > shop/domains/shop/scripts/hello.js`, "Stable"},
-	{"kubectl apply -k shop | tail -1", "Rejected"},
+	{"shop/deploy.sh 2>&1 | grep ^Error:", "Rejected"},
 	{"kubectl datapower test shop", "Rejected"},
 }
 
@@ -96,8 +96,9 @@ func record(ctx context.Context, folder string) ([]frame, error) {
 	return slices.DeleteFunc(screen.recorded(), isBeforeFirstCommand), nil
 }
 
+// run omits the option pipefail, because one scene shows a deployment that must fail. Its grep fails after a success.
 func run(ctx context.Context, folder, script string) (string, error) {
-	cmd := exec.CommandContext(ctx, "bash", "-eo", "pipefail", "-c", script)
+	cmd := exec.CommandContext(ctx, "bash", "-e", "-c", script)
 	cmd.Dir = folder
 	output, err := cmd.CombinedOutput()
 	if err != nil {
