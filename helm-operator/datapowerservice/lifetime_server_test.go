@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/go-logr/logr"
@@ -68,6 +69,10 @@ var (
 type apiServer struct {
 	client.Client
 	requests, writes int
+	// admit sees each patch of the operator first, and may refuse the patch.
+	admit func(client.Object) error
+	// unlisted is a kind that the operator's cache cannot list.
+	unlisted string
 }
 
 func newAPIServer(t *testing.T) *apiServer {
@@ -89,7 +94,7 @@ func (s *apiServer) Get(ctx context.Context, key client.ObjectKey, o client.Obje
 
 func (s *apiServer) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	s.requests++
-	return currentCache{Reader: s.Client}.List(ctx, list, options...)
+	return s.cache().List(ctx, list, options...)
 }
 
 func (s *apiServer) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
@@ -107,6 +112,11 @@ func (s *apiServer) Delete(ctx context.Context, o client.Object, options ...clie
 
 func (s *apiServer) Patch(ctx context.Context, into client.Object, p client.Patch, opts ...client.PatchOption) error {
 	s.requests++
+	if s.admit != nil {
+		if err := s.admit(into); err != nil {
+			return err
+		}
+	}
 	store := client.NewDryRunClient(s.Client)
 	if !slices.Contains(opts, client.PatchOption(client.DryRunAll)) {
 		store = s.Client
@@ -204,7 +214,7 @@ func (m *idleManager) GetConfig() *rest.Config        { return &rest.Config{Host
 func (m *idleManager) GetHTTPClient() *http.Client    { return &http.Client{Transport: m.server} }
 func (m *idleManager) GetClient() client.Client       { return m.server }
 func (m *idleManager) GetAPIReader() client.Reader    { return m.server }
-func (m *idleManager) GetCache() cache.Cache          { return currentCache{Reader: m.server.Client} }
+func (m *idleManager) GetCache() cache.Cache          { return m.server.cache() }
 func (m *idleManager) GetScheme() *runtime.Scheme     { return m.server.Scheme() }
 func (m *idleManager) GetRESTMapper() meta.RESTMapper { return m.server.RESTMapper() }
 func (*idleManager) GetLogger() logr.Logger           { return logr.Discard() }
@@ -229,10 +239,24 @@ func (m *idleManager) Add(r manager.Runnable) error {
 type currentCache struct {
 	client.Reader
 	cache.Informers
+	server *apiServer
+}
+
+func (s *apiServer) cache() currentCache { return currentCache{Reader: s.Client, server: s} }
+
+func (c currentCache) isListed(object runtime.Object) bool {
+	if c.server.unlisted == "" {
+		return true
+	}
+	kind, _ := c.server.GroupVersionKindFor(object) // An unknown kind has no name, and so counts as listed.
+	return strings.TrimSuffix(kind.Kind, "List") != c.server.unlisted
 }
 
 // List turns the index of owners into the label that it is made from, and ignores other field selectors.
 func (c currentCache) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	if !c.isListed(list) {
+		return errors.New("a real cache would wait forever for this kind")
+	}
 	all := (&client.ListOptions{}).ApplyOptions(options)
 	if all.FieldSelector != nil {
 		if uid, isOfOwner := all.FieldSelector.RequiresExactMatch("ownerUID"); isOfOwner {
@@ -243,13 +267,18 @@ func (c currentCache) List(ctx context.Context, list client.ObjectList, options 
 	return c.Reader.List(ctx, list, all)
 }
 
-func (currentCache) GetInformer(context.Context, client.Object, ...cache.InformerGetOption) (cache.Informer, error) {
-	return silentInformer{}, nil
+func (c currentCache) GetInformer(
+	_ context.Context, object client.Object, _ ...cache.InformerGetOption,
+) (cache.Informer, error) {
+	return silentInformer{isListed: func() bool { return c.isListed(object) }}, nil
 }
 
-type silentInformer struct{ cache.Informer }
+type silentInformer struct {
+	cache.Informer
+	isListed func() bool
+}
 
-func (silentInformer) HasSynced() bool { return true }
+func (i silentInformer) HasSynced() bool { return i.isListed() }
 
 func (silentInformer) AddIndexers(toolscache.Indexers) error { return nil }
 
@@ -259,14 +288,15 @@ func (silentInformer) AddEventHandler(
 	return nil, nil
 }
 
-func (silentInformer) AddEventHandlerWithOptions(
+func (i silentInformer) AddEventHandlerWithOptions(
 	toolscache.ResourceEventHandler, toolscache.HandlerOptions,
 ) (toolscache.ResourceEventHandlerRegistration, error) {
-	return syncedHandler{}, nil
+	return silentHandler{isListed: i.isListed}, nil
 }
 
-type syncedHandler struct {
+type silentHandler struct {
 	toolscache.ResourceEventHandlerRegistration
+	isListed func() bool
 }
 
-func (syncedHandler) HasSynced() bool { return true }
+func (h silentHandler) HasSynced() bool { return h.isListed() }

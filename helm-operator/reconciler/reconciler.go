@@ -140,8 +140,7 @@ func (q *request) takeAction(ctx context.Context, s state, o observation) (resul
 
 // retain protects the data of a resource in the states in which [request.observe] may not have corrected the owners.
 func (q *request) retain(ctx context.Context, s state) {
-	isListed := q.controller.Read.Missing() == "" // A read of a kind that is not listed would block.
-	if isListed && !s.hasUsableInputs() {
+	if !s.hasUsableInputs() {
 		q.retainErr = q.kind.Retain(ctx, q.cr)
 	}
 }

@@ -54,7 +54,23 @@ func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues ma
 
 // Watches implements values.Watcher.
 func (r *Reconciler) Watches() []values.Watch {
-	return []values.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests, Required: true}}
+	return []values.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests}}
+}
+
+// isListed reports whether the cache has the claims. A read would otherwise block. The watch is not required, because
+// services without volumes must also run if the operator lacks the permission for claims.
+func (r *Reconciler) isListed(ctx context.Context) bool {
+	informer, err := r.cache.GetInformer(ctx, &corev1.PersistentVolumeClaim{}, cache.BlockUntilSynced(false))
+	return err == nil && informer.HasSynced()
+}
+
+// waitForList stops a service with volumes while the claims are not listed.
+func (s service) waitForList() error {
+	if len(s.deletes) == 0 {
+		return nil
+	}
+	return &values.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
+		"the API server does not list %s: check the operator's list and watch permissions", claimGVK.Kind)}
 }
 
 // requests returns the service of a claim that was created or deleted, or whose owners, labels or size changed. It finds the service by
@@ -92,6 +108,9 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 	if err != nil {
 		return err
 	}
+	if !r.isListed(ctx) {
+		return s.waitForList()
+	}
 	claims, err := r.cached(ctx, cr.GetNamespace())
 	if err != nil {
 		return err
@@ -124,7 +143,7 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 // It adds no reference, so it can only keep data, and may run during a pause.
 func (r *Reconciler) Retain(ctx context.Context, cr *unstructured.Unstructured) error {
 	s, err := r.service(cr)
-	if err != nil {
+	if err != nil || !r.isListed(ctx) { // The event of each listed claim starts another reconcile.
 		return err
 	}
 	s.inactive = true

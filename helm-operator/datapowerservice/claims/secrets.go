@@ -77,6 +77,11 @@ type generated struct {
 	named, inputs sets.Set[string]
 }
 
+// isKept reports whether the spec generates a Secret that no controller deletes.
+func (g generated) isKept(secret metav1.PartialObjectMetadata) bool {
+	return g.named.Has(secret.Name) && metav1.GetControllerOfNoCopy(&secret) == nil
+}
+
 // decideSecrets returns the changes after which the generated Secrets live exactly as long as the claims.
 //
 // A kept Secret has no owner reference, so its label says which service has used it last. A Secret that has left the
@@ -115,6 +120,10 @@ func (r *Reconciler) Outlives(cr *unstructured.Unstructured) (bool, error) {
 		return s.secretsOutlive(nil), err
 	}
 	ctx := context.Background() // The reads do not wait, because BeforeApply has read from the same cache.
+	if !r.isListed(ctx) { // An unknown claim may need the Secrets that have been kept so far.
+		g, err := r.secrets(ctx, cr, s)
+		return s.secretsOutlive(nil) || slices.ContainsFunc(g.secrets, g.isKept), err
+	}
 	claims, err := r.cached(ctx, cr.GetNamespace())
 	if err != nil {
 		return false, err

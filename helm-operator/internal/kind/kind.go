@@ -52,7 +52,8 @@ type Kind interface {
 // Retainer keeps users' data from being deleted with a resource.
 type Retainer interface {
 	// Retain removes the resource's owner reference from the objects that must outlive the resource, and adds no
-	// reference. It runs in the states that deploy no spec, even during a pause.
+	// reference. It runs in the states that deploy no spec, even during a pause, and so must not wait for a
+	// kind that is not listed.
 	Retain(ctx context.Context, cr *unstructured.Unstructured) error
 }
 
