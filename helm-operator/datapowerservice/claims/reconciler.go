@@ -126,6 +126,9 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 		}
 		d = decide(s, claims, set == nil || retains(set))
 	}
+	if err := r.releaseSecretsBefore(ctx, cr, s, claims, d.changes); err != nil {
+		return err
+	}
 	if err := r.write(ctx, claimGVK, d.changes); err != nil {
 		return err
 	}
@@ -205,7 +208,11 @@ func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstruct
 	if err != nil {
 		return false, err
 	}
-	if err := r.write(ctx, claimGVK, decide(s, claims, released).changes); err != nil {
+	changes := decide(s, claims, released).changes
+	if err := r.releaseSecretsBefore(ctx, cr, s, claims, changes); err != nil {
+		return false, err
+	}
+	if err := r.write(ctx, claimGVK, changes); err != nil {
 		return false, err
 	}
 	secrets, err := r.secrets(ctx, cr, s)

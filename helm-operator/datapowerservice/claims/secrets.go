@@ -143,6 +143,23 @@ func (r *Reconciler) mayBeTaken(ctx context.Context, cr *unstructured.Unstructur
 	return !metav1.IsControlledBy(set, cr), nil
 }
 
+// releaseSecretsBefore removes the service from its Secrets if one of the pending changes removes it from a claim.
+// The Secrets come first, because a user may delete the service as soon as the claim has no owner.
+func (r *Reconciler) releaseSecretsBefore(
+	ctx context.Context, cr *unstructured.Unstructured, s service,
+	claims []metav1.PartialObjectMetadata, pending []change,
+) error {
+	releasesClaim := func(c change) bool { return slices.Contains(c.remove, s.uid) }
+	if !slices.ContainsFunc(pending, releasesClaim) {
+		return nil
+	}
+	g, err := r.secrets(ctx, cr, s)
+	if err != nil {
+		return err
+	}
+	return r.write(ctx, secretGVK, slices.DeleteFunc(decideSecrets(s, g, claims), change.removesNoOwner))
+}
+
 // updateUnnamedSecrets corrects the owners of the Secrets that have left the spec. The engine corrects the owners of
 // the other Secrets next, by [Reconciler.Outlives].
 func (r *Reconciler) updateUnnamedSecrets(

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -160,5 +161,9 @@ func (k Keeper) changeOwner(ctx context.Context, found *metav1.PartialObjectMeta
 		changed.OwnerReferences = append(changed.OwnerReferences, apply.OwnerOf(k.Resource).Reference())
 	}
 	patch := client.MergeFromWithOptions(found, client.MergeFromWithOptimisticLock{})
-	return client.IgnoreNotFound(k.Client.Patch(ctx, changed, patch, client.FieldOwner(apply.FieldManager)))
+	err := k.Client.Patch(ctx, changed, patch, client.FieldOwner(apply.FieldManager))
+	if outlives && apierrors.IsConflict(err) {
+		return nil // The kind may have just removed the reference. The Secret's event starts another reconcile.
+	}
+	return client.IgnoreNotFound(err)
 }
