@@ -137,7 +137,7 @@ type change struct {
 
 func (c change) changesOwners() bool { return len(c.add)+len(c.remove) > 0 }
 
-func (c change) removesNoOwner() bool { return len(c.remove) == 0 }
+func (c change) removesOwner() bool { return len(c.remove) > 0 }
 
 // decision is the result for all claims of a service.
 type decision struct {

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
@@ -157,7 +158,8 @@ func (r *Reconciler) releaseSecretsBefore(
 	if err != nil {
 		return err
 	}
-	return r.write(ctx, secretGVK, slices.DeleteFunc(decideSecrets(s, g, claims), change.removesNoOwner))
+	canWait := func(c change) bool { return !c.removesOwner() }
+	return r.write(ctx, secretGVK, slices.DeleteFunc(decideSecrets(s, g, claims), canWait))
 }
 
 // updateUnnamedSecrets corrects the owners of the Secrets that have left the spec. The engine corrects the owners of
@@ -176,14 +178,20 @@ func (r *Reconciler) updateUnnamedSecrets(
 	return r.writeSecrets(ctx, cr, slices.DeleteFunc(decideSecrets(s, g, claims), isLeftToEngine))
 }
 
-// writeSecrets adds no owner reference for a service that is being deleted.
+// writeSecrets adds no owner reference for a service that is being deleted. A failure to label or to adopt a Secret
+// only leaves that Secret behind, so it does not stop the service. The next reconcile tries again.
 func (r *Reconciler) writeSecrets(ctx context.Context, cr *unstructured.Unstructured, changes []change) error {
 	if slices.ContainsFunc(changes, func(c change) bool { return len(c.add) > 0 }) {
 		if isDeleted, err := r.isDeleted(ctx, cr); err != nil || isDeleted {
 			return err
 		}
 	}
-	return r.write(ctx, secretGVK, changes)
+	err := r.write(ctx, secretGVK, changes)
+	if err != nil && !slices.ContainsFunc(changes, change.removesOwner) {
+		log.FromContext(ctx).Error(err, "Failed to mark a generated Secret for deletion with its service")
+		return nil
+	}
+	return err
 }
 
 // secrets reads the generated Secrets of a service from the cache. They are shared and must not be changed.
