@@ -99,11 +99,11 @@ func decideSecrets(s service, g generated, claims []metav1.PartialObjectMetadata
 		isOwned := controller != nil && controller.UID == s.uid
 		isMarked := secret.Labels[apply.OwnerUIDLabel] == string(s.uid)
 		isNamed := g.named.Has(secret.Name)
-		wasNamed := isMarked && !apply.IsCopy(secret) && !g.inputs.Has(secret.Name)
+		wasNamed := isMarked && !g.inputs.Has(secret.Name)
 		switch {
 		case outlives && isOwned:
 			changes = append(changes, change{object: secret, remove: []types.UID{s.uid}, labels: mark})
-		case controller != nil || !mayAdd:
+		case controller != nil || !mayAdd || apply.IsCopy(secret):
 		case outlives && isNamed && !isMarked:
 			changes = append(changes, change{object: secret, labels: mark})
 		case !outlives && (isNamed || wasNamed):

@@ -53,6 +53,7 @@ func (k Keeper) Ensure(ctx context.Context, generated []values.GeneratedSecret) 
 			return err
 		case found == nil:
 			missing = append(missing, g)
+		case apply.IsCopy(found) && !g.Outlives: // The user has provided the Secret, so it gets no owner.
 		case found.Labels[apply.OwnerUIDLabel] != "" && metav1.IsControlledBy(found, k.Resource) == g.Outlives:
 			if err := k.changeOwner(ctx, found, g.Outlives); err != nil {
 				return fmt.Errorf("keep generated Secret %s: %w", g.Name, err)
