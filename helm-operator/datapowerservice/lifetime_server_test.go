@@ -255,7 +255,7 @@ func (c currentCache) isListed(object runtime.Object) bool {
 // List turns the index of owners into the label that it is made from, and ignores other field selectors.
 func (c currentCache) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	if !c.isListed(list) {
-		return errors.New("a real cache would wait forever for this kind")
+		return apierrors.NewTimeoutError("a real cache waits until its context ends", 0)
 	}
 	all := (&client.ListOptions{}).ApplyOptions(options)
 	if all.FieldSelector != nil {

@@ -54,7 +54,7 @@ type sizePatch struct {
 func (r *Reconciler) Compare(ctx context.Context, cr *unstructured.Unstructured, replicas int32) (Sizes, error) {
 	var sizes Sizes
 	s, err := r.service(cr)
-	if err != nil || len(s.storage) == 0 || !r.isListed(ctx) {
+	if err != nil || len(s.storage) == 0 || !r.isListed(ctx, cr.GetNamespace()) {
 		return sizes, err
 	}
 	claims, err := r.claims(ctx, cr.GetNamespace())

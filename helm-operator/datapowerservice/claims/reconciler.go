@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -57,11 +58,13 @@ func (r *Reconciler) Watches() []values.Watch {
 	return []values.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests}}
 }
 
-// isListed reports whether the cache has the claims. A read would otherwise block. The watch is not required, because
-// services without volumes must also run if the operator lacks the permission for claims.
-func (r *Reconciler) isListed(ctx context.Context) bool {
-	informer, err := r.cache.GetInformer(ctx, &corev1.PersistentVolumeClaim{}, cache.BlockUntilSynced(false))
-	return err == nil && informer.HasSynced()
+// isListed reports whether the cache has the claims of a namespace. A read would otherwise block. The watch is not
+// required, because services without volumes must also run if the operator lacks the permission for claims.
+func (r *Reconciler) isListed(ctx context.Context, namespace string) bool {
+	expired, cancel := context.WithTimeout(ctx, 0) // The cache uses the context only to wait for its first list.
+	defer cancel()
+	_, err := r.claims(expired, namespace)
+	return !apierrors.IsTimeout(err)
 }
 
 // waitForList stops a service with volumes while the claims are not listed.
@@ -108,7 +111,7 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 	if err != nil {
 		return err
 	}
-	if !r.isListed(ctx) {
+	if !r.isListed(ctx, cr.GetNamespace()) {
 		return s.waitForList()
 	}
 	claims, err := r.cached(ctx, cr.GetNamespace())
@@ -146,8 +149,8 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 // It adds no reference, so it can only keep data, and may run during a pause.
 func (r *Reconciler) Retain(ctx context.Context, cr *unstructured.Unstructured) error {
 	s, err := r.service(cr)
-	if err != nil || !r.isListed(ctx) { // The event of each listed claim starts another reconcile.
-		return err
+	if err != nil || !r.isListed(ctx, cr.GetNamespace()) {
+		return err // Once the claims are listed, their events start another reconcile.
 	}
 	s.inactive = true
 	secrets, err := r.secrets(ctx, cr, s)

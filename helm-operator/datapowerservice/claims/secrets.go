@@ -121,7 +121,8 @@ func (r *Reconciler) Outlives(cr *unstructured.Unstructured) (bool, error) {
 		return s.secretsOutlive(nil), err
 	}
 	ctx := context.Background() // The reads do not wait, because BeforeApply has read from the same cache.
-	if !r.isListed(ctx) { // An unknown claim may need the Secrets that have been kept so far.
+	if !r.isListed(ctx, cr.GetNamespace()) {
+		// An unknown claim may need the Secrets that are already kept.
 		g, err := r.secrets(ctx, cr, s)
 		return s.secretsOutlive(nil) || slices.ContainsFunc(g.secrets, g.isKept), err
 	}
