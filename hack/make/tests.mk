@@ -28,7 +28,8 @@ TIMED_PACKAGES = $(SLOW_sentinel) ./test/weekly/prometheus/live ./test/weekly/cl
 # A selection with -run needs a single call, because a call without a matching test fails.
 TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
 
-EXTENDED_PACKAGES = ./test/weekly/extended/... ./sidecar/mustgather ./test/cluster/binaries ./test/cluster/cmd/cluster
+EXTENDED_PACKAGES = ./test/weekly/extended/... ./helm-operator/datapowerservice ./sidecar/mustgather \
+	./test/cluster/binaries ./test/cluster/cmd/cluster
 
 # The race detector tests each package that starts goroutines or synchronises with them.
 CONCURRENT_PACKAGES = $(call folders_of,$(shell grep -rlE --include='*.go' --exclude='*_test.go' \

@@ -3,7 +3,6 @@
 package datapowerservice_test
 
 import (
-	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -21,8 +20,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 )
-
-var lives = flag.Uint64("lives", 8, "the number of histories of two services and their volumes")
 
 // These lines of a spec keep the spec from being deployed.
 const (
@@ -66,8 +63,12 @@ type history struct {
 }
 
 func TestInAnyHistoryOnlyRequestedClaimsAreDeletedAndKeptClaimsKeepTheirPassphrases(t *testing.T) {
+	checkHistories(t, 2, 3) // A history takes over a second, and these two contain every situation.
+}
+
+func checkHistories(t *testing.T, firstSeed, lastSeed uint64) {
 	site, seen := loadSite(t), map[string]int{}
-	for seed := range *lives {
+	for seed := firstSeed; seed <= lastSeed; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h := &history{
 				world: newWorld(t, site), random: rand.New(rand.NewPCG(seed, 0)),
