@@ -20,11 +20,11 @@ import (
 // history returns the rollouts of a service, the newest first. It first adopts those that an earlier service of the
 // same name has left behind.
 func (r *Roller) history(ctx context.Context, service *v1beta3.DataPowerService) ([]v1beta1.DataPowerRollout, error) {
-	orphans, err := r.orphansOf(ctx, service)
+	history, err := owned.History(ctx, r.Client, service)
 	if err != nil {
 		return nil, err
 	}
-	history, err := owned.History(ctx, r.Client, service)
+	orphans, err := r.orphansOf(ctx, service, history)
 	if err != nil {
 		return nil, err
 	}
@@ -37,12 +37,15 @@ func (r *Roller) history(ctx context.Context, service *v1beta3.DataPowerService)
 		}
 		history = append(history, *adopted)
 	}
-	slices.SortFunc(history, rolloutstate.NewestFirst)
 	return history, nil
 }
 
-// orphansOf returns the rollouts that a service may adopt. They belong to the cache, and must not be changed.
-func (r *Roller) orphansOf(ctx context.Context, service *v1beta3.DataPowerService) ([]v1beta1.DataPowerRollout, error) {
+// orphansOf returns the rollouts that continue the history of a service into the past, the newest first. An orphan with
+// a higher number would pass for a newer revision, although the service has begun to count again. The results belong to
+// the cache, and must not be changed.
+func (r *Roller) orphansOf(
+	ctx context.Context, service *v1beta3.DataPowerService, history []v1beta1.DataPowerRollout,
+) ([]v1beta1.DataPowerRollout, error) {
 	list := &v1beta1.DataPowerRolloutList{}
 	ofService := client.MatchingLabels{datapower.ServiceLabel: service.Name}
 	err := r.Client.List(ctx, list, client.InNamespace(service.Namespace), ofService, client.UnsafeDisableDeepCopy)
@@ -50,7 +53,8 @@ func (r *Roller) orphansOf(ctx context.Context, service *v1beta3.DataPowerServic
 		return nil, fmt.Errorf("list the rollouts: %w", err)
 	}
 	orphans := slices.DeleteFunc(list.Items, func(rollout v1beta1.DataPowerRollout) bool {
-		return metav1.GetControllerOfNoCopy(&rollout) != nil || rollout.DeletionTimestamp != nil
+		isOlder := len(history) == 0 || rolloutstate.Number(&rollout) < rolloutstate.Number(&history[len(history)-1])
+		return !isOlder || metav1.GetControllerOfNoCopy(&rollout) != nil || rollout.DeletionTimestamp != nil
 	})
 	if len(orphans) == 0 {
 		return nil, nil
@@ -63,6 +67,7 @@ func (r *Roller) orphansOf(ctx context.Context, service *v1beta3.DataPowerServic
 	if live.UID != service.UID || live.DeletionTimestamp != nil {
 		return nil, nil
 	}
+	slices.SortFunc(orphans, rolloutstate.NewestFirst)
 	return orphans, nil
 }
 

@@ -22,6 +22,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
@@ -92,4 +93,52 @@ func TestATerminatingNamespaceNeedsNoRollout(t *testing.T) {
 
 	require.NoError(t, err)
 	assert.False(t, isActive)
+}
+
+func TestAnAdoptionKeepsTheOrderOfTheHistory(t *testing.T) {
+	service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw", UID: "uid"}}
+	numbered := func(name, number string) *v1beta1.DataPowerRollout {
+		return &v1beta1.DataPowerRollout{ObjectMeta: metav1.ObjectMeta{
+			Namespace: "ns", Name: name, Labels: map[string]string{datapower.ServiceLabel: "gw"},
+			Annotations: map[string]string{datapower.RevisionAnnotation: number},
+		}}
+	}
+	historyOf := func(r *rollout.Roller) (names []string) {
+		all := &v1beta1.DataPowerRolloutList{}
+		require.NoError(t, r.Client.List(t.Context(), all))
+		for _, adopted := range rolloutstate.History(service, all.Items) {
+			names = append(names, adopted.Name+"="+adopted.Annotations[datapower.RevisionAnnotation])
+		}
+		return names
+	}
+	set := &appsv1.StatefulSet{Status: appsv1.StatefulSetStatus{UpdateRevision: "gw-c"}}
+
+	t.Run("the service has begun its own history", func(t *testing.T) {
+		own := numbered("gw-c", "1")
+		own.OwnerReferences = []metav1.OwnerReference{{Name: "gw", UID: service.UID, Controller: new(true)}}
+		r := rollerWith(t, interceptor.Funcs{}, service.DeepCopy(), own, numbered("gw-a", "1"), numbered("gw-b", "2"))
+		_, _, err := r.Current(t.Context(), service, set, nil)
+		require.NoError(t, err)
+		assert.Equal(t, []string{"gw-c=1"}, historyOf(r))
+	})
+
+	t.Run("the adoption is interrupted", func(t *testing.T) {
+		patches := 0
+		failSecond := func(
+			ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption,
+		) error {
+			patches++
+			if patches == 2 {
+				return assert.AnError
+			}
+			return c.Patch(ctx, o, p, opts...)
+		}
+		r := rollerWith(t, interceptor.Funcs{Patch: failSecond}, service.DeepCopy(),
+			numbered("gw-a", "1"), numbered("gw-b", "2"), numbered("gw-c", "3"))
+		_, _, err := r.Current(t.Context(), service, set, nil)
+		require.ErrorIs(t, err, assert.AnError)
+		_, _, err = r.Current(t.Context(), service, set, nil)
+		require.NoError(t, err)
+		assert.Equal(t, []string{"gw-c=3", "gw-b=2", "gw-a=1"}, historyOf(r))
+	})
 }
