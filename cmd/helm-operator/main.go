@@ -62,7 +62,7 @@ func run(args []string, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	access, err := manager.CheckAccess(ctx, name, opts, kinds.Cached(configured))
+	access, err := manager.CheckAccess(ctx, name, opts, kinds.Cached(configured)...)
 	if err != nil {
 		return err
 	}

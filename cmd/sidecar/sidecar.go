@@ -118,12 +118,12 @@ func (o *options) serve(ctx context.Context, service *config.Service) error {
 }
 
 // cachedKinds are the kinds that the controllers watch in each namespace.
-var cachedKinds = []schema.GroupKind{
+var cachedKinds = manager.CachedKinds{Kinds: []schema.GroupKind{
 	{Kind: "Pod"}, {Kind: "ResourceQuota"}, {Group: "apps", Kind: "StatefulSet"},
 	{Group: datapower.Group, Kind: "DataPowerService"}, {Group: datapower.Group, Kind: "DataPowerMonitor"},
 	{Group: datapower.Group, Kind: "DataPowerRollout"}, {Group: datapower.Group, Kind: "DataPowerMustGather"},
 	{Group: datapower.Group, Kind: "DataPowerMustGatherManager"},
-}
+}}
 
 // addControllers adds everything that works in the readable namespaces.
 func (o *options) addControllers(mgr ctrl.Manager, service *config.Service) error {

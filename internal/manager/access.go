@@ -12,7 +12,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/wait"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -50,7 +49,7 @@ type Access struct {
 // CheckAccess finds the watched namespaces in which the program called name may list and watch all cached kinds that
 // the cluster serves, and reports the others. Call it before [NewManager], whose cache it limits. It sends no request
 // if the program watches all namespaces.
-func CheckAccess(ctx context.Context, name string, opts *Options, cached []schema.GroupKind) (*Access, error) {
+func CheckAccess(ctx context.Context, name string, opts *Options, cached ...CachedKinds) (*Access, error) {
 	cfg, err := opts.restConfig(name)
 	if err != nil {
 		return nil, err

@@ -23,9 +23,16 @@ import (
 // discoveryLifetime is how long the checks reuse the list of the served kinds.
 const discoveryLifetime = time.Minute
 
+// CachedKinds are some kinds that a program caches in each namespace, as far as the cluster serves them.
+type CachedKinds struct {
+	Kinds []schema.GroupKind
+	// OnlyWith is a kind that the cluster must serve before the program caches any of Kinds. It may be empty.
+	OnlyWith schema.GroupKind
+}
+
 // permissionCheck finds out whether a program may fill its cache in a namespace. It is not safe for concurrent use.
 type permissionCheck struct {
-	kinds     []schema.GroupKind
+	cached    []CachedKinds
 	discovery discovery.DiscoveryInterface
 	reviews   authorization.SelfSubjectRulesReviewInterface
 	objects   metadata.Interface
@@ -35,7 +42,7 @@ type permissionCheck struct {
 	discovered time.Time
 }
 
-func newPermissionCheck(cfg *rest.Config, kinds []schema.GroupKind) (*permissionCheck, error) {
+func newPermissionCheck(cfg *rest.Config, cached []CachedKinds) (*permissionCheck, error) {
 	cfg = rest.CopyConfig(cfg)
 	cfg.Timeout = accessTimeout // Discovery takes no context.
 	apis, discoveryErr := discovery.NewDiscoveryClientForConfig(cfg)
@@ -45,7 +52,7 @@ func newPermissionCheck(cfg *rest.Config, kinds []schema.GroupKind) (*permission
 		return nil, err
 	}
 	return &permissionCheck{
-		kinds: kinds, discovery: apis, reviews: authorizer.SelfSubjectRulesReviews(), objects: objects,
+		cached: cached, discovery: apis, reviews: authorizer.SelfSubjectRulesReviews(), objects: objects,
 	}, nil
 }
 
@@ -93,13 +100,25 @@ func (c *permissionCheck) discover() error {
 		}
 	}
 	c.discovered = time.Now()
-	c.served = nil
-	for _, kind := range c.kinds {
-		if resource, isServed := byKind[kind]; isServed && !slices.Contains(c.served, resource) {
-			c.served = append(c.served, resource)
+	c.served = cachedResources(c.cached, byKind)
+	return nil
+}
+
+// cachedResources returns the resources that a program caches in a cluster that serves some kinds.
+func cachedResources(
+	cached []CachedKinds, served map[schema.GroupKind]schema.GroupVersionResource,
+) (resources []schema.GroupVersionResource) {
+	for _, some := range cached {
+		if _, isServed := served[some.OnlyWith]; !isServed && !some.OnlyWith.Empty() {
+			continue
+		}
+		for _, kind := range some.Kinds {
+			if resource, isServed := served[kind]; isServed && !slices.Contains(resources, resource) {
+				resources = append(resources, resource)
+			}
 		}
 	}
-	return nil
+	return resources
 }
 
 // rulesIn returns the program's rules in a namespace, as far as the API server names them.

@@ -60,18 +60,24 @@ func (a *authorizer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (a *authorizer) readable(t *testing.T, listed string) []string {
+func (a *authorizer) readable(t *testing.T, listed string, cached ...CachedKinds) []string {
 	t.Helper()
 	server := httptest.NewServer(a)
 	t.Cleanup(server.Close)
 	opts := parsed(t, map[string]string{WatchNamespaceVariable: listed})
 	opts.RESTConfig = &rest.Config{Host: server.URL, QPS: -1}
-	cached := []schema.GroupKind{{Kind: "Secret"}, {Kind: "Service"}, {Group: "example.com", Kind: "Unserved"}}
-	access, err := CheckAccess(t.Context(), "tester", opts, cached)
+	access, err := CheckAccess(t.Context(), "tester", opts, cached...)
 	require.NoError(t, err)
 	namespaces, _ := access.Readable()
 	return namespaces
 }
+
+var (
+	secretKind   = schema.GroupKind{Kind: "Secret"}
+	serviceKind  = schema.GroupKind{Kind: "Service"}
+	unservedKind = schema.GroupKind{Group: "example.com", Kind: "Unserved"}
+	allKinds     = CachedKinds{Kinds: []schema.GroupKind{secretKind, serviceKind, unservedKind}}
+)
 
 func TestOnlyADeniedListOrWatchOfAServedKindLeavesANamespaceOut(t *testing.T) {
 	a := &authorizer{failures: map[string]int{
@@ -82,13 +88,20 @@ func TestOnlyADeniedListOrWatchOfAServedKindLeavesANamespaceOut(t *testing.T) {
 		"watch unwatched/services": http.StatusForbidden,
 		"list unstable/services":   http.StatusInternalServerError,
 	}}
-	readable := a.readable(t, "gone,named,partly,rbac,unstable,unwatched,webhook")
+	readable := a.readable(t, "gone,named,partly,rbac,unstable,unwatched,webhook", allKinds)
 	assert.Equal(t, []string{"rbac", "unstable", "webhook"}, readable)
 	assert.Zero(t, a.withRBAC.Load(), "the review of the rules is enough")
 }
 
+func TestAWatchWhoseKindIsNotServedNeedsNoPermissions(t *testing.T) {
+	a := &authorizer{failures: map[string]int{"list shop/services": http.StatusForbidden}}
+	services := []schema.GroupKind{serviceKind}
+	assert.Equal(t, []string{"shop"}, a.readable(t, "shop", CachedKinds{Kinds: services, OnlyWith: unservedKind}))
+	assert.Empty(t, a.readable(t, "shop", CachedKinds{Kinds: services, OnlyWith: secretKind}))
+}
+
 func TestTheCheckOfAllNamespacesSendsNoRequest(t *testing.T) {
 	a := &authorizer{}
-	assert.Nil(t, a.readable(t, ""))
+	assert.Nil(t, a.readable(t, "", allKinds))
 	assert.Zero(t, a.requests.Load())
 }

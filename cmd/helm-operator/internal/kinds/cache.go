@@ -38,29 +38,30 @@ func ConfigureCache(opts *manager.Options, configured *config.Config) (err error
 // These are the kinds that our Go code reads from the cache, in addition to the kinds of watches.yaml.
 var (
 	readForServices = []schema.GroupKind{
-		{Kind: "ConfigMap"}, {Kind: "PersistentVolumeClaim"}, {Kind: "Pod"},
-		{Group: datapower.Group, Kind: "DataPowerRollout"},
+		{Kind: "ConfigMap"}, {Kind: "PersistentVolumeClaim"}, {Group: datapower.Group, Kind: "DataPowerRollout"},
 	}
 	readForAPIs = []schema.GroupKind{
-		{Kind: "Pod"}, {Kind: "Service"}, {Group: "discovery.k8s.io", Kind: "EndpointSlice"},
+		{Kind: "Service"}, {Group: "discovery.k8s.io", Kind: "EndpointSlice"},
 		{Group: "networking.istio.io", Kind: "Gateway"}, {Group: oda.Group, Kind: oda.KindComponent},
 	}
 )
 
-// Cached returns the kinds that the manager's cache holds in each watched namespace, if the cluster serves them.
-func Cached(configured *config.Config) []schema.GroupKind {
-	cached := []schema.GroupKind{{Kind: "Secret"}}
+// Cached returns the kinds that the manager's cache holds in each watched namespace. A watch caches nothing until the
+// cluster serves the watch's own kind, so a site needs no permissions for a watch that it does not use.
+func Cached(configured *config.Config) []manager.CachedKinds {
+	cached := []manager.CachedKinds{{Kinds: []schema.GroupKind{{Kind: "Secret"}, {Kind: "Pod"}}}}
 	for _, w := range configured.Watches {
-		cached = append(cached, w.GroupKind())
+		kinds := []schema.GroupKind{w.GroupKind()}
 		for _, rendered := range w.Kinds {
-			cached = append(cached, rendered.GroupKind())
+			kinds = append(kinds, rendered.GroupKind())
 		}
 		switch {
 		case w.Group == oda.Group:
-			cached = append(cached, readForAPIs...)
+			kinds = append(kinds, readForAPIs...)
 		case w.Group == datapower.Group && w.Kind == "DataPowerService":
-			cached = append(cached, readForServices...)
+			kinds = append(kinds, readForServices...)
 		}
+		cached = append(cached, manager.CachedKinds{Kinds: kinds, OnlyWith: w.GroupKind()})
 	}
 	return cached
 }
