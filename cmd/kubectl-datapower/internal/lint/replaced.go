@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
@@ -124,7 +125,7 @@ func (m madeSettings) add(text []byte) {
 		m.settings[[2]string{s.object, s.name}] = true
 	}
 	for c := range command.All(string(text)) {
-		s := newSetting("", c, finding.Place{})
+		s := newSetting("", c, finding.Place{}).withHeaderName()
 		m.names[s.name] = true
 		if !c.Indented {
 			m.unindented[[2]string{s.name, s.value}] = true
@@ -169,5 +170,17 @@ func settingsIn(data []byte) (settings []setting) {
 			settings = append(settings, s)
 		}
 	}
+	for i, s := range settings {
+		settings[i] = s.withHeaderName()
+	}
 	return settings
+}
+
+// withHeaderName makes each header of the command inject a setting of its own, because the command adds an entry to a
+// list. The arguments are the direction, the header's name and its value.
+func (s setting) withHeaderName() setting {
+	if arguments := strings.SplitN(s.value, " ", 3); s.name == "inject" && len(arguments) == 3 {
+		s.name = strings.ToLower(s.name + " " + arguments[0] + " " + arguments[1])
+	}
+	return s
 }
