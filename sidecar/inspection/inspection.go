@@ -63,6 +63,8 @@ type Inspection struct {
 
 	clients map[types.UID]*gateway.Client
 	plan    rolloutstate.Plan
+	// replicas is the number of gateways that the service wants, without an extra pod.
+	replicas int
 }
 
 // Client returns the client of a gateway, nil when there is no connection.
@@ -77,11 +79,10 @@ func Pods(ctx context.Context, reader client.Reader, set *appsv1.StatefulSet) ([
 func Of(set *appsv1.StatefulSet, pods []*corev1.Pod) *Inspection {
 	result := &Inspection{Pods: pods, Problems: map[types.UID]peering.Problem{}, clients: map[types.UID]*gateway.Client{}}
 	result.plan = rolloutstate.PlanOf(set)
+	// The ordinal of an extra pod is the number of the other pods.
+	result.replicas = int(cmp.Or(rolloutstate.ExtraPodOf(set), ptr.Deref(set.Spec.Replicas, 1)))
 	for _, pod := range pods {
-		gw := gatewayOf(pod, set)
-		// The ordinal of an extra pod is the number of the other pods.
-		gw.Replicas = int(cmp.Or(result.plan.ExtraPod, ptr.Deref(set.Spec.Replicas, 1)))
-		result.Gateways = append(result.Gateways, gw)
+		result.Gateways = append(result.Gateways, gatewayOf(pod, set))
 	}
 	return result
 }

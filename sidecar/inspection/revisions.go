@@ -10,8 +10,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// addRollout adds what the rollout says about the groups that each gateway belongs to. While a change is held, the
-// service keeps the groups of the stable revision.
+// addRollout adds what the rollout says about the groups that each gateway belongs to, and about their wanted size.
+// While a change is held, the service keeps the groups of the stable revision.
 func (i *Inspection) addRollout(service *v1beta3.DataPowerService) {
 	keys := map[peering.Key]bool{}
 	for _, gw := range i.Gateways {
@@ -20,6 +20,7 @@ func (i *Inspection) addRollout(service *v1beta3.DataPowerService) {
 		}
 	}
 	for at, gw := range i.Gateways {
+		gw.Replicas = i.replicas
 		revision := i.Pods[at].Labels[appsv1.ControllerRevisionHashLabelKey]
 		gw.Accepted, gw.GivenUp = rolloutstate.Accepted(service, revision), map[peering.Key]bool{}
 		for key := range keys {
