@@ -180,9 +180,18 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 		Alive:   gatewaypod.Container(pod).State.Running != nil && !gatewaypod.Lost(pod),
 		Running: pod.Status.Phase == corev1.PodRunning, Terminating: pod.DeletionTimestamp != nil,
 		Outdated: Outdated(set, pod), Resets: FactsOf(pod).Resets, Started: started, Stopped: stopped(pod),
-		NeverReady:  gatewaypod.NeverReady(pod),
+		NeverReady:  neverReady(pod),
 		Unscheduled: !address.IsValid() && gatewaypod.Condition(pod, corev1.PodScheduled).Status != corev1.ConditionTrue,
 	}
+}
+
+// neverReady extends [gatewaypod.NeverReady] to the restarted container of a pod that has never been ready at all. The
+// kubelet's first report sets the condition Ready, and then the pod's start time.
+func neverReady(pod *corev1.Pod) bool {
+	ready, started := gatewaypod.Condition(pod, corev1.PodReady), pod.Status.StartTime
+	isFirstReport := started != nil && !ready.LastTransitionTime.IsZero() && !started.Before(&ready.LastTransitionTime)
+	isRunningUnready := ready.Status == corev1.ConditionFalse && gatewaypod.Container(pod).State.Running != nil
+	return gatewaypod.NeverReady(pod) || (isFirstReport && isRunningUnready)
 }
 
 // stopped reports whether the node says that the gateway's container does not run.
