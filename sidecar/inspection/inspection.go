@@ -180,6 +180,7 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 		Alive:   gatewaypod.Container(pod).State.Running != nil && !gatewaypod.Lost(pod),
 		Running: pod.Status.Phase == corev1.PodRunning, Terminating: pod.DeletionTimestamp != nil,
 		Outdated: Outdated(set, pod), Resets: FactsOf(pod).Resets, Started: started, Stopped: stopped(pod),
+		Revision:    gatewaypod.Revision(pod),
 		NeverReady:  neverReady(pod),
 		Unscheduled: !address.IsValid() && gatewaypod.Condition(pod, corev1.PodScheduled).Status != corev1.ConditionTrue,
 	}

@@ -100,7 +100,9 @@ func predates(gateways []*Gateway, gw *Gateway, key Key) bool {
 	return gw.Outdated && !hasOtherCause && !slices.ContainsFunc(gateways, func(other *Gateway) bool {
 		member, has := other.Peerings[key]
 		_, listed := member.row(gw.Address)
-		return listed || has && other.Outdated
+		isOfLaterRevision := !other.hasRevisionOf(gw) && other.Created.After(gw.Created)
+		isUpdated := !other.Outdated || isOfLaterRevision
+		return listed || (has && !isUpdated)
 	})
 }
 

@@ -22,7 +22,7 @@ func (g *group) isOfRevisionWithoutPeering(gateways []*Gateway, gw *Gateway) boo
 	}
 	hasPeeringInSameRevision := func(other *Gateway) bool {
 		_, has := other.Peerings[g.key]
-		return has && other.Outdated == gw.Outdated
+		return has && other.hasRevisionOf(gw)
 	}
 	return gw.Ready && !slices.ContainsFunc(gateways, hasPeeringInSameRevision)
 }
@@ -55,8 +55,7 @@ func (p *planner) censusOf(g *group) (count census) {
 
 // mayBeDisabledByRevision reports whether a rollout may be about to enable or disable the peering in all gateways.
 func (g *group) mayBeDisabledByRevision(gw *Gateway) bool {
-	isOfSameRevision := func(member *Gateway) bool { return member.Outdated == gw.Outdated }
-	return gw.Peerings[g.key].Disabled && !slices.ContainsFunc(g.members, isOfSameRevision)
+	return gw.Peerings[g.key].Disabled && !slices.ContainsFunc(g.members, gw.hasRevisionOf)
 }
 
 // isLost reports whether a gateway has been outside the group for too long. The waits carry the pod's name, so that

@@ -45,8 +45,10 @@ type Gateway struct {
 	// Unscheduled means that the pod has no node.
 	Unscheduled bool
 	// Replicas is the number of gateways that the service wants, without an extra pod. All gateways have the same value.
+	// The value is 0 if no inspection was attempted.
 	Replicas int
-	// Outdated means that the pod has a former revision of the StatefulSet.
+	// Revision is the name of the pod's revision. Outdated means that this is a former revision of the StatefulSet.
+	Revision string
 	Outdated bool
 	// NeverReady means that the pod has not been ready since the gateway started, so the gateway never had traffic.
 	NeverReady bool
@@ -68,6 +70,11 @@ type Gateway struct {
 
 // serving reports whether the gateway can be inspected and changed.
 func (g *Gateway) serving() bool { return g.Running && !g.Terminating && g.Address.IsValid() }
+
+// hasRevisionOf reports whether two gateways have the same revision. A service can have several former revisions.
+func (g *Gateway) hasRevisionOf(other *Gateway) bool {
+	return g.Outdated == other.Outdated && g.Revision == other.Revision
+}
 
 // isUninspected reports whether it is unknown if the gateway has a peering.
 func (g *Gateway) isUninspected(key Key) bool {
