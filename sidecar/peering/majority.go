@@ -47,10 +47,15 @@ func (p *planner) censusOf(g *group) (count census) {
 	}
 	// Under OrderedReady, Kubernetes creates no pod while a lower one starts.
 	missing := g.wanted - len(g.expected)
-	if missing > 0 && (isAnyStarting || !p.overdue(forLoss.of(g.key))) {
+	if missing > 0 && (isAnyStarting || p.hasStartingMember(g) || !p.overdue(forLoss.of(g.key))) {
 		count.awaited += missing
 	}
 	return count
+}
+
+// hasStartingMember reports whether a new gateway is already in the group, and is still within its start time.
+func (p *planner) hasStartingMember(g *group) bool {
+	return g.anyActive(func(gw *Gateway) bool { return gw.NeverReady && !p.overdue(forBoot.of(gw.Name, g.key)) })
 }
 
 // mayBeDisabledByRevision reports whether a rollout may be about to enable or disable the peering in all gateways.
