@@ -11,12 +11,38 @@ import (
 
 // MayEnd returns why a gateway must not terminate now, or "".
 func MayEnd(gateways []*Gateway, uid types.UID) string {
-	groups := groupsOf(gateways)
+	groups := groupsWithData(gateways, uid)
 	if len(groups) == 0 {
 		return neededWithoutReports(gateways, uid)
 	}
 	_, why := needing(groups, uid)
 	return why
+}
+
+// groupsWithData returns the peerings whose data a gateway may have. It leaves out those that the configuration
+// disables. One disabled member may be a person's work, so it is enough only for a gateway that never had traffic.
+func groupsWithData(gateways []*Gateway, uid types.UID) []*group {
+	isNew := slices.ContainsFunc(gateways, func(gw *Gateway) bool { return gw.UID == uid && gw.NeverReady })
+	return slices.DeleteFunc(groupsOf(gateways), func(g *group) bool {
+		disabled := 0
+		for _, gw := range gateways {
+			if gw.mayHaveRun(g.key) {
+				return false
+			}
+			if gw.Peerings[g.key].Disabled {
+				disabled++
+			}
+		}
+		return isNew || disabled > 1
+	})
+}
+
+// mayHaveRun reports whether there is any sign that a gateway runs a peering, or has run it.
+func (g *Gateway) mayHaveRun(key Key) bool {
+	member, has := g.Peerings[key]
+	_, hasLed := g.LastPrimary[key]
+	isEnabled := has && !member.Disabled
+	return isEnabled || hasLed || member.StateUnknown || g.isDisabledByReset(key)
 }
 
 // needing returns the first peering that needs a gateway, and the reason. It returns nil if no peering does.
@@ -63,7 +89,7 @@ func (d Disconnection) String() string {
 // BlockingDisconnection returns a disconnected member of the peering for which [MayEnd] keeps a gateway. It prefers a
 // member that is deletable, and returns nil if no member is disconnected from a live primary.
 func BlockingDisconnection(gateways []*Gateway, uid types.UID) (found *Disconnection) {
-	groups := groupsOf(gateways)
+	groups := groupsWithData(gateways, uid)
 	g, _ := needing(groups, uid)
 	if g == nil || g.primary == nil || g.unknown != "" {
 		return nil
