@@ -116,6 +116,8 @@ func (j *judge) reconciled() {
 		j.log("PeeringHealthy is %s: %s", health.Status, health.Message)
 	}
 	j.health = health
+	j.require(!j.isHarmless || health.Status != metav1.ConditionFalse,
+		"truthful: a good rollout or a drain makes PeeringHealthy False")
 }
 
 // observe checks the properties that concern time. It runs every second.
@@ -185,6 +187,8 @@ func (j *judge) beforeDeletion(pod *modelPod) {
 		isException := j.replicas() == 1 || (isUnwitnessed && !j.groups[name].hasWitness())
 		j.require(isException || !j.groups[name].isLastCopy(pod),
 			"keeping: the operator deleted %s, which has the last copy of %s", pod.name(), name)
+		j.require(!j.groups[name].isNeededForQuorum(pod),
+			"keeping: the operator deleted %s, without which %s cannot elect a primary", pod.name(), name)
 	}
 }
 
@@ -210,6 +214,13 @@ func (j *judge) beforeReset(pod *modelPod, name string) {
 	g.read()
 	j.require(len(g.primaries) > 0 || j.now-g.hadPrimary <= lagTime,
 		"keeping: the operator reset %s in %s without a primary, which prevents an election", name, pod.name())
+	isRecovering := func(other *modelPod) bool {
+		wasJustReset := other == g.lastReset && j.now-g.lastResetAt < sentinelPeriod
+		return other != pod && wasJustReset && len(g.rows[other]) == 1
+	}
+	j.require(!slices.ContainsFunc(g.members, isRecovering),
+		"keeping: the operator reset two members of %s at once", name)
+	g.lastReset, g.lastResetAt = pod, j.now
 	j.require(!g.isWhole(), "quiet: the operator reset the healthy peering %s in %s", name, pod.name())
 }
 

@@ -75,7 +75,7 @@ func TestThePeeringKeepsItsPropertiesAfterAnyHistory(t *testing.T) {
 	})
 }
 
-// Each of these histories has violated a property.
+// Each of these histories has violated a property, or does so without one rule of the operator.
 var pastViolations = []struct{ name, history string }{
 	{"a restarted primary answers before its peering starts", "2 generated early-rest slow; crash 0 0 0"},
 	{"a restarted primary fails without a refusal", "2 generated slow; mute 0 400 0; crash 0 0 0"},
@@ -89,7 +89,7 @@ var pastViolations = []struct{ name, history string }{
 	{"the last copy is cut off", "4; partition 3 1800 0; disable 0 5 0"},
 	{"a terminating primary has no replicas", "3; evict 0 0 120; partition 2 400 30; evict 1 0 12; evict 0 0 0"},
 	{"a newcomer outranks the promoted survivor", "3; partition 1 400 0; partition 2 400 30; evict 0 0 0"},
-	{"a person disables a peering after its reset", "3; evict 2 0 57; disable 1 400 0"},
+	{"a person disables a peering after its reset", "3; evict 2 0 58; restart-sidecar 0 0 0; disable 1 90 0"},
 	{"the only other member terminates", "2; disable 1 400 30; disable 0 5 30; evict 1 0 0"},
 	{
 		"a person disables a member that has rejoined",
@@ -107,6 +107,13 @@ var pastViolations = []struct{ name, history string }{
 	{"a reset hides where a survivor came from", "3; rollout 0 0 30; no-room 0 90 120; scale 4 0 0; partition 2 1800 0"},
 	{"the promoted survivor cannot be inspected", "3; partition 1 1800 30; dead-node 0 5 20; hidden-domain 1 90 0"},
 	{"a new member never joins", "5 gated; reuse-address 0 1800 45; dead-node 2 90 12; partition 2 400 0"},
+	{"a new sidecar finds the primary's node silent", "2; silent-node 0 400 5; restart-sidecar 0 0 0"},
+	{"a rollout finds a member cut off", "3; partition 1 400 120; rollout 0 0 0"},
+	{"a slow gateway is replaced", "2 slow; rollout 0 0 0"},
+	{
+		"a survivor faces an empty group",
+		"3 own=always join=alive; mute 1 400 12; backoff 0 0 12; rollout 0 0 0; evict 0 0 30; dead-node 1 90 0",
+	},
 	{"the nodes of both replicas are lost", "3; dead-node 1 1800 0; dead-node 2 1800 0"},
 }
 

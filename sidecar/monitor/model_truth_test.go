@@ -25,6 +25,9 @@ type groupTruth struct {
 	disabledByOperator map[*container]int
 	// superseded is true for each container whose primary was cut off, and has been replaced by another primary.
 	superseded map[*container]bool
+	// lastReset is the pod whose member the operator has reset last.
+	lastReset   *modelPod
+	lastResetAt int
 	// lostHolder is when the number of holders last fell.
 	lostHolder int
 }
@@ -143,6 +146,16 @@ func (g *groupTruth) isLastCopy(pod *modelPod) bool {
 		return isRival && other.container.started < pod.container.started
 	}
 	return g.now-g.lostHolder > lagTime && !slices.ContainsFunc(g.members, isOlderRival)
+}
+
+// isNeededForQuorum reports whether a pod belongs to the bare majority of a settled group of three or more members.
+func (g *groupTruth) isNeededForQuorum(pod *modelPod) bool {
+	isSettled := len(g.primaries) == 1 && g.now-g.judge.changed > lagTime && g.stranger == nil
+	if !isSettled || !g.hasPrimary(pod) || !slices.Contains(g.holders, pod) || g.isOpaque(pod) {
+		return false
+	}
+	running := slices.DeleteFunc(slices.Clone(g.members), g.isOpaque)
+	return len(running) > 2 && g.followers(g.primaries[0])-1 <= len(running)/2
 }
 
 // hasPrimary reports whether a pod follows any primary of the service.
