@@ -94,11 +94,17 @@ func healthOf(r *result) metav1.Condition {
 		Type: datapower.ConditionPeeringHealthy, Status: metav1.ConditionTrue, Reason: datapower.ReasonNoStalePeers,
 	}
 	affected := map[string]bool{}
-	var messages []string
+	lasting := r.lasting()
+	var faults, others []string
 	for _, trouble := range r.troubles {
 		affected[trouble.pod.Name] = true
-		messages = append(messages, trouble.String())
+		if lasting != nil && trouble.Reason == lasting.Reason {
+			faults = append(faults, trouble.String())
+		} else {
+			others = append(others, trouble.String())
+		}
 	}
+	messages := slices.Concat(faults, others) // The column SUMMARY shows only the start of the message.
 	if len(r.clusters) > 0 {
 		messages = append(messages, "not managed because of cluster mode: peerings "+strings.Join(r.clusters, ", "))
 		if !r.managed {
@@ -111,7 +117,7 @@ func healthOf(r *result) metav1.Condition {
 	if len(r.troubles) > 0 {
 		condition.Status, condition.Reason = metav1.ConditionUnknown, string(r.troubles[0].Reason)
 	}
-	if lasting := r.lasting(); lasting != nil {
+	if lasting != nil {
 		condition.Status, condition.Reason = metav1.ConditionFalse, string(lasting.Reason)
 	}
 	summary := fmt.Sprintf("%d of %d gateways healthy", len(r.gateways)-len(affected), len(r.gateways))
