@@ -149,7 +149,7 @@ func problemOf(p v1beta2.MonitoredPeering) string {
 	if len(p.DisconnectedPeers) > 0 {
 		texts = append(texts, "no connection to "+strings.Join(p.DisconnectedPeers, " "))
 	}
-	if p.Message != "" {
+	if p.Message != "" && !slices.Contains(texts, p.Message) {
 		texts = append(texts, p.Message)
 	}
 	return strings.Join(texts, "; ")
