@@ -55,7 +55,7 @@ const (
 	ReasonPeeringLeftDisabled = "PeeringLeftDisabled"
 	// ReasonPeeringMissing says that a gateway does not run a peering of spec.peering, or one that its peers run.
 	ReasonPeeringMissing = "PeeringMissing"
-	// ReasonForeignMember says that a connected member of a peering is no pod of the service.
+	// ReasonForeignMember says that a connected member of a peering is not a pod of the service.
 	ReasonForeignMember = "ForeignMember"
 	// ReasonGatewayKept says that a gateway has exceeded its readiness timeout, but that a peering needs the gateway.
 	ReasonGatewayKept = "GatewayKept"

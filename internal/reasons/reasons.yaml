@@ -134,7 +134,7 @@ service:
     meaning: The operator may not replace an object of another operator.
     next: [repairCluster]
   ForeignMember:
-    meaning: A connected member of a peering is no pod of the service.
+    meaning: A connected member of a peering is not a pod of the service.
     next: [correctPeering]
   GatewayError:
     meaning: The gateway responded with an error, such as status 500.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package peering decides how the gateways of one service keep their peerings healthy. It only computes. The package
-// inspection reads what gateways report, and the packages monitor and rollout act.
+// inspection reads what gateways report, and the packages monitor and rollout act. Peerings in cluster mode are left
+// alone.
 //
 // # Properties
 //

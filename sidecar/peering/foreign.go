@@ -27,7 +27,7 @@ func (p *planner) reportForeignMembers(g *group) {
 		case len(lasting) > 0 && (isCauseOfFault || !finding.isFault()):
 			finding.Bystander = false
 			finding.Problem = Problem{Reason: datapower.ReasonForeignMember, Message: "the member at " + Join(lasting) +
-				" is no pod of the service, and shares the peering's data: stop that gateway, " +
+				" is not a pod of this service, but shares the peering's data: stop that gateway, " +
 				"or give its peering another password"}
 		case len(recent) > 0 && finding.Reason == "":
 			finding.Problem = Problem{Reason: ReasonStalePeers, Passing: true,

@@ -184,6 +184,7 @@ type DataPowerServiceSpec struct {
 
 	// ReadinessTimeoutSeconds is how long a running gateway may be not ready before the operator replaces its pod.
 	// The limit also applies while the gateway starts.
+	// A pod that may have the last copy of the data of a monitored peering is not replaced.
 	// Default: no limit.
 	// Since 1.6.5.
 	// +optional

@@ -7977,6 +7977,7 @@ spec:
                 description: |-
                   ReadinessTimeoutSeconds is how long a running gateway may be not ready before the operator replaces its pod.
                   The limit also applies while the gateway starts.
+                  A pod that may have the last copy of the data of a monitored peering is not replaced.
                   Default: no limit.
                   Since 1.6.5.
                 format: int64
