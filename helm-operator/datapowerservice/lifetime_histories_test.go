@@ -181,7 +181,8 @@ func (h *history) applyWish(l *life) {
 
 // touchClaim creates a claim without a label. Of an existing claim, it changes the label or deletes the claim.
 func (h *history) touchClaim(service string) {
-	name := fmt.Sprintf("%s-%s-%d", datapower.VolumeName(draw(h.random, pathsOf[service]...)), service, h.random.IntN(2))
+	volume := datapower.VolumeName(draw(h.random, pathsOf[service]...))
+	name := fmt.Sprintf("%s-%s-%d", volume, service, h.random.IntN(2))
 	for _, l := range h.lives {
 		l.isCurrent = false
 	}

@@ -54,7 +54,8 @@ func destinationsWhileInvalid(t *testing.T, s *Source, annotations map[string]st
 	shop := object(t, "{kind: ExposedAPI, metadata: {name: shop, namespace: a}}")
 	shop.SetAnnotations(annotations)
 	s.cluster.guard.observeAPI(shop, true)
-	_, err := s.cluster.guard.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "a"}})
+	request := reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "a"}}
+	_, err := s.cluster.guard.Reconcile(t.Context(), request)
 	require.NoError(t, err)
 
 	routes, err := s.cluster.routes(t.Context(), "a")

@@ -175,6 +175,7 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 	if running := gatewaypod.Container(pod).State.Running; running != nil && !running.StartedAt.IsZero() {
 		started = running.StartedAt.Time
 	}
+	isScheduled := gatewaypod.Condition(pod, corev1.PodScheduled).Status == corev1.ConditionTrue
 	return &peering.Gateway{
 		Name: pod.Name, UID: pod.UID, Address: address, Created: pod.CreationTimestamp.Time, Ready: ready,
 		Alive:   gatewaypod.Container(pod).State.Running != nil && !gatewaypod.Lost(pod),
@@ -182,14 +183,15 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 		Outdated: Outdated(set, pod), Resets: FactsOf(pod).Resets, Started: started, Stopped: stopped(pod),
 		Revision:    gatewaypod.Revision(pod),
 		NeverReady:  neverReady(pod),
-		Unscheduled: !address.IsValid() && gatewaypod.Condition(pod, corev1.PodScheduled).Status != corev1.ConditionTrue,
+		Unscheduled: !address.IsValid() && !isScheduled,
 	}
 }
 
 // neverReady extends [gatewaypod.NeverReady] to the restarted container of a pod that has never been ready at all. The
 // kubelet's first report sets the condition Ready, and then the pod's start time.
 func neverReady(pod *corev1.Pod) bool {
-	ready, started := gatewaypod.Condition(pod, corev1.PodReady), pod.Status.StartTime
+	ready := gatewaypod.Condition(pod, corev1.PodReady)
+	started := pod.Status.StartTime
 	isFirstReport := started != nil && !ready.LastTransitionTime.IsZero() && !started.Before(&ready.LastTransitionTime)
 	isRunningUnready := ready.Status == corev1.ConditionFalse && gatewaypod.Container(pod).State.Running != nil
 	return gatewaypod.NeverReady(pod) || (isFirstReport && isRunningUnready)

@@ -36,7 +36,8 @@ func addMissing(found *inspection.Inspection, plan peering.Plan, service *v1beta
 			missing := "the gateway does not run the peering " + key.String()
 			found.Problems[gw.UID] = peering.Problem{
 				Reason: datapower.ReasonPeeringMissing, Passing: !gw.Ready || !isCertain[key], Brief: missing,
-				Message: missing + ": read the gateway's log, and check that nobody has disabled or deleted the peering",
+				Message: missing + ": read the gateway's log, " +
+					"and check that nobody has disabled or deleted the peering",
 			}.Shown()
 			if isCertain[key] {
 				break

@@ -103,7 +103,7 @@ func (j *judge) beforeEvent(e modelEvent) {
 func (j *judge) inspects(pod *modelPod) {
 	j.inspected = j.now
 	for name := range j.groups {
-		if member := pod.member(name); member != nil && member.IsPrimary() {
+		if member := pod.member(name); member != nil && member.IsPrimary() && pod.deleted == 0 {
 			j.lastSeenLeading[name] = pod.container
 		}
 	}
@@ -183,8 +183,13 @@ func (j *judge) checkHealth(g *groupTruth) {
 func (j *judge) beforeDeletion(pod *modelPod) {
 	// A gateway that has never been ready and that says nothing looks like a failed first installation.
 	isUnwitnessed := !pod.hasBeenReady && j.isOpaque(pod)
+	// A peering that two gateways have disabled, and that none shows as running, looks like an unused object.
+	disabled := slices.DeleteFunc(j.livePods(), func(p *modelPod) bool {
+		return p.container == nil || !p.container.disabledByPerson
+	})
 	for _, name := range j.peerings() {
-		isException := j.replicas() == 1 || (isUnwitnessed && !j.groups[name].hasWitness())
+		looksUnused := len(disabled) > 1 && !j.groups[name].hasWitness()
+		isException := j.replicas() == 1 || looksUnused || (isUnwitnessed && !j.groups[name].hasWitness())
 		j.require(isException || !j.groups[name].isLastCopy(pod),
 			"keeping: the operator deleted %s, which has the last copy of %s", pod.name(), name)
 		j.require(!j.groups[name].isNeededForQuorum(pod),

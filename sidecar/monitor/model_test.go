@@ -104,7 +104,7 @@ var pastViolations = []struct{ name, history string }{
 		"a member copies from another replica",
 		"3 two-peerings slow own=always; evict 1 0 12; crash 1 0 20; mute 0 1800 120; crash 0 0 0",
 	},
-	{"a reset hides where a survivor came from", "3; rollout 0 0 30; no-room 0 90 120; scale 4 0 0; partition 2 1800 0"},
+	{"a reset hides a survivor's origin", "3; rollout 0 0 30; no-room 0 90 120; scale 4 0 0; partition 2 1800 0"},
 	{"the promoted survivor cannot be inspected", "3; partition 1 1800 30; dead-node 0 5 20; hidden-domain 1 90 0"},
 	{"a new member never joins", "5 gated; reuse-address 0 1800 45; dead-node 2 90 12; partition 2 400 0"},
 	{"a new sidecar finds the primary's node silent", "2; silent-node 0 400 5; restart-sidecar 0 0 0"},

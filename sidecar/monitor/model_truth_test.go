@@ -128,7 +128,7 @@ func (g *groupTruth) mayLookConnected(primary, pod *modelPod) bool {
 // followsHolder reports whether the promotion of a member would make a member with the data copy from it.
 func (g *groupTruth) followsHolder(pod *modelPod) bool {
 	return slices.ContainsFunc(g.holders, func(holder *modelPod) bool {
-		isListed := slices.ContainsFunc(g.rows[pod], func(row backend.Row) bool { return row.Address == holder.address })
+		isListed := slices.ContainsFunc(g.rows[pod], func(r backend.Row) bool { return r.Address == holder.address })
 		return isListed && holder.container.isolatedSince == 0 && pod.container.isolatedSince == 0
 	})
 }

@@ -66,9 +66,9 @@ func (g *group) hasLostMember(gw *Gateway) bool {
 	isReadingComplete := gw.Peerings != nil && !gw.Partial
 	isAbsent := isReadingComplete && (!has || member.Disabled)
 	_, hadPrimary := gw.LastPrimary[g.key]
-	isRestartedPrimary := hadPrimary && !g.wasSeenLeading(gw)
 	isStillLoading := !gw.Ready && len(member.Rows)+len(member.Unreadable) == 0
-	return gw.Stopped || isAbsent || (isRestartedPrimary && isStillLoading)
+	isRestartedPrimary := hadPrimary && !g.wasSeenLeading(gw) && isStillLoading
+	return gw.Stopped || isAbsent || isRestartedPrimary
 }
 
 // wasSeenLeading reports whether a gateway's present container is the last one that was seen as the primary.

@@ -47,7 +47,10 @@ func (p *planner) censusOf(g *group) (count census) {
 	}
 	// Under OrderedReady, Kubernetes creates no pod while a lower one starts.
 	missing := g.wanted - len(g.expected)
-	if missing > 0 && (isAnyStarting || p.hasStartingMember(g) || !p.overdue(forLoss.of(g.key))) {
+	if missing <= 0 {
+		return count
+	}
+	if isAnyStarting || p.hasStartingMember(g) || !p.overdue(forLoss.of(g.key)) {
 		count.awaited += missing
 	}
 	return count

@@ -41,8 +41,8 @@ func groupsWithData(gateways []*Gateway, uid types.UID) []*group {
 func (g *Gateway) mayHaveRun(key Key) bool {
 	member, has := g.Peerings[key]
 	_, hasLed := g.LastPrimary[key]
-	isEnabled := has && !member.Disabled
-	return isEnabled || hasLed || member.StateUnknown || g.isDisabledByReset(key)
+	mayBeEnabled := (has && !member.Disabled) || member.StateUnknown
+	return mayBeEnabled || hasLed || g.isDisabledByReset(key)
 }
 
 // needing returns the first peering that needs a gateway, and the reason. It returns nil if no peering does.

@@ -44,7 +44,7 @@ type Gateway struct {
 	Booting bool
 	// Unscheduled means that the pod has no node.
 	Unscheduled bool
-	// Replicas is the number of gateways that the service wants, without an extra pod. All gateways have the same value.
+	// Replicas is the number of gateways that the service wants, without an extra pod. It is equal in all gateways.
 	// The value is 0 if no inspection was attempted.
 	Replicas int
 	// Revision is the name of the pod's revision. Outdated means that this is a former revision of the StatefulSet.

@@ -30,7 +30,8 @@ func awaitPeering(state State, next *corev1.Pod, needed string) Step {
 		remedy += fmt.Sprintf("; to give up the pod's data instead, run kubectl delete pod %s -n %s",
 			next.Name, next.Namespace)
 	}
-	if step.Stopped = state.Overdue(peering.Long("heal", next.UID)); step.Stopped {
+	step.Stopped = state.Overdue(peering.Long("heal", next.UID))
+	if step.Stopped {
 		step.Message += ": " + remedy
 	}
 	return step

@@ -324,7 +324,9 @@ func (r *Reconciler) write(ctx context.Context, kind schema.GroupVersionKind, ch
 		if err != nil {
 			return err
 		}
-		object := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: c.object.Namespace, Name: name}}
+		object := &metav1.PartialObjectMetadata{
+			ObjectMeta: metav1.ObjectMeta{Namespace: c.object.Namespace, Name: name},
+		}
 		object.SetGroupVersionKind(kind)
 		err = r.writer.Patch(ctx, object, patch, client.FieldOwner(datapower.HelmFieldManager))
 		if client.IgnoreNotFound(err) != nil {

@@ -72,8 +72,8 @@ type generated struct {
 	secrets []metav1.PartialObjectMetadata
 	// reference is the owner reference that deletes a Secret with the service.
 	reference metav1.OwnerReference
-	// isDecoded is false if the spec cannot be read. Otherwise named are the Secrets that the spec generates, and inputs
-	// are those that the spec names as the user's own.
+	// isDecoded is false if the spec cannot be read. Otherwise named are the Secrets that the spec generates, and
+	// inputs are those that the spec names as the user's own.
 	isDecoded     bool
 	named, inputs sets.Set[string]
 }

@@ -62,20 +62,7 @@ func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
 				Key: key, created: vs.GetCreationTimestamp().Unix(), routed: true, existing: true, foreign: out.owner == oda.Key{}, target: targetOf(out.rule),
 				Route: oda.Route{Gateway: oda.QualifiedGateway(gateway, vs.GetNamespace()), Hosts: hosts},
 			}
-			for _, m := range matchesOf(out.rule) {
-				if len(m.gateways) > 0 && !slices.Contains(m.gateways, gateway) {
-					continue
-				}
-				if c.foreign || c.Path == "" { // an API has one path, whatever its matches
-					c.Path, c.Matches = m.Path, nil
-				}
-				if c.Matches = append(c.Matches, m.Match); c.foreign {
-					out.claims = append(out.claims, c)
-				}
-			}
-			if !c.foreign && c.Path != "" {
-				out.claims = append(out.claims, c)
-			}
+			out.claims = append(out.claims, claimsOfRule(c, out.rule, gateway)...)
 		}
 	}
 	if out.owner == (oda.Key{}) {
@@ -83,6 +70,26 @@ func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
 		return out
 	}
 	return out.ofAPI(all, vs.GetNamespace())
+}
+
+// claimsOfRule completes a claim with the paths that a rule takes at a gateway.
+func claimsOfRule(c claim, rule map[string]any, gateway string) (claims []claim) {
+	for _, m := range matchesOf(rule) {
+		if len(m.gateways) > 0 && !slices.Contains(m.gateways, gateway) {
+			continue
+		}
+		if c.foreign || c.Path == "" { // An API has one path, whatever its matches.
+			c.Path, c.Matches = m.Path, nil
+		}
+		c.Matches = append(c.Matches, m.Match)
+		if c.foreign {
+			claims = append(claims, c)
+		}
+	}
+	if !c.foreign && c.Path != "" {
+		claims = append(claims, c)
+	}
+	return claims
 }
 
 // ofAPI adds what only the VirtualService of an API has.

@@ -34,7 +34,7 @@ func TestWrongCommandsAreRefused(t *testing.T) {
 		"rest-mgmt\n  admin-state enabled\nexit":                                  "in the default domain only",
 		"exec config:///other.cfg":                                                "does not exist",
 		"stylepolicy a\n  match a\nexit":                                          "takes 2 arguments, not 1",
-		"mpgw m\n  stylepolicy a\nexit\nstylepolicy a\nexit":                      "refers to a, which is defined later",
+		"mpgw m\n  stylepolicy a\nexit\nstylepolicy a\nexit":                      "a, which is defined later",
 	} {
 		loaded := inShop(commands)
 		assert.Len(t, loaded.Errors, 1, commands)

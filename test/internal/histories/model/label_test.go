@@ -44,5 +44,6 @@ func (s *system) podSpecOf(in inputs) string {
 	if in.shipperKey == 0 {
 		return "{}"
 	}
-	return fmt.Sprintf(`{"containers":[{"name":%q,"livenessProbe":%s}]}`, datapower.ContainerName, s.encode(siteProbe()))
+	const format = `{"containers":[{"name":%q,"livenessProbe":%s}]}`
+	return fmt.Sprintf(format, datapower.ContainerName, s.encode(siteProbe()))
 }
