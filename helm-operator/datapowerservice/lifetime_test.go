@@ -191,5 +191,6 @@ func TestACopyOfARenderedObjectIsNeitherPrunedNorTakenOver(t *testing.T) {
 	assert.Contains(t, w.condition("orders", "ReleaseFailed"), "Service orders (it has the labels of another object")
 	w.deploy("orders", hibernation, expose)
 	assert.Contains(t, w.condition("orders", "Deployed"), "False Hibernated")
-	assert.Equal(t, before, []any{w.find(kind, "gw-outside"), w.find(kind, "orders")})
+	after := []any{w.find(kind, "gw-outside"), w.find(kind, "orders")}
+	assert.Equal(t, before, after)
 }

@@ -15,9 +15,6 @@ import (
 // This file names the files of commands of overlays and components. Each layer needs a name of its own, because a file
 // replaces an earlier file of the same name. The files of a ConfigMap run in the order of their names.
 
-// environmentFile is the first file in the last ConfigMap of a domain of init.
-const environmentFile = "environment.cfg"
-
 // maxLayerNumber is the last number whose name sorts in the order of the numbers.
 const maxLayerNumber = 9
 

@@ -22,7 +22,7 @@ func (u *undo) noteClosingPorts() {
 		exposed = u.Record.Arranged.Entries
 	}
 	if u.Record != nil && u.Record.Stable != nil {
-		listening = u.Record.Stable.Needs().Listeners.Open
+		listening = u.Record.Stable.Needs().Open
 	}
 	restored := expose.Entries(u.after.Spec.Expose)
 	if equality.Semantic.DeepEqual(restored, live) { // The chart values can expose ports that the spec does not name.
