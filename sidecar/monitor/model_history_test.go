@@ -4,6 +4,7 @@ package monitor
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -154,6 +155,11 @@ type fault struct {
 }
 
 func (w *world) suffers(kind string, ordinal int) bool { return w.now < w.faults[fault{kind, ordinal}] }
+
+// hasFaultEnded reports whether any fault has ended in a given second.
+func (w *world) hasFaultEnded(second int) bool {
+	return slices.Contains(slices.Collect(maps.Values(w.faults)), second)
+}
 
 // happen carries out an event.
 func (w *world) happen(e modelEvent) {

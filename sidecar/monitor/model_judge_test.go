@@ -155,11 +155,13 @@ func (j *judge) reportsBrokenPeering() bool {
 	return false
 }
 
-// checkPromotion checks that the operator promotes a survivor in time. A member that is disabled or that loses its
-// network causes no pod event, so that time begins with the next inspection.
+// checkPromotion checks that the operator promotes a survivor in time. No pod event shows that a primary was
+// disabled or that a survivor responds again, so the time then begins with the next inspection.
 func (j *judge) checkPromotion(g *groupTruth) {
 	waited := j.lasted("promotion of "+g.name, g.needsPromotion(j.lastSeenLeading[g.name]))
-	isKnown := waited >= 0 && (j.inspected >= j.now-waited+sentinelPeriod || !g.wasPrimaryDisabled())
+	since := j.now - waited
+	hadPodEvent := waited >= 0 && !g.wasPrimaryDisabled() && !j.hasFaultEnded(since)
+	isKnown := hadPodEvent || (waited >= 0 && j.inspected >= since+sentinelPeriod)
 	waited = j.lasted("known promotion of "+g.name, isKnown)
 	j.require(waited <= promotionTime || g.asked >= j.now-waited,
 		"keeping: the primary of %s has been gone for %d s, and the operator has promoted no survivor", g.name, waited)
@@ -269,7 +271,10 @@ func (j *judge) advisesUser() bool {
 	hasAdvice := slices.ContainsFunc([]string{"delete", "run gateway-peering", "run show"}, func(advice string) bool {
 		return strings.Contains(fmt.Sprint(j.health.Message, j.status().Gateways), advice)
 	})
-	isApart := func(name string) bool { return !j.groups[name].isOneGroup() }
+	isApart := func(name string) bool {
+		g := j.groups[name]
+		return !g.isOneGroup() || len(g.rows[g.primaries[0]]) < len(g.members)
+	}
 	return j.health.Status == metav1.ConditionFalse && hasAdvice && slices.ContainsFunc(j.peerings(), isApart)
 }
 

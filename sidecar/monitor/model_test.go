@@ -114,6 +114,7 @@ var pastViolations = []struct{ name, history string }{
 		"a survivor faces an empty group",
 		"3 own=always join=alive; mute 1 400 12; backoff 0 0 12; rollout 0 0 0; evict 0 0 30; dead-node 1 90 0",
 	},
+	{"no gateway can be inspected", "2; hidden-domain 1 1800 45; rollout 0 0 30; silent-node 0 400 3; evict 1 0 0"},
 	{"the nodes of both replicas are lost", "3; dead-node 1 1800 0; dead-node 2 1800 0"},
 }
 

@@ -11,11 +11,18 @@ import (
 // neededWithoutReports is [MayEnd] while no gateway reports a peering. A gateway that hangs may have one all the same.
 func neededWithoutReports(gateways []*Gateway, uid types.UID) string {
 	at := slices.IndexFunc(gateways, func(gw *Gateway) bool { return gw.UID == uid })
-	isAnyServing := slices.ContainsFunc(gateways, func(gw *Gateway) bool { return gw.Ready && !gw.Terminating })
-	if at < 0 || isAnyServing {
+	if at < 0 {
 		return ""
 	}
 	gw := gateways[at]
+	// A younger gateway that cannot be inspected either may have founded an empty group.
+	makesDispensable := func(other *Gateway) bool {
+		mayBeEmpty := other.isUninspected(Key{}) && other.Started.After(gw.Started)
+		return other.Ready && !other.Terminating && !mayBeEmpty
+	}
+	if slices.ContainsFunc(gateways, makesDispensable) {
+		return ""
+	}
 	if gw.Replicas > 1 && gw.isUninspected(Key{}) && gw.mayHideData() {
 		return "pod " + gw.Name + " cannot be inspected, and may hold the last copy of a peering's data"
 	}

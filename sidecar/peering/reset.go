@@ -17,7 +17,8 @@ func (p *planner) review(gw *Gateway, reset Reset) {
 	member, exists := gw.Peerings[reset.Key()]
 	switch {
 	case gw.isUninspected(reset.Key()):
-		if gw.serving() && gw.Unanswered && p.wait(forReset, gw.UID, reset.Key(), reset.Strategy) {
+		mayRespond := gw.serving() && (gw.Unanswered || gw.Partial)
+		if mayRespond && p.wait(forReset, gw.UID, reset.Key(), reset.Strategy) {
 			p.unconfirmed[gw.UID] = true
 		}
 	case !exists && p.wait(forDomain, gw.UID, reset.Key()): // a domain that restarts is missing for a moment
