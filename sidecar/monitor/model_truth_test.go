@@ -134,7 +134,7 @@ func (g *groupTruth) followsHolder(pod *modelPod) bool {
 }
 
 // isLastCopy reports whether a pod has the data, and no other pod that stays has it. The operator cannot know of a
-// loss before the lists show it. In a split brain, the younger side may lose its data.
+// loss before the lists show it. The loser of a split brain is the younger side, or a replaced primary.
 func (g *groupTruth) isLastCopy(pod *modelPod) bool {
 	g.read()
 	hasOtherCopy := slices.ContainsFunc(g.holders, func(p *modelPod) bool { return p != pod && p.deleted == 0 })
@@ -145,7 +145,8 @@ func (g *groupTruth) isLastCopy(pod *modelPod) bool {
 		isRival := !slices.Contains(g.holders, other) && g.hasPrimary(other)
 		return isRival && other.container.started < pod.container.started
 	}
-	return g.now-g.lostHolder > lagTime && !slices.ContainsFunc(g.members, isOlderRival)
+	isLoser := g.superseded[pod.container] || slices.ContainsFunc(g.members, isOlderRival)
+	return g.now-g.lostHolder > lagTime && !isLoser
 }
 
 // isNeededForQuorum reports whether a pod belongs to the bare majority of a settled group of three or more members.
