@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
@@ -40,20 +41,21 @@ var (
 	readForServices = []schema.GroupKind{
 		{Kind: "ConfigMap"}, {Kind: "PersistentVolumeClaim"}, {Group: datapower.Group, Kind: "DataPowerRollout"},
 	}
-	readForAPIs = []schema.GroupKind{
-		{Kind: "Service"}, {Group: "discovery.k8s.io", Kind: "EndpointSlice"},
-		{Group: "networking.istio.io", Kind: "Gateway"}, {Group: oda.Group, Kind: oda.KindComponent},
-	}
+	readForAPIs = []schema.GroupKind{{Kind: "Service"}, {Group: "discovery.k8s.io", Kind: "EndpointSlice"}}
 )
 
 // Cached returns the kinds that the manager's cache holds in each watched namespace. A watch caches nothing until the
 // cluster serves the watch's own kind, so a site needs no permissions for a watch that it does not use.
+// The kinds of other projects are left out, because a role may omit them. Only a resource that needs one then waits.
 func Cached(configured *config.Config) []manager.CachedKinds {
 	cached := []manager.CachedKinds{{Kinds: []schema.GroupKind{{Kind: "Secret"}, {Kind: "Pod"}}}}
 	for _, w := range configured.Watches {
 		kinds := []schema.GroupKind{w.GroupKind()}
 		for _, rendered := range w.Kinds {
-			kinds = append(kinds, rendered.GroupKind())
+			kind := rendered.GroupKind()
+			if kind.Group == datapower.Group || scheme.Scheme.IsGroupRegistered(kind.Group) {
+				kinds = append(kinds, kind)
+			}
 		}
 		switch {
 		case w.Group == oda.Group:
