@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
-// openShiftGroup tells the shipped templates that they run on OpenShift.
+// openShiftGroup is the API group by which the shipped templates detect OpenShift.
 const openShiftGroup = "security.openshift.io"
 
 // shippedTemplates has the [templatesDigest] of each shipped chart. The command make update-golden writes the file.

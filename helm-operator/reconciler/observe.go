@@ -57,7 +57,8 @@ func (q *request) observe(ctx context.Context) observation {
 	if o.desired, o.missingKinds, o.unusable = q.readInputs(ctx); o.unusable != nil {
 		return q.observeObjects(ctx, o)
 	}
-	if o.present.Inputs, o.failure = q.digestOf(o.desired); o.failure != nil {
+	o.present.Inputs, o.failure = q.digestOf(o.desired)
+	if o.failure != nil {
 		return o
 	}
 	o = q.observeObjects(ctx, o)

@@ -41,7 +41,7 @@ type leader struct {
 	started time.Time
 }
 
-// recall tells each gateway which primaries were last seen at its address. It forgets the addresses of no gateway.
+// recall sets LastPrimary of each gateway. It also drops each primary whose address no longer belongs to a gateway.
 func (f *failover) recall(gateways []*peering.Gateway) {
 	kept := map[peering.Key]leader{}
 	for _, gw := range gateways {

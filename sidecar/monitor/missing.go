@@ -37,7 +37,7 @@ func addMissing(found *inspection.Inspection, plan peering.Plan, service *v1beta
 			found.Problems[gw.UID] = peering.Problem{
 				Reason: datapower.ReasonPeeringMissing, Passing: !gw.Ready || !isCertain[key], Brief: missing,
 				Message: missing + ": read the gateway's log, " +
-					"and check that nobody has disabled or deleted the peering",
+					"and check that the peering exists and is enabled",
 			}.Shown()
 			if isCertain[key] {
 				break

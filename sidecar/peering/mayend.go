@@ -19,8 +19,9 @@ func MayEnd(gateways []*Gateway, uid types.UID) string {
 	return why
 }
 
-// groupsWithData returns the peerings whose data a gateway may have. It leaves out those that the configuration
-// disables. One disabled member may be a person's work, so it is enough only for a gateway that never had traffic.
+// groupsWithData returns the peerings whose data a gateway may have. It leaves out a peering that no gateway runs,
+// if two gateways report that peering as disabled. A user may have disabled a single member by hand, so one report is
+// enough only if the gateway has never been ready.
 func groupsWithData(gateways []*Gateway, uid types.UID) []*group {
 	isNew := slices.ContainsFunc(gateways, func(gw *Gateway) bool { return gw.UID == uid && gw.NeverReady })
 	return slices.DeleteFunc(groupsOf(gateways), func(g *group) bool {

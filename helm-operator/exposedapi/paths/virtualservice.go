@@ -79,7 +79,8 @@ func claimsOfRule(c claim, rule map[string]any, gateway string) (claims []claim)
 			continue
 		}
 		if c.foreign || c.Path == "" { // An API has one path, whatever its matches.
-			c.Path, c.Matches = m.Path, nil
+			c.Path = m.Path
+			c.Matches = nil
 		}
 		c.Matches = append(c.Matches, m.Match)
 		if c.foreign {
