@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/exportcmd"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	operator "github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -138,7 +138,7 @@ func TestAnExportedDomainComesBackAsItWas(t *testing.T) {
 		first.send(http.MethodPut, path, body)
 	}
 	_, _, err := first.export()
-	require.ErrorIs(t, err, export.ErrNotExported)
+	require.ErrorIs(t, err, exportcmd.ErrNotExported)
 	require.ErrorContains(t, err, "domain Shop has unsaved changes in gw-0: save them in the web interface, or add --save")
 	manifests, told, err := first.export("--save")
 	require.NoError(t, err, told)

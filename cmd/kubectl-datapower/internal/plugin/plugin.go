@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/exportcmd"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/gateways"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
@@ -34,7 +34,7 @@ func New(o cli.Options) *cobra.Command {
 		gateways.NewTop(o), gateways.NewCerts(o), lint.NewCommand(o), importer.NewCommand(o), importer.NewInit(o),
 		preview.NewPlan(o), versions.NewCommand(o), newVersion(o),
 		gateways.NewLogs(data), requests.NewCommand(data), mustgather.NewCommand(data), preview.NewCommand(data),
-		export.NewCommand(data))
+		exportcmd.NewCommand(data))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"}
 	root.Version = o.Version
 	root.SilenceUsage = true

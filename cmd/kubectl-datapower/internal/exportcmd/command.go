@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package export
+// Package exportcmd implements the command export, which reads a domain from the running gateways. The package export
+// turns the domain into ConfigMaps.
+package exportcmd
 
 import (
 	"context"
@@ -17,6 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/gateways"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -64,22 +67,26 @@ func NewCommand(o cli.Options) *cobra.Command {
 	cmd.Flags().StringVar(&options.domain, "domain", "", "the application domain")
 	cmd.Flags().StringVar(&options.gateway,
 		"gateway", "", "pod to export from; required if the domain differs between the gateways")
-	cmd.Flags().BoolVar(&options.save, "save", false, "first save the changes of the domain, like Save changes in the web interface")
+	cmd.Flags().BoolVar(&options.save, "save", false,
+		"first save the changes of the domain, like Save changes in the web interface")
 	return cmd
 }
 
 // exportDomain returns the domain as the gateways have it. All that have the domain must agree.
-func exportDomain(ctx context.Context, w io.Writer, from *gateways.Gateways, options exportOptions) (Result, error) {
+func exportDomain(
+	ctx context.Context, w io.Writer, from *gateways.Gateways, options exportOptions,
+) (export.Result, error) {
 	if options.gateway != "" {
 		from.Pods = slices.DeleteFunc(from.Pods, func(pod *corev1.Pod) bool { return pod.Name != options.gateway })
 		if len(from.Pods) == 0 {
-			return Result{}, fmt.Errorf("%w: %s has no gateway %s", ErrNotExported, from.Service.Name, options.gateway)
+			return export.Result{}, fmt.Errorf("%w: %s has no gateway %s",
+				ErrNotExported, from.Service.Name, options.gateway)
 		}
 	}
 	replies := gateways.AskAll(ctx, from, func(ctx context.Context, connection *gateway.Client) (foundDomain, error) {
 		return readDomain(ctx, connection, options)
 	})
-	var results []Result
+	var results []export.Result
 	var have, unsaved, domains []string
 	for _, r := range replies {
 		gateways.WriteProblem(w, r.Gateway, r.Problem)
@@ -88,9 +95,9 @@ func exportDomain(ctx context.Context, w io.Writer, from *gateways.Gateways, opt
 			unsaved = append(unsaved, r.Gateway)
 		}
 		if r.Answer.source != nil {
-			result, err := Make(*r.Answer.source)
+			result, err := export.Make(*r.Answer.source)
 			if err != nil {
-				return Result{}, err
+				return export.Result{}, err
 			}
 			results, have = append(results, result), append(have, r.Gateway)
 		}
@@ -98,16 +105,16 @@ func exportDomain(ctx context.Context, w io.Writer, from *gateways.Gateways, opt
 	slices.Sort(domains)
 	switch {
 	case len(domains) == 0:
-		return Result{}, fmt.Errorf("%w: no gateway answered", ErrNotExported)
+		return export.Result{}, fmt.Errorf("%w: no gateway answered", ErrNotExported)
 	case len(unsaved) > 0:
-		return Result{}, fmt.Errorf("%w: domain %s has unsaved changes in %s: "+
+		return export.Result{}, fmt.Errorf("%w: domain %s has unsaved changes in %s: "+
 			"save them in the web interface, or add --save",
 			ErrNotExported, options.domain, strings.Join(unsaved, ", "))
 	case len(results) == 0:
-		return Result{}, fmt.Errorf("%w: there is no domain %q; the gateways have %s",
+		return export.Result{}, fmt.Errorf("%w: there is no domain %q; the gateways have %s",
 			ErrNotExported, options.domain, strings.Join(slices.Compact(domains), ", "))
-	case slices.ContainsFunc(results, func(r Result) bool { return !reflect.DeepEqual(r, results[0]) }):
-		return Result{}, fmt.Errorf("%w: domain %s is not the same in %s: "+
+	case slices.ContainsFunc(results, func(r export.Result) bool { return !reflect.DeepEqual(r, results[0]) }):
+		return export.Result{}, fmt.Errorf("%w: domain %s is not the same in %s: "+
 			"name the gateway that you changed with --gateway",
 			ErrNotExported, options.domain, strings.Join(have, ", "))
 	}
@@ -116,8 +123,8 @@ func exportDomain(ctx context.Context, w io.Writer, from *gateways.Gateways, opt
 
 // foundDomain is what one gateway has of a domain.
 type foundDomain struct {
-	domains []string // all that the gateway has
-	source  *Source  // nil when the domain is missing or unsaved
+	domains []string       // all that the gateway has
+	source  *export.Source // nil when the domain is missing or unsaved
 	unsaved bool
 }
 
@@ -135,7 +142,8 @@ func readDomain(ctx context.Context, from *gateway.Client, options exportOptions
 	if err != nil {
 		return foundDomain{}, err
 	}
-	if slices.ContainsFunc(states, func(r gateway.Row) bool { return r.Text("Domain") == options.domain && r.Text("SaveNeeded") == "on" }) {
+	isUnsaved := func(r gateway.Row) bool { return r.Text("Domain") == options.domain && r.Text("SaveNeeded") == "on" }
+	if slices.ContainsFunc(states, isUnsaved) {
 		if !options.save {
 			found.unsaved = true
 			return found, nil
@@ -157,7 +165,9 @@ func readDomain(ctx context.Context, from *gateway.Client, options exportOptions
 	if err != nil {
 		return foundDomain{}, err
 	}
-	found.source = &Source{Domain: options.domain, Config: []byte(text), Others: unused, Files: map[string][]byte{}}
+	found.source = &export.Source{
+		Domain: options.domain, Config: []byte(text), Others: unused, Files: map[string][]byte{},
+	}
 	if err := readFolder(ctx, from, options.domain, "local:///", found.source.Files); err != nil {
 		return foundDomain{}, err
 	}

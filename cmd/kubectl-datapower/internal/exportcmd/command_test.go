@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package export
+package exportcmd
 
 import (
 	"encoding/base64"
@@ -25,9 +25,11 @@ func shopWith(commands string, more Answers) Answers {
 		"GET /mgmt/domains/config/": `{"domain":[{"name":"default"},{"name":"shop"}]}`,
 		"GET /mgmt/status/default/DomainStatus": Status("DomainStatus",
 			`[{"Domain":"default","SaveNeeded":"on"},{"Domain":"shop","SaveNeeded":"off"}]`),
-		"GET /mgmt/filestore/shop/config/shop.cfg": fmt.Sprintf(`{"file":%q}`, base64.StdEncoding.EncodeToString([]byte(commands))),
-		"GET /mgmt/filestore/shop/local":           `{"filestore":{"location":{"name":"local:"}}}`,
-		"GET /mgmt/filestore/shop/config":          `{"filestore":{"location":{"name":"config:","file":{"name":"shop.cfg"}}}}`,
+		"GET /mgmt/filestore/shop/config/shop.cfg": fmt.Sprintf(`{"file":%q}`,
+			base64.StdEncoding.EncodeToString([]byte(commands))),
+		"GET /mgmt/filestore/shop/local": `{"filestore":{"location":{"name":"local:"}}}`,
+		"GET /mgmt/filestore/shop/config": `{"filestore":{"location":` +
+			`{"name":"config:","file":{"name":"shop.cfg"}}}}`,
 	}
 	maps.Copy(a, more)
 	return a
@@ -78,9 +80,14 @@ func TestExportLosesNoChangeSilently(t *testing.T) {
 		flags []string
 		want  string
 	}{
-		"unsaved changes in one gateway": {nil, "domain shop has unsaved changes in gw-2: save them in the web interface, or add --save"},
-		"gateways that differ":           {[]string{"--save"}, "domain shop is not the same in gw-0, gw-1: name the gateway that you changed with --gateway"},
-		"an unknown gateway":             {[]string{"--gateway", "gw-7"}, "gw has no gateway gw-7"},
+		"unsaved changes in one gateway": {
+			nil, "domain shop has unsaved changes in gw-2: save them in the web interface, or add --save",
+		},
+		"gateways that differ": {
+			[]string{"--save"},
+			"domain shop is not the same in gw-0, gw-1: name the gateway that you changed with --gateway",
+		},
+		"an unknown gateway": {[]string{"--gateway", "gw-7"}, "gw has no gateway gw-7"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := u.Run(append([]string{"export", "gw", "--domain", "shop"}, c.flags...)...)

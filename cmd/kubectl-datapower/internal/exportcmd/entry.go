@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package export
+package exportcmd
 
 import (
 	"context"
@@ -18,13 +18,15 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 )
 
-// domainEntry returns the entry of spec.domains for an exported domain: the one that the service has, with the new ConfigMaps,
-// and with Secrets for what the configuration needs and the entry does not have yet. It is nil when nothing changes.
+// domainEntry returns the entry of spec.domains for an exported domain: the one that the service has, with the new
+// ConfigMaps, and with Secrets for what the configuration needs and the entry does not have yet. It is nil when nothing
+// changes.
 func domainEntry(
-	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService, domain string, result Result,
-) (entry *v1beta3.Domain, secrets []Secret, err error) {
+	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService, domain string, result export.Result,
+) (entry *v1beta3.Domain, secrets []export.Secret, err error) {
 	entry = &v1beta3.Domain{Name: domain}
 	if at := slices.IndexFunc(service.Spec.Domains, func(d v1beta3.Domain) bool { return d.Name == domain }); at >= 0 {
 		entry = &service.Spec.Domains[at]
@@ -34,7 +36,7 @@ func domainEntry(
 	if err != nil {
 		return nil, nil, err
 	}
-	secrets = result.Complete(entry, present, Names{})
+	secrets = result.Complete(entry, present, export.Names{})
 	if reflect.DeepEqual(entry, before) {
 		entry = nil
 	}
@@ -56,8 +58,10 @@ func certificateFiles(
 				continue
 			}
 			secret := &corev1.Secret{}
-			if err := c.Objects.Get(ctx, client.ObjectKey{Namespace: service.Namespace, Name: cert.Secret}, secret); err != nil {
-				return nil, fmt.Errorf("read Secret %s, which has certificates of domain %s: %w", cert.Secret, d.Name, err)
+			name := client.ObjectKey{Namespace: service.Namespace, Name: cert.Secret}
+			if err := c.Objects.Get(ctx, name, secret); err != nil {
+				return nil, fmt.Errorf("read Secret %s, which has certificates of domain %s: %w",
+					cert.Secret, d.Name, err)
 			}
 			for key := range secret.Data {
 				files[place+path.Join(cert.SubPath, key)] = true
@@ -68,16 +72,18 @@ func certificateFiles(
 }
 
 // writeRemaining says what the user has to do with the ConfigMaps.
-func writeRemaining(w io.Writer, entry *v1beta3.Domain, secrets []Secret, notes Notes) error {
+func writeRemaining(w io.Writer, entry *v1beta3.Domain, secrets []export.Secret, notes export.Notes) error {
 	if len(secrets) > 0 {
-		fmt.Fprint(w, "\nCreate these Secrets from files with your passwords and keys. Gateways do not return them:\n\n")
+		fmt.Fprint(w,
+			"\nCreate these Secrets from files with your passwords and keys. Gateways do not return them:\n\n")
 	}
 	for _, secret := range secrets {
 		if secret.Used {
 			fmt.Fprintf(w, "  add to the Secret %s: %s\n", secret.Name, strings.Join(secret.Keys, ", "))
 			continue
 		}
-		fmt.Fprintf(w, "  kubectl create secret generic %s --from-file=%s\n", secret.Name, strings.Join(secret.Keys, " --from-file="))
+		fmt.Fprintf(w, "  kubectl create secret generic %s --from-file=%s\n",
+			secret.Name, strings.Join(secret.Keys, " --from-file="))
 	}
 	if entry != nil {
 		text, err := yaml.Marshal(map[string]any{"domains": []*v1beta3.Domain{entry}})
