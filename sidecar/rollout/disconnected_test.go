@@ -26,9 +26,9 @@ func TestAStoppedRolloutAdvisesDeletingOnlyADisconnectedPodWithoutData(t *testin
 		old, updated   map[peering.Key]peering.Member
 		cause, deleted string
 	}{
-		"its peering has not started": {working, member(), cause, "gw-2"},
+		"its peering has not started": {working, member(), cause, "gw-2 -n shop"},
 		"it cannot reach the primary": {
-			working, member(peering.Row{Address: address(0), Primary: true}), cause, "gw-2",
+			working, member(peering.Row{Address: address(0), Primary: true}), cause, "gw-2 -n shop",
 		},
 		"it has a group of its own": {
 			working, member(peering.Row{Address: address(2), Up: true, Primary: true}), cause, "",
@@ -47,6 +47,9 @@ func TestAStoppedRolloutAdvisesDeletingOnlyADisconnectedPodWithoutData(t *testin
 			for ordinal, gw := range state.Gateways {
 				gw.Address, gw.Outdated, gw.Peerings = address(ordinal), ordinal < 2, test.old
 			}
+			for _, pod := range state.Pods {
+				pod.Namespace = "shop"
+			}
 			state.Gateways[2].Peerings = test.updated
 			step := rollout.Decide(state)
 			assert.True(t, step.Stopped)
@@ -56,7 +59,7 @@ func TestAStoppedRolloutAdvisesDeletingOnlyADisconnectedPodWithoutData(t *testin
 				deleted += match[1]
 			}
 			assert.Equal(t, test.deleted, deleted, step.Message)
-			assert.Contains(t, step.Message, "kubectl describe dpm")
+			assert.Regexp(t, `kubectl describe dpm \S* -n shop`, step.Message)
 		})
 	}
 }

@@ -16,13 +16,14 @@ import (
 func awaitPeering(state State, next *corev1.Pod, needed string) Step {
 	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
 	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
-	remedy := "run kubectl describe dpm " + state.Set.Name + " to see how to repair the peering"
+	remedy := fmt.Sprintf("run kubectl describe dpm %s -n %s to see how to repair the peering",
+		state.Set.Name, next.Namespace)
 	cause := peering.BlockingDisconnection(state.Gateways, next.UID)
 	if cause != nil {
 		step.Message = fmt.Sprintf("%s, so pod %s is not replaced (%s)", cause, next.Name, needed)
 		if cause.Deletable {
-			remedy = "run kubectl delete pod " + cause.Member.Name +
-				"; if the new pod does not connect either, " + remedy
+			remedy = fmt.Sprintf("run kubectl delete pod %s -n %s; if the new pod does not connect either, %s",
+				cause.Member.Name, next.Namespace, remedy)
 		}
 	}
 	isOthersFault := cause != nil && cause.Member.UID != next.UID
