@@ -58,7 +58,7 @@ func (s Source) Watches() []values.Watch {
 
 // Generated implements [values.Source].
 func (s Source) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecret, error) {
-	return generatedSecrets(s.Source, s.Reconciler, cr)
+	return generatedSecrets(s.Source.Generated, s.Reconciler, cr)
 }
 
 // KeptKinds implements [values.Hibernator].

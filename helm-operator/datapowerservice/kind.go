@@ -125,15 +125,16 @@ func (k *serviceKind) IsStored(cr metav1.Object, object *metav1.PartialObjectMet
 }
 
 func (k *serviceKind) Generated(cr *unstructured.Unstructured) ([]values.GeneratedSecret, error) {
-	return generatedSecrets(k.source, k.claims, cr)
+	return generatedSecrets(k.source.Generated, k.claims, cr)
 }
 
-// generatedSecrets adds the hash key to the Secrets of a source. Data on a volume can be read only with the passphrase
+// generatedSecrets adds the hash key to the Secrets of a spec. Data on a volume can be read only with the passphrase
 // that encrypted them, so generated passphrases and passwords are kept as long as the volumes.
 func generatedSecrets(
-	source values.Source, keeper *claims.Reconciler, cr *unstructured.Unstructured,
+	ofSpec func(*unstructured.Unstructured) ([]values.GeneratedSecret, error),
+	keeper *claims.Reconciler, cr *unstructured.Unstructured,
 ) ([]values.GeneratedSecret, error) {
-	secrets, err := source.Generated(cr)
+	secrets, err := ofSpec(cr)
 	if err != nil {
 		return nil, err
 	}
