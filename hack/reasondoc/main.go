@@ -4,7 +4,6 @@
 package main
 
 import (
-	"cmp"
 	_ "embed" // for the page
 	"fmt"
 	"log"
@@ -38,12 +37,34 @@ func main() {
 	}
 }
 
+// table returns one row for each next step, with all reasons that have that step. A list of the reasons that need no
+// action follows the table.
 func table(c reasons.Catalogue, rows map[string]reasons.Row) string {
-	var out strings.Builder
-	format := strings.NewReplacer("SELECTOR", datapower.ServiceLabel+"=NAME", reasons.Separator, "<br>")
+	var steps, harmless []string
+	groups := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(rows)) {
-		steps := format.Replace(command.ReplaceAllString(c.Text(rows[name]), "`$0`"))
-		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", name, rows[name].Meaning, cmp.Or(steps, "-"))
+		entry := fmt.Sprintf("`%s`: %s", name, rows[name].Meaning)
+		step := c.Text(rows[name])
+		if step == "" {
+			harmless = append(harmless, entry)
+			continue
+		}
+		if groups[step] == nil {
+			steps = append(steps, step)
+		}
+		groups[step] = append(groups[step], entry)
+	}
+	var out strings.Builder
+	for _, step := range steps {
+		fmt.Fprintf(&out, "| %s | %s |\n", strings.Join(groups[step], "<br>"), formatStep(step))
+	}
+	if len(harmless) > 0 {
+		fmt.Fprintf(&out, "\nThese reasons need no action:\n\n- %s\n", strings.Join(harmless, "\n- "))
 	}
 	return out.String()
+}
+
+func formatStep(step string) string {
+	format := strings.NewReplacer("SELECTOR", datapower.ServiceLabel+"=NAME", reasons.Separator, "<br>")
+	return format.Replace(command.ReplaceAllString(step, "`$0`"))
 }
