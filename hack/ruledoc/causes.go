@@ -6,7 +6,8 @@ import "github.com/datapower-operator/datapower-operator/internal/gatewayconfig/
 
 // causes explains each rule.
 var causes = map[string]string{
-	finding.MissingObject: "A ConfigMap or Secret does not exist.",
+	finding.MissingObject: "The spec names a ConfigMap or Secret that does not exist. `lint` sees only your files, " +
+		"so it gives a warning if they lack a ConfigMap, or if Kustomize renames an object but not its reference.",
 	finding.PathConflict:  "A path is both a file and a folder.",
 	finding.Limit:         "The service exceeds a [limit](configuration-files.md#limits).",
 	finding.KeyMismatch:   "The key of an `idcred` does not match its certificate.",
