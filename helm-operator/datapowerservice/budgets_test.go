@@ -38,14 +38,15 @@ func TestPodsThatABudgetOfOthersSelectsNeedNone(t *testing.T) {
 		`{matchLabels: {datapower.ibm.com/service: stolen}}`:                  false,
 	} {
 		c := &cluster{budgets: []unstructured.Unstructured{*budget(t, rendered, "{}"), *budget(t, "name: theirs", selector)}}
-		got, err := datapowerservice.Values{}.Values(t.Context(), service(t, "labels: {tier: web, datapower.ibm.com/service: stolen}"), c)
+		cr := service(t, "labels: {tier: web, datapower.ibm.com/service: stolen}")
+		got, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
 		require.NoError(t, err)
 		assert.Equal(t, want, got["budgeted"], selector)
 	}
 }
 
 func TestAllServicesOfTheNamespaceAreReconciledWhenABudgetOfOthersChanges(t *testing.T) {
-	watches := datapowerservice.Values{}.Watches()
+	watches := newNamespace(t).kind.Watches()
 	theirs := budget(t, "name: a", "{matchLabels: {a: b}}")
 	busy := theirs.DeepCopy()
 	busy.Object["status"] = map[string]any{"currentHealthy": int64(2)}

@@ -30,7 +30,6 @@ func (neverWritten) UID(schema.GroupKind, string) types.UID        { return "" }
 func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 	n := newNamespace(t)
 	require.NoError(t, v1beta1.AddToScheme(n.api.Scheme()))
-	stager := n.source.Stager()
 	in := values.Staging{
 		Resource: n.cr, Cluster: n.reader, Objects: neverWritten{}, Exists: func() error { return nil },
 		Deployed: true, Busy: true, Unedited: func(schema.GroupKind, metav1.Object) bool { return false },
@@ -47,18 +46,21 @@ func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 		"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": map[string]any{"name": "gw"},
 		"spec": map[string]any{"template": map[string]any{}},
 	}}
-	staged, commit, err := stager.Stage(t.Context(), in, []*unstructured.Unstructured{rendered}, false)
+	run := n.begin()
+	_, err := run.Values(t.Context())
+	require.NoError(t, err)
+	staged, commit, err := run.Stage(t.Context(), in, []*unstructured.Unstructured{rendered})
 	require.NoError(t, err)
 	require.NoError(t, commit(t.Context()))
 	store(staged[0])
-	next, err := stager.Advance(t.Context(), in)
+	next, err := n.begin().NextStep(t.Context(), in)
 	require.NoError(t, err)
-	assert.Nil(t, next, "waiting writes nothing")
+	assert.Nil(t, next.Workload, "waiting writes nothing")
 
 	const outdated = `{"hash":"outdated","state":"Verifying"}`
 	staged[0].SetAnnotations(map[string]string{datapower.RolloutPlanAnnotation: outdated})
 	store(staged[0])
-	next, err = stager.Advance(t.Context(), in)
+	next, err = n.begin().NextStep(t.Context(), in)
 	require.NoError(t, err)
-	assert.NotNil(t, next, "a StatefulSet with an outdated plan gets the next one")
+	assert.NotNil(t, next.Workload, "a StatefulSet with an outdated plan gets the next one")
 }

@@ -39,25 +39,25 @@ type outcome struct {
 // asked to.
 func (n *namespace) startAndStore(useRecord bool) outcome {
 	n.restart()
-	store, stager, cluster := n.source.Store(), n.source.Stager(), inputsOnly{n.reader}
-	in := values.Staging{Resource: n.cr, Cluster: cluster, Objects: noObjects{}, Exists: func() error { return nil }}
+	in := n.staging()
+	run := n.kind.Begin(n.cr, in.Cluster)
 	if useRecord {
-		require.NoError(n, stager.Load(n.Context(), in))
+		require.NoError(n, run.Load(n.Context(), in))
 	}
-	found, err := n.source.Values(n.Context(), n.cr, cluster)
+	found, err := run.Values(n.Context())
 	if err != nil {
-		return outcome{refusal: err.Error(), warnings: store.Finish(n.cr)}
+		return outcome{refusal: err.Error(), warnings: run.Finish()}
 	}
-	require.NoError(n, store.Write(n.Context(), n.cr, in.Exists))
+	require.NoError(n, run.Write(n.Context(), exists))
 	if useRecord {
-		_, commit, err := stager.Stage(n.Context(), in, []*unstructured.Unstructured{{Object: map[string]any{
+		_, commit, err := run.Stage(n.Context(), in, []*unstructured.Unstructured{{Object: map[string]any{
 			"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": map[string]any{"name": "gw"},
 			"spec": map[string]any{"template": map[string]any{}, "minReadySeconds": n.rollouts},
-		}}}, false)
+		}}})
 		require.NoError(n, err)
 		require.NoError(n, commit(n.Context()))
 	}
-	return outcome{values: found, warnings: store.Finish(n.cr), stored: n.stored()}
+	return outcome{values: found, warnings: run.Finish(), stored: n.stored()}
 }
 
 func TestACheckpointWithoutTheSealIsNotUsed(t *testing.T) {

@@ -44,7 +44,7 @@ func TestRestoredEvidenceGetsAnOwner(t *testing.T) {
 				require.NoError(t, restored.Write(t.Context(), n.api, n.api, secret.ObjectMeta))
 			}
 
-			err := n.source.Store().Prune(t.Context(), n.cr, func() error { return c.serviceErr }, false)
+			_, err := n.begin().Prune(t.Context(), func() error { return c.serviceErr }, false)
 			require.ErrorIs(t, err, c.serviceErr)
 
 			require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(secret), secret))

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -23,8 +22,7 @@ import (
 // site is a process of the operator with some chart values.
 type site struct {
 	*namespace
-	config  *config.Service
-	staging values.Staging
+	config *config.Service
 }
 
 func (n *namespace) startWith(chartValues string) site {
@@ -33,12 +31,8 @@ func (n *namespace) startWith(chartValues string) site {
 	require.NoError(n, err)
 	n.chart, err = render.LoadFiles(loaded.Service.ChartFiles)
 	require.NoError(n, err)
-	n.source = datapowerservice.NewValues(loaded.Service).WithStore(n.api, n.api, n.api)
-	s := site{namespace: n, config: loaded.Service, staging: values.Staging{
-		Resource: n.cr, Cluster: inputsOnly{n.reader}, Objects: noObjects{}, Exists: func() error { return nil },
-	}}
-	require.NoError(n, n.source.Stager().Load(n.Context(), s.staging))
-	return s
+	n.kind = n.newKind(n.api, loaded.Service)
+	return site{namespace: n, config: loaded.Service}
 }
 
 func (s site) render(cr *unstructured.Unstructured, operator map[string]any) []*unstructured.Unstructured {
@@ -57,10 +51,12 @@ func (s site) render(cr *unstructured.Unstructured, operator map[string]any) []*
 
 // deploy records the present spec, and returns the staged objects.
 func (s site) deploy() []*unstructured.Unstructured {
-	operator, err := s.source.Values(s.Context(), s.cr, s.staging.Cluster)
+	run := s.begin()
+	defer run.Finish()
+	operator, err := run.Values(s.Context())
 	require.NoError(s, err)
-	require.NoError(s, s.source.Store().Write(s.Context(), s.cr, s.staging.Exists))
-	staged, commit, err := s.source.Stager().Stage(s.Context(), s.staging, s.render(s.cr, operator), false)
+	require.NoError(s, run.Write(s.Context(), exists))
+	staged, commit, err := run.Stage(s.Context(), s.staging(), s.render(s.cr, operator))
 	require.NoError(s, err)
 	require.NoError(s, commit(s.Context()))
 	return staged
@@ -68,12 +64,13 @@ func (s site) deploy() []*unstructured.Unstructured {
 
 // fallBack records the best fallback, and returns the staged objects.
 func (s site) fallBack() []*unstructured.Unstructured {
-	fallbacks, err := datapowerservice.Fallbacks(s.source, s.Context(), s.staging)
+	fallbacks, err := s.begin().Fallbacks(s.Context(), s.staging())
 	require.NoError(s, err)
 	require.NotEmpty(s, fallbacks)
-	operator, err := fallbacks[0].Values(s.Context())
+	best := fallbacks[0]
+	operator, err := best.Run.Values(s.Context())
 	require.NoError(s, err)
-	staged, commit, err := fallbacks[0].Stage(s.Context(), s.staging, s.render(fallbacks[0].Resource, operator))
+	staged, commit, err := best.Run.Stage(s.Context(), s.staging(), s.render(best.Resource, operator))
 	require.NoError(s, err)
 	require.NoError(s, commit(s.Context()))
 	return staged

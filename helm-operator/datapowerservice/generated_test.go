@@ -49,7 +49,7 @@ func (n *namespace) lose(names ...string) (secrets, error) {
 		n.remove(&corev1.Secret{ObjectMeta: named(name)})
 	}
 	n.restart()
-	return n.source.Store().(values.Restorer).Restore(n.Context(), n.cr, names)
+	return n.begin().Restore(n.Context(), names)
 }
 
 // holder returns the Secret with the copies of the newest revision.
@@ -144,7 +144,8 @@ func TestNothingIsPrunedWhileTheHashKeyIsMissing(t *testing.T) {
 	n.remove(&appsv1.StatefulSet{ObjectMeta: named("gw")})
 	n.remove(&corev1.Secret{ObjectMeta: named("gw-hash-key")})
 	n.restart()
-	require.NoError(t, n.source.Store().Prune(t.Context(), n.cr, func() error { return nil }, true))
+	_, err := n.begin().Prune(t.Context(), exists, true)
+	require.NoError(t, err)
 	assert.Equal(t, before, n.stored())
 }
 
@@ -174,11 +175,7 @@ func TestTheAdviceForManyLostSecretsMakesProgress(t *testing.T) {
 func TestTheHashKeyReturnsFirstIfTheRecordNeedsIt(t *testing.T) {
 	n, generated := withGenerated(t, "")
 	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutstate.RecordName("gw")}})
-	missing := []string{"gw-a-b-password", "gw-hash-key"}
-	_, err := n.lose(missing...)
-	require.NoError(t, err)
-	require.NoError(t, n.source.Stager().Load(t.Context(), values.Staging{Resource: n.cr, Cluster: n.reader}))
-	restored, err := n.source.Store().(values.Restorer).Restore(t.Context(), n.cr, missing)
+	restored, err := n.lose("gw-a-b-password", "gw-hash-key")
 	require.ErrorIs(t, err, values.ErrBusy)
 	assert.Equal(t, secrets{"gw-hash-key": generated["gw-hash-key"]}, restored)
 }

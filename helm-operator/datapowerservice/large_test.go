@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
@@ -23,10 +24,11 @@ type neighbour struct {
 	n      *namespace
 	cr     *unstructured.Unstructured
 	reader *references.Reader
+	run    kind.Run
 }
 
 // neighbour returns a service whose local files are an archive of so many zeros.
-func (n *namespace) neighbour(name string, zeros int) neighbour {
+func (n *namespace) neighbour(name string, zeros int) *neighbour {
 	packed, err := archive.Write([]archive.File{{Path: "zeros", Data: make([]byte, zeros)}})
 	require.NoError(n, err)
 	n.put(&corev1.ConfigMap{ObjectMeta: named(name), BinaryData: map[string][]byte{"a.tgz": packed}})
@@ -37,16 +39,17 @@ func (n *namespace) neighbour(name string, zeros int) neighbour {
 	cr.Object["spec"].(map[string]any)["domains"] = []any{
 		map[string]any{"name": "shop", "dpApp": map[string]any{"local": []any{name}}},
 	}
-	return neighbour{n, cr, references.NewReader(n.api, n.api)}
+	return &neighbour{n: n, cr: cr, reader: references.NewReader(n.api, n.api)}
 }
 
 // begin starts a reconcile, which lasts until finish.
-func (s neighbour) begin(ctx context.Context) error {
-	_, err := s.n.source.Values(ctx, s.cr, inputsOnly{s.reader})
+func (s *neighbour) begin(ctx context.Context) error {
+	s.run = s.n.kind.Begin(s.cr, inputsOnly{s.reader})
+	_, err := s.run.Values(ctx)
 	return err
 }
 
-func (s neighbour) finish() { s.n.source.Store().Finish(s.cr) }
+func (s *neighbour) finish() { s.run.Finish() }
 
 func TestALargeServiceDelaysOnlyOtherLargeServices(t *testing.T) {
 	n, ctx := newNamespace(t), t.Context()
@@ -94,9 +97,9 @@ func TestTooManyObjectsAreRefusedWithoutARequest(t *testing.T) {
 		n.specify([]string{"admin"}, []string{"shop"}, "extraExe: ["+strings.Join(names, ",")+"]")
 	}
 	withScripts(revision.MaxInputObjects)
-	_, err := n.source.Generated(n.cr)
+	_, err := n.kind.Generated(n.cr)
 	require.ErrorContains(t, err, "exceeds the limit of 10000")
-	_, err = n.source.Values(t.Context(), n.cr, inputsOnly{n.reader})
+	_, err = n.begin().Values(t.Context())
 	require.ErrorContains(t, err, "exceeds the limit of 10000")
 	assert.Zero(t, n.reads)
 

@@ -48,7 +48,8 @@ func TestTheChartLearnsWhoseTheMonitorIsAndWhetherItMonitorsPeering(t *testing.T
 		"the user created it, and it monitors only pods": {monitor(t, "", "spec: {monitorGatewayPeering: false}"), true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := datapowerservice.Values{}.Values(t.Context(), service(t, "version: 10.6-lts"), &cluster{monitor: test.monitor})
+			cr := service(t, "version: 10.6-lts")
+			got, err := datapowerservice.Values{}.Preview(t.Context(), cr, &cluster{monitor: test.monitor})
 			require.NoError(t, err)
 			assert.Equal(t, map[string]any{"external": test.external, "peering": test.peering}, got["monitor"])
 		})
@@ -56,8 +57,7 @@ func TestTheChartLearnsWhoseTheMonitorIsAndWhetherItMonitorsPeering(t *testing.T
 }
 
 func TestAServiceIsReconciledWhenTheChartDependsOnTheChangeOfItsMonitor(t *testing.T) {
-	watches := datapowerservice.Values{}.Watches()
-	require.Len(t, watches, 4)
+	watches := newNamespace(t).kind.Watches()
 	assert.True(t, watches[0].Required, "an unknown monitor must not look like a missing one")
 	plain := monitor(t, "", "")
 	for name, test := range map[string]struct {

@@ -44,9 +44,12 @@ func fixedKeyPair(t testing.TB) map[string][]byte {
 // digestOfRevision stores the revision, and returns a digest of the names and the content of its objects.
 func (n *namespace) digestOfRevision() string {
 	n.Helper()
-	generated, err := n.source.Generated(n.cr)
+	generated, err := n.kind.Generated(n.cr)
 	require.NoError(n, err)
 	for _, secret := range generated {
+		if secret.Name == "gw-hash-key" { // The namespace has a fixed key.
+			continue
+		}
 		data := map[string][]byte{secret.Key: []byte("generated")}
 		if secret.Certificate {
 			data = fixedKeyPair(n)

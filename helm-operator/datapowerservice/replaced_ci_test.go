@@ -39,7 +39,7 @@ func TestAReplacedObjectThatCannotBeRebuiltIsRemovedAndReported(t *testing.T) {
 					}
 					assert.Nil(t, n.find(ref))
 					assert.Contains(t, fmt.Sprint(n.warnings), ref.String())
-					assert.Contains(t, n.events(), ref.String())
+					assert.Contains(t, fmt.Sprint(n.events), ref.String())
 				}
 			})
 		}

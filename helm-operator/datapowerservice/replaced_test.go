@@ -73,10 +73,6 @@ func (n *namespace) putOther(object *unstructured.Unstructured, change func(meta
 	n.put(object)
 }
 
-func (n *namespace) events() string {
-	return fmt.Sprint(n.source.Store().(values.EventSource).TakeEvents(n.cr))
-}
-
 func TestAReplacedObjectOfTheDesiredRevisionIsRestoredAndReported(t *testing.T) {
 	for name, change := range replacements {
 		n := newNamespace(t)
@@ -86,7 +82,7 @@ func TestAReplacedObjectOfTheDesiredRevisionIsRestoredAndReported(t *testing.T) 
 			n.putOther(n.find(ref), change)
 			require.NoError(t, n.reconcile(), name)
 			assert.Equal(t, before, n.stored(), name)
-			assert.Contains(t, n.events(), ref.String(), name)
+			assert.Contains(t, fmt.Sprint(n.events), ref.String(), name)
 		}
 	}
 }
@@ -121,7 +117,7 @@ func TestANewHashKeyRemovesNothingThatPodsNeed(t *testing.T) {
 
 func TestAnObjectWithoutLabelsOrOwnerStartsAReconcile(t *testing.T) {
 	for _, kind := range []string{revision.Secret, revision.ConfigMap} {
-		watches := newNamespace(t).source.Watches()
+		watches := newNamespace(t).kind.Watches()
 		at := slices.IndexFunc(watches, func(w values.Watch) bool {
 			return w.Object.GetObjectKind().GroupVersionKind().Kind == kind
 		})

@@ -30,7 +30,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
@@ -50,12 +50,14 @@ type namespace struct {
 	chart *render.Chart
 	cr    *unstructured.Unstructured
 
-	source        datapowerservice.Values
+	kind          kind.Kind
 	reader        *references.Reader
 	reads, writes int
 	// crashAt is the number of the last write that takes effect, 0 for none.
-	crashAt  int
+	crashAt int
+	// warnings and events are those of the last reconcile.
 	warnings []string
+	events   []values.Event
 
 	status    appsv1.StatefulSetStatus
 	templates map[string]corev1.PodTemplateSpec // by revision
@@ -139,7 +141,8 @@ func (n *namespace) restart() {
 	})
 	settings, err := config.NewService(n.chart.Values(), nil, nil)
 	require.NoError(n, err)
-	n.source, n.reader = datapowerservice.NewValues(settings).WithStore(n.api, live, live), references.NewReader(n.api, live)
+	n.kind = n.newKind(live, settings)
+	n.reader = references.NewReader(n.api, live)
 }
 
 // inputsOnly is a cluster without monitors and budgets.
@@ -153,13 +156,13 @@ func (inputsOnly) List(context.Context, schema.GroupVersionKind, string) ([]unst
 	return nil, nil
 }
 
-// reconcile calls the store as the reconciler does.
+// reconcile takes the steps of a run that concern the stored objects.
 func (n *namespace) reconcile() error {
-	store, exists := n.source.Store(), func() error { return nil }
-	defer func() { n.reader.Release(); n.warnings = store.Finish(n.cr) }()
-	operator, blocked := n.source.Values(n.Context(), n.cr, inputsOnly{n.reader})
+	run := n.begin()
+	defer func() { n.reader.Release(); n.warnings = run.Finish() }()
+	operator, blocked := run.Values(n.Context())
 	if blocked == nil {
-		if err := store.Write(n.Context(), n.cr, exists); err != nil {
+		if err := run.Write(n.Context(), exists); err != nil {
 			return err
 		}
 		all := maps.Clone(n.cr.Object["spec"].(map[string]any))
@@ -173,7 +176,9 @@ func (n *namespace) reconcile() error {
 		require.NoError(n, runtime.DefaultUnstructuredConverter.FromUnstructured(result.Objects[at].Object, &set))
 		n.applyTemplate(set.Spec.Template)
 	}
-	return cmp.Or(store.Prune(n.Context(), n.cr, exists, false), blocked)
+	events, err := run.Prune(n.Context(), exists, false)
+	n.events = events
+	return cmp.Or(err, blocked)
 }
 
 func (n *namespace) applyTemplate(template corev1.PodTemplateSpec) {
@@ -389,7 +394,7 @@ func BenchmarkRevision(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
 				n.restart()
-				_, err := n.source.Values(b.Context(), n.cr, inputsOnly{n.reader})
+				_, err := n.begin().Values(b.Context())
 				require.NoError(b, err)
 			}
 		})

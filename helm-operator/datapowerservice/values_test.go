@@ -14,7 +14,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
@@ -151,7 +150,7 @@ func complete() *cluster {
 // blocked returns the reason and the message of a service that cannot be rendered.
 func blocked(t *testing.T, cr *unstructured.Unstructured, c *cluster) string {
 	t.Helper()
-	_, err := datapowerservice.Values{}.Values(t.Context(), cr, c)
+	_, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
 	var block *values.BlockedError
 	require.ErrorAs(t, err, &block)
 	return block.Reason + ": " + block.Message
@@ -161,7 +160,7 @@ func TestHashesOfAllReferencesReachTheChart(t *testing.T) {
 	cr, c := service(t, everything), complete()
 	delete(c.contents, ref("ConfigMap", "env-config")) // optional
 	before := cr.DeepCopy()
-	got, err := datapowerservice.Values{}.Values(t.Context(), cr, c)
+	got, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
 	require.NoError(t, err)
 	assert.Equal(t, before, cr, "the resource is only read")
 	assert.NotPanics(t, func() { runtime.DeepCopyJSON(got) }, "values must be what JSON knows")
@@ -176,7 +175,7 @@ func TestHashesOfAllReferencesReachTheChart(t *testing.T) {
 	assert.Len(t, c.contents, found)
 
 	c.key = "another"
-	other, err := datapowerservice.Values{}.Values(t.Context(), cr, c)
+	other, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
 	require.NoError(t, err)
 	assert.NotEqual(t, got["references"], other["references"], "who does not know the key can test no password")
 }
@@ -204,7 +203,7 @@ catalogue:
 		t.Run(name, func(t *testing.T) {
 			cr := service(t, c.spec)
 			cr.Object["status"] = map[string]any{"versions": map[string]any{"reconciled": c.running}}
-			got, err := source.Values(t.Context(), cr, &cluster{})
+			got, err := source.Preview(t.Context(), cr, &cluster{})
 			require.NoError(t, err)
 			assert.Equal(t, c.held, got["heldVersion"])
 		})
@@ -238,7 +237,7 @@ func TestAServiceMayBeStopped(t *testing.T) {
 	for value, want := range map[string]bool{"true": true, "false": false, "": false, "yes": false} {
 		cr := service(t, "version: 10.6-lts")
 		cr.SetAnnotations(map[string]string{"datapower.ibm.com/stop": value})
-		got, err := datapowerservice.Values{}.Values(t.Context(), cr, &cluster{})
+		got, err := datapowerservice.Values{}.Preview(t.Context(), cr, &cluster{})
 		require.NoError(t, err)
 		assert.Equal(t, want, got["stopped"], value)
 	}
@@ -247,7 +246,7 @@ func TestAServiceMayBeStopped(t *testing.T) {
 func TestAnErrorOfTheAPIServerBlocksNothing(t *testing.T) {
 	cause := errors.New("no connection")
 	for _, spec := range []string{everything, "version: 10.6-lts"} {
-		_, err := datapowerservice.Values{}.Values(t.Context(), service(t, spec), &cluster{fail: cause})
+		_, err := datapowerservice.Values{}.Preview(t.Context(), service(t, spec), &cluster{fail: cause})
 		require.ErrorIs(t, err, cause)
 		var blocked *values.BlockedError
 		assert.NotErrorAs(t, err, &blocked, "it is tried again")
@@ -273,9 +272,7 @@ func TestOnlyVerticalScalingNeedsAKindThatAClusterMayLack(t *testing.T) {
 
 // Data on a volume cannot be read without the passphrase that they were written with.
 func TestGeneratedSecretsAreKeptAsLongAsTheVolumes(t *testing.T) {
-	overrides, err := config.ParseOverrides(nil, nil)
-	require.NoError(t, err)
-	source := datapowerservice.Source{Source: datapowerservice.Values{}, Reconciler: claims.New(nil, nil, nil, nil, overrides)}
+	n := newNamespace(t)
 	const generates = "domains: [{name: api, settings: {passphrase: {generate: true}}}]\n"
 	for storage, outlives := range map[string]bool{
 		"":                                       false,
@@ -284,7 +281,7 @@ func TestGeneratedSecretsAreKeptAsLongAsTheVolumes(t *testing.T) {
 		"storage: [{type: persistent, path: /a}]":                                                  true,
 		"storage: [{type: persistent, path: /a, deleteClaim: true}, {type: persistent, path: /b}]": true,
 	} {
-		got, err := source.Generated(service(t, generates+storage))
+		got, err := n.kind.Generated(service(t, generates+storage))
 		require.NoError(t, err)
 		assert.Equal(t, []values.GeneratedSecret{
 			{Name: "gw-api-passphrase", Key: "passphrase", Outlives: outlives}, {Name: "gw-hash-key", Key: "key"},

@@ -25,9 +25,10 @@ func TestAfterAnyEditOfVariablesTheRevisionIsThatOfANewProcess(t *testing.T) {
 	}
 	n, random := newNamespace(t), rand.New(rand.NewPCG(1, 0))
 	assemble := func() string {
-		found, err := n.source.Values(t.Context(), n.cr, inputsOnly{n.reader})
+		run := n.begin()
+		found, err := run.Values(t.Context())
 		n.reader.Release()
-		return fmt.Sprint(found, err, n.source.Store().Finish(n.cr))
+		return fmt.Sprint(found, err, run.Finish())
 	}
 	variables, remembered := make([]string, 3), 0
 	for step := range 150 {

@@ -17,9 +17,11 @@ func TestAnEditOfPlainVariablesReadsNoInput(t *testing.T) {
 	for _, more := range []string{", {name: B, value: added}]", ", {name: B, value: changed}]", "]"} {
 		n.reads, n.writes = 0, 0
 		n.specify([]string{"admin"}, []string{"shop"}, fromSecret+more)
-		_, err := n.source.Values(t.Context(), n.cr, inputsOnly{n.reader})
+		run := n.begin()
+		_, err := run.Values(t.Context())
 		require.NoError(t, err)
-		require.NoError(t, n.source.Store().Write(t.Context(), n.cr, func() error { return nil }))
+		require.NoError(t, run.Write(t.Context(), exists))
+		run.Finish()
 		assert.Zero(t, n.reads, more)
 		assert.Zero(t, n.writes, more)
 	}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package datapowerservice_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+)
+
+func releasedHooks(s site) kind.Kind {
+	return kind.OfHooks(datapowerservice.NewHooks(uncached{Reader: s.api}, s.api, s.api, s.config))
+}
+
+func releasedSource(s site) kind.Kind {
+	source := datapowerservice.NewValues(s.config).WithStore(s.api, s.api, s.api)
+	return kind.OfHooks(values.HooksOf(datapowerservice.Source{
+		Source: source, KindRequirer: source, Watcher: source, Revisions: source.Store(), Rollouts: source.Stager(),
+		Reconciler: claims.New(uncached{Reader: s.api}, s.api, s.api, s.config.Values, s.config.Overrides),
+		Reporter:   &status.Reporter{},
+	}))
+}
+
+func TestTheReleasedAdaptersDeployTheSameAsTheKind(t *testing.T) {
+	deployWith := func(create func(site) kind.Kind) []any {
+		s := newNamespace(t).startWith("")
+		s.kind = create(s)
+		generated, err := s.kind.Generated(s.cr)
+		require.NoError(t, err)
+		staged := s.deploy()
+		require.NotEmpty(t, s.stored())
+		record := s.storedRecord()
+		require.NotEmpty(t, record.Checkpoint)
+		record.Checkpoint = nil // The checkpoint has the random UIDs of the stored objects.
+		return []any{generated, staged, s.stored(), record, len(s.kind.Watches())}
+	}
+	want := deployWith(func(s site) kind.Kind { return s.kind })
+	assert.Equal(t, want, deployWith(releasedHooks))
+	assert.Equal(t, want, deployWith(releasedSource))
+}
+
+func TestTheReleasedHooksInheritNothingFromTheRunBefore(t *testing.T) {
+	s := newNamespace(t).startWith("")
+	s.kind = releasedHooks(s)
+	checkThatARunInheritsNothing(s)
+}
+
+func TestTheReleasedHooksFallBackToTheRecordedPods(t *testing.T) {
+	s := newNamespace(t).startWith("")
+	s.kind = releasedHooks(s)
+	deployed := s.deploy()
+	s.specify([]string{"absent"}, nil)
+	assert.Equal(t, specOfKind(deployed, "StatefulSet"), specOfKind(s.fallBack(), "StatefulSet"))
+}
+
+func TestTheReleasedSourcePrunesAndReportsEvents(t *testing.T) {
+	s := newNamespace(t).startWith("")
+	s.kind = releasedSource(s)
+	require.NoError(t, s.rollOut())
+	s.edit("shop", "second")
+	require.NoError(t, s.rollOut())
+	current := s.mounted(s.status.UpdateRevision)
+	require.Equal(t, current, s.stored())
+	for ref := range current {
+		s.putOther(s.find(ref), replacements["without metadata"])
+	}
+	require.NoError(t, s.reconcile())
+	assert.NotEmpty(t, s.events)
+}
+
+func TestValuesWithoutAStoreAreThoseOfAPreview(t *testing.T) {
+	cr := service(t, everything)
+	want, err := datapowerservice.Values{}.Preview(t.Context(), cr, complete())
+	require.NoError(t, err)
+	got, err := datapowerservice.Values{}.Values(t.Context(), cr, complete())
+	require.NoError(t, err)
+	assert.Equal(t, want, got)
+}
