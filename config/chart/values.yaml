@@ -83,7 +83,8 @@ podAnnotations: {}
 
 crds:
   # -- Installs the CustomResourceDefinitions, and the roles and the PriorityClass that all operators of a cluster share.
-  # `helm upgrade` updates them, and `helm uninstall` keeps them. Use `false` for a second operator.
+  # `helm upgrade` updates them, and `helm uninstall` keeps them. A second operator needs `false`, and its own
+  # `watchNamespaces`.
   enabled: true
 
 networkPolicy:
