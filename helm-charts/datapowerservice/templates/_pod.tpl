@@ -68,6 +68,20 @@ limits:
 {{- end -}}
 
 {{/*
+"true" if no pod can become ready, because the readiness probe names the port health-check and the value containerPorts has
+given that port another name. The probes then use the port's number.
+*/}}
+{{- define "datapowerservice.lacksHealthPortName" -}}
+{{- if eq (toString ((.Values.readinessProbe).httpGet).port) "health-check" -}}
+{{- $names := list -}}
+{{- range (include "datapowerservice.ports" . | fromJson).ports -}}
+{{- $names = append $names .name -}}
+{{- end -}}
+{{- if not (has "health-check" $names) -}}true{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
 A probe: the user's, with absent scalars and an absent handler from the default.
 
 Arguments (dict): root, probe, default.
@@ -89,6 +103,11 @@ Arguments (dict): root, probe, default.
 {{- end -}}
 {{- $_ := set $probe $key $value -}}
 {{- end -}}
+{{- end -}}
+{{- $namesHealthPort := eq (toString ($probe.httpGet).port) "health-check" -}}
+{{- if and $namesHealthPort (include "datapowerservice.lacksHealthPortName" .root) -}}
+{{- $number := include "datapowerservice.healthPort" .root | int64 -}}
+{{- $_ := set $probe "httpGet" (set (deepCopy $probe.httpGet) "port" $number) -}}
 {{- end -}}
 {{- include "datapowerservice.yaml" $probe -}}
 {{- end -}}
