@@ -29,6 +29,17 @@ func (neverWritten) UID(schema.GroupKind, string) types.UID        { return "" }
 // After a restart, a large service waits for its lane before the reconciler has checked the StatefulSet for drift.
 func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 	n := newNamespace(t)
+	checkThatABusyServiceAdvances(t, n, func(in values.Staging) (*unstructured.Unstructured, error) {
+		step, err := n.begin().NextStep(t.Context(), in)
+		return step.Workload, err
+	})
+}
+
+// advanceFunc returns the StatefulSet for the next step of a rollout, or nil.
+type advanceFunc func(values.Staging) (*unstructured.Unstructured, error)
+
+func checkThatABusyServiceAdvances(t *testing.T, n *namespace, advance advanceFunc) {
+	t.Helper()
 	require.NoError(t, v1beta1.AddToScheme(n.api.Scheme()))
 	in := values.Staging{
 		Resource: n.cr, Cluster: n.reader, Objects: neverWritten{}, Exists: func() error { return nil },
@@ -53,14 +64,14 @@ func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, commit(t.Context()))
 	store(staged[0])
-	next, err := n.begin().NextStep(t.Context(), in)
+	next, err := advance(in)
 	require.NoError(t, err)
-	assert.Nil(t, next.Workload, "waiting writes nothing")
+	assert.Nil(t, next, "waiting writes nothing")
 
 	const outdated = `{"hash":"outdated","state":"Verifying"}`
 	staged[0].SetAnnotations(map[string]string{datapower.RolloutPlanAnnotation: outdated})
 	store(staged[0])
-	next, err = n.begin().NextStep(t.Context(), in)
+	next, err = advance(in)
 	require.NoError(t, err)
-	assert.NotNil(t, next.Workload, "a StatefulSet with an outdated plan gets the next one")
+	assert.NotNil(t, next, "a StatefulSet with an outdated plan gets the next one")
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
@@ -73,6 +74,30 @@ func TestTheReleasedSourcePrunesAndReportsEvents(t *testing.T) {
 	}
 	require.NoError(t, s.reconcile())
 	assert.NotEmpty(t, s.events)
+}
+
+func TestTheReleasedStagerAdvancesARollout(t *testing.T) {
+	s := newNamespace(t).startWith("")
+	stager := datapowerservice.NewValues(s.config).WithStore(s.api, s.api, s.api).Stager()
+	checkThatABusyServiceAdvances(t, s.namespace, func(in values.Staging) (*unstructured.Unstructured, error) {
+		require.NoError(t, stager.Load(t.Context(), in))
+		return stager.Advance(t.Context(), in)
+	})
+}
+
+func TestTheReleasedSourceRestoresAGeneratedSecret(t *testing.T) {
+	n, generated := withGenerated(t, "")
+	const lost = "gw-a-b-password"
+	_, err := n.lose(lost)
+	require.NoError(t, err)
+	n.kind = releasedSource(n.startWith(""))
+	restored, err := n.begin().Restore(t.Context(), []string{lost})
+	require.NoError(t, err)
+	assert.Equal(t, secrets{lost: generated[lost]}, restored)
+}
+
+func TestValuesWithoutAStoreHaveTheirWatches(t *testing.T) {
+	assert.Len(t, datapowerservice.Values{}.Watches(), 4)
 }
 
 func TestValuesWithoutAStoreAreThoseOfAPreview(t *testing.T) {

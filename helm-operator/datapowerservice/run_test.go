@@ -101,7 +101,7 @@ spec:
 `
 
 // installForeignCRD replaces the CRD of services, and starts a new process of the operator.
-func (s site) installForeignCRD() {
+func (s site) installForeignCRD() *unstructured.Unstructured {
 	crd := &unstructured.Unstructured{}
 	require.NoError(s, yaml.Unmarshal([]byte(foreignCRD), crd))
 	s.put(crd)
@@ -110,6 +110,7 @@ func (s site) installForeignCRD() {
 		return c.List(ctx, list)
 	}
 	s.kind = s.newKind(interceptor.NewClient(s.api, interceptor.Funcs{List: listAll}), s.config)
+	return crd
 }
 
 func TestARunRestoresOnlyTheFieldsThatAForeignCRDDrops(t *testing.T) {
@@ -125,6 +126,27 @@ func TestARunRestoresOnlyTheFieldsThatAForeignCRDDrops(t *testing.T) {
 	assert.Equal(t, map[string]any{"timeoutSeconds": int64(77)}, spec["rolloutGate"])
 	assert.NotContains(t, spec, "replicas", "the CRD has this field, so the user has removed it")
 	assert.Contains(t, fmt.Sprint(run.Finish()), "has dropped spec.rolloutGate,")
+}
+
+func TestADroppedFieldKeepsItsValueUntilTheUserSetsItAgain(t *testing.T) {
+	s := newNamespace(t).startWith("")
+	deploy := func(fields ...string) string {
+		s.specify([]string{"admin"}, []string{"shop"}, fields...)
+		s.deploy()
+		return string(s.storedRecord().Desired.Spec)
+	}
+	deploy("rolloutGate: {timeoutSeconds: 77}")
+	crd := s.installForeignCRD()
+	require.Contains(t, deploy(), `"timeoutSeconds":77`)
+
+	s.remove(crd)
+	s = s.startWith("")
+	assert.Contains(t, deploy(), `"timeoutSeconds":77`, "the return of the operator's CRD does not restore the spec")
+	assert.Equal(t, []string{"rolloutGate"}, s.storedRecord().Dropped)
+
+	assert.Contains(t, deploy("rolloutGate: {timeoutSeconds: 88}"), `"timeoutSeconds":88`)
+	assert.Empty(t, s.begin().Finish(), "the warning ends")
+	assert.NotContains(t, deploy(), "rolloutGate", "the user can remove the field again")
 }
 
 func TestARepairRecordsNothingOfASpecWhoseInputsAreUnusable(t *testing.T) {
@@ -147,4 +169,9 @@ func TestARepairRecordsNothingOfASpecWhoseInputsAreUnusable(t *testing.T) {
 
 	assert.Equal(t, specOfKind(deployed, "StatefulSet"), specOfKind(staged, "StatefulSet"))
 	assert.Equal(t, recorded, s.storedRecord().Desired)
+
+	run.Finish()
+	s.edit("absent", "created later")
+	s.deploy()
+	assert.Contains(t, string(s.storedRecord().Desired.Spec), "absent", "the spec is deployed once its inputs exist")
 }
