@@ -47,6 +47,9 @@ func TestCommonMetadataFromTheChartValuesIsMergedAndARestartWritesNothing(t *tes
 	s.Eventually("the new process has started", func() bool { return len(s.Requests(all[0].User, since)) > 0 })
 	s.Idle(all[0].User)
 	for _, request := range s.Requests(all[0].User, since) {
+		if request.ObjectRef.Resource == "selfsubjectrulesreviews" {
+			continue // A review has the verb create, but stores nothing.
+		}
 		assert.Contains(t, []string{"get", "list"}, request.Verb, request.String())
 	}
 }
