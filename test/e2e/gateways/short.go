@@ -188,5 +188,16 @@ func (r *Run) missingFileIsRejected(project guide.Project) {
 	log := outputOf(r.Env, "logs", recording.Canary, "--container="+datapower.ContainerName)
 	assert.NoError(r, r.report.save(r.step+"/rejected-"+recording.Canary+".log", log))
 	r.settles(rolloutstate.Rejected)
-	assert.Contains(r, r.Field("dp/shop", summary), recording.Domain+"/"+recording.BrokenObject)
+	assert.Contains(r, r.causeOfStop(), recording.Domain+"/"+recording.BrokenObject)
+}
+
+// causeOfStop waits until the status says why the rollout has stopped. After each write of the StatefulSet, the status
+// omits the cause for a moment, because that write may have been the correction.
+func (r *Run) causeOfStop() (cause string) {
+	r.Eventually("the service is stalled", func() bool {
+		service := r.Get("dp/shop")
+		cause = env.Field(service, summary)
+		return strings.HasPrefix(env.Condition(service, datapower.ConditionStalled), "True")
+	})
+	return cause
 }
