@@ -3,6 +3,7 @@
 package datapowerservice_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -16,11 +17,11 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
-func releasedHooks(s site) kind.Kind {
+func deprecatedHooks(s site) kind.Kind {
 	return kind.OfHooks(datapowerservice.NewHooks(uncached{Reader: s.api}, s.api, s.api, s.config))
 }
 
-func releasedSource(s site) kind.Kind {
+func deprecatedSource(s site) kind.Kind {
 	source := datapowerservice.NewValues(s.config).WithStore(s.api, s.api, s.api)
 	return kind.OfHooks(values.HooksOf(datapowerservice.Source{
 		Source: source, KindRequirer: source, Watcher: source, Revisions: source.Store(), Rollouts: source.Stager(),
@@ -29,8 +30,8 @@ func releasedSource(s site) kind.Kind {
 	}))
 }
 
-func TestTheReleasedAdaptersDeployTheSameAsTheKind(t *testing.T) {
-	deployWith := func(create func(site) kind.Kind) []any {
+func TestTheDeprecatedAdaptersDeployTheSameAsTheKind(t *testing.T) {
+	deployWith := func(create func(site) kind.Kind) map[string]any {
 		s := newNamespace(t).startWith("")
 		s.kind = create(s)
 		generated, err := s.kind.Generated(s.cr)
@@ -40,30 +41,33 @@ func TestTheReleasedAdaptersDeployTheSameAsTheKind(t *testing.T) {
 		record := s.storedRecord()
 		require.NotEmpty(t, record.Checkpoint)
 		record.Checkpoint = nil // The checkpoint has the random UIDs of the stored objects.
-		return []any{generated, staged, s.stored(), record, len(s.kind.Watches())}
+		return map[string]any{
+			"generated": generated, "staged": staged, "stored": s.stored(), "record": record,
+			"watches": len(s.kind.Watches()),
+		}
 	}
 	want := deployWith(func(s site) kind.Kind { return s.kind })
-	assert.Equal(t, want, deployWith(releasedHooks))
-	assert.Equal(t, want, deployWith(releasedSource))
+	assert.Equal(t, want, deployWith(deprecatedHooks))
+	assert.Equal(t, want, deployWith(deprecatedSource))
 }
 
-func TestTheReleasedHooksInheritNothingFromTheRunBefore(t *testing.T) {
+func TestTheDeprecatedHooksInheritNothingFromTheRunBefore(t *testing.T) {
 	s := newNamespace(t).startWith("")
-	s.kind = releasedHooks(s)
+	s.kind = deprecatedHooks(s)
 	checkThatARunInheritsNothing(s)
 }
 
-func TestTheReleasedHooksFallBackToTheRecordedPods(t *testing.T) {
+func TestTheDeprecatedHooksFallBackToTheRecordedPods(t *testing.T) {
 	s := newNamespace(t).startWith("")
-	s.kind = releasedHooks(s)
+	s.kind = deprecatedHooks(s)
 	deployed := s.deploy()
 	s.specify([]string{"absent"}, nil)
 	assert.Equal(t, specOfKind(deployed, "StatefulSet"), specOfKind(s.fallBack(), "StatefulSet"))
 }
 
-func TestTheReleasedSourcePrunesAndReportsEvents(t *testing.T) {
+func TestTheDeprecatedSourcePrunesAndReportsEvents(t *testing.T) {
 	s := newNamespace(t).startWith("")
-	s.kind = releasedSource(s)
+	s.kind = deprecatedSource(s)
 	require.NoError(t, s.rollOut())
 	s.edit("shop", "second")
 	require.NoError(t, s.rollOut())
@@ -73,10 +77,12 @@ func TestTheReleasedSourcePrunesAndReportsEvents(t *testing.T) {
 		s.putOther(s.find(ref), replacements["without metadata"])
 	}
 	require.NoError(t, s.reconcile())
-	assert.NotEmpty(t, s.events)
+	for ref := range current {
+		assert.Contains(t, fmt.Sprint(s.events), ref.String())
+	}
 }
 
-func TestTheReleasedStagerAdvancesARollout(t *testing.T) {
+func TestTheDeprecatedStagerAdvancesARollout(t *testing.T) {
 	s := newNamespace(t).startWith("")
 	stager := datapowerservice.NewValues(s.config).WithStore(s.api, s.api, s.api).Stager()
 	checkThatABusyServiceAdvances(t, s.namespace, func(in values.Staging) (*unstructured.Unstructured, error) {
@@ -85,12 +91,12 @@ func TestTheReleasedStagerAdvancesARollout(t *testing.T) {
 	})
 }
 
-func TestTheReleasedSourceRestoresAGeneratedSecret(t *testing.T) {
+func TestTheDeprecatedSourceRestoresAGeneratedSecret(t *testing.T) {
 	n, generated := withGenerated(t, "")
 	const lost = "gw-a-b-password"
 	_, err := n.lose(lost)
 	require.NoError(t, err)
-	n.kind = releasedSource(n.startWith(""))
+	n.kind = deprecatedSource(n.startWith(""))
 	restored, err := n.begin().Restore(t.Context(), []string{lost})
 	require.NoError(t, err)
 	assert.Equal(t, secrets{lost: generated[lost]}, restored)

@@ -38,7 +38,7 @@ func (unlisted) Listed(schema.GroupKind) (schema.GroupVersionKind, bool) {
 // exists is the live check of a service that nobody has deleted.
 func exists() error { return nil }
 
-// newKind creates the kind as the operator does. The kind writes and reads without the cache through live.
+// newKind creates the kind as the operator does. live gets the writes, and the reads that bypass the cache.
 func (n *namespace) newKind(live client.Client, settings *config.Service) kind.Kind {
 	return kind.Unwrap(datapowerservice.NewKind(uncached{Reader: n.api}, live, live, settings, kind.Plain{}))
 }
