@@ -20,7 +20,7 @@ clean_commit() { [ -z "$(git status --porcelain)" ] && git rev-parse HEAD; }
 
 # run_row ROW sets result and seconds. It stores the commit and the time of a row that passes.
 run_row() {
-  local file=$out/${1//[ =]/-} begin=$SECONDS commit passed_commit
+  local file=$out/${1//[ =\/]/-} begin=$SECONDS commit passed_commit
   commit=$(clean_commit) || commit=
   if [ "${RESUME:-}" = 1 ] && [ -e "$file.passed" ]; then
     read -r passed_commit seconds <"$file.passed"
