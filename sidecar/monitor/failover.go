@@ -41,25 +41,30 @@ type leader struct {
 	started time.Time
 }
 
-// recall sets LastPrimary of each gateway. It also drops each primary whose address no longer belongs to a gateway.
+// recall sets LastPrimary of each gateway.
 func (f *failover) recall(gateways []*peering.Gateway) {
-	kept := map[peering.Key]leader{}
 	for _, gw := range gateways {
 		gw.LastPrimary = map[peering.Key]time.Time{}
 		for key, last := range f.leaders {
 			if last.address == gw.Address {
 				gw.LastPrimary[key] = last.started
-				kept[key] = last
 			}
 		}
 	}
-	f.leaders = kept
 }
 
 // observe remembers the result of an inspection. Call [failover.recall] before the plan is made.
 func (f *failover) observe(found *inspection.Inspection, plan peering.Plan) {
 	before := *f
-	*f = failover{leaderless: plan.Leaderless, promotions: map[peering.Key]attempts{}, leaders: before.leaders}
+	*f = failover{leaderless: plan.Leaderless, promotions: map[peering.Key]attempts{}}
+	f.leaders = map[peering.Key]leader{}
+	for key, last := range before.leaders {
+		isAtAddress := func(gw *peering.Gateway) bool { return gw.Address == last.address }
+		// The survivors still follow the address of a lost primary, and a new pod can get that address.
+		if slices.ContainsFunc(found.Gateways, isAtAddress) || slices.Contains(plan.WithoutPrimary, key) {
+			f.leaders[key] = last
+		}
+	}
 	for _, gw := range found.Gateways {
 		for key := range gw.Peerings {
 			if plan.Findings[peering.Target{UID: gw.UID, Key: key}].Primary && !gw.GivenUp[key] {

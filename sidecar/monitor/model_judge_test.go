@@ -235,7 +235,9 @@ func (j *judge) beforeReset(pod *modelPod, name string) {
 func (j *judge) promote(pod *modelPod, name string) error {
 	g := j.groups[name]
 	g.read()
-	g.asked = j.now
+	// The operator cannot tell the refusal of a member that has just won an election from any other refusal.
+	hasJustWon := slices.Contains(g.primaries, g.lastAsked) && j.now-g.asked <= int(refusedPause.Seconds())
+	g.asked, g.lastAsked = j.now, pod
 	isSwitchover := slices.ContainsFunc(g.primaries, func(p *modelPod) bool { return g.mayLookConnected(p, pod) })
 	hasRival := slices.ContainsFunc(g.primaries, func(p *modelPod) bool {
 		return slices.Contains(g.holders, p) && !g.superseded[p.container]
@@ -244,8 +246,10 @@ func (j *judge) promote(pod *modelPod, name string) error {
 	if err := pod.container.members[name].SwitchPrimary(); err != nil {
 		return err
 	}
+	g.read()
 	hadStranger := j.faults[fault{stranger, 0}] > 0
-	j.require(isSwitchover || !hasRival || hadStranger,
+	hasReplacedWinner := hasJustWon && len(g.primaries) == 1
+	j.require(isSwitchover || !hasRival || hadStranger || hasReplacedWinner,
 		"single: the operator promoted %s beside a running primary of %s", pod.name(), name)
 	j.require(!erasesData, "keeping: the operator promoted the empty member of %s in %s", name, pod.name())
 	return nil

@@ -116,6 +116,11 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{"no gateway can be inspected", "2; hidden-domain 1 1800 45; rollout 0 0 30; silent-node 0 400 3; evict 1 0 0"},
 	{"the nodes of both replicas are lost", "3; dead-node 1 1800 0; dead-node 2 1800 0"},
+	{
+		"a new pod at the primary's address fails without a refusal",
+		"2; mute 0 90 0; disable 0 1800 12; reuse-address 1 20 0; evict 2 20 30; crash 4 5 120",
+	},
+	{"a cut-off member names a former primary", "4 generated; partition 3 400 32; crash 0 0 20; dead-node 1 20 0"},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

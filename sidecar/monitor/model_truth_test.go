@@ -25,6 +25,8 @@ type groupTruth struct {
 	disabledByOperator map[*container]int
 	// superseded is true for each container whose primary was cut off, and has been replaced by another primary.
 	superseded map[*container]bool
+	// lastAsked is the pod that the operator has last asked to become the primary.
+	lastAsked *modelPod
 	// lastReset is the pod whose member the operator has reset last.
 	lastReset   *modelPod
 	lastResetAt int
@@ -191,9 +193,11 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 		return false
 	}
 	survivors := slices.DeleteFunc(slices.Clone(g.holders), func(pod *modelPod) bool {
-		return pod.deleted > 0 || g.isOpaque(pod) || g.follows(pod, pod) // Such a Sentinel reports a live primary.
+		return pod.deleted > 0 || g.isOpaque(pod)
 	})
-	if len(survivors) == 0 {
+	// A demoted primary still names itself for a while, and so looks like a primary that hangs.
+	looksLikePrimary := func(pod *modelPod) bool { return g.follows(pod, pod) }
+	if len(survivors) == 0 || slices.ContainsFunc(survivors, looksLikePrimary) {
 		return false
 	}
 	opaque := slices.DeleteFunc(g.livePods(), func(pod *modelPod) bool { return !g.isOpaque(pod) })

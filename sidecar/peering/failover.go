@@ -102,10 +102,27 @@ func (g *group) mayHaveHiddenPrimary(best *Gateway) bool {
 	if slices.ContainsFunc(best.Peerings[g.key].Rows, func(row Row) bool { return row.Up && g.owners[row.Address] == nil }) {
 		return true // a member outside of the service still reaches it
 	}
-	return g.primary == nil && slices.ContainsFunc(g.members, func(gw *Gateway) bool {
-		row, follows := gw.Peerings[g.key].followed()
-		return follows && !g.blank(gw) && (row.Up || !g.lostPrimary(gw))
-	})
+	return g.primary == nil && slices.ContainsFunc(g.members, g.mayFollowLivePrimary)
+}
+
+// mayFollowLivePrimary reports whether a member with data names a primary that may still lead.
+func (g *group) mayFollowLivePrimary(gw *Gateway) bool {
+	row, follows := gw.Peerings[g.key].followed()
+	if !follows || g.blank(gw) {
+		return false
+	}
+	isFormerPrimary := g.lostPrimary(gw) || g.followsAnother(g.owners[row.Address])
+	return row.Up || !isFormerPrimary
+}
+
+// followsAnother reports whether a gateway itself names another member as the primary. gw may be nil.
+func (g *group) followsAnother(gw *Gateway) bool {
+	if gw == nil {
+		return false
+	}
+	row, follows := gw.Peerings[g.key].followed()
+	isInterpretable := !g.aliased && g.uninterpretable(gw) == ""
+	return follows && isInterpretable && row.Address != gw.Address
 }
 
 // blank reports whether nothing shows that a member ever reached its primary: it knows no other replica, and no reset
