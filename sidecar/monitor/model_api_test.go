@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -25,8 +26,10 @@ import (
 type modelAPI struct {
 	// Client is nil, so a call that the model does not expect panics.
 	client.Client
-	objects map[reflect.Type]map[string]client.Object
-	version int
+	// requests serializes Get and Patch, which an inspection calls in parallel with its requests to the gateways.
+	requests *sync.Mutex
+	objects  map[reflect.Type]map[string]client.Object
+	version  int
 	// onPodWrite and onPodDeletion are called for the operator's requests.
 	onPodWrite    func(*corev1.Pod)
 	onPodDeletion func(name string)
@@ -48,6 +51,8 @@ func (a *modelAPI) put(object client.Object) {
 }
 
 func (a *modelAPI) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	a.requests.Lock()
+	defer a.requests.Unlock()
 	stored, exists := a.ofType(into)[key.Name]
 	if !exists {
 		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
@@ -84,6 +89,8 @@ func (a *modelAPI) Delete(_ context.Context, object client.Object, _ ...client.D
 
 // Patch applies the patch of a pod. For other kinds, the operator passes the whole result, which Patch stores.
 func (a *modelAPI) Patch(_ context.Context, object client.Object, patch client.Patch, _ ...client.PatchOption) error {
+	a.requests.Lock()
+	defer a.requests.Unlock()
 	switch written := object.(type) {
 	case *metav1.PartialObjectMetadata:
 		pod, err := a.patchPod(written.Name, patch)

@@ -77,7 +77,7 @@ func newWorld(s setup, metrics *Metrics, trace func(string, ...any)) *world {
 	w.sentinel = &backend.Model{Period: sentinelPeriod * time.Second, Clock: w.clock}
 	w.judge = newJudge(w)
 	w.api = &modelAPI{
-		objects:    map[reflect.Type]map[string]client.Object{},
+		requests: &w.requests, objects: map[reflect.Type]map[string]client.Object{},
 		onPodWrite: w.readGate, onPodDeletion: w.deleteForOperator,
 	}
 	w.createObjects()
