@@ -270,7 +270,7 @@ func (g *groupTruth) faults() (faults []string) {
 func (g *groupTruth) lacksMajority() bool {
 	present := 0
 	for _, primary := range g.primaries {
-		present = max(present, g.followers(primary))
+		present = max(present, g.followers(primary)+g.leavingReplicas(primary))
 	}
 	for _, pod := range g.livePods() {
 		isOnNode := pod.address != "" && pod.deleted == 0 && !pod.reported.isNodeLost
@@ -280,6 +280,18 @@ func (g *groupTruth) lacksMajority() bool {
 		}
 	}
 	return present <= g.replicas()/2 && g.stranger == nil
+}
+
+// leavingReplicas counts the terminating pods that copy from a primary, although their Sentinels do not name it yet.
+func (g *groupTruth) leavingReplicas(primary *modelPod) (count int) {
+	for _, row := range g.rows[primary] {
+		pod := g.podAt(row.Address)
+		isLeaving := pod != nil && pod.deleted > 0
+		if row.Up && isLeaving && !g.follows(pod, primary) {
+			count++
+		}
+	}
+	return count
 }
 
 // foreignRows describes the rows of members that belong to no pod. A stale peer may stay while a pod is in trouble.
