@@ -62,7 +62,7 @@ func newJudge(w *world) *judge {
 	for _, name := range w.peerings() {
 		j.groups[name] = &groupTruth{
 			world: w, name: name, disabledByOperator: map[*container]int{}, superseded: map[*container]bool{},
-			servedInSplit: map[string]bool{},
+			ledInSplit: map[string]bool{},
 		}
 	}
 	return j
@@ -243,8 +243,8 @@ func (j *judge) promote(pod *modelPod, name string) error {
 	hasRival := slices.ContainsFunc(g.primaries, func(p *modelPod) bool {
 		return slices.Contains(g.holders, p) && !g.superseded[p.container]
 	})
-	// Each side of a split brain has data of its own, so a side that loses its primary gets a new one.
-	hasOwnData := g.servedInSplit[g.primaryOf(pod).Address] && !slices.Contains(g.holders, pod)
+	// Each side of a split brain may have data of its own, so a side that loses its primary gets a new one.
+	mayHaveOwnData := g.ledInSplit[g.primaryOf(pod).Address] && !slices.Contains(g.holders, pod)
 	erasesData := !slices.Contains(g.holders, pod) && g.followsHolder(pod)
 	if err := pod.container.members[name].SwitchPrimary(); err != nil {
 		return err
@@ -252,7 +252,7 @@ func (j *judge) promote(pod *modelPod, name string) error {
 	g.read()
 	hadStranger := j.faults[fault{stranger, 0}] > 0
 	hasReplacedWinner := hasJustWon && len(g.primaries) == 1
-	isException := hadStranger || hasReplacedWinner || hasOwnData
+	isException := hadStranger || hasReplacedWinner || mayHaveOwnData
 	j.require(isSwitchover || !hasRival || isException,
 		"single: the operator promoted %s beside a running primary of %s", pod.name(), name)
 	j.require(!erasesData, "keeping: the operator promoted the empty member of %s in %s", name, pod.name())

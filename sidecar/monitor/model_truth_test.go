@@ -25,8 +25,8 @@ type groupTruth struct {
 	disabledByOperator map[*container]int
 	// superseded is true for each container whose primary was cut off, and has been replaced by another primary.
 	superseded map[*container]bool
-	// servedInSplit is true for the address of each primary that was ready beside another primary.
-	servedInSplit map[string]bool
+	// ledInSplit is true for the address of each primary that ran beside another primary.
+	ledInSplit map[string]bool
 	// lastAsked is the pod that the operator has last asked to become the primary.
 	lastAsked *modelPod
 	// lastReset is the pod whose member the operator has reset last.
@@ -56,8 +56,8 @@ func (g *groupTruth) read() {
 	for _, primary := range g.primaries {
 		isReplaced := len(g.primaries) > 1 && primary.container.isolatedSince > 0
 		g.superseded[primary.container] = g.superseded[primary.container] || isReplaced
-		if len(g.primaries) > 1 && primary.reported.isReady {
-			g.servedInSplit[primary.address] = true
+		if len(g.primaries) > 1 {
+			g.ledInSplit[primary.address] = true
 		}
 	}
 	if len(g.holders) < hadHolders {

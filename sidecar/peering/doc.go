@@ -14,7 +14,8 @@
 //     lost" in docs/guides/peering.md lists the exceptions.
 //   - Single: the operator never promotes a member while another primary with the data may run, except for a peer
 //     outside the service, a pod that was deleted by force, or a primary that is cut off and was already replaced.
-//     If a candidate refuses because it has just won an election, the next candidate may replace that winner.
+//     If a candidate refuses because it has just won an election, the next candidate may replace that winner. Each side
+//     of a split brain may have data of its own, so a side that loses its primary gets a new one.
 //   - Truthful: PeeringHealthy is True only if, at the last inspection, all ready gateways that should have the peering
 //     were in one group, with one primary, a majority, and no stale or foreign member. A fault that lasts makes the
 //     condition False within six minutes of the first inspection that can see the fault.
