@@ -91,6 +91,13 @@ func TestActionsAfterAllTimeouts(t *testing.T) {
 	}
 }
 
+func TestAMemberThatNamesAnotherPrimaryPreventsAPromotionOnlyIfThatPrimaryMayLead(t *testing.T) {
+	for rowsOfNamed, want := range map[string]string{"(1*)": "promote gw-2", "(2*)": ""} {
+		all := gateways{listing(2, rowsOfNamed), listing(3, "(1*) (2) (3)"), listing(4, "(2*) (3) (4)")}
+		assert.Equal(t, want, actions(peering.Decide(all, always)), rowsOfNamed)
+	}
+}
+
 func TestAnElectionGetsItsTime(t *testing.T) {
 	clock := clocktesting.NewFakePassiveClock(time.Unix(0, 0))
 	patience, all := peering.NewPatience(clock), gateways{listing(3, "(1*) (2) (3)")}
