@@ -7,6 +7,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -198,4 +199,8 @@ func TestAKindMayComeGoAndComeAgain(t *testing.T) {
 		s.Says("other/app", "Deployed", "True")
 		s.Says("other/app", "Irreconcilable", "False UpToDate")
 	}
+	// The operator reads discovery once more after a change of a CRD. The next tests must not count those requests.
+	const discoveryLag = 3 * time.Second
+	time.Sleep(discoveryLag)
+	s.Idle(operator)
 }
