@@ -25,7 +25,7 @@ type groupTruth struct {
 	disabledByOperator map[*container]int
 	// superseded is true for each container whose primary was cut off, and has been replaced by another primary.
 	superseded map[*container]bool
-	// ledInSplit is true for the address of each primary that ran beside another primary.
+	// ledInSplit is true for the address of each primary without the entry that ran beside another primary.
 	ledInSplit map[string]bool
 	// lastAsked is the pod that the operator has last asked to become the primary.
 	lastAsked *modelPod
@@ -56,7 +56,7 @@ func (g *groupTruth) read() {
 	for _, primary := range g.primaries {
 		isReplaced := len(g.primaries) > 1 && primary.container.isolatedSince > 0
 		g.superseded[primary.container] = g.superseded[primary.container] || isReplaced
-		if len(g.primaries) > 1 {
+		if len(g.primaries) > 1 && !slices.Contains(g.holders, primary) {
 			g.ledInSplit[primary.address] = true
 		}
 	}
