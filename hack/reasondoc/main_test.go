@@ -15,6 +15,9 @@ import (
 func TestEachReasonIsListedOnceBesideItsNextStep(t *testing.T) {
 	c, err := reasons.Load()
 	require.NoError(t, err)
+	const example = "exits soon after its start. | Read why the container exits: " +
+		"`kubectl datapower logs --previous NAME` |"
+	assert.Contains(t, table(c, c.Service), example)
 	for _, rows := range []map[string]reasons.Row{c.Service, c.Warnings, c.API} {
 		text := table(c, rows)
 		for name, row := range rows {
