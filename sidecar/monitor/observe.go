@@ -129,6 +129,8 @@ func (q *request) causeOfInspection(now time.Time) string {
 		return "the settings have changed"
 	case !now.Before(q.schedule.next):
 		return "the interval is over"
+	case q.lacksHealth():
+		return "the status has no result for the present pods"
 	}
 	return ""
 }

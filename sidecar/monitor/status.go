@@ -105,6 +105,13 @@ func (q *request) stillHolds(reason string) bool {
 		reason != datapower.ReasonNotInspectedYet
 }
 
+// lacksHealth reports whether PeeringHealthy waits for an inspection. That can happen without a pod event, when a new
+// StatefulSet adopts the pods.
+func (q *request) lacksHealth() bool {
+	last := meta.FindStatusCondition(q.status.Conditions, datapower.ConditionPeeringHealthy)
+	return q.monitoringEnabled() && last != nil && !q.stillHolds(last.Reason)
+}
+
 // nothingToInspect are the reasons with which PeeringHealthy stays Unknown although nothing is wrong.
 var nothingToInspect = []string{datapower.ReasonNotMonitored, datapower.ReasonNotManaged, datapower.ReasonNoPods}
 

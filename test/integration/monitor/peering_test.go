@@ -48,6 +48,18 @@ func TestSpecPeeringFormsAGroupAndScalesWithoutARestart(t *testing.T) {
 	assert.Equal(t, revision, s.Field("statefulset/gw", ".status.updateRevision"))
 }
 
+// The pods stay as they are, so no pod event causes the inspection.
+func TestTheGatewaysAreInspectedWhenTheirStatefulSetReturns(t *testing.T) {
+	t.Parallel()
+	s := declared(t, "orphaned")
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause=true")
+	s.Kubectl("delete", "statefulset/gw", "--cascade=orphan")
+	s.Says("dpm/gw", "PeeringHealthy", "Unknown NotInspectedYet")
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
+	s.Healed(3)
+	keptTheData(s)
+}
+
 func TestTheSurvivorIsPromotedWhenTwoOfThreeCrash(t *testing.T) {
 	s := declared(t, "majority")
 	for _, pod := range []string{"gw-1", "gw-0"} {
