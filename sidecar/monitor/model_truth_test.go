@@ -153,7 +153,23 @@ func (g *groupTruth) isLastCopy(pod *modelPod) bool {
 		return isRival && other.container.started < pod.container.started
 	}
 	isLoser := g.superseded[pod.container] || slices.ContainsFunc(g.members, isOlderRival)
-	return g.now-g.lostHolder > lagTime && !isLoser
+	return g.now-g.lostHolder > lagTime && !isLoser && !g.hidesEmptyReturn(pod)
+}
+
+// hidesEmptyReturn reports whether the primary of a cut-off member has returned empty, and no list shows that: another
+// replica still lists the member, or the group is large enough for a reset.
+func (g *groupTruth) hidesEmptyReturn(pod *modelPod) bool {
+	primary := g.podAt(g.primaryOf(pod).Address)
+	if primary == pod || !slices.Contains(g.primaries, primary) {
+		return false
+	}
+	listsPod := func(other *modelPod) bool {
+		isPod := func(row backend.Row) bool { return row.Address == pod.address }
+		return other != primary && g.follows(other, primary) && slices.ContainsFunc(g.rows[other], isPod)
+	}
+	hasSpareMember := g.followers(primary)-1 > len(g.members)/2
+	isEmpty := !slices.Contains(g.holders, primary)
+	return isEmpty && (hasSpareMember || slices.ContainsFunc(g.members, listsPod))
 }
 
 // isNeededForQuorum reports whether a pod belongs to the bare majority of a settled group of three or more members.

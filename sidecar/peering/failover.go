@@ -178,12 +178,23 @@ func (g *group) mayHoldLastCopy(gw *Gateway) bool {
 	case g.primary == nil:
 		return slices.Contains(g.survivors(), gw)
 	case g.owners[followed.Address] == g.primary:
-		return false
+		return !followed.Up && !g.blank(gw) && g.wasFoundedWithout(gw)
 	}
 	newcomer := g.blank(gw) || !g.lostPrimary(gw)
 	return !g.anyActive(func(other *Gateway) bool {
 		return g.sharesOrigin(other, gw) || (newcomer && other.Started.Before(gw.Started))
 	})
+}
+
+// wasFoundedWithout reports whether the running group has never known a gateway, as when the primary has started empty
+// at its old address. A reset also removes a gateway from the lists, but a group with a quorum at risk gets no reset.
+func (g *group) wasFoundedWithout(gw *Gateway) bool {
+	isListed := g.anyActive(func(other *Gateway) bool {
+		_, lists := g.rowOf(other, gw)
+		return lists
+	})
+	risk, _ := g.atRisk(g.primary)
+	return !isListed && risk != ""
 }
 
 // sharesOrigin reports whether a gateway lists the primary that a member follows.

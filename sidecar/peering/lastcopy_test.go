@@ -11,6 +11,24 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
+func TestACutOffReplicaIsKeptIfItsPrimaryHasReturnedEmpty(t *testing.T) {
+	cutOff := running(2, nil, []byte{1})
+	cutOff.Ready = false
+	rows := cutOff.Peerings[gwd].Rows
+	rows[0].Up, rows[0].Offset = false, 5000
+	rows[1].Primary = true
+
+	knowing, empty := running(1, nil, []byte{2}), running(1, nil, nil)
+	assert.Empty(t, peering.MayEnd([]*peering.Gateway{knowing, cutOff}, cutOff.UID), "the primary lists the replica")
+	assert.Contains(t, peering.MayEnd([]*peering.Gateway{empty, cutOff}, cutOff.UID), "last copy")
+
+	afterReset := []*peering.Gateway{
+		running(1, []byte{3, 4, 5}, nil), cutOff, running(3, []byte{1, 4, 5}, nil),
+		running(4, []byte{1, 3, 5}, nil), running(5, []byte{1, 3, 4}, nil),
+	}
+	assert.Empty(t, peering.MayEnd(afterReset, cutOff.UID), "a reset has removed the replica from the lists")
+}
+
 func TestAPeeringThatHasNeverRunKeepsNoGateway(t *testing.T) {
 	unused := peering.Key{Domain: "default", Name: "unused"}
 	for name, neverReady := range map[string]bool{"a rejected canary": true, "a gateway that hangs": false} {
