@@ -126,10 +126,6 @@ var pastViolations = []struct{ name, history string }{
 		"the primary of a cut-off replica restarts quickly",
 		"2; unready 1 400 0; partition 1 400 0; quick-start 0 90 0; crash 0 0 0",
 	},
-	{
-		"another replica hides that the primary has restarted",
-		"3; unready 1 400 0; partition 1 400 0; quick-start 0 90 0; crash 0 0 0",
-	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

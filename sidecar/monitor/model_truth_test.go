@@ -157,7 +157,8 @@ func (g *groupTruth) isLastCopy(pod *modelPod) bool {
 }
 
 // hidesEmptyReturn reports whether the primary of a cut-off member has returned empty, and no list shows that: another
-// replica still lists the member, or the group is large enough for a reset.
+// replica still lists the member, or the group is large enough for a reset. The guide lists this loss. An example is
+// "3; unready 1 400 0; partition 1 400 0; quick-start 0 90 0; crash 0 0 0".
 func (g *groupTruth) hidesEmptyReturn(pod *modelPod) bool {
 	primary := g.podAt(g.primaryOf(pod).Address)
 	if primary == pod || !slices.Contains(g.primaries, primary) {

@@ -115,7 +115,7 @@ func (g *group) mayFollowLivePrimary(gw *Gateway) bool {
 	return row.Up || !isFormerPrimary
 }
 
-// followsAnother reports whether a gateway itself names another member as the primary. gw may be nil.
+// followsAnother reports whether a gateway itself names another address as the primary. gw may be nil.
 func (g *group) followsAnother(gw *Gateway) bool {
 	if gw == nil {
 		return false
@@ -178,7 +178,7 @@ func (g *group) mayHoldLastCopy(gw *Gateway) bool {
 	case g.primary == nil:
 		return slices.Contains(g.survivors(), gw)
 	case g.owners[followed.Address] == g.primary:
-		return !followed.Up && !g.blank(gw) && g.wasFoundedWithout(gw)
+		return !followed.Up && !g.blank(gw) && g.mayBeFoundedWithout(gw)
 	}
 	newcomer := g.blank(gw) || !g.lostPrimary(gw)
 	return !g.anyActive(func(other *Gateway) bool {
@@ -186,15 +186,15 @@ func (g *group) mayHoldLastCopy(gw *Gateway) bool {
 	})
 }
 
-// wasFoundedWithout reports whether the running group has never known a gateway, as when the primary has started empty
-// at its old address. A reset also removes a gateway from the lists, but a group with a quorum at risk gets no reset.
-func (g *group) wasFoundedWithout(gw *Gateway) bool {
+// mayBeFoundedWithout reports whether no active member lists a gateway, as when the primary has started empty at its
+// old address. If the group can spare a member, a reset is the likely cause instead, so the result is false.
+func (g *group) mayBeFoundedWithout(gw *Gateway) bool {
 	isListed := g.anyActive(func(other *Gateway) bool {
 		_, lists := g.rowOf(other, gw)
 		return lists
 	})
 	risk, _ := g.atRisk(g.primary)
-	return !isListed && risk != ""
+	return !isListed && !g.primary.isUninspected(g.key) && risk != ""
 }
 
 // sharesOrigin reports whether a gateway lists the primary that a member follows.

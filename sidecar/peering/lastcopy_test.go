@@ -21,6 +21,13 @@ func TestACutOffReplicaIsKeptIfItsPrimaryHasReturnedEmpty(t *testing.T) {
 	knowing, empty := running(1, nil, []byte{2}), running(1, nil, nil)
 	assert.Empty(t, peering.MayEnd([]*peering.Gateway{knowing, cutOff}, cutOff.UID), "the primary lists the replica")
 	assert.Contains(t, peering.MayEnd([]*peering.Gateway{empty, cutOff}, cutOff.UID), "last copy")
+	plan := peering.Decide([]*peering.Gateway{empty, cutOff}, always)
+	assert.Contains(t, plan.Findings[peering.Target{UID: empty.UID, Key: gwd}].Message, "or if the pod reconnects")
+
+	silent := running(1, nil, nil)
+	silent.Peerings = nil
+	withNewcomer := []*peering.Gateway{silent, cutOff, running(3, []byte{1}, nil)}
+	assert.Empty(t, peering.MayEnd(withNewcomer, cutOff.UID), "the primary's list is unknown")
 
 	afterReset := []*peering.Gateway{
 		running(1, []byte{3, 4, 5}, nil), cutOff, running(3, []byte{1, 4, 5}, nil),

@@ -259,11 +259,16 @@ func (p *planner) rejoinAdvice(g *group, members ...*Gateway) string {
 			return "; to make the disconnected gateway join again, run kubectl delete pod " + gw.Name
 		}
 	}
-	if at := slices.IndexFunc(members, g.mayHoldLastCopy); at >= 0 {
-		return "; pod " + members[at].Name + " may have data that the primary lacks, " +
-			"and you give up that data if you delete the pod"
+	at := slices.IndexFunc(members, g.mayHoldLastCopy)
+	if at < 0 {
+		return ""
 	}
-	return ""
+	warning := "; pod " + members[at].Name + " may have data that the primary lacks, " +
+		"and you give up that data if you delete the pod"
+	if followed, _ := members[at].Peerings[g.key].followed(); g.owners[followed.Address] == g.primary {
+		warning += " or if the pod reconnects"
+	}
+	return warning
 }
 
 // lost describes a peering without a quorum, for one member. Members that are still awaited excuse that, but not for a
