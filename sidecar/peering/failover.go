@@ -66,7 +66,8 @@ func (g *group) hasLostMember(gw *Gateway) bool {
 	isReadingComplete := gw.Peerings != nil && !gw.Partial
 	isAbsent := isReadingComplete && (!has || member.Disabled)
 	_, hadPrimary := gw.LastPrimary[g.key]
-	isStillLoading := !gw.Ready && len(member.Rows)+len(member.Unreadable) == 0
+	isReportedUnready := !gw.Ready && !gw.isOnSilentNode()
+	isStillLoading := isReportedUnready && len(member.Rows)+len(member.Unreadable) == 0
 	isRestartedPrimary := hadPrimary && !g.wasSeenLeading(gw) && isStillLoading
 	return gw.Stopped || isAbsent || isRestartedPrimary
 }
