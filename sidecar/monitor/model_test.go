@@ -122,6 +122,10 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{"a cut-off member names a former primary", "4 generated; partition 3 400 32; crash 0 0 20; dead-node 1 20 0"},
 	{"a restarted primary leads again before its node goes silent", "2; crash 1 0 0; crash 0 0 30; silent-node 0 90 0"},
+	{
+		"the only member restarts, serves and hangs",
+		"2; disable 1 400 45; mute 0 1800 0; crash 0 0 60; unready 0 400 30; rollout 0 0 0",
+	},
 	{"a person empties the primary of a cut-off replica", "2; unready 1 400 0; partition 1 400 0; disable 0 5 0"},
 	{
 		"the primary of a cut-off replica restarts quickly",

@@ -41,8 +41,10 @@ func (g *Gateway) mayHang() bool {
 
 // isOnlyMemberWithData reports whether a service that wants several members would keep no copy without a gateway.
 func (g *group) isOnlyMemberWithData(gw *Gateway) bool {
+	// A restarted primary has lost the old data. As the only member, it may have founded a group and served clients.
+	mayHaveNewData := len(g.members) == 1 && gw.isUninspected(g.key) && gw.mayHang()
 	switch {
-	case g.wanted < 2 || g.hasLostMember(gw):
+	case g.wanted < 2 || (g.hasLostMember(gw) && !mayHaveNewData):
 		return false
 	case gw.isUninspected(g.key): // Newer gateways that do not list this one may have founded an empty group.
 		mayBeSurvivor := g.primary == nil && gw.mayHang()
