@@ -127,10 +127,12 @@ test-istio: test-programs $(BIN)/istio/follow ## Compare Routed of ExposedAPIs w
 	$(call run_tests,$(SLOW) -v,./test/weekly/istio)
 
 # The metrics port of Argo CD's controller listens on all addresses, so the test gets a network with only loopback.
+# The test cannot download anything there, so the target downloads Istio's CRDs first.
 ONLY_LOOPBACK = unshare --map-root-user --net sh -c 'PATH=\$$PATH:/usr/sbin ip link set lo up && exec \"\$$@\"' -
 
 .PHONY: test-argocd
 test-argocd: slow-programs $(BIN)/argocd $(BIN)/kustomize ## Good and bad commits under Argo CD's real controllers; needs Linux, and micromamba, mamba or conda
+	go -C tools/crds mod download istio.io/api
 	$(call run_tests,$(SLOW) -v -parallel=4 -exec="$(ONLY_LOOPBACK)",./test/weekly/argocd)
 
 # The test finds the programs of the real node itself. TEST_ENV would name those of the simulated nodes.
