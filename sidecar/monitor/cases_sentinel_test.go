@@ -82,6 +82,7 @@ func TestAgainstRealSentinels(t *testing.T) {
 	run("two return before the failover", 3, func(l *lab) { l.boot = time.Second; l.crash(0, 1); l.recovers() },
 		"switch=sentinel", "own=always,link=eager,switch=direct")
 	run("all three crash", 3, allCrash, "switch=sentinel")
+	run("all new members follow a dead primary", 3, newcomersFollowADeadPrimary, "switch=sentinel", "own=always")
 	run("roles are unknown during a failover", 3, unknownRoles, "unknown=all,link=eager")
 	run("a newcomer follows a dead primary of unknown role", 3, unknownRoleOfADeadPrimary, "unknown=all,link=eager")
 	run("stale peer", 3, stalePeer, "switch=sentinel", "own=always,link=eager,unknown=peers")
@@ -96,6 +97,18 @@ func (l *lab) recovers() {
 	replicated := time.Since(returned)
 	l.await(2*time.Minute, l.healthy)
 	l.note("measured: replicated %.0f s and healthy %.0f s after the pods' return", replicated.Seconds(), time.Since(returned).Seconds())
+}
+
+// newcomersFollowADeadPrimary replaces all pods. The last old member still tells a new member the old primary's address.
+func newcomersFollowADeadPrimary(l *lab) {
+	l.boot, l.old = time.Second, nil
+	l.kill(0)
+	l.recreate(0)
+	l.crash(1)
+	l.crash(2)
+	l.start(0)
+	l.awaitNote(time.Minute, "NOGOODSLAVE")
+	l.recovers()
 }
 
 // replaceReplica leaves a stale peer, without the wait for a boot.

@@ -5,12 +5,14 @@ package monitor
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/netip"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -33,6 +35,8 @@ type failover struct {
 	promotions map[peering.Key]attempts
 	// leaders has the gateway that last reported itself as the primary of each peering.
 	leaders map[peering.Key]leader
+	// veterans has the containers that may have run a member while the peering was seen with a primary.
+	veterans map[peering.Key]sets.Set[string]
 }
 
 // leader identifies the container of a primary.
@@ -41,9 +45,13 @@ type leader struct {
 	started time.Time
 }
 
-// recall sets LastPrimary of each gateway.
-func (f *failover) recall(gateways []*peering.Gateway) {
-	for _, gw := range gateways {
+// recall sets LastPrimary and Newcomer of each gateway.
+func (f *failover) recall(found *inspection.Inspection) {
+	for at, gw := range found.Gateways {
+		gw.Newcomer = map[peering.Key]bool{}
+		for key, veterans := range f.veterans {
+			gw.Newcomer[key] = !veterans.Has(gatewaypod.Run(found.Pods[at]))
+		}
 		gw.LastPrimary = map[peering.Key]time.Time{}
 		for key, last := range f.leaders {
 			if last.address == gw.Address {
@@ -57,7 +65,7 @@ func (f *failover) recall(gateways []*peering.Gateway) {
 func (f *failover) observe(found *inspection.Inspection, plan peering.Plan) {
 	before := *f
 	*f = failover{leaderless: plan.Leaderless, promotions: map[peering.Key]attempts{}}
-	f.leaders = map[peering.Key]leader{}
+	f.leaders, f.veterans = map[peering.Key]leader{}, veteransOf(found, plan, before.veterans)
 	for key, last := range before.leaders {
 		isAtAddress := func(gw *peering.Gateway) bool { return gw.Address == last.address }
 		// The survivors still follow the address of a lost primary, and a new pod can get that address.
@@ -78,6 +86,29 @@ func (f *failover) observe(found *inspection.Inspection, plan peering.Plan) {
 	for _, promotion := range plan.Promote {
 		f.promotions[promotion.Key] = before.promotions[promotion.Key]
 	}
+}
+
+// veteransOf updates [failover.veterans] for each peering that has a primary now.
+func veteransOf(
+	found *inspection.Inspection, plan peering.Plan, before map[peering.Key]sets.Set[string],
+) map[peering.Key]sets.Set[string] {
+	veterans := map[peering.Key]sets.Set[string]{}
+	maps.Copy(veterans, before)
+	withPrimary := sets.New[peering.Key]()
+	for target := range plan.Findings {
+		withPrimary.Insert(target.Key)
+	}
+	for key := range withPrimary.Delete(plan.WithoutPrimary...) {
+		veterans[key] = sets.New[string]()
+		for at, gw := range found.Gateways {
+			run := gatewaypod.Run(found.Pods[at])
+			_, isMember := gw.Peerings[key]
+			if isMember || gw.Ready || before[key].Has(run) {
+				veterans[key].Insert(run)
+			}
+		}
+	}
+	return veterans
 }
 
 // lacksPrimary reports whether a peering may need a failover, without asking a gateway.

@@ -283,7 +283,17 @@ func (j *judge) advisesUser() bool {
 		g := j.groups[name]
 		return !g.isOneGroup() || len(g.rows[g.primaries[0]]) < len(g.members)
 	}
-	return j.health.Status == metav1.ConditionFalse && hasAdvice && slices.ContainsFunc(j.peerings(), isApart)
+	needsPerson := slices.ContainsFunc(j.peerings(), isApart) && !slices.ContainsFunc(j.peerings(), j.isStranded)
+	return j.health.Status == metav1.ConditionFalse && hasAdvice && needsPerson
+}
+
+// isStranded reports whether the operator can know that a peering has neither a primary nor data: each member has
+// started after the last primary was gone, and the present sidecar has seen that primary.
+func (j *judge) isStranded(name string) bool {
+	g := j.groups[name]
+	mayHaveMetPrimary := func(pod *modelPod) bool { return pod.container.loaded <= g.hadPrimary }
+	isKnown := j.lastSeenLeading[name] != nil && !j.has("unknown=all")
+	return isKnown && len(g.members) > 0 && !slices.ContainsFunc(g.members, mayHaveMetPrimary)
 }
 
 // checkNothingStaysDisabled runs when all faults have ended.

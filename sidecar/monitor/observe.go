@@ -97,7 +97,7 @@ func (q *request) observeGateways(ctx context.Context) {
 	ctrl.LoggerFrom(ctx).V(1).Info("Inspecting the gateways", "cause", cause)
 	q.Inspector.Inspect(ctx, q.found, q.service, q.monitor, q.logins)
 	q.completed.apply(q.found.Gateways)
-	q.failover.recall(q.found.Gateways)
+	q.failover.recall(q.found)
 	q.plan = q.limitReplacements(peering.Decide(q.found.Gateways, q.patience.Timers().Overdue))
 	if !q.mayChangePeerings() {
 		q.plan = q.plan.Passive()

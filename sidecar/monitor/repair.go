@@ -86,7 +86,9 @@ func (q *request) finishResets(ctx context.Context) (done outcome) {
 // of those stays until an inspection shows that they are enabled.
 func (q *request) finish(ctx context.Context, pod *corev1.Pod, ended, disabled []peering.Reset) error {
 	for _, reset := range disabled {
-		if err := q.found.Client(pod.UID).SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Enabled); err != nil {
+		err := q.found.Client(pod.UID).SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Enabled)
+		q.completed.remember(peering.Target{UID: pod.UID, Key: reset.Key()}, err)
+		if err != nil {
 			q.logOf(q.monitor, pod).Info("Failed to re-enable peering",
 				"Peering", reset.Key().String(), "error", err.Error())
 		}
@@ -130,9 +132,13 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 		connections, pods = append(connections, q.found.Client(pod.UID)), append(pods, pod.Name)
 		q.work.resets++
 	}
-	err := toggle(ctx, reset, connections...)
-	for _, target := range targets {
-		q.completed.remember(target, err)
+	disabled, err := disable(ctx, reset, connections)
+	// Without a primary, the members must start one after the other, so finishResets enables them.
+	if !slices.Contains(q.plan.WithoutPrimary, key) {
+		err = errors.Join(err, enable(ctx, reset, disabled))
+		for _, target := range targets {
+			q.completed.remember(target, err)
+		}
 	}
 	q.Log.Info("Restarted the peering of disconnected gateways",
 		"Monitor.Name", q.monitor.Name, "Pod.Namespace", q.monitor.Namespace, "Pods", pods,
@@ -187,14 +193,16 @@ func errorText(err error) string {
 // execute does one reset. After an error it may have been done all the same, unless the gateway refused it.
 func execute(ctx context.Context, connection *gateway.Client, reset peering.Reset) error {
 	if reset.Strategy == peering.StrategyAdminState {
-		return toggle(ctx, reset, connection)
+		disabled, err := disable(ctx, reset, []*gateway.Client{connection})
+		return errors.Join(err, enable(ctx, reset, disabled))
 	}
 	return connection.RemoveStalePeers(ctx, reset.Domain, reset.Peering)
 }
 
-// toggle disables a peering on gateways, then enables it.
-func toggle(ctx context.Context, reset peering.Reset, connections ...*gateway.Client) (failures error) {
-	var disabled []*gateway.Client
+// disable disables a peering on gateways. It returns the gateways that have not refused.
+func disable(
+	ctx context.Context, reset peering.Reset, connections []*gateway.Client,
+) (disabled []*gateway.Client, failures error) {
 	for _, connection := range connections {
 		err := connection.SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Disabled)
 		if failures = errors.Join(failures, err); !refused(err) {
@@ -202,7 +210,12 @@ func toggle(ctx context.Context, reset peering.Reset, connections ...*gateway.Cl
 			awaitDrop(ctx, connection, reset)
 		}
 	}
-	for _, connection := range disabled {
+	return disabled, failures
+}
+
+// enable enables a peering on gateways.
+func enable(ctx context.Context, reset peering.Reset, connections []*gateway.Client) (failures error) {
+	for _, connection := range connections {
 		enabling, cancel := context.WithTimeout(context.WithoutCancel(ctx), enableTime) // also when the operator stops
 		failures = errors.Join(failures, connection.SetAdminState(enabling, reset.Domain, reset.Peering, gateway.Enabled))
 		cancel()

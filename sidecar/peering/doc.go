@@ -62,5 +62,6 @@
 //
 // A new member has joined when it follows the live primary that the ready members follow. A member that fails to join
 // is replaced only if it cannot have data of its own: it is a replica that never reached its primary, or no pod of its
-// group has ever been ready.
+// group has ever been ready. If all members are new and follow a dead primary, none can be promoted. planner.refound
+// then disables the peering everywhere. One member is enabled first and founds an empty group, which the others join.
 package peering

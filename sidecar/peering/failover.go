@@ -37,8 +37,11 @@ func (p *planner) failOver(g *group) {
 	if g.primary != nil && !g.mayHoldLastCopy(candidates[0]) {
 		return
 	}
-	if !p.wait(forElection, g.key) {
-		p.wait(forPromotion, g.key) // for the other candidates and the effect, also after a long outage
+	if p.wait(forElection, g.key) {
+		return
+	}
+	// The wait is for the other candidates and for the effect, also after a long outage.
+	if p.wait(forPromotion, g.key) || !p.refound(g) {
 		p.Promote = append(p.Promote, Promotion{g.key, candidates})
 	}
 }

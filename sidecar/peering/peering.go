@@ -62,6 +62,8 @@ type Gateway struct {
 	Partial bool
 	// LastPrimary has the peerings whose primary was last seen at this address, with the start of that container.
 	LastPrimary map[Key]time.Time
+	// Newcomer is true for the peerings whose primary was last seen before this container started its member.
+	Newcomer map[Key]bool
 	// Unanswered means that the inspection failed, and that another attempt may succeed.
 	Unanswered bool
 	// Resets are those that were begun on this gateway and whose effect is not confirmed.

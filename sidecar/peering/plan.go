@@ -93,6 +93,7 @@ type Plan struct {
 	// Promote are the peerings whose primary is gone for good.
 	Promote []Promotion
 	// Rejoin are members of one peering that cannot find its primary. They are disabled together and enabled again.
+	// If the peering has no primary, later plans enable them, beginning with the member that founds the new group.
 	Rejoin []Target
 	// Replace are new members that have failed to join, and whose pods are deleted together.
 	Replace []*Gateway

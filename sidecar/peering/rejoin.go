@@ -63,9 +63,18 @@ func (g *group) mayDisable(gw *Gateway) bool {
 	if g.primary == nil || g.primary.isUninspected(g.key) || !g.primary.serving() {
 		return false
 	}
+	return g.namesPeer(gw, func(peer *Gateway) bool { return g.active[peer.UID] })
+}
+
+// namesPeer reports whether one of a member's configured peers meets a condition. Any host alias counts, because only
+// the gateway can resolve it.
+func (g *group) namesPeer(gw *Gateway, meets func(*Gateway) bool) bool {
 	return slices.ContainsFunc(gw.Peerings[g.key].Peers, func(peer string) bool {
-		address, ok := ParseAddress(peer)
+		address, isAddress := ParseAddress(peer)
+		if !isAddress {
+			return peer != ""
+		}
 		owner := g.owners[address]
-		return !ok && peer != "" || owner != nil && owner != gw && g.active[owner.UID] // only the gateway can resolve a host alias
+		return owner != nil && owner != gw && meets(owner)
 	})
 }

@@ -26,13 +26,15 @@ func (p *planner) review(gw *Gateway, reset Reset) {
 	case !exists || !found:
 		p.Ended[gw.UID] = append(p.Ended[gw.UID], reset)
 	case member.Disabled:
-		p.Enable[gw.UID] = append(p.Enable[gw.UID], reset)
 		p.disabled = gw.Name
 		finding.Problem = Problem{Reason: ReasonPeeringDisabled, Passing: p.wait(forEnabling, gw.UID, reset.Key()),
 			Message: "a reset disabled the peering, and the operator is enabling it again: " +
 				"if this takes too long, enable the peering by hand or restart the pod"}
 		if finding.Passing {
 			p.unconfirmed[gw.UID] = true
+		}
+		if !finding.Passing || !p.awaitsFounder(gw, reset.Key()) {
+			p.Enable[gw.UID] = append(p.Enable[gw.UID], reset)
 		}
 		p.Findings[target] = finding
 	case reset.ineffective(finding) || p.isStillUnlisted(gw, reset):
