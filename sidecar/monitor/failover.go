@@ -65,7 +65,8 @@ func (f *failover) recall(found *inspection.Inspection) {
 func (f *failover) observe(found *inspection.Inspection, plan peering.Plan) {
 	before := *f
 	*f = failover{leaderless: plan.Leaderless, promotions: map[peering.Key]attempts{}}
-	f.leaders, f.veterans = map[peering.Key]leader{}, veteransOf(found, plan, before.veterans)
+	f.veterans = veteransOf(found, plan, before.veterans)
+	f.leaders = map[peering.Key]leader{}
 	for key, last := range before.leaders {
 		isAtAddress := func(gw *peering.Gateway) bool { return gw.Address == last.address }
 		// The survivors still follow the address of a lost primary, and a new pod can get that address.

@@ -129,6 +129,7 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 		if err := q.recordResets(ctx, pod, reset); err != nil {
 			return err
 		}
+		delete(q.completed, target)
 		connections, pods = append(connections, q.found.Client(pod.UID)), append(pods, pod.Name)
 		q.work.resets++
 	}
