@@ -109,6 +109,7 @@ func newcomersFollowADeadPrimary(l *lab) {
 	l.start(0)
 	l.awaitNote(time.Minute, "NOGOODSLAVE")
 	l.recovers()
+	assert.Contains(l, l.noted(), "again with an empty group")
 }
 
 // replaceReplica leaves a stale peer, without the wait for a boot.

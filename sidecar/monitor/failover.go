@@ -104,7 +104,9 @@ func veteransOf(
 		for at, gw := range found.Gateways {
 			run := gatewaypod.Run(found.Pods[at])
 			_, isMember := gw.Peerings[key]
-			if isMember || gw.Ready || before[key].Has(run) {
+			mayRun := gw.Running && !gw.Stopped && !gw.Booting
+			mayHideMember := mayRun && (gw.Peerings == nil || gw.Partial)
+			if isMember || mayHideMember || before[key].Has(run) {
 				veterans[key].Insert(run)
 			}
 		}

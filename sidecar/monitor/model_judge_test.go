@@ -207,11 +207,16 @@ func (j *judge) beforeAdminState(pod *modelPod, name string, isEnabled bool) {
 		// A new sidecar cannot know whether its predecessor has finished a recorded reset.
 		disabled, wasReset := g.disabledByOperator[pod.container]
 		mayBeUnfinished := wasReset && disabled <= j.sidecarStarted
-		j.require(!isPersons || mayBeUnfinished,
+		// While a group is founded again, the operator enables each member until an inspection shows its recovery.
+		isRefounding := g.refounded > 0 && j.now-g.refounded <= 2*promotionTime
+		j.require(!isPersons || mayBeUnfinished || isRefounding,
 			"quiet: the operator enabled %s in %s, which a person has disabled", name, pod.name())
 		return
 	}
 	g.disabledByOperator[pod.container] = j.now
+	if j.isStranded(name) {
+		g.refounded = j.now
+	}
 	j.require(!g.isLastCopy(pod), "keeping: the operator disabled the last copy of %s, in %s", name, pod.name())
 	j.require(!g.follows(pod, pod), "keeping: the operator disabled the primary of %s", name)
 	j.require(!g.isWhole(), "quiet: the operator disabled the healthy peering %s in %s", name, pod.name())
@@ -291,7 +296,12 @@ func (j *judge) advisesUser() bool {
 // started after the last primary was gone, and the present sidecar has seen that primary.
 func (j *judge) isStranded(name string) bool {
 	g := j.groups[name]
-	mayHaveMetPrimary := func(pod *modelPod) bool { return pod.container.loaded <= g.hadPrimary }
+	mayHaveMetPrimary := func(pod *modelPod) bool {
+		hasBeenOpaque := slices.ContainsFunc([]string{mute, hiddenDomain, silentNode}, func(kind string) bool {
+			return j.faults[fault{kind, pod.ordinal}] > 0
+		})
+		return hasBeenOpaque || pod.container.loaded <= g.hadPrimary
+	}
 	isKnown := j.lastSeenLeading[name] != nil && !j.has("unknown=all")
 	return isKnown && len(g.members) > 0 && !slices.ContainsFunc(g.members, mayHaveMetPrimary)
 }

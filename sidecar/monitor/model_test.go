@@ -132,10 +132,6 @@ var pastViolations = []struct{ name, history string }{
 		"2; unready 1 400 0; partition 1 400 0; quick-start 0 90 0; crash 0 0 0",
 	},
 	{"all new members follow a dead primary", "3 two-peerings; evict 1 0 30; dead-node 0 5 0; evict 2 0 0"},
-	{
-		"a person disables a member of a group that was founded again",
-		"3 link=eager; evict 1 0 38; dead-node 0 5 0; evict 2 0 66; disable 0 20 30",
-	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

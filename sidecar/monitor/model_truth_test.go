@@ -23,6 +23,8 @@ type groupTruth struct {
 	hadPrimary, asked int
 	// disabledByOperator is when the operator last disabled the member in each container.
 	disabledByOperator map[*container]int
+	// refounded is when the operator last disabled a stranded member, or 0.
+	refounded int
 	// superseded is true for each container whose primary was cut off, and has been replaced by another primary.
 	superseded map[*container]bool
 	// ledInSplit is true for the address of each primary without the entry that ran beside another primary.

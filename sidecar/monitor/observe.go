@@ -85,6 +85,7 @@ func (q *request) observeGateways(ctx context.Context) {
 		return
 	}
 	if q.found = inspection.Of(q.set, q.pods); !q.isMonitored {
+		q.failover.veterans = nil // Gateways can join unseen.
 		return
 	}
 	q.draining = slices.DeleteFunc(slices.Clone(q.found.Gateways), func(gw *peering.Gateway) bool {

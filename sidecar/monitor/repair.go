@@ -86,9 +86,7 @@ func (q *request) finishResets(ctx context.Context) (done outcome) {
 // of those stays until an inspection shows that they are enabled.
 func (q *request) finish(ctx context.Context, pod *corev1.Pod, ended, disabled []peering.Reset) error {
 	for _, reset := range disabled {
-		err := q.found.Client(pod.UID).SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Enabled)
-		q.completed.remember(peering.Target{UID: pod.UID, Key: reset.Key()}, err)
-		if err != nil {
+		if err := q.found.Client(pod.UID).SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Enabled); err != nil {
 			q.logOf(q.monitor, pod).Info("Failed to re-enable peering",
 				"Peering", reset.Key().String(), "error", err.Error())
 		}
@@ -119,6 +117,7 @@ func names(resets []peering.Reset) string {
 }
 
 // rejoin disables the peering on all targets, then enables it, so that each asks its peers for the primary again.
+// Without a primary, one member must start before the others, so [request.finishResets] enables the peering later.
 func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 	key := targets[0].Key
 	reset := peering.Reset{Domain: key.Domain, Peering: key.Name, Strategy: peering.StrategyAdminState}
@@ -134,17 +133,28 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 		q.work.resets++
 	}
 	disabled, err := disable(ctx, reset, connections)
-	// Without a primary, the members must start one after the other, so finishResets enables them.
-	if !slices.Contains(q.plan.WithoutPrimary, key) {
-		err = errors.Join(err, enable(ctx, reset, disabled))
-		for _, target := range targets {
-			q.completed.remember(target, err)
-		}
+	if slices.Contains(q.plan.WithoutPrimary, key) {
+		q.recordRefounding(targets[0], err)
+		return nil
+	}
+	err = errors.Join(err, enable(ctx, reset, disabled))
+	for _, target := range targets {
+		q.completed.remember(target, err)
 	}
 	q.Log.Info("Restarted the peering of disconnected gateways",
 		"Monitor.Name", q.monitor.Name, "Pod.Namespace", q.monitor.Namespace, "Pods", pods,
 		"Peering", key.String(), "error", errorText(err))
 	return nil
+}
+
+// recordRefounding tells the user that a peering was disabled in order to start again with an empty group.
+func (q *request) recordRefounding(first peering.Target, result error) {
+	pod := podOf(q.found, first.UID)
+	q.logOf(q.monitor, pod).Info("Reset the peering of all gateways",
+		"Peering", first.Key.String(), "error", errorText(result))
+	note := "starting peering %s again with an empty group, because all members are new and follow a dead primary"
+	q.recordEvent(q.monitor, pod, corev1.EventTypeNormal, datapower.ReasonPeeringReset, "RefoundPeering",
+		fmt.Sprintf(note, first.Key))
 }
 
 // recordResets appends resets to the facts of a pod, in place of earlier ones of the same peerings.
@@ -224,7 +234,7 @@ func enable(ctx context.Context, reset peering.Reset, connections []*gateway.Cli
 	return failures
 }
 
-// awaitDrop waits until a disabled peering has no connections. It is enabled again in any case.
+// awaitDrop waits until a disabled peering has no connections. A timeout is no error.
 func awaitDrop(ctx context.Context, connection *gateway.Client, reset peering.Reset) {
 	_ = wait.PollUntilContextTimeout(ctx, dropTime/20, dropTime, true, func(ctx context.Context) (bool, error) {
 		rows, err := connection.PeeringStatus(ctx, reset.Domain)

@@ -52,7 +52,7 @@
 // The rules assume that a peering behaves as Redis Sentinel. A reset keeps replication going, but the member forgets
 // all replicas until the primary names them again. Until then it can promote none. Therefore:
 //
-//   - No member is reset without a live primary.
+//   - No member is reset without a live primary, except to start an empty group. See "New members".
 //   - Members are reset one at a time, the primary last. The next waits until the previous lists all active members.
 //   - Disabling a peering erases the member's data. It is never done to a primary, or to what may be the last copy.
 //   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,

@@ -21,7 +21,8 @@ const noOffset = 100
 // electionQuorum is how many members must agree that the primary is down.
 const electionQuorum = 2
 
-// failOver promotes a survivor when the primary is certainly gone and no election follows.
+// failOver promotes a survivor when the primary is certainly gone and no election follows. If that has no effect, the
+// peering may have to start again with an empty group.
 func (p *planner) failOver(g *group) {
 	if g.primary == nil || g.primary.Booting { // the rows of a restarted container are still up
 		p.Leaderless, p.WithoutPrimary = true, append(p.WithoutPrimary, g.key)
@@ -41,9 +42,11 @@ func (p *planner) failOver(g *group) {
 		return
 	}
 	// The wait is for the other candidates and for the effect, also after a long outage.
-	if p.wait(forPromotion, g.key) || !p.refound(g) {
-		p.Promote = append(p.Promote, Promotion{g.key, candidates})
+	if hasFailed := !p.wait(forPromotion, g.key); hasFailed && p.mayRefound(g) {
+		p.refound(g)
+		return
 	}
+	p.Promote = append(p.Promote, Promotion{g.key, candidates})
 }
 
 // lostPrimary reports whether the container that a member takes for the primary is certainly gone. On a node that does not

@@ -62,7 +62,7 @@ type Gateway struct {
 	Partial bool
 	// LastPrimary has the peerings whose primary was last seen at this address, with the start of that container.
 	LastPrimary map[Key]time.Time
-	// Newcomer is true for the peerings whose primary was last seen before this container started its member.
+	// Newcomer is true for the peerings in which this container had no member yet when a primary was last seen.
 	Newcomer map[Key]bool
 	// Unanswered means that the inspection failed, and that another attempt may succeed.
 	Unanswered bool

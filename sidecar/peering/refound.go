@@ -6,55 +6,48 @@ import (
 	"slices"
 )
 
-// refound restarts the peering on all members if they are stranded, and reports whether the plan does so. While one
-// stranded member runs, that member would name the dead primary to each of the others again.
-func (p *planner) refound(g *group) bool {
+// mayRefound reports whether a peering without a primary may start again with an empty group. That is the case if all
+// gateways are stranded: they are new, and follow a dead primary that they never reached. A gateway that still boots
+// prevents the new start, because that gateway could found a second group while the others are disabled.
+func (p *planner) mayRefound(g *group) bool {
 	isOtherRestartRunning := len(p.Rejoin) > 0 || p.disabled != ""
-	if isOtherRestartRunning || !g.isStranded() || g.founder() == nil {
+	if isOtherRestartRunning || g.primary != nil || g.founder() == nil {
 		return false
 	}
-	var targets []Target
 	isUntried := false
-	for _, gw := range g.inspectedMembers() {
+	for _, gw := range g.owners {
+		isStranded := gw.Newcomer[g.key] && g.blank(gw) && g.lostPrimary(gw)
+		if !isStranded || !slices.Contains(g.members, gw) {
+			return false
+		}
 		before, _ := gw.reset(g.key)
 		isUntried = isUntried || before.Strategy != StrategyAdminState
-		targets = append(targets, Target{gw.UID, g.key})
-	}
-	if isUntried {
-		p.Rejoin = targets
 	}
 	return isUntried
 }
 
-// isStranded reports whether all members are new, and follow a dead primary that they never reached. That can happen
-// when all pods are replaced. No member has data, and Sentinel knows no replica that it could promote.
-func (g *group) isStranded() bool {
-	mayHaveData := func(gw *Gateway) bool { return !gw.Newcomer[g.key] || !g.blank(gw) || !g.lostPrimary(gw) }
-	isAllKnown := len(g.uninspected())+len(g.terminating) == 0
-	return g.primary == nil && isAllKnown && !slices.ContainsFunc(g.inspectedMembers(), mayHaveData)
+// refound disables a peering on all members. A member that kept running would name the dead primary to the others again.
+func (p *planner) refound(g *group) {
+	for _, gw := range g.members {
+		p.Rejoin = append(p.Rejoin, Target{gw.UID, g.key})
+	}
 }
 
 // founder returns the first member that may become the primary and that all other members name as a peer, or nil.
 func (g *group) founder() *Gateway {
-	members := g.inspectedMembers()
-	for _, gw := range members {
+	for _, gw := range g.members {
 		isFounder := func(peer *Gateway) bool { return peer == gw }
 		missesFounder := func(other *Gateway) bool { return other != gw && !g.namesPeer(other, isFounder) }
-		if !gw.Peerings[g.key].NeverPrimary && !slices.ContainsFunc(members, missesFounder) {
+		if !gw.Peerings[g.key].NeverPrimary && !slices.ContainsFunc(g.members, missesFounder) {
 			return gw
 		}
 	}
 	return nil
 }
 
-// awaitsFounder reports whether a disabled member would found a second group if it were enabled now.
+// awaitsFounder reports whether a disabled member could found a second group if it were enabled now.
 func (p *planner) awaitsFounder(gw *Gateway, key Key) bool {
 	return slices.ContainsFunc(p.groups, func(g *group) bool {
 		return g.key == key && g.primary == nil && g.founder() != gw
 	})
-}
-
-// inspectedMembers returns the members that have reported the peering.
-func (g *group) inspectedMembers() []*Gateway {
-	return slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return gw.isUninspected(g.key) })
 }

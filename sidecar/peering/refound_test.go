@@ -38,13 +38,13 @@ func TestAPeeringIsFoundedAgainOnlyIfNoMemberMayHaveData(t *testing.T) {
 		restarted int
 	}{
 		{"all members are stranded", gateways{stranded(1), stranded(2)}, 2},
-		{"another gateway still boots", gateways{stranded(1), stranded(2), listing(3, "", restarted)}, 2},
+		{"another gateway still boots", gateways{stranded(1), stranded(2), listing(3, "", restarted)}, 0},
 		{"a member has priority 0", gateways{stranded(1), stranded(2, priority0)}, 2},
 		{"a member ran beside the primary", gateways{stranded(1), listing(2, "(9*)")}, 0},
 		{"a member lists itself and a replica", gateways{stranded(1), listing(2, "(9*) (2) (8)", startedLate)}, 0},
 		{"a member was reset", gateways{stranded(1), stranded(2, wasReset)}, 0},
 		{"a gateway does not respond", gateways{stranded(1), stranded(2), listing(3, "")}, 0},
-		{"a gateway terminates", gateways{stranded(1), stranded(2), listing(3, "(9*) (3) (8)", leaving)}, 0},
+		{"a gateway terminates", gateways{stranded(1), stranded(2), stranded(3, leaving)}, 0},
 		{"the members do not name each other", gateways{stranded(1, noPeers), stranded(2, noPeers)}, 0},
 		{"the restart had no effect", gateways{stranded(1, wasRestarted), stranded(2, wasRestarted)}, 0},
 	} {
@@ -63,6 +63,7 @@ func TestTheFounderIsEnabledFirst(t *testing.T) {
 	assert.Equal(t, []types.UID{"gw-0"}, enabled(never, first, second))
 	assert.Equal(t, []types.UID{"gw-1"}, enabled(never, listing(1, "1*", wasRestarted), second))
 	assert.Equal(t, []types.UID{"gw-0", "gw-1"}, enabled(always, first, second), "no peering stays disabled")
+	assert.Empty(t, enabled(never, listing(1, "", wasRestarted), second), "the silent gw-0 may have founded the group")
 	unnamed := listing(2, "(9*)", leftDisabled, noPeers)
 	assert.Equal(t, []types.UID{"gw-1"}, enabled(never, first, unnamed), "gw-1 would not find gw-0")
 }

@@ -27,9 +27,9 @@ func (p *planner) review(gw *Gateway, reset Reset) {
 		p.Ended[gw.UID] = append(p.Ended[gw.UID], reset)
 	case member.Disabled:
 		p.disabled = gw.Name
+		const brief = "a reset disabled the peering, and the operator is enabling it again"
 		finding.Problem = Problem{Reason: ReasonPeeringDisabled, Passing: p.wait(forEnabling, gw.UID, reset.Key()),
-			Message: "a reset disabled the peering, and the operator is enabling it again: " +
-				"if this takes too long, enable the peering by hand or restart the pod"}
+			Brief: brief, Message: brief + ": if this takes too long, enable the peering by hand or restart the pod"}
 		if finding.Passing {
 			p.unconfirmed[gw.UID] = true
 		}
