@@ -99,7 +99,7 @@ func (l *lab) recovers() {
 	l.note("measured: replicated %.0f s and healthy %.0f s after the pods' return", replicated.Seconds(), time.Since(returned).Seconds())
 }
 
-// newcomersFollowADeadPrimary replaces all pods. The last old member still tells a new member the old primary's address.
+// newcomersFollowADeadPrimary replaces all pods. The last old member still names the old primary to a new member.
 func newcomersFollowADeadPrimary(l *lab) {
 	l.boot, l.old = time.Second, nil
 	l.kill(0)

@@ -26,7 +26,7 @@ func (p *planner) mayRefound(g *group) bool {
 	return isUntried
 }
 
-// refound disables a peering on all members. A member that kept running would name the dead primary to the others again.
+// refound disables a peering on all members. A member that kept running would name the dead primary to the others.
 func (p *planner) refound(g *group) {
 	for _, gw := range g.members {
 		p.Rejoin = append(p.Rejoin, Target{gw.UID, g.key})
