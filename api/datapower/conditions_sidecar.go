@@ -169,8 +169,7 @@ const (
 
 // Reasons of the sidecar's events, other than the reasons of conditions.
 const (
-	// ReasonPeeringReset says that a reset has removed the stale peers of a gateway, or that a peering starts again
-	// with an empty group.
+	// ReasonPeeringReset says that a reset has removed stale peers, or that a peering starts again with an empty group.
 	ReasonPeeringReset = "PeeringReset"
 	// ReasonPrimaryPromoted says that the operator promoted a replica, because the primary was gone.
 	ReasonPrimaryPromoted = "PrimaryPromoted"
