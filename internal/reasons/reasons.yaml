@@ -271,7 +271,7 @@ service:
     meaning: A new gateway has not joined the running group of a peering.
     next: [undo]
   PeeringReset:
-    meaning: A reset has removed the stale peers of a gateway.
+    meaning: A reset has removed the stale peers of a gateway, or a peering starts again with an empty group.
   PinFailed:
     meaning: The operator could not record the certificate, and so did not send the password.
     next: [repairCluster]
