@@ -132,6 +132,10 @@ var pastViolations = []struct{ name, history string }{
 		"2; unready 1 400 0; partition 1 400 0; quick-start 0 90 0; crash 0 0 0",
 	},
 	{"all new members follow a dead primary", "3 two-peerings; evict 1 0 30; dead-node 0 5 0; evict 2 0 0"},
+	{
+		"the only other gateway hides that its peering is disabled",
+		"2; silent-node 1 90 0; rollout 0 90 0; disable 0 90 0; hidden-domain 0 90 45",
+	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

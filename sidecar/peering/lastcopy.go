@@ -15,9 +15,11 @@ func neededWithoutReports(gateways []*Gateway, uid types.UID) string {
 		return ""
 	}
 	gw := gateways[at]
-	// A younger gateway that cannot be inspected either may have founded an empty group.
+	// A gateway that cannot be inspected either may have lost its copy of a known peering. If that gateway is younger,
+	// it may have founded an empty group.
+	isPeeringKnown := slices.ContainsFunc(gateways, func(gw *Gateway) bool { return len(gw.LastPrimary) > 0 })
 	makesDispensable := func(other *Gateway) bool {
-		mayBeEmpty := other.isUninspected(Key{}) && other.Started.After(gw.Started)
+		mayBeEmpty := other.isUninspected(Key{}) && (isPeeringKnown || other.Started.After(gw.Started))
 		return other.Ready && !other.Terminating && !mayBeEmpty
 	}
 	if slices.ContainsFunc(gateways, makesDispensable) {
