@@ -85,7 +85,7 @@ func (q *request) observeGateways(ctx context.Context) {
 		return
 	}
 	if q.found = inspection.Of(q.set, q.pods); !q.isMonitored {
-		q.failover.veterans = nil // Gateways can join unseen.
+		q.failover.veterans = nil // Without inspections, the operator cannot know which gateways have joined.
 		return
 	}
 	q.draining = slices.DeleteFunc(slices.Clone(q.found.Gateways), func(gw *peering.Gateway) bool {

@@ -134,7 +134,7 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 	}
 	disabled, err := disable(ctx, reset, connections)
 	if slices.Contains(q.plan.WithoutPrimary, key) {
-		q.recordRefounding(targets[0], err)
+		q.reportEmptyGroup(targets[0], err)
 		return nil
 	}
 	err = errors.Join(err, enable(ctx, reset, disabled))
@@ -147,13 +147,16 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 	return nil
 }
 
-// recordRefounding tells the user that a peering was disabled in order to start again with an empty group.
-func (q *request) recordRefounding(first peering.Target, result error) {
+// reportEmptyGroup logs that a peering was disabled on all gateways. After a success, it also records an event.
+func (q *request) reportEmptyGroup(first peering.Target, result error) {
 	pod := podOf(q.found, first.UID)
 	q.logOf(q.monitor, pod).Info("Reset the peering of all gateways",
 		"Peering", first.Key.String(), "error", errorText(result))
+	if result != nil {
+		return
+	}
 	note := "starting peering %s again with an empty group, because all members are new and follow a dead primary"
-	q.recordEvent(q.monitor, pod, corev1.EventTypeNormal, datapower.ReasonPeeringReset, "RefoundPeering",
+	q.recordEvent(q.monitor, pod, corev1.EventTypeNormal, datapower.ReasonPeeringReset, "ResetPeering",
 		fmt.Sprintf(note, first.Key))
 }
 

@@ -15,8 +15,8 @@ func neededWithoutReports(gateways []*Gateway, uid types.UID) string {
 		return ""
 	}
 	gw := gateways[at]
-	// A gateway that cannot be inspected either may have lost its copy of a known peering. If that gateway is younger,
-	// it may have founded an empty group.
+	// Another gateway that cannot be inspected is no proof of a second copy. The other gateway may have lost the data
+	// of a known peering. If the other gateway is younger, it may have founded an empty group.
 	isPeeringKnown := slices.ContainsFunc(gateways, func(gw *Gateway) bool { return len(gw.LastPrimary) > 0 })
 	makesDispensable := func(other *Gateway) bool {
 		mayBeEmpty := other.isUninspected(Key{}) && (isPeeringKnown || other.Started.After(gw.Started))
