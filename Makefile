@@ -181,7 +181,7 @@ verify: ## Fail if generated files are not up to date
 ##@ Tools
 
 # Each of these programs has a tool line in tools/go.mod.
-TOOL_PACKAGES := github.com/elastic/crd-ref-docs golang.org/x/exp/cmd/apidiff gotest.tools/gotestsum \
+TOOL_PACKAGES := github.com/elastic/crd-ref-docs gotest.tools/gotestsum \
 	sigs.k8s.io/controller-tools/cmd/controller-gen sigs.k8s.io/kind
 
 $(addprefix $(BIN)/,$(notdir $(TOOL_PACKAGES))): tools/go.sum

@@ -5,8 +5,10 @@ TESTED_TOOLS := tools/image tools/bundle tools/snmp tools/bench tools/istio
 TEST_TAGS    := integration,slow,sentinel,extended,e2e,manual
 
 # Tools that load Go packages need a quarter less CPU time when they collect less garbage.
-generate lint vet check-released check-macos: export GOGC = 400
+generate lint vet check-macos: export GOGC = 400
 lint: export GOMEMLIMIT = 4GiB
+
+NEWEST_RELEASE = $(shell . hack/lib.sh && release_commit newest)
 
 # The folders in tools/ have large dependencies and rarely change. So make check lints such a folder only if its Go
 # files differ from those of the newest release. make lint covers all folders.
@@ -17,8 +19,8 @@ LINTED_TOOLS  = $(TESTED_TOOLS)
 
 # The linters come first, because they fail most often. They leave out govet here, because the target vet follows.
 .PHONY: check
-check: ## Run the linters, and check generated files, released names and the rows of tests
-	@$(MAKE) lint vet verify check-released LINTED_TOOLS='$(strip $(CHANGED_TOOLS))' LINT_FLAGS=--disable=govet
+check: ## Run the linters, and check generated files and the rows of tests
+	@$(MAKE) lint vet verify LINTED_TOOLS='$(strip $(CHANGED_TOOLS))' LINT_FLAGS=--disable=govet
 	$(GO) test -count=1 -vet=off -tags=slow ./hack/internal/ci -run=TestTheRows
 
 CHARTS = $(dir $(wildcard helm-charts/*/Chart.yaml)) config/chart

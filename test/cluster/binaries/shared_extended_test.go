@@ -20,8 +20,6 @@ func TestTheOperatorAndItsToolsShareTheirModules(t *testing.T) {
 	operator := modulesOf(t, ".", "./cmd/...")
 	// The operator imports one small package of this module, which is cheap to compile twice.
 	delete(operator, "github.com/operator-framework/api")
-	// apidiff needs a version that fits golang.org/x/tools.
-	delete(operator, "golang.org/x/exp")
 	for _, tool := range []struct {
 		dir      string
 		packages []string
