@@ -80,8 +80,6 @@ linters:
       - {path: '(_test\.go|^test/|^hack/|^tools/)', linters: [bodyclose, errorlint, forbidigo, funlen, unparam]}
       # Our own deprecated fields are still validated, and users are warned.
       - {text: 'SA1019: (.github.com/datapower-operator|\w+\.(PassphraseSecret|ODTracing|JaegerTracing|VolumeMode) )', linters: [staticcheck]}
-      # The tests of the adapters call the released names that are deprecated.
-      - {path: 'deprecated_test\.go', text: SA1019, linters: [staticcheck]}
       # Users' kustomizations still have these deprecated fields. Do not use a nolint directive for SA1019, because
       # golangci-lint's cache can lose the deprecation, and nolintlint then reports the directive as unused.
       - {text: 'SA1019: \w+\.(PatchesJson6902|PatchesStrategicMerge) ', linters: [staticcheck]}

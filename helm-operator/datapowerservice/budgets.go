@@ -18,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // BudgetKind must be cached whole, because users and other operators create PodDisruptionBudgets, too.
@@ -26,7 +26,7 @@ var BudgetKind = policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget")
 
 // budgeted reports whether a PodDisruptionBudget that no chart rendered selects the pods of a service. Kubernetes evicts no
 // pod that two budgets select, so that a node could not be drained.
-func budgeted(ctx context.Context, svc *v1beta3.DataPowerService, cluster values.Cluster) (bool, error) {
+func budgeted(ctx context.Context, svc *v1beta3.DataPowerService, cluster kind.Cluster) (bool, error) {
 	budgets, err := cluster.List(ctx, BudgetKind, svc.Namespace)
 	if err != nil {
 		return false, err
@@ -69,10 +69,10 @@ func foreignSelector(budget client.Object) any {
 	return selector
 }
 
-func watchBudgets() values.Watch {
+func watchBudgets() kind.Watch {
 	budget := &unstructured.Unstructured{}
 	budget.SetGroupVersionKind(BudgetKind)
-	return values.Watch{Object: budget, Requests: budgetChanged, Required: true}
+	return kind.Watch{Object: budget, Requests: budgetChanged, Required: true}
 }
 
 // budgetChanged returns all services of the namespace if the result of budgeted may have changed.

@@ -27,6 +27,8 @@ func budget(t *testing.T, metadata, selector string) *unstructured.Unstructured 
 const rendered = "name: gw, labels: {helm.sdk.operatorframework.io/owner-uid: uid-of-a-deleted-service}"
 
 func TestPodsThatABudgetOfOthersSelectsNeedNone(t *testing.T) {
+	n := newNamespace(t)
+	n.specify([]string{"admin"}, nil, "labels: {tier: web, datapower.ibm.com/service: stolen}")
 	for selector, want := range map[string]bool{
 		`null`: false,
 		`{}`:   true, // all pods of the namespace
@@ -37,9 +39,8 @@ func TestPodsThatABudgetOfOthersSelectsNeedNone(t *testing.T) {
 		`{matchExpressions: [{key: tier, operator: Exists, values: [web]}]}`:  false, // invalid, so it selects nothing
 		`{matchLabels: {datapower.ibm.com/service: stolen}}`:                  false,
 	} {
-		c := &cluster{budgets: []unstructured.Unstructured{*budget(t, rendered, "{}"), *budget(t, "name: theirs", selector)}}
-		cr := service(t, "labels: {tier: web, datapower.ibm.com/service: stolen}")
-		got, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
+		budgets := []unstructured.Unstructured{*budget(t, rendered, "{}"), *budget(t, "name: theirs", selector)}
+		got, err := n.valuesIn(cluster{budgets: budgets})
 		require.NoError(t, err)
 		assert.Equal(t, want, got["budgeted"], selector)
 	}

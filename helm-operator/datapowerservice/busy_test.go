@@ -16,32 +16,27 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // neverWritten is what a new process of the operator knows about rendered objects.
-type neverWritten struct{ values.Objects }
+type neverWritten struct{ kind.View }
 
 func (neverWritten) Conditions() []metav1.Condition                { return nil }
 func (neverWritten) Outdated(schema.GroupKind, metav1.Object) bool { return false }
+func (neverWritten) Warnings() []string                            { return nil }
+func (neverWritten) Refused() []apply.Ref                          { return nil }
 func (neverWritten) UID(schema.GroupKind, string) types.UID        { return "" }
 
 // After a restart, a large service waits for its lane before the reconciler has checked the StatefulSet for drift.
 func TestARolloutAdvancesWhileItsServiceWaitsForALane(t *testing.T) {
 	n := newNamespace(t)
-	checkThatABusyServiceAdvances(t, n, func(in values.Staging) (*unstructured.Unstructured, error) {
+	advance := func(in kind.Staging) (*unstructured.Unstructured, error) {
 		step, err := n.begin().NextStep(t.Context(), in)
 		return step.Workload, err
-	})
-}
-
-// advanceFunc returns the StatefulSet for the next step of a rollout, or nil.
-type advanceFunc func(values.Staging) (*unstructured.Unstructured, error)
-
-func checkThatABusyServiceAdvances(t *testing.T, n *namespace, advance advanceFunc) {
-	t.Helper()
+	}
 	require.NoError(t, v1beta1.AddToScheme(n.api.Scheme()))
-	in := values.Staging{
+	in := kind.Staging{
 		Resource: n.cr, Cluster: n.reader, Objects: neverWritten{}, Exists: func() error { return nil },
 		Deployed: true, Busy: true, Unedited: func(schema.GroupKind, metav1.Object) bool { return false },
 	}

@@ -16,14 +16,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 func init() { utilruntime.Must(v1beta1.AddToScheme(scheme.Scheme)) }
 
 // noObjects is the reconciler's view of a service without a StatefulSet.
-type noObjects struct{ values.Objects }
+type noObjects struct{ kind.View }
 
 func (noObjects) UID(schema.GroupKind, string) types.UID { return "" }
 

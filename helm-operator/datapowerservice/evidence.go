@@ -14,14 +14,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/evidence"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
 // adoptEvidence gives the evidence of a rejection an owner again after a restore from a backup. The evidence is not
 // redacted, so it must not outlive the service. adoptEvidence sends no request while the Secret is absent or owned.
-func (r *operatorRun) adoptEvidence(ctx context.Context, exists values.ExistenceCheck) error {
+func (r *operatorRun) adoptEvidence(ctx context.Context, exists kind.ExistenceCheck) error {
 	key := client.ObjectKey{Namespace: r.cr.GetNamespace(), Name: evidence.SecretName(r.cr.GetName())}
 	kind := metav1.TypeMeta{APIVersion: "v1", Kind: revision.Secret}
 	secret := &metav1.PartialObjectMetadata{TypeMeta: kind}

@@ -14,8 +14,7 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -23,7 +22,7 @@ import (
 
 // Fallbacks offers each recorded spec with the present operation fields, such as replicas. The same spec with
 // the recorded operation fields comes next, because a present one may be the user's mistake.
-func (r *operatorRun) Fallbacks(ctx context.Context, in values.Staging) ([]kind.Fallback, error) {
+func (r *operatorRun) Fallbacks(ctx context.Context, in kind.Staging) ([]kind.Fallback, error) {
 	revisions, err := r.stager.Recorded(ctx, in)
 	if err != nil {
 		return nil, err
@@ -89,9 +88,6 @@ func (r fallbackRun) Values(ctx context.Context) (_ map[string]any, err error) {
 	}
 	hashes := map[string]any{rolloutstate.RecordName(r.service.Name): r.recorded.Hash}
 	r.values["references"] = map[string]any{"configMaps": hashes}
-	if !r.source.takesRevision() {
-		return r.values, nil
-	}
 	names := struct {
 		Leftovers []string `json:"leftovers,omitempty"`
 	}{found.leftovers}
@@ -104,7 +100,7 @@ func (r fallbackRun) Values(ctx context.Context) (_ map[string]any, err error) {
 }
 
 func (r fallbackRun) Stage(
-	ctx context.Context, in values.Staging, rendered kind.Objects,
+	ctx context.Context, in kind.Staging, rendered kind.Objects,
 ) (kind.Objects, kind.Commit, error) {
 	if err := keepFixedFields(rendered, r.spec, r.stager.Record()); err != nil {
 		return nil, nil, err
@@ -123,7 +119,7 @@ func (r *operatorRun) Repair(context.Context, map[string]any) (kind.Run, error) 
 type repairRun struct{ *operatorRun }
 
 func (r repairRun) Stage(
-	ctx context.Context, in values.Staging, rendered kind.Objects,
+	ctx context.Context, in kind.Staging, rendered kind.Objects,
 ) (_ kind.Objects, _ kind.Commit, err error) {
 	if r.service, err = r.source.decode(r.cr); err != nil {
 		return nil, nil, err

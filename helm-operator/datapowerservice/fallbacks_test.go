@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -36,7 +36,7 @@ func (n *namespace) startWith(chartValues string) site {
 }
 
 func (s site) render(cr *unstructured.Unstructured, operator map[string]any) []*unstructured.Unstructured {
-	merged, err := s.config.Overrides.Merge(cr.Object["spec"].(map[string]any), map[string]any{values.Key: operator})
+	merged, err := s.config.Overrides.Merge(cr.Object["spec"].(map[string]any), map[string]any{kind.ValuesKey: operator})
 	require.NoError(s, err)
 	result, err := s.chart.Render(render.Request{
 		Name: "gw", Namespace: "prod", Values: merged,

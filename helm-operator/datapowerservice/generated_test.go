@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -89,7 +89,7 @@ func TestALostGeneratedSecretWithoutACopyHoldsTheService(t *testing.T) {
 
 		restored, err := n.lose(name)
 		assert.Empty(t, restored)
-		require.ErrorAs(t, err, new(*values.BlockedError), name)
+		require.ErrorAs(t, err, new(*kind.BlockedError), name)
 		assert.ErrorContains(t, err, "dp/gw datapower.ibm.com/regenerate-secrets="+name)
 	}
 }
@@ -167,7 +167,7 @@ func TestTheAdviceForManyLostSecretsMakesProgress(t *testing.T) {
 	n.cr.SetAnnotations(map[string]string{annotation: advised})
 	n.put(n.cr.DeepCopy())
 	_, err = n.lose(names...)
-	var lost *values.LostError
+	var lost *kind.LostError
 	require.ErrorAs(t, err, &lost)
 	assert.Equal(t, names[10:], lost.Names)
 }
@@ -176,6 +176,6 @@ func TestTheHashKeyReturnsFirstIfTheRecordNeedsIt(t *testing.T) {
 	n, generated := withGenerated(t, "")
 	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutstate.RecordName("gw")}})
 	restored, err := n.lose("gw-a-b-password", "gw-hash-key")
-	require.ErrorIs(t, err, values.ErrBusy)
+	require.ErrorIs(t, err, kind.ErrBusy)
 	assert.Equal(t, secrets{"gw-hash-key": generated["gw-hash-key"]}, restored)
 }

@@ -12,9 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
@@ -59,7 +58,7 @@ func TestALargeServiceDelaysOnlyOtherLargeServices(t *testing.T) {
 	unchanged.finish()
 
 	require.NoError(t, first.begin(ctx))
-	require.ErrorIs(t, second.begin(ctx), values.ErrBusy, "it must not occupy a worker while it waits")
+	require.ErrorIs(t, second.begin(ctx), kind.ErrBusy, "it must not occupy a worker while it waits")
 	second.finish()
 	require.NoError(t, medium.begin(ctx))
 	require.NoError(t, n.reconcile(), "a small service")
@@ -72,7 +71,7 @@ func TestAServiceThatIsSmallAgainWaitsNoLonger(t *testing.T) {
 	n, ctx := newNamespace(t), t.Context()
 	require.NoError(t, n.neighbour("first", 30<<20).begin(ctx))
 	undone := n.neighbour("undone", 30<<20)
-	require.ErrorIs(t, undone.begin(ctx), values.ErrBusy)
+	require.ErrorIs(t, undone.begin(ctx), kind.ErrBusy)
 	undone.finish()
 	n.neighbour("undone", 10)
 	assert.NoError(t, undone.begin(ctx))
@@ -121,14 +120,13 @@ func TestManyKeysAreNotKeptInMemory(t *testing.T) {
 	require.NoError(t, n.reconcile())
 	content, err := n.reader.Content(t.Context(), ref("Secret", "shared"), "prod")
 	require.NoError(t, err)
-	assert.Empty(t, content.SingleLine)
+	assert.Empty(t, content.KeyNames)
 	n.specify([]string{"admin"}, []string{"shop"}, variable("absent"))
 	require.ErrorContains(t, n.reconcile(), `Secret "shared" has no key "absent"`)
 	n.put(&corev1.ConfigMap{ObjectMeta: named("mibs"), BinaryData: data})
 	n.specify([]string{"admin"}, []string{"shop"}, "snmp: {exporter: {enabled: true}, generator: {config: mibs}}")
 	require.ErrorContains(t, n.reconcile(), `ConfigMap "mibs" has no key "generator.yaml"`)
 
-	c := complete()
-	c.contents[ref("ConfigMap", "web-local")].Keys = revision.MaxInputKeys + 1
-	assert.Contains(t, blocked(t, service(t, everything), c), "exceed 200000 keys")
+	c := cluster{keys: map[string]int{"web-local": revision.MaxInputKeys + 1}}
+	assert.Contains(t, complete(t).blockedIn(c), "exceed 200000 keys")
 }

@@ -46,7 +46,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
@@ -194,7 +194,7 @@ func (*apiServer) RoundTrip(request *http.Request) (*http.Response, error) {
 // startOperator returns the real reconciler of services, with nothing in memory.
 func startOperator(t *testing.T, server *apiServer, site *config.Config) reconcile.Reconciler {
 	mgr := &idleManager{t: t, server: server}
-	kindFor := func(config.Watch) (reconciler.Kind, error) {
+	kindFor := func(config.Watch) (kind.Kind, error) {
 		return datapowerservice.NewKind(mgr.GetCache(), server, server, site.Service, kind.Plain{}), nil
 	}
 	require.NoError(t, reconciler.SetupKinds(mgr, site.Watches[:1], kindFor))

@@ -26,7 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
 	"github.com/datapower-operator/datapower-operator/internal/evidence"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
@@ -66,7 +66,7 @@ func (r *operatorRun) commonMetadata() (commonmeta.Metadata, error) {
 			return commonmeta.For(r.cr, common), nil
 		}
 	}
-	return commonmeta.Metadata{}, &values.BlockedError{Reason: datapower.ReasonInvalidResource, Message: err.Error()}
+	return commonmeta.Metadata{}, &kind.BlockedError{Reason: datapower.ReasonInvalidResource, Message: err.Error()}
 }
 
 // metadataIn returns the effective common metadata of a stored spec, or nil if there is none. It decodes no other
@@ -86,7 +86,7 @@ func (r *operatorRun) metadataIn(spec map[string]any) (*v1beta3.CommonMetadata, 
 
 // UpdateMetadata patches the existing objects. It also gives up a default monitor that a deployment tool has claimed.
 // It sends no request while all objects have the right metadata.
-func (r *operatorRun) UpdateMetadata(ctx context.Context, objects values.Objects) error {
+func (r *operatorRun) UpdateMetadata(ctx context.Context, objects kind.View) error {
 	errs := []error{r.giveUpMonitor(ctx, objects)}
 	metadata, invalid := r.commonMetadata()
 	if invalid != nil { // The validation of the spec reports this error.
@@ -103,14 +103,14 @@ func (r *operatorRun) UpdateMetadata(ctx context.Context, objects values.Objects
 
 // relabel patches the objects of one kind. It stops at the first error, because a policy would refuse the other
 // objects too.
-func (r *operatorRun) relabel(ctx context.Context, kind schema.GroupVersionKind, metadata commonmeta.Metadata) error {
-	outdated, err := r.mislabeled(ctx, kind, metadata.Digest())
+func (r *operatorRun) relabel(ctx context.Context, gvk schema.GroupVersionKind, metadata commonmeta.Metadata) error {
+	outdated, err := r.mislabeled(ctx, gvk, metadata.Digest())
 	for i, object := range outdated {
 		if i == maxRelabeled {
-			return values.ErrBusy
+			return kind.ErrBusy
 		}
-		if err := r.patchMetadata(ctx, kind, object, metadata); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("put spec.commonMetadata on %s %s: %w", kind.Kind, object.GetName(), err)
+		if err := r.patchMetadata(ctx, gvk, object, metadata); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("put spec.commonMetadata on %s %s: %w", gvk.Kind, object.GetName(), err)
 		}
 	}
 	return err

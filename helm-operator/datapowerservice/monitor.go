@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/tracking"
 )
@@ -26,7 +26,7 @@ var MonitorKind = v1beta2.GroupVersion.WithKind("DataPowerMonitor")
 
 // getMonitor returns the DataPowerMonitor with the name of the service, or nil.
 func (r *run) getMonitor(ctx context.Context) (*unstructured.Unstructured, error) {
-	ref := values.Reference{GroupVersionKind: MonitorKind, Name: r.service.Name}
+	ref := kind.Reference{GroupVersionKind: MonitorKind, Name: r.service.Name}
 	return r.cluster.Get(ctx, ref, r.service.Namespace)
 }
 
@@ -79,7 +79,7 @@ func isClaimed(monitor client.Object, service types.UID) bool {
 }
 
 // giveUpMonitor turns a claimed default monitor into the user's own monitor. The monitor keeps all its settings.
-func (r *operatorRun) giveUpMonitor(ctx context.Context, objects values.Objects) error {
+func (r *operatorRun) giveUpMonitor(ctx context.Context, objects kind.View) error {
 	kind, isListed := objects.Listed(MonitorKind.GroupKind())
 	if !isListed {
 		return nil
@@ -110,7 +110,7 @@ func monitorsPeering(monitor client.Object) bool {
 // watchValues watches what the values depend on. Nothing is rendered until all monitors are listed. Otherwise
 // Kubernetes would replace outdated gateways after a restart of the operator, and nothing would move their primaries.
 // wake returns the waiting services that may begin their site change after the change of a ConfigMap.
-func watchValues(wake func(before, after client.Object) []reconcile.Request) []values.Watch {
+func watchValues(wake func(before, after client.Object) []reconcile.Request) []kind.Watch {
 	monitor := &unstructured.Unstructured{}
 	monitor.SetGroupVersionKind(MonitorKind)
 	configMaps := store.WatchReplacements(revision.ConfigMap)
@@ -118,7 +118,7 @@ func watchValues(wake func(before, after client.Object) []reconcile.Request) []v
 	configMaps.Requests = func(before, after client.Object) []reconcile.Request { // A kind can have only one watch.
 		return append(replaced(before, after), wake(before, after)...)
 	}
-	return []values.Watch{
+	return []kind.Watch{
 		{Object: monitor, Requests: monitorChanged, Required: true}, watchBudgets(),
 		store.WatchReplacements(revision.Secret), configMaps,
 	}

@@ -48,8 +48,7 @@ func TestTheChartLearnsWhoseTheMonitorIsAndWhetherItMonitorsPeering(t *testing.T
 		"the user created it, and it monitors only pods": {monitor(t, "", "spec: {monitorGatewayPeering: false}"), true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cr := service(t, "version: 10.6-lts")
-			got, err := datapowerservice.Values{}.Preview(t.Context(), cr, &cluster{monitor: test.monitor})
+			got, err := newNamespace(t).valuesIn(cluster{monitor: test.monitor})
 			require.NoError(t, err)
 			assert.Equal(t, map[string]any{"external": test.external, "peering": test.peering}, got["monitor"])
 		})

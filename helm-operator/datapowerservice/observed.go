@@ -11,7 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/observed"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 )
@@ -61,7 +61,7 @@ func (r *operatorRun) versionOfGenerated(ctx context.Context, secret observed.In
 
 // Report adds the versions of the inputs if this reconcile has applied the inputs. Otherwise the status keeps its
 // earlier versions.
-func (r *operatorRun) Report(ctx context.Context, objects values.Objects) (values.Report, error) {
+func (r *operatorRun) Report(ctx context.Context, objects kind.View) (kind.Report, error) {
 	report, err := r.kind.reporter.Report(ctx, r.cr, objects)
 	if err != nil || report.Fields == nil {
 		return report, err

@@ -18,14 +18,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/observed"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 )
 
-// operatorRun is a [run] in the operator. It implements [kind.Run], except for the steps of [storingRun].
+// operatorRun is a [run] in the operator. It implements [kind.Run].
 type operatorRun struct {
 	*run
 	kind  *serviceKind
@@ -36,7 +35,7 @@ type operatorRun struct {
 	versions, appliedVersions observed.Versions
 }
 
-func (k *serviceKind) newOperatorRun(cr *unstructured.Unstructured, cluster values.Cluster) *operatorRun {
+func (k *serviceKind) newOperatorRun(cr *unstructured.Unstructured, cluster kind.Cluster) *operatorRun {
 	cache := k.caches.Get(cr)
 	r := &operatorRun{run: newRun(k.source, k.stager, cache, cr, cluster), kind: k}
 	r.store = &store.Store{
@@ -45,7 +44,7 @@ func (k *serviceKind) newOperatorRun(cr *unstructured.Unstructured, cluster valu
 	return r
 }
 
-func (r *operatorRun) Load(ctx context.Context, in values.Staging) error {
+func (r *operatorRun) Load(ctx context.Context, in kind.Staging) error {
 	if err := r.stager.Load(ctx, in); err != nil {
 		return err
 	}
@@ -59,7 +58,7 @@ func (r *operatorRun) Values(ctx context.Context) (map[string]any, error) {
 	}
 	if r.key == "" {
 		message := fmt.Sprintf("Secret %q is being generated", assembly.HashKeyOf(r.service.Name).Name)
-		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message, Waits: true}
+		return nil, &kind.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message, Waits: true}
 	}
 	var err error
 	if r.versions, err = r.readVersions(ctx); err != nil {
@@ -78,9 +77,6 @@ func (r *operatorRun) Values(ctx context.Context) (map[string]any, error) {
 
 // assembleInLane lets a large service wait for its turn. A new process begins with the checkpoint in the record.
 func (r *operatorRun) assembleInLane(ctx context.Context) (assembly.Revision, error) {
-	if !r.source.takesRevision() {
-		return assembly.Revision{}, nil
-	}
 	in := r.inputs()
 	in.Enter = func(class lanes.Class) (lanes.Class, error) {
 		err := r.kind.lanes.Enter(&r.ticket, r.service.Namespace, class)
@@ -98,10 +94,8 @@ func (r *operatorRun) assembleInLane(ctx context.Context) (assembly.Revision, er
 
 // readFacts also labels the PersistentVolumeClaims that were written by user 101.
 func (r *operatorRun) readFacts(ctx context.Context) (found facts, err error) {
-	if r.source.takesRevision() {
-		if found.leftovers, err = r.leftovers(ctx, r.service); err != nil {
-			return found, err
-		}
+	if found.leftovers, err = r.leftovers(ctx, r.service); err != nil {
+		return found, err
 	}
 	if found.monitor, err = r.readMonitor(ctx); err != nil {
 		return found, err
@@ -120,25 +114,25 @@ func (r *operatorRun) readFacts(ctx context.Context) (found facts, err error) {
 	return found, err
 }
 
-func (r *operatorRun) IsRecorded(ctx context.Context, in values.Staging) (bool, error) {
+func (r *operatorRun) IsRecorded(ctx context.Context, in kind.Staging) (bool, error) {
 	return r.stager.IsRecorded(ctx, in)
 }
 
 func (r *operatorRun) Stage(
-	ctx context.Context, in values.Staging, rendered kind.Objects,
+	ctx context.Context, in kind.Staging, rendered kind.Objects,
 ) (kind.Objects, kind.Commit, error) {
 	return r.stage(ctx, in, r.deployment(rendered))
 }
 
 func (r *operatorRun) stage(
-	ctx context.Context, in values.Staging, deployment rollouts.Deployment,
+	ctx context.Context, in kind.Staging, deployment rollouts.Deployment,
 ) (kind.Objects, kind.Commit, error) {
 	staged, err := r.stager.Stage(ctx, in, deployment)
 	return staged.Objects, r.commitOf(in, staged.Record), err
 }
 
 // NextStep is the first step that knows whether the inputs were applied.
-func (r *operatorRun) NextStep(ctx context.Context, in values.Staging) (values.Step, error) {
+func (r *operatorRun) NextStep(ctx context.Context, in kind.Staging) (kind.Step, error) {
 	if in.IsCurrent && r.values != nil {
 		r.appliedVersions = r.versions
 		r.appliedVersions.SetDigest(in.DeployedInputs)
@@ -151,7 +145,7 @@ func (r *operatorRun) NextStep(ctx context.Context, in values.Staging) (values.S
 }
 
 // commitOf returns the function that saves a record.
-func (r *operatorRun) commitOf(in values.Staging, record rolloutstate.Record) kind.Commit {
+func (r *operatorRun) commitOf(in kind.Staging, record rolloutstate.Record) kind.Commit {
 	record.Dropped = r.dropped
 	// The checkpoint is renewed only if the record is written anyway, or another executable has written the stored
 	// checkpoint. Otherwise each annotation on a shared Secret would cause a write for every service.
@@ -165,30 +159,28 @@ func (r *operatorRun) commitOf(in values.Staging, record rolloutstate.Record) ki
 	return func(ctx context.Context) error { return r.stager.Save(ctx, in, record, extras) }
 }
 
-// storingRun adds the steps that keep the objects of revisions. A copy of the chart that mounts the inputs itself runs
-// without these steps.
-type storingRun struct{ *operatorRun }
-
-func (r storingRun) forStore(exists values.ExistenceCheck) store.Service {
+func (r *operatorRun) forStore(exists kind.ExistenceCheck) store.Service {
 	return store.Service{
 		Resource: r.cr, Desired: r.revision, Record: r.stager.Record(), AwaitsKey: r.stager.AwaitsKey(), Exists: exists,
 	}
 }
 
-func (r storingRun) Restore(ctx context.Context, missing []string) (map[string]map[string][]byte, error) {
+func (r *operatorRun) Restore(ctx context.Context, missing []string) (map[string]map[string][]byte, error) {
 	return r.store.Restore(ctx, r.forStore(nil), missing)
 }
 
-func (r storingRun) Write(ctx context.Context, exists values.ExistenceCheck) error {
+func (r *operatorRun) Write(ctx context.Context, exists kind.ExistenceCheck) error {
 	return r.store.Write(ctx, r.forStore(exists))
 }
 
-func (r storingRun) Prune(ctx context.Context, exists values.ExistenceCheck, hibernating bool) ([]values.Event, error) {
+func (r *operatorRun) Prune(
+	ctx context.Context, exists kind.ExistenceCheck, hibernating bool,
+) ([]kind.Event, error) {
 	err := r.store.Prune(ctx, r.forStore(exists), hibernating)
 	return r.cache.store.TakeEvents(), errors.Join(err, r.adoptEvidence(ctx, exists))
 }
 
-func (r storingRun) Finish() []string {
+func (r *operatorRun) Finish() []string {
 	r.revision = assembly.Revision{} // The files may be large, and the write of the status may be slow.
 	r.kind.lanes.Leave(&r.ticket)
 	last := r.cache.assembly.Last

@@ -19,8 +19,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/check"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
@@ -45,7 +45,7 @@ type PlanInput struct {
 	Cluster client.Reader
 	// Writer makes the dry runs. Its owner is Resource.
 	Writer apply.Writer
-	// Validate returns a *values.BlockedError for an invalid service.
+	// Validate returns a *kind.BlockedError for an invalid service.
 	Validate func(*unstructured.Unstructured) error
 	// Render renders the chart with the value operator, and with settings merged over the spec. settings may be nil.
 	Render func(operator, settings map[string]any) ([]*unstructured.Unstructured, error)
@@ -95,7 +95,7 @@ func ContradictsRecord(ctx context.Context, in PlanInput) bool {
 func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 	cluster := references.NewReader(in.Cluster, in.Cluster)
 	r := NewValues(in.Config).newPreviewRun(newStager(in.Config, in.Cluster, in.Cluster), in.Resource, cluster)
-	staging := values.Staging{
+	staging := kind.Staging{
 		Resource: in.Resource, Cluster: cluster, Objects: noObjects{}, Ignored: in.Writer.Ignored,
 		Unedited: func(schema.GroupKind, metav1.Object) bool { return true },
 	}
@@ -127,18 +127,20 @@ func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 		return in.Render(r.values, settings)
 	}
 	if f.Rendered, err = staging.Render(nil); err != nil {
-		return f, &values.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
+		return f, &kind.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
 	}
 	f.Warnings = r.revision.Warnings
 	f.Staged, err = r.stager.Predict(ctx, staging, r.deployment(f.Rendered))
 	return f, err
 }
 
-// noObjects is the [values.Objects] of a process that has written nothing.
+// noObjects is the [kind.View] of a process that has written nothing.
 type noObjects struct{}
 
 func (noObjects) Conditions() []metav1.Condition                { return nil }
 func (noObjects) Outdated(schema.GroupKind, metav1.Object) bool { return false }
+func (noObjects) Warnings() []string                            { return nil }
+func (noObjects) Refused() []apply.Ref                          { return nil }
 func (noObjects) UID(schema.GroupKind, string) types.UID        { return "" }
 
 func (noObjects) Listed(schema.GroupKind) (schema.GroupVersionKind, bool) {

@@ -10,27 +10,27 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // previewRun is a [run] of `kubectl datapower render` or `plan`. It writes nothing.
 type previewRun struct{ *run }
 
 // newPreviewRun returns a preview that starts without a cache. Only a plan needs a stager that can read.
-func (v Values) newPreviewRun(stager rollouts.Stager, cr *unstructured.Unstructured, from values.Cluster) previewRun {
+func (v Values) newPreviewRun(stager rollouts.Stager, cr *unstructured.Unstructured, from kind.Cluster) previewRun {
 	return previewRun{newRun(v, stager, &serviceCache{}, cr, from)}
 }
 
 // Preview returns the chart value operator for a service, and stores nothing.
 func (v Values) Preview(
-	ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster,
+	ctx context.Context, cr *unstructured.Unstructured, cluster kind.Cluster,
 ) (map[string]any, error) {
 	return v.newPreviewRun(rollouts.Stager{}, cr, cluster).Values(ctx)
 }
 
 // WithoutInputs is [Values.Preview] without the Secrets and ConfigMaps. It names no revision.
 func (v Values) WithoutInputs(
-	ctx context.Context, cr *unstructured.Unstructured, cluster values.Cluster,
+	ctx context.Context, cr *unstructured.Unstructured, cluster kind.Cluster,
 ) (_ map[string]any, err error) {
 	r := v.newPreviewRun(rollouts.Stager{}, cr, cluster)
 	if r.service, err = v.decode(cr); err != nil {

@@ -35,9 +35,7 @@ func renderableSpec(site *config.Service, recorded map[string]any, revision roll
 	}
 	spec := maps.Clone(recorded)
 	for _, field := range extraLists {
-		if effective[field] != nil { // The schema of an older copy of the chart refuses these fields.
-			spec[field] = []any{}
-		}
+		spec[field] = []any{}
 	}
 	hasSiteResources := !reflect.DeepEqual(effective["resources"], recorded["resources"])
 	if running := resourcesOf(revision); hasSiteResources && running != nil {

@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 func TestAReplacedObjectThatCannotBeRebuiltIsRemovedAndReported(t *testing.T) {
@@ -35,7 +35,7 @@ func TestAReplacedObjectThatCannotBeRebuiltIsRemovedAndReported(t *testing.T) {
 					prepare(n, object)
 					n.putOther(object, change)
 					if err := n.reconcile(); err != nil {
-						require.ErrorAs(t, err, new(*values.BlockedError))
+						require.ErrorAs(t, err, new(*kind.BlockedError))
 					}
 					assert.Nil(t, n.find(ref))
 					assert.Contains(t, fmt.Sprint(n.warnings), ref.String())

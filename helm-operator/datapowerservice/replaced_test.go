@@ -15,7 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -116,12 +116,12 @@ func TestANewHashKeyRemovesNothingThatPodsNeed(t *testing.T) {
 }
 
 func TestAnObjectWithoutLabelsOrOwnerStartsAReconcile(t *testing.T) {
-	for _, kind := range []string{revision.Secret, revision.ConfigMap} {
+	for _, kindName := range []string{revision.Secret, revision.ConfigMap} {
 		watches := newNamespace(t).kind.Watches()
-		at := slices.IndexFunc(watches, func(w values.Watch) bool {
-			return w.Object.GetObjectKind().GroupVersionKind().Kind == kind
+		at := slices.IndexFunc(watches, func(w kind.Watch) bool {
+			return w.Object.GetObjectKind().GroupVersionKind().Kind == kindName
 		})
-		require.GreaterOrEqual(t, at, 0, kind)
+		require.GreaterOrEqual(t, at, 0, kindName)
 		object := &metav1.PartialObjectMetadata{}
 		object.Namespace, object.Name = "prod", "gw-rev-rev-0123456789abcdef"
 		assert.Equal(t, "[prod/gw-rev]", fmt.Sprint(watches[at].Requests(nil, object)))

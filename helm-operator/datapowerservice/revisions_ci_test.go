@@ -15,7 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -44,7 +44,7 @@ func TestInAnyHistoryAPodKeepsItsFilesAndNoSecretOutlivesItsUse(t *testing.T) {
 					continue
 				}
 				if err != nil {
-					require.ErrorAs(t, err, new(*values.BlockedError))
+					require.ErrorAs(t, err, new(*kind.BlockedError))
 				}
 				for ref := range n.stored() {
 					require.True(t, ref.Kind != revision.Secret || used[ref] != nil, "step %d leaves %s", step, ref)

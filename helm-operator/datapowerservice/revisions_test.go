@@ -30,9 +30,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
@@ -57,7 +56,7 @@ type namespace struct {
 	crashAt int
 	// warnings and events are those of the last reconcile.
 	warnings []string
-	events   []values.Event
+	events   []kind.Event
 
 	status    appsv1.StatefulSetStatus
 	templates map[string]corev1.PodTemplateSpec // by revision
@@ -148,7 +147,7 @@ func (n *namespace) restart() {
 // inputsOnly is a cluster without monitors and budgets.
 type inputsOnly struct{ *references.Reader }
 
-func (inputsOnly) Get(context.Context, values.Reference, string) (*unstructured.Unstructured, error) {
+func (inputsOnly) Get(context.Context, kind.Reference, string) (*unstructured.Unstructured, error) {
 	return nil, nil
 }
 
@@ -166,7 +165,7 @@ func (n *namespace) reconcile() error {
 			return err
 		}
 		all := maps.Clone(n.cr.Object["spec"].(map[string]any))
-		all[values.Key] = operator
+		all[kind.ValuesKey] = operator
 		result, err := n.chart.Render(render.Request{Name: "gw", Namespace: "prod", Values: all, Capabilities: &chartutil.Capabilities{
 			KubeVersion: chartutil.KubeVersion{Version: "v1.37.0"},
 		}})
@@ -378,10 +377,9 @@ func (n *namespace) addLargeDomain(size int) {
 }
 
 func TestTooMuchInputIsRefusedByName(t *testing.T) {
-	c := complete()
-	c.contents[ref("ConfigMap", "web-config")].Size = revision.MaxInputSize
-	c.contents[ref("ConfigMap", "web-local")].Size = 1
-	assert.Contains(t, blocked(t, service(t, everything), c), `"web-local" the Secrets and ConfigMaps of the service exceed 32 MiB`)
+	n := complete(t)
+	c := cluster{sizes: map[string]int{"web-config": revision.MaxInputSize - 1000, "web-local": 1000}}
+	assert.Contains(t, n.blockedIn(c), `"web-local" the Secrets and ConfigMaps of the service exceed 32 MiB`)
 }
 
 // BenchmarkRevision reads and assembles the inputs of a service. It includes the fake API server's work.

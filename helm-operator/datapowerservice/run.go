@@ -14,8 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
@@ -28,7 +27,7 @@ type run struct {
 	kind.PlainRun
 	source  Values
 	cr      *unstructured.Unstructured
-	cluster values.Cluster
+	cluster kind.Cluster
 	cache   *serviceCache
 	// stager has the record of the rollout.
 	stager rollouts.Stager
@@ -39,13 +38,13 @@ type run struct {
 	service *v1beta3.DataPowerService
 	key     string
 	// revision is the assembly, and values is the chart value operator. [run.accept] sets both, so they are empty while
-	// the inputs are unusable. revision also stays empty for a copy of the chart that mounts the inputs itself.
+	// the inputs are unusable.
 	revision assembly.Revision
 	values   map[string]any
 }
 
 func newRun(
-	source Values, stager rollouts.Stager, cache *serviceCache, cr *unstructured.Unstructured, cluster values.Cluster,
+	source Values, stager rollouts.Stager, cache *serviceCache, cr *unstructured.Unstructured, cluster kind.Cluster,
 ) *run {
 	stager.Cache = &cache.rollout
 	return &run{source: source, cr: cr, cluster: cluster, cache: cache, stager: stager, dropped: cache.dropped}
@@ -63,7 +62,7 @@ type facts struct {
 // mayHaveLegacyVolumes reports whether the chart needs to know which user has written the volumes.
 func (r *run) mayHaveLegacyVolumes() bool {
 	isPersistent := func(s v1beta3.Storage) bool { return s.Type == "persistent" }
-	return r.source.takesRevision() && slices.ContainsFunc(r.service.Spec.Storage, isPersistent)
+	return slices.ContainsFunc(r.service.Spec.Storage, isPersistent)
 }
 
 // readSpec reads the effective spec and the key. The key is empty until the operator has generated it.
@@ -87,22 +86,19 @@ func (r *run) inputs() assembly.Inputs {
 // assemble returns the revision of the inputs. A missing input blocks the deployment, because a rolling update would
 // replace running gateways by pods that cannot start. versions is explained at [assembly.Cache.Assemble].
 func (r *run) assemble(ctx context.Context, in assembly.Inputs, versions string) (assembly.Revision, error) {
-	if !r.source.takesRevision() {
-		return assembly.Revision{}, nil
-	}
 	assembled, err := r.cache.assembly.Assemble(ctx, in, versions)
 	if err != nil {
 		return assembled, err
 	}
 	if cause := rolloutrecord.Refusal(r.stager.Record(), assembled.Mistakes, assembled.Gaps...); cause != "" {
-		return assembled, &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
+		return assembled, &kind.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
 	}
 	return assembled, nil
 }
 
 // accept computes the chart's values for a revision, and keeps both for the later steps.
 func (r *run) accept(ctx context.Context, assembled assembly.Revision, found facts) (map[string]any, error) {
-	out, err := r.inputValues(ctx, assembled.Result, found)
+	out, err := inputValues(assembled.Result, found)
 	if err != nil {
 		return nil, err
 	}
@@ -117,17 +113,13 @@ func (r *run) accept(ctx context.Context, assembled assembly.Revision, found fac
 }
 
 // inputValues returns the values operator.references and operator.revision.
-func (r *run) inputValues(ctx context.Context, result assembly.Result, found facts) (_ map[string]any, err error) {
+func inputValues(result assembly.Result, found facts) (map[string]any, error) {
 	var out struct {
-		Revision   *assembly.Names              `json:"revision,omitempty"`
+		Revision   assembly.Names               `json:"revision"`
 		References map[string]map[string]string `json:"references"`
 	}
-	if r.source.takesRevision() {
-		out.Revision = &result.Names
-		out.Revision.Leftovers = found.leftovers
-	} else if result.Hashes, err = assembly.Hashes(ctx, r.inputs()); err != nil {
-		return nil, err
-	}
+	out.Revision = result.Names
+	out.Revision.Leftovers = found.leftovers
 	out.References = map[string]map[string]string{
 		"secrets": result.Hashes[revision.Secret], "configMaps": result.Hashes[revision.ConfigMap],
 	}
@@ -143,19 +135,15 @@ func (r *run) clusterValues(ctx context.Context, found facts) (map[string]any, e
 		return nil, err
 	}
 	out := map[string]any{
-		"monitor":     found.monitor,
-		"stopped":     operating.Of(svc.Annotations).Stop,
-		"heldVersion": v.heldVersion(svc, r.stager.Record()),
-		"budgeted":    isBudgeted,
-	}
-	if v.chartTakes("surge") {
-		out["surge"] = rolloutstate.UsesSurge(&svc.Spec) && found.monitor["peering"] != true
+		"monitor":       found.monitor,
+		"stopped":       operating.Of(svc.Annotations).Stop,
+		"heldVersion":   v.heldVersion(svc, r.stager.Record()),
+		"budgeted":      isBudgeted,
+		"surge":         rolloutstate.UsesSurge(&svc.Spec) && found.monitor["peering"] != true,
+		"legacyVolumes": found.hasLegacyVolumes,
 	}
 	if gate := svc.Spec.RolloutGate; gate != nil && len(gate.Requests) > 0 && v.config.OperatorNamespace != "" {
 		out["namespace"] = v.config.OperatorNamespace
-	}
-	if v.takesRevision() {
-		out["legacyVolumes"] = found.hasLegacyVolumes
 	}
 	return out, nil
 }

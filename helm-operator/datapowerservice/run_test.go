@@ -17,8 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -40,11 +39,11 @@ func exists() error { return nil }
 
 // newKind creates the kind as the operator does. live gets the writes, and the reads that bypass the cache.
 func (n *namespace) newKind(live client.Client, settings *config.Service) kind.Kind {
-	return kind.Unwrap(datapowerservice.NewKind(uncached{Reader: n.api}, live, live, settings, kind.Plain{}))
+	return datapowerservice.NewKind(uncached{Reader: n.api}, live, live, settings, kind.Plain{})
 }
 
-func (n *namespace) staging() values.Staging {
-	return values.Staging{Resource: n.cr, Cluster: inputsOnly{n.reader}, Objects: noObjects{}, Exists: exists}
+func (n *namespace) staging() kind.Staging {
+	return kind.Staging{Resource: n.cr, Cluster: inputsOnly{n.reader}, Objects: noObjects{}, Exists: exists}
 }
 
 // begin returns a run that has loaded its rollout record.
@@ -68,10 +67,7 @@ func (n *namespace) end(run kind.Run, isApplied bool) any {
 }
 
 func TestARunWithUnusableInputsInheritsNothingFromTheRunBefore(t *testing.T) {
-	checkThatARunInheritsNothing(newNamespace(t).startWith(""))
-}
-
-func checkThatARunInheritsNothing(s site) {
+	s := newNamespace(t).startWith("")
 	first := s.begin()
 	_, err := first.Values(s.Context())
 	require.NoError(s, err)
@@ -80,7 +76,7 @@ func checkThatARunInheritsNothing(s site) {
 	s.specify([]string{"absent"}, nil)
 	second := s.begin()
 	_, err = second.Values(s.Context())
-	require.ErrorAs(s, err, new(*values.BlockedError))
+	require.ErrorAs(s, err, new(*kind.BlockedError))
 	require.NoError(s, second.Write(s.Context(), exists))
 	assert.Empty(s, s.stored(), "the revision of the first run is not written")
 	assert.Nil(s, s.end(second, false), "the versions of the first run are not reported")
@@ -160,8 +156,8 @@ func TestARepairRecordsNothingOfASpecWhoseInputsAreUnusable(t *testing.T) {
 	s.specify([]string{"absent"}, nil)
 	run := s.begin()
 	_, err = run.Values(t.Context())
-	require.ErrorAs(t, err, new(*values.BlockedError))
-	repair, err := run.Repair(t.Context(), map[string]any{values.Key: operator})
+	require.ErrorAs(t, err, new(*kind.BlockedError))
+	repair, err := run.Repair(t.Context(), map[string]any{kind.ValuesKey: operator})
 	require.NoError(t, err)
 	staged, commit, err := repair.Stage(t.Context(), s.staging(), rendered)
 	require.NoError(t, err)

@@ -12,7 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
@@ -35,9 +35,9 @@ func (s services) Effective(cr *unstructured.Unstructured) (*v1beta3.DataPowerSe
 	svc, err := s.config.Decode(cr)
 	switch {
 	case errors.Is(err, config.ErrUnreadable):
-		return nil, &values.BlockedError{Reason: datapower.ReasonInvalidResource, Message: err.Error()}
+		return nil, &kind.BlockedError{Reason: datapower.ReasonInvalidResource, Message: err.Error()}
 	case err != nil:
-		return nil, &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
+		return nil, &kind.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
 	return svc, nil
 }

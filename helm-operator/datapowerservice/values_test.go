@@ -3,18 +3,24 @@ package datapowerservice_test
 import (
 	"context"
 	"errors"
+	"maps"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -55,16 +61,16 @@ env:
 snmp: {generator: {config: snmp-config}}
 `
 
-func ref(kind, name string) values.Reference {
-	return values.Reference{GroupVersionKind: schema.GroupVersionKind{Version: "v1", Kind: kind}, Name: name}
+func ref(kindName, name string) kind.Reference {
+	return kind.Reference{GroupVersionKind: schema.GroupVersionKind{Version: "v1", Kind: kindName}, Name: name}
 }
 
 var record = ref("ConfigMap", "gw-rollout-record")
 
 func TestEveryObjectThatThePodsNeedIsWatched(t *testing.T) {
-	got, err := datapowerservice.Values{}.References(service(t, everything))
+	got, err := newNamespace(t).kind.References(service(t, everything))
 	require.NoError(t, err)
-	assert.ElementsMatch(t, []values.Reference{
+	assert.ElementsMatch(t, []kind.Reference{
 		ref("Secret", "admin-credentials"), ref("Secret", "web-cert"), ref("ConfigMap", "web-config"), ref("ConfigMap", "web-local"),
 		ref("Secret", "web-phrase"), ref("Secret", "db-password"), ref("ConfigMap", "tools"), ref("Secret", "env-secret"),
 		ref("ConfigMap", "env-config"), ref("ConfigMap", "snmp-config"),
@@ -73,121 +79,158 @@ func TestEveryObjectThatThePodsNeedIsWatched(t *testing.T) {
 }
 
 func TestAServiceWithoutUsersNeedsThoseOfTheDefaultUsers(t *testing.T) {
-	source := datapowerservice.NewValues(&config.Service{
+	site := &config.Service{
 		Users: []v1beta3.User{{Name: "admin", PasswordSecret: "admin-credentials"}}, Catalogue: &config.Catalogue{},
-	})
-	got, err := source.References(service(t, "version: 10.6-lts"))
+	}
+	got, err := datapowerservice.References(site, service(t, "version: 10.6-lts"))
 	require.NoError(t, err)
-	assert.Equal(t, []values.Reference{ref("Secret", "admin-credentials"), record, hashKey}, got)
-	got, err = source.References(service(t, "users: [{name: me, passwordSecret: mine}]"))
+	assert.Equal(t, []kind.Reference{ref("Secret", "admin-credentials"), record, hashKey}, got)
+	got, err = datapowerservice.References(site, service(t, "users: [{name: me, passwordSecret: mine}]"))
 	require.NoError(t, err)
-	assert.Equal(t, []values.Reference{ref("Secret", "mine"), record, hashKey}, got)
+	assert.Equal(t, []kind.Reference{ref("Secret", "mine"), record, hashKey}, got)
 }
 
 func TestSecretsThatTheSpecAsksForAreGenerated(t *testing.T) {
-	got, err := datapowerservice.Values{}.Generated(service(t, everything))
+	n := newNamespace(t)
+	ofHashes := kind.GeneratedSecret{Name: hashKey.Name, Key: "key"}
+	got, err := n.kind.Generated(service(t, everything))
 	require.NoError(t, err)
-	assert.Equal(t, []values.GeneratedSecret{
-		{Name: "gw-web-mq-password", Key: "password"}, {Name: "gw-api-passphrase", Key: "passphrase"},
+	assert.Equal(t, []kind.GeneratedSecret{
+		{Name: "gw-web-mq-password", Key: "password"}, {Name: "gw-api-passphrase", Key: "passphrase"}, ofHashes,
 	}, got)
-	got, err = datapowerservice.Values{}.Generated(service(t, "version: 10.6-lts"))
+	got, err = n.kind.Generated(service(t, "version: 10.6-lts"))
 	require.NoError(t, err)
-	assert.Empty(t, got)
+	assert.Equal(t, []kind.GeneratedSecret{ofHashes}, got)
 }
 
 // hashKey is the generated Secret with the key of the hashes. Every cluster has it.
 var hashKey = ref("Secret", "gw-hash-key")
 
-// cluster is a fake [values.Cluster].
+// cluster is the namespace's inputs with the service's monitor, which may be nil, and the budgets.
 type cluster struct {
-	key      string // content of hashKey
-	contents map[values.Reference]*values.Content
-	monitor  *unstructured.Unstructured // of the service, nil when there is none
-	budgets  []unstructured.Unstructured
-	fail     error
+	kind.Cluster
+	monitor *unstructured.Unstructured
+	budgets []unstructured.Unstructured
+	// sizes and keys are added to those of the inputs, by name, so that the test of a limit needs no large object.
+	sizes, keys map[string]int
 }
 
-func (c *cluster) Content(_ context.Context, r values.Reference, namespace string) (*values.Content, error) {
-	if namespace != "prod" {
-		return nil, errors.New("an object of another namespace")
+func (c cluster) Content(ctx context.Context, r kind.Reference, namespace string) (*kind.Content, error) {
+	content, err := c.Cluster.Content(ctx, r, namespace)
+	if content == nil {
+		return nil, err
 	}
-	if r == hashKey && c.fail == nil {
-		return &values.Content{Hash: "hash-" + c.key}, nil
-	}
-	return c.contents[r], c.fail
+	grown := *content
+	grown.Size += c.sizes[r.Name]
+	grown.Keys += c.keys[r.Name]
+	return &grown, nil
 }
 
-func (c *cluster) Get(_ context.Context, r values.Reference, namespace string) (*unstructured.Unstructured, error) {
-	if r != (values.Reference{GroupVersionKind: datapowerservice.MonitorKind, Name: "gw"}) || namespace != "prod" {
+func (c cluster) Get(_ context.Context, r kind.Reference, namespace string) (*unstructured.Unstructured, error) {
+	if r != (kind.Reference{GroupVersionKind: datapowerservice.MonitorKind, Name: "gw"}) || namespace != "prod" {
 		return nil, errors.New("not the monitor of the service")
 	}
-	return c.monitor, c.fail
+	return c.monitor, nil
 }
 
-func (c *cluster) List(_ context.Context, kind schema.GroupVersionKind, namespace string) ([]unstructured.Unstructured, error) {
-	if kind != datapowerservice.BudgetKind || namespace != "prod" {
+func (c cluster) List(_ context.Context, gvk schema.GroupVersionKind, in string) ([]unstructured.Unstructured, error) {
+	if gvk != datapowerservice.BudgetKind || in != "prod" {
 		return nil, errors.New("not the budgets of the namespace")
 	}
-	return c.budgets, c.fail
+	return c.budgets, nil
 }
 
-// complete has everything that the spec everything names.
-func complete() *cluster {
-	c := &cluster{contents: map[values.Reference]*values.Content{}}
-	for kind, names := range map[string][]string{
-		"Secret":    {"admin-credentials", "web-cert", "web-phrase", "db-password", "env-secret", "gw-web-mq-password", "gw-api-passphrase"},
-		"ConfigMap": {"web-config", "web-local", "tools", "env-config", "snmp-config"},
+// valuesIn returns the chart value operator that a reconcile computes for the service.
+func (n *namespace) valuesIn(c cluster) (map[string]any, error) {
+	c.Cluster = n.reader
+	run := n.kind.Begin(n.cr, c)
+	defer n.reader.Release()
+	defer run.Finish()
+	return run.Values(n.Context())
+}
+
+// secret writes a Secret with one key.
+func (n *namespace) secret(name, key string) {
+	n.put(&corev1.Secret{ObjectMeta: named(name), Data: map[string][]byte{key: []byte("value-of-" + name)}})
+}
+
+// configMap writes a ConfigMap with one file, which has only a comment.
+func (n *namespace) configMap(name, key string) {
+	n.put(&corev1.ConfigMap{ObjectMeta: named(name), Data: map[string]string{key: "# " + name + "\n"}})
+}
+
+// complete returns a namespace with the spec everything and all its required inputs.
+func complete(t *testing.T) *namespace {
+	n := newNamespace(t)
+	n.cr = service(t, everything)
+	for name, key := range map[string]string{
+		"admin-credentials": "password", "web-cert": "web.pem", "web-phrase": "passphrase", "db-password": "password",
+		"env-secret": "a", "gw-web-mq-password": "password", "gw-api-passphrase": "passphrase",
 	} {
-		for _, name := range names {
-			c.contents[ref(kind, name)] = &values.Content{
-				Hash: "hash-" + name, SingleLine: map[string]bool{"password": true, "passphrase": true, "a": true, "generator.yaml": false},
-			}
-		}
+		n.secret(name, key)
 	}
-	return c
+	for name, key := range map[string]string{
+		"web-config": "web.cfg", "web-local": "a.txt", "tools": "a.sh", "snmp-config": "generator.yaml",
+	} {
+		n.configMap(name, key)
+	}
+	return n
 }
 
-// blocked returns the reason and the message of a service that cannot be rendered.
-func blocked(t *testing.T, cr *unstructured.Unstructured, c *cluster) string {
-	t.Helper()
-	_, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
-	var block *values.BlockedError
-	require.ErrorAs(t, err, &block)
+// blockedIn returns the reason and the message of a service that cannot be rendered.
+func (n *namespace) blockedIn(c cluster) string {
+	n.Helper()
+	_, err := n.valuesIn(c)
+	var block *kind.BlockedError
+	require.ErrorAs(n, err, &block)
 	return block.Reason + ": " + block.Message
 }
 
 func TestHashesOfAllReferencesReachTheChart(t *testing.T) {
-	cr, c := service(t, everything), complete()
-	delete(c.contents, ref("ConfigMap", "env-config")) // optional
-	before := cr.DeepCopy()
-	got, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
+	n := complete(t)
+	before := n.cr.DeepCopy()
+	got, err := n.valuesIn(cluster{})
 	require.NoError(t, err)
-	assert.Equal(t, before, cr, "the resource is only read")
+	assert.Equal(t, before, n.cr, "the resource is only read")
 	assert.NotPanics(t, func() { runtime.DeepCopyJSON(got) }, "values must be what JSON knows")
-	found := 0
-	for kind, hashes := range got["references"].(map[string]any) {
+	hashes := hashesIn(got)
+	assert.ElementsMatch(t, []string{
+		"configMaps/env-config", "configMaps/tools", "configMaps/web-config", "configMaps/web-local",
+		"secrets/admin-credentials", "secrets/db-password", "secrets/env-secret", "secrets/gw-api-passphrase",
+		"secrets/gw-web-mq-password", "secrets/web-cert", "secrets/web-phrase",
+	}, slices.Collect(maps.Keys(hashes)))
+
+	n.secret(hashKey.Name, "key")
+	other, err := n.valuesIn(cluster{})
+	require.NoError(t, err)
+	for name, hash := range hashesIn(other) {
+		assert.NotEqual(t, hashes[name], hash, "%s: who does not know the key can test no password", name)
+	}
+}
+
+// hashesIn returns the hashes of the chart value operator.references, by their paths.
+func hashesIn(operator map[string]any) map[string]any {
+	all := map[string]any{}
+	for group, hashes := range operator["references"].(map[string]any) {
 		for name, hash := range hashes.(map[string]any) {
-			assert.Contains(t, c.contents, ref(map[string]string{"secrets": "Secret", "configMaps": "ConfigMap"}[kind], name))
-			assert.NotContains(t, hash, name, "a hash of the content alone would show that two services use one password")
-			found++
+			all[group+"/"+name] = hash
 		}
 	}
-	assert.Len(t, c.contents, found)
-
-	c.key = "another"
-	other, err := datapowerservice.Values{}.Preview(t.Context(), cr, c)
-	require.NoError(t, err)
-	assert.NotEqual(t, got["references"], other["references"], "who does not know the key can test no password")
+	return all
 }
 
 func TestAVersionIsHeldBackUntilItsLicenceIsNamed(t *testing.T) {
-	catalogue, err := config.ParseCatalogue([]byte(`
+	n := newNamespace(t)
+	settings, err := config.NewService(n.chart.Values(), nil, nil)
+	require.NoError(t, err)
+	settings.Catalogue, err = config.ParseCatalogue([]byte(`
 catalogue:
   channels: {10.6-cd: {version: 10.6.6.0}}
   versions: {10.6.6.0: {licenses: [L-NEW]}, 10.6.5.1: {licenses: [L-OLD]}, 10.6.5.0: {licenses: [L-OLD]}, 10.6.4.0: {}}
 `))
 	require.NoError(t, err)
-	source := datapowerservice.NewValues(&config.Service{Catalogue: catalogue})
+	n.kind = n.newKind(n.api, settings)
+	n.secret("admin-credentials", "password")
 	for name, c := range map[string]struct{ running, spec, held string }{
 		"a channel moved on":                   {"10.6.5.0", `{version: 10.6-cd, license: {license: L-OLD}}`, "10.6.5.0"},
 		"the user asks for the version":        {"10.6.5.0", `{version: 10.6.6.0, license: {license: L-OLD}}`, "10.6.5.0"},
@@ -201,9 +244,9 @@ catalogue:
 		"there may be no public image of it":   {"10.6.5.0em1", `{version: 10.6-cd, license: {license: L-OLD}}`, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cr := service(t, c.spec)
-			cr.Object["status"] = map[string]any{"versions": map[string]any{"reconciled": c.running}}
-			got, err := source.Preview(t.Context(), cr, &cluster{})
+			n.cr = service(t, c.spec)
+			n.cr.Object["status"] = map[string]any{"versions": map[string]any{"reconciled": c.running}}
+			got, err := n.valuesIn(cluster{})
 			require.NoError(t, err)
 			assert.Equal(t, c.held, got["heldVersion"])
 		})
@@ -211,33 +254,35 @@ catalogue:
 }
 
 func TestWhatPodsNeedAndLackIsReportedWithItsPath(t *testing.T) {
-	c := complete()
-	delete(c.contents, ref("Secret", "admin-credentials"))
-	delete(c.contents, ref("ConfigMap", "web-local"))
-	delete(c.contents, ref("Secret", "gw-web-mq-password"))
+	n := complete(t)
+	n.remove(&corev1.Secret{ObjectMeta: named("admin-credentials")})
+	n.remove(&corev1.ConfigMap{ObjectMeta: named("web-local")})
+	n.remove(&corev1.Secret{ObjectMeta: named("gw-web-mq-password")})
 	assert.Equal(t, `ReferenceNotFound: Secret "admin-credentials" not found (spec.users[0].passwordSecret); `+
 		`ConfigMap "web-local" not found (spec.domains[0].dpApp.local[0]); `+
-		`Secret "gw-web-mq-password" not found (spec.domains[0].passwordMap[1])`, blocked(t, service(t, everything), c))
+		`Secret "gw-web-mq-password" not found (spec.domains[0].passwordMap[1])`, n.blockedIn(cluster{}))
 
-	c = complete()
-	c.contents[ref("Secret", "admin-credentials")].SingleLine = map[string]bool{"password": false, "pw": true}
-	c.contents[ref("Secret", "web-phrase")].SingleLine = nil
-	c.contents[ref("Secret", "env-secret")].SingleLine = map[string]bool{"b": true}
-	c.contents[ref("ConfigMap", "env-config")].SingleLine = nil // optional
-	c.contents[ref("ConfigMap", "web-config")].Binary = []string{"web.cfg"}
-	assert.Equal(t, `ReferenceUnusable: `+
-		`Secret "web-phrase" has no key "passphrase" (spec.domains[0].passphraseSecret); Secret "env-secret" has no key "a" (spec.env[0].valueFrom.secretKeyRef); `+
-		`Secret "admin-credentials" needs the key password or password-hashed with one line of text (spec.users[0].passwordSecret); `+
-		`ConfigMap "web-config": web.cfg is no text in UTF-8; convert the file, for example with iconv -f UTF-16 -t UTF-8 (spec.domains[0].dpApp.config[0])`,
-		blocked(t, service(t, everything), c))
-	assert.Contains(t, blocked(t, service(t, "users: 7"), c), "InvalidResource: ")
+	n = complete(t)
+	n.secret("web-phrase", "other")
+	n.secret("env-secret", "other")
+	n.configMap("env-config", "other") // The variable is optional.
+	assert.Equal(t, `ReferenceUnusable: Secret "web-phrase" has no key "passphrase" (spec.domains[0].passphraseSecret); `+
+		`Secret "env-secret" has no key "a" (spec.env[0].valueFrom.secretKeyRef)`, n.blockedIn(cluster{}))
+
+	n = complete(t)
+	n.secret("admin-credentials", "other")
+	assert.Equal(t, "ReferenceUnusable: Secret admin-credentials, key password: is missing: add the key "+
+		"(spec.users[0].passwordSecret)", n.blockedIn(cluster{}))
+
+	n.cr = service(t, "users: 7")
+	assert.Contains(t, n.blockedIn(cluster{}), "InvalidResource: ")
 }
 
 func TestAServiceMayBeStopped(t *testing.T) {
+	n := newNamespace(t)
 	for value, want := range map[string]bool{"true": true, "false": false, "": false, "yes": false} {
-		cr := service(t, "version: 10.6-lts")
-		cr.SetAnnotations(map[string]string{"datapower.ibm.com/stop": value})
-		got, err := datapowerservice.Values{}.Preview(t.Context(), cr, &cluster{})
+		n.cr.SetAnnotations(map[string]string{"datapower.ibm.com/stop": value})
+		got, err := n.valuesIn(cluster{})
 		require.NoError(t, err)
 		assert.Equal(t, want, got["stopped"], value)
 	}
@@ -245,16 +290,26 @@ func TestAServiceMayBeStopped(t *testing.T) {
 
 func TestAnErrorOfTheAPIServerBlocksNothing(t *testing.T) {
 	cause := errors.New("no connection")
-	for _, spec := range []string{everything, "version: 10.6-lts"} {
-		_, err := datapowerservice.Values{}.Preview(t.Context(), service(t, spec), &cluster{fail: cause})
-		require.ErrorIs(t, err, cause)
-		var blocked *values.BlockedError
+	for _, unreadable := range []string{hashKey.Name, "web-config"} {
+		n := complete(t)
+		get := func(
+			ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption,
+		) error {
+			if key.Name == unreadable {
+				return cause
+			}
+			return c.Get(ctx, key, o)
+		}
+		n.reader = references.NewReader(n.api, interceptor.NewClient(n.api, interceptor.Funcs{Get: get}))
+		_, err := n.valuesIn(cluster{})
+		require.ErrorIs(t, err, cause, unreadable)
+		var blocked *kind.BlockedError
 		assert.NotErrorAs(t, err, &blocked, "it is tried again")
 	}
 }
 
 func TestOnlyVerticalScalingNeedsAKindThatAClusterMayLack(t *testing.T) {
-	m := datapowerservice.Values{}
+	m := newNamespace(t).kind
 	for spec, want := range map[string][]string{
 		`{}`: nil,
 		`podAutoScaling: {method: HPA, hpa: {maxReplicas: 3}}`: nil,
@@ -283,7 +338,7 @@ func TestGeneratedSecretsAreKeptAsLongAsTheVolumes(t *testing.T) {
 	} {
 		got, err := n.kind.Generated(service(t, generates+storage))
 		require.NoError(t, err)
-		assert.Equal(t, []values.GeneratedSecret{
+		assert.Equal(t, []kind.GeneratedSecret{
 			{Name: "gw-api-passphrase", Key: "passphrase", Outlives: outlives}, {Name: "gw-hash-key", Key: "key"},
 		}, got, storage)
 	}

@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/pods"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -148,7 +148,7 @@ func (c *Cluster) reconcile(keys []oda.Key) {
 
 // entrypoint returns the entrypoint of a gateway. hasName is true if the settings have a public host name.
 func (c *Cluster) entrypoint(
-	ctx context.Context, gateway string, hasName bool, objects values.Objects,
+	ctx context.Context, gateway string, hasName bool, objects kind.View,
 ) (status.Entrypoint, error) {
 	c.mu.Lock() // held while reading, so that a concurrent change invalidates the result afterwards
 	defer c.mu.Unlock()

@@ -28,7 +28,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 )
@@ -60,25 +59,6 @@ func (c *Cluster) GuardRoutes(mgr manager.Manager) error {
 	}}
 	return builder.ControllerManagedBy(mgr).Named("exposedapi-guard").
 		WatchesRawSource(source.Channel(c.guard.changed, later)).Complete(c.guard)
-}
-
-// ReviseDeployed implements [values.Reviser]. Without it, a repair would restore a rule that the guard has removed.
-func (s *Source) ReviseDeployed(ctx context.Context, cr *unstructured.Unstructured, deployed map[string]any) error {
-	operator, found := deployed[values.Key].(map[string]any)
-	if !found {
-		return nil
-	}
-	api := oda.Read(&unstructured.Unstructured{Object: map[string]any{"spec": deployed}})
-	api.Key = keyOf(cr)
-	if copies, found := operator["longerPaths"].([]any); found {
-		neighbours, err := s.cluster.routes(ctx, api.Namespace)
-		if err != nil {
-			return err
-		}
-		route, _ := s.settings.Route(api)
-		operator["longerPaths"] = s.cluster.paths.RefreshCopies(route, copies, neighbours)
-	}
-	return s.withoutAliases(ctx, api.Namespace, api.Implementation, operator)
 }
 
 // routes returns the VirtualServices of a namespace from the cache.

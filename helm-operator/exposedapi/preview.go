@@ -32,8 +32,8 @@ func (p Preview) Add(object *unstructured.Unstructured) {
 	}
 }
 
-// Values is [Source.Values] for an API that was added.
+// Values returns the chart value operator of an API that was added.
 func (p Preview) Values(ctx context.Context, api *unstructured.Unstructured) (map[string]any, error) {
 	source := &Source{cluster: p.cluster, settings: p.settings[api.GetKind()]}
-	return source.Values(ctx, api, nil)
+	return source.Begin(api, nil).Values(ctx)
 }

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -23,8 +22,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	release "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -44,9 +43,9 @@ var (
 	serviceMonitorKind = schema.GroupKind{Group: "monitoring.coreos.com", Kind: "ServiceMonitor"}
 )
 
-// Source provides the values and the status for one kind of API.
+// Source is what one kind of API adds to the reconciler. It implements [kind.Kind].
 type Source struct {
-	values.None
+	kind.Plain
 	cluster  *Cluster
 	kind     string
 	settings config.APISettings
@@ -57,7 +56,12 @@ type Source struct {
 	syncedOnce sync.Once
 }
 
-// OnChange implements [values.ChangeObserver]. All APIs together determine which one gets a path.
+// Begin implements [kind.Kind].
+func (s *Source) Begin(cr *unstructured.Unstructured, _ kind.Cluster) kind.Run {
+	return run{Source: s, cr: cr}
+}
+
+// OnChange implements [kind.Kind]. All APIs together determine which one gets a path.
 func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 	if after == nil {
 		key := keyOf(before)
@@ -75,115 +79,42 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 	s.cluster.follow(before, after)
 }
 
-// OnSynced implements [values.ChangeObserver].
+// OnSynced implements [kind.Kind].
 func (s *Source) OnSynced() { s.syncedOnce.Do(func() { close(s.synced) }) }
 
 func keyOf(cr *unstructured.Unstructured) oda.Key {
 	return oda.Key{Kind: cr.GetKind(), Namespace: cr.GetNamespace(), Name: cr.GetName()}
 }
 
-// Changed implements [values.Notifier].
+// Changed implements [kind.Kind].
 func (s *Source) Changed() <-chan event.GenericEvent { return s.changed }
 
-// Values implements [values.Source].
-func (s *Source) Values(ctx context.Context, cr *unstructured.Unstructured, _ values.Cluster) (map[string]any, error) {
-	api := oda.Read(cr)
-	place, known := s.cluster.paths.Place(api, s.settings.Settings)
-	if !known {
-		return nil, errUnknown
-	}
-	labels := map[string]any{}
-	for k, v := range cr.GetLabels() {
-		labels[k] = v
-	}
-	out := map[string]any{"name": cr.GetName(), "labels": labels}
-	if err := s.addMetricsPort(ctx, api, out); err != nil {
-		return nil, err
-	}
-	if place.Conflict != nil {
-		out["conflict"] = place.Conflict.String()
-		return out, nil
-	}
-	if len(place.Longer) > 0 {
-		out["longerPaths"] = place.Longer
-	}
-	if err := s.withoutAliases(ctx, api.Namespace, api.Implementation, out); err != nil {
-		return nil, err
-	}
-	if out["conflict"] != nil {
-		return out, nil // A refused policy must not keep the route that the API had before.
-	}
-	if err := CheckPolicies(cr, s.settings); err != nil {
-		return nil, err
-	}
-	return out, nil
-}
-
-// CheckPolicies returns a [*values.BlockedError] if the settings refuse an API because of its policies.
+// CheckPolicies returns a [*kind.BlockedError] if the settings refuse an API because of its policies.
 func CheckPolicies(cr *unstructured.Unstructured, settings config.APISettings) error {
 	if asked := unenforced(cr, oda.Read(cr), settings); len(asked) > 0 && settings.RefuseUnsupported {
-		return &values.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf(
+		return &kind.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf(
 			"the spec is refused, because the gateway cannot enforce %s. Remove these fields, or ask an administrator "+
 				"to set APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", strings.Join(asked, ", "))}
 	}
 	return nil
 }
 
-// RequiredKinds implements [values.KindRequirer].
-func (s *Source) RequiredKinds(cr *unstructured.Unstructured) ([]values.RequiredKind, error) {
+// RequiredKinds implements [kind.Kind].
+func (s *Source) RequiredKinds(cr *unstructured.Unstructured) ([]kind.RequiredKind, error) {
 	api := oda.Read(cr)
-	var out []values.RequiredKind
+	var out []kind.RequiredKind
 	place, _ := s.cluster.paths.Place(api, s.settings.Settings)
 	if _, exposure := s.settings.Route(api); exposure == oda.Routed && place.Conflict == nil {
-		out = append(out, values.RequiredKind{GroupKind: virtualServiceKind, Versions: s.settings.IstioVersions, CRD: "virtualservices." + istioGroup})
+		out = append(out, kind.RequiredKind{GroupKind: virtualServiceKind, Versions: s.settings.IstioVersions, CRD: "virtualservices." + istioGroup})
 	}
 	if oda.Metrics(api.Type) && !api.External() && s.settings.Metrics == oda.MetricsServiceMonitor {
-		out = append(out, values.RequiredKind{GroupKind: serviceMonitorKind, Versions: []string{"v1"}, CRD: "servicemonitors." + serviceMonitorKind.Group})
+		out = append(out, kind.RequiredKind{GroupKind: serviceMonitorKind, Versions: []string{"v1"}, CRD: "servicemonitors." + serviceMonitorKind.Group})
 	}
 	return out, nil
 }
 
-// ConditionTypes implements [values.Reporter].
+// ConditionTypes implements [kind.Kind].
 func (s *Source) ConditionTypes() []string { return status.ConditionTypes }
-
-// Report implements [values.Reporter].
-func (s *Source) Report(ctx context.Context, cr *unstructured.Unstructured, objects values.Objects) (values.Report, error) {
-	in, err := s.observe(ctx, cr, objects)
-	if err != nil {
-		return values.Report{}, err
-	}
-	computed := status.Compute(in)
-	report := values.Report{Fields: map[string]any{}, Conditions: computed.Conditions, Events: status.Transitions(in.Conditions, computed.Conditions)}
-	if computed.APIStatus != nil {
-		if report.Fields["apiStatus"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(computed.APIStatus); err != nil {
-			return report, fmt.Errorf("encode the status: %w", err)
-		}
-	}
-	if computed.Ready != nil {
-		report.Fields["implementation"] = map[string]any{"ready": *computed.Ready}
-	}
-	report.Conditions = slices.Concat(report.Conditions, status.Progress(in, computed.Conditions))
-	report.RequeueAfter = status.UntilStalled(in)
-	for i := range report.Conditions {
-		report.Conditions[i].ObservedGeneration = cr.GetGeneration()
-	}
-	isPublished := in.Route != "" // A route can serve even while the condition Routed is False.
-	isUnprotected := isPublished && len(in.Unenforced) > 0 && lacksProtection(cr, in.API, s.settings)
-	s.cluster.metrics.setUnprotected(in.API.Key, isUnprotected)
-	s.cluster.metrics.setConditions(in.API.Key, computed.Conditions)
-	s.cluster.guard.observeAPI(cr, isUndeployable(in.Conditions))
-	if _, known := s.cluster.paths.Place(in.API, s.settings.Settings); !known {
-		s.cluster.metrics.setConditions(in.API.Key, nil) // it was deleted during the reconcile
-		s.cluster.guard.observeAPI(cr, false)
-	}
-	if kind, listed := objects.Listed(componentKind); listed && in.API.Component != "" {
-		if in.API.External() {
-			computed = externalStatus(cr)
-		}
-		report.AfterWrite = func(ctx context.Context) error { return s.cluster.report(ctx, in.API, kind, computed) }
-	}
-	return report, nil
-}
 
 // isUndeployable reports whether the conditions of a release say that the spec cannot be deployed.
 func isUndeployable(conditions []metav1.Condition) bool {
@@ -192,7 +123,7 @@ func isUndeployable(conditions []metav1.Condition) bool {
 }
 
 // observe reads the inputs of the status.
-func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, objects values.Objects) (status.Input, error) {
+func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, objects kind.View) (status.Input, error) {
 	api := oda.Read(cr)
 	place, _ := s.cluster.paths.Place(api, s.settings.Settings)
 	in := status.Input{

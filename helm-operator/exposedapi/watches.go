@@ -19,7 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // CachedKinds are the kinds of which the manager's cache must have all objects, not only rendered ones.
@@ -27,14 +27,14 @@ var CachedKinds = []schema.GroupVersionKind{
 	corev1.SchemeGroupVersion.WithKind("Service"), virtualServiceKind.WithVersion("v1"),
 }
 
-// Watches implements [values.Watcher].
-func (s *Source) Watches() []values.Watch {
+// Watches implements [kind.Kind].
+func (s *Source) Watches() []kind.Watch {
 	of := func(kind schema.GroupKind) client.Object {
 		u := &unstructured.Unstructured{}
 		u.SetGroupVersionKind(kind.WithVersion("v1"))
 		return u
 	}
-	return []values.Watch{
+	return []kind.Watch{
 		{Object: of(virtualServiceKind), Requests: s.routeChanged, Required: true},
 		{Object: of(gatewayKind), Requests: s.gatewayChanged},
 		{Object: of(componentKind), Requests: s.componentChanged},

@@ -13,9 +13,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
 // advance takes the next step of a rollout. It also does so after a failed deployment, because a rollback must not
@@ -32,7 +32,7 @@ func (q *request) advance(ctx context.Context, s state, res result) result {
 	switch err = errors.Join(err, q.takeStep(ctx, step)); {
 	case errors.Is(err, apply.ErrFormerOwner):
 		return res
-	case !errors.Is(err, values.ErrNotStaged) && !apply.Refused(err):
+	case !errors.Is(err, kind.ErrNotStaged) && !apply.Refused(err):
 		res.failure = errors.Join(res.failure, err)
 		return res
 	}
@@ -48,7 +48,7 @@ func (q *request) advance(ctx context.Context, s state, res result) result {
 	return res
 }
 
-func (q *request) takeStep(ctx context.Context, step values.Step) error {
+func (q *request) takeStep(ctx context.Context, step kind.Step) error {
 	if step.Workload == nil {
 		return record(ctx, step.Record)
 	}
@@ -77,9 +77,9 @@ func (q *request) takeStep(ctx context.Context, step values.Step) error {
 }
 
 // staging returns what the kind may know about this reconcile.
-func (q *request) staging(ctx context.Context) values.Staging {
+func (q *request) staging(ctx context.Context) kind.Staging {
 	deployed := meta.FindStatusCondition(q.reporter.status.Conditions, status.Deployed)
-	return values.Staging{
+	return kind.Staging{
 		Resource: q.cr, Cluster: q.known.references, Objects: q.view(ctx), Exists: q.writer.existenceCheck(ctx),
 		Ignored:        slices.Concat(q.watch.IgnoreDrift, q.options.ignored),
 		DeployedInputs: q.reporter.deployedDigest().Inputs,

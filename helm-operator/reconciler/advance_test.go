@@ -13,13 +13,13 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
 // offerStep makes the rollout ask for five replicas. Saving its record is the request "record".
 func (f *fixture) offerStep() {
-	f.rollout.step = values.Step{
+	f.rollout.step = kind.Step{
 		Workload: newObject(workloadKind, map[string]any{"replicas": int64(5)}),
 		Record:   func(context.Context) error { return f.server.request("record") },
 	}
@@ -33,7 +33,7 @@ func TestAFailedStepCausesADeploymentOnlyIfARetryCannotHelp(t *testing.T) {
 		warnings        int
 	}{
 		"a refusal":          {cause: errDenied, requeue: conflictRetry, deployments: 1, warnings: 1},
-		"an unstaged change": {cause: values.ErrNotStaged, requeue: conflictRetry, deployments: 1},
+		"an unstaged change": {cause: kind.ErrNotStaged, requeue: conflictRetry, deployments: 1},
 		"an outage":          {cause: errOutage, returned: errOutage},
 		"a former owner":     {cause: apply.ErrFormerOwner},
 	} {
@@ -81,7 +81,7 @@ func TestOnlyAStepThatNeedsItsRecordWaitsForIt(t *testing.T) {
 			require.ErrorIs(t, err, c.recordErr)
 			assert.Equal(t, c.requests, f.server.requests)
 
-			f.rollout.step = values.Step{}
+			f.rollout.step = kind.Step{}
 			f.requireIdle() // The step does not count as drift.
 		})
 	}
@@ -115,7 +115,7 @@ func TestARolloutLearnsWhatIsDeployedAndWhatWasEdited(t *testing.T) {
 		"after the installation": {func(*fixture) {}, true, false},
 		"after a restart":        {(*fixture).restart, true, false},
 		"with an invalid spec":   {(*fixture).invalidate, false, false},
-		"while the inputs wait":  {func(f *fixture) { f.valuesErr = values.ErrBusy }, true, true},
+		"while the inputs wait":  {func(f *fixture) { f.valuesErr = kind.ErrBusy }, true, true},
 	} {
 		runInstalled(t, name, func(t *testing.T, f *fixture) {
 			c.prepare(f)

@@ -7,9 +7,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 
@@ -41,7 +41,7 @@ func (q *request) deploy(ctx context.Context, s state, o observation) (result, e
 func resultOfDeployment(err error) (result, error) {
 	switch {
 	case errors.Is(err, apply.ErrFormerOwner):
-		err = &values.BlockedError{Reason: datapower.ReasonWaitingForDeletion, Message: err.Error(), Waits: true}
+		err = &kind.BlockedError{Reason: datapower.ReasonWaitingForDeletion, Message: err.Error(), Waits: true}
 	case apply.Refused(err), errors.Is(err, render.ErrUnsupported):
 		return result{outcome: refused, refusal: err}, nil
 	}

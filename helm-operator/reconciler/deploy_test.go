@@ -14,9 +14,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 )
@@ -35,7 +34,7 @@ func (f *fixture) failChange(request string, cause error) {
 
 func (f *fixture) invalidate() {
 	f.edit(demoKind, "host", "invalid")
-	f.invalid = &values.BlockedError{Reason: datapower.ReasonValuesError, Message: "the host is invalid"}
+	f.invalid = &kind.BlockedError{Reason: datapower.ReasonValuesError, Message: "the host is invalid"}
 }
 
 func fallbackTo(host string, replicas int64) kind.Fallback {

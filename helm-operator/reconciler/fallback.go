@@ -10,10 +10,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/text"
@@ -36,7 +35,7 @@ func (q *request) deployFallback(
 	q.known.refusedFallbacks = map[string]refusedFallback{}
 	for i, fallback := range fallbacks {
 		request, err := q.requestOf(ctx, fallback.Run, fallback.Resource)
-		if _, isInvalid := errors.AsType[*values.BlockedError](err); isInvalid {
+		if _, isInvalid := errors.AsType[*kind.BlockedError](err); isInvalid {
 			continue
 		} else if err != nil {
 			return 0, err
@@ -83,7 +82,7 @@ func (q *request) tryFallback(ctx context.Context, t target, o observation, fail
 // isFinal reports whether the same fallback would fail in the same way.
 func isFinal(err error) bool {
 	res, _ := resultOfDeployment(err)
-	return res.outcome == refused || res.outcome == blocked || errors.Is(err, values.ErrNoFallback)
+	return res.outcome == refused || res.outcome == blocked || errors.Is(err, kind.ErrNoFallback)
 }
 
 // writeFallback writes neither the objects of the store nor the Helm release, because both need the inputs. It fails
@@ -92,7 +91,7 @@ func (q *request) writeFallback(ctx context.Context, t target, o observation) (o
 	if f := t.fallback; f.Baseline != nil {
 		// A rule that is newer than the recorded spec must not stop an operation.
 		if err := q.kind.Validate(f.Resource); err != nil && q.kind.Validate(f.Baseline) == nil {
-			return omission{}, fmt.Errorf("%w: %w", values.ErrNoFallback, err)
+			return omission{}, fmt.Errorf("%w: %w", kind.ErrNoFallback, err)
 		}
 	}
 	t.reportAs = stateUpgrade

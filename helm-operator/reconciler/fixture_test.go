@@ -38,10 +38,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -109,8 +108,6 @@ func demo(host string, replicas int64) *unstructured.Unstructured {
 
 // restart replaces the reconciler with one that has nothing in memory.
 func (f *fixture) restart() { f.start(fakeKind{f: f}) }
-
-func (f *fixture) startHooks(hooks values.Hooks) { f.start(kind.OfHooks(hooks)) }
 
 func (f *fixture) start(added kind.Kind) {
 	served := &fakediscovery.FakeDiscovery{Fake: &clienttesting.Fake{}}
@@ -211,7 +208,7 @@ func (k fakeKind) Validate(*unstructured.Unstructured) error { return k.f.invali
 func (k fakeKind) ValidateRecorded(map[string]any) error     { return k.f.forged }
 func (fakeKind) HasFallbacks() bool                          { return true }
 
-func (k fakeKind) Begin(*unstructured.Unstructured, values.Cluster) kind.Run {
+func (k fakeKind) Begin(*unstructured.Unstructured, kind.Cluster) kind.Run {
 	return fakeRun{k.f.rollout, k.f}
 }
 
@@ -223,33 +220,33 @@ type fakeRun struct {
 func (r fakeRun) Values(context.Context) (map[string]any, error)           { return nil, r.f.valuesErr }
 func (r fakeRun) Repair(context.Context, map[string]any) (kind.Run, error) { return r, nil }
 
-func (r fakeRun) Fallbacks(context.Context, values.Staging) ([]kind.Fallback, error) {
+func (r fakeRun) Fallbacks(context.Context, kind.Staging) ([]kind.Fallback, error) {
 	return r.f.fallbacks, nil
 }
 
 // fakeRollout deploys the rendered objects unchanged, and returns the step that the test sets.
 type fakeRollout struct {
 	kind.PlainRun
-	step    values.Step
+	step    kind.Step
 	stepErr error
 	isStale bool
 	// deployments counts the calls of Stage, and staging is the last argument of NextStep.
 	deployments int
-	staging     values.Staging
+	staging     kind.Staging
 }
 
-func (r *fakeRollout) IsRecorded(context.Context, values.Staging) (bool, error) {
+func (r *fakeRollout) IsRecorded(context.Context, kind.Staging) (bool, error) {
 	return !r.isStale, nil
 }
 
 func (r *fakeRollout) Stage(
-	_ context.Context, _ values.Staging, rendered []*unstructured.Unstructured,
+	_ context.Context, _ kind.Staging, rendered []*unstructured.Unstructured,
 ) ([]*unstructured.Unstructured, func(context.Context) error, error) {
 	r.deployments++
 	return rendered, nil, nil
 }
 
-func (r *fakeRollout) NextStep(_ context.Context, in values.Staging) (values.Step, error) {
+func (r *fakeRollout) NextStep(_ context.Context, in kind.Staging) (kind.Step, error) {
 	r.staging = in
 	return r.step, r.stepErr
 }

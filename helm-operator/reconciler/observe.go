@@ -17,11 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/helmrelease"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/secrets"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 
@@ -100,7 +99,7 @@ func (q *request) annotate(ctx context.Context) error {
 // prepare returns the reason why no object may be written yet.
 func (q *request) prepare(ctx context.Context) error {
 	if unlisted := q.controller.Read.WaitUntilListed(ctx); unlisted != "" {
-		return &values.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
+		return &kind.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
 			"the API server does not list %s: check the operator's list and watch permissions, "+
 				"and the CRD's conversion webhook", unlisted)}
 	}
@@ -143,11 +142,11 @@ func (q *request) requestOf(ctx context.Context, run kind.Run, cr *unstructured.
 		return request, fmt.Errorf("read spec: %w", err)
 	}
 	if fromCluster != nil {
-		fromCluster = map[string]any{values.Key: fromCluster}
-		delete(spec, values.Key) // A CRD without a schema would let users supply the operator's values.
+		fromCluster = map[string]any{kind.ValuesKey: fromCluster}
+		delete(spec, kind.ValuesKey) // A CRD without a schema would let users supply the operator's values.
 	}
 	if request.Values, err = q.overrides.Merge(spec, fromCluster); err != nil {
-		return request, &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
+		return request, &kind.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
 	request.Capabilities, err = q.discovery.Get()
 	return request, err
@@ -165,7 +164,7 @@ func (q *request) validate() error {
 }
 
 // missingKinds describes the required kinds that the API server does not serve, "" when it serves all.
-func missingKinds(required []values.RequiredKind, served chartutil.VersionSet) string {
+func missingKinds(required []kind.RequiredKind, served chartutil.VersionSet) string {
 	var missing []string
 	for _, n := range required {
 		if !slices.ContainsFunc(n.Versions, func(v string) bool { return served.Has(path.Join(n.Group, v, n.Kind)) }) {

@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"

@@ -19,10 +19,10 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/shared"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 )
@@ -32,7 +32,7 @@ const (
 	periodJitter = 0.1
 	// conflictRetry is the wait after another writer changed an object between read and write.
 	conflictRetry = 200 * time.Millisecond
-	// busyRetry is the wait after [values.ErrBusy]. A random part of the same length is added.
+	// busyRetry is the wait after [kind.ErrBusy]. A random part of the same length is added.
 	busyRetry = 500 * time.Millisecond
 	// waitingRetry is the time until a resource that waits is reconciled again, unless an event comes sooner.
 	waitingRetry = 10 * time.Second
@@ -54,7 +54,7 @@ func (q *request) report(ctx context.Context, res result) (time.Duration, error)
 	}
 	requeue := wait.Jitter(busyRetry, 1)
 	// UpdateMetadata and the store can also be busy outside of an action.
-	isBusy := res.outcome == busy || errors.Is(err, values.ErrBusy)
+	isBusy := res.outcome == busy || errors.Is(err, kind.ErrBusy)
 	switch q.reportError(err, isBusy, time.Now()); {
 	case !isBusy:
 		requeue, err = q.retryAfter(ctx, res.requeue, err)
@@ -165,9 +165,9 @@ func statusContext(parent context.Context) (context.Context, context.CancelFunc)
 }
 
 // reportOfKind adds the kind's fields and conditions to the status.
-func (q *request) reportOfKind(ctx context.Context) (values.Report, error) {
-	if q.kind.ReportNeedsWatches() && q.controller.Read.Missing() != "" {
-		return values.Report{RequeueAfter: waitingRetry}, nil // half of the objects would give a wrong status
+func (q *request) reportOfKind(ctx context.Context) (kind.Report, error) {
+	if q.controller.Read.Missing() != "" {
+		return kind.Report{RequeueAfter: waitingRetry}, nil // half of the objects would give a wrong status
 	}
 	report, err := q.run.Report(ctx, q.viewForStatus(ctx))
 	if err != nil {

@@ -16,9 +16,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/events"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -68,7 +68,7 @@ func TestAWarningIsRecordedOnceUntilTheResourceIsDeployed(t *testing.T) {
 	reconcile := func(fault bool) int {
 		q.reporter.warnings = map[string]bool{}
 		if fault {
-			_, err := block(t, q, &values.BlockedError{Reason: "ReferenceUnusable", Message: "Secret s is empty"})
+			_, err := block(t, q, &kind.BlockedError{Reason: "ReferenceUnusable", Message: "Secret s is empty"})
 			require.NoError(t, err)
 		} else {
 			q.reporter.status.DeployedRelease = &status.DeployedRelease{}
@@ -103,12 +103,12 @@ func TestWarningsTakeABoundedAmountOfMemory(t *testing.T) {
 
 func TestABlockedResourceSaysWhatItWaitsFor(t *testing.T) {
 	for name, test := range map[string]struct {
-		block          values.BlockedError
+		block          kind.BlockedError
 		irreconcilable metav1.ConditionStatus
 		events         int
 	}{
-		"a fault of the resource":      {values.BlockedError{}, metav1.ConditionTrue, 1},
-		"a reason that ends by itself": {values.BlockedError{Waits: true}, metav1.ConditionFalse, 0},
+		"a fault of the resource":      {kind.BlockedError{}, metav1.ConditionTrue, 1},
+		"a reason that ends by itself": {kind.BlockedError{Waits: true}, metav1.ConditionFalse, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			q, recorder := newRequest()
@@ -144,7 +144,7 @@ func TestOnlyErrorsThatPersistReachTheStatus(t *testing.T) {
 		now := time.Now()
 		isShown := func(action, report error) bool { // The action sets no condition, as during a pause.
 			now = now.Add(5 * time.Second)
-			q.reportError(action, errors.Is(action, values.ErrBusy), now)
+			q.reportError(action, errors.Is(action, kind.ErrBusy), now)
 			q.observeReport(report, now)
 			return meta.IsStatusConditionTrue(q.reporter.status.Conditions, status.Irreconcilable)
 		}
@@ -152,7 +152,7 @@ func TestOnlyErrorsThatPersistReachTheStatus(t *testing.T) {
 		assert.False(t, isShown(c.action, c.report), name)
 		isShown(c.action, c.report)
 		assert.True(t, isShown(c.action, c.report), name)
-		assert.True(t, isShown(values.ErrBusy, c.report), name)
+		assert.True(t, isShown(kind.ErrBusy, c.report), name)
 		isShown(nil, nil)
 		assert.False(t, isShown(nil, nil), name)
 	}

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
@@ -27,12 +27,9 @@ func NewCache(
 	return watch.NewCache(watches, transform, referenced...)
 }
 
-// Kind is what a kind of custom resource adds to its chart. The zero value adds nothing.
-type Kind = kind.Opaque
-
 // SetupKinds adds a controller for each watch. The manager's cache must come from [NewCache]. It returns an error when
 // a chart cannot be used. A kind that the API server does not serve is watched as soon as it is served.
-func SetupKinds(mgr manager.Manager, watches []config.Watch, kindFor func(config.Watch) (Kind, error)) error {
+func SetupKinds(mgr manager.Manager, watches []config.Watch, kindFor func(config.Watch) (kind.Kind, error)) error {
 	client, err := clientdiscovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return fmt.Errorf("create discovery client: %w", err)
@@ -44,7 +41,7 @@ func SetupKinds(mgr manager.Manager, watches []config.Watch, kindFor func(config
 		if err != nil {
 			return fmt.Errorf("watch %s: %w", w.Kind, err)
 		}
-		controller := &watch.Controller{Watch: w, Kind: kind.Unwrap(added)}
+		controller := &watch.Controller{Watch: w, Kind: added}
 		if controller.Reconciler, err = newReconciler(mgr, controller, capabilities); err != nil {
 			return fmt.Errorf("watch %s: %w", w.Kind, err)
 		}

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 
@@ -97,18 +97,18 @@ type result struct {
 	outcome outcome
 	// refusal explains the outcome refused, and block explains the outcome blocked.
 	refusal error
-	block   *values.BlockedError
+	block   *kind.BlockedError
 	// requeue is the time until the next reconcile, or 0 if none is due.
 	requeue time.Duration
 	// failure joins the errors of the action and of the later steps. [request.act] sets it first.
 	failure error
 }
 
-// resultOf turns a *values.BlockedError or values.ErrBusy into a result, and returns all other errors.
+// resultOf turns a *kind.BlockedError or kind.ErrBusy into a result, and returns all other errors.
 func resultOf(err error) (result, error) {
-	block, ok := errors.AsType[*values.BlockedError](err)
+	block, ok := errors.AsType[*kind.BlockedError](err)
 	switch {
-	case errors.Is(err, values.ErrBusy):
+	case errors.Is(err, kind.ErrBusy):
 		return result{outcome: busy}, nil
 	case !ok:
 		return result{outcome: unchanged}, err

@@ -13,9 +13,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 
@@ -86,7 +85,7 @@ func (q *request) deployTarget(ctx context.Context, t target, o observation) (d 
 	}
 }
 
-// render returns a *values.BlockedError if the chart or the validation refuses the values.
+// render returns a *kind.BlockedError if the chart or the validation refuses the values.
 func (q *request) render(request render.Request, from origin) (render.Result, error) {
 	start := time.Now()
 	rendered, err := q.chart.Render(request)
@@ -95,7 +94,7 @@ func (q *request) render(request render.Request, from origin) (render.Result, er
 		err = q.kind.ValidateRecorded(request.Values)
 	}
 	if err != nil {
-		return rendered, &values.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
+		return rendered, &kind.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
 	}
 	return rendered, nil
 }

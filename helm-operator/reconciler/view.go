@@ -10,19 +10,19 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
-// view shows a reconcile to the kind. It implements [values.Objects] and [values.Problems].
+// view shows a reconcile to the kind. It implements [kind.View].
 type view struct {
 	q *request
 	// objects reads the cache at its first call.
 	objects func() (inventory.Current, error)
 }
 
-var _ values.Problems = view{}
+var _ kind.View = view{}
 
 func (q *request) view(ctx context.Context) view {
 	return view{q: q, objects: sync.OnceValues(func() (inventory.Current, error) { return q.readObjects(ctx) })}

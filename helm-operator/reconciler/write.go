@@ -13,10 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/kind"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -58,7 +57,7 @@ type batch struct {
 	// isFallback is true for the objects of a [kind.Fallback]. hasFallback is true if one can replace the batch.
 	isFallback, hasFallback bool
 	// store writes the objects that the chart does not render. store and record may be nil.
-	store  func(context.Context, values.ExistenceCheck) error
+	store  func(context.Context, kind.ExistenceCheck) error
 	record kind.Commit
 }
 
@@ -181,6 +180,6 @@ func (w *writer) stillExists(ctx context.Context) error {
 	return nil
 }
 
-func (w *writer) existenceCheck(ctx context.Context) values.ExistenceCheck {
+func (w *writer) existenceCheck(ctx context.Context) kind.ExistenceCheck {
 	return sync.OnceValue(func() error { return w.stillExists(ctx) })
 }

@@ -21,9 +21,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	source "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
@@ -31,7 +32,7 @@ import (
 // anyInputs is a cluster in which every Secret and ConfigMap exists, with content that depends only on its name.
 type anyInputs struct{}
 
-func (anyInputs) Data(_ context.Context, ref source.Reference, _ string) (map[string][]byte, error) {
+func (anyInputs) Data(_ context.Context, ref kind.Reference, _ string) (map[string][]byte, error) {
 	if ref.Kind == "ConfigMap" {
 		comment := []byte("# " + ref.Name + "\n")
 		return map[string][]byte{ref.Name + ".cfg": comment, "generator.yaml": []byte("# none\n")}, nil
@@ -54,16 +55,12 @@ func (anyInputs) Data(_ context.Context, ref source.Reference, _ string) (map[st
 	return data, err
 }
 
-func (c anyInputs) Content(ctx context.Context, ref source.Reference, namespace string) (*source.Content, error) {
+func (c anyInputs) Content(ctx context.Context, ref kind.Reference, namespace string) (*kind.Content, error) {
 	data, err := c.Data(ctx, ref, namespace)
-	content := &source.Content{Hash: ref.Name, SingleLine: map[string]bool{}}
-	for key := range data {
-		content.SingleLine[key] = true
-	}
-	return content, err
+	return &kind.Content{Hash: ref.Name, KeyNames: sets.KeySet(data)}, err
 }
 
-func (anyInputs) Get(context.Context, source.Reference, string) (*unstructured.Unstructured, error) {
+func (anyInputs) Get(context.Context, kind.Reference, string) (*unstructured.Unstructured, error) {
 	return nil, nil
 }
 

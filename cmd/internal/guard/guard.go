@@ -13,7 +13,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
@@ -31,14 +31,14 @@ func New(service *config.Service) (*Guard, error) {
 	return &Guard{defaults: defaults, config: service}, err
 }
 
-// Validate returns a *values.BlockedError for an invalid service. Messages contain field paths, never values.
+// Validate returns a *kind.BlockedError for an invalid service. Messages contain field paths, never values.
 func (g *Guard) Validate(cr *unstructured.Unstructured) error {
 	var problems []string
 	for _, problem := range g.problems(cr) {
 		problems = append(problems, problem.Error())
 	}
 	if len(problems) > 0 {
-		return &values.BlockedError{Reason: datapower.ReasonInvalid, Message: strings.Join(problems, "; ")}
+		return &kind.BlockedError{Reason: datapower.ReasonInvalid, Message: strings.Join(problems, "; ")}
 	}
 	return nil
 }

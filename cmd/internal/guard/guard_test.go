@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
@@ -66,7 +66,7 @@ func TestWhatAdmissionWouldRefuseIsBlocked(t *testing.T) {
 				require.NoError(t, err)
 				return
 			}
-			var block *values.BlockedError
+			var block *kind.BlockedError
 			require.ErrorAs(t, err, &block)
 			assert.Equal(t, "Invalid", block.Reason)
 			assert.Contains(t, block.Message, tc.want)

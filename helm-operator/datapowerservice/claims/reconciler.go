@@ -23,7 +23,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -43,8 +43,6 @@ type Reconciler struct {
 	attempts, refusals *expiring.Expiring
 }
 
-var _ values.Preparer = (*Reconciler)(nil)
-
 // New returns a Reconciler. It reads the storage of a service from the effective spec.
 func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues map[string]any, overrides *config.Overrides) *Reconciler {
 	return &Reconciler{
@@ -53,9 +51,9 @@ func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues ma
 	}
 }
 
-// Watches implements values.Watcher.
-func (r *Reconciler) Watches() []values.Watch {
-	return []values.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests}}
+// Watches implements [kind.Kind.Watches] for the PVCs.
+func (r *Reconciler) Watches() []kind.Watch {
+	return []kind.Watch{{Object: &corev1.PersistentVolumeClaim{}, Requests: r.requests}}
 }
 
 // isListed reports whether the cache has the claims of a namespace. A read would otherwise block. The watch is not
@@ -72,7 +70,7 @@ func (s service) waitForList() error {
 	if len(s.deletes) == 0 {
 		return nil
 	}
-	return &values.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
+	return &kind.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
 		"the API server does not list %s: check the operator's list and watch permissions", claimGVK.Kind)}
 }
 
@@ -105,7 +103,7 @@ func resized(before, after client.Object) bool {
 		!reflect.DeepEqual(was.Spec, is.Spec) || !reflect.DeepEqual(was.Status, is.Status))
 }
 
-// BeforeApply implements values.Preparer.
+// BeforeApply implements [kind.Kind.BeforeApply].
 func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructured) error {
 	s, err := r.service(cr)
 	if err != nil {
@@ -136,7 +134,7 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 		return err
 	}
 	if len(d.inherited) > 0 {
-		return &values.BlockedError{Reason: ReasonClaimsInherited, Waits: true, Message: fmt.Sprintf(
+		return &kind.BlockedError{Reason: ReasonClaimsInherited, Waits: true, Message: fmt.Sprintf(
 			"waiting until the claims of a deleted DataPowerService of the same name are gone: %s", strings.Join(d.inherited, ", "))}
 	}
 	if err := r.waitForShared(ctx, cr, s, d.shared); err != nil {
@@ -185,7 +183,8 @@ func (r *Reconciler) isDeleted(ctx context.Context, cr *unstructured.Unstructure
 	return live.GetUID() != cr.GetUID() || !live.GetDeletionTimestamp().IsZero(), nil
 }
 
-// BeforeDelete implements [values.Preparer]. It reads claims from the API server while the StatefulSet exists or when
+// BeforeDelete implements [kind.Kind.BeforeDelete].
+// It reads claims from the API server while the StatefulSet exists or when
 // the service is being deleted: the cache could lack a new owner reference that would delete a claim.
 func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstructured) (bool, error) {
 	s, err := r.service(cr)

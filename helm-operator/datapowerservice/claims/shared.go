@@ -12,7 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -29,7 +29,7 @@ func (r *Reconciler) waitForShared(
 		return err
 	}
 	message := s.describeShared(shared[0]) // The next message names the next claim.
-	return &values.BlockedError{Reason: datapower.ReasonClaimOfAnotherService, Waits: true, Message: message}
+	return &kind.BlockedError{Reason: datapower.ReasonClaimOfAnotherService, Waits: true, Message: message}
 }
 
 // describeShared offers no deletion of the claim, because the claim has the data of the other service.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -84,7 +84,7 @@ func autoscalerChanged(before, after client.Object) []reconcile.Request {
 }
 
 // autoscalerWarnings reports an autoscaler that cannot work. It sends no request.
-func (r *Reporter) autoscalerWarnings(ctx context.Context, in Input, objects values.Objects) (problems, error) {
+func (r *Reporter) autoscalerWarnings(ctx context.Context, in Input, objects kind.View) (problems, error) {
 	scaling := in.Service.Spec.PodAutoScaling
 	if scaling == nil || scaling.Method != "HPA" {
 		return nil, nil

@@ -7,7 +7,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // Reasons of events. An event about an error has the reason of the condition Error.
@@ -22,8 +22,8 @@ const (
 
 // transitions returns events for the changes that users need to know: the service became ready or not ready, an error
 // appeared or changed its reason, all errors are resolved. Changed numbers and messages cause no event.
-func transitions(before, after []metav1.Condition, hasLostPod bool) []values.Event {
-	var events []values.Event
+func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event {
+	var events []kind.Event
 	wasReady, ready := meta.IsStatusConditionTrue(before, datapower.ConditionReady), meta.IsStatusConditionTrue(after, datapower.ConditionReady)
 	switch {
 	case ready && !wasReady:
@@ -69,6 +69,6 @@ func find(conditions []metav1.Condition, conditionType string) metav1.Condition 
 	return metav1.Condition{}
 }
 
-func newEvent(eventType, reason, note string) values.Event {
-	return values.Event{Type: eventType, Reason: reason, Note: note}
+func newEvent(eventType, reason, note string) kind.Event {
+	return kind.Event{Type: eventType, Reason: reason, Note: note}
 }

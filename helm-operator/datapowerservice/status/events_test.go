@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 func TestEventsReportWhatUsersNeedToKnow(t *testing.T) {
@@ -20,21 +20,21 @@ func TestEventsReportWhatUsersNeedToKnow(t *testing.T) {
 	type conditions = []metav1.Condition
 	for name, test := range map[string]struct {
 		before, after conditions
-		want          []values.Event
+		want          []kind.Event
 	}{
 		"a new service is not ready":      {nil, conditions{notReady, fine}, nil},
-		"it becomes ready":                {conditions{notReady}, conditions{ready, fine}, []values.Event{{Type: "Normal", Reason: "Ready", Note: "3/3"}}},
+		"it becomes ready":                {conditions{notReady}, conditions{ready, fine}, []kind.Event{{Type: "Normal", Reason: "Ready", Note: "3/3"}}},
 		"it stays ready":                  {conditions{ready, fine}, conditions{ready, fine}, nil},
-		"it loses readiness":              {conditions{ready}, conditions{notReady, pending}, []values.Event{{Type: "Warning", Reason: "NotReady", Note: "2/3"}}},
-		"a rolling update begins":         {conditions{ready}, conditions{notReady, changing}, []values.Event{{Type: "Normal", Reason: "NotReady", Note: "2/3"}}},
-		"an error appears":                {conditions{fine}, conditions{missing}, []values.Event{{Type: "Warning", Reason: "ReferenceNotFound", Note: "a"}}},
+		"it loses readiness":              {conditions{ready}, conditions{notReady, pending}, []kind.Event{{Type: "Warning", Reason: "NotReady", Note: "2/3"}}},
+		"a rolling update begins":         {conditions{ready}, conditions{notReady, changing}, []kind.Event{{Type: "Normal", Reason: "NotReady", Note: "2/3"}}},
+		"an error appears":                {conditions{fine}, conditions{missing}, []kind.Event{{Type: "Warning", Reason: "ReferenceNotFound", Note: "a"}}},
 		"an error changes its message":    {conditions{missing}, conditions{missingMore}, nil},
-		"an error is followed by another": {conditions{missing}, conditions{crashing}, []values.Event{{Type: "Warning", Reason: "CrashLoopBackOff", Note: "last exit code 1"}}},
-		"an error is resolved":            {conditions{crashing}, conditions{fine}, []values.Event{{Type: "Normal", Reason: "ErrorCleared", Note: "Resolved: last exit code 1"}}},
-		"readiness and error change at once": {conditions{ready, fine}, conditions{notReady, crashing}, []values.Event{
+		"an error is followed by another": {conditions{missing}, conditions{crashing}, []kind.Event{{Type: "Warning", Reason: "CrashLoopBackOff", Note: "last exit code 1"}}},
+		"an error is resolved":            {conditions{crashing}, conditions{fine}, []kind.Event{{Type: "Normal", Reason: "ErrorCleared", Note: "Resolved: last exit code 1"}}},
+		"readiness and error change at once": {conditions{ready, fine}, conditions{notReady, crashing}, []kind.Event{
 			{Type: "Warning", Reason: "NotReady", Note: "2/3"}, {Type: "Warning", Reason: "CrashLoopBackOff", Note: "last exit code 1"},
 		}},
 	} {
-		assert.Equal(t, test.want, Transitions(test.before, test.after), name)
+		assert.Equal(t, test.want, transitions(test.before, test.after, true), name)
 	}
 }

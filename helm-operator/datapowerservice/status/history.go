@@ -7,7 +7,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -43,9 +43,9 @@ func changeOf(in Input) *v1beta3.Change {
 }
 
 // changeEvents announces a change once.
-func changeEvents(before, after *v1beta3.Change) []values.Event {
+func changeEvents(before, after *v1beta3.Change) []kind.Event {
 	if after == nil || (before != nil && before.ID == after.ID) {
 		return nil
 	}
-	return []values.Event{newEvent(corev1.EventTypeNormal, datapower.ReasonChangeDetected, "Changed: "+after.Cause)}
+	return []kind.Event{newEvent(corev1.EventTypeNormal, datapower.ReasonChangeDetected, "Changed: "+after.Cause)}
 }

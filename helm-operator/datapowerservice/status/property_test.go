@@ -41,7 +41,7 @@ func TestComputeKeepsItsPromises(t *testing.T) {
 			meta.SetStatusCondition(&again.Service.Status.Conditions, c)
 		}
 		require.Equal(t, got, Compute(again), "a fixed point: computing from the own result changes nothing")
-		require.Empty(t, Transitions(again.Service.Status.Conditions, got.Conditions), "and is worth no event")
+		require.Empty(t, transitions(again.Service.Status.Conditions, got.Conditions, true), "and is worth no event")
 		if got.RequeueAfter == 0 {
 			again.Now = in.Now.Add(time.Duration(rapid.IntRange(0, 1e6).Draw(t, "later")) * time.Second)
 			require.Equal(t, got, Compute(again), "nothing changes without an event")

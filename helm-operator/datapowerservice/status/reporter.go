@@ -23,7 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -54,12 +54,7 @@ type Reporter struct {
 	secretTypes secretTypes
 }
 
-var (
-	_ values.Reporter = (*Reporter)(nil)
-	_ values.Watcher  = (*Reporter)(nil)
-)
-
-// ConditionTypes implements [values.Reporter].
+// ConditionTypes are the types of the conditions that [Reporter.Report] computes.
 func (r *Reporter) ConditionTypes() []string { return conditionTypes }
 
 // ForeignCRDs returns the names of the CRDs that another installation has replaced.
@@ -74,30 +69,30 @@ func (r *Reporter) ForeignCRDLacks(ctx context.Context) (func(field string) bool
 	return r.definitions.Lacks(crds.Services), err
 }
 
-// Report implements [values.Reporter].
-func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, objects values.Objects) (values.Report, error) {
+// Report computes the part of the status that belongs to the kind.
+func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, objects kind.View) (kind.Report, error) {
 	service, err := r.decode(cr)
 	if err != nil {
-		return values.Report{}, nil // a condition reports this already
+		return kind.Report{}, nil // a condition reports this already
 	}
 	service.Status.Conditions = objects.Conditions()
 	in, err := r.observe(ctx, service)
 	if err != nil {
-		return values.Report{}, err
+		return kind.Report{}, err
 	}
 	if in.ForeignDefinitions, err = r.ForeignCRDs(ctx); err != nil {
-		return values.Report{}, err
+		return kind.Report{}, err
 	}
 	if _, served := objects.Listed(rolloutKind); served {
 		if in.Rollouts, err = r.rollouts(ctx, service); err != nil {
-			return values.Report{}, err
+			return kind.Report{}, err
 		}
 	}
 	in.Outdated = in.StatefulSet != nil && objects.Outdated(appsv1.SchemeGroupVersion.WithKind("StatefulSet").GroupKind(), in.StatefulSet)
 	var sizes claims.Sizes
 	if r.Claims != nil && in.StatefulSet != nil && deployedAsIs(service) {
 		if sizes, err = r.Claims.Compare(ctx, cr, desiredReplicas(in.StatefulSet)); err != nil {
-			return values.Report{}, err
+			return kind.Report{}, err
 		}
 	}
 	monitor, monitorErr := r.monitor(ctx, service, objects)
@@ -107,7 +102,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	ofPulls, untilNextLook, pullErr := r.pullSecretWarnings(ctx, in)
 	ofScaling, scalingErr := r.autoscalerWarnings(ctx, in, objects)
 	if err := errors.Join(monitorErr, ingressErr, routeErr, addressErr, pullErr, scalingErr); err != nil {
-		return values.Report{}, err
+		return kind.Report{}, err
 	}
 	in.MonitorError = MonitorError(monitor)
 	in.Warnings = slices.Concat(ofPulls, sizes.Warnings, r.Config.IgnoredValues(service.Spec.License.Use))
@@ -119,9 +114,9 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	computed.RequeueAfter = delay.Soonest(computed.RequeueAfter, untilRoutesChange, untilAddressChanges, untilNextLook)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&computed)
 	if err != nil {
-		return values.Report{}, fmt.Errorf("encode the status: %w", err)
+		return kind.Report{}, fmt.Errorf("encode the status: %w", err)
 	}
-	report := values.Report{
+	report := kind.Report{
 		Fields: fields, Conditions: computed.Conditions,
 		RequeueAfter: delay.Soonest(computed.RequeueAfter, sizes.RequeueAfter),
 		Events:       transitions(service.Status.Conditions, computed.Conditions, lostPod(in)),
@@ -147,12 +142,10 @@ func (r *Reporter) furtherWarnings(in Input) (found problems) {
 }
 
 // withProblems adds the warnings and the refused objects that the reconciler knows.
-func withProblems(in Input, objects values.Objects) Input {
-	if problems, ok := objects.(values.Problems); ok {
-		in.Warnings = append(in.Warnings, problems.Warnings()...)
-		for _, ref := range problems.Refused() {
-			in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: ref.Kind, Name: ref.Name})
-		}
+func withProblems(in Input, objects kind.View) Input {
+	in.Warnings = append(in.Warnings, objects.Warnings()...)
+	for _, ref := range objects.Refused() {
+		in.RefusedObjects = append(in.RefusedObjects, v1beta3.RefusedObject{Kind: ref.Kind, Name: ref.Name})
 	}
 	return in
 }
@@ -271,9 +264,9 @@ func newestRefusal(events []corev1.Event, pods []corev1.Pod) string {
 	return message
 }
 
-// Watches implements [values.Watcher].
-func (r *Reporter) Watches() []values.Watch {
-	return append([]values.Watch{
+// Watches lists the objects that the status depends on.
+func (r *Reporter) Watches() []kind.Watch {
+	return append([]kind.Watch{
 		{Object: &appsv1.StatefulSet{}, Requests: requests("DataPowerService")},
 		{Object: serviceMetadata(), Requests: requests("DataPowerService")},
 		{Object: &corev1.Pod{}, Requests: requests("StatefulSet")}, // which has the name of its service

@@ -18,16 +18,16 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
 )
 
 // routeWatches are not required, because no gateway must wait for Gateway API.
-func routeWatches() (watches []values.Watch) {
-	for _, kind := range routes.Kinds() {
+func routeWatches() (watches []kind.Watch) {
+	for _, gvk := range routes.Kinds() {
 		route := &unstructured.Unstructured{}
-		route.SetGroupVersionKind(kind)
-		watches = append(watches, values.Watch{Object: route, Requests: requests("DataPowerService")})
+		route.SetGroupVersionKind(gvk)
+		watches = append(watches, kind.Watch{Object: route, Requests: requests("DataPowerService")})
 	}
 	return watches
 }
@@ -35,7 +35,7 @@ func routeWatches() (watches []values.Watch) {
 // routeWarnings names the routes that their parents refuse or ignore. It sends no request. The second result is the
 // time until the warnings can change without an event, or 0.
 func (r *Reporter) routeWarnings(
-	ctx context.Context, service *v1beta3.DataPowerService, objects values.Objects,
+	ctx context.Context, service *v1beta3.DataPowerService, objects kind.View,
 ) (warnings []string, requeue time.Duration, _ error) {
 	var found []routes.Problem
 	for _, kind := range routes.Kinds() {

@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -71,7 +71,7 @@ func cachedField(monitor client.Object, field string) string {
 }
 
 // monitor returns the cached monitor of a service. The monitor is nil or empty if it does not exist.
-func (r *Reporter) monitor(ctx context.Context, service client.Object, objects values.Objects) (client.Object, error) {
+func (r *Reporter) monitor(ctx context.Context, service client.Object, objects kind.View) (client.Object, error) {
 	kind, isListed := objects.Listed(v1beta2.GroupVersion.WithKind("DataPowerMonitor").GroupKind())
 	if !isListed {
 		return nil, nil

@@ -10,7 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 func TestAnAPIThatIsKeptInsideHasAURLThatWorksThere(t *testing.T) {
@@ -29,7 +29,7 @@ func TestEventsTellOfEveryChangeOnce(t *testing.T) {
 		in.Conflict = &paths.Conflict{Winner: oda.Key{Kind: "ExposedAPI", Namespace: "a", Name: "b"}}
 	}))
 	idle := conditions(in(t, catalog(), func(in *Input) { in.ReadyEndpoint = false }))
-	kinds := func(events []values.Event) (out []string) {
+	kinds := func(events []kind.Event) (out []string) {
 		for _, e := range events {
 			out = append(out, e.Type+" "+e.Reason)
 		}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // maxHeld bounds the data that a Reader holds between Content and Data, in bytes. Further objects are read twice.
@@ -18,10 +18,8 @@ const maxHeld = 4 << 20
 
 var errChanged = errors.New("it changed while it was read")
 
-var _ values.DataReader = (*Reader)(nil)
-
-// Data implements [values.DataReader].
-func (r *Reader) Data(ctx context.Context, ref values.Reference, namespace string) (map[string][]byte, error) {
+// Data implements [kind.Cluster].
+func (r *Reader) Data(ctx context.Context, ref kind.Reference, namespace string) (map[string][]byte, error) {
 	if data, held := r.data[ref]; held {
 		return data, nil
 	}
@@ -42,13 +40,13 @@ func (r *Reader) Data(ctx context.Context, ref values.Reference, namespace strin
 // Release drops all data. Only their hashes outlast a reconcile.
 func (r *Reader) Release() { r.data, r.held = nil, 0 }
 
-func (r *Reader) hold(ref values.Reference, data map[string][]byte, size int) {
+func (r *Reader) hold(ref kind.Reference, data map[string][]byte, size int) {
 	delete(r.data, ref)
 	if r.held+size > maxHeld {
 		return
 	}
 	if r.data == nil {
-		r.data = map[values.Reference]map[string][]byte{}
+		r.data = map[kind.Reference]map[string][]byte{}
 	}
 	r.data[ref], r.held = data, r.held+size
 }

@@ -3,16 +3,11 @@
 package references
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
-	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"slices"
-	"strings"
-	"unicode"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -25,30 +20,30 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // Reader reads the objects that one custom resource refers to. It remembers the content of each version.
 type Reader struct {
 	cache    client.Reader
 	live     client.Reader
-	contents map[values.Reference]*values.Content
+	contents map[kind.Reference]*kind.Content
 	// rememberedKeys is the number of keys that contents describe.
 	rememberedKeys int
 	// data are those that Content read since the last Release, held is their size.
-	data map[values.Reference]map[string][]byte
+	data map[kind.Reference]map[string][]byte
 	held int
 }
 
-var _ values.Cluster = (*Reader)(nil)
+var _ kind.Cluster = (*Reader)(nil)
 
 // NewReader returns a Reader that reads metadata from cache and content from live.
 func NewReader(cache, live client.Reader) *Reader {
-	return &Reader{cache: cache, live: live, contents: map[values.Reference]*values.Content{}}
+	return &Reader{cache: cache, live: live, contents: map[kind.Reference]*kind.Content{}}
 }
 
 // Keep forgets all objects except these.
-func (r *Reader) Keep(refs []values.Reference) {
+func (r *Reader) Keep(refs []kind.Reference) {
 	kept := sets.New(refs...)
 	for ref := range r.contents {
 		if !kept.Has(ref) {
@@ -57,8 +52,8 @@ func (r *Reader) Keep(refs []values.Reference) {
 	}
 }
 
-// Content implements [values.Cluster]. It reads an object only if its resourceVersion is new.
-func (r *Reader) Content(ctx context.Context, ref values.Reference, namespace string) (*values.Content, error) {
+// Content implements [kind.Cluster]. It reads an object only if its resourceVersion is new.
+func (r *Reader) Content(ctx context.Context, ref kind.Reference, namespace string) (*kind.Content, error) {
 	m, err := r.Metadata(ctx, ref, namespace)
 	if err != nil {
 		return nil, err
@@ -86,12 +81,12 @@ func (r *Reader) Created(secret *corev1.Secret) error {
 	}
 	u := &unstructured.Unstructured{Object: fields}
 	u.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-	_, err = r.remember(values.Reference{GroupVersionKind: u.GroupVersionKind(), Name: secret.Name}, u)
+	_, err = r.remember(kind.Reference{GroupVersionKind: u.GroupVersionKind(), Name: secret.Name}, u)
 	return err
 }
 
 // remember describes an object, and holds its data until [Reader.Release].
-func (r *Reader) remember(ref values.Reference, u *unstructured.Unstructured) (*values.Content, error) {
+func (r *Reader) remember(ref kind.Reference, u *unstructured.Unstructured) (*kind.Content, error) {
 	hash, err := contentHash(u)
 	if err != nil {
 		return nil, err
@@ -101,11 +96,11 @@ func (r *Reader) remember(ref values.Reference, u *unstructured.Unstructured) (*
 		return nil, err
 	}
 	r.hold(ref, data, size)
-	fresh := &values.Content{Version: VersionOf(u), Hash: hash, Size: size, Keys: len(data)}
+	fresh := &kind.Content{Version: VersionOf(u), Hash: hash, Size: size, Keys: len(data)}
 	r.forget(ref)
-	if fresh.KeysOmitted = r.rememberedKeys+fresh.Keys > maxRememberedKeys; !fresh.KeysOmitted {
-		fresh.SingleLine, fresh.Binary = singleLineValues(u), binaryKeys(u)
-		r.rememberedKeys += len(fresh.SingleLine)
+	if r.rememberedKeys+fresh.Keys <= maxRememberedKeys {
+		fresh.KeyNames = sets.KeySet(data)
+		r.rememberedKeys += fresh.Keys
 	}
 	r.contents[ref] = fresh
 	return fresh, nil
@@ -114,52 +109,14 @@ func (r *Reader) remember(ref values.Reference, u *unstructured.Unstructured) (*
 // maxRememberedKeys bounds the memory that a Reader keeps between reconciles.
 const maxRememberedKeys = 2000
 
-func (r *Reader) forget(ref values.Reference) {
+func (r *Reader) forget(ref kind.Reference) {
 	if known, found := r.contents[ref]; found {
-		r.rememberedKeys -= len(known.SingleLine)
+		r.rememberedKeys -= len(known.KeyNames)
 		delete(r.contents, ref)
 	}
 }
 
-// singleLineValues reports for each key of a Secret whether its value is one line of text. A line break at the end is
-// allowed. For a ConfigMap only the keys are meaningful.
-func singleLineValues(u *unstructured.Unstructured) map[string]bool {
-	data, _, err := unstructured.NestedStringMap(u.Object, "data")
-	if err != nil {
-		return nil
-	}
-	binary, _, err := unstructured.NestedMap(u.Object, "binaryData")
-	if err != nil {
-		return nil
-	}
-	singleLine := make(map[string]bool, len(data)+len(binary))
-	for k := range binary {
-		singleLine[k] = false
-	}
-	for k, v := range data {
-		text, err := base64.StdEncoding.DecodeString(v)
-		line := strings.TrimRight(string(text), "\r\n")
-		singleLine[k] = err == nil && line != "" && strings.IndexFunc(line, unicode.IsControl) < 0
-	}
-	return singleLine
-}
-
-// binaryKeys returns the keys of a ConfigMap whose values contain zero bytes. Text in UTF-16 does, which Windows often
-// writes; kubectl puts such a file into binaryData without a warning.
-func binaryKeys(u *unstructured.Unstructured) []string {
-	var keys []string
-	encoded, _, _ := unstructured.NestedStringMap(u.Object, "binaryData")
-	for key, value := range encoded {
-		content, err := base64.StdEncoding.DecodeString(value)
-		if err != nil || bytes.IndexByte(content, 0) >= 0 {
-			keys = append(keys, key)
-		}
-	}
-	slices.Sort(keys)
-	return keys
-}
-
-// VersionOf returns the [values.Content.Version] of an object.
+// VersionOf returns the [kind.Content.Version] of an object.
 func VersionOf(o metav1.Object) string { return string(o.GetUID()) + "/" + o.GetResourceVersion() }
 
 // contentHash covers data and binaryData. It ignores metadata, so that a label on a Secret restarts no pod.
@@ -172,8 +129,8 @@ func contentHash(u *unstructured.Unstructured) (string, error) {
 	return hex.EncodeToString(sum[:]), nil
 }
 
-// Get implements [values.Cluster].
-func (r *Reader) Get(ctx context.Context, ref values.Reference, namespace string) (*unstructured.Unstructured, error) {
+// Get implements [kind.Cluster].
+func (r *Reader) Get(ctx context.Context, ref kind.Reference, namespace string) (*unstructured.Unstructured, error) {
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(ref.GroupVersionKind)
 	if found, err := get(ctx, r.cache, ref, namespace, u); !found {
@@ -182,7 +139,7 @@ func (r *Reader) Get(ctx context.Context, ref values.Reference, namespace string
 	return u, nil
 }
 
-// List implements [values.Cluster].
+// List implements [kind.Cluster].
 func (r *Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespace string) ([]unstructured.Unstructured, error) {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(kind)
@@ -193,7 +150,7 @@ func (r *Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespa
 }
 
 // Metadata returns the cached metadata of an object, without annotations, and nil when it does not exist.
-func (r *Reader) Metadata(ctx context.Context, ref values.Reference, namespace string) (*metav1.PartialObjectMetadata, error) {
+func (r *Reader) Metadata(ctx context.Context, ref kind.Reference, namespace string) (*metav1.PartialObjectMetadata, error) {
 	m := &metav1.PartialObjectMetadata{}
 	m.SetGroupVersionKind(ref.GroupVersionKind)
 	if found, err := get(ctx, r.cache, ref, namespace, m); !found {
@@ -203,7 +160,7 @@ func (r *Reader) Metadata(ctx context.Context, ref values.Reference, namespace s
 }
 
 // get reads an object. It returns false when the object does not exist.
-func get(ctx context.Context, from client.Reader, ref values.Reference, namespace string, object client.Object) (bool, error) {
+func get(ctx context.Context, from client.Reader, ref kind.Reference, namespace string, object client.Object) (bool, error) {
 	err := from.Get(ctx, types.NamespacedName{Namespace: namespace, Name: ref.Name}, object)
 	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return false, nil

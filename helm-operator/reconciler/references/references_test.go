@@ -2,9 +2,7 @@ package references
 
 import (
 	"context"
-	"encoding/base64"
 	"errors"
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // env is a Reader with an API server and a cache of metadata.
@@ -58,8 +56,8 @@ func (e *env) store(s *corev1.Secret) {
 	}
 }
 
-func refTo(name string) values.Reference {
-	return values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: name}
+func refTo(name string) kind.Reference {
+	return kind.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: name}
 }
 
 func (e *env) hash(name string) string {
@@ -104,7 +102,7 @@ func TestContentIsReadOnceForEachVersion(t *testing.T) {
 	replaced.UID = "recreated"
 	e.store(replaced)
 	assert.NotEqual(t, first, e.hash("s"), "another object may have the same version")
-	e.Keep([]values.Reference{refTo("s")})
+	e.Keep([]kind.Reference{refTo("s")})
 	e.hash("s")
 	assert.Equal(t, 2, e.reads)
 	e.Keep(nil)
@@ -126,20 +124,9 @@ func TestTheAPIServerIsAskedWhenTheCacheIsOld(t *testing.T) {
 	assert.ErrorContains(t, err, "Secret deleted")
 }
 
-func TestOnlyOneLineOfTextIsUsableAsAPassword(t *testing.T) {
-	data, want := map[string]any{"no base64": "%"}, map[string]bool{"no base64": false}
-	for text, usable := range map[string]bool{
-		"hunter2": true, "with a blank": true, "with a line break\r\n": true, "": false, "\n": false, "two\nlines": false, "a\x00b": false,
-	} {
-		key := fmt.Sprintf("%q", text)
-		data[key], want[key] = base64.StdEncoding.EncodeToString([]byte(text)), usable
-	}
-	assert.Equal(t, want, singleLineValues(&unstructured.Unstructured{Object: map[string]any{"data": data}}))
-}
-
 func TestDataAreThoseThatWereHashed(t *testing.T) {
 	e := newEnv(t)
-	ref := values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: "s"}
+	ref := kind.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: "s"}
 	e.store(secret("s", "first"))
 	e.hash("s")
 	require.NoError(t, e.server.Update(t.Context(), secret("s", "second")))

@@ -20,6 +20,7 @@ import (
 	ctrlconfig "sigs.k8s.io/controller-runtime/pkg/config"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
@@ -81,7 +82,7 @@ func start(s *env.Env, last int) *process {
 		Controller: ctrlconfig.Controller{SkipNameValidation: new(true)}, // many operators of one process watch the same kinds
 	})
 	require.NoError(s, err)
-	plain := func(config.Watch) (reconciler.Kind, error) { return reconciler.Kind{}, nil }
+	plain := func(config.Watch) (kind.Kind, error) { return kind.Plain{}, nil }
 	require.NoError(s, reconciler.SetupKinds(mgr, entries, plain))
 	ctx, cancel := context.WithCancel(context.Background())
 	p.stop = cancel

@@ -12,7 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/internal/guard"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -25,15 +25,15 @@ type Kinds struct {
 }
 
 // For returns the kind of a watch. A kind that this program does not know adds nothing to its chart.
-func (m *Kinds) For(w config.Watch) (reconciler.Kind, error) {
+func (m *Kinds) For(w config.Watch) (kind.Kind, error) {
 	if w.Group == oda.Group {
 		if err := m.setUpAPIs(); err != nil {
-			return reconciler.Kind{}, err
+			return nil, err
 		}
-		return exposedapi.NewKind(m.apis.Source(w.Kind, m.Config.APIs[w.Kind])), nil
+		return m.apis.Source(w.Kind, m.Config.APIs[w.Kind]), nil
 	}
 	if w.GroupVersionKind != v1beta3.GroupVersion.WithKind("DataPowerService") {
-		return reconciler.Kind{}, nil
+		return kind.Plain{}, nil
 	}
 	mgr := m.Manager
 	site := m.Config.Service

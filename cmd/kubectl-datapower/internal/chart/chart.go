@@ -18,7 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/internal/chartcheck"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
@@ -165,10 +165,10 @@ func (c *Chart) Render(resource *unstructured.Unstructured, cluster Cluster) ([]
 	if err != nil {
 		return nil, fmt.Errorf("read spec: %w", err)
 	}
-	delete(spec, values.Key) // The operator also ignores this field.
+	delete(spec, kind.ValuesKey) // The operator also ignores this field.
 	var mapped map[string]any
 	if cluster.Values != nil {
-		mapped = map[string]any{values.Key: cluster.Values}
+		mapped = map[string]any{kind.ValuesKey: cluster.Values}
 	}
 	if request.Values, err = c.watchOf(resource).overrides.Merge(spec, mapped); err != nil {
 		return nil, err

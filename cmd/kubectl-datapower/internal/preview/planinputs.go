@@ -17,7 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // errEncrypted is returned for an input that exists only in an encrypted file.
@@ -35,8 +35,8 @@ func (p planner) filesUsedBy(service *unstructured.Unstructured) (files []*unstr
 	if len(p.objects.files) == 0 {
 		return nil
 	}
-	refs, _ := datapowerservice.NewValues(p.Chart.Service).References(service) // The forecast reports this error.
-	refs = append(refs, values.Reference{GroupVersionKind: datapowerservice.MonitorKind, Name: service.GetName()})
+	refs, _ := datapowerservice.References(p.Chart.Service, service) // The forecast reports this error.
+	refs = append(refs, kind.Reference{GroupVersionKind: datapowerservice.MonitorKind, Name: service.GetName()})
 	for _, ref := range refs {
 		file := p.filesByKey[fileKey{ref.Kind, service.GetNamespace(), ref.Name}]
 		if file != nil && !slices.Contains(files, file) {
@@ -48,7 +48,7 @@ func (p planner) filesUsedBy(service *unstructured.Unstructured) (files []*unstr
 
 // mayUseFiles is also true if the inputs of a service are unknown, so that its row reports the error.
 func (p planner) mayUseFiles(service *unstructured.Unstructured) bool {
-	_, err := datapowerservice.NewValues(p.Chart.Service).References(service)
+	_, err := datapowerservice.References(p.Chart.Service, service)
 	return err != nil || len(p.filesUsedBy(service)) > 0
 }
 

@@ -18,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 )
 
@@ -72,5 +72,5 @@ func refused(err error) error {
 	if err == nil {
 		return nil
 	}
-	return &values.BlockedError{Reason: datapower.ReasonInvalid, Message: err.Error()}
+	return &kind.BlockedError{Reason: datapower.ReasonInvalid, Message: err.Error()}
 }

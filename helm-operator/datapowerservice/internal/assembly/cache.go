@@ -14,7 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
@@ -43,7 +43,7 @@ type Cache struct {
 	buildLane neededLane[string]
 	// contents describes the inputs as they were last read.
 	// The reader returns the same pointer again while an object is unchanged.
-	contents map[values.Reference]*values.Content
+	contents map[kind.Reference]*kind.Content
 }
 
 // neededLane remembers a class for one version of the inputs. The key is a generation or a digest.
@@ -62,7 +62,7 @@ func (n neededLane[K]) classFor(key K) lanes.Class {
 // IsEmpty reports whether the cache knows no assembly.
 func (c *Cache) IsEmpty() bool { return c.Last.Versions == "" && c.content == "" }
 
-// Assemble returns the revision of the inputs, or a *values.BlockedError if the inputs are unusable. versions is their
+// Assemble returns the revision of the inputs, or a *kind.BlockedError if the inputs are unusable. versions is their
 // [Inputs.VersionsDigest], or empty if it is unknown.
 func (c *Cache) Assemble(ctx context.Context, in Inputs, versions string) (_ Revision, err error) {
 	var objects []revision.Object
@@ -140,7 +140,7 @@ func (c *Cache) build(ctx context.Context, in Inputs) (Result, []revision.Object
 		return Result{}, nil, err
 	}
 	if input.Settings, err = in.Settings(); err != nil {
-		return Result{}, nil, &values.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
+		return Result{}, nil, &kind.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
 	for {
 		input.Share = class.Share()

@@ -8,26 +8,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
-// Hashes returns the keyed hashes of the inputs by kind and name, for a chart that mounts the inputs itself.
-func Hashes(ctx context.Context, in Inputs) (map[string]map[string]string, error) {
-	contents, err := new(Cache).contentsOf(ctx, in, unusable)
-	hashes := map[string]map[string]string{revision.Secret: {}, revision.ConfigMap: {}}
-	for ref, content := range contents {
-		hashes[ref.Kind][ref.Name] = keyed(in.Key, content.Hash)
-	}
-	return hashes, err
-}
-
-// contentsOf describes the content of all referenced objects. It returns a *values.BlockedError when one of them is
-// missing or fails a check, or when they exceed a limit.
-func (c *Cache) contentsOf(
-	ctx context.Context, in Inputs,
-	checks ...func(*v1beta3.DataPowerService, map[values.Reference]values.Content) []string,
-) (map[values.Reference]values.Content, error) {
+// contentsOf describes the content of all referenced objects. It returns a *kind.BlockedError when one of them is
+// missing or lacks a key, or when they exceed a limit.
+func (c *Cache) contentsOf(ctx context.Context, in Inputs) (map[kind.Reference]kind.Content, error) {
 	refs := references(in.Service, in.Offline)
 	contents, err := c.readContents(ctx, in, refs)
 	if err != nil {
@@ -35,9 +22,6 @@ func (c *Cache) contentsOf(
 	}
 	uses := append(v1beta3.AllReferences(in.Service), generatedReferences(in.Service, in.Offline)...)
 	faults := missingKeys(uses, contents)
-	for _, check := range checks {
-		faults = append(faults, check(in.Service, contents)...)
-	}
 	if len(faults) > 0 {
 		return nil, unusableError(strings.Join(firstFindings(faults), "; "))
 	}
@@ -45,7 +29,7 @@ func (c *Cache) contentsOf(
 }
 
 func unusableError(message string) error {
-	return &values.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: message}
+	return &kind.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: message}
 }
 
 // CheckCount refuses a service with too many objects before the operator reads or generates any of them.
@@ -63,14 +47,14 @@ func CheckCount(svc *v1beta3.DataPowerService) error {
 // changed objects exceed the size of a small service.
 func (c *Cache) readContents(
 	ctx context.Context, in Inputs, refs []v1beta3.Reference,
-) (map[values.Reference]values.Content, error) {
+) (map[kind.Reference]kind.Content, error) {
 	svc := in.Service
 	if _, err := in.Enter(c.readLane.classFor(svc.Generation)); err != nil {
 		return nil, err
 	}
 	c.readLane = neededLane[int64]{}
-	contents, known := map[values.Reference]values.Content{}, c.contents
-	c.contents = map[values.Reference]*values.Content{}
+	contents, known := map[kind.Reference]kind.Content{}, c.contents
+	c.contents = map[kind.Reference]*kind.Content{}
 	var total, read revision.InputSize
 	var missing []string
 	for _, ref := range refs {
@@ -103,7 +87,7 @@ func (c *Cache) readContents(
 	}
 	if len(missing) > 0 {
 		message := strings.Join(missing, "; ")
-		return nil, &values.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message}
+		return nil, &kind.BlockedError{Reason: datapower.ReasonReferenceNotFound, Message: message}
 	}
 	return contents, nil
 }
@@ -123,14 +107,14 @@ func generatedReferences(svc *v1beta3.DataPowerService, offline bool) (refs []v1
 }
 
 // missingKeys lists the referenced objects that lack a required key.
-func missingKeys(refs []v1beta3.Reference, contents map[values.Reference]values.Content) []string {
+func missingKeys(refs []v1beta3.Reference, contents map[kind.Reference]kind.Content) []string {
 	var out []string
 	for _, ref := range refs {
 		content := contents[Reference(ref.Kind, ref.Name)]
-		if ref.Key == "" || ref.Optional || content.KeysOmitted { // The assembly then finds a missing key.
+		if ref.Key == "" || ref.Optional || content.KeyNames == nil { // The assembly then finds a missing key.
 			continue
 		}
-		if _, has := content.SingleLine[ref.Key]; !has {
+		if !content.KeyNames.Has(ref.Key) {
 			out = append(out, missingKey(ref))
 		}
 	}
@@ -139,31 +123,4 @@ func missingKeys(refs []v1beta3.Reference, contents map[values.Reference]values.
 
 func missingKey(ref v1beta3.Reference) string {
 	return fmt.Sprintf("%s %q has no key %q (%s)", ref.Kind, ref.Name, ref.Key, ref.Path)
-}
-
-// unusable lists the passwords and configuration files that a pod cannot read without a revision.
-func unusable(svc *v1beta3.DataPowerService, contents map[values.Reference]values.Content) []string {
-	var out []string
-	for i, user := range svc.Spec.Users {
-		secret := contents[Reference("Secret", user.PasswordSecret)]
-		if !secret.KeysOmitted && !secret.SingleLine["password-hashed"] && !secret.SingleLine["password"] {
-			out = append(out, fmt.Sprintf(
-				"Secret %q needs the key password or password-hashed with one line of text "+
-					"(spec.users[%d].passwordSecret)",
-				user.PasswordSecret, i))
-		}
-	}
-	for i, domain := range svc.Spec.Domains {
-		if domain.DPApp == nil {
-			continue
-		}
-		for j, name := range domain.DPApp.Config {
-			for _, key := range contents[Reference("ConfigMap", name)].Binary {
-				out = append(out, fmt.Sprintf("ConfigMap %q: %s is no text in UTF-8; convert the file, "+
-					"for example with iconv -f UTF-16 -t UTF-8 "+
-					"(spec.domains[%d].dpApp.config[%d])", name, key, i, j))
-			}
-		}
-	}
-	return out
 }

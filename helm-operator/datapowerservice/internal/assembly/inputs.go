@@ -3,19 +3,16 @@ package assembly
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
-
-var errNoData = errors.New("a revision needs a cluster that implements values.DataReader")
 
 // Inputs say what to assemble, and where to read it.
 type Inputs struct {
@@ -23,15 +20,15 @@ type Inputs struct {
 	Service *v1beta3.DataPowerService
 	// Key is the [SealKey] of the service.
 	Key      string
-	Cluster  values.Cluster
+	Cluster  kind.Cluster
 	Settings func() (gatewayconfig.Settings, error)
 	// Offline is true if nothing creates the generated Secrets, which may then be missing.
 	Offline bool
-	// Enter admits inputs of a class, or returns [values.ErrBusy]. It returns the largest class that is admitted.
+	// Enter admits inputs of a class, or returns [kind.ErrBusy]. It returns the largest class that is admitted.
 	Enter func(lanes.Class) (lanes.Class, error)
 
 	// [Cache.describeInputs] sets the following fields.
-	contents map[values.Reference]values.Content
+	contents map[kind.Reference]kind.Content
 	// contentDigest changes whenever the revision may change. versionsDigest also changes with the inputs' metadata.
 	contentDigest, versionsDigest string
 }
@@ -63,10 +60,6 @@ func (in Inputs) size() (size revision.InputSize) {
 }
 
 func (in Inputs) read(ctx context.Context) (input gatewayconfig.Input, secretHashes map[string]string, err error) {
-	reader, ok := in.Cluster.(values.DataReader)
-	if !ok {
-		return input, nil, errNoData
-	}
 	spec := in.Service.Spec.DeepCopy()
 	for i, p := range spec.Peering {
 		spec.Peering[i].TLSSecret, spec.Peering[i].PasswordSecret = p.Secrets(in.Service.Name)
@@ -85,7 +78,7 @@ func (in Inputs) read(ctx context.Context) (input gatewayconfig.Input, secretHas
 		if ref.Kind == revision.Secret {
 			into = input.Secrets
 		}
-		if into[ref.Name], err = reader.Data(ctx, ref, in.Service.Namespace); err != nil {
+		if into[ref.Name], err = in.Cluster.Data(ctx, ref, in.Service.Namespace); err != nil {
 			return input, nil, err
 		}
 	}

@@ -11,18 +11,18 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // HashKeyOf returns the generated Secret with the key for the hashes of a service. It belongs to the service: with a
 // key of the operator's own, a new installation of the operator would restart all gateways.
-func HashKeyOf(service string) values.GeneratedSecret {
-	return values.GeneratedSecret{Name: service + "-hash-key", Key: "key"}
+func HashKeyOf(service string) kind.GeneratedSecret {
+	return kind.GeneratedSecret{Name: service + "-hash-key", Key: "key"}
 }
 
 // SealKey returns the key with which the operator seals the objects of a service. It is empty until the operator has
 // generated the service's hash key.
-func SealKey(ctx context.Context, cr metav1.Object, cluster values.Cluster) (string, error) {
+func SealKey(ctx context.Context, cr metav1.Object, cluster kind.Cluster) (string, error) {
 	content, err := cluster.Content(ctx, Reference("Secret", HashKeyOf(cr.GetName()).Name), cr.GetNamespace())
 	if content == nil {
 		return "", err
@@ -39,8 +39,8 @@ func keyed(key, hash string) string {
 }
 
 // Reference names a Secret or a ConfigMap.
-func Reference(kind, name string) values.Reference {
-	return values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind(kind), Name: name}
+func Reference(kindName, name string) kind.Reference {
+	return kind.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind(kindName), Name: name}
 }
 
 // Hasher returns the keyed hash function for a key.

@@ -15,7 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -54,7 +54,7 @@ var lacksPermission = regexp.MustCompile(`User ".*" cannot \w+ resource "`)
 // OfError returns the forecast for a step that has failed. service is nil unless the API server takes the service.
 func OfError(err error, service *v1beta3.DataPowerService) Forecast {
 	out := Forecast{Effect: Unknown, Cause: err.Error()}
-	_, isUnusable := errors.AsType[*values.BlockedError](err)
+	_, isUnusable := errors.AsType[*kind.BlockedError](err)
 	isRefused := isUnusable || apply.Refused(err)
 	if isRefused && !lacksPermission.MatchString(err.Error()) {
 		out.Effect = Refused

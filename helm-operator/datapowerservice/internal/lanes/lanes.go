@@ -4,7 +4,7 @@
 //
 // Most services are small, and any number of them are processed at once. Medium and large services have one lane each,
 // in which one reconcile at a time reads, assembles and stores a revision. A reconcile never waits for a lane, because
-// waiting reconciles would occupy all workers. It ends with [values.ErrBusy] and is repeated.
+// waiting reconciles would occupy all workers. It ends with [kind.ErrBusy] and is repeated.
 package lanes
 
 import (
@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -92,7 +92,7 @@ type Ticket struct{ held Class }
 // Class returns the class that the ticket currently allows.
 func (t *Ticket) Class() Class { return t.held }
 
-// Enter makes a ticket allow at least the class. It returns [values.ErrBusy] if another service has the lane.
+// Enter makes a ticket allow at least the class. It returns [kind.ErrBusy] if another service has the lane.
 func (l *Lanes) Enter(ticket *Ticket, namespace string, class Class) error {
 	if class <= ticket.held {
 		return nil
@@ -101,7 +101,7 @@ func (l *Lanes) Enter(ticket *Ticket, namespace string, class Class) error {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	if !l.lanes[class].tryEnter(namespace, l.clock.Now()) {
-		return values.ErrBusy
+		return kind.ErrBusy
 	}
 	ticket.held = class
 	if class == Large {

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 func TestALaneHasOneUserAndSmallServicesNeedNone(t *testing.T) {
@@ -26,7 +26,7 @@ func TestALaneHasOneUserAndSmallServicesNeedNone(t *testing.T) {
 		} else if err := lanes.Enter(&tickets[i], string(rune('a'+i/2)), class); err == nil {
 			require.GreaterOrEqual(t, tickets[i].Class(), class)
 		} else {
-			require.ErrorIs(t, err, values.ErrBusy)
+			require.ErrorIs(t, err, kind.ErrBusy)
 			require.NotEqual(t, Small, class)
 			require.Zero(t, tickets[i], "a refused reconcile keeps no lane")
 		}
@@ -66,9 +66,9 @@ func TestADeletedServiceLosesItsPlace(t *testing.T) {
 	lanes := New(clock)
 	var staying, deleted Ticket
 	require.NoError(t, lanes.Enter(&staying, "staying", Large))
-	require.ErrorIs(t, lanes.Enter(&deleted, "deleted", Large), values.ErrBusy)
+	require.ErrorIs(t, lanes.Enter(&deleted, "deleted", Large), kind.ErrBusy)
 	lanes.Leave(&staying)
-	require.ErrorIs(t, lanes.Enter(&staying, "staying", Large), values.ErrBusy)
+	require.ErrorIs(t, lanes.Enter(&staying, "staying", Large), kind.ErrBusy)
 	clock.Step(reservation)
 	assert.NoError(t, lanes.Enter(&staying, "staying", Large))
 }

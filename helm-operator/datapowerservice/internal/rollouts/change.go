@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
@@ -18,7 +18,7 @@ import (
 
 // changeOf describes a deployment for the state machine.
 func (s *Stager) changeOf(
-	ctx context.Context, in values.Staging, d Deployment, record rolloutstate.Record, o rolloutrecord.Observation,
+	ctx context.Context, in kind.Staging, d Deployment, record rolloutstate.Record, o rolloutrecord.Observation,
 ) (*rolloutrecord.Change, error) {
 	rendered := d.Rendered[workloadIn(d.Rendered, in.Resource.GetName())]
 	rest, err := withoutTemplate(rendered)

@@ -8,14 +8,14 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // decide runs the state machine, and reads what the state machine needs. change may be nil.
 func (s *Stager) decide(
-	ctx context.Context, in values.Staging, record rolloutstate.Record, o rolloutrecord.Observation,
+	ctx context.Context, in kind.Staging, record rolloutstate.Record, o rolloutrecord.Observation,
 	change *rolloutrecord.Change,
 ) (_ rolloutstate.Record, plan rolloutstate.Plan, err error) {
 	wanted := ptr.Deref(change, rolloutrecord.Change{Revision: record.Desired, Policy: record.Policy})
@@ -41,7 +41,7 @@ func (s *Stager) decide(
 
 // answer finds out what [rolloutrecord.Conclude] needs to know about the result of [rolloutrecord.Next].
 func (s *Stager) answer(
-	ctx context.Context, in values.Staging, record rolloutstate.Record, o rolloutrecord.Observation,
+	ctx context.Context, in kind.Staging, record rolloutstate.Record, o rolloutrecord.Observation,
 ) (answers rolloutrecord.Answers, err error) {
 	if o.Set == nil && record.HasCandidate() {
 		answers.IsStableUnusable, err = s.isStableUnusable(ctx, record)
@@ -59,7 +59,7 @@ func (s *Stager) answer(
 
 // skipsQueue reports whether the site changes of a service need no place. An update strategy that is left to the user
 // counts as the manual mode.
-func (s *Stager) skipsQueue(in values.Staging, policy rolloutstate.Policy) bool {
+func (s *Stager) skipsQueue(in kind.Staging, policy rolloutstate.Policy) bool {
 	hasOwnStrategy := !policy.Operated && in.Ignored.Covers(statefulSetKind.Kind, "/spec/updateStrategy")
 	return hasOwnStrategy || s.Places.IsUnlimited()
 }

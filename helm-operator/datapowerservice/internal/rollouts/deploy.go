@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -48,19 +48,19 @@ type Staged struct {
 }
 
 // Stage returns the objects to apply, and the record that [Stager.Save] must write before the StatefulSet is written.
-func (s *Stager) Stage(ctx context.Context, in values.Staging, d Deployment) (Staged, error) {
+func (s *Stager) Stage(ctx context.Context, in kind.Staging, d Deployment) (Staged, error) {
 	in.IsCurrent = d.isCurrent()
 	return s.stage(ctx, in, d)
 }
 
 // Predict returns what [Stager.Stage] would decide. It takes no place, and the result must not be saved.
-func (s *Stager) Predict(ctx context.Context, in values.Staging, d Deployment) (Staged, error) {
+func (s *Stager) Predict(ctx context.Context, in kind.Staging, d Deployment) (Staged, error) {
 	in.IsCurrent = false
 	return s.stage(ctx, in, d)
 }
 
 // stage reads, decides and renders the present stage of the rollout. It writes nothing.
-func (s *Stager) stage(ctx context.Context, in values.Staging, d Deployment) (Staged, error) {
+func (s *Stager) stage(ctx context.Context, in kind.Staging, d Deployment) (Staged, error) {
 	if workloadIn(d.Rendered, in.Resource.GetName()) < 0 { // An administrator's copy of the chart may use another name.
 		return Staged{Objects: d.Rendered}, nil
 	}
@@ -111,7 +111,7 @@ func (s *Stager) stage(ctx context.Context, in values.Staging, d Deployment) (St
 }
 
 // writesOf says which objects a deployment can write.
-func writesOf(in values.Staging) rolloutrecord.Writes {
+func writesOf(in kind.Staging) rolloutrecord.Writes {
 	service := apply.Ref{GroupKind: schema.GroupKind{Kind: "Service"}, Name: in.Resource.GetName()}
 	namesPorts := func(ref apply.Ref) bool { return strings.HasSuffix(ref.Group, "networking.k8s.io") }
 	switch {

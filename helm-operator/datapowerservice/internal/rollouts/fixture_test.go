@@ -27,7 +27,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/lint"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -42,7 +42,7 @@ type fixture struct {
 	services fakeServices
 	objects  fakeObjects
 	cluster  fakeCluster
-	in       values.Staging
+	in       kind.Staging
 	// targetPort is what the chart renders, and service is the client Service as it was staged last.
 	targetPort int32
 	service    corev1.Service
@@ -58,7 +58,7 @@ func newFixture(t *testing.T) *fixture {
 		gate: &v1beta3.RolloutGate{}, ports: lint.Ports{Open: []int32{8080}, IsComplete: true},
 	}
 	f.cluster.key = "key"
-	f.in = values.Staging{
+	f.in = kind.Staging{
 		Resource: f.parse(`{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService,
 			metadata: {namespace: shop, name: gw, uid: gw}, spec: {replicas: 2}}`),
 		Cluster: &f.cluster, Objects: &f.objects, Deployed: true, Exists: func() error { return nil },
@@ -153,7 +153,7 @@ func (f *fixture) startPod(name, revision string, ready corev1.ConditionStatus) 
 }
 
 // advance carries out the next step, and returns it.
-func (f *fixture) advance() values.Step {
+func (f *fixture) advance() kind.Step {
 	step, record, err := f.stager.NextStep(f.t.Context(), f.in)
 	require.NoError(f.t, err)
 	if record != nil {
@@ -209,12 +209,12 @@ func (s *fakeServices) Effective(*unstructured.Unstructured) (*v1beta3.DataPower
 
 // fakeCluster has only the hash key of the service.
 type fakeCluster struct {
-	values.Cluster
+	kind.Cluster
 	key string
 }
 
-func (c *fakeCluster) Content(context.Context, values.Reference, string) (*values.Content, error) {
-	return &values.Content{Hash: c.key}, nil
+func (c *fakeCluster) Content(context.Context, kind.Reference, string) (*kind.Content, error) {
+	return &kind.Content{Hash: c.key}, nil
 }
 
 var noExtras = Extras{
@@ -224,7 +224,7 @@ var noExtras = Extras{
 
 // fakeObjects is what the reconciler knows about the StatefulSet.
 type fakeObjects struct {
-	values.Objects
+	kind.View
 	uid                  types.UID
 	isOutdated, isEdited bool
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/podrules"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/driftrule"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -32,8 +32,8 @@ import (
 //
 // None of this costs a request unless a rule concerns the pod template.
 
-// refuseHeldBack returns a *values.BlockedError if a rule would keep a rendered revision from the gateways.
-func (s *Stager) refuseHeldBack(ctx context.Context, in values.Staging, d Deployment) error {
+// refuseHeldBack returns a *kind.BlockedError if a rule would keep a rendered revision from the gateways.
+func (s *Stager) refuseHeldBack(ctx context.Context, in kind.Staging, d Deployment) error {
 	rules := podrules.Of(in.Ignored)
 	if len(rules) == 0 || !d.isCurrent() {
 		return nil
@@ -76,7 +76,7 @@ func (s *Stager) refuseHeldBack(ctx context.Context, in values.Staging, d Deploy
 	}
 	message := fmt.Sprintf("ignore-drift would keep the new %s from the gateways: remove the rule %s, "+
 		"or take the change back", what, holding)
-	return &values.BlockedError{Reason: datapower.ReasonChangeHeldBack, Message: message}
+	return &kind.BlockedError{Reason: datapower.ReasonChangeHeldBack, Message: message}
 }
 
 // rulesAgainst returns the rules that would hold back a change, and what they would hold back. An image counts only if
@@ -115,7 +115,7 @@ func ownSidecarImages(revision rolloutstate.Revision) map[string]string {
 // suspendRules switches off the rules that would keep a plan's template from replacing the template in the
 // StatefulSet. set may be nil.
 func (s *Stager) suspendRules(
-	ctx context.Context, in values.Staging, staged *unstructured.Unstructured, record rolloutstate.Record,
+	ctx context.Context, in kind.Staging, staged *unstructured.Unstructured, record rolloutstate.Record,
 	plan rolloutstate.Plan, set *appsv1.StatefulSet,
 ) error {
 	rules := podrules.Of(in.Ignored)

@@ -20,7 +20,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -39,7 +39,7 @@ func setOf(ctx context.Context, from client.Reader, cr client.Object) (*appsv1.S
 }
 
 // newestSet reads the StatefulSet from the API server, unless the caches agree that it does not exist.
-func (s *Stager) newestSet(ctx context.Context, in values.Staging) (*appsv1.StatefulSet, error) {
+func (s *Stager) newestSet(ctx context.Context, in kind.Staging) (*appsv1.StatefulSet, error) {
 	cached, err := setOf(ctx, s.Cached, in.Resource)
 	if err != nil || (cached == nil && in.Objects.UID(statefulSetKind, in.Resource.GetName()) == "") {
 		return nil, err
@@ -49,7 +49,7 @@ func (s *Stager) newestSet(ctx context.Context, in values.Staging) (*appsv1.Stat
 
 // observe returns the record and the state of the cluster. It recovers a lost stable revision. set may be nil.
 func (s *Stager) observe(
-	ctx context.Context, in values.Staging, set *appsv1.StatefulSet,
+	ctx context.Context, in kind.Staging, set *appsv1.StatefulSet,
 ) (rolloutstate.Record, rolloutrecord.Observation, error) {
 	cr := in.Resource
 	record, annotations := s.recordFor(in, set), cr.GetAnnotations()

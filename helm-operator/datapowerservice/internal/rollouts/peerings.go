@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
@@ -35,7 +35,7 @@ func withFirmware(r rolloutstate.Revision) rolloutstate.Revision {
 // readPeerings returns [rolloutrecord.Observation.Peerings]. An earlier release has recorded revisions without the
 // settings of their peerings, and recovered revisions lack them too. The Secrets of each such revision are read once.
 func (s *Stager) readPeerings(
-	ctx context.Context, in values.Staging, record rolloutstate.Record,
+	ctx context.Context, in kind.Staging, record rolloutstate.Record,
 ) (map[string][]membership.Settings, error) {
 	byHash := map[string][]membership.Settings{}
 	for _, known := range record.Revisions() {

@@ -7,13 +7,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // policyOf returns the policy of the running service. rendered is the StatefulSet.
 func policyOf(
-	in values.Staging, service *v1beta3.DataPowerService, rendered *unstructured.Unstructured, isMonitored bool,
+	in kind.Staging, service *v1beta3.DataPowerService, rendered *unstructured.Unstructured, isMonitored bool,
 ) rolloutstate.Policy {
 	strategy, _, _ := unstructured.NestedString(rendered.Object, "spec", "updateStrategy", "type")
 	onDelete := strategy == string(appsv1.OnDeleteStatefulSetStrategyType)
@@ -39,12 +39,12 @@ func policyOf(
 	return policy
 }
 
-func hasForeignReplicas(in values.Staging) bool {
+func hasForeignReplicas(in kind.Staging) bool {
 	return in.Ignored.Covers(statefulSetKind.Kind, "/spec/replicas")
 }
 
 // fitsIgnoreRules reports whether a policy still applies. A change of the rules is no input of the chart.
-func fitsIgnoreRules(policy rolloutstate.Policy, in values.Staging) bool {
+func fitsIgnoreRules(policy rolloutstate.Policy, in kind.Staging) bool {
 	dependsOnRules := policy.Surge || policy.HasForeignReplicas
 	return !dependsOnRules || policy.HasForeignReplicas == hasForeignReplicas(in)
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -65,7 +65,7 @@ func (s *Stager) cachedVersion(ctx context.Context, cr metav1.Object) (string, e
 func (s *Stager) AwaitsKey() bool { return s.Cache.lacksKey && !s.Cache.loaded }
 
 // Load reads the record once in each process, and ignores a record without a valid seal.
-func (s *Stager) Load(ctx context.Context, in values.Staging) error {
+func (s *Stager) Load(ctx context.Context, in kind.Staging) error {
 	cr := in.Resource
 	stored := s.Cache
 	if stored.loaded {
@@ -106,7 +106,7 @@ func (s *Stager) Load(ctx context.Context, in values.Staging) error {
 }
 
 // Save writes a record, unless the ConfigMap holds it already.
-func (s *Stager) Save(ctx context.Context, in values.Staging, record rolloutstate.Record, extras Extras) error {
+func (s *Stager) Save(ctx context.Context, in kind.Staging, record rolloutstate.Record, extras Extras) error {
 	if record.StatefulSet == nil { // The chart has no StatefulSet of the expected name.
 		return nil
 	}
@@ -153,7 +153,7 @@ func (s *Stager) Save(ctx context.Context, in values.Staging, record rolloutstat
 
 // presentVersion returns the resourceVersion of the record's ConfigMap, or "" if the ConfigMap does not exist. written
 // is the version that this process knows. The function fails if the ConfigMap belongs to a user.
-func (s *Stager) presentVersion(ctx context.Context, in values.Staging, written string) (string, error) {
+func (s *Stager) presentVersion(ctx context.Context, in kind.Staging, written string) (string, error) {
 	cached, err := s.cachedVersion(ctx, in.Resource)
 	if err != nil || cached == written {
 		return written, err

@@ -6,7 +6,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -15,7 +15,7 @@ import (
 //
 // The stable revision replaces a desired revision that never reached the StatefulSet, because the user may have
 // reverted that change. It also stands in for an untried gated candidate, whose pods the API server may refuse.
-func (s *Stager) Recorded(ctx context.Context, in values.Staging) ([]rolloutstate.Revision, error) {
+func (s *Stager) Recorded(ctx context.Context, in kind.Staging) ([]rolloutstate.Revision, error) {
 	set, err := setOf(ctx, s.Cached, in.Resource)
 	mayBeUnwritten := s.Record().Contradicts(in.DeployedInputs)
 	if err == nil && mayBeUnwritten {
@@ -42,11 +42,11 @@ func isWritten(desired rolloutstate.Revision, written rolloutstate.Plan) bool {
 	return written.Hash == desired.Hash || (desired.Name != "" && written.Desired == desired.Name)
 }
 
-// checkRecorded returns [values.ErrNoFallback] if a new StatefulSet could not start the pods of a recorded revision.
+// checkRecorded returns [kind.ErrNoFallback] if a new StatefulSet could not start the pods of a recorded revision.
 func (s *Stager) checkRecorded(ctx context.Context, namespace string, set []byte, r rolloutstate.Revision) error {
 	missing, err := s.missingFor(ctx, namespace, set, r, nil)
 	if missing != "" {
-		return fmt.Errorf("%w: its pods need %s, which does not exist", values.ErrNoFallback, missing)
+		return fmt.Errorf("%w: its pods need %s, which does not exist", kind.ErrNoFallback, missing)
 	}
 	return err
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -50,7 +50,7 @@ func (s *Stager) Record() rolloutstate.Record { return s.Cache.record }
 
 // IsRecorded reports whether the record fits the deployed inputs and the pods. An administrator's copy of the chart may
 // name its workload differently, and then has no record.
-func (s *Stager) IsRecorded(ctx context.Context, in values.Staging) (bool, error) {
+func (s *Stager) IsRecorded(ctx context.Context, in kind.Staging) (bool, error) {
 	if in.Objects.UID(statefulSetKind, in.Resource.GetName()) == "" {
 		return true, nil
 	}
@@ -72,7 +72,7 @@ func (s *Stager) IsRecorded(ctx context.Context, in values.Staging) (bool, error
 }
 
 // recordFor returns the record of a service. A record that this process has only read can be stale.
-func (s *Stager) recordFor(in values.Staging, set *appsv1.StatefulSet) rolloutstate.Record {
+func (s *Stager) recordFor(in kind.Staging, set *appsv1.StatefulSet) rolloutstate.Record {
 	stored := s.Cache
 	if set == nil || stored.current {
 		return stored.record

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -87,9 +87,9 @@ func TestAPromotionWaitsUntilItIsSafeToWrite(t *testing.T) {
 			prepare: func(f *fixture) { f.editSet(func(set *appsv1.StatefulSet) { set.OwnerReferences = nil }) },
 		},
 		"a change was recorded but not written": {
-			prepare: func(f *fixture) { f.record("newer") }, err: values.ErrNotStaged,
+			prepare: func(f *fixture) { f.record("newer") }, err: kind.ErrNotStaged,
 		},
-		"the record has another seal": {prepare: (*fixture).loseRecord, err: values.ErrNotStaged},
+		"the record has another seal": {prepare: (*fixture).loseRecord, err: kind.ErrNotStaged},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)

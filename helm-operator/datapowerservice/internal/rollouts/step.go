@@ -11,15 +11,15 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// NextStep returns the next step, and the record that the step must save, or nil. The caller sets [values.Step.Record].
+// NextStep returns the next step, and the record that the step must save, or nil. The caller sets [kind.Step.Record].
 // NextStep sends no request while the plan and the record stay the same.
 func (s *Stager) NextStep(
-	ctx context.Context, in values.Staging,
-) (step values.Step, toSave *rolloutstate.Record, err error) {
+	ctx context.Context, in kind.Staging,
+) (step kind.Step, toSave *rolloutstate.Record, err error) {
 	set, err := setOf(ctx, s.Cached, in.Resource)
 	if err != nil || !isSettled(set, in) {
 		return step, nil, err // The next change of the StatefulSet starts another reconcile.
@@ -33,7 +33,7 @@ func (s *Stager) NextStep(
 	written := rolloutstate.PlanOf(set)
 	isUnwritten := record.Contradicts(in.DeployedInputs) && written.Hash != record.Desired.Hash
 	if record.StatefulSet == nil || isUnwritten {
-		return step, nil, values.ErrNotStaged
+		return step, nil, kind.ErrNotStaged
 	}
 	record, observed, err := s.observe(ctx, in, set)
 	if err != nil {
@@ -75,7 +75,7 @@ func needsRecord(plan, written rolloutstate.Plan, place, saved rolloutstate.Plac
 }
 
 // isSettled reports whether a cached StatefulSet belongs to the service, and shows the effect of the last write.
-func isSettled(set *appsv1.StatefulSet, in values.Staging) bool {
+func isSettled(set *appsv1.StatefulSet, in kind.Staging) bool {
 	if set == nil || set.DeletionTimestamp != nil {
 		return false
 	}

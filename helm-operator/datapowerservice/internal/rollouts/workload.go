@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -20,7 +20,7 @@ import (
 // statefulSetFor returns the StatefulSet to apply. The UID makes the write fail if the observed StatefulSet was deleted
 // in the meantime, because a new StatefulSet needs another plan.
 func (s *Stager) statefulSetFor(
-	ctx context.Context, in values.Staging, record rolloutstate.Record, plan rolloutstate.Plan,
+	ctx context.Context, in kind.Staging, record rolloutstate.Record, plan rolloutstate.Plan,
 	observed *appsv1.StatefulSet,
 ) (*unstructured.Unstructured, error) {
 	set, err := rolloutrecord.StatefulSetFor(record, plan)

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 const group = "gateway.networking.k8s.io"
@@ -43,12 +43,12 @@ func Names(service *v1beta3.DataPowerService, kind schema.GroupVersionKind) (nam
 }
 
 // RequiredKinds returns the kinds that the routes of a service need.
-func RequiredKinds(service *v1beta3.DataPowerService) (required []values.RequiredKind) {
+func RequiredKinds(service *v1beta3.DataPowerService) (required []kind.RequiredKind) {
 	isUnused := func(kind schema.GroupVersionKind) bool { return len(Names(service, kind)) == 0 }
-	for _, kind := range slices.DeleteFunc(Kinds(), isUnused) {
-		required = append(required, values.RequiredKind{
-			GroupKind: kind.GroupKind(), Versions: []string{kind.Version},
-			CRD: strings.ToLower(kind.Kind) + "s." + kind.Group,
+	for _, gvk := range slices.DeleteFunc(Kinds(), isUnused) {
+		required = append(required, kind.RequiredKind{
+			GroupKind: gvk.GroupKind(), Versions: []string{gvk.Version},
+			CRD: strings.ToLower(gvk.Kind) + "s." + gvk.Group,
 		})
 	}
 	return required

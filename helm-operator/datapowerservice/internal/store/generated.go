@@ -17,7 +17,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -67,7 +67,7 @@ func (s *Store) Restore(ctx context.Context, in Service, missing []string) (map[
 	restored, err := w.copiesOf(ctx, missing, byPreference(holders, live))
 	if key := assembly.HashKeyOf(cr.GetName()).Name; in.AwaitsKey && restored[key] != nil {
 		// Only the rollout record says which copies are the newest, and reading the record needs the hash key.
-		return map[string]map[string][]byte{key: restored[key]}, values.ErrBusy
+		return map[string]map[string][]byte{key: restored[key]}, kind.ErrBusy
 	}
 	if err != nil || len(restored) == len(missing) {
 		return restored, err
@@ -91,8 +91,8 @@ func lostError(cr metav1.Object, lost []string) error {
 		"the operator has no copy. Restore the Secret from a backup. To get new content instead, which replaces the "+
 		"gateways, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
 		strings.Join(named, ", "), cr.GetNamespace(), cr.GetName(), regenerateAnnotation, strings.Join(named, ","))
-	return &values.LostError{
-		BlockedError: &values.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message}, Names: lost,
+	return &kind.LostError{
+		BlockedError: &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message}, Names: lost,
 	}
 }
 

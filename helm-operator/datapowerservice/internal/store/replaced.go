@@ -15,8 +15,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	readers "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -26,8 +26,8 @@ func metadataOf(kind string) *metav1.PartialObjectMetadata {
 
 // WatchReplacements reconciles a service when an object appears under the name of an object of its revisions. Such an
 // object need not have the labels or the owner by which the other watches find the service.
-func WatchReplacements(kind string) values.Watch {
-	return values.Watch{Object: metadataOf(kind), Requests: func(before, after client.Object) []reconcile.Request {
+func WatchReplacements(kindName string) kind.Watch {
+	return kind.Watch{Object: metadataOf(kindName), Requests: func(before, after client.Object) []reconcile.Request {
 		if after == nil || (before != nil && before.GetUID() == after.GetUID()) {
 			return nil
 		}
@@ -40,7 +40,7 @@ func WatchReplacements(kind string) values.Watch {
 }
 
 // TakeEvents returns the events since the last call.
-func (c *Cache) TakeEvents() []values.Event {
+func (c *Cache) TakeEvents() []kind.Event {
 	events := c.events
 	c.events = nil
 	return events
@@ -69,7 +69,7 @@ func (w revisionWriter) discard(ctx context.Context, ref revision.Ref, live *met
 	if slices.Contains(w.Desired.Refs, ref) {
 		outcome = "restores the original"
 	}
-	w.state.events = append(w.state.events, values.Event{
+	w.state.events = append(w.state.events, kind.Event{
 		Type: corev1.EventTypeWarning, Reason: datapower.ReasonRevisionObjectReplaced,
 		Note: fmt.Sprintf("%s was replaced by other content. The operator has deleted it, and %s. Find out who "+
 			"replaced it, and delete the pods that started in the meantime", ref, outcome),

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/text"
@@ -45,7 +45,7 @@ type Service struct {
 	// Record names the revisions to keep. AwaitsKey is true if it could not be read, because the hash key was missing.
 	Record    rolloutstate.Record
 	AwaitsKey bool
-	Exists    values.ExistenceCheck
+	Exists    kind.ExistenceCheck
 }
 
 // Cache is what the store remembers about a service between reconciles. The zero value is ready.
@@ -57,7 +57,7 @@ type Cache struct {
 	// lost are the needed objects that the last pruning did not find.
 	lost []revision.Ref
 	// events have not been recorded yet.
-	events []values.Event
+	events []kind.Event
 }
 
 func (s *Store) cache() *Cache {

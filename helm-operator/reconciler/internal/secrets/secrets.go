@@ -18,8 +18,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 	"github.com/datapower-operator/datapower-operator/internal/certs"
 )
 
@@ -36,17 +36,17 @@ type Keeper struct {
 	References *references.Reader
 	// Restore returns the former data of missing Secrets. It is the step of that name in a kind's run.
 	Restore func(ctx context.Context, missing []string) (map[string]map[string][]byte, error)
-	Exists  values.ExistenceCheck
+	Exists  kind.ExistenceCheck
 	Event   func(eventType, reason, action, note string)
 	// AddMetadata adds the user's labels and annotations to a new Secret.
 	AddMetadata func(metav1.Object) error
 }
 
 // Ensure creates the missing Secrets. It never changes the data of an existing Secret.
-func (k Keeper) Ensure(ctx context.Context, generated []values.GeneratedSecret) error {
-	var missing []values.GeneratedSecret
+func (k Keeper) Ensure(ctx context.Context, generated []kind.GeneratedSecret) error {
+	var missing []kind.GeneratedSecret
 	for _, g := range generated {
-		ref := values.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: g.Name}
+		ref := kind.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Secret"), Name: g.Name}
 		found, err := k.References.Metadata(ctx, ref, k.Resource.GetNamespace())
 		switch {
 		case err != nil:
@@ -61,14 +61,14 @@ func (k Keeper) Ensure(ctx context.Context, generated []values.GeneratedSecret) 
 		}
 	}
 	if len(missing) > maxCreated {
-		return cmp.Or(k.createMissing(ctx, missing[:maxCreated]), values.ErrBusy)
+		return cmp.Or(k.createMissing(ctx, missing[:maxCreated]), kind.ErrBusy)
 	}
 	return k.createMissing(ctx, missing)
 }
 
 // createMissing restores the Secrets of which the store has a copy. It gives the others new content, unless the store
 // objects.
-func (k Keeper) createMissing(ctx context.Context, missing []values.GeneratedSecret) error {
+func (k Keeper) createMissing(ctx context.Context, missing []kind.GeneratedSecret) error {
 	var copies map[string]map[string][]byte
 	var objection error
 	if len(missing) > 0 {
@@ -91,14 +91,14 @@ func (k Keeper) createMissing(ctx context.Context, missing []values.GeneratedSec
 
 // objectsTo reports whether an error of [Keeper.Restore] forbids new content for a Secret.
 func objectsTo(objection error, name string) bool {
-	if lost, ok := errors.AsType[*values.LostError](objection); ok {
+	if lost, ok := errors.AsType[*kind.LostError](objection); ok {
 		return slices.Contains(lost.Names, name)
 	}
 	return objection != nil
 }
 
 // createGenerated creates a Secret with its former data, or with new data if former is nil.
-func (k Keeper) createGenerated(ctx context.Context, g values.GeneratedSecret, former map[string][]byte) (err error) {
+func (k Keeper) createGenerated(ctx context.Context, g kind.GeneratedSecret, former map[string][]byte) (err error) {
 	s := &corev1.Secret{Data: former, ObjectMeta: metav1.ObjectMeta{
 		Name: g.Name, Namespace: k.Resource.GetNamespace(),
 		Labels: map[string]string{
@@ -133,7 +133,7 @@ func (k Keeper) createGenerated(ctx context.Context, g values.GeneratedSecret, f
 }
 
 // newData returns random text or a new certificate.
-func (k Keeper) newData(g values.GeneratedSecret) (map[string][]byte, error) {
+func (k Keeper) newData(g kind.GeneratedSecret) (map[string][]byte, error) {
 	if !g.Certificate {
 		return map[string][]byte{g.Key: []byte(rand.Text()[:generatedLength])}, nil
 	}

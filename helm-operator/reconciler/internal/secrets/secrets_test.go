@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
 )
 
 func TestAGeneratedSecretChangesItsOwnerAndNothingElse(t *testing.T) {
@@ -25,8 +25,8 @@ func TestAGeneratedSecretChangesItsOwnerAndNothingElse(t *testing.T) {
 	cr.SetNamespace("prod")
 	cr.SetName("gw")
 	cr.SetUID("uid-gw")
-	passphrase := func(outlives bool) []values.GeneratedSecret {
-		return []values.GeneratedSecret{{Name: "gw-passphrase", Key: "passphrase", Outlives: outlives}}
+	passphrase := func(outlives bool) []kind.GeneratedSecret {
+		return []kind.GeneratedSecret{{Name: "gw-passphrase", Key: "passphrase", Outlives: outlives}}
 	}
 	theirs := metav1.OwnerReference{APIVersion: "example.test/v1", Kind: "Backup", Name: "nightly", UID: "uid-backup"}
 	secret := &corev1.Secret{

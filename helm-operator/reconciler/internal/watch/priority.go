@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -52,7 +52,7 @@ func (p priority) enqueue(q queue, request reconcile.Request) {
 
 // resourceEvents returns the event handler for the custom resources themselves. It calls the observer before the
 // resource is reconciled.
-func resourceEvents(observer values.ChangeObserver) handler.EventHandler {
+func resourceEvents(observer kind.Kind) handler.EventHandler {
 	handle := func(q queue, before, after client.Object) {
 		oldCR, _ := before.(*unstructured.Unstructured)
 		newCR, _ := after.(*unstructured.Unstructured)

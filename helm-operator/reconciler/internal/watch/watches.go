@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/values"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // watchResources watches the custom resources. It includes changes of their status, because another controller may have
@@ -112,7 +112,7 @@ func (k *Controller) watchObjects(ctx context.Context) error {
 }
 
 // watchRead watches the kinds that the source reads from the cache.
-func (k *Controller) watchRead(ctx context.Context, watches []values.Watch) error {
+func (k *Controller) watchRead(ctx context.Context, watches []kind.Watch) error {
 	for _, w := range watches {
 		gvk, err := k.mgr.GetClient().GroupVersionKindFor(w.Object)
 		if err != nil {
@@ -139,7 +139,7 @@ func (k *Controller) watchRead(ctx context.Context, watches []values.Watch) erro
 }
 
 // handlerOf returns the event handler of a watch. A request without a name stands for all resources of its namespace.
-func (k *Controller) handlerOf(ctx context.Context, w values.Watch) handler.EventHandler {
+func (k *Controller) handlerOf(ctx context.Context, w kind.Watch) handler.EventHandler {
 	return beforeAndAfter(func(before, after client.Object) (all []reconcile.Request) {
 		for _, request := range w.Requests(before, after) {
 			if request.Name != "" {

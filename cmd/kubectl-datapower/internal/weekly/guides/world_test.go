@@ -31,6 +31,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -176,6 +177,8 @@ func (w *world) report() {
 
 func (w *world) Conditions() []metav1.Condition                { return w.service.Status.Conditions }
 func (w *world) Outdated(schema.GroupKind, metav1.Object) bool { return false }
+func (w *world) Warnings() []string                            { return nil }
+func (w *world) Refused() []apply.Ref                          { return nil }
 func (w *world) UID(schema.GroupKind, string) types.UID        { return "" }
 
 func (w *world) Listed(kind schema.GroupKind) (schema.GroupVersionKind, bool) {

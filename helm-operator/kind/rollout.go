@@ -1,4 +1,6 @@
-package values
+// SPDX-License-Identifier: Apache-2.0
+
+package kind
 
 import (
 	"context"
@@ -33,15 +35,11 @@ type Step struct {
 type Staging struct {
 	Resource *unstructured.Unstructured
 	Cluster  Cluster
-	Objects  Objects
+	Objects  View
 	Exists   ExistenceCheck
 	// Live, which may be nil, reads the workload from the API server. The reconciler checks its changes against the
 	// same response, which saves a request.
 	Live client.Reader
-	// Serves, which may be nil, reports whether the API server serves a kind. It is true in case of doubt.
-	//
-	// Deprecated: The reconciler leaves it nil. Render returns only objects of served kinds.
-	Serves func(schema.GroupVersionKind) bool
 	// Render renders the objects of the step Stage again, with recorded settings merged over the spec.
 	Render func(settings map[string]any) ([]*unstructured.Unstructured, error)
 	// LeftOut are the objects that the reconciler will not write, because the API server does not accept them.
