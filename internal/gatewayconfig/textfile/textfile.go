@@ -8,7 +8,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"strings"
-	"unicode/utf16"
+
+	"golang.org/x/text/encoding/unicode"
 )
 
 const byteOrderMark = "\ufeff"
@@ -28,11 +29,11 @@ func Decode(data []byte) (string, error) {
 		if len(data)%2 != 0 {
 			return "", errNotText
 		}
-		units := make([]uint16, len(data)/2)
-		for i := range units {
-			units[i] = order.Uint16(data[2*i:])
+		decoded, err := decodeUTF16(data, order)
+		if err != nil {
+			return "", errNotText
 		}
-		text = string(utf16.Decode(units))
+		text = string(decoded)
 	}
 	if strings.Contains(text, "\x00") {
 		return "", errNotText
@@ -44,6 +45,16 @@ func Decode(data []byte) (string, error) {
 	}
 	// Concatenated files have a mark at the start of later lines, too.
 	return strings.ReplaceAll(strings.TrimLeft(text, byteOrderMark), "\n"+byteOrderMark, "\n"), nil
+}
+
+// decodeUTF16 converts UTF-16 to UTF-8. It keeps byte order marks, and replaces lone surrogates with U+FFFD.
+func decodeUTF16(data []byte, order binary.ByteOrder) ([]byte, error) {
+	endianness := unicode.BigEndian
+	if order == binary.LittleEndian {
+		endianness = unicode.LittleEndian
+	}
+	decoder := unicode.UTF16(endianness, unicode.IgnoreBOM).NewDecoder()
+	return decoder.Bytes(data)
 }
 
 // withUnixLineEnds removes the carriage returns at the end of each line. A file that was converted twice has several.
