@@ -155,24 +155,24 @@ func TestThePipelineTakesOnlyTheFolderOfItsService(t *testing.T) {
 		for project in shop orders; do
 			$project/create-secrets.sh
 			sed -i.old 's/replicas: 1/replicas: 0/' $project/datapowerservice.yaml
-		done
-		kubectl create configmap environment --from-literal=overlay=overlays/prod`)
+		done`)
 	sh := r.onlyBusyBox()
 
-	assert.Contains(t, r.refusal(sh+"shop/deploy.sh overlays/dev"), "assigns the folder ../overlays/prod")
 	assert.Contains(t, r.refusal(sh+"shop/deploy.sh orders"), "use the deploy.sh of that folder's project")
 	assert.Contains(t, r.refusal(sh+"shop/deploy.sh ''"), "is not a folder")
 	assert.Nil(t, r.Get("dp/shop"))
 	assert.Nil(t, r.Get(shopRecord))
 
-	r.run(sh + "orders/deploy.sh") // The ConfigMap environment belongs to the other project.
-	r.run("kubectl apply -k overlays/prod\n" + sh + "shop/deploy.sh overlays/prod")
+	r.run(sh + "orders/deploy.sh")
+	r.run(sh + "shop/deploy.sh overlays/prod")
 	assert.Contains(t, r.refusal(sh+"shop/deploy.sh"), "takes the folder ../overlays/prod, not .\n")
 
-	r.Delete(shopRecord, "configmap/environment")
+	r.Delete(shopRecord)
 	r.run(`mv overlays/dev "overlays/the team's"`)
 	const deployTeam = `shop/deploy.sh "overlays/the team's"`
-	assignment := advisedCommands(r.refusal(sh + deployTeam))
+	refusal := r.refusal(sh + deployTeam)
+	assert.Contains(t, refusal, "/shop exists, but has no record of its folder")
+	assignment := advisedCommands(refusal)
 	require.Len(t, assignment, 1)
 	r.run(assignment[0] + "\n" + sh + deployTeam)
 	assert.Equal(t, ".", r.Field("configmap/orders-deploy-record", ".data.folder"))
