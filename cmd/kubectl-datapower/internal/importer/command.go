@@ -21,10 +21,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 )
 
-// CopyArchive says what is wrong with a result of [Diverged], and what to do.
-const CopyArchive = "this archive differs from the .tgz file beside it, and only one of the two is applied: " +
-	"use cp to copy the right file over the other"
-
 var licenseUses = []string{"production", "nonproduction", "developers", "developers-limited"}
 
 func NewCommand(o cli.Options) *cobra.Command {
@@ -130,9 +126,6 @@ func runRepack(ctx context.Context, o cli.Options, folder string) error {
 		for _, name := range added {
 			fmt.Fprintf(o.Out, "%s is new: %s.\n", name, howToApply(folder, name))
 		}
-	}
-	if diverged := Diverged(folder); len(diverged) > 0 { // These archives have no folder local.
-		return fmt.Errorf("%s: %s", diverged[0], CopyArchive)
 	}
 	if len(outdated) == 0 {
 		fmt.Fprintln(o.Out, "The archives are up to date.")

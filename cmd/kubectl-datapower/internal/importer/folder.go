@@ -52,7 +52,7 @@ func (im *importer) discard(newFolders []string) (err error) {
 		return nil
 	}
 	for _, name := range slices.Backward(im.created) {
-		// A folder stays if another program has written into it. The link of an archive may not exist yet.
+		// A folder stays if another program has written into it.
 		failure := im.root.Remove(name)
 		if !errors.Is(failure, os.ErrExist) && !errors.Is(failure, os.ErrNotExist) {
 			err = errors.Join(err, failure)
@@ -75,14 +75,6 @@ func missingFolders(folder string) (missing []string) {
 		folder = filepath.Dir(folder)
 	}
 	return missing
-}
-
-// writeArchive creates an archive with both of its names.
-func (im *importer) writeArchive(packed archivePath, data []byte) error {
-	return im.guard.Step(func() error {
-		im.created = append(im.created, packed.applied(), packed.link())
-		return archivePath(filepath.Join(im.Folder, string(packed))).write(data)
-	})
 }
 
 // write creates a file and its folders.

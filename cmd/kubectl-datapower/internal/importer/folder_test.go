@@ -22,7 +22,7 @@ func TestASignalLeavesNoPartOfAProject(t *testing.T) {
 		ended := make(chan error, 1)
 		fill := func(im *importer) error {
 			assert.NoError(t, im.write("domains/shop/shop.cfg", nil, 0o644))
-			assert.NoError(t, im.writeArchive(archiveAt("domains/shop", 0), nil))
+			assert.NoError(t, im.write("domains/shop/local.tgz", nil, 0o644))
 			signals <- os.Interrupt
 			<-proceed // The command is busy, and does not notice the signal.
 			return im.writeKustomization()

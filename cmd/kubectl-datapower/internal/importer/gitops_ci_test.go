@@ -19,7 +19,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -70,7 +69,7 @@ func TestWhatFluxKeepsOfAnImportBuildsToTheSameObjects(t *testing.T) {
 	}
 	require.NoError(t, offline(t, in.Below("in/")).Run("import", "in"))
 	written := FilesOf(t, "gateway")
-	require.Contains(t, written, "domains/shop/local-2.tar.gz")
+	require.Contains(t, written, "domains/shop/local-2.tgz")
 	assert.NotContains(t, written, ".sourceignore", "it would turn off Flux's default patterns in the whole repository")
 	before := built(t, "gateway")
 	filterLikeFlux(t, "gateway")
@@ -105,8 +104,7 @@ func TestEveryLayoutOfTheArchivesCanBePackedAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "old"})
 			require.NoError(t, u.Run("import", "in"))
-			old := FilesOf(t, ".")[tarGz]
-			require.NoError(t, os.Remove(tarGz))
+			old := FilesOf(t, ".")[tgz]
 			require.NoError(t, os.Remove(tgz))
 			layout(old).Write(t)
 			require.NoError(t, u.Run("lint", "gateway"), u.Out.String())
@@ -123,26 +121,4 @@ func TestEveryLayoutOfTheArchivesCanBePackedAgain(t *testing.T) {
 			assert.Equal(t, []string{want[tgz], want[tarGz]}, []string{after[tgz], after[tarGz]}, "the layout stays")
 		})
 	}
-}
-
-// A script that builds the archive from its own sources has no use for the folder local.
-func TestAnArchiveThatReplacedTheLinkIsNamedWithoutTheFolderLocal(t *testing.T) {
-	const link, tgz = "gateway/domains/shop/local.tar.gz", "gateway/domains/shop/local.tgz"
-	u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "old"})
-	require.NoError(t, u.Run("import", "in"))
-	require.NoError(t, os.RemoveAll("gateway/domains/shop/local"))
-	packed, err := archive.Write([]archive.File{{Path: "a.js", Data: []byte("new")}})
-	require.NoError(t, err)
-	require.NoError(t, os.Remove(link))
-	Files{link: string(packed)}.Write(t)
-
-	require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
-	assert.Contains(t, u.Out.String(), link+": error: ")
-	require.ErrorContains(t, u.Run("import", "--repack", "gateway"), link)
-	assert.NotContains(t, u.Out.String(), "up to date")
-
-	Files{tgz: string(packed)}.Write(t)
-	require.NoError(t, u.Run("lint", "gateway"), u.Out.String())
-	_, content := applied(t)
-	assert.Equal(t, "new", content)
 }

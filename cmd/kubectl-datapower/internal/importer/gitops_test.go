@@ -5,6 +5,7 @@ package importer_test
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -58,12 +59,12 @@ func TestFluxSubstitutesNoVariablesInAnImportedDomain(t *testing.T) {
 	assert.Equal(t, map[string]string{"ConfigMap": "disabled", "DataPowerService": ""}, substitution)
 }
 
-func TestScriptsCanUseTheReleasedNames(t *testing.T) {
+func TestAScriptCanWriteTheArchive(t *testing.T) {
 	u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "old"})
 	require.NoError(t, u.Run("import", "in", "--append-hash=false"))
 	packed, err := archive.Write([]archive.File{{Path: "a.js", Data: []byte("new")}})
 	require.NoError(t, err)
-	Files{"gateway/domains/shop/local.tar.gz": string(packed)}.Write(t)
+	Files{"gateway/domains/shop/local.tgz": string(packed)}.Write(t)
 	_, content := applied(t)
 	assert.Equal(t, "new", content)
 
@@ -76,12 +77,34 @@ func TestScriptsCanUseTheReleasedNames(t *testing.T) {
 	assert.Equal(t, map[string][]byte{"local.tar.gz": packed}, data)
 }
 
-func TestLintFindsAnArchiveThatReplacedTheLink(t *testing.T) {
-	const link = "gateway/domains/shop/local.tar.gz"
+// storeWithLink imports a domain, and adds the link that the projects of release 0.6.0 have.
+func storeWithLink(t *testing.T) *Terminal {
+	t.Helper()
 	u := offline(t, Files{"in/shop.cfg": "statistics", "in/local/a.js": "old"})
 	require.NoError(t, u.Run("import", "in"))
-	require.NoError(t, os.Remove(link))
-	Files{link: "another archive"}.Write(t)
+	service := FilesOf(t, ".")["gateway/datapowerservice.yaml"]
+	accepted := strings.Replace(service, "accept: false", "accept: true", 1)
+	Files{"gateway/datapowerservice.yaml": accepted}.Write(t)
+	require.NoError(t, os.Symlink("local.tgz", "gateway/domains/shop/local.tar.gz"))
+	return u
+}
+
+func TestAStoredProjectWithALinkToItsArchiveOpens(t *testing.T) {
+	const link = "gateway/domains/shop/local.tar.gz"
+	u := storeWithLink(t)
+	require.NoError(t, u.Run("lint", "--strict", "gateway"), u.Out.String())
+
+	Files{"gateway/domains/shop/local/a.js": "new"}.Write(t)
 	require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
-	assert.Contains(t, u.Out.String(), "[outdated-archive]")
+	require.NoError(t, u.Run("import", "--repack", "gateway"))
+	require.NoError(t, u.Run("lint", "--strict", "gateway"), u.Out.String())
+	target, err := os.Readlink(link)
+	require.NoError(t, err)
+	assert.Equal(t, "local.tgz", target)
+	withLink, content := applied(t)
+	assert.Equal(t, "new", content)
+
+	require.NoError(t, os.Remove(link))
+	withoutLink, _ := applied(t)
+	assert.Equal(t, withoutLink.Spec, withLink.Spec, "The names of the ConfigMaps have the hash of their content.")
 }

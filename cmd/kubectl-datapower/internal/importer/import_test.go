@@ -123,7 +123,7 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 }
 
 func TestFoldersOfGatewaysAreImported(t *testing.T) {
-	shop := []string{"shop/local.tar.gz", "shop/local.tgz", "shop/local/a.js", "shop/shop.cfg"}
+	shop := []string{"shop/local.tgz", "shop/local/a.js", "shop/shop.cfg"}
 	for name, c := range map[string]struct {
 		input Files
 		want  []string

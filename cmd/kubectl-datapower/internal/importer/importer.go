@@ -217,8 +217,8 @@ func (im *importer) writeDomain(folder string, result export.Result) error {
 	}
 	for i, object := range result.Local {
 		packed, data := archiveAt(folder, i), object.BinaryData[export.LocalKey]
-		generate(object.Name, filepath.Base(packed.link())+"="+filepath.ToSlash(packed.applied()), data)
-		if err := im.writeArchive(packed, data); err != nil {
+		generate(object.Name, filepath.Base(packed.tarGz())+"="+filepath.ToSlash(packed.applied()), data)
+		if err := im.write(packed.applied(), data, 0o644); err != nil {
 			return err
 		}
 	}

@@ -94,6 +94,7 @@ func TestADomainWithAPackageIsExportedAndImportedAgain(t *testing.T) {
 	u := offline(t, Files{"orders.xml": exportOf("Shop", objects, nil)})
 	require.NoError(t, u.Run("import", "orders.xml"))
 	first := FilesOf(t, "gateway/domains/shop")
+	first["local.tar.gz"] = first["local.tgz"] // This is the key of the archive.
 	manifests := ""
 	for name, key := range map[string]string{"commands": "Shop.cfg", "files": "local.tar.gz"} {
 		manifests += fmt.Sprintf("---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, binaryData: {%s: %q}}\n",
@@ -108,7 +109,7 @@ func TestADomainWithAPackageIsExportedAndImportedAgain(t *testing.T) {
 
 	Files{"exported.yaml": exported}.Write(t)
 	require.NoError(t, u.Run("import", "exported.yaml", "-o", "again"))
-	assert.Equal(t, first["local.tar.gz"], FilesOf(t, "again")["domains/shop/local.tar.gz"])
+	assert.Equal(t, first["local.tgz"], FilesOf(t, "again")["domains/shop/local.tgz"])
 	assert.Equal(t, map[string]int{"orders": 8080}, handlerPorts(startImport(t, u, "again").Domain("Shop")))
 	assert.Contains(t, FilesOf(t, "again")["REPORT.md"], "`source-http orders: 8080`")
 }

@@ -10,7 +10,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
@@ -31,12 +30,11 @@ func Outdated(folder string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		archives := archivesOf(local)
-		packed, err := unpack(archives)
+		packed, err := unpack(archivesOf(local))
 		if err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(archives, archivePath.hasDiverged) || !maps.EqualFunc(files, packed, bytes.Equal) {
+		if !maps.EqualFunc(files, packed, bytes.Equal) {
 			outdated = append(outdated, local)
 		}
 	}
@@ -59,18 +57,6 @@ func unpack(archives []archivePath) (map[string][]byte, error) {
 		}
 	}
 	return packed, nil
-}
-
-// Diverged returns the files local*.tar.gz of an import that differ from their local*.tgz. That happens when a script
-// replaces the link, or changes a copy of the folder that has no links.
-func Diverged(folder string) (diverged []string) {
-	names, _ := fs.Glob(os.DirFS(folder), domainsFolder+"/*/"+localFolder+"*"+linkSuffix) // The pattern is valid.
-	for _, name := range names {
-		if file := filepath.Join(folder, name); archiveNamed(file).hasDiverged() {
-			diverged = append(diverged, file)
-		}
-	}
-	return diverged
 }
 
 // IsImport reports whether Import wrote a folder.

@@ -149,9 +149,6 @@ func lintArchives(linter *Linter, path string) error {
 	if !importer.IsImport(path) && !importer.HasPackedFolder(path) && !isPackingOverlay(path) {
 		return nil
 	}
-	for _, archive := range importer.Diverged(path) {
-		linter.Error(manifest.Position{File: archive}, RuleOutdatedArchive, importer.CopyArchive)
-	}
 	outdated, err := importer.Outdated(path)
 	for _, local := range outdated {
 		linter.Error(manifest.Position{File: local}, RuleOutdatedArchive,
