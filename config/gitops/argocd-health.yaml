@@ -14,8 +14,7 @@ data:
         current[condition.type] = condition
       end
     end
-    -- An earlier version of the operator sets Error, but neither Stalled nor Reconciling.
-    local failure = current.Stalled or (current.Reconciling == nil and current.Error)
+    local failure = current.Stalled
     if failure and failure.status == "True" then
       return {status = "Degraded", message = failure.message}
     end

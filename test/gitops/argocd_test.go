@@ -80,8 +80,10 @@ func TestTheHealthOfAService(t *testing.T) {
 		"starting": {service("", `, status: {phase: Pending, conditions: [{type: Ready, status: "False", message: "1/3", observedGeneration: 2},
 			{type: Error, status: "False", observedGeneration: 2}]}`), "Progressing: 1/3"},
 		"failed": {service("", `, status: {phase: Failed, conditions: [{type: Ready, status: "False", message: "1/3", observedGeneration: 1},
-			{type: Error, status: "True", message: "Secret a not found", observedGeneration: 2}]}`), "Degraded: Secret a not found"},
-		"corrected just now": {service("", `, status: {phase: Failed, conditions: [{type: Error, status: "True", message: "Secret a not found", observedGeneration: 1}]}`),
+			{type: Stalled, status: "True", message: "Secret a not found", observedGeneration: 2}]}`),
+			"Degraded: Secret a not found"},
+		"corrected just now": {service("", `, status: {phase: Failed, conditions: [
+			{type: Stalled, status: "True", message: "Secret a not found", observedGeneration: 1}]}`),
 			inProgress},
 		"paused": {
 			service(`, annotations: {datapower.ibm.com/pause: 1h}`,

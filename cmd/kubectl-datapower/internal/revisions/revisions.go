@@ -89,13 +89,7 @@ func (r Revisions) Current() *v1beta1.DataPowerRollout {
 }
 
 // Rejected reports whether the rollout gate has rejected the revision of the service's spec.
-func (r Revisions) Rejected() bool {
-	if plan := rolloutstate.PlanOf(r.Set); !plan.IsLegacy() {
-		return plan.Verdict.Rejected()
-	}
-	// An earlier version of the operator writes no plan.
-	return rolloutstate.VerdictOf(r.Current()).Under(rolloutstate.PolicyOf(r.Service, false)).Rejected()
-}
+func (r Revisions) Rejected() bool { return rolloutstate.PlanOf(r.Set).Verdict.Rejected() }
 
 func NextStep(service *v1beta3.DataPowerService) string {
 	next := "status"

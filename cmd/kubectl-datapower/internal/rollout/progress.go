@@ -151,8 +151,6 @@ func stallOf(r revisions.Revisions, step metav1.Condition) *metav1.Condition {
 		return nil
 	case isStop:
 		return &step
-	case step.Reason == "" && r.Holds(datapower.ConditionReconciling) == nil: // An earlier operator sets only Error.
-		return cmp.Or(r.Holds(datapower.ConditionStalled), r.Holds(datapower.ConditionError))
 	}
 	return r.Holds(datapower.ConditionStalled)
 }

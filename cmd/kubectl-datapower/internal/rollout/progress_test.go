@@ -35,7 +35,7 @@ func TestRolloutStatusWaitsForAnEditedConfigMap(t *testing.T) {
 
 func TestRolloutStatusFailsUntilAChangeIsCorrected(t *testing.T) {
 	for _, condition := range []string{
-		datapower.ConditionIrreconcilable, datapower.ConditionReleaseFailed, datapower.ConditionError,
+		datapower.ConditionIrreconcilable, datapower.ConditionReleaseFailed, datapower.ConditionStalled,
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			s := Running(2, "False")
@@ -60,12 +60,14 @@ func failedGateway(t *testing.T, rejected bool) *Terminal {
 	s.Spec.RolloutGate = &v1beta3.RolloutGate{}
 	s.Status.Conditions = append(s.Status.Conditions,
 		metav1.Condition{Type: "Pending", Status: "True", Reason: "Unschedulable"})
+	set := StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType)
 	if rejected {
-		verdict, err := json.Marshal(rolloutstate.Reject(s.Spec.RolloutGate, "GatewayFailed", "why"))
+		verdict := rolloutstate.Reject(s.Spec.RolloutGate, "GatewayFailed", "why")
+		plan, err := json.Marshal(rolloutstate.Plan{Hash: "12", Desired: "gw-2", Verdict: verdict})
 		require.NoError(t, err)
-		r.Annotations[datapower.VerdictAnnotation] = string(verdict)
+		set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(plan)}
 	}
-	return newTerminal(t, s, StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType), r)
+	return newTerminal(t, s, set, r)
 }
 
 func TestRolloutStatusWaitsForANodeUntilTheGateRejects(t *testing.T) {
