@@ -228,6 +228,18 @@ func TestTrust(t *testing.T) {
 	}
 }
 
+func TestAResponseCannotLengthenThePauseBeforeARetry(t *testing.T) {
+	client := connect(t, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Retry-After", "3600")
+		w.WriteHeader(http.StatusServiceUnavailable)
+	})
+	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	defer cancel()
+	_, err := client.PeeringStatus(ctx, "default")
+	require.Error(t, err)
+	assert.NoError(t, ctx.Err())
+}
+
 func TestContextEndsEverything(t *testing.T) {
 	t.Run("a hanging request", func(t *testing.T) {
 		client := connect(t, hang)

@@ -125,9 +125,9 @@ func lastAttempt(response *http.Response, err error, _ int) (*http.Response, err
 	return response, err
 }
 
-// backoff doubles the pause with each attempt. It ignores Retry-After, which no gateway sends.
+// backoff hides the response from retryablehttp, which would obey a header Retry-After without any limit.
 func backoff(lowest, highest time.Duration, attempt int, _ *http.Response) time.Duration {
-	return min(lowest<<min(attempt, 16), highest)
+	return retryablehttp.DefaultBackoff(lowest, highest, attempt, nil)
 }
 
 // retryPolicy retries after a connection error or a status of 500 and above. It retries a request that is not
