@@ -68,6 +68,15 @@ func Age(t metav1.Time, now time.Time) string {
 	return duration.HumanDuration(now.Sub(t.Time))
 }
 
+// LabelWidth is the width of the label in front of a field.
+const LabelWidth = 10
+
+// Field prints a text after a label.
+func Field(w io.Writer, label, text string) { fmt.Fprintln(w, Label(label)+text) }
+
+// Label pads a label with blanks to [LabelWidth].
+func Label(label string) string { return fmt.Sprintf("%-*s", LabelWidth, label) }
+
 func Dash(s string) string { return cmp.Or(s, "-") }
 
 // OneLine removes line breaks and control sequences from messages.

@@ -85,7 +85,7 @@ func shellWord(value string) string {
 	return "'" + strings.ReplaceAll(value, "'", `'"'"'`) + "'"
 }
 
-// Writer returns a writer for messages, which qualifies the commands in each write. In a terminal, it also wraps lines.
+// Writer returns a writer for messages, which qualifies the commands in each write.
 func (t Target) Writer(w io.Writer) io.Writer { return messageWriter{w, t} }
 
 type messageWriter struct {
@@ -95,7 +95,7 @@ type messageWriter struct {
 
 // Write implements [io.Writer].
 func (m messageWriter) Write(data []byte) (int, error) {
-	message := wrapLines(m.target.Qualify(string(data)), textWidth(m.out))
+	message := m.target.Qualify(string(data))
 	if _, err := io.WriteString(m.out, message); err != nil {
 		return 0, err
 	}

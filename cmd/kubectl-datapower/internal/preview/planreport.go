@@ -145,7 +145,7 @@ func (r row) writeDetails(w io.Writer) {
 	}
 	fmt.Fprintf(w, "DataPowerService %s:\n", cli.OneLine(r.Namespace+"/"+r.Name))
 	for _, line := range lines {
-		cli.Print(w, "  ", cli.OneLine(line))
+		fmt.Fprintln(w, "  "+cli.OneLine(line))
 	}
 	fmt.Fprintln(w)
 }

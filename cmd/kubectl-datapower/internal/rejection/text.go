@@ -97,8 +97,7 @@ func WriteExchange(w io.Writer, pod string, exchange gaterequest.Exchange) {
 		return
 	}
 	if exchange.ExpectedText != "" {
-		// This line is not wrapped, because a blank can be why the text is not found.
-		fmt.Fprintln(w, cli.Label("Expected")+"a body that contains: "+onOneLine(exchange.ExpectedText))
+		writeField(w, "Expected", "a body that contains: "+exchange.ExpectedText)
 	}
 	title := fmt.Sprintf("status %d, %s", response.Status, cmp.Or(response.ContentType, "no content type"))
 	switch {

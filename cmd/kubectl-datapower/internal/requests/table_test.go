@@ -22,11 +22,11 @@ func TestATerminalGetsAnEqualFailureOnceAndAPipeGetsWholeRows(t *testing.T) {
 	}}
 	window := Window{Builder: &strings.Builder{}, Width: 80}
 	report.writeTable(window)
-	assert.Equal(t, `GATEWAY  REQUEST  STATUS  RESULT
-gw-0     orders   500     WrongStatus: the status is 500 instead of 2xx
-gw-0     stock    500     WrongStatus (as for gw-0 orders)
-gw-1     orders   500     WrongStatus (as for gw-0 orders)
-gw-1     stock    404     WrongStatus: the status is 404
+	assert.Equal(t, `GATEWAY   REQUEST   STATUS   RESULT
+gw-0      orders    500      WrongStatus: the status is 500 instead of 2xx
+gw-0      stock     500      WrongStatus (as for gw-0 orders)
+gw-1      orders    500      WrongStatus (as for gw-0 orders)
+gw-1      stock     404      WrongStatus: the status is 404
 `, window.String())
 
 	var pipe strings.Builder

@@ -103,7 +103,7 @@ func (h History) write(o cli.Options) {
 	for _, r := range h.Revisions {
 		if r.Message != "" {
 			fmt.Fprintln(o.ErrOut)
-			cli.Print(o.ErrOut, fmt.Sprintf("Revision %d: ", r.Revision), cli.OneLine(r.Message))
+			fmt.Fprintf(o.ErrOut, "Revision %d: %s\n", r.Revision, cli.OneLine(r.Message))
 		}
 	}
 }

@@ -93,7 +93,7 @@ func TestTheHistoryNamesTheVersionAndTheCause(t *testing.T) {
 	rollout.Annotations[datapower.CauseAnnotation] = "shop-local/hello.js\x1b[2J"
 	u := newTerminal(t, Service(), StatefulSet("gw-1", appsv1.OnDeleteStatefulSetStrategyType), rollout)
 	require.NoError(t, u.Run("rollout", "history", "gw"))
-	assert.Contains(t, u.Out.String(), "10.6.0.11  shop-local/hello.js [2J  true\n")
+	assert.Contains(t, u.Out.String(), "10.6.0.11   shop-local/hello.js [2J   true\n")
 }
 
 func TestTheHistoryShowsWhichRevisionsCanBeRestored(t *testing.T) {

@@ -12,6 +12,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/mitchellh/go-wordwrap"
+
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
@@ -23,6 +25,9 @@ const (
 	clearBelow   = "\x1b[J"
 	colouredText = "\x1b[%dm%s\x1b[0m"
 )
+
+// maxTextWidth is the width of the live view, unless the terminal is narrower.
+const maxTextWidth = 100
 
 // liveView returns the function that shows each frame of status --watch.
 func liveView(o cli.Options) func(Screen, error) {
@@ -77,10 +82,10 @@ func printChanges(w io.Writer, lines []line, previous []string, now time.Time) (
 // draw returns one screen. It leaves out the last rows if the terminal is too low.
 func draw(sections [][]line, width, height int, isColoured bool, now time.Time) string {
 	var rows []string
-	var heights []int // The terminal itself breaks a long word or command.
+	var heights []int // The terminal itself breaks a long word.
 	for _, lines := range slices.DeleteFunc(sections, func(lines []line) bool { return len(lines) == 0 }) {
 		for i, text := range align(lines, now) {
-			for _, row := range cli.Wrap(cli.Label(lines[i].label), text, min(width, cli.MaxTextWidth)) {
+			for _, row := range wrap(lines[i].label, text, min(width, maxTextWidth)) {
 				heights = append(heights, 1+(utf8.RuneCountInString(row)-1)/width)
 				if isColoured && lines[i].colour != 0 {
 					row = fmt.Sprintf(colouredText, lines[i].colour, row)
@@ -99,6 +104,16 @@ func draw(sections [][]line, width, height int, isColoured bool, now time.Time) 
 	}
 	rows = text.First(rows[:len(rows)-1], fitting)
 	return strings.Join(rows, clearLine+"\n") + clearLine + "\n"
+}
+
+// wrap breaks a text between words. The first row begins with the label, and the other rows are indented as far.
+func wrap(label, text string, width int) (rows []string) {
+	wrapped := wordwrap.WrapString(text, uint(width-cli.LabelWidth))
+	for row := range strings.SplitSeq(wrapped, "\n") {
+		rows = append(rows, cli.Label(label)+row)
+		label = ""
+	}
+	return rows
 }
 
 // align returns the texts of lines whose cells form columns.

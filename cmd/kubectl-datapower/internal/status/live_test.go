@@ -53,8 +53,8 @@ func frameOf(s Screen, width, height int, isColoured bool) string {
 }
 
 func TestTheLiveViewShowsTheCanary(t *testing.T) {
-	plain := frameOf(verifying(), cli.MaxTextWidth, 24, false)
-	coloured := frameOf(verifying(), cli.MaxTextWidth, 24, true)
+	plain := frameOf(verifying(), maxTextWidth, 24, false)
+	coloured := frameOf(verifying(), maxTextWidth, 24, true)
 	Golden(t, "live.txt", plain)
 	assert.Contains(t, coloured, "\x1b[32mServing   yes\x1b[0m")
 	assert.Equal(t, plain, regexp.MustCompile(`\x1b\[\d+m`).ReplaceAllString(coloured, ""))
@@ -64,7 +64,7 @@ func TestEveryFrameFitsTheTerminalAndHasNoForgedControls(t *testing.T) {
 	s, forged := verifying(), "\x1b[2J\u009b\t"+strings.Repeat("ü", 200)+strings.Repeat(" word", 100)
 	s.Cause, s.Step.Message, s.Pods[2].State, s.Canary.Checks[1].Name = forged, forged, forged, forged
 	s.Problems = []ProblemView{{Reason: forged, Message: forged, NextStep: forged}}
-	for width := 2*cli.LabelWidth + 1; width <= cli.MaxTextWidth; width += 13 {
+	for width := 2*cli.LabelWidth + 1; width <= maxTextWidth; width += 13 {
 		for _, height := range []int{3, 24, 500} {
 			frame := frameOf(s, width, height, false)
 			assert.NotRegexp(t, `[\x00-\x09\x0b-\x1f\x{80}-\x{9f}]`, frame)
@@ -144,7 +144,7 @@ func TestTheViewFollowsTheServiceWhateverHappensToItsWatches(t *testing.T) {
 func TestAFinishedChangeDoesNotReadLikeTheCauseOfAProblem(t *testing.T) {
 	s := verifying()
 	s.Problems = []ProblemView{{Reason: "ReferenceNotFound", Message: "Secret admin does not exist"}}
-	assert.NotContains(t, frameOf(s, cli.MaxTextWidth, 24, false), "finished")
+	assert.NotContains(t, frameOf(s, maxTextWidth, 24, false), "finished")
 	s.Rollout, s.Step = "Stable", nil
-	assert.Contains(t, frameOf(s, cli.MaxTextWidth, 24, false), "Change    shop-local/hello.js (finished)\n")
+	assert.Contains(t, frameOf(s, maxTextWidth, 24, false), "Change    shop-local/hello.js (finished)\n")
 }
