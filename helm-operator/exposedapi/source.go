@@ -19,11 +19,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	release "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -92,7 +92,7 @@ func (s *Source) Changed() <-chan event.GenericEvent { return s.changed }
 // CheckPolicies returns a [*kind.BlockedError] if the settings refuse an API because of its policies.
 func CheckPolicies(cr *unstructured.Unstructured, settings config.APISettings) error {
 	if asked := unenforced(cr, oda.Read(cr), settings); len(asked) > 0 && settings.RefuseUnsupported {
-		return &kind.BlockedError{Reason: status.ReasonNotEnforced, Message: fmt.Sprintf(
+		return &kind.BlockedError{Reason: oda.ReasonNotEnforced, Message: fmt.Sprintf(
 			"the spec is refused, because the gateway cannot enforce %s. Remove these fields, or ask an administrator "+
 				"to set APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", strings.Join(asked, ", "))}
 	}
@@ -118,8 +118,8 @@ func (s *Source) ConditionTypes() []string { return status.ConditionTypes }
 
 // isUndeployable reports whether the conditions of a release say that the spec cannot be deployed.
 func isUndeployable(conditions []metav1.Condition) bool {
-	return meta.IsStatusConditionTrue(conditions, release.Irreconcilable) ||
-		meta.IsStatusConditionTrue(conditions, release.ReleaseFailed)
+	return meta.IsStatusConditionTrue(conditions, datapower.ConditionIrreconcilable) ||
+		meta.IsStatusConditionTrue(conditions, datapower.ConditionReleaseFailed)
 }
 
 // observe reads the inputs of the status.

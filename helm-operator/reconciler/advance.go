@@ -15,7 +15,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 )
 
 // advance takes the next step of a rollout. It also does so after a failed deployment, because a rollback must not
@@ -78,7 +77,7 @@ func (q *request) takeStep(ctx context.Context, step kind.Step) error {
 
 // staging returns what the kind may know about this reconcile.
 func (q *request) staging(ctx context.Context) kind.Staging {
-	deployed := meta.FindStatusCondition(q.reporter.status.Conditions, status.Deployed)
+	deployed := meta.FindStatusCondition(q.reporter.status.Conditions, datapower.ConditionDeployed)
 	return kind.Staging{
 		Resource: q.cr, Cluster: q.known.references, Objects: q.view(ctx), Exists: q.writer.existenceCheck(ctx),
 		Ignored:        slices.Concat(q.watch.IgnoreDrift, q.options.ignored),

@@ -58,7 +58,7 @@ type reporter struct {
 
 func newReporter(recorder events.EventRecorder, cr *unstructured.Unstructured, k *known) *reporter {
 	r := &reporter{recorder: recorder, cr: cr, known: k, status: k.status.Copy(), warnings: map[string]bool{}}
-	r.set(status.Initialized, metav1.ConditionTrue, datapower.ReasonAccepted, "")
+	r.set(datapower.ConditionInitialized, metav1.ConditionTrue, datapower.ReasonAccepted, "")
 	k.fights.expire(operating.Of(cr.GetAnnotations()).IgnoreDrift, time.Now())
 	return r
 }
@@ -76,7 +76,7 @@ func (r *reporter) deployedDigest() inventory.Digest {
 
 // wasDeployed reports whether the resource has a release, or had one before it hibernated.
 func (r *reporter) wasDeployed() bool {
-	deployed := meta.FindStatusCondition(r.status.Conditions, status.Deployed)
+	deployed := meta.FindStatusCondition(r.status.Conditions, datapower.ConditionDeployed)
 	return r.status.DeployedRelease != nil || (deployed != nil && deployed.Reason == datapower.ReasonHibernated)
 }
 
@@ -88,40 +88,40 @@ func (r *reporter) setConditions(ctx context.Context, s state, res result, missi
 	case applied:
 		d := r.status.DeployedRelease
 		if missingKinds == "" {
-			r.set(status.Deployed, metav1.ConditionTrue, datapower.ReasonUpToDate,
+			r.set(datapower.ConditionDeployed, metav1.ConditionTrue, datapower.ReasonUpToDate,
 				fmt.Sprintf("release %s revision %d, chart %s", d.Name, d.Revision, d.Chart))
 		} else {
-			r.set(status.Deployed, metav1.ConditionFalse, datapower.ReasonKindNotServed, missingKinds)
+			r.set(datapower.ConditionDeployed, metav1.ConditionFalse, datapower.ReasonKindNotServed, missingKinds)
 			r.warn(datapower.ReasonKindNotServed, missingKinds)
 		}
-		r.set(status.ReleaseFailed, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
-		r.set(status.Irreconcilable, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
+		r.set(datapower.ConditionReleaseFailed, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
+		r.set(datapower.ConditionIrreconcilable, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
 		r.known.warned = r.warnings // A warning that went away is recorded again when it returns.
 	case refused:
 		reason, message := cmp.Or(errorReasons[s], datapower.ReasonRepairError), res.refusal.Error()
-		r.set(status.ReleaseFailed, metav1.ConditionTrue, reason, message)
-		r.set(status.Irreconcilable, metav1.ConditionFalse, reason, "")
-		r.set(status.Deployed, metav1.ConditionFalse, reason,
+		r.set(datapower.ConditionReleaseFailed, metav1.ConditionTrue, reason, message)
+		r.set(datapower.ConditionIrreconcilable, metav1.ConditionFalse, reason, "")
+		r.set(datapower.ConditionDeployed, metav1.ConditionFalse, reason,
 			"the spec is not deployed: see the condition ReleaseFailed")
 		r.warn(datapower.ReasonReleaseFailed, message)
 		log.FromContext(ctx).Info("release failed", "action", s, "attempt", r.known.failure.attempts, "error", message)
 	case blocked:
 		r.known.failure = failure{} // An earlier refusal was about other inputs, and would hide the present problem.
-		if meta.IsStatusConditionTrue(r.status.Conditions, status.ReleaseFailed) {
-			r.set(status.ReleaseFailed, metav1.ConditionFalse, res.block.Reason, "")
+		if meta.IsStatusConditionTrue(r.status.Conditions, datapower.ConditionReleaseFailed) {
+			r.set(datapower.ConditionReleaseFailed, metav1.ConditionFalse, res.block.Reason, "")
 		}
 		irreconcilable := metav1.ConditionFalse
 		if !res.block.Waits {
 			irreconcilable = metav1.ConditionTrue
 			r.warn(res.block.Reason, res.block.Message)
 		}
-		r.set(status.Irreconcilable, irreconcilable, res.block.Reason, res.block.Message)
-		r.set(status.Deployed, metav1.ConditionFalse, res.block.Reason, res.block.Message)
+		r.set(datapower.ConditionIrreconcilable, irreconcilable, res.block.Reason, res.block.Message)
+		r.set(datapower.ConditionDeployed, metav1.ConditionFalse, res.block.Reason, res.block.Message)
 	case hibernated:
-		r.set(status.Deployed, metav1.ConditionFalse, datapower.ReasonHibernated,
+		r.set(datapower.ConditionDeployed, metav1.ConditionFalse, datapower.ReasonHibernated,
 			"the objects are deleted until annotation "+datapower.HibernateAnnotation+" is removed")
-		r.set(status.ReleaseFailed, metav1.ConditionFalse, datapower.ReasonHibernated, "")
-		r.set(status.Irreconcilable, metav1.ConditionFalse, datapower.ReasonHibernated, "")
+		r.set(datapower.ConditionReleaseFailed, metav1.ConditionFalse, datapower.ReasonHibernated, "")
+		r.set(datapower.ConditionIrreconcilable, metav1.ConditionFalse, datapower.ReasonHibernated, "")
 	}
 	r.status.ObservedGeneration = r.cr.GetGeneration()
 }

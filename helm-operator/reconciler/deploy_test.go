@@ -15,7 +15,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 )
@@ -63,7 +62,7 @@ func TestARefusalIsReportedAndAnyOtherErrorIsReturned(t *testing.T) {
 			requeue, err := f.tryReconcile()
 			require.ErrorIs(t, err, c.returned)
 			assert.Equal(t, c.requeue, requeue)
-			assert.Equal(t, c.deployed, f.condition(status.Deployed))
+			assert.Equal(t, c.deployed, f.condition(datapower.ConditionDeployed))
 			assert.Equal(t, "old", f.host(), "a failed check changes no object")
 		})
 	}
@@ -83,12 +82,12 @@ func TestARefusedChangeWaitsForItsBackoffOrForAnotherChange(t *testing.T) {
 				f.reconcile()
 				clear(f.server.faults)
 				f.requireIdle()
-				assert.Equal(t, "True/"+datapower.ReasonUpgradeError, f.condition(status.ReleaseFailed))
+				assert.Equal(t, "True/"+datapower.ReasonUpgradeError, f.condition(datapower.ConditionReleaseFailed))
 
 				endWait(f)
 				f.reconcile()
 				assert.Equal(t, specOf(f.get(demoKind))["replicas"], f.replicas())
-				assert.Equal(t, "False/"+datapower.ReasonUpToDate, f.condition(status.ReleaseFailed))
+				assert.Equal(t, "False/"+datapower.ReasonUpToDate, f.condition(datapower.ConditionReleaseFailed))
 			})
 		}
 	}
@@ -126,7 +125,7 @@ func TestAResourceStaysOperableWhileItsSpecCannotBeDeployed(t *testing.T) {
 			f.reconcile()
 			assert.Equal(t, "old", f.host())
 			assert.EqualValues(t, 2, f.replicas())
-			assert.Contains(t, f.condition(status.Deployed), "False/")
+			assert.Contains(t, f.condition(datapower.ConditionDeployed), "False/")
 			f.requireIdle()
 		})
 		runInstalled(t, "drift is repaired while the spec is "+name, func(t *testing.T, f *fixture) {

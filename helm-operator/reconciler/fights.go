@@ -10,6 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -89,7 +90,7 @@ func (c contestedField) remedy(kind string) string {
 		first = "let the autoscaler target the " + kind
 	}
 	return fmt.Sprintf("%s, or add %s:%s to the annotation %s; with that rule, your own later edits of the field "+
-		"have no effect", first, c.object.Kind, c.Pointer, IgnoreDriftAnnotation)
+		"have no effect", first, c.object.Kind, c.Pointer, operating.IgnoreDriftAnnotation)
 }
 
 // untilNextEnd returns the time until a warning expires, or 0 if there is none.

@@ -10,9 +10,6 @@ import (
 )
 
 const (
-	// IgnoreDriftAnnotation on a custom resource adds to the watch's ignoreDrift rules:
-	// "StatefulSet:/spec/replicas,Service:/spec/type".
-	IgnoreDriftAnnotation = operating.IgnoreDriftAnnotation
 	// ReconcilePeriodAnnotation overrides the watch's reconcilePeriod.
 	ReconcilePeriodAnnotation = "helm.sdk.operatorframework.io/reconcile-period"
 	// pauseDurationAnnotation records the duration that the expiration of a pause was computed from.
@@ -67,7 +64,7 @@ func readOptions(annotations map[string]string, now time.Time) options {
 	}
 	var err error
 	if o.ignored, err = config.ParseIgnoreRules(asked.IgnoreDrift); err != nil {
-		o.invalid = append(o.invalid, fmt.Sprintf("annotation %s is ignored: %v", IgnoreDriftAnnotation, err))
+		o.invalid = append(o.invalid, fmt.Sprintf("annotation %s is ignored: %v", operating.IgnoreDriftAnnotation, err))
 	}
 	for key := range annotations {
 		if reason, known := unsupportedAnnotations[key]; known {

@@ -19,12 +19,12 @@ func progressOf(release, ofKind []metav1.Condition) *metav1.Condition {
 			return &ofKind[i]
 		}
 	}
-	for _, failure := range []string{status.ReleaseFailed, status.Irreconcilable} {
+	for _, failure := range []string{datapower.ConditionReleaseFailed, datapower.ConditionIrreconcilable} {
 		if c := meta.FindStatusCondition(release, failure); c != nil && c.Status == metav1.ConditionTrue {
 			return &metav1.Condition{Type: datapower.ConditionStalled, Reason: c.Reason, Message: c.Message}
 		}
 	}
-	deployed := meta.FindStatusCondition(release, status.Deployed)
+	deployed := meta.FindStatusCondition(release, datapower.ConditionDeployed)
 	if deployed == nil || deployed.Status == metav1.ConditionTrue ||
 		deployed.Reason == datapower.ReasonHibernated || deployed.Reason == datapower.ReasonKindNotServed {
 		return nil

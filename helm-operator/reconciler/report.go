@@ -22,7 +22,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 )
@@ -76,17 +75,17 @@ func (q *request) reportError(err error, isBusy bool, now time.Time) {
 		seen.action.Observe(err, now)
 	}
 	if message := cmp.Or(seen.action.Message(), seen.report.Message()); message != "" {
-		r.set(status.Irreconcilable, metav1.ConditionTrue, datapower.ReasonClusterError, message)
+		r.set(datapower.ConditionIrreconcilable, metav1.ConditionTrue, datapower.ReasonClusterError, message)
 		// The action may have reset the condition. A new transition time would cause a write, and so a reconcile.
-		if before := q.known.status.Conditions; meta.IsStatusConditionTrue(before, status.Irreconcilable) {
-			meta.FindStatusCondition(r.status.Conditions, status.Irreconcilable).LastTransitionTime =
-				meta.FindStatusCondition(before, status.Irreconcilable).LastTransitionTime
+		if before := q.known.status.Conditions; meta.IsStatusConditionTrue(before, datapower.ConditionIrreconcilable) {
+			meta.FindStatusCondition(r.status.Conditions, datapower.ConditionIrreconcilable).LastTransitionTime =
+				meta.FindStatusCondition(before, datapower.ConditionIrreconcilable).LastTransitionTime
 		}
 		return
 	}
-	shown := meta.FindStatusCondition(r.status.Conditions, status.Irreconcilable)
+	shown := meta.FindStatusCondition(r.status.Conditions, datapower.ConditionIrreconcilable)
 	if shown != nil && shown.Reason == datapower.ReasonClusterError && seen.action.Ended() {
-		r.set(status.Irreconcilable, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
+		r.set(datapower.ConditionIrreconcilable, metav1.ConditionFalse, datapower.ReasonUpToDate, "")
 	}
 }
 
@@ -188,11 +187,11 @@ func (q *request) reportOfKind(ctx context.Context) (kind.Report, error) {
 
 // releaseState maps the conditions to one state. Problems win.
 func releaseState(conditions []metav1.Condition) metrics.State {
-	deployed := meta.FindStatusCondition(conditions, status.Deployed)
+	deployed := meta.FindStatusCondition(conditions, datapower.ConditionDeployed)
 	switch {
-	case meta.IsStatusConditionTrue(conditions, status.ReleaseFailed):
+	case meta.IsStatusConditionTrue(conditions, datapower.ConditionReleaseFailed):
 		return metrics.Failed
-	case meta.IsStatusConditionTrue(conditions, status.Irreconcilable):
+	case meta.IsStatusConditionTrue(conditions, datapower.ConditionIrreconcilable):
 		return metrics.Irreconcilable
 	case deployed != nil && deployed.Status == metav1.ConditionTrue:
 		return metrics.Deployed

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/events"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
@@ -26,7 +27,7 @@ func TestTheStateOfAReleaseSumsUpItsConditions(t *testing.T) {
 	is := func(conditionType string, s metav1.ConditionStatus) metav1.Condition {
 		return metav1.Condition{Type: conditionType, Status: s}
 	}
-	initialized, deployed := is(status.Initialized, metav1.ConditionTrue), is(status.Deployed, metav1.ConditionTrue)
+	initialized, deployed := is(datapower.ConditionInitialized, metav1.ConditionTrue), is(datapower.ConditionDeployed, metav1.ConditionTrue)
 	for name, test := range map[string]struct {
 		conditions []metav1.Condition
 		want       metrics.State
@@ -34,11 +35,11 @@ func TestTheStateOfAReleaseSumsUpItsConditions(t *testing.T) {
 		"no conditions":           {nil, metrics.Pending},
 		"accepted":                {[]metav1.Condition{initialized}, metrics.Pending},
 		"deployed":                {[]metav1.Condition{initialized, deployed}, metrics.Deployed},
-		"a failed upgrade":        {[]metav1.Condition{deployed, is(status.ReleaseFailed, metav1.ConditionTrue)}, metrics.Failed},
-		"a failure in the past":   {[]metav1.Condition{deployed, is(status.ReleaseFailed, metav1.ConditionFalse)}, metrics.Deployed},
-		"values that are refused": {[]metav1.Condition{deployed, is(status.Irreconcilable, metav1.ConditionTrue)}, metrics.Irreconcilable},
-		"hibernated":              {[]metav1.Condition{{Type: status.Deployed, Status: metav1.ConditionFalse, Reason: "Hibernated"}}, metrics.Uninstalled},
-		"a kind is not served":    {[]metav1.Condition{{Type: status.Deployed, Status: metav1.ConditionFalse, Reason: "KindNotServed"}}, metrics.Pending},
+		"a failed upgrade":        {[]metav1.Condition{deployed, is(datapower.ConditionReleaseFailed, metav1.ConditionTrue)}, metrics.Failed},
+		"a failure in the past":   {[]metav1.Condition{deployed, is(datapower.ConditionReleaseFailed, metav1.ConditionFalse)}, metrics.Deployed},
+		"values that are refused": {[]metav1.Condition{deployed, is(datapower.ConditionIrreconcilable, metav1.ConditionTrue)}, metrics.Irreconcilable},
+		"hibernated":              {[]metav1.Condition{{Type: datapower.ConditionDeployed, Status: metav1.ConditionFalse, Reason: "Hibernated"}}, metrics.Uninstalled},
+		"a kind is not served":    {[]metav1.Condition{{Type: datapower.ConditionDeployed, Status: metav1.ConditionFalse, Reason: "KindNotServed"}}, metrics.Pending},
 	} {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, test.want, releaseState(test.conditions)) })
 	}
@@ -115,9 +116,9 @@ func TestABlockedResourceSaysWhatItWaitsFor(t *testing.T) {
 			test.block.Reason, test.block.Message = "Because", "of a test"
 			res, err := block(t, q, &test.block)
 			require.NoError(t, err)
-			irreconcilable := meta.FindStatusCondition(q.reporter.status.Conditions, status.Irreconcilable)
+			irreconcilable := meta.FindStatusCondition(q.reporter.status.Conditions, datapower.ConditionIrreconcilable)
 			assert.Equal(t, test.irreconcilable, irreconcilable.Status)
-			deployed := meta.FindStatusCondition(q.reporter.status.Conditions, status.Deployed)
+			deployed := meta.FindStatusCondition(q.reporter.status.Conditions, datapower.ConditionDeployed)
 			assert.Equal(t, "False Because: of a test", string(deployed.Status)+" "+deployed.Reason+": "+deployed.Message)
 			assert.EqualValues(t, 7, q.reporter.status.ObservedGeneration)
 			assert.Equal(t, test.block.Waits, res.requeue > 0)
@@ -146,7 +147,7 @@ func TestOnlyErrorsThatPersistReachTheStatus(t *testing.T) {
 			now = now.Add(5 * time.Second)
 			q.reportError(action, errors.Is(action, kind.ErrBusy), now)
 			q.observeReport(report, now)
-			return meta.IsStatusConditionTrue(q.reporter.status.Conditions, status.Irreconcilable)
+			return meta.IsStatusConditionTrue(q.reporter.status.Conditions, datapower.ConditionIrreconcilable)
 		}
 		assert.False(t, isShown(c.action, c.report), name)
 		assert.False(t, isShown(c.action, c.report), name)

@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 )
 
 // view shows a reconcile to the kind. It implements [kind.View].
@@ -43,7 +43,7 @@ func (v view) Conditions() []metav1.Condition { return v.q.reporter.status.Condi
 func (v view) Warnings() []string { return v.q.reporter.statusWarnings() }
 
 func (v view) Refused() []apply.Ref {
-	if !meta.IsStatusConditionTrue(v.Conditions(), status.ReleaseFailed) {
+	if !meta.IsStatusConditionTrue(v.Conditions(), datapower.ConditionReleaseFailed) {
 		return nil
 	}
 	return v.q.known.refused

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/events"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -41,7 +42,7 @@ func (a *announcer) accepted(configMap *corev1.ConfigMap) {
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
 	if a.started {
-		a.recorder.Eventf(configMap, nil, corev1.EventTypeNormal, ReasonAccepted, "Load",
+		a.recorder.Eventf(configMap, nil, corev1.EventTypeNormal, datapower.ReasonChartValuesAccepted, "Load",
 			"The chart values are in force")
 	}
 }
@@ -59,10 +60,10 @@ func (a *announcer) warn() {
 	switch {
 	case !a.started:
 	case a.problem != nil:
-		a.recorder.Eventf(a.configMap, nil, corev1.EventTypeWarning, ReasonRejected, "Load",
+		a.recorder.Eventf(a.configMap, nil, corev1.EventTypeWarning, datapower.ReasonChartValuesRejected, "Load",
 			"The previous values stay in force until this is corrected: %s", text.Cut(a.problem.Error(), maxProblem))
 	case len(a.warnings) > 0:
-		a.recorder.Eventf(a.configMap, nil, corev1.EventTypeWarning, ReasonAccepted, "Check",
+		a.recorder.Eventf(a.configMap, nil, corev1.EventTypeWarning, datapower.ReasonChartValuesAccepted, "Check",
 			"The chart values are in force, but can harm services: %s",
 			text.Cut(strings.Join(a.warnings, "; "), maxProblem))
 	}

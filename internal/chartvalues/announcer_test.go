@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/events"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 func TestOnlyTheLeaderRecordsEvents(t *testing.T) {
@@ -24,5 +26,5 @@ func TestOnlyTheLeaderRecordsEvents(t *testing.T) {
 	a.accepted(&corev1.ConfigMap{})
 	a.setProblems(&corev1.ConfigMap{}, nil, nil)
 	require.Len(t, recorder.Events, 1)
-	assert.Contains(t, <-recorder.Events, ReasonAccepted)
+	assert.Contains(t, <-recorder.Events, datapower.ReasonChartValuesAccepted)
 }

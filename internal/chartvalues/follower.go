@@ -20,19 +20,12 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 )
 
 // Variable names the ConfigMap. Without it a program reads none, and needs no permission for it.
 const Variable = "CHART_VALUES_CONFIGMAP"
-
-// Reasons of the events on the ConfigMap.
-const (
-	ReasonAccepted = datapower.ReasonChartValuesAccepted
-	ReasonRejected = datapower.ReasonChartValuesRejected
-)
 
 const (
 	// deletionGrace keeps the values while the ConfigMap is recreated, or deleted together with the operator.

@@ -26,17 +26,17 @@ import (
 // collect makes the archive of the present spec, or reports why there is none.
 func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather) error {
 	if !r.Store.Ready() {
-		return r.condition(ctx, m, metav1.ConditionFalse, ReasonNoVolume,
+		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonNoVolume,
 			"the operator has no folder "+r.Store.Folder+" for archives: install the current manifests of the operator")
 	}
 	if late(m, r.Clock.Now()) {
-		return r.condition(ctx, m, metav1.ConditionFalse, ReasonTooLate,
+		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonTooLate,
 			"no archive was collected within an hour of the event: change spec.context to collect one now")
 	}
 	service := &v1beta3.DataPowerService{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.ServiceName}, service)
 	if apierrors.IsNotFound(err) {
-		return r.condition(ctx, m, metav1.ConditionFalse, ReasonServiceNotFound, serviceNotFound(m.Spec.ServiceName))
+		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonServiceNotFound, serviceNotFound(m.Spec.ServiceName))
 	}
 	if err != nil {
 		return fmt.Errorf("read the service: %w", err)
@@ -44,7 +44,7 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 	if full, err := r.full(ctx, m.Namespace); err != nil {
 		return err
 	} else if full != "" {
-		return r.condition(ctx, m, metav1.ConditionFalse, ReasonNoSpace, full+": delete DataPowerMustGathers, or wait until archives expire")
+		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonNoSpace, full+": delete DataPowerMustGathers, or wait until archives expire")
 	}
 	reason, may := start(m)
 	if !may {
@@ -60,7 +60,7 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 		// Also when the operator ends in order. Else that would count as an interruption.
 		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), statusTime)
 		defer cancel()
-		return errors.Join(err, r.condition(last, m, metav1.ConditionFalse, ReasonFailed, err.Error()))
+		return errors.Join(err, r.condition(last, m, metav1.ConditionFalse, datapower.ReasonCollectionFailed, err.Error()))
 	}
 	log.FromContext(ctx).Info("Collected a must-gather archive",
 		"File", archive.FileName, "Size", archive.Size, "Context", m.Spec.Context)
@@ -74,10 +74,10 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 		if r.Namespace != datapower.DefaultOperatorNamespace {
 			status.CopyCmd += " --operator-namespace " + r.Namespace
 		}
-		set(status, m.Generation, metav1.ConditionTrue, ReasonCollected, where)
+		set(status, m.Generation, metav1.ConditionTrue, datapower.ReasonCollected, where)
 	})
 	if err == nil {
-		r.Recorder.Eventf(m, nil, severity, ReasonCollected, "Collect", "%s", where)
+		r.Recorder.Eventf(m, nil, severity, datapower.ReasonCollected, "Collect", "%s", where)
 	}
 	return err
 }

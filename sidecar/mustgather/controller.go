@@ -197,9 +197,9 @@ func (r *Reconciler) gone(ctx context.Context, m *v1beta1.DataPowerMustGather) (
 		here := archive.Pod == "" || archive.Pod == r.Pod
 		switch {
 		case !archive.ExpiresAt.After(now):
-			return GoneExpired
+			return datapower.ReasonArchiveExpired
 		case here && !r.Store.has(m.UID, archive.FileName), !here && !pods[archive.Pod]:
-			return GoneLost
+			return datapower.ReasonArchiveLost
 		}
 		return ""
 	}, nil
@@ -213,7 +213,7 @@ func (r *Reconciler) condition(ctx context.Context, m *v1beta1.DataPowerMustGath
 func set(s *v1beta1.DataPowerMustGatherStatus, generation int64, status metav1.ConditionStatus, reason, message string) {
 	s.ObservedGeneration = generation
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-		Type: ConditionCollected, Status: status, Reason: reason, Message: text.OneLine(message, text.MaxNote), ObservedGeneration: generation,
+		Type: datapower.ConditionCollected, Status: status, Reason: reason, Message: text.OneLine(message, text.MaxNote), ObservedGeneration: generation,
 	})
 }
 

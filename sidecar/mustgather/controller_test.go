@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -52,7 +53,7 @@ func newCollecting(t *testing.T, objects ...client.Object) *collecting {
 		}
 		err := api.Status().Patch(ctx, object, patch, options...)
 		m := object.(*v1beta1.DataPowerMustGather)
-		if now := meta.FindStatusCondition(m.Status.Conditions, ConditionCollected); err == nil && now != nil && now.Status == metav1.ConditionUnknown {
+		if now := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected); err == nil && now != nil && now.Status == metav1.ConditionUnknown {
 			c.during(m.DeepCopy())
 		}
 		return err
@@ -157,11 +158,11 @@ func TestAnEventIsNotCollectedLongAfterIt(t *testing.T) {
 	}
 	c.Store.Size = 0
 	event, _ = c.reconcile(event)
-	assert.Equal(t, ReasonNoSpace, event.Status.Conditions[0].Reason)
+	assert.Equal(t, datapower.ReasonNoSpace, event.Status.Conditions[0].Reason)
 	c.Store.Size = 10 * support.MaxArchive
 	c.clock.SetTime(c.clock.Now().Add(2 * time.Hour))
 	event, result := c.reconcile(event)
-	assert.Equal(t, ReasonTooLate, event.Status.Conditions[0].Reason)
+	assert.Equal(t, datapower.ReasonTooLate, event.Status.Conditions[0].Reason)
 	assert.Zero(t, result)
 	user, _ = c.reconcile(user)
 	assert.True(t, collected(user), "a user's wish has no such limit")

@@ -17,29 +17,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
 )
 
-// ConditionCollected is True once the archive of the present spec is complete.
-const ConditionCollected = datapower.ConditionCollected
-
-// Reasons of the condition.
-const (
-	ReasonCollecting      = datapower.ReasonCollecting
-	ReasonCollectingAgain = datapower.ReasonCollectingAgain
-	ReasonCollected       = datapower.ReasonCollected
-	ReasonInterrupted     = datapower.ReasonCollectionInterrupted
-	ReasonServiceNotFound = datapower.ReasonServiceNotFound
-	ReasonNoVolume        = datapower.ReasonNoVolume
-	ReasonNoSpace         = datapower.ReasonNoSpace
-	ReasonFailed          = datapower.ReasonCollectionFailed
-	ReasonTooLate         = datapower.ReasonTooLate
-)
-
-// Reasons why an archive is gone.
-const (
-	GoneExpired  = datapower.ReasonArchiveExpired
-	GoneUploaded = datapower.ReasonArchiveUploaded
-	GoneLost     = datapower.ReasonArchiveLost
-)
-
 // Limits of one namespace, so that a tenant leaves room for the others.
 const (
 	maxOfNamespace = 10
@@ -100,17 +77,17 @@ func late(m *v1beta1.DataPowerMustGather, now time.Time) bool {
 // start returns the reason with which a collection begins. One that was interrupted twice may be what ends the operator, and is not
 // tried again.
 func start(m *v1beta1.DataPowerMustGather) (reason string, may bool) {
-	before := meta.FindStatusCondition(m.Status.Conditions, ConditionCollected)
+	before := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected)
 	if before == nil || before.ObservedGeneration != m.Generation {
-		return ReasonCollecting, true
+		return datapower.ReasonCollecting, true
 	}
 	switch before.Reason {
-	case ReasonCollecting:
-		return ReasonCollectingAgain, true
-	case ReasonCollectingAgain, ReasonInterrupted:
-		return ReasonInterrupted, false
+	case datapower.ReasonCollecting:
+		return datapower.ReasonCollectingAgain, true
+	case datapower.ReasonCollectingAgain, datapower.ReasonCollectionInterrupted:
+		return datapower.ReasonCollectionInterrupted, false
 	}
-	return ReasonCollecting, true
+	return datapower.ReasonCollecting, true
 }
 
 // space returns why there is no room for another archive, "" if there is. The last archive of a namespace may exceed its share: most are
@@ -181,7 +158,7 @@ func next(m *v1beta1.DataPowerMustGather, pod string, now time.Time) time.Durati
 		age := now.Sub(archive.ExpiresAt.Add(-retention(m.Spec.RetentionPolicy)))
 		sooner(min(max(age, uploadPause), maxUploadPause))
 	}
-	if c := meta.FindStatusCondition(m.Status.Conditions, ConditionCollected); c != nil && c.Reason == ReasonNoSpace {
+	if c := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected); c != nil && c.Reason == datapower.ReasonNoSpace {
 		sooner(spacePause)
 	}
 	if wait := progress.UntilStalled(m, m.Status.Conditions, now); wait > 0 {

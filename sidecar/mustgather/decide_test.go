@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
@@ -41,8 +42,8 @@ func gather(reason string) *v1beta1.DataPowerMustGather {
 
 func TestACollectionThatWasInterruptedTwiceIsNotTriedAgain(t *testing.T) {
 	for before, want := range map[string]string{
-		"": ReasonCollecting, ReasonCollecting: ReasonCollectingAgain, ReasonCollectingAgain: "", ReasonInterrupted: "",
-		ReasonFailed: ReasonCollecting, ReasonNoSpace: ReasonCollecting,
+		"": datapower.ReasonCollecting, datapower.ReasonCollecting: datapower.ReasonCollectingAgain, datapower.ReasonCollectingAgain: "", datapower.ReasonCollectionInterrupted: "",
+		datapower.ReasonCollectionFailed: datapower.ReasonCollecting, datapower.ReasonNoSpace: datapower.ReasonCollecting,
 	} {
 		reason, may := start(gather(before))
 		assert.Equal(t, want != "", may, before)
@@ -50,7 +51,7 @@ func TestACollectionThatWasInterruptedTwiceIsNotTriedAgain(t *testing.T) {
 			assert.Equal(t, want, reason, before)
 		}
 	}
-	changed := gather(ReasonInterrupted)
+	changed := gather(datapower.ReasonCollectionInterrupted)
 	changed.Generation = 3
 	_, may := start(changed)
 	assert.True(t, may, "a change of the spec is another collection")
@@ -63,8 +64,8 @@ func TestOneArchiveForEachGeneration(t *testing.T) {
 	assert.False(t, collected(m))
 	m.Status.Available = []v1beta1.AvailableArchive{{FileName: name, ExpiresAt: metav1.NewTime(now), Context: "why"}}
 	assert.True(t, collected(m))
-	retire(&m.Status, now, func(v1beta1.AvailableArchive) string { return GoneExpired })
-	assert.Equal(t, []v1beta1.ExpiredArchive{{FileName: name, ExpiredAt: metav1.NewTime(now), Context: "why", Reason: GoneExpired}}, m.Status.Expired)
+	retire(&m.Status, now, func(v1beta1.AvailableArchive) string { return datapower.ReasonArchiveExpired })
+	assert.Equal(t, []v1beta1.ExpiredArchive{{FileName: name, ExpiredAt: metav1.NewTime(now), Context: "why", Reason: datapower.ReasonArchiveExpired}}, m.Status.Expired)
 	assert.EqualValues(t, 1, m.Status.ExpiredCount)
 	assert.True(t, collected(m), "an expired archive is not made again")
 	m.Generation++
@@ -172,7 +173,7 @@ func TestAManagerMakesFewArchives(t *testing.T) {
 }
 
 func TestAFailedUploadIsTriedLessAndLessOften(t *testing.T) {
-	m := gather(ReasonCollected)
+	m := gather(datapower.ReasonCollected)
 	m.Spec.RemoteStoragePolicy = &v1beta1.RemoteStoragePolicy{S3: &v1beta1.S3Storage{}}
 	m.Status.Available = []v1beta1.AvailableArchive{{FileName: fileNameOf(m, now), ExpiresAt: metav1.NewTime(now.Add(24 * time.Hour))}}
 	for age, want := range map[time.Duration]time.Duration{

@@ -14,7 +14,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
 
 // unhealthyTime is how long a peering is unhealthy before that is an event.
@@ -71,8 +70,8 @@ func podIncidents(pods []corev1.Pod, since time.Time) []incident {
 func rolloutIncidents(rollouts []v1beta1.DataPowerRollout) []incident {
 	var found []incident
 	for i := range rollouts {
-		progressing := meta.FindStatusCondition(rollouts[i].Status.Conditions, rollout.ConditionProgressing)
-		if progressing != nil && progressing.Reason == rollout.ReasonGatewayFailed {
+		progressing := meta.FindStatusCondition(rollouts[i].Status.Conditions, datapower.ConditionProgressing)
+		if progressing != nil && progressing.Reason == datapower.ReasonGatewayFailed {
 			found = append(found, newIncident(v1beta1.RolloutStopped, string(rollouts[i].UID),
 				rollouts[i].Name+" is blocked by a failed gateway"))
 		}

@@ -28,10 +28,10 @@ func setProgress(m *v1beta1.DataPowerMustGather, now time.Time) {
 // progressOf returns the state for kstatus. A DataPowerMustGather is up to date once its archive is collected and, if
 // the spec asks for that, uploaded.
 func progressOf(m *v1beta1.DataPowerMustGather, now time.Time) progress.State {
-	condition, upload := meta.FindStatusCondition(m.Status.Conditions, ConditionCollected), m.Status.UploadStatus
+	condition, upload := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected), m.Status.UploadStatus
 	switch {
 	case condition == nil:
-	case condition.Reason == ReasonServiceNotFound:
+	case condition.Reason == datapower.ReasonServiceNotFound:
 		return progress.WithoutService(m, condition.Message, now)
 	case condition.Status == metav1.ConditionFalse:
 		return progress.Stalled(condition.Reason, condition.Message)

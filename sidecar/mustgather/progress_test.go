@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress/progresstest"
@@ -68,9 +69,9 @@ func TestKstatusWaitsForTheArchiveAndItsUpload(t *testing.T) {
 
 func TestKstatusJudgesAMustGatherOfAnEarlierRelease(t *testing.T) {
 	finished, refused := asked("ns", "finished"), asked("ns", "refused")
-	set(&finished.Status, 1, metav1.ConditionTrue, ReasonCollected, "")
+	set(&finished.Status, 1, metav1.ConditionTrue, datapower.ReasonCollected, "")
 	finished.Status.Expired, finished.Status.ExpiredCount = []v1beta1.ExpiredArchive{{FileName: prefixOf(finished)}}, 1
-	set(&refused.Status, 1, metav1.ConditionFalse, ReasonInterrupted, "")
+	set(&refused.Status, 1, metav1.ConditionFalse, datapower.ReasonCollectionInterrupted, "")
 	c := newCollecting(t, finished, refused)
 	c.judged(finished, "Current", "the archive was collected")
 	after, _ := c.reconcile(finished)

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 )
 
@@ -37,7 +38,7 @@ func (r *Reconciler) upload(ctx context.Context, m *v1beta1.DataPowerMustGather,
 		status.UploadStatus = &v1beta1.UploadStatus{Complete: true, URI: uri}
 		retire(status, r.Clock.Now(), func(a v1beta1.AvailableArchive) string {
 			if remove && a.FileName == archive.FileName {
-				return GoneUploaded
+				return datapower.ReasonArchiveUploaded
 			}
 			return ""
 		})

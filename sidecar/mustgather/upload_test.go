@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 )
 
@@ -29,7 +30,7 @@ func TestAnArchiveIsUploadedOnceWithTheSecretOfItsNamespace(t *testing.T) {
 			Data:       map[string][]byte{"accessID": []byte("id"), "secretKey": []byte("of " + namespace + "\n")},
 		}
 	}
-	m := gather(ReasonCollected)
+	m := gather(datapower.ReasonCollected)
 	m.UID = "u"
 	m.Spec.RemoteStoragePolicy = &v1beta1.RemoteStoragePolicy{DeleteOnUpload: true, S3: &v1beta1.S3Storage{AccessKey: "bucket"}}
 	store := &Store{Folder: t.TempDir(), Clock: clocktesting.NewFakePassiveClock(now)}
@@ -57,7 +58,7 @@ func TestAnArchiveIsUploadedOnceWithTheSecretOfItsNamespace(t *testing.T) {
 		after := status()
 		assert.Equal(t, &v1beta1.UploadStatus{Complete: true, URI: "s3://support/a"}, after.UploadStatus)
 		assert.Empty(t, after.Available)
-		assert.Equal(t, GoneUploaded, after.Expired[0].Reason)
+		assert.Equal(t, datapower.ReasonArchiveUploaded, after.Expired[0].Reason)
 		assert.False(t, store.has(m.UID, after.Expired[0].FileName))
 		assert.Equal(t, []string{"of ns: hello"}, sent)
 	}

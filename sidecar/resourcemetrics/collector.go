@@ -22,7 +22,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
-	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
 
 const (
@@ -204,7 +203,7 @@ func (c *Collector) rollouts(ctx context.Context, metrics chan<- prometheus.Metr
 		}
 	}
 	for _, r := range bounded(c, metrics, "rollout", found, maxResources, byName[*v1beta1.DataPowerRollout]) {
-		if progressing := meta.FindStatusCondition(r.Status.Conditions, rollout.ConditionProgressing); progressing != nil {
+		if progressing := meta.FindStatusCondition(r.Status.Conditions, datapower.ConditionProgressing); progressing != nil {
 			gauge(metrics, c.rollout, 1, r.Namespace, r.Labels[datapower.ServiceLabel], progressing.Reason)
 		}
 	}

@@ -28,36 +28,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// Reasons of the condition Progressing.
-const (
-	// ReasonComplete: all gateways have the revision.
-	ReasonComplete = datapower.ReasonRolloutComplete
-	// ReasonSuperseded: a newer revision came before all gateways had this one.
-	ReasonSuperseded = datapower.ReasonRolloutSuperseded
-	// ReasonPaused: the user paused the rollout.
-	ReasonPaused = datapower.ReasonRolloutPausedByUser
-	// ReasonMovingPrimary: another gateway takes over the primaries.
-	ReasonMovingPrimary = datapower.ReasonMovingPrimary
-	// ReasonReplacingGateway: a gateway ends, and the next one starts.
-	ReasonReplacingGateway = datapower.ReasonReplacingGateway
-	// ReasonGatewayStarting: a gateway of the revision is not ready yet.
-	ReasonGatewayStarting = datapower.ReasonGatewayStarting
-	// ReasonGatewayFailed: a gateway of the revision cannot start, or does not become ready. The others are kept.
-	ReasonGatewayFailed = datapower.ReasonGatewayFailed
-	// ReasonWaitingForPods: a pod has changed a moment ago, and its peers have still to react.
-	ReasonWaitingForPods = datapower.ReasonWaitingForPods
-	// ReasonPeeringNotHealthy: a peering must recover, or would lose its quorum.
-	ReasonPeeringNotHealthy = datapower.ReasonPeeringNotHealthy
-	// ReasonObjectsDown: the rollout gate rejected the revision, because it takes objects down.
-	ReasonObjectsDown = datapower.ReasonObjectsDown
-	// ReasonManagementLost: the rollout gate rejected the revision, because REST management stopped working.
-	ReasonManagementLost = datapower.ReasonManagementLost
-	// ReasonGatewaysNotInspected: the state of the peerings is unknown, so a replacement could lose their data.
-	ReasonGatewaysNotInspected = datapower.ReasonGatewaysNotInspected
-	// ReasonSuccessorRefused: the namespace would not admit the next pod.
-	ReasonSuccessorRefused = datapower.ReasonSuccessorRefused
-)
-
 // Step is what a rollout does now.
 type Step struct {
 	// Delete is the pod to delete, nil for none.
@@ -177,13 +147,13 @@ func nextStep(state State, discarded *corev1.Pod) Step {
 	switch {
 	case state.Plan.FreesRoom && extra >= 0: // Under OrderedReady, Kubernetes would wait for the lower pods.
 		pod := state.Pods[extra]
-		return Step{Delete: pod, Ordinal: ordinal(pod), Reason: ReasonReplacingGateway,
+		return Step{Delete: pod, Ordinal: ordinal(pod), Reason: datapower.ReasonReplacingGateway,
 			Message: "pod " + pod.Name + " is the extra pod, and another pod needs its room"}
 	case state.Verdict.Rejected():
 		return Step{Delete: discarded, Ordinal: max(0, ptr.Deref(state.Set.Spec.Replicas, 1)-1), Stopped: true,
 			Reason: state.Verdict.Reason, Message: state.Plan.Advice(state.Verdict, state.Set)}
 	case discarded != nil:
-		return Step{Delete: discarded, Ordinal: ordinal(discarded), Reason: ReasonReplacingGateway,
+		return Step{Delete: discarded, Ordinal: ordinal(discarded), Reason: datapower.ReasonReplacingGateway,
 			Message: "returning pod " + discarded.Name + " from an unverified revision to the stable revision"}
 	case restored >= 0:
 		pod := state.Pods[restored]
@@ -209,13 +179,13 @@ func advance(state State) Step {
 	for at, pod := range state.Pods {
 		switch {
 		case state.Gateways[at].Terminating:
-			return Step{Ordinal: ordinal(pod), Reason: ReasonReplacingGateway, Message: "replacing pod " + pod.Name}
+			return Step{Ordinal: ordinal(pod), Reason: datapower.ReasonReplacingGateway, Message: "replacing pod " + pod.Name}
 		case state.isStarting(pod):
 			return starting(state, pod)
 		}
 	}
 	next, nextReady := nextOutdated(state)
-	mayDelete := !state.Paused && state.Reason != ReasonWaitingForPods
+	mayDelete := !state.Paused && state.Reason != datapower.ReasonWaitingForPods
 	if next != nil && !nextReady && mayDelete {
 		if needed := peering.MayEnd(state.Gateways, next.UID); needed != "" {
 			return awaitPeering(state, next, needed)
@@ -224,7 +194,7 @@ func advance(state State) Step {
 	}
 	switch first, missing := gatewaypod.FirstMissing(state.Set, state.Pods); {
 	case missing > 0:
-		return Step{Ordinal: first, Reason: ReasonReplacingGateway,
+		return Step{Ordinal: first, Reason: datapower.ReasonReplacingGateway,
 			Message: fmt.Sprintf("waiting for Kubernetes to create pod %s-%d", state.Set.Name, first)}
 	case next == nil:
 		return finish(state)
@@ -284,11 +254,11 @@ func starting(state State, pod *corev1.Pod) Step {
 		if state.Plan.LacksRoomFor(rolloutstate.PodOf(pod)) {
 			remedy = rolloutstate.WithoutExtraPod + "; otherwise " + remedy
 		}
-		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: ReasonGatewayFailed, Message: fmt.Sprintf(
+		return Step{Ordinal: ordinal(pod), Stopped: true, Reason: datapower.ReasonGatewayFailed, Message: fmt.Sprintf(
 			"%s; pod %s cannot start, and the other gateways are kept: %s",
 			text.OneLine(why, maxUnknown), pod.Name, remedy)}
 	}
-	step := Step{Ordinal: ordinal(pod), Reason: ReasonGatewayStarting, Message: "starting pod " + pod.Name}
+	step := Step{Ordinal: ordinal(pod), Reason: datapower.ReasonGatewayStarting, Message: "starting pod " + pod.Name}
 	switch gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); {
 	case gate.Status == corev1.ConditionFalse && gate.Reason == datapower.ReasonClusterError:
 		step.Message = "waiting to check " + pod.Name + ", because a request to the API server fails"
@@ -311,7 +281,7 @@ func replace(state State, next *corev1.Pod) Step {
 	case mustWait:
 		return step
 	case state.Unknown != "" && len(state.Pods) > 1 && !state.MayMendAccess && !state.Accepted:
-		return Step{Ordinal: ordinal(next), Stopped: true, Reason: ReasonGatewaysNotInspected, Message: fmt.Sprintf(
+		return Step{Ordinal: ordinal(next), Stopped: true, Reason: datapower.ReasonGatewaysNotInspected, Message: fmt.Sprintf(
 			"the peerings cannot be inspected: %s; to continue and risk losing their data, run "+
 				"kubectl annotate --overwrite dp %s -n %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
 			state.Set.Name, state.Set.Namespace, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)}
@@ -337,10 +307,10 @@ func finish(state State) Step {
 			return switchOver(state, moves, 0, "to pod "+state.Pods[0].Name)
 		}
 		if state.Plan.State == rolloutstate.Verifying && !state.mayReplace() {
-			return Step{Reason: ReasonWaitingForPods, Message: messageAwaitsPlan}
+			return Step{Reason: datapower.ReasonWaitingForPods, Message: messageAwaitsPlan}
 		}
 	}
-	return Step{Reason: ReasonComplete, Message: "all gateways have revision " + state.Set.Status.UpdateRevision}
+	return Step{Reason: datapower.ReasonRolloutComplete, Message: "all gateways have revision " + state.Set.Status.UpdateRevision}
 }
 
 // pending returns the moves that are not overdue.

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
@@ -50,24 +51,24 @@ func TestDecide(t *testing.T) {
 		deleted string
 		reason  string
 	}{
-		"the highest gateway is first":                       {stateOf(old, old, old), "gw-2", rollout.ReasonReplacingGateway},
-		"the next one waits until a new gateway is ready":    {stateOf(old, old, podState{revision: "new"}), "", rollout.ReasonGatewayStarting},
-		"a gateway that cannot start stops the rollout":      {stateOf(old, old, podState{revision: "new", waiting: "ErrImagePull"}), "", rollout.ReasonGatewayFailed},
-		"a correction begins at the gateway that is broken":  {stateOf(old, old, broken), "gw-2", rollout.ReasonReplacingGateway},
-		"of several broken ones, the lowest is first":        {stateOf(old, broken, broken), "gw-1", rollout.ReasonReplacingGateway},
-		"the next one waits until the last pod is gone":      {stateOf(old, old, podState{revision: "old", ready: true, ending: true}), "", rollout.ReasonReplacingGateway},
-		"an outdated gateway that is not ready is first":     {stateOf(old, podState{revision: "old"}, old), "gw-1", rollout.ReasonReplacingGateway},
-		"it is complete when all gateways have the revision": {stateOf(latest, latest, latest), "", rollout.ReasonComplete},
-		"paused, it replaces no running gateway":             {with(stateOf(old, old, old), func(s *rollout.State) { s.Paused = true }), "", rollout.ReasonPaused},
-		"paused, it still replaces a broken one":             {with(stateOf(old, old, broken), func(s *rollout.State) { s.Paused = true }), "gw-2", rollout.ReasonReplacingGateway},
+		"the highest gateway is first":                       {stateOf(old, old, old), "gw-2", datapower.ReasonReplacingGateway},
+		"the next one waits until a new gateway is ready":    {stateOf(old, old, podState{revision: "new"}), "", datapower.ReasonGatewayStarting},
+		"a gateway that cannot start stops the rollout":      {stateOf(old, old, podState{revision: "new", waiting: "ErrImagePull"}), "", datapower.ReasonGatewayFailed},
+		"a correction begins at the gateway that is broken":  {stateOf(old, old, broken), "gw-2", datapower.ReasonReplacingGateway},
+		"of several broken ones, the lowest is first":        {stateOf(old, broken, broken), "gw-1", datapower.ReasonReplacingGateway},
+		"the next one waits until the last pod is gone":      {stateOf(old, old, podState{revision: "old", ready: true, ending: true}), "", datapower.ReasonReplacingGateway},
+		"an outdated gateway that is not ready is first":     {stateOf(old, podState{revision: "old"}, old), "gw-1", datapower.ReasonReplacingGateway},
+		"it is complete when all gateways have the revision": {stateOf(latest, latest, latest), "", datapower.ReasonRolloutComplete},
+		"paused, it replaces no running gateway":             {with(stateOf(old, old, old), func(s *rollout.State) { s.Paused = true }), "", datapower.ReasonRolloutPausedByUser},
+		"paused, it still replaces a broken one":             {with(stateOf(old, old, broken), func(s *rollout.State) { s.Paused = true }), "gw-2", datapower.ReasonReplacingGateway},
 		"it replaces a gateway that is not ready although its peers miss it": {
-			with(stateOf(old, podState{revision: "old"}, latest), func(s *rollout.State) { s.Reason = rollout.ReasonPeeringNotHealthy }), "gw-1", rollout.ReasonReplacingGateway,
+			with(stateOf(old, podState{revision: "old"}, latest), func(s *rollout.State) { s.Reason = datapower.ReasonPeeringNotHealthy }), "gw-1", datapower.ReasonReplacingGateway,
 		},
 		"a gateway that does not become ready in time stops the rollout": {
-			with(stateOf(old, old, podState{revision: "new"}), func(s *rollout.State) { s.Overdue = func(peering.Wait) bool { return true } }), "", rollout.ReasonGatewayFailed,
+			with(stateOf(old, old, podState{revision: "new"}), func(s *rollout.State) { s.Overdue = func(peering.Wait) bool { return true } }), "", datapower.ReasonGatewayFailed,
 		},
-		"it waits for a healthy peering":                       {with(stateOf(old, old, old), func(s *rollout.State) { s.Reason = rollout.ReasonPeeringNotHealthy }), "", rollout.ReasonPeeringNotHealthy},
-		"a pod that is missing is created by Kubernetes first": {with(stateOf(old, old), func(s *rollout.State) { s.Set.Spec.Replicas = new(int32(3)) }), "", rollout.ReasonReplacingGateway},
+		"it waits for a healthy peering":                       {with(stateOf(old, old, old), func(s *rollout.State) { s.Reason = datapower.ReasonPeeringNotHealthy }), "", datapower.ReasonPeeringNotHealthy},
+		"a pod that is missing is created by Kubernetes first": {with(stateOf(old, old), func(s *rollout.State) { s.Set.Spec.Replicas = new(int32(3)) }), "", datapower.ReasonReplacingGateway},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -161,7 +162,7 @@ func TestAPeeringThatDoesNotHealStopsTheRollout(t *testing.T) {
 		gw.Peerings = map[peering.Key]peering.Member{key: member}
 	}
 	step := rollout.Decide(state)
-	assert.Equal(t, rollout.ReasonPeeringNotHealthy, step.Reason)
+	assert.Equal(t, datapower.ReasonPeeringNotHealthy, step.Reason)
 	assert.False(t, step.Stopped)
 	state.Overdue = func(peering.Wait) bool { return true }
 	step = rollout.Decide(state)

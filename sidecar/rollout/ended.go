@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 )
@@ -20,8 +21,8 @@ const messageSuperseded = "a newer revision replaced this unfinished rollout"
 
 // hasEnded reports whether a rollout is complete or superseded.
 func hasEnded(rollout *v1beta1.DataPowerRollout) bool {
-	progressing := meta.FindStatusCondition(rollout.Status.Conditions, ConditionProgressing)
-	return rollout.Status.WorkComplete || (progressing != nil && progressing.Reason == ReasonSuperseded)
+	progressing := meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
+	return rollout.Status.WorkComplete || (progressing != nil && progressing.Reason == datapower.ReasonRolloutSuperseded)
 }
 
 // isBehind reports whether status.observedGeneration makes kstatus wait for a rollout. kstatus ignores a missing field,
@@ -37,7 +38,7 @@ func endedStatus(rollout *v1beta1.DataPowerRollout, why string, now time.Time) v
 	if !hasEnded(rollout) {
 		status.WorkInProgress = false
 		meta.SetStatusCondition(&status.Conditions, metav1.Condition{
-			Type: ConditionProgressing, Status: metav1.ConditionFalse, Reason: ReasonSuperseded, Message: why,
+			Type: datapower.ConditionProgressing, Status: metav1.ConditionFalse, Reason: datapower.ReasonRolloutSuperseded, Message: why,
 			ObservedGeneration: rollout.Generation, LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
 		})
 	}

@@ -12,7 +12,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/gate"
 	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
@@ -22,9 +21,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/requestsender"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 )
-
-// ReasonPortClosed means that the rollout gate rejected the revision, because it closes a target port of spec.expose.
-const ReasonPortClosed = datapower.ReasonPortClosed
 
 // Gateways are the pods of a service, and the way to their REST management interface.
 type Gateways verifier.Gateways

@@ -79,6 +79,6 @@ func TestTheLastGatewayStaysAfterAFailingCanaryHasDisappeared(t *testing.T) {
 	_, err := r.Advance(t.Context(), service, current, set, found, peering.NewPatience(r.Clock), "")
 	require.NoError(t, err)
 	require.NoError(t, cluster.Get(t.Context(), client.ObjectKeyFromObject(current), current))
-	assert.Equal(t, ReasonObjectsDown, rolloutstate.VerdictOf(current).Reason)
+	assert.Equal(t, datapower.ReasonObjectsDown, rolloutstate.VerdictOf(current).Reason)
 	assert.NoError(t, cluster.Get(t.Context(), client.ObjectKeyFromObject(last), last))
 }

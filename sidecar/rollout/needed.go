@@ -8,13 +8,14 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
 // awaitPeering returns the step while a peering needs the gateway that is next. needed is the peering's reason. The
 // rollout stops if the peering does not recover in time.
 func awaitPeering(state State, next *corev1.Pod, needed string) Step {
-	step := Step{Ordinal: ordinal(next), Reason: ReasonPeeringNotHealthy}
+	step := Step{Ordinal: ordinal(next), Reason: datapower.ReasonPeeringNotHealthy}
 	step.Message = fmt.Sprintf("%s, so pod %s is not replaced", needed, next.Name)
 	remedy := fmt.Sprintf("run kubectl describe dpm %s -n %s to see how to repair the peering",
 		state.Set.Name, next.Namespace)

@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
@@ -31,7 +32,7 @@ func remove(state State, pod *corev1.Pod, why string) Step {
 	if mustWait {
 		return step
 	}
-	return Step{Delete: pod, Ordinal: ordinal(pod), Reason: ReasonReplacingGateway,
+	return Step{Delete: pod, Ordinal: ordinal(pod), Reason: datapower.ReasonReplacingGateway,
 		Message: "pod " + pod.Name + " " + why}
 }
 
@@ -39,14 +40,14 @@ func remove(state State, pod *corev1.Pod, why string) Step {
 func switchOver(state State, moves []peering.Move, ordinal int32, where string) Step {
 	isAtRest := state.Plan.State == rolloutstate.Stable || state.Plan.State == rolloutstate.Waiting
 	if !state.mayReplace() && !isAtRest {
-		return Step{Ordinal: ordinal, Reason: ReasonWaitingForPods, Message: messageAwaitsPlan}
+		return Step{Ordinal: ordinal, Reason: datapower.ReasonWaitingForPods, Message: messageAwaitsPlan}
 	}
 	message := "switching the primaries over " + where
-	return Step{Moves: moves, Ordinal: ordinal, Reason: ReasonMovingPrimary, Message: message}
+	return Step{Moves: moves, Ordinal: ordinal, Reason: datapower.ReasonMovingPrimary, Message: message}
 }
 
 func pausedBefore(pod *corev1.Pod) Step {
-	return Step{Ordinal: ordinal(pod), Reason: ReasonPaused, Message: messagePaused + pod.Name}
+	return Step{Ordinal: ordinal(pod), Reason: datapower.ReasonRolloutPausedByUser, Message: messagePaused + pod.Name}
 }
 
 // awaitsBaseline reports whether the canary must wait, because the first gateways of the stable revision are still
@@ -73,7 +74,7 @@ func discard(state State) (discarded *corev1.Pod, kept string) {
 			return pod, kept
 		case needed != "":
 			kept += "; pod " + pod.Name + " is kept: " + needed
-		case state.Reason != ReasonWaitingForPods:
+		case state.Reason != datapower.ReasonWaitingForPods:
 			return pod, kept
 		}
 	}

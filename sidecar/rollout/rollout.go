@@ -40,9 +40,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// ConditionProgressing is the condition of a DataPowerRollout.
-const ConditionProgressing = datapower.ConditionProgressing
-
 // maxSpec is the longest spec that a rollout records, in bytes. The API server limits all annotations to 256 KiB. Without the
 // spec the rollout cannot be undone to.
 const maxSpec = 200 << 10
@@ -293,7 +290,7 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 			return fmt.Errorf("update the status of rollout %s: %w", current.Name, err)
 		}
 	}
-	before := meta.FindStatusCondition(current.Status.Conditions, ConditionProgressing)
+	before := meta.FindStatusCondition(current.Status.Conditions, datapower.ConditionProgressing)
 	if step.Stopped && (before == nil || before.Status == metav1.ConditionTrue || before.Reason != step.Reason) {
 		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s",
 			text.OneLine(step.Message, text.MaxNote))

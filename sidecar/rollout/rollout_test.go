@@ -41,7 +41,7 @@ func TestANewerRevisionEndsTheRolloutBefore(t *testing.T) {
 	require.NoError(t, v1beta1.AddToScheme(scheme))
 	service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw", UID: "uid"}}
 	old := &v1beta1.DataPowerRollout{Status: v1beta1.DataPowerRolloutStatus{WorkInProgress: true, Conditions: []metav1.Condition{
-		{Type: rollout.ConditionProgressing, Status: metav1.ConditionTrue, Reason: rollout.ReasonGatewayStarting},
+		{Type: datapower.ConditionProgressing, Status: metav1.ConditionTrue, Reason: datapower.ReasonGatewayStarting},
 	}}}
 	old.Namespace, old.Name = "ns", "gw-1"
 	old.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(service, v1beta3.GroupVersion.WithKind("DataPowerService"))}
@@ -55,7 +55,7 @@ func TestANewerRevisionEndsTheRolloutBefore(t *testing.T) {
 	require.NoError(t, writer.Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "gw-1"}, old))
 	assert.False(t, old.Status.WorkInProgress)
 	assert.False(t, old.Status.WorkComplete)
-	assert.Equal(t, rollout.ReasonSuperseded, meta.FindStatusCondition(old.Status.Conditions, rollout.ConditionProgressing).Reason)
+	assert.Equal(t, datapower.ReasonRolloutSuperseded, meta.FindStatusCondition(old.Status.Conditions, datapower.ConditionProgressing).Reason)
 }
 
 func TestAnAcceptanceEndsWithTheNextRollout(t *testing.T) {

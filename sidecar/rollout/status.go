@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
@@ -28,8 +29,8 @@ const (
 func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now time.Time) v1beta1.DataPowerRolloutStatus {
 	status := *current.Status.DeepCopy()
 	status.CreationTimestamp = cmp.Or(status.CreationTimestamp, current.CreationTimestamp.UTC().Format(time.RFC3339))
-	status.WorkComplete = step.Reason == ReasonComplete
-	status.WorkInProgress = !step.Stopped && step.Reason != ReasonComplete && step.Reason != ReasonPaused
+	status.WorkComplete = step.Reason == datapower.ReasonRolloutComplete
+	status.WorkInProgress = !step.Stopped && step.Reason != datapower.ReasonRolloutComplete && step.Reason != datapower.ReasonRolloutPausedByUser
 	if !status.WorkComplete {
 		status.CompletionTimestamp = ""
 	} else if status.CompletionTimestamp == "" {
@@ -37,7 +38,7 @@ func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now tim
 	}
 	status.Gateways, status.ReadyPartition = gatewaysOf(state, step)
 	condition := metav1.Condition{
-		Type: ConditionProgressing, Status: metav1.ConditionFalse, Reason: step.Reason,
+		Type: datapower.ConditionProgressing, Status: metav1.ConditionFalse, Reason: step.Reason,
 		Message: text.Cut(step.Message, maxMessage), ObservedGeneration: current.Generation,
 		LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
 	}
@@ -63,7 +64,7 @@ func gatewaysOf(state State, step Step) (gateways []v1beta1.RolloutGateway, part
 	for at, pod := range state.Pods {
 		gw := v1beta1.RolloutGateway{Name: pod.Name, State: stateUpdated}
 		isOutdated := inspection.Outdated(state.Set, pod)
-		switchesOver := step.Reason == ReasonMovingPrimary && step.Ordinal == ordinal(pod) && isOutdated
+		switchesOver := step.Reason == datapower.ReasonMovingPrimary && step.Ordinal == ordinal(pod) && isOutdated
 		switch {
 		case pod == step.Delete, state.Gateways[at].Terminating, switchesOver:
 			gw.State = stateLeaving

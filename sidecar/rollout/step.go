@@ -13,6 +13,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
@@ -43,7 +44,7 @@ func (r *Roller) Advance(
 	step := Decide(state)
 	patience.Start(step.Waits...)
 	if err := r.checkSuccessor(ctx, set, step.Delete); errors.Is(err, successor.ErrRefused) {
-		refusal := Step{Ordinal: step.Ordinal, Stopped: true, Reason: ReasonSuccessorRefused, Message: err.Error()}
+		refusal := Step{Ordinal: step.Ordinal, Stopped: true, Reason: datapower.ReasonSuccessorRefused, Message: err.Error()}
 		return false, r.report(ctx, service, current, state, refusal)
 	} else if err != nil {
 		return false, err
@@ -103,7 +104,7 @@ func (r *Roller) observe(
 		}
 	}
 	if wait != "" {
-		state.Reason, state.Wait = ReasonWaitingForPods, wait
+		state.Reason, state.Wait = datapower.ReasonWaitingForPods, wait
 	}
 	if state.Unknown != "" && lacksOnlyAccess {
 		state.MayMendAccess, err = r.changesAccess(ctx, set)

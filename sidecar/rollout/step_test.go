@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -29,7 +30,7 @@ func TestARolloutWaitsForAGatewayWhoseNodeMayBeLost(t *testing.T) {
 		require.NoError(t, err)
 		return state.Reason
 	}
-	assert.Equal(t, ReasonWaitingForPods, reason())
+	assert.Equal(t, datapower.ReasonWaitingForPods, reason())
 	clock.SetTime(clock.Now().Add(time.Hour))
 	assert.Empty(t, reason(), "it may never answer")
 }

@@ -52,8 +52,8 @@ func retrySuccessor(current *v1beta1.DataPowerRollout, wait time.Duration) time.
 }
 
 func successorRefused(rollout *v1beta1.DataPowerRollout) bool {
-	progressing := meta.FindStatusCondition(rollout.Status.Conditions, ConditionProgressing)
-	return progressing != nil && progressing.Reason == ReasonSuccessorRefused
+	progressing := meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
+	return progressing != nil && progressing.Reason == datapower.ReasonSuccessorRefused
 }
 
 // Actionable reports whether the update of a rollout gives the [Roller] something to do.

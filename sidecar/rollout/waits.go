@@ -33,21 +33,21 @@ var waits = []struct {
 	reason, message string
 	applies         func(State, *corev1.Pod) bool
 }{
-	{beforeSwitchover, ReasonReplacingGateway, "waiting for Kubernetes to remove the surplus pod POD",
+	{beforeSwitchover, datapower.ReasonReplacingGateway, "waiting for Kubernetes to remove the surplus pod POD",
 		func(s State, pod *corev1.Pod) bool { return ordinal(pod) >= ptr.Deref(s.Set.Spec.Replicas, 1) }},
-	{beforeSwitchover, ReasonReplacingGateway, "waiting for the extra pod",
+	{beforeSwitchover, datapower.ReasonReplacingGateway, "waiting for the extra pod",
 		func(s State, pod *corev1.Pod) bool { return s.Plan.AwaitsExtraPod(pod.Name, s.Set, s.pods()) }},
-	{beforeSwitchover, ReasonReplacingGateway, "waiting until the Service selects the updated pods",
+	{beforeSwitchover, datapower.ReasonReplacingGateway, "waiting until the Service selects the updated pods",
 		func(s State, pod *corev1.Pod) bool { return s.Plan.AwaitsService(pod.Name, s.pods()) }},
-	{beforeSwitchover, ReasonReplacingGateway, "waiting a minute for the load balancer to add the canary",
+	{beforeSwitchover, datapower.ReasonReplacingGateway, "waiting a minute for the load balancer to add the canary",
 		func(s State, _ *corev1.Pod) bool { return awaitsLoadBalancer(s) }},
-	{beforeDeletion, ReasonPaused, messagePaused + "POD",
+	{beforeDeletion, datapower.ReasonRolloutPausedByUser, messagePaused + "POD",
 		func(s State, _ *corev1.Pod) bool { return !s.mayReplace() && s.Paused }},
-	{beforeDeletion, ReasonWaitingForPods, messageAwaitsPlan,
+	{beforeDeletion, datapower.ReasonWaitingForPods, messageAwaitsPlan,
 		func(s State, _ *corev1.Pod) bool { return !s.mayReplace() }},
-	{beforeDeletion, ReasonReplacingGateway, "waiting for the extra pod",
+	{beforeDeletion, datapower.ReasonReplacingGateway, "waiting for the extra pod",
 		func(s State, pod *corev1.Pod) bool { return s.Plan.TriesExtraPod && ordinal(pod) < s.Plan.ExtraPod }},
-	{beforeDeletion, ReasonWaitingForPods,
+	{beforeDeletion, datapower.ReasonWaitingForPods,
 		"waiting for pod POD to start with the stable revision before verifying the change", awaitsBaseline},
 }
 

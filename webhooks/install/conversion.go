@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/certs"
 	"github.com/datapower-operator/datapower-operator/internal/manager"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
@@ -31,7 +32,7 @@ import (
 const conversionUse = "conversion"
 
 // errNoImage is returned when the image for the Deployment is unknown.
-var errNoImage = errors.New("no image for the conversion webhook: set CONVERSION_WEBHOOK_IMAGE, or run the operator as Deployment " + OperatorName)
+var errNoImage = errors.New("no image for the conversion webhook: set CONVERSION_WEBHOOK_IMAGE, or run the operator as Deployment " + datapower.OperatorName)
 
 // Conversion manages the conversion webhook of the cluster.
 type Conversion struct {
@@ -62,7 +63,7 @@ type Conversion struct {
 // AddToManager adds the controller, which runs in the leader.
 func (c *Conversion) AddToManager(mgr ctrl.Manager) error {
 	var err error
-	if c.client, err = manager.NewNamedClient(mgr, c.Namespace, ConversionName, OperatorName, AccountName, CRDName, ConversionSecret, ConversionCASecret); err != nil {
+	if c.client, err = manager.NewNamedClient(mgr, c.Namespace, ConversionName, datapower.OperatorName, AccountName, CRDName, ConversionSecret, ConversionCASecret); err != nil {
 		return err
 	}
 	c.Certificates.Client, c.Certificates.Namespace, c.Certificates.Use = c.client, c.Namespace, conversionUse
@@ -82,9 +83,9 @@ func (c *Conversion) AddToManager(mgr ctrl.Manager) error {
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Name: name} }
 	return c.client.Reconcile(mgr, "conversion-webhook", false, c.reconcile,
 		&apiextensionsv1.CustomResourceDefinition{ObjectMeta: named(CRDName)},
-		&appsv1.Deployment{ObjectMeta: named(ConversionName)}, &appsv1.Deployment{ObjectMeta: named(OperatorName)},
+		&appsv1.Deployment{ObjectMeta: named(ConversionName)}, &appsv1.Deployment{ObjectMeta: named(datapower.OperatorName)},
 		&corev1.Service{ObjectMeta: named(ConversionName)}, &corev1.ServiceAccount{ObjectMeta: named(AccountName)},
-		&corev1.ServiceAccount{ObjectMeta: named(OperatorName)},
+		&corev1.ServiceAccount{ObjectMeta: named(datapower.OperatorName)},
 		&rbacv1.ClusterRole{ObjectMeta: named(AccountName)}, &rbacv1.ClusterRoleBinding{ObjectMeta: named(AccountName)},
 		&corev1.Secret{ObjectMeta: named(ConversionSecret)}, &corev1.Secret{ObjectMeta: named(ConversionCASecret)},
 	)
@@ -102,7 +103,7 @@ func (c *Conversion) reconcile(ctx context.Context, _ ctrl.Request) (ctrl.Result
 	}
 	now := situation{self: operatorIn(c.Namespace), holder: holderOf(crd), wasHolder: c.wasHolder}
 	var operators appsv1.DeploymentList
-	if err := c.client.ListNamed(ctx, OperatorName, &operators); err != nil {
+	if err := c.client.ListNamed(ctx, datapower.OperatorName, &operators); err != nil {
 		return ctrl.Result{}, fmt.Errorf("listing the Deployments of operators: %w", err)
 	}
 	uid := crd.Annotations[HolderUIDAnnotation]

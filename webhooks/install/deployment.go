@@ -41,8 +41,6 @@ const (
 	// HolderUIDAnnotation is the UID of that operator's Deployment. Without it, a tenant could impersonate a deleted
 	// operator with a Deployment of the same name.
 	HolderUIDAnnotation = "datapower.ibm.com/conversion-managed-by-uid"
-	// OperatorName is the name of every operator's Deployment.
-	OperatorName = datapower.OperatorName
 	// ConversionPort is the port of the webhook, in the pods and in the Service.
 	ConversionPort = 9090
 	// HealthPort is the pods' port for /healthz, /readyz and /metrics.
@@ -89,7 +87,7 @@ type podSettings struct {
 func conversionLabels() map[string]string {
 	return map[string]string{
 		datapower.NameLabel: ConversionName, datapower.ComponentLabel: containerName,
-		partOfLabel: OperatorName, datapower.ManagedByLabel: OperatorName,
+		partOfLabel: datapower.OperatorName, datapower.ManagedByLabel: datapower.OperatorName,
 	}
 }
 
@@ -121,7 +119,7 @@ func (c *Conversion) ensureObjects(ctx context.Context) (forbidden bool, err err
 func (c *Conversion) podSettings(ctx context.Context) (podSettings, error) {
 	pod := podSettings{image: c.Image, command: c.Command, pullPolicy: corev1.PullIfNotPresent}
 	own, current := &appsv1.Deployment{}, &appsv1.Deployment{}
-	for name, into := range map[string]*appsv1.Deployment{OperatorName: own, ConversionName: current} {
+	for name, into := range map[string]*appsv1.Deployment{datapower.OperatorName: own, ConversionName: current} {
 		if err := c.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, into); client.IgnoreNotFound(err) != nil {
 			return pod, fmt.Errorf("reading Deployment %s: %w", name, err)
 		}
@@ -132,12 +130,12 @@ func (c *Conversion) podSettings(ctx context.Context) (podSettings, error) {
 		template, name = current.Spec.Template.Spec, containerName
 	}
 	pod.pullSecrets, pod.nodeSelector, pod.tolerations = template.ImagePullSecrets, template.NodeSelector, template.Tolerations
-	if len(pod.pullSecrets) == 0 && template.ServiceAccountName == OperatorName {
+	if len(pod.pullSecrets) == 0 && template.ServiceAccountName == datapower.OperatorName {
 		// Kubernetes gives the pull Secrets of the account to each pod that names none.
 		account := &corev1.ServiceAccount{}
-		err := c.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: OperatorName}, account)
+		err := c.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: datapower.OperatorName}, account)
 		if client.IgnoreNotFound(err) != nil {
-			return pod, fmt.Errorf("reading ServiceAccount %s: %w", OperatorName, err)
+			return pod, fmt.Errorf("reading ServiceAccount %s: %w", datapower.OperatorName, err)
 		}
 		pod.pullSecrets = account.ImagePullSecrets
 	}

@@ -14,6 +14,8 @@ import (
 	"k8s.io/pod-security-admission/policy"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 // partOf returns the part of the conversion webhook with type T, and its set function.
@@ -84,13 +86,13 @@ func TestThePodsFollowTheLabelsOfTheOperator(t *testing.T) {
 	deployment.Spec.Template.Labels = map[string]string{"mesh": "added"}
 	with := func(added map[string]string) map[string]string { return labels.Merge(conversionLabels(), added) }
 
-	inheritLabels(deployment, map[string]string{name: OperatorName, "team": "a", "cost-centre": "4711"})
+	inheritLabels(deployment, map[string]string{name: datapower.OperatorName, "team": "a", "cost-centre": "4711"})
 	want := with(map[string]string{"mesh": "added", "team": "a", "cost-centre": "4711"})
 	assert.Equal(t, want, deployment.Spec.Template.Labels, "the operator's Service must not select the pods")
 
 	inheritLabels(deployment, nil)
 	assert.Equal(t, want, deployment.Spec.Template.Labels, "the webhook outlives the operator's Deployment")
 
-	inheritLabels(deployment, map[string]string{name: OperatorName, "team": "b"})
+	inheritLabels(deployment, map[string]string{name: datapower.OperatorName, "team": "b"})
 	assert.Equal(t, with(map[string]string{"mesh": "added", "team": "b"}), deployment.Spec.Template.Labels)
 }

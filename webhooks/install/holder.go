@@ -5,6 +5,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
 
 // role is the part of an operator in managing the conversion webhook.
@@ -72,4 +74,4 @@ func holderOf(crd *apiextensionsv1.CustomResourceDefinition) string {
 }
 
 // operatorIn returns the name of the operator in a namespace.
-func operatorIn(namespace string) string { return namespace + "/" + OperatorName }
+func operatorIn(namespace string) string { return namespace + "/" + datapower.OperatorName }

@@ -27,9 +27,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
-// ReasonClaimsInherited is the condition reason while claims of a deleted service of the same name are being deleted.
-const ReasonClaimsInherited = datapower.ReasonClaimsOfDeletedService
-
 var claimGVK = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 
 // Reconciler sets the owner references of claims and generated Secrets as their services ask for. It reads both from a
@@ -134,7 +131,7 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 		return err
 	}
 	if len(d.inherited) > 0 {
-		return &kind.BlockedError{Reason: ReasonClaimsInherited, Waits: true, Message: fmt.Sprintf(
+		return &kind.BlockedError{Reason: datapower.ReasonClaimsOfDeletedService, Waits: true, Message: fmt.Sprintf(
 			"waiting until the claims of a deleted DataPowerService of the same name are gone: %s", strings.Join(d.inherited, ", "))}
 	}
 	if err := r.waitForShared(ctx, cr, s, d.shared); err != nil {

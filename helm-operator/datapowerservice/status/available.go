@@ -77,7 +77,7 @@ func selectsNoGateway(in Input) bool {
 func hasFailedToStart(in Input, found problems) bool {
 	hasLostSet := in.StatefulSet == nil && reconciledVersion(in) != ""
 	isFailure := func(p problem) bool {
-		isAboutPods := p.place != "" || p.reason == ReasonFailedCreate || hasLostSet
+		isAboutPods := p.place != "" || p.reason == datapower.ReasonFailedCreate || hasLostSet
 		isPodError := p.severity == severityError && isAboutPods
 		return isPodError || p.kind == datapower.WarningGateClosed
 	}

@@ -64,7 +64,7 @@ func Compute(in Input) Status {
 			status.Conditions = append(status.Conditions, c)
 		}
 	}
-	warning := explanation{reason: ReasonNoWarning}
+	warning := explanation{reason: datapower.ReasonNoWarning}
 	if len(warnings) > 0 {
 		warning = explanation{datapower.ReasonReconcileWarning, join(warnings.texts())}
 	}
@@ -125,7 +125,7 @@ func headlineOf(r rollout, found problems) string {
 
 // readiness explains the conditions Ready and Pending. pending is the zero value if nothing is pending.
 func readiness(r rollout, found problems) (ready, pending explanation) {
-	ready = explanation{ReasonStatefulSetNotReady, r.message}
+	ready = explanation{datapower.ReasonStatefulSetNotReady, r.message}
 	if at := slices.IndexFunc(found, problem.deviates); at >= 0 {
 		ready.message += ": " + text.OneLine(found[at].text(), maxTextBytes)
 	}
@@ -133,7 +133,7 @@ func readiness(r rollout, found problems) (ready, pending explanation) {
 	case r.complete:
 		ready.reason, pending = datapower.ReasonStatefulSetReady, explanation{}
 	case r.changing:
-		pending.reason = ReasonStatefulSetChanging
+		pending.reason = datapower.ReasonStatefulSetChanging
 	}
 	return ready, cmp.Or(found.with(severityWaiting).explain(), pending)
 }

@@ -42,7 +42,7 @@ func containersOf(pod corev1.Pod) []container {
 // startProblem describes what keeps a pod from starting.
 func startProblem(o gatewaypod.Obstacle, service *v1beta3.DataPowerService) problem {
 	if o.Container == nil {
-		found := problem{reason: ReasonUnschedulable, waitUntil: o.FailsAt}
+		found := problem{reason: datapower.ReasonUnschedulable, waitUntil: o.FailsAt}
 		found.cause = "a pod cannot be scheduled: " + strings.TrimSuffix(o.Message, ". not found")
 		if strings.Contains(o.Message, "PersistentVolumeClaim") {
 			found.remedy = "check the StorageClass of spec.storage, and see kubectl describe pvc"
@@ -58,9 +58,9 @@ func startProblem(o gatewaypod.Obstacle, service *v1beta3.DataPowerService) prob
 		c.noun = "init container"
 	}
 	switch o.Reason {
-	case ReasonCrashLoopBackOff:
+	case datapower.ReasonCrashLoopBackOff:
 		return c.crashing(service)
-	case waitingErrImagePull, ReasonImagePullBackOff:
+	case waitingErrImagePull, datapower.ReasonImagePullBackOff:
 		return c.unpullable(o.Message)
 	}
 	return c.problem(o.Reason, o.Message)
@@ -83,9 +83,9 @@ const describePod = "see kubectl describe pod"
 
 // remedies has the remedy for each of the kubelet's reasons.
 var remedies = map[string]string{
-	ReasonImagePullBackOff: "check the image's name and spec.imagePullSecrets",
-	"InvalidImageName":     "correct the image's name",
-	"OOMKilled":            "raise the memory limit",
+	datapower.ReasonImagePullBackOff: "check the image's name and spec.imagePullSecrets",
+	"InvalidImageName":               "correct the image's name",
+	"OOMKilled":                      "raise the memory limit",
 }
 
 func (c container) problem(reason, message string) problem {
@@ -94,7 +94,7 @@ func (c container) problem(reason, message string) problem {
 		place: fmt.Sprintf("%s %q", c.noun, c.Name), remedy: cmp.Or(remedies[reason], describePod),
 	}
 	if !conditionReason.MatchString(reason) {
-		found.reason = ReasonContainerWaiting
+		found.reason = datapower.ReasonContainerWaiting
 	}
 	return found
 }
@@ -108,7 +108,7 @@ func (c container) crashing(service *v1beta3.DataPowerService) problem {
 		message = exitOf(ended)
 		remedy = cmp.Or(remedies[ended.Reason], remedy)
 	}
-	found := c.problem(ReasonCrashLoopBackOff, message)
+	found := c.problem(datapower.ReasonCrashLoopBackOff, message)
 	found.remedy = remedy
 	return found
 }
@@ -142,7 +142,7 @@ func (c container) unpullable(message string) problem {
 	if _, cause, found := strings.Cut(message, waitingErrImagePull+": "); found {
 		message = cause
 	}
-	found := c.problem(ReasonImagePullBackOff, "")
+	found := c.problem(datapower.ReasonImagePullBackOff, "")
 	found.cause = fmt.Sprintf("cannot pull image %q: %s", c.Image, message)
 	return found
 }

@@ -10,16 +10,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
-// Reasons of events. An event about an error has the reason of the condition Error.
-const (
-	// EventReady: the service became ready.
-	EventReady = datapower.ReasonReady
-	// EventNotReady: the service is no longer ready. The type is Warning if a pod failed, and Normal otherwise.
-	EventNotReady = datapower.ReasonNotReady
-	// EventErrorCleared: the last error is resolved.
-	EventErrorCleared = datapower.ReasonErrorCleared
-)
-
 // transitions returns events for the changes that users need to know: the service became ready or not ready, an error
 // appeared or changed its reason, all errors are resolved. Changed numbers and messages cause no event.
 func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event {
@@ -27,13 +17,13 @@ func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event
 	wasReady, ready := meta.IsStatusConditionTrue(before, datapower.ConditionReady), meta.IsStatusConditionTrue(after, datapower.ConditionReady)
 	switch {
 	case ready && !wasReady:
-		events = append(events, newEvent(corev1.EventTypeNormal, EventReady, find(after, datapower.ConditionReady).Message))
+		events = append(events, newEvent(corev1.EventTypeNormal, datapower.ReasonReady, find(after, datapower.ConditionReady).Message))
 	case wasReady && !ready:
 		eventType := corev1.EventTypeNormal
-		if hasLostPod && find(after, datapower.ConditionPending).Reason != ReasonStatefulSetChanging {
+		if hasLostPod && find(after, datapower.ConditionPending).Reason != datapower.ReasonStatefulSetChanging {
 			eventType = corev1.EventTypeWarning
 		}
-		events = append(events, newEvent(eventType, EventNotReady, find(after, datapower.ConditionReady).Message))
+		events = append(events, newEvent(eventType, datapower.ReasonNotReady, find(after, datapower.ConditionReady).Message))
 	}
 
 	available := find(after, datapower.ConditionAvailable)
@@ -46,7 +36,7 @@ func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event
 	case hasError && (!hadError || old.Reason != current.Reason):
 		events = append(events, newEvent(corev1.EventTypeWarning, current.Reason, current.Message))
 	case hadError && !hasError:
-		events = append(events, newEvent(corev1.EventTypeNormal, EventErrorCleared, "Resolved: "+old.Message))
+		events = append(events, newEvent(corev1.EventTypeNormal, datapower.ReasonErrorCleared, "Resolved: "+old.Message))
 	}
 	return events
 }

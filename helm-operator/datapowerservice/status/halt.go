@@ -74,7 +74,7 @@ const maxReason = 1024
 // validReason replaces a reason that the API server would refuse, because users can edit the verdict's annotation.
 func validReason(reason string) string {
 	if !conditionReason.MatchString(reason) || len(reason) > maxReason {
-		return ReasonStatefulSetNotReady
+		return datapower.ReasonStatefulSetNotReady
 	}
 	return reason
 }

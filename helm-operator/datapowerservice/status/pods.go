@@ -42,13 +42,13 @@ func podProblems(in Input, r rollout, others int) problems {
 		}
 		found.add(pod.Name, restoreProblems(&pod, in.Now)...)
 	}
-	if found.has(ReasonCrashLoopBackOff) || (len(found.order)+others == 0 && wasCrashing(in)) {
+	if found.has(datapower.ReasonCrashLoopBackOff) || (len(found.order)+others == 0 && wasCrashing(in)) {
 		for _, pod := range live {
 			found.add(pod.Name, restartingProblems(pod, in.Service)...)
 		}
 	}
 	for _, pod := range byOrdinal(in.Pods) {
-		isReported := found.has(ReasonCrashLoopBackOff) && len(restartingProblems(pod, in.Service)) > 0
+		isReported := found.has(datapower.ReasonCrashLoopBackOff) && len(restartingProblems(pod, in.Service)) > 0
 		if pod.DeletionTimestamp != nil || !isReported {
 			found.add(pod.Name, stuckProblems(&pod, in, r)...)
 		}
@@ -60,7 +60,7 @@ func podProblems(in Input, r rollout, others int) problems {
 // its attempts. During an attempt the previous state counts, so that the condition does not flap.
 func wasCrashing(in Input) bool {
 	before := meta.FindStatusCondition(in.Service.Status.Conditions, datapower.ConditionError)
-	return before != nil && before.Status == metav1.ConditionTrue && before.Reason == ReasonCrashLoopBackOff
+	return before != nil && before.Status == metav1.ConditionTrue && before.Reason == datapower.ReasonCrashLoopBackOff
 }
 
 // podFindings collects problems and the pods that have them, in the order in which the problems were found.

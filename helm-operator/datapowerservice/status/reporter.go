@@ -237,7 +237,7 @@ func (r *Reporter) refusal(ctx context.Context, set *appsv1.StatefulSet, pods []
 	}
 	list := &corev1.EventList{}
 	err := r.Live.List(ctx, list, client.InNamespace(set.Namespace),
-		client.MatchingFields{"involvedObject.uid": string(set.UID), "reason": ReasonFailedCreate})
+		client.MatchingFields{"involvedObject.uid": string(set.UID), "reason": datapower.ReasonFailedCreate})
 	if err != nil {
 		return "", fmt.Errorf("list the events of the StatefulSet: %w", err)
 	}

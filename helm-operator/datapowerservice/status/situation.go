@@ -89,7 +89,7 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 		const message = "the operator has not applied the newest spec yet"
 		return undeployed, explanation{datapower.ReasonSpecNotDeployed, message}
 	case r.step != nil:
-		return finishing, explanation{ReasonStatefulSetChanging, r.step.Message}
+		return finishing, explanation{datapower.ReasonStatefulSetChanging, r.step.Message}
 	}
 	return settled, explanation{}
 }

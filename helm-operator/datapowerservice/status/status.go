@@ -9,31 +9,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
-// Reasons of this package, in addition to those of package datapower. The
-// reason of Error may also be a container's waiting reason as the kubelet
-// spells it, for example ImagePullBackOff.
-const (
-	// ReasonStatefulSetNotReady is the reason of Ready=False, and of Pending
-	// while pods are not ready or there is no StatefulSet.
-	ReasonStatefulSetNotReady = datapower.ReasonStatefulSetNotReady
-	// ReasonStatefulSetChanging is the reason of Pending during a rolling update
-	// or a scale-down.
-	ReasonStatefulSetChanging = datapower.ReasonStatefulSetChanging
-	// ReasonNoWarning is the reason of Warning=False.
-	ReasonNoWarning = datapower.ReasonNoWarning
-	// ReasonFailedCreate is the reason of Error, and of Kubernetes' own events, when pods cannot be created: a missing
-	// ServiceAccount, a quota, Pod Security.
-	ReasonFailedCreate = datapower.ReasonFailedCreate
-	// ReasonUnschedulable: the scheduler finds no node for a pod.
-	ReasonUnschedulable = datapower.ReasonUnschedulable
-	// ReasonCrashLoopBackOff: a container repeatedly exits soon after its start.
-	ReasonCrashLoopBackOff = datapower.ReasonCrashLoopBackOff
-	// ReasonImagePullBackOff: an image cannot be pulled.
-	ReasonImagePullBackOff = datapower.ReasonImagePullBackOff
-	// ReasonContainerWaiting replaces a waiting reason that is not a valid condition reason.
-	ReasonContainerWaiting = datapower.ReasonContainerWaiting
-)
-
 // maxRefusedObjects is the limit of status.refusedObjects in the CRD.
 const maxRefusedObjects = 20
 

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
@@ -27,7 +28,7 @@ func stepOf(in Input, r rollout) *v1beta3.Step {
 		return nil
 	}
 	plan, before := planOf(in), in.Service.Status
-	step := &v1beta3.Step{Reason: ReasonStatefulSetChanging}
+	step := &v1beta3.Step{Reason: datapower.ReasonStatefulSetChanging}
 	reported := progressingOf(in, plan)
 	isReported := reported != nil && reported.Status == metav1.ConditionTrue && replacedByOperator(in.StatefulSet)
 	isSameChange := ptr.Deref(before.Change, v1beta3.Change{}).ID == ptr.Deref(changeOf(in), v1beta3.Change{}).ID

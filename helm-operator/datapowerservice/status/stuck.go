@@ -19,18 +19,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// Reasons of Pending and Error for pods that make no progress, although none of their containers reports an error.
-const (
-	// ReasonPodNotTerminating: a pod exists beyond its grace period, so Kubernetes creates no successor.
-	ReasonPodNotTerminating = datapower.ReasonPodNotTerminating
-	// ReasonPodNotStarting: a pod's gateway does not run, for example because a volume is not mounted.
-	ReasonPodNotStarting = datapower.ReasonPodNotStarting
-	// ReasonPodNotReady: a pod's gateway runs, but a probe or a readiness gate keeps traffic from it.
-	ReasonPodNotReady = datapower.ReasonPodNotReady
-	// ReasonNodeLost: a pod's node does not report.
-	ReasonNodeLost = datapower.ReasonNodeLost
-)
-
 // Reasons that Kubernetes writes into the conditions and events of pods.
 const (
 	kubeletGatesNotReady = "ReadinessGatesNotReady"
@@ -103,21 +91,21 @@ func stuckProblems(pod *corev1.Pod, in Input, r rollout) []problem {
 		return nil
 	case pod.DeletionTimestamp != nil:
 		why, remedy := whyTerminating(pod)
-		return []problem{{reason: ReasonPodNotTerminating, cause: "a pod does not terminate: " + why, remedy: remedy}}
+		return []problem{{reason: datapower.ReasonPodNotTerminating, cause: "a pod does not terminate: " + why, remedy: remedy}}
 	}
 	startTimeout := cmp.Or(in.StartTimeout, gatewaypod.DefaultStartTimeout)
-	found := problem{reason: ReasonPodNotReady, waitUntil: stuckAt(pod).Add(startTimeout - startDelay)}
+	found := problem{reason: datapower.ReasonPodNotReady, waitUntil: stuckAt(pod).Add(startTimeout - startDelay)}
 	switch ready := gatewaypod.Condition(pod, corev1.PodReady); {
 	case ready.Reason == kubeletGatesNotReady:
 		found.cause = "a pod waits for a readiness gate: " + ready.Message
 		found.remedy = "check that the gate's controller runs; the operator's container sidecar sets " +
 			datapower.PodConditionRolloutGate
 	case gatewaypod.Lost(pod):
-		found.reason, found.cause = ReasonNodeLost, "a pod is not ready, because its node does not report"
+		found.reason, found.cause = datapower.ReasonNodeLost, "a pod is not ready, because its node does not report"
 		found.remedy = "see kubectl get nodes; Kubernetes evicts the pod if the node stays down"
 	case pod.Status.Phase != corev1.PodRunning:
 		why, remedy := whyPending(pod, in.PodEvents[pod.UID])
-		found.reason, found.cause, found.remedy = ReasonPodNotStarting, "a pod does not start: "+why, remedy
+		found.reason, found.cause, found.remedy = datapower.ReasonPodNotStarting, "a pod does not start: "+why, remedy
 	default:
 		found.cause, found.remedy = whyUnready(pod), "see kubectl logs and kubectl describe pod"
 		gateway := gatewaypod.Container(pod)

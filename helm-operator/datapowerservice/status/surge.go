@@ -3,12 +3,13 @@
 package status
 
 import (
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // refusalProblem reports that Kubernetes cannot create a pod.
 func refusalProblem(in Input) problem {
-	found := problem{reason: ReasonFailedCreate, cause: in.Refusal}
+	found := problem{reason: datapower.ReasonFailedCreate, cause: in.Refusal}
 	if planOf(in).ExtraPod > 0 {
 		found.remedy = rolloutstate.WithoutExtraPod
 	}

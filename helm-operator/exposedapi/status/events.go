@@ -11,7 +11,7 @@ import (
 
 // harmless are reasons of conditions that are not True, but are expected or temporary.
 var harmless = map[string]bool{
-	ReasonExternal: true, ReasonInternal: true, ReasonNotReady: true, oda.ReasonRouteShadowed: true,
+	oda.ReasonExternal: true, oda.ReasonInternal: true, oda.ReasonNotReady: true, oda.ReasonRouteShadowed: true,
 }
 
 // Transitions returns an event for each condition that changed its status or its reason.

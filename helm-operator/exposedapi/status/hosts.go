@@ -115,23 +115,23 @@ func unserved(in Input, route oda.Route, host string) *finding {
 	served := gateway.admitting(in.API.Namespace).hosts()
 	switch {
 	case len(served) == 0 && len(gateway.hosts()) > 0:
-		return refusal(ReasonNamespaceNotAdmitted, "Gateway %s admits no routes of namespace %s. "+
+		return refusal(oda.ReasonNamespaceNotAdmitted, "Gateway %s admits no routes of namespace %s. "+
 			"Add a host such as %[2]s/* to one of its servers.", route.Gateway, in.API.Namespace)
 	case strings.HasPrefix(host, "*") && strings.EqualFold(host, route.Hosts[0]):
 		return uncertainty("The route is for all hosts that match %s, so the operator cannot follow one URL. Test "+
 			"the API with one of these hosts.", host)
 	case strings.HasPrefix(host, "*"):
-		return refusal(ReasonHostNotServed, "The host %s of the URL is a wildcard. Name a host in spec.hostname.", host)
+		return refusal(oda.ReasonHostNotServed, "The host %s of the URL is a wildcard. Name a host in spec.hostname.", host)
 	case specificity(served, host) == 0:
-		return refusal(ReasonHostNotServed, "Gateway %s does not serve the host %s of the URL. Its HTTP hosts for "+
+		return refusal(oda.ReasonHostNotServed, "Gateway %s does not serve the host %s of the URL. Its HTTP hosts for "+
 			"this namespace: %s. Add the host to the Gateway, or name one of its hosts in spec.hostname or %s.",
 			route.Gateway, host, cmp.Or(strings.Join(served[:min(len(served), 5)], ", "), "none"),
 			oda.EnvPublicHostname)
 	case !strings.ContainsAny(route.Hosts[0], ".:*"):
-		return refusal(ReasonHostNotServed, "Istio takes the host %s of the route for the name of a Service, "+
+		return refusal(oda.ReasonHostNotServed, "Istio takes the host %s of the route for the name of a Service, "+
 			"because it has no dot. Use a fully qualified name or an IP address.", route.Hosts[0])
 	case specificity(route.Hosts, host) == 0:
-		return refusal(ReasonHostNotServed, "The URL has the host %s, but the route is for %s. "+
+		return refusal(oda.ReasonHostNotServed, "The URL has the host %s, but the route is for %s. "+
 			"Remove spec.hostname, or set APIOPERATORISTIO_HOSTFROMSPEC=true.", host, route.Hosts[0])
 	}
 	return nil

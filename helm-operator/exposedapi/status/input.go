@@ -13,7 +13,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	odav1 "github.com/datapower-operator/datapower-operator/api/oda/v1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
-	release "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 )
 
 // Input has everything that [Compute] reads.
@@ -83,7 +82,7 @@ type Status struct {
 // failure returns the reason why the objects do not match the API, "" when they do.
 func (in Input) failure() string {
 	for _, c := range in.Conditions {
-		if slices.Contains([]string{release.Irreconcilable, release.ReleaseFailed}, c.Type) && c.Status == metav1.ConditionTrue {
+		if slices.Contains([]string{datapower.ConditionIrreconcilable, datapower.ConditionReleaseFailed}, c.Type) && c.Status == metav1.ConditionTrue {
 			return c.Message
 		}
 	}
@@ -92,7 +91,7 @@ func (in Input) failure() string {
 
 // lacksKind reports whether an object is missing because the API server does not serve its kind.
 func (in Input) lacksKind(object types.UID) bool {
-	deployed := meta.FindStatusCondition(in.Conditions, release.Deployed)
+	deployed := meta.FindStatusCondition(in.Conditions, datapower.ConditionDeployed)
 	return object == "" && deployed != nil && deployed.Reason == datapower.ReasonKindNotServed
 }
 

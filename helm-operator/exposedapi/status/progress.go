@@ -13,8 +13,8 @@ import (
 // permanent are the reasons of Routed=False that only the user can resolve. Other reasons, such as a missing address,
 // usually end while a Component is being installed.
 var permanent = []string{
-	ReasonPathConflict, ReasonPortMissing, ReasonGatewayPortMissing, ReasonHostNotServed, ReasonHostTaken,
-	ReasonNamespaceNotAdmitted, oda.ReasonExternalName, oda.ReasonServiceNotExported,
+	oda.ReasonPathConflict, oda.ReasonPortMissing, oda.ReasonGatewayPortMissing, oda.ReasonHostNotServed, oda.ReasonHostTaken,
+	oda.ReasonNamespaceNotAdmitted, oda.ReasonExternalName, oda.ReasonServiceNotExported,
 }
 
 // serviceGrace is how long an API waits for its Service before it is Stalled. A deployment tool may create the Service
@@ -26,12 +26,12 @@ const serviceGrace = 90 * time.Second
 func Progress(in Input, conditions []metav1.Condition) []metav1.Condition {
 	if failure := in.failure(); failure != "" {
 		return []metav1.Condition{
-			condition(datapower.ConditionStalled, metav1.ConditionTrue, ReasonNotDeployed, "%s", failure),
+			condition(datapower.ConditionStalled, metav1.ConditionTrue, oda.ReasonNotDeployed, "%s", failure),
 		}
 	}
 	unmet := slices.DeleteFunc(slices.Clone(conditions), func(c metav1.Condition) bool {
 		isRequired := c.Type == oda.ConditionRouted || c.Type == oda.ConditionReady
-		isIntended := c.Reason == ReasonExternal || c.Reason == ReasonInternal
+		isIntended := c.Reason == oda.ReasonExternal || c.Reason == oda.ReasonInternal
 		return !isRequired || isIntended || c.Status != metav1.ConditionFalse
 	})
 	if len(unmet) == 0 {
@@ -58,7 +58,7 @@ func UntilStalled(in Input) time.Duration {
 	}
 	for _, before := range in.Conditions {
 		switch {
-		case before.Reason != ReasonServiceMissing:
+		case before.Reason != oda.ReasonServiceMissing:
 		case before.Type == datapower.ConditionStalled:
 			return 0
 		case before.Type == datapower.ConditionReconciling:

@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
 func TestOnlyAMissingServiceStallsAnAPIAndOnlyAfterTheGracePeriod(t *testing.T) {
@@ -46,14 +48,14 @@ func TestOnlyAMissingServiceStallsAnAPIAndOnlyAfterTheGracePeriod(t *testing.T) 
 		},
 		"still missing": {changes{noService, was("Stalled", "ServiceNotFound", 0)}, "Stalled ServiceNotFound", 0},
 		"missing after a day without endpoints": {
-			changes{noService, was("Reconciling", ReasonNotReady, 24*time.Hour)},
+			changes{noService, was("Reconciling", oda.ReasonNotReady, 24*time.Hour)},
 			"Reconciling ServiceNotFound", 90 * time.Second,
 		},
 		"scaled to zero": {
-			changes{noEndpoint, was("Reconciling", ReasonNotReady, 24*time.Hour)}, "Reconciling " + ReasonNotReady, 0,
+			changes{noEndpoint, was("Reconciling", oda.ReasonNotReady, 24*time.Hour)}, "Reconciling " + oda.ReasonNotReady, 0,
 		},
 		"created, and starting": {
-			changes{noEndpoint, was("Stalled", "ServiceNotFound", time.Hour)}, "Reconciling " + ReasonNotReady, 0,
+			changes{noEndpoint, was("Stalled", "ServiceNotFound", time.Hour)}, "Reconciling " + oda.ReasonNotReady, 0,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -105,7 +105,7 @@ func taken(in Input, w way, host string) *finding {
 	for _, rival := range in.Rivals {
 		c := w.contenderOf(in, rival, host)
 		if c.closeness > own.closeness {
-			return refusal(ReasonHostTaken, "%s names the host %s more closely than this route (%s), and so gets all "+
+			return refusal(oda.ReasonHostTaken, "%s names the host %s more closely than this route (%s), and so gets all "+
 				"of its requests. Let the route name the host too: set %s, or spec.hostname with "+
 				"APIOPERATORISTIO_HOSTFROMSPEC=true.", c.Key, host, in.Settings.Hosts(in.API)[0], oda.EnvPublicHostname)
 		}
@@ -135,7 +135,7 @@ func shadowed(matching []contender, requests string) *finding {
 		return nil
 	}
 	if i := slices.IndexFunc(matching, func(c contender) bool { return !c.Yields && !c.LikeOwn }); i >= 0 {
-		return refusal(ReasonPathConflict, "%s comes first, and gets the requests for %s. Its rule differs from "+
+		return refusal(oda.ReasonPathConflict, "%s comes first, and gets the requests for %s. Its rule differs from "+
 			"this API's rule in %s. Change spec.path, or the other route.",
 			matching[i].Key, requests, matching[i].Difference)
 	}

@@ -51,7 +51,7 @@ func routed(in Input) metav1.Condition {
 		crowded = " Requests for some APIs below this path may go there too, because one VirtualService " +
 			"cannot hold all their rules."
 	}
-	return condition(oda.ConditionRouted, metav1.ConditionTrue, ReasonRouted,
+	return condition(oda.ConditionRouted, metav1.ConditionTrue, oda.ReasonRouted,
 		"Gateway %s sends requests for %s to Service %s, port %d.%s",
 		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, crowded)
 }
@@ -70,20 +70,20 @@ func gravest(findings ...*finding) *finding {
 func unrouted(in Input, exposure oda.Exposure) *finding {
 	switch {
 	case exposure == oda.External:
-		return refusal(ReasonExternal, "spec.implementation is %s: nothing is routed, and you supply the URL. A CRD "+
+		return refusal(oda.ReasonExternal, "spec.implementation is %s: nothing is routed, and you supply the URL. A CRD "+
 			"with the status subresource drops the status of a manifest, so write it with: kubectl -n %s patch %s %s "+
 			"--subresource=status --type=merge "+
 			`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
 			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
 	case exposure == oda.Internal:
-		return refusal(ReasonInternal, "APIs of the segment %s are kept inside the cluster by %s; the URL works "+
+		return refusal(oda.ReasonInternal, "APIs of the segment %s are kept inside the cluster by %s; the URL works "+
 			"there only.", in.API.Segment, oda.EnvInternalSegments)
 	case in.isForbidden():
 		return refusal(oda.ReasonExternalName, "Service %s/%s has the type ExternalName, which can publish a Service "+
 			"of another namespace. Use a Service that selects pods, or ask an administrator to set %s=true.",
 			in.API.Namespace, in.API.Implementation, oda.EnvAllowExternalName)
 	case in.Conflict != nil:
-		return refusal(ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.", in.Conflict)
+		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.", in.Conflict)
 	}
 	return nil
 }
@@ -92,22 +92,22 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 func undeployedRoute(in Input, route oda.Route) *finding {
 	switch {
 	case in.lacksKind(in.Route):
-		return refusal(ReasonIstioMissing, "The cluster does not serve VirtualService (networking.istio.io). "+
+		return refusal(oda.ReasonIstioMissing, "The cluster does not serve VirtualService (networking.istio.io). "+
 			"Install Istio or its CRDs. The operator then creates the route.")
 	case in.failure() != "" && in.Route != "":
-		return refusal(ReasonNotDeployed, "VirtualService %s/%s still exists, but the current spec cannot be "+
+		return refusal(oda.ReasonNotDeployed, "VirtualService %s/%s still exists, but the current spec cannot be "+
 			"deployed: %s", in.API.Namespace, in.API.Name, in.failure())
 	case in.failure() != "":
-		return refusal(ReasonNotDeployed, "Not routed: %s", in.failure())
+		return refusal(oda.ReasonNotDeployed, "Not routed: %s", in.failure())
 	case in.Route == "":
-		return refusal(ReasonRouteMissing, "There is no VirtualService %s/%s. %s",
+		return refusal(oda.ReasonRouteMissing, "There is no VirtualService %s/%s. %s",
 			in.API.Namespace, in.API.Name, checkPause)
 	case in.HeldBack:
-		return refusal(ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec, or has "+
+		return refusal(oda.ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec, or has "+
 			"an outdated rule of an API below its path. To end the pause, remove the annotation %s.",
 			in.API.Namespace, in.API.Name, datapower.PauseAnnotation)
 	case in.Entrypoint.Gateway == nil && !in.Entrypoint.Hidden:
-		return refusal(ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
+		return refusal(oda.ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
 			"(the form namespace/name names one of another namespace).", route.Gateway, oda.EnvGateway)
 	}
 	return nil
@@ -135,14 +135,14 @@ func wrongPort(in Input) *finding {
 	if service == nil || hasPort(service, in.API.Port) {
 		return nil
 	}
-	return refusal(ReasonPortMissing, "Service %s has no port %d, so requests fail. Its ports: %s. Correct spec.port, "+
+	return refusal(oda.ReasonPortMissing, "Service %s has no port %d, so requests fail. Its ports: %s. Correct spec.port, "+
 		"or add the port to the Service.", service.Name, in.API.Port, portsText(service))
 }
 
 // unusableService returns the reason why the gateway cannot send requests to the API's Service.
 func unusableService(in Input) *finding {
 	if in.Service == nil {
-		return refusal(ReasonServiceMissing, "The Service %s/%s does not exist, so requests fail. Create it, or "+
+		return refusal(oda.ReasonServiceMissing, "The Service %s/%s does not exist, so requests fail. Create it, or "+
 			"correct spec.implementation.", in.API.Namespace, in.API.Implementation)
 	}
 	service := in.destination()
@@ -203,11 +203,11 @@ func unknownPort(in Input, host string) *finding {
 func noAddress(in Input, gateway string) *finding {
 	service := in.Entrypoint.Front
 	if service == nil {
-		return refusal(ReasonFrontMissing, "The address is not known: no Service selects the pods of Gateway %s "+
+		return refusal(oda.ReasonFrontMissing, "The address is not known: no Service selects the pods of Gateway %s "+
 			"(selector %s), and none is labelled %s=%s. Create one, or set %s.",
 			gateway, selectorText(in.Entrypoint.Gateway), ingressLabel, ingressValue, oda.EnvPublicHostname)
 	}
-	return refusal(ReasonAddressPending, "The address is not known: Service %s/%s in front of Gateway %s has no load "+
+	return refusal(oda.ReasonAddressPending, "The address is not known: Service %s/%s in front of Gateway %s has no load "+
 		"balancer address yet (type %s). Wait for the address, or set %s.",
 		service.Namespace, service.Name, gateway, service.Spec.Type, oda.EnvPublicHostname)
 }
@@ -223,7 +223,7 @@ func wrongPods(in Input, name string) *finding {
 		return nil
 	}
 	if front != nil && inFront(gateway, front) == selectsOtherPods {
-		return refusal(ReasonFrontMissing, "No Service selects the pods of Gateway %s (selector %s). Service %s/%s "+
+		return refusal(oda.ReasonFrontMissing, "No Service selects the pods of Gateway %s (selector %s). Service %s/%s "+
 			"selects other pods. Correct the Gateway's selector.",
 			name, selectorText(gateway), front.Namespace, front.Name)
 	}
@@ -253,7 +253,7 @@ func unexposed(in Input, name, host string) *finding {
 			"other servers. Requests arrive only if another load balancer terminates TLS. Test the API.",
 			name, host, port)
 	case hasWays && port != 0:
-		return refusal(ReasonGatewayPortMissing, "No server of Gateway %s handles requests for %s. Correct %s, %s or "+
+		return refusal(oda.ReasonGatewayPortMissing, "No server of Gateway %s handles requests for %s. Correct %s, %s or "+
 			"the port in spec.hostname. If another load balancer forwards that port, set %s, and remove the port "+
 			"from the Gateway's Service.",
 			name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort, oda.EnvPublicHostname)
@@ -261,7 +261,7 @@ func unexposed(in Input, name, host string) *finding {
 		return uncertainty("Gateway %s only redirects to HTTPS. If a load balancer in front of the Gateway terminates "+
 			"TLS, set %s=https.", name, oda.EnvPublicScheme)
 	case isExposed:
-		return refusal(ReasonHostTaken, "Istio does not use the server of Gateway %s for the host %s. Another server "+
+		return refusal(oda.ReasonHostTaken, "Istio does not use the server of Gateway %s for the host %s. Another server "+
 			"or Gateway has that host on the same port, or the server needs a TLS server name and the host is an IP "+
 			"address. Use one Gateway for each host and port.", name, host)
 	case slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return p.TargetPort.StrVal != "" }):
@@ -272,7 +272,7 @@ func unexposed(in Input, name, host string) *finding {
 		exposed = fmt.Sprintf("Service %s/%s in front of it has the ports %s",
 			front.Namespace, front.Name, portsText(front))
 	}
-	return refusal(ReasonGatewayPortMissing, "Gateway %s needs port %s, but %s. Add the port to the Service, or "+
+	return refusal(oda.ReasonGatewayPortMissing, "Gateway %s needs port %s, but %s. Add the port to the Service, or "+
 		"correct the Gateway.", name, cmp.Or(strings.Join(needed, ", "), "443"), exposed)
 }
 

@@ -11,20 +11,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// Condition types, as both existing helm-operators name them.
-const (
-	// Initialized: the operator has observed the resource.
-	Initialized = datapower.ConditionInitialized
-	// Deployed: the release matches the resource.
-	Deployed = datapower.ConditionDeployed
-	// ReleaseFailed: the API server refuses an object.
-	ReleaseFailed = datapower.ConditionReleaseFailed
-	// Irreconcilable: the resource cannot be rendered, or requests to the API server failed.
-	Irreconcilable = datapower.ConditionIrreconcilable
-)
-
 // types are the conditions that every custom resource has.
-var types = []string{Initialized, Deployed, ReleaseFailed, Irreconcilable}
+var types = []string{datapower.ConditionInitialized, datapower.ConditionDeployed, datapower.ConditionReleaseFailed, datapower.ConditionIrreconcilable}
 
 // ProgressTypes are the conditions that kstatus reads. A resource has at most one of them.
 var ProgressTypes = []string{datapower.ConditionStalled, datapower.ConditionReconciling}

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 )
 
@@ -101,8 +102,8 @@ func (s *server) stored() string {
 
 func deployed(message string) status.Status {
 	s := status.Status{ObservedGeneration: 7}
-	s.Set(7, status.Deployed, metav1.ConditionTrue, "UpToDate", message)
-	s.Set(7, status.Initialized, metav1.ConditionTrue, "Accepted", "")
+	s.Set(7, datapower.ConditionDeployed, metav1.ConditionTrue, "UpToDate", message)
+	s.Set(7, datapower.ConditionInitialized, metav1.ConditionTrue, "Accepted", "")
 	return s
 }
 
@@ -150,7 +151,7 @@ func TestWithoutTheSubresourceTheStatusIsWrittenWithTheResourceAndHasNoGeneratio
 	for _, generation := range []int64{7, 8} {
 		own := deployed("")
 		own.ObservedGeneration = generation
-		own.Set(generation, status.Deployed, metav1.ConditionTrue, "UpToDate", "")
+		own.Set(generation, datapower.ConditionDeployed, metav1.ConditionTrue, "UpToDate", "")
 		_, err := w.Write(t.Context(), s.live(), own)
 		require.NoError(t, err)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -51,11 +52,11 @@ defaults: {resources: {nonproduction: {limits: {memory: 6Gi}}}}}`)
 	s.Until("the webhook knows the channel", func() error { _, err := s.TryApply(env.Service("new", "version: house-lts")); return err })
 	assert.Equal(t, "6Gi", s.Field("dp/new", ".spec.resources.limits.memory"))
 	s.Becomes("statefulset/new", image, mirrored)
-	s.Event(config.ChartValuesConfigMap, chartvalues.ReasonAccepted)
+	s.Event(config.ChartValuesConfigMap, datapower.ReasonChartValuesAccepted)
 
 	generation := s.Field("statefulset/old", ".metadata.generation")
 	write("{registries: {nonproduction: other.example.com}, networkPolicy: {mod: None}}")
-	s.Event(config.ChartValuesConfigMap, chartvalues.ReasonRejected, "'/networkPolicy'", "'mod'")
+	s.Event(config.ChartValuesConfigMap, datapower.ReasonChartValuesRejected, "'/networkPolicy'", "'mod'")
 	for _, program := range programs {
 		assert.Zero(t, program.Stop(syscall.SIGTERM))
 	}

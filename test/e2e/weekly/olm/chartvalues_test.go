@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/mirror"
@@ -19,9 +19,9 @@ func (w *journey) chartValues(namespace, image string) {
 	s := w.At(namespace)
 	running, operators := w.Identities(), mirror.Operators(s)
 	s.Kubectl("create", "configmap", name, "--from-literal="+key+"="+mirror.Values(image))
-	s.Event(name, chartvalues.ReasonAccepted)
+	s.Event(name, datapower.ReasonChartValuesAccepted)
 	s.Patch("configmap/"+name, fmt.Sprintf(`{"data":{%q:"registrys: {}"}}`, key))
-	s.Event(name, chartvalues.ReasonRejected, "registrys")
+	s.Event(name, datapower.ReasonChartValuesRejected, "registrys")
 	mirror.Serves(w.At(byolm.Gateways), image)
 	assert.Equal(w, running, w.Identities(), "other gateways were restarted")
 	assert.Equal(w, operators, mirror.Operators(s), "the operator's containers were restarted")
