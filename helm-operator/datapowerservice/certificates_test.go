@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/shapes"
 )
 
@@ -30,7 +30,7 @@ func TestANewProcessKnowsTheDatesOfCertificatesWithoutReadingThem(t *testing.T) 
 	n.startAndStore(true)
 	assert.LessOrEqual(t, n.reads, 2, "only the hash key and the record are read")
 
-	record, err := rolloutstate.ReadRecord(t.Context(), n.api, client.ObjectKeyFromObject(n.cr), "")
+	record, err := rolloutrecord.ReadRecord(t.Context(), n.api, client.ObjectKeyFromObject(n.cr), "")
 	require.NoError(t, err)
 	require.Len(t, record.Desired.Certificates, 1)
 	assert.Equal(t, expiry.Unix(), record.Desired.Certificates[0].NotAfter)

@@ -17,7 +17,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 func init() { utilruntime.Must(v1beta1.AddToScheme(scheme.Scheme)) }
@@ -63,13 +63,13 @@ func (n *namespace) startAndStore(useRecord bool) outcome {
 func TestACheckpointWithoutTheSealIsNotUsed(t *testing.T) {
 	n := newNamespace(t)
 	want := n.startAndStore(true)
-	record, err := rolloutstate.ReadRecord(t.Context(), n.api, client.ObjectKeyFromObject(n.cr), "")
+	record, err := rolloutrecord.ReadRecord(t.Context(), n.api, client.ObjectKeyFromObject(n.cr), "")
 	require.NoError(t, err)
 	require.Contains(t, string(record.Checkpoint), "gw-rev-")
 	record.Checkpoint = []byte(strings.ReplaceAll(string(record.Checkpoint), "gw-rev-", "forged-"))
-	stored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutstate.RecordName("gw")}}
+	stored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutrecord.RecordName("gw")}}
 	require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
-	stored.BinaryData[rolloutstate.RecordKey], err = record.Encode()
+	stored.BinaryData[rolloutrecord.RecordKey], err = record.Encode()
 	require.NoError(t, err)
 	n.put(stored)
 
@@ -80,7 +80,7 @@ func TestALabelOnAnInputDoesNotRewriteTheRecord(t *testing.T) {
 	n := newNamespace(t)
 	version := func() string {
 		n.startAndStore(true)
-		stored := &corev1.ConfigMap{ObjectMeta: named(rolloutstate.RecordName("gw"))}
+		stored := &corev1.ConfigMap{ObjectMeta: named(rolloutrecord.RecordName("gw"))}
 		require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
 		return stored.ResourceVersion
 	}

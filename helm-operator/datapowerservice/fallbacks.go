@@ -17,7 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // Fallbacks offers each recorded spec with the present operation fields, such as replicas. The same spec with
@@ -51,7 +51,7 @@ func (r *operatorRun) Fallbacks(ctx context.Context, in kind.Staging) ([]kind.Fa
 	return fallbacks, nil
 }
 
-func (r *operatorRun) fallback(revision rolloutstate.Revision, spec map[string]any) kind.Fallback {
+func (r *operatorRun) fallback(revision rolloutrecord.Revision, spec map[string]any) kind.Fallback {
 	other := r.kind.newOperatorRun(withSpec(r.cr, spec), r.cluster)
 	return kind.Fallback{
 		Resource: withSpec(r.cr, renderableSpec(r.source.config, spec, revision)),
@@ -70,7 +70,7 @@ func withSpec(cr *unstructured.Unstructured, spec map[string]any) *unstructured.
 type fallbackRun struct {
 	*operatorRun
 	spec     map[string]any
-	recorded rolloutstate.Revision
+	recorded rolloutrecord.Revision
 }
 
 // Values needs no inputs. The chart renders a pod template with placeholders, which the stager replaces. So the hash of
@@ -86,7 +86,7 @@ func (r fallbackRun) Values(ctx context.Context) (_ map[string]any, err error) {
 	if r.values, err = r.clusterValues(ctx, found); err != nil {
 		return nil, err
 	}
-	hashes := map[string]any{rolloutstate.RecordName(r.service.Name): r.recorded.Hash}
+	hashes := map[string]any{rolloutrecord.RecordName(r.service.Name): r.recorded.Hash}
 	r.values["references"] = map[string]any{"configMaps": hashes}
 	names := struct {
 		Leftovers []string `json:"leftovers,omitempty"`

@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // site is a process of the operator with some chart values.
@@ -76,8 +76,8 @@ func (s site) fallBack() []*unstructured.Unstructured {
 	return staged
 }
 
-func (n *namespace) storedRecord() rolloutstate.Record {
-	record, err := rolloutstate.ReadRecord(n.Context(), n.api, client.ObjectKeyFromObject(n.cr), "")
+func (n *namespace) storedRecord() rolloutrecord.Record {
+	record, err := rolloutrecord.ReadRecord(n.Context(), n.api, client.ObjectKeyFromObject(n.cr), "")
 	require.NoError(n, err)
 	return record
 }

@@ -17,7 +17,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 const generating = `peering: [{name: a, domain: default}]
@@ -122,11 +122,11 @@ func TestWithoutPodsOnlyVolumesHoldAService(t *testing.T) {
 		n, _ := withGenerated(t, storage)
 		template, err := json.Marshal(n.templates[n.status.UpdateRevision])
 		require.NoError(t, err)
-		record, err := rolloutstate.Record{Stable: new(rolloutstate.NewRevision(template))}.Encode()
+		record, err := rolloutrecord.Record{Stable: new(rolloutrecord.NewRevision(template))}.Encode()
 		require.NoError(t, err)
 		n.put(&corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutstate.RecordName("gw")},
-			BinaryData: map[string][]byte{rolloutstate.RecordKey: record},
+			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutrecord.RecordName("gw")},
+			BinaryData: map[string][]byte{rolloutrecord.RecordKey: record},
 		})
 		n.replace(0, "")
 		n.replace(1, "")
@@ -174,7 +174,7 @@ func TestTheAdviceForManyLostSecretsMakesProgress(t *testing.T) {
 
 func TestTheHashKeyReturnsFirstIfTheRecordNeedsIt(t *testing.T) {
 	n, generated := withGenerated(t, "")
-	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutstate.RecordName("gw")}})
+	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutrecord.RecordName("gw")}})
 	restored, err := n.lose("gw-a-b-password", "gw-hash-key")
 	require.ErrorIs(t, err, kind.ErrBusy)
 	assert.Equal(t, secrets{"gw-hash-key": generated["gw-hash-key"]}, restored)

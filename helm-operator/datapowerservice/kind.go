@@ -25,7 +25,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // NewKind returns what DataPowerService adds to the reconciler: its values, revisions, rollouts, claims and status.
@@ -42,7 +42,7 @@ func NewKind(
 	k.reporter = &status.Reporter{
 		Cached: cached, Live: live, Catalogue: site.Catalogue, Config: site,
 		Clock: clock.RealClock{}, Claims: k.claims, Place: k.stager.Places.Of,
-		Record: func(cr metav1.Object) rolloutstate.Record { return k.caches.Get(cr).rollout.Record() },
+		Record: func(cr metav1.Object) rolloutrecord.Record { return k.caches.Get(cr).rollout.Record() },
 		Warnings: func(svc *v1beta3.DataPowerService) []v1beta3.Warning {
 			return k.caches.Get(svc).rollout.HeldBack(svc)
 		},

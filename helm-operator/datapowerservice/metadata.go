@@ -30,7 +30,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
 	"github.com/datapower-operator/datapower-operator/internal/evidence"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // maxRelabeled is the number of objects of one kind that a reconcile patches before it gives way to other services.
@@ -163,7 +163,7 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 	case claimKind.Kind:
 		return objectLabels[datapower.ServiceLabel] == cr.GetName()
 	case revision.ConfigMap:
-		isRecord := name == rolloutstate.RecordName(cr.GetName())
+		isRecord := name == rolloutrecord.RecordName(cr.GetName())
 		return metav1.IsControlledBy(object, cr) &&
 			(isRecord || store.Keeps(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
 	case revision.Secret:

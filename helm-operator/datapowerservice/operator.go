@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/observed"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 )
 
@@ -145,7 +145,7 @@ func (r *operatorRun) NextStep(ctx context.Context, in kind.Staging) (kind.Step,
 }
 
 // commitOf returns the function that saves a record.
-func (r *operatorRun) commitOf(in kind.Staging, record rolloutstate.Record) kind.Commit {
+func (r *operatorRun) commitOf(in kind.Staging, record rolloutrecord.Record) kind.Commit {
 	record.Dropped = r.dropped
 	// The checkpoint is renewed only if the record is written anyway, or another executable has written the stored
 	// checkpoint. Otherwise each annotation on a shared Secret would cause a write for every service.

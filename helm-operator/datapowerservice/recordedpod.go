@@ -15,7 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // This file lets a fallback work whatever the present chart values say about the pod. A fallback deploys the spec and
@@ -28,7 +28,7 @@ var extraLists = []string{"extraInitContainers", "extraVolumes", "extraVolumeMou
 
 // renderableSpec returns a recorded spec that hides those chart values about the pod which could contradict the spec.
 // The result is only rendered, and never recorded.
-func renderableSpec(site *config.Service, recorded map[string]any, revision rolloutstate.Revision) map[string]any {
+func renderableSpec(site *config.Service, recorded map[string]any, revision rolloutrecord.Revision) map[string]any {
 	effective, err := site.EffectiveSpec(recorded)
 	if err != nil {
 		return recorded // The reconciler reports the override that does not fit.
@@ -67,7 +67,7 @@ func hasUnfitMinimum(effective, recorded map[string]any) bool {
 
 // resourcesOf returns the resources of a revision's gateway, or nil if they are unknown. The bounds of a
 // VerticalPodAutoscaler depend on these resources.
-func resourcesOf(revision rolloutstate.Revision) *corev1.ResourceRequirements {
+func resourcesOf(revision rolloutrecord.Revision) *corev1.ResourceRequirements {
 	template, err := revision.PodTemplate()
 	if err != nil {
 		return nil
@@ -102,7 +102,7 @@ var fixedFields = map[string][]string{
 
 // keepFixedFields gives the rendered StatefulSet the recorded value of each fixed field that the spec leaves to the
 // chart values.
-func keepFixedFields(rendered []*unstructured.Unstructured, spec map[string]any, record rolloutstate.Record) error {
+func keepFixedFields(rendered []*unstructured.Unstructured, spec map[string]any, record rolloutrecord.Record) error {
 	if len(record.StatefulSet) == 0 {
 		return nil
 	}

@@ -25,7 +25,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // Values has the settings from which the chart's values of a service are computed.
@@ -52,7 +52,7 @@ func SealKey(ctx context.Context, cr metav1.Object, cluster kind.Cluster) (strin
 }
 
 // heldVersion returns the version that a service keeps because it does not name the licence of the next one, else "".
-func (v Values) heldVersion(svc *v1beta3.DataPowerService, record rolloutstate.Record) string {
+func (v Values) heldVersion(svc *v1beta3.DataPowerService, record rolloutrecord.Record) string {
 	running := ptr.Deref(svc.Status.Versions, v1beta3.Versions{}).Reconciled
 	if v.catalogue.KeepsVersion(running, &svc.Spec, record.HasFirmware) {
 		return running

@@ -15,7 +15,7 @@ import (
 )
 
 func describedRevision(version, spec, script string) Revision {
-	r := rolloutstate.NewRevision(fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q},"name":%q}}`,
+	r := NewRevision(fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q},"name":%q}}`,
 		datapower.VersionLabel, version, spec+script))
 	r.Spec, r.Site, r.Secrets = []byte(spec), "site", map[string]string{"admin": "a"}
 	r.ConfigMaps = map[string]string{"shop-local": script, "shop": "a"}

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // changedInputs returns the names of the Secrets or ConfigMaps whose content differs between two revisions.
@@ -25,7 +24,7 @@ func changedInputs(before, after Revision, kind string) []string {
 		if !isShared || hash == a[name] {
 			return true
 		}
-		input := rolloutstate.InputName(kind, name)
+		input := InputName(kind, name)
 		keysBefore, isKnownBefore := before.Keys[input]
 		keysAfter, isKnownAfter := after.Keys[input]
 		return isKnownBefore && isKnownAfter && selectsOnlyOtherKeys(keysBefore, keysAfter)
@@ -40,7 +39,7 @@ func hashesOf(r Revision, kind string) map[string]string {
 }
 
 // selectsOnlyOtherKeys reports whether two uses of an input differ in their keys, and in no value that both use.
-func selectsOnlyOtherKeys(a, b rolloutstate.UsedKeys) bool {
+func selectsOnlyOtherKeys(a, b UsedKeys) bool {
 	hasOtherKeys := false
 	for key := range sets.KeySet(a.Hashes).Union(sets.KeySet(b.Hashes)) {
 		switch isShared := a.Has(key) && b.Has(key); {

@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 const oldValues = "{channel: 10.6.0.10, nodeSelector: {pool: old, zone: a}, priorityClassName: low, " +
@@ -46,7 +45,7 @@ func revisionOf(t *testing.T, newValues, ownSpec string) Revision {
 		},
 	})
 	require.NoError(t, err)
-	revision := rolloutstate.NewRevision(template)
+	revision := NewRevision(template)
 	revision.Spec, err = json.Marshal(spec)
 	require.NoError(t, err)
 	revision.Site, revision.SiteFields = newValues, SiteFieldsOf(values)
@@ -123,10 +122,10 @@ func TestARecordOfAnEarlierReleaseKeepsWaitingUntilTheUserEditsTheSpec(t *testin
 
 func TestOtherKeysOfAnInputAreTheSitesChangeUnlessAUsedValueHasChanged(t *testing.T) {
 	type hashes = map[string]string
-	keys := func(h hashes) *rolloutstate.UsedKeys { return &rolloutstate.UsedKeys{Hashes: h} }
-	all := func(h hashes) *rolloutstate.UsedKeys { return &rolloutstate.UsedKeys{All: true, Hashes: h} }
+	keys := func(h hashes) *UsedKeys { return &UsedKeys{Hashes: h} }
+	all := func(h hashes) *UsedKeys { return &UsedKeys{All: true, Hashes: h} }
 	for name, c := range map[string]struct {
-		before, after *rolloutstate.UsedKeys
+		before, after *UsedKeys
 		want          State
 	}{
 		"another key":             {keys(hashes{"a": "1"}), keys(hashes{"b": "2"}), Waiting},
@@ -141,12 +140,12 @@ func TestOtherKeysOfAnInputAreTheSitesChangeUnlessAUsedValueHasChanged(t *testin
 		"too many keys":           {keys(hashes{"a": "1"}), nil, Progressing},
 	} {
 		for _, kind := range []string{"Secret", "ConfigMap"} {
-			using := func(site string, used *rolloutstate.UsedKeys) Revision {
+			using := func(site string, used *UsedKeys) Revision {
 				revision := rendered("good", site)
 				revision.Secrets = hashes{}
 				hashesOf(revision, kind)["shipper"] = site
 				if used != nil {
-					revision.Keys = map[string]rolloutstate.UsedKeys{kind + "/shipper": *used}
+					revision.Keys = map[string]UsedKeys{kind + "/shipper": *used}
 				}
 				return revision
 			}

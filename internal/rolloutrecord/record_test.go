@@ -9,13 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // The sequences of events are tested in test/internal/histories/model. These tests cover what no history reaches.
 
 func named(name string) Revision {
-	revision := rolloutstate.NewRevision([]byte(`{"metadata":{"name":"` + name + `"}}`))
+	revision := NewRevision([]byte(`{"metadata":{"name":"` + name + `"}}`))
 	revision.Name = name
 	return revision
 }
@@ -91,7 +90,7 @@ func TestOnlyANewMistakeBlocksTheOnlyGateway(t *testing.T) {
 
 func TestARestoredRecordHasTheTemplatesOfItsNewNamespace(t *testing.T) {
 	template := func(namespace string) Revision {
-		return rolloutstate.NewRevision([]byte(`{"app.kubernetes.io/instance":"` + namespace + `-gw",` +
+		return NewRevision([]byte(`{"app.kubernetes.io/instance":"` + namespace + `-gw",` +
 			`"peers":"gw-headless.` + namespace + `.svc","text":"old-gw"}`))
 	}
 	stable := template("old")
@@ -105,7 +104,7 @@ func TestARecordIsReadBackUnlessItIsTooLarge(t *testing.T) {
 	record := Record{Namespace: "team", Desired: named("b"), Stable: new(named("a")), Rejection: Verdict{Reason: "X"}}
 	data, err := record.Encode()
 	require.NoError(t, err)
-	decoded, err := rolloutstate.DecodeRecord(data)
+	decoded, err := DecodeRecord(data)
 	require.NoError(t, err)
 	assert.Equal(t, record, decoded)
 
@@ -114,6 +113,6 @@ func TestARecordIsReadBackUnlessItIsTooLarge(t *testing.T) {
 	_, err = zipper.Write(bytes.Repeat([]byte(" "), 17<<20))
 	require.NoError(t, err)
 	require.NoError(t, zipper.Close())
-	_, err = rolloutstate.DecodeRecord(bomb.Bytes())
+	_, err = DecodeRecord(bomb.Bytes())
 	require.ErrorContains(t, err, "exceeds 16 MiB")
 }

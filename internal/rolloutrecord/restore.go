@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // MoveTo returns the record of a service that was restored into another namespace. The namespace appears in a label of
@@ -32,7 +31,7 @@ func MoveTo(r Record, namespace, service string) Record {
 	wasReplaced := r.Replaced != nil
 	r.Replaced = nil // This revision has no template that could move.
 	r = editRevisions(r, func(moved *Revision) {
-		renewed := rolloutstate.NewRevision([]byte(inTemplate.Replace(string(moved.Template))))
+		renewed := NewRevision([]byte(inTemplate.Replace(string(moved.Template))))
 		if moved.Name != "" && !slices.ContainsFunc(superseded, hasName(moved.Name)) {
 			original := Revision{Name: moved.Name, Hash: renewed.Hash, Support: moved.Support, Peerings: moved.Peerings}
 			superseded = append(superseded, original)

@@ -37,7 +37,7 @@ func TestEachNewValueOfTheAnnotationRepeatsTheCheckOnce(t *testing.T) {
 	state := func(value string) State {
 		stored, err := record.Encode() // Each step is made by a new process, which renders the chart again.
 		require.NoError(t, err)
-		record, err = rolloutstate.DecodeRecord(stored)
+		record, err = DecodeRecord(stored)
 		require.NoError(t, err)
 		record = desire(record, named("b"), Policy{Gate: record.Policy.Gate, Operated: true})
 		record = retry(observe(record, o), asking(retrying(value), o))

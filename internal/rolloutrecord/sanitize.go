@@ -59,7 +59,7 @@ func withBoundedHashes(r Revision) Revision {
 	for _, used := range r.Keys {
 		keys += max(len(used.Hashes), 1)
 	}
-	if keys > rolloutstate.MaxUsedKeys {
+	if keys > MaxUsedKeys {
 		r.Keys = nil
 	}
 	if len(r.SiteFields) > len(fieldclass.Spec) {

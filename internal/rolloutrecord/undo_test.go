@@ -86,7 +86,7 @@ func TestARestoreIntoAnotherNamespaceDoesNotHideARenewalFromTheUndo(t *testing.T
 
 	data, err := moved.Encode()
 	require.NoError(t, err)
-	stored, err := rolloutstate.DecodeRecord(data)
+	stored, err := DecodeRecord(data)
 	require.NoError(t, err)
 	assert.Nil(t, UndoTarget(stored, false))
 }

@@ -2,7 +2,7 @@
 // the data that both containers and the plugin exchange, and the questions that they ask about these data. Two more
 // packages make the decisions for the helm-operator:
 //
-//   - The package rolloutrecord has the transitions of the [Record] in next.go, and derives the [Plan].
+//   - The package rolloutrecord has the record and its transitions, and derives the [Plan].
 //   - The package traffic chooses the ports and the selector of the client Service. Its comment has an example.
 //
 // # Terms
@@ -16,7 +16,7 @@
 //
 // Each of three objects has one writer:
 //
-//   - The helm-operator keeps the [Record] in a sealed ConfigMap. The record survives the StatefulSet, hibernation and
+//   - The helm-operator keeps the record in a sealed ConfigMap. The record survives the StatefulSet, hibernation and
 //     a restore, and it holds everything that a rollback needs.
 //   - The helm-operator writes the [Plan] as an annotation of the StatefulSet, in the same request as the pod template
 //     and the update strategy that the plan calls for.
@@ -79,7 +79,7 @@
 // # Peerings
 //
 // With or without a gate, a candidate is Blocked if its gateways could not join a group of a peering that has data. The
-// group is given up when the user accepts the candidate, or when no gateway runs: see [Record.GivenUp]. The new
+// group is given up when the user accepts the candidate, or when no gateway runs: see the record's GivenUp. The new
 // gateways then found a second group, and [Plan.SameGroup] reports which pods belong to the same group.
 //
 // # The client Service

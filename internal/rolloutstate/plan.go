@@ -54,7 +54,7 @@ type Plan struct {
 	// Stable and Desired are the names of the revisions. A name is empty until Kubernetes has observed the template.
 	Stable  string `json:"stable,omitempty"`
 	Desired string `json:"desired,omitempty"`
-	// Cause is [Record.Cause], for the DataPowerRollout.
+	// Cause is that of the record, for the DataPowerRollout.
 	Cause string `json:"cause,omitempty"`
 	// WayBack says how the user can take back the change that has this cause.
 	WayBack WayBack `json:"wayBack,omitempty"`
@@ -68,7 +68,7 @@ type Plan struct {
 	Policy  Policy  `json:"policy,omitzero"`
 	// Selected is a revision whose last pod must stay, because the client Service does not select the new pods yet.
 	Selected string `json:"selected,omitempty"`
-	// IsNarrowed is [Record.IsNarrowed]. No ready pod is replaced until the client Service has widened again.
+	// IsNarrowed is that of the record. No ready pod is replaced until the client Service has widened again.
 	IsNarrowed bool `json:"isNarrowed,omitempty"`
 	// Splits are the pairs of revisions in use that cannot peer. See [Plan.SameGroup].
 	Splits []Split `json:"splits,omitempty"`

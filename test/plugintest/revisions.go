@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -102,7 +103,7 @@ func OwnedByService(name string) metav1.ObjectMeta {
 type RecordedShop struct {
 	t       *testing.T
 	service *v1beta3.DataPowerService
-	Record  rolloutstate.Record
+	Record  rolloutrecord.Record
 	port    int
 	objects []client.Object
 }
@@ -129,7 +130,7 @@ func (s *RecordedShop) Deploy(edits ...string) *RecordedShop {
 	}
 	volume := corev1.Volume{Name: revision.Volume, VolumeSource: corev1.VolumeSource{Projected: projected}}
 	s.service.Spec = SpecWith(s.t, edits...)
-	s.Record.Desired = rolloutstate.Revision{
+	s.Record.Desired = rolloutrecord.Revision{
 		Name: fmt.Sprint("gw-", s.port), Hash: fmt.Sprint(s.port), Spec: MustJSON(s.t, s.service.Spec),
 		Template: MustJSON(s.t, corev1.PodTemplateSpec{Spec: corev1.PodSpec{Volumes: []corev1.Volume{volume}}}),
 	}
@@ -173,8 +174,8 @@ func (s *RecordedShop) Terminal(newTerminal Factory, more ...client.Object) *Ter
 	set := StatefulSet("gw-1", appsv1.OnDeleteStatefulSetStrategyType)
 	require.NoError(s.t, json.Unmarshal(s.Record.Stable.Template, &set.Spec.Template))
 	record := &corev1.ConfigMap{
-		ObjectMeta: OwnedByService(rolloutstate.RecordName("gw")),
-		BinaryData: map[string][]byte{rolloutstate.RecordKey: data},
+		ObjectMeta: OwnedByService(rolloutrecord.RecordName("gw")),
+		BinaryData: map[string][]byte{rolloutrecord.RecordKey: data},
 	}
 	shop := &corev1.ConfigMap{
 		ObjectMeta: OwnedByService("shop"), Data: map[string]string{"shop.cfg": ShopCommands(s.port)},

@@ -13,7 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // waitForShared stops a new service that would use a claim of another service. The path /data/logs of "gw" and the path
@@ -47,7 +47,7 @@ func (s service) describeShared(claim metav1.Object) string {
 func (r *Reconciler) hasRun(ctx context.Context, cr metav1.Object) (bool, error) {
 	record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}}
 	traces := map[string]client.Object{
-		cr.GetName(): &appsv1.StatefulSet{}, rolloutstate.RecordName(cr.GetName()): record,
+		cr.GetName(): &appsv1.StatefulSet{}, rolloutrecord.RecordName(cr.GetName()): record,
 	}
 	for name, object := range traces {
 		err := r.cache.Get(ctx, client.ObjectKey{Namespace: cr.GetNamespace(), Name: name}, object)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 func warningOf(in Input) string {
@@ -20,7 +20,7 @@ func warningOf(in Input) string {
 func TestTheWarningAboutACertificateAppearsByItsOwnTimer(t *testing.T) {
 	in := healthy(t)
 	expiry := in.Now.Add(40 * 24 * time.Hour).Truncate(time.Second)
-	in.Record.Stable = &rolloutstate.Revision{Certificates: []certificate.Use{
+	in.Record.Stable = &rolloutrecord.Revision{Certificates: []certificate.Use{
 		{URL: "cert:///tls.crt", Place: "Secret tls, key tls.crt", Period: certificate.Period{NotAfter: expiry.Unix()}},
 	}}
 	in.Record.Desired = *in.Record.Stable
@@ -39,7 +39,7 @@ func TestTheWarningAboutACertificateAppearsByItsOwnTimer(t *testing.T) {
 
 func TestTheWarningNamesASecretThatWaitsBehindARejectedChange(t *testing.T) {
 	in := healthy(t)
-	in.Record.Stable = &rolloutstate.Revision{Secrets: map[string]string{"tls": "a", "admin": "a"}}
+	in.Record.Stable = &rolloutrecord.Revision{Secrets: map[string]string{"tls": "a", "admin": "a"}}
 	in.Record.Desired.Secrets = map[string]string{"tls": "b", "admin": "a", "added": "a"}
 	assert.Empty(t, warningOf(in))
 	in.StatefulSet.Annotations = map[string]string{

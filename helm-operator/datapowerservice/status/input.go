@@ -11,6 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -41,7 +42,7 @@ type Input struct {
 	// Warnings are about the service's inputs and PVCs.
 	Warnings []string
 	// Record is the rollout record. It describes the gateways also while their inputs are invalid.
-	Record rolloutstate.Record
+	Record rolloutrecord.Record
 	// Place is the place of the service in a site change.
 	Place rolloutstate.Place
 	// Generated has the names of the generated Secrets that exist.

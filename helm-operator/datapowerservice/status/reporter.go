@@ -28,6 +28,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -44,7 +45,7 @@ type Reporter struct {
 	// Claims, unless nil, compares the PVCs with the spec, and expands them after the status is written.
 	Claims *claims.Reconciler
 	// Record, unless nil, returns the rollout record of a service without a request.
-	Record func(metav1.Object) rolloutstate.Record
+	Record func(metav1.Object) rolloutrecord.Record
 	// Place, unless nil, returns the place of a service in a site change without a request.
 	Place func(context.Context, metav1.Object) (rolloutstate.Place, error)
 	// Warnings, unless nil, returns further warnings about a service without a request.

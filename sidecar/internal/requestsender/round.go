@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gate"
 	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -108,7 +109,7 @@ func (s *Sender) planned(ctx context.Context, live client.Reader, j job) ([]v1be
 	if rolloutstate.RequestsDigest(requests) == j.Plan.Policy.Requests {
 		return requests, nil
 	}
-	record, err := rolloutstate.ReadRecord(ctx, live, client.ObjectKeyFromObject(j.Service), "")
+	record, err := rolloutrecord.ReadRecord(ctx, live, client.ObjectKeyFromObject(j.Service), "")
 	_, isRefusal := errors.AsType[*apierrors.StatusError](err)
 	if isRefusal && !apierrors.IsNotFound(err) {
 		return nil, err

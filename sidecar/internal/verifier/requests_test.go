@@ -20,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/requestsender"
 )
@@ -183,7 +184,7 @@ func TestRequestsGoOnlyToPodsOfTheService(t *testing.T) {
 func TestTheDeployedRequestsAreSentWhileTheSpecIsRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newBench(t, healthy)
-		key, record := b.verifying("shop", "gw", get("/deployed")), rolloutstate.Record{}
+		key, record := b.verifying("shop", "gw", get("/deployed")), rolloutrecord.Record{}
 		edit(b, "gw", &v1beta3.DataPowerService{}, func(service *v1beta3.DataPowerService) {
 			var err error
 			record.Desired.Spec, err = json.Marshal(service.Spec)
@@ -192,8 +193,8 @@ func TestTheDeployedRequestsAreSentWhileTheSpecIsRefused(t *testing.T) {
 		})
 		encoded, err := record.Encode()
 		require.NoError(t, err)
-		stored := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutstate.RecordKey: encoded}}
-		stored.Namespace, stored.Name = "shop", rolloutstate.RecordName("gw")
+		stored := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutrecord.RecordKey: encoded}}
+		stored.Namespace, stored.Name = "shop", rolloutrecord.RecordName("gw")
 		require.NoError(t, b.Create(t.Context(), stored))
 		verdict, _ := b.decide(key)
 		assert.True(t, verdict.Passed)

@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -40,7 +41,7 @@ func (r *run) podsWithOtherFiles() (names []string) {
 	if service.Status.RolloutState != string(rolloutstate.Stable) || r.history.Shape.Manual() {
 		return nil
 	}
-	record, err := rolloutstate.ReadRecord(r.Context(), r.Kube, client.ObjectKeyFromObject(service), "")
+	record, err := rolloutrecord.ReadRecord(r.Context(), r.Kube, client.ObjectKeyFromObject(service), "")
 	require.NoError(r, client.IgnoreNotFound(err))
 	if record.Stable == nil {
 		return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
@@ -23,7 +24,7 @@ func forgeRecord(s *rollouttest.Service) {
 	data, err := forged.Encode()
 	require.NoError(s, err)
 	s.Patch(rollouttest.RecordConfigMap,
-		fmt.Sprintf(`{"binaryData":{%q:%q}}`, rolloutstate.RecordKey, base64.StdEncoding.EncodeToString(data)))
+		fmt.Sprintf(`{"binaryData":{%q:%q}}`, rolloutrecord.RecordKey, base64.StdEncoding.EncodeToString(data)))
 }
 
 func TestARejectionOutlastsTheStatefulSetAndTheRecordsConfigMap(t *testing.T) {

@@ -6,17 +6,17 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // RecordConfigMap is the object that stores the rollout record of the service gw.
 const RecordConfigMap = "configmap/gw-rollout-record"
 
 // Record reads the rollout record.
-func (s *Service) Record() rolloutstate.Record {
+func (s *Service) Record() rolloutrecord.Record {
 	s.Helper()
 	key := client.ObjectKey{Namespace: s.Namespace, Name: "gw"}
-	found, err := rolloutstate.ReadRecord(s.Context(), s.Kube, key, "")
+	found, err := rolloutrecord.ReadRecord(s.Context(), s.Kube, key, "")
 	require.NoError(s, err)
 	return found
 }

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
@@ -105,7 +105,7 @@ func rollsOnlyThePeers(e *env.Env, fleet *gateway.Fleet, change func()) {
 	}
 }
 
-func stableRevision(e *env.Env, service string) *rolloutstate.Revision {
+func stableRevision(e *env.Env, service string) *rolloutrecord.Revision {
 	record := recordOf(e, service)
 	require.NotNil(e, record.Stable, service)
 	return record.Stable

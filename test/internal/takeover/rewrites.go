@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
@@ -18,7 +18,7 @@ import (
 func watchRecords(e *env.Env) func() {
 	recorded := recordEvents(e, &corev1.ConfigMapList{}, func(event watch.Event) string {
 		object, isConfigMap := event.Object.(*corev1.ConfigMap)
-		if isConfigMap && strings.HasSuffix(object.Name, rolloutstate.RecordName("")) {
+		if isConfigMap && strings.HasSuffix(object.Name, rolloutrecord.RecordName("")) {
 			return object.Name
 		}
 		return ""

@@ -4,7 +4,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
@@ -68,7 +68,7 @@ func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 	for _, name := range inRollouts(r) {
 		e.Eventually("the record of "+name+" has the revision of its pods", func() bool {
 			key := client.ObjectKey{Namespace: e.Namespace, Name: name}
-			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, key, "")
+			record, err := rolloutrecord.ReadRecord(e.Context(), e.Kube, key, "")
 			return err == nil && record.HasCandidate() && record.Stable.Name == e.Field("pod/"+name+"-0", podRevision)
 		})
 	}
@@ -79,7 +79,7 @@ func startsFromWhatItRan(e *env.Env, r release, keptPods func()) {
 		e.Says("dp/paused", "Ready", "False", "the rollout is paused")
 		e.Eventually("the gate has rejected the candidate of this version", func() bool {
 			key := client.ObjectKey{Namespace: e.Namespace, Name: "rejected"}
-			record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, key, "")
+			record, err := rolloutrecord.ReadRecord(e.Context(), e.Kube, key, "")
 			return err == nil && record.Rejection.Rejected()
 		})
 		e.Becomes("pod/rejected-1", podRevision, e.Field("pod/rejected-0", podRevision))

@@ -14,6 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -160,10 +161,10 @@ func keepsCauses(e *env.Env, r release) func() {
 	return snapshot(e, fields)
 }
 
-func recordOf(e *env.Env, service string) rolloutstate.Record {
+func recordOf(e *env.Env, service string) rolloutrecord.Record {
 	e.Helper()
 	key := client.ObjectKey{Namespace: e.Namespace, Name: service}
-	record, err := rolloutstate.ReadRecord(e.Context(), e.Kube, key, "")
+	record, err := rolloutrecord.ReadRecord(e.Context(), e.Kube, key, "")
 	require.NoError(e, err)
 	return record
 }

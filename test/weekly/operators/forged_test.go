@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
 )
@@ -54,7 +54,7 @@ var forgeries = map[string]forgery{
 func (f forgery) plant(e *env.Env, name string) {
 	e.Helper()
 	service := client.ObjectKey{Namespace: e.Namespace, Name: name}
-	genuine, err := rolloutstate.ReadRecord(e.Context(), e.Kube, service, "")
+	genuine, err := rolloutrecord.ReadRecord(e.Context(), e.Kube, service, "")
 	require.NoError(e, err)
 	var checkpoint struct{ Versions json.RawMessage }
 	require.NoError(e, json.Unmarshal(genuine.Checkpoint, &checkpoint))
@@ -65,7 +65,7 @@ func (f forgery) plant(e *env.Env, name string) {
 	filler := strings.NewReplacer(append([]string{
 		"INJECTION", injection, "TEMPLATE", template, "VERSIONS", string(checkpoint.Versions),
 	}, f.replacements...)...)
-	var record rolloutstate.Record
+	var record rolloutrecord.Record
 	require.NoError(e, yaml.Unmarshal([]byte(filler.Replace(string(text))), &record))
 	if f.hasOwnWorkload {
 		record.StatefulSet = genuine.StatefulSet
@@ -75,9 +75,9 @@ func (f forgery) plant(e *env.Env, name string) {
 	require.NoError(e, err)
 	key, err := json.Marshal([]any{e.There("secret/" + name + "-hash-key").Object["data"], nil})
 	require.NoError(e, err)
-	stored := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutstate.RecordKey: data}}
-	stored.Namespace, stored.Name = e.Namespace, rolloutstate.RecordName(name)
-	seal := rolloutstate.Seal(data, name, fmt.Sprintf("%x", sha256.Sum256(key)))
+	stored := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutrecord.RecordKey: data}}
+	stored.Namespace, stored.Name = e.Namespace, rolloutrecord.RecordName(name)
+	seal := rolloutrecord.Seal(data, name, fmt.Sprintf("%x", sha256.Sum256(key)))
 	stored.Annotations = map[string]string{revision.SealAnnotation: seal}
 	require.NoError(e, e.Kube.Patch(e.Context(), stored, client.Merge))
 	if f.lacksInput {

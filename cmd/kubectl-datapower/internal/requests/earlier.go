@@ -25,13 +25,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // change is the last change of a service. It knows which gateways lack that change, and what those gateways run.
 type change struct {
 	revisions.Revisions
-	record rolloutstate.Record
+	record rolloutrecord.Record
 	// recordErr is why the record could not be read.
 	recordErr error
 }
@@ -49,12 +50,12 @@ func readChange(ctx context.Context, c cli.Clients, service *v1beta3.DataPowerSe
 
 // readRecord checks the seal, because the record chooses the path and the body that are sent with a request's Secrets.
 // A user who may not read the hash key gets the record unchecked.
-func readRecord(ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService) (rolloutstate.Record, error) {
+func readRecord(ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService) (rolloutrecord.Record, error) {
 	sealKey, err := datapowerservice.SealKey(ctx, service, references.NewReader(c.Objects, c.Objects))
 	if err != nil && !apierrors.IsForbidden(err) {
-		return rolloutstate.Record{}, err
+		return rolloutrecord.Record{}, err
 	}
-	return rolloutstate.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(service), sealKey)
+	return rolloutrecord.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(service), sealKey)
 }
 
 // isMissingFrom reports whether a gateway lacks the change. An edit of only the rollout gate replaces no gateway, so no
@@ -74,7 +75,7 @@ func (c change) isMissingFrom(pod *corev1.Pod) bool {
 // recordedServiceOf returns a service with the spec of a pod's revision. It returns nil if the record lacks that spec.
 func (c change) recordedServiceOf(pod *corev1.Pod) *v1beta3.DataPowerService {
 	all := c.record.Revisions()
-	at := slices.IndexFunc(all, func(r rolloutstate.Revision) bool { return r.Name == gatewaypod.Revision(pod) })
+	at := slices.IndexFunc(all, func(r rolloutrecord.Revision) bool { return r.Name == gatewaypod.Revision(pod) })
 	recorded := &v1beta3.DataPowerService{}
 	if at < 0 || json.Unmarshal(all[at].Spec, &recorded.Spec) != nil {
 		return nil

@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -27,14 +27,14 @@ const changed = "rolloutGate: {requests: [{name: plain, port: 8080, expect: {bod
 func changing(t *testing.T, earlier string, revisions ...string) *Terminal {
 	spec := Service().Spec
 	require.NoError(t, yaml.UnmarshalStrict([]byte(earlier), &spec))
-	data, err := rolloutstate.Record{
-		Stable:  &rolloutstate.Revision{Name: "old", Hash: "1", Spec: MustJSON(t, spec)},
-		Desired: rolloutstate.Revision{Name: "new", Hash: "2"},
+	data, err := rolloutrecord.Record{
+		Stable:  &rolloutrecord.Revision{Name: "old", Hash: "1", Spec: MustJSON(t, spec)},
+		Desired: rolloutrecord.Revision{Name: "new", Hash: "2"},
 	}.Encode()
 	require.NoError(t, err)
 	objects := []client.Object{&corev1.ConfigMap{
-		ObjectMeta: OwnedByService(rolloutstate.RecordName("gw")),
-		BinaryData: map[string][]byte{rolloutstate.RecordKey: data},
+		ObjectMeta: OwnedByService(rolloutrecord.RecordName("gw")),
+		BinaryData: map[string][]byte{rolloutrecord.RecordKey: data},
 	}}
 	for i, revision := range revisions {
 		pod := running([]string{"gw-0", "gw-1"}[i])
@@ -111,13 +111,13 @@ func TestARecordWithoutTheSealChoosesNoRequest(t *testing.T) {
 	key := &corev1.Secret{ObjectMeta: OwnedByService("gw-hash-key"), Data: map[string][]byte{"key": []byte("secret")}}
 	require.NoError(t, u.Objects.Create(t.Context(), key))
 	require.ErrorContains(t, u.Run("test", "gw"), "2 of 2")
-	assert.Contains(t, u.Problem.String(), rolloutstate.ErrNotSealed.Error())
+	assert.Contains(t, u.Problem.String(), rolloutrecord.ErrNotSealed.Error())
 
 	sealKey, err := datapowerservice.SealKey(t.Context(), ServiceOf(t, u), references.NewReader(u.Objects, u.Objects))
 	require.NoError(t, err)
-	record := &corev1.ConfigMap{ObjectMeta: OwnedByService(rolloutstate.RecordName("gw"))}
+	record := &corev1.ConfigMap{ObjectMeta: OwnedByService(rolloutrecord.RecordName("gw"))}
 	require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKeyFromObject(record), record))
-	seal := rolloutstate.Seal(record.BinaryData[rolloutstate.RecordKey], "gw", sealKey)
+	seal := rolloutrecord.Seal(record.BinaryData[rolloutrecord.RecordKey], "gw", sealKey)
 	record.Annotations = map[string]string{revision.SealAnnotation: seal}
 	require.NoError(t, u.Objects.Update(t.Context(), record))
 	require.NoError(t, u.Run("test", "gw"))

@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 var errNoSpec = errors.New("the operator has no record of the revision's spec")
@@ -28,12 +28,12 @@ func IsLost(err error) bool {
 
 // Complete adds what the record and the DataPowerRollouts know about a revision. The record has priority, because a
 // DataPowerRollout has only the spec with which it began.
-func (h History) Complete(known rolloutstate.Revision) rolloutstate.Revision {
+func (h History) Complete(known rolloutrecord.Revision) rolloutrecord.Revision {
 	if known.Name == "" {
 		return known
 	}
 	if h.Record != nil && known.Template == nil {
-		for _, recorded := range []*rolloutstate.Revision{h.Record.Previous, h.Record.Stable, &h.Record.Desired} {
+		for _, recorded := range []*rolloutrecord.Revision{h.Record.Previous, h.Record.Stable, &h.Record.Desired} {
 			if recorded != nil && recorded.Name == known.Name {
 				known = *recorded
 			}
@@ -50,7 +50,7 @@ func (h History) Complete(known rolloutstate.Revision) rolloutstate.Revision {
 // InputsToRestore returns the inputs with which an undo can restore a result of [History.Complete]. The hashes of
 // the Secrets are nil if they are unknown.
 func (h History) InputsToRestore(
-	ctx context.Context, c cli.Clients, target rolloutstate.Revision,
+	ctx context.Context, c cli.Clients, target rolloutrecord.Revision,
 ) (*revision.Snapshot, error) {
 	service := &v1beta3.DataPowerService{}
 	if json.Unmarshal(target.Spec, &service.Spec) != nil {

@@ -22,6 +22,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/observed"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -29,7 +30,7 @@ import (
 type History struct {
 	Revisions
 	// Record is nil if the operator keeps no record, or the user may not read the record.
-	Record *rolloutstate.Record
+	Record *rolloutrecord.Record
 	// InputsEdited is true if a ConfigMap has content that the operator has not deployed.
 	InputsEdited bool
 }
@@ -37,10 +38,10 @@ type History struct {
 // ReadHistory checks the seal of the record unless sealKey is empty.
 func ReadHistory(ctx context.Context, c cli.Clients, r Revisions, sealKey string) (History, error) {
 	h := History{Revisions: r}
-	switch record, err := rolloutstate.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(r.Service), sealKey); {
-	case errors.Is(err, rolloutstate.ErrNotSealed):
+	switch record, err := rolloutrecord.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(r.Service), sealKey); {
+	case errors.Is(err, rolloutrecord.ErrNotSealed):
 		return h, fmt.Errorf("ConfigMap %s: %w: wait until the operator has restored it, or edit the DataPowerService",
-			rolloutstate.RecordName(r.Service.Name), err)
+			rolloutrecord.RecordName(r.Service.Name), err)
 	case err == nil:
 		h.Record = &record
 	case !Unavailable(err):
@@ -62,7 +63,7 @@ func Unavailable(err error) bool {
 }
 
 // SnapshotOf returns the inputs of a revision. If the revision has only a name, Kubernetes has its pod template.
-func (h History) SnapshotOf(ctx context.Context, c cli.Clients, of rolloutstate.Revision) (*revision.Snapshot, error) {
+func (h History) SnapshotOf(ctx context.Context, c cli.Clients, of rolloutrecord.Revision) (*revision.Snapshot, error) {
 	if len(of.Template) > 0 {
 		template, err := of.PodTemplate()
 		if err != nil {

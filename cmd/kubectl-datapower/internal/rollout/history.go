@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -117,7 +118,7 @@ func restorableOf(ctx context.Context, c cli.Clients, r revisions.Revisions) map
 	}
 	restorable := map[string]*bool{}
 	for _, rollout := range r.Rollouts {
-		switch _, err := h.InputsToRestore(ctx, c, h.Complete(rolloutstate.Revision{Name: rollout.Name})); {
+		switch _, err := h.InputsToRestore(ctx, c, h.Complete(rolloutrecord.Revision{Name: rollout.Name})); {
 		case err == nil:
 			restorable[rollout.Name] = new(true)
 		case revisions.IsLost(err):

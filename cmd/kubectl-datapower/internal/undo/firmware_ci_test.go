@@ -13,11 +13,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
-func setFirmware(t *testing.T, revision *rolloutstate.Revision, firmware string) {
+func setFirmware(t *testing.T, revision *rolloutrecord.Revision, firmware string) {
 	template, err := revision.PodTemplate()
 	require.NoError(t, err)
 	template.Labels = map[string]string{datapower.VersionLabel: firmware}

@@ -12,11 +12,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/domainfiles"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
-func deleteCopies(t *testing.T, u *Terminal, of *rolloutstate.Revision) {
+func deleteCopies(t *testing.T, u *Terminal, of *rolloutrecord.Revision) {
 	template, err := of.PodTemplate()
 	require.NoError(t, err)
 	for _, ref := range revision.SnapshotHolders(&template.Spec) {
@@ -28,13 +28,13 @@ func TestAnUndoThatCannotRestoreTheRevisionChangesNothingAndFails(t *testing.T) 
 	const user = "users: [{name: eve, accessLevel: privileged, passwordSecret: pruned}]"
 	for want, c := range map[string]struct {
 		earlier string
-		lose    func(*rolloutstate.Revision)
+		lose    func(*rolloutrecord.Revision)
 		copies  bool
 	}{
-		"the inputs of the revision are not kept":      {"", func(*rolloutstate.Revision) {}, false},
-		"no record of the revision's spec":             {"", func(r *rolloutstate.Revision) { r.Spec = nil }, true},
-		"ConfigMap pruned (spec.extraExe[0])":          {"extraExe: [pruned]", func(*rolloutstate.Revision) {}, true},
-		"Secret pruned (spec.users[0].passwordSecret)": {user, func(*rolloutstate.Revision) {}, true},
+		"the inputs of the revision are not kept":      {"", func(*rolloutrecord.Revision) {}, false},
+		"no record of the revision's spec":             {"", func(r *rolloutrecord.Revision) { r.Spec = nil }, true},
+		"ConfigMap pruned (spec.extraExe[0])":          {"extraExe: [pruned]", func(*rolloutrecord.Revision) {}, true},
+		"Secret pruned (spec.users[0].passwordSecret)": {user, func(*rolloutrecord.Revision) {}, true},
 	} {
 		shop := NewShop(t, c.earlier).Deploy(badImage).Promote()
 		c.lose(shop.Record.Previous)

@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/expose"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
@@ -41,7 +41,7 @@ func assertUndone(t *testing.T, u *Terminal, edits ...string) {
 func TestUndoRefusesARecordThatTheOperatorDidNotSeal(t *testing.T) {
 	key := &corev1.Secret{ObjectMeta: OwnedByService("gw-hash-key"), Data: map[string][]byte{"key": []byte("secret")}}
 	u := NewShop(t).EditConfigMap().Terminal(newTerminal, key)
-	require.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), rolloutstate.ErrNotSealed)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), rolloutrecord.ErrNotSealed)
 }
 
 // A channel can move by itself, and release 0.2.0 has recorded exact versions that were held back.

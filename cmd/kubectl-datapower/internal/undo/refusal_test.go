@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
@@ -28,10 +29,10 @@ func renewing(t *testing.T) *RecordedShop {
 }
 
 // renewed returns a service that has finished one edit, and then a renewal.
-func renewed(t *testing.T, change func(*rolloutstate.Record)) *RecordedShop {
+func renewed(t *testing.T, change func(*rolloutrecord.Record)) *RecordedShop {
 	shop := renewing(t)
 	r := &shop.Record
-	r.Replaced = &rolloutstate.Revision{Name: r.Stable.Name, Hash: r.Stable.Hash}
+	r.Replaced = &rolloutrecord.Revision{Name: r.Stable.Name, Hash: r.Stable.Hash}
 	r.Stable = new(r.Desired)
 	change(r)
 	return shop
@@ -45,16 +46,16 @@ func TestAPlainUndoRefusesToSkipARenewalAndPrintsACommandThatWorks(t *testing.T)
 	}{
 		"begun":    {renewing(t), ": " + renewal},
 		"rejected": {renewing(t).Reject(), ": " + renewal},
-		"finished": {renewed(t, func(*rolloutstate.Record) {}), ": " + renewal},
+		"finished": {renewed(t, func(*rolloutrecord.Record) {}), ": " + renewal},
 		"then a restart": {
-			renewed(t, func(r *rolloutstate.Record) { r.Cause = rolloutstate.RestartCause }), "",
+			renewed(t, func(r *rolloutrecord.Record) { r.Cause = rolloutstate.RestartCause }), "",
 		},
-		"then a waiting site change": {renewed(t, func(r *rolloutstate.Record) {
+		"then a waiting site change": {renewed(t, func(r *rolloutrecord.Record) {
 			r.Desired.Name, r.Desired.Hash, r.Place = "", "site", rolloutstate.PlaceAwaited
 			r.Cause = "chart values or operator"
 		}), ""},
 		"then an edit that was taken back": {
-			renewed(t, func(r *rolloutstate.Record) { r.Cause, r.HasEdit = "revert of spec.env", true }), "",
+			renewed(t, func(r *rolloutrecord.Record) { r.Cause, r.HasEdit = "revert of spec.env", true }), "",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -75,10 +76,10 @@ func TestAPlainUndoRefusesToSkipARenewalAndPrintsACommandThatWorks(t *testing.T)
 }
 
 func TestARefusalPrintsNoCommandThatWouldFail(t *testing.T) {
-	for name, change := range map[string]func(*rolloutstate.Record){
-		"nothing was edited": func(r *rolloutstate.Record) { r.Previous = nil },
-		"the spec is lost":   func(r *rolloutstate.Record) { r.Previous.Spec = nil },
-		"a Secret is gone": func(r *rolloutstate.Record) {
+	for name, change := range map[string]func(*rolloutrecord.Record){
+		"nothing was edited": func(r *rolloutrecord.Record) { r.Previous = nil },
+		"the spec is lost":   func(r *rolloutrecord.Record) { r.Previous.Spec = nil },
+		"a Secret is gone": func(r *rolloutrecord.Record) {
 			r.Previous.Spec = MustJSON(t, SpecWith(t, "users: [{name: a, accessLevel: privileged, passwordSecret: a}]"))
 		},
 	} {

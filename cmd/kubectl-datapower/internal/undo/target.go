@@ -18,7 +18,7 @@ import (
 
 // undoTarget is the revision that rollout undo goes back to. Its Template is empty if only a DataPowerRollout is known.
 type undoTarget struct {
-	rolloutstate.Revision
+	rolloutrecord.Revision
 	title string
 	// firmware is the exact version of the revision's gateways, or empty if that version is unknown.
 	firmware string
@@ -63,7 +63,7 @@ func (u *undo) findTarget(number int64) (undoTarget, error) {
 	}
 	for i := range u.Rollouts {
 		if rollout := &u.Rollouts[i]; u.selects(number, rollout) {
-			return u.targetOf(rolloutstate.Revision{Name: rollout.Name}), nil
+			return u.targetOf(rolloutrecord.Revision{Name: rollout.Name}), nil
 		}
 	}
 	if number != 0 {
@@ -72,7 +72,7 @@ func (u *undo) findTarget(number int64) (undoTarget, error) {
 	}
 	return undoTarget{}, fmt.Errorf("%w: no earlier revision is complete, and ConfigMap %s is missing or you may not "+
 		"read it. Edit the DataPowerService, or choose a revision for --to-revision from %s",
-		ErrNoRevision, rolloutstate.RecordName(u.Service.Name), rolloutstate.Command("history", u.Service))
+		ErrNoRevision, rolloutrecord.RecordName(u.Service.Name), rolloutstate.Command("history", u.Service))
 }
 
 // renumbering says under which number rollout history will list the target. It is empty if no number changes.
@@ -121,7 +121,7 @@ func (u *undo) targetInRecord() (undoTarget, error) {
 }
 
 // targetOf completes a revision, and names it as rollout history does.
-func (u *undo) targetOf(known rolloutstate.Revision) undoTarget {
+func (u *undo) targetOf(known rolloutrecord.Revision) undoTarget {
 	t := undoTarget{Revision: u.Complete(known), title: "the earlier revision"}
 	t.firmware = t.Firmware()
 	if known.Name == "" {

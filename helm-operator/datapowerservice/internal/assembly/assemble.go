@@ -17,7 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/script"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -45,7 +45,7 @@ type Result struct {
 	// Hashes has the keyed hashes of the used keys of the inputs, by kind and name.
 	Hashes       map[string]map[string]string `json:"hashes"`
 	Warnings     []string                     `json:"warnings,omitempty"`
-	Mistakes     []rolloutstate.Mistake       `json:"mistakes,omitempty"`
+	Mistakes     []rolloutrecord.Mistake      `json:"mistakes,omitempty"`
 	Ports        lint.Ports                   `json:"ports,omitzero"`
 	Certificates []certificate.Use            `json:"certificates,omitempty"`
 	Gaps         []finding.Gap                `json:"gaps,omitempty"`
@@ -53,10 +53,10 @@ type Result struct {
 	CryptoHash string                `json:"cryptoHash,omitempty"`
 	Peerings   []membership.Settings `json:"peerings,omitzero"`
 
-	// Files is [rolloutstate.Revision.Files].
+	// Files is [rolloutrecord.Revision.Files].
 	Files map[string]map[string]string `json:"files,omitempty"`
-	// Keys is [rolloutstate.Revision.Keys].
-	Keys map[string]rolloutstate.UsedKeys `json:"keys,omitzero"`
+	// Keys is [rolloutrecord.Revision.Keys].
+	Keys map[string]rolloutrecord.UsedKeys `json:"keys,omitzero"`
 
 	// Refs are the objects of the revision.
 	Refs []revision.Ref `json:"-"`
@@ -70,7 +70,7 @@ type Result struct {
 const maxRecordedInputs = 1000
 
 // Describe adds to a recorded revision what the assembly has found out about it.
-func (a Result) Describe(described rolloutstate.Revision) rolloutstate.Revision {
+func (a Result) Describe(described rolloutrecord.Revision) rolloutrecord.Revision {
 	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.Mistakes, a.Certificates
 	described.Files = a.Files
 	described.Keys = a.Keys

@@ -28,7 +28,7 @@ type checkedService struct {
 	local, certs   map[string]string
 }
 
-func (s checkedService) revision(t *testing.T, name, hashKey string) rolloutstate.Revision {
+func (s checkedService) revision(t *testing.T, name, hashKey string) rolloutrecord.Revision {
 	t.Helper()
 	in := gatewayconfig.Input{
 		ReadScript: scriptReader(t).Read,
@@ -46,14 +46,14 @@ func (s checkedService) revision(t *testing.T, name, hashKey string) rolloutstat
 	a, _, err := assemble(t.Context(), revision.Packer{Key: []byte(hashKey)}, in, nil)
 	require.NoError(t, err)
 	require.Empty(t, a.problems)
-	return a.Describe(rolloutstate.Revision{Name: name, Hash: name, Template: []byte("1"), Spec: []byte("{}")})
+	return a.Describe(rolloutrecord.Revision{Name: name, Hash: name, Template: []byte("1"), Spec: []byte("{}")})
 }
 
 // isStopped reports whether a change is refused or blocked. The only gateway has run since the year 1970.
 func isStopped(t *testing.T, from, to checkedService) bool {
 	t.Helper()
 	stable := from.revision(t, "old", "key")
-	record := rolloutstate.Record{
+	record := rolloutrecord.Record{
 		Stable: &stable, Desired: stable, Policy: rolloutstate.Policy{Gate: &v1beta3.RolloutGate{}, Operated: true},
 	}
 	desired := to.revision(t, "new", "key")

@@ -9,12 +9,12 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
-// keyHashes returns the [rolloutstate.Revision.Keys] of the inputs. The inputs with the fewest used keys come first,
+// keyHashes returns the [rolloutrecord.Revision.Keys] of the inputs. The inputs with the fewest used keys come first,
 // because a chart value usually selects single keys.
-func keyHashes(hashKey string, in gatewayconfig.Input) map[string]rolloutstate.UsedKeys {
+func keyHashes(hashKey string, in gatewayconfig.Input) map[string]rolloutrecord.UsedKeys {
 	used := revision.UsedKeys(in.Name, in.Spec, in.Secrets)
 	count := func(ref revision.Ref) int {
 		if used[ref].All {
@@ -25,14 +25,14 @@ func keyHashes(hashKey string, in gatewayconfig.Input) map[string]rolloutstate.U
 	refs := slices.SortedFunc(maps.Keys(used), func(a, b revision.Ref) int {
 		return cmp.Or(count(a)-count(b), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name))
 	})
-	all := map[string]rolloutstate.UsedKeys{}
-	room := rolloutstate.MaxUsedKeys
+	all := map[string]rolloutrecord.UsedKeys{}
+	room := rolloutrecord.MaxUsedKeys
 	for _, ref := range refs {
 		room -= count(ref)
 		if room < 0 {
 			break
 		}
-		name := rolloutstate.InputName(ref.Kind, ref.Name)
+		name := rolloutrecord.InputName(ref.Kind, ref.Name)
 		hashes := map[string]string{}
 		for _, key := range used[ref].Names {
 			hashes[key] = ""
@@ -41,7 +41,7 @@ func keyHashes(hashKey string, in gatewayconfig.Input) map[string]rolloutstate.U
 			// With the names in the hash, a reader of the record cannot see that two keys have the same value.
 			hashes[key] = keyed(hashKey, name+"/"+key+"/"+string(value))[:8]
 		}
-		all[name] = rolloutstate.UsedKeys{All: used[ref].All, Hashes: hashes}
+		all[name] = rolloutrecord.UsedKeys{All: used[ref].All, Hashes: hashes}
 	}
 	return all
 }

@@ -10,12 +10,12 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 func TestOnlyUsedKeysAreHashedAndALargeInputDisplacesNoSmallOne(t *testing.T) {
 	large := map[string][]byte{}
-	for i := range rolloutstate.MaxUsedKeys {
+	for i := range rolloutrecord.MaxUsedKeys {
 		large[fmt.Sprint(i)] = nil
 	}
 	same := []byte("same")

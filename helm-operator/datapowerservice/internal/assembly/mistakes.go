@@ -5,12 +5,12 @@ import (
 	"fmt"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // mistakesOf returns the certain findings with which a gateway starts.
-func mistakesOf(findings finding.List) []rolloutstate.Mistake {
-	var mistakes []rolloutstate.Mistake
+func mistakesOf(findings finding.List) []rolloutrecord.Mistake {
+	var mistakes []rolloutrecord.Mistake
 	quotes := map[finding.Subject]int{}
 	for _, f := range findings {
 		if !f.Certain {
@@ -22,7 +22,7 @@ func mistakesOf(findings finding.List) []rolloutstate.Mistake {
 			identity += fmt.Sprint(" ", quotes[f.Subject])
 		}
 		traits := finding.TraitsOf(f.Rule)
-		mistake := rolloutstate.Mistake{
+		mistake := rolloutrecord.Mistake{
 			ID: fmt.Sprintf("%.8x", sha256.Sum256([]byte(identity))), Place: f.Place.String(), Message: f.Text(),
 			Since: traits.Since, Hidden: traits.Effect >= finding.Blocked, Refused: traits.Effect == finding.Refused,
 			Rule: f.Rule, Domain: f.Subject.Domain,

@@ -25,7 +25,7 @@ const (
 
 // released has commands with one mistake each, and the mistake as release 88d292a stored it. The code of that release
 // computed the values, so never change them. The messages are left out where only the ID is compared.
-var released = map[string]rolloutstate.Mistake{
+var released = map[string]rolloutrecord.Mistake{
 	unclosedQuote:                               {ID: "8176e0ef"},
 	"x local:///a.js":                           {ID: "b096f4ae"},
 	"key k local:///a.pem":                      {ID: "61a26912"},
@@ -69,13 +69,13 @@ func findingsOf(t *testing.T, domain, commands string) finding.List {
 	}).Findings
 }
 
-func mistakesIn(t *testing.T, commands string) []rolloutstate.Mistake {
+func mistakesIn(t *testing.T, commands string) []rolloutrecord.Mistake {
 	t.Helper()
 	return mistakesOf(findingsOf(t, "shop", commands))
 }
 
 // rewordedMistakesIn returns the mistakes as a release with other messages would find them.
-func rewordedMistakesIn(t *testing.T, commands string) []rolloutstate.Mistake {
+func rewordedMistakesIn(t *testing.T, commands string) []rolloutrecord.Mistake {
 	t.Helper()
 	findings := findingsOf(t, "shop", commands)
 	for i := range findings {
@@ -85,15 +85,15 @@ func rewordedMistakesIn(t *testing.T, commands string) []rolloutstate.Mistake {
 }
 
 // blocks reports whether a stored record blocks the change of a single gated gateway.
-func blocks(t *testing.T, stable, desired []rolloutstate.Mistake) bool {
+func blocks(t *testing.T, stable, desired []rolloutrecord.Mistake) bool {
 	t.Helper()
-	encoded, err := rolloutstate.Record{
-		Stable:  &rolloutstate.Revision{Hash: "a", Spec: []byte("{}"), Mistakes: stable},
-		Desired: rolloutstate.Revision{Hash: "b", Mistakes: desired},
+	encoded, err := rolloutrecord.Record{
+		Stable:  &rolloutrecord.Revision{Hash: "a", Spec: []byte("{}"), Mistakes: stable},
+		Desired: rolloutrecord.Revision{Hash: "b", Mistakes: desired},
 		Policy:  rolloutstate.Policy{Gate: &v1beta3.RolloutGate{}, Operated: true},
 	}.Encode()
 	require.NoError(t, err)
-	record, err := rolloutstate.DecodeRecord(encoded)
+	record, err := rolloutrecord.DecodeRecord(encoded)
 	require.NoError(t, err)
 	return rolloutrecord.Decide(record, rolloutrecord.Observation{Replicas: 1}).State == rolloutstate.Blocked
 }
@@ -128,7 +128,7 @@ func TestDifferentMistakesHaveDifferentIdentities(t *testing.T) {
 func TestTheMistakesThatRelease88d292aStoredAreRecognised(t *testing.T) {
 	for stable, stored := range released {
 		for desired := range released {
-			isBlocked := blocks(t, []rolloutstate.Mistake{stored}, rewordedMistakesIn(t, "\n\n"+desired))
+			isBlocked := blocks(t, []rolloutrecord.Mistake{stored}, rewordedMistakesIn(t, "\n\n"+desired))
 			assert.Equal(t, stable != desired, isBlocked, "from %.50q to %.50q", stable, desired)
 		}
 	}
@@ -138,8 +138,8 @@ func TestTheMistakesThatRelease88d292aStoredAreRecognised(t *testing.T) {
 func TestAStoredMistakeStandsForOnlyOneMistake(t *testing.T) {
 	quote, file := released[unclosedQuote], released["x local:///a.js"]
 	two := mistakesIn(t, unclosedQuote+"\n"+`summary "other`)
-	assert.True(t, blocks(t, []rolloutstate.Mistake{quote}, two))
-	assert.False(t, blocks(t, []rolloutstate.Mistake{quote, quote}, two))
-	assert.False(t, blocks(t, []rolloutstate.Mistake{file}, mistakesIn(t, "x local:///a.js\ny local:///a.js")),
+	assert.True(t, blocks(t, []rolloutrecord.Mistake{quote}, two))
+	assert.False(t, blocks(t, []rolloutrecord.Mistake{quote, quote}, two))
+	assert.False(t, blocks(t, []rolloutrecord.Mistake{file}, mistakesIn(t, "x local:///a.js\ny local:///a.js")),
 		"a second use of a missing file is the same mistake")
 }

@@ -26,7 +26,7 @@ type Facts struct {
 	// Service has the effective spec.
 	Service *v1beta3.DataPowerService
 	// Recorded is the record before the change.
-	Recorded rolloutstate.Record
+	Recorded rolloutrecord.Record
 	// Rendered are the objects at the end of the rollout, and Staged are those of its first stage.
 	Rendered []*unstructured.Unstructured
 	Staged   rollouts.Staged

@@ -26,7 +26,7 @@ type policy = rolloutstate.Policy
 func factsOf(pods string, replicas int32, desired string) Facts {
 	f := Facts{Service: &v1beta3.DataPowerService{}}
 	f.Staged.Set = &appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{Replicas: new(int32(len(pods)))}}
-	f.Staged.Record.Stable = &rolloutstate.Revision{Name: "old"}
+	f.Staged.Record.Stable = &rolloutrecord.Revision{Name: "old"}
 	f.Staged.Record.Desired.Name = desired
 	f.Staged.Observation = rolloutrecord.Observation{Set: &rolloutrecord.Set{}, Replicas: replicas}
 	for i, state := range pods {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/expose"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // portsWithoutListener names the ports that stay in the Service, although the new revision closes their target. It
@@ -53,7 +53,7 @@ func (f Facts) gateComparesListeners(port int32) bool {
 }
 
 // sidecarPortsOf returns the ports that the sidecars of a revision declare.
-func sidecarPortsOf(revision rolloutstate.Revision) []int32 {
+func sidecarPortsOf(revision rolloutrecord.Revision) []int32 {
 	template, err := revision.PodTemplate()
 	if err != nil {
 		return nil

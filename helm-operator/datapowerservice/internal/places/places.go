@@ -23,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -73,7 +74,7 @@ func (p *Places) Of(ctx context.Context, service metav1.Object) (rolloutstate.Pl
 		return place, nil
 	}
 	record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
-	key := client.ObjectKey{Namespace: service.GetNamespace(), Name: rolloutstate.RecordName(service.GetName())}
+	key := client.ObjectKey{Namespace: service.GetNamespace(), Name: rolloutrecord.RecordName(service.GetName())}
 	if err := p.cached.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
 		return rolloutstate.NoPlace, fmt.Errorf("read the rollout record of a service: %w", err)
 	}

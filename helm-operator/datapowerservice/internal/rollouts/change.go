@@ -12,13 +12,12 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 )
 
 // changeOf describes a deployment for the state machine.
 func (s *Stager) changeOf(
-	ctx context.Context, in kind.Staging, d Deployment, record rolloutstate.Record, o rolloutrecord.Observation,
+	ctx context.Context, in kind.Staging, d Deployment, record rolloutrecord.Record, o rolloutrecord.Observation,
 ) (*rolloutrecord.Change, error) {
 	rendered := d.Rendered[workloadIn(d.Rendered, in.Resource.GetName())]
 	rest, err := withoutTemplate(rendered)
@@ -50,8 +49,8 @@ func (s *Stager) changeOf(
 
 // desiredRevision returns the revision that a deployment asks for. set is the rendered StatefulSet.
 func (s *Stager) desiredRevision(
-	d Deployment, set *unstructured.Unstructured, record rolloutstate.Record,
-) (rolloutstate.Revision, error) {
+	d Deployment, set *unstructured.Unstructured, record rolloutrecord.Record,
+) (rolloutrecord.Revision, error) {
 	if d.Recorded != nil {
 		return *d.Recorded, nil
 	}

@@ -15,9 +15,9 @@ import (
 
 // decide runs the state machine, and reads what the state machine needs. change may be nil.
 func (s *Stager) decide(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record, o rolloutrecord.Observation,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record, o rolloutrecord.Observation,
 	change *rolloutrecord.Change,
-) (_ rolloutstate.Record, plan rolloutstate.Plan, err error) {
+) (_ rolloutrecord.Record, plan rolloutstate.Plan, err error) {
 	wanted := ptr.Deref(change, rolloutrecord.Change{Revision: record.Desired, Policy: record.Policy})
 	o.SkipsQueue = s.skipsQueue(in, wanted.Policy)
 	if len(wanted.Revision.Peerings) > 0 {
@@ -41,7 +41,7 @@ func (s *Stager) decide(
 
 // answer finds out what [rolloutrecord.Conclude] needs to know about the result of [rolloutrecord.Next].
 func (s *Stager) answer(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record, o rolloutrecord.Observation,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record, o rolloutrecord.Observation,
 ) (answers rolloutrecord.Answers, err error) {
 	if o.Set == nil && record.HasCandidate() {
 		answers.IsStableUnusable, err = s.isStableUnusable(ctx, record)

@@ -17,7 +17,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // Deployment is the result of the chart, and what the chart's values were made from.
@@ -28,7 +27,7 @@ type Deployment struct {
 	// Assembly describes the files that the rendered pod template names.
 	Assembly assembly.Result
 	// Recorded, unless nil, is a revision of [Stager.Recorded]. It replaces the rendered pod template and Assembly.
-	Recorded *rolloutstate.Revision
+	Recorded *rolloutrecord.Revision
 	// IsMonitored is true if the monitor of the service watches gateway peering.
 	IsMonitored bool
 	// IsRepair is true if the objects were rendered from earlier values. The desired revision then stays.
@@ -41,7 +40,7 @@ func (d Deployment) isCurrent() bool { return d.Recorded == nil && !d.IsRepair }
 // Staged has the objects for the present stage of a rollout, and what they were decided from.
 type Staged struct {
 	Objects     []*unstructured.Unstructured
-	Record      rolloutstate.Record
+	Record      rolloutrecord.Record
 	Observation rolloutrecord.Observation
 	// Set is the live StatefulSet, or nil.
 	Set *appsv1.StatefulSet

@@ -81,7 +81,7 @@ func (s *Stager) refuseHeldBack(ctx context.Context, in kind.Staging, d Deployme
 
 // rulesAgainst returns the rules that would hold back a change, and what they would hold back. An image counts only if
 // the user has asked for it. Otherwise a channel that has moved would stop the renewal of a certificate.
-func rulesAgainst(rules podrules.Rules, present, next rolloutstate.Revision) (holding podrules.Rules, what string) {
+func rulesAgainst(rules podrules.Rules, present, next rolloutrecord.Revision) (holding podrules.Rules, what string) {
 	holding = rules.HoldingBack(podrules.Files, present.Template, next.Template)
 	var ofImage podrules.Rules
 	if rolloutrecord.UserChangesImage(present, next) {
@@ -102,7 +102,7 @@ func rulesAgainst(rules podrules.Rules, present, next rolloutstate.Revision) (ho
 }
 
 // ownSidecarImages returns the images of spec.extraInitContainers in the stored spec of a revision, by container.
-func ownSidecarImages(revision rolloutstate.Revision) map[string]string {
+func ownSidecarImages(revision rolloutrecord.Revision) map[string]string {
 	var spec v1beta3.DataPowerServiceSpec
 	_ = json.Unmarshal(revision.Spec, &spec) // An unknown spec has no containers.
 	images := map[string]string{}
@@ -115,7 +115,7 @@ func ownSidecarImages(revision rolloutstate.Revision) map[string]string {
 // suspendRules switches off the rules that would keep a plan's template from replacing the template in the
 // StatefulSet. set may be nil.
 func (s *Stager) suspendRules(
-	ctx context.Context, in kind.Staging, staged *unstructured.Unstructured, record rolloutstate.Record,
+	ctx context.Context, in kind.Staging, staged *unstructured.Unstructured, record rolloutrecord.Record,
 	plan rolloutstate.Plan, set *appsv1.StatefulSet,
 ) error {
 	rules := podrules.Of(in.Ignored)
@@ -149,8 +149,8 @@ func (s *Stager) suspendRules(
 // rulesKeepingCandidate returns the rules on those fields that a candidate has really changed in the StatefulSet. A
 // field that has kept the value of another program is not among them. candidate is nil if the record has lost it.
 func (s *Stager) rulesKeepingCandidate(
-	ctx context.Context, cr client.Object, rules podrules.Rules, candidate *rolloutstate.Revision,
-	stable rolloutstate.Revision,
+	ctx context.Context, cr client.Object, rules podrules.Rules, candidate *rolloutrecord.Revision,
+	stable rolloutrecord.Revision,
 ) (podrules.Rules, error) {
 	if candidate != nil {
 		rules = rules.HoldingBack(podrules.Everything, candidate.Template, stable.Template)

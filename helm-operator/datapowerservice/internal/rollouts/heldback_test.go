@@ -11,7 +11,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/podrules"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 const (
@@ -20,10 +20,10 @@ const (
 )
 
 // withSidecar returns a revision with a sidecar and a login. The sidecar comes from the spec if isOwn is true.
-func withSidecar(image, password string, isOwn bool) rolloutstate.Revision {
+func withSidecar(image, password string, isOwn bool) rolloutrecord.Revision {
 	login := revision.Packer{Service: "gw"}.Login(revision.Credentials{Username: "admin", Password: password})
 	sidecars := fmt.Sprintf(`[{"name": "shipper", "image": %q}]`, image)
-	r := rolloutstate.NewRevision(fmt.Appendf(nil,
+	r := rolloutrecord.NewRevision(fmt.Appendf(nil,
 		`{"metadata": {"annotations": {%q: %q}},
 		"spec": {"initContainers": %s, "containers": [{"name": "datapower"}]}}`,
 		revision.LoginAnnotation, login.Name, sidecars))

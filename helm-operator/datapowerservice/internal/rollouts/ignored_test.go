@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 func TestTheManagerOfTheReplicasMattersOnlyForTheHandOverToAnAutoscaler(t *testing.T) {
@@ -33,7 +33,7 @@ metadata: {managedFields: [{manager: %s, operation: Apply, fieldsV1: {"f:spec": 
 	} {
 		set := &appsv1.StatefulSet{}
 		require.NoError(t, yaml.Unmarshal(fmt.Appendf(nil, live, test.manager), set))
-		record := rolloutstate.Record{StatefulSet: fmt.Appendf(nil, rendered, apply.MinReplicasAnnotation, test.spec)}
+		record := rolloutrecord.Record{StatefulSet: fmt.Appendf(nil, rendered, apply.MinReplicasAnnotation, test.spec)}
 		assert.Equal(t, test.want, desiredReplicas(record.StatefulSet, set, test.ignored), "%+v", test)
 	}
 }

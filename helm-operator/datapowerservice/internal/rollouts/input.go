@@ -10,13 +10,12 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 var errForeignWorkload = errors.New("the recorded workload is not the StatefulSet of the service")
 
 // asInput checks that a stored record belongs to the service, and sanitizes the record. A tenant can forge a record.
-func (s *Stager) asInput(cr *unstructured.Unstructured, record rolloutstate.Record) (rolloutstate.Record, error) {
+func (s *Stager) asInput(cr *unstructured.Unstructured, record rolloutrecord.Record) (rolloutrecord.Record, error) {
 	set := &unstructured.Unstructured{}
 	isDecoded := utiljson.Unmarshal(record.StatefulSet, &set.Object) == nil
 	if !isDecoded || workloadIn([]*unstructured.Unstructured{set}, cr.GetName()) < 0 {

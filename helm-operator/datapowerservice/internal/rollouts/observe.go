@@ -50,7 +50,7 @@ func (s *Stager) newestSet(ctx context.Context, in kind.Staging) (*appsv1.Statef
 // observe returns the record and the state of the cluster. It recovers a lost stable revision. set may be nil.
 func (s *Stager) observe(
 	ctx context.Context, in kind.Staging, set *appsv1.StatefulSet,
-) (rolloutstate.Record, rolloutrecord.Observation, error) {
+) (rolloutrecord.Record, rolloutrecord.Observation, error) {
 	cr := in.Resource
 	record, annotations := s.recordFor(in, set), cr.GetAnnotations()
 	o := rolloutrecord.Observation{
@@ -135,13 +135,13 @@ func (s *Stager) newestVerdict(ctx context.Context, cr client.Object) (string, r
 
 // recoverStable finds the stable revision among the ControllerRevisions of the StatefulSet.
 func (s *Stager) recoverStable(
-	ctx context.Context, cr *unstructured.Unstructured, record rolloutstate.Record, o rolloutrecord.Observation,
-) (rolloutstate.Record, error) {
+	ctx context.Context, cr *unstructured.Unstructured, record rolloutrecord.Record, o rolloutrecord.Observation,
+) (rolloutrecord.Record, error) {
 	history, err := s.controllerRevisions(ctx, cr)
 	if err != nil {
 		return record, err
 	}
-	history = slices.DeleteFunc(history, func(one rolloutstate.Revision) bool { return !fitsClaims(one, record) })
+	history = slices.DeleteFunc(history, func(one rolloutrecord.Revision) bool { return !fitsClaims(one, record) })
 	gated := record.Policy.Gate != nil
 	if service, err := s.Services.Effective(cr); err == nil && record.StatefulSet == nil {
 		gated = rolloutstate.PolicyOf(service, false).Gate != nil
@@ -150,13 +150,13 @@ func (s *Stager) recoverStable(
 }
 
 // controllerRevisions returns the pod templates that Kubernetes has stored for the StatefulSet, the oldest first.
-func (s *Stager) controllerRevisions(ctx context.Context, cr client.Object) ([]rolloutstate.Revision, error) {
+func (s *Stager) controllerRevisions(ctx context.Context, cr client.Object) ([]rolloutrecord.Revision, error) {
 	list := &appsv1.ControllerRevisionList{}
 	if err := s.Live.List(ctx, list, ofService(cr)...); err != nil {
 		return nil, fmt.Errorf("list the revisions of the StatefulSet: %w", err)
 	}
 	slices.SortFunc(list.Items, func(a, b appsv1.ControllerRevision) int { return cmp.Compare(a.Revision, b.Revision) })
-	var history []rolloutstate.Revision
+	var history []rolloutrecord.Revision
 	for _, stored := range list.Items {
 		var patch struct {
 			Spec struct{ Template map[string]any }
@@ -169,7 +169,7 @@ func (s *Stager) controllerRevisions(ctx context.Context, cr client.Object) ([]r
 		if err != nil {
 			return nil, fmt.Errorf("encode the template of revision %s: %w", stored.Name, err)
 		}
-		revision := rolloutstate.NewRevision(template)
+		revision := rolloutrecord.NewRevision(template)
 		revision.Name = stored.Name
 		history = append(history, revision)
 	}

@@ -18,11 +18,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // withFirmware marks the passwords that the firmware of a revision ignores.
-func withFirmware(r rolloutstate.Revision) rolloutstate.Revision {
+func withFirmware(r rolloutrecord.Revision) rolloutrecord.Revision {
 	if len(r.Peerings) > 0 && gatewayconfig.LacksPeeringPassword(r.Firmware()) {
 		r.Peerings = slices.Clone(r.Peerings)
 		for i := range r.Peerings {
@@ -35,7 +34,7 @@ func withFirmware(r rolloutstate.Revision) rolloutstate.Revision {
 // readPeerings returns [rolloutrecord.Observation.Peerings]. An earlier release has recorded revisions without the
 // settings of their peerings, and recovered revisions lack them too. The Secrets of each such revision are read once.
 func (s *Stager) readPeerings(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record,
 ) (map[string][]membership.Settings, error) {
 	byHash := map[string][]membership.Settings{}
 	for _, known := range record.Revisions() {
@@ -64,7 +63,7 @@ func (s *Stager) readPeerings(
 }
 
 // partsOf returns the data of the Secrets that the gateways of a revision start from. It leaves out lost Secrets.
-func (s *Stager) partsOf(ctx context.Context, cr client.Object, r rolloutstate.Revision) (map[string][]byte, error) {
+func (s *Stager) partsOf(ctx context.Context, cr client.Object, r rolloutrecord.Revision) (map[string][]byte, error) {
 	template, err := r.PodTemplate()
 	if err != nil {
 		return nil, err

@@ -19,7 +19,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // Cache has the record of one service as this process read or wrote it last. The process trusts its memory, so it
@@ -29,7 +28,7 @@ type Cache struct {
 	loaded, current bool
 	// lacksKey is true if the hash key was missing when the record was to be read or written last.
 	lacksKey bool
-	record   rolloutstate.Record
+	record   rolloutrecord.Record
 	// version is the resourceVersion of the ConfigMap that holds exactly this record, and key has sealed it.
 	version, key string
 	// templateCheck is nil unless an ignore-drift rule concerns the pod template.
@@ -37,11 +36,11 @@ type Cache struct {
 }
 
 // Record is [Stager.Record].
-func (c *Cache) Record() rolloutstate.Record { return c.record }
+func (c *Cache) Record() rolloutrecord.Record { return c.record }
 
 // Extras has what a saved record gets besides the state of the rollout.
 type Extras struct {
-	// Checkpoint returns the new [rolloutstate.Record.Checkpoint], or nil to keep the stored one. recordChanges is true
+	// Checkpoint returns the new [rolloutrecord.Record.Checkpoint], or nil to keep the stored one. recordChanges is true
 	// if the record is written in any case.
 	Checkpoint func(recordChanges bool) json.RawMessage
 	// AddMetadata gives a new object the common metadata of the service.
@@ -49,7 +48,7 @@ type Extras struct {
 }
 
 func recordKey(cr metav1.Object) client.ObjectKey {
-	return client.ObjectKey{Namespace: cr.GetNamespace(), Name: rolloutstate.RecordName(cr.GetName())}
+	return client.ObjectKey{Namespace: cr.GetNamespace(), Name: rolloutrecord.RecordName(cr.GetName())}
 }
 
 // cachedVersion returns the resourceVersion of the record's ConfigMap in the cache. It is empty if there is none.
@@ -85,11 +84,11 @@ func (s *Stager) Load(ctx context.Context, in kind.Staging) error {
 		return client.IgnoreNotFound(err)
 	}
 	stored.loaded = true
-	if !rolloutstate.IsSealed(live, cr.GetName(), key) {
+	if !rolloutrecord.IsSealed(live, cr.GetName(), key) {
 		log.FromContext(ctx).Info("Ignoring a rollout record without a valid seal", "configMap", live.Name)
 		return nil
 	}
-	record, err := rolloutstate.DecodeRecord(live.BinaryData[rolloutstate.RecordKey])
+	record, err := rolloutrecord.DecodeRecord(live.BinaryData[rolloutrecord.RecordKey])
 	isMoved := record.Namespace != cr.GetNamespace()
 	if err == nil {
 		record, err = s.asInput(cr, rolloutrecord.MoveTo(record, cr.GetNamespace(), cr.GetName()))
@@ -106,7 +105,7 @@ func (s *Stager) Load(ctx context.Context, in kind.Staging) error {
 }
 
 // Save writes a record, unless the ConfigMap holds it already.
-func (s *Stager) Save(ctx context.Context, in kind.Staging, record rolloutstate.Record, extras Extras) error {
+func (s *Stager) Save(ctx context.Context, in kind.Staging, record rolloutrecord.Record, extras Extras) error {
 	if record.StatefulSet == nil { // The chart has no StatefulSet of the expected name.
 		return nil
 	}
@@ -134,11 +133,11 @@ func (s *Stager) Save(ctx context.Context, in kind.Staging, record rolloutstate.
 	if err != nil {
 		return err
 	}
-	desired := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutstate.RecordKey: data}}
+	desired := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutrecord.RecordKey: data}}
 	desired.ObjectMeta = metav1.ObjectMeta{
 		Namespace: cr.GetNamespace(), Name: recordKey(cr).Name, ResourceVersion: version,
 		Labels:          datapower.Labels(cr.GetNamespace(), cr.GetName()),
-		Annotations:     map[string]string{revision.SealAnnotation: rolloutstate.Seal(data, cr.GetName(), key)},
+		Annotations:     map[string]string{revision.SealAnnotation: rolloutrecord.Seal(data, cr.GetName(), key)},
 		OwnerReferences: []metav1.OwnerReference{apply.OwnerOf(cr).Reference()},
 	}
 	s.Places.AddLabels(desired.Labels, record.Place)

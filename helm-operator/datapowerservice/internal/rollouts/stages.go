@@ -16,7 +16,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/places"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 var statefulSetKind = appsv1.SchemeGroupVersion.WithKind("StatefulSet").GroupKind()
@@ -38,15 +37,15 @@ type Stager struct {
 	Places       *places.Places
 	// Writer is nil in a preview.
 	Writer client.Writer
-	// Site is the [rolloutstate.Revision.Site] of the present chart values.
+	// Site is the [rolloutrecord.Revision.Site] of the present chart values.
 	Site string
-	// SiteFields is their [rolloutstate.Revision.SiteFields].
+	// SiteFields is their [rolloutrecord.Revision.SiteFields].
 	SiteFields map[string]string
 	Cache      *Cache
 }
 
 // Record returns the record of the service. It is empty before [Stager.Load], and for a new service.
-func (s *Stager) Record() rolloutstate.Record { return s.Cache.record }
+func (s *Stager) Record() rolloutrecord.Record { return s.Cache.record }
 
 // IsRecorded reports whether the record fits the deployed inputs and the pods. An administrator's copy of the chart may
 // name its workload differently, and then has no record.
@@ -72,7 +71,7 @@ func (s *Stager) IsRecorded(ctx context.Context, in kind.Staging) (bool, error) 
 }
 
 // recordFor returns the record of a service. A record that this process has only read can be stale.
-func (s *Stager) recordFor(in kind.Staging, set *appsv1.StatefulSet) rolloutstate.Record {
+func (s *Stager) recordFor(in kind.Staging, set *appsv1.StatefulSet) rolloutrecord.Record {
 	stored := s.Cache
 	if set == nil || stored.current {
 		return stored.record

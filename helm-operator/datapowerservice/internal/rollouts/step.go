@@ -12,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -19,7 +20,7 @@ import (
 // NextStep sends no request while the plan and the record stay the same.
 func (s *Stager) NextStep(
 	ctx context.Context, in kind.Staging,
-) (step kind.Step, toSave *rolloutstate.Record, err error) {
+) (step kind.Step, toSave *rolloutrecord.Record, err error) {
 	set, err := setOf(ctx, s.Cached, in.Resource)
 	if err != nil || !isSettled(set, in) {
 		return step, nil, err // The next change of the StatefulSet starts another reconcile.

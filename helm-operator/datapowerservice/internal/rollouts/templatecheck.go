@@ -61,7 +61,7 @@ func warnsOfHeldBack(cr *unstructured.Unstructured) bool {
 // checkTemplate compares the live pod template with the record, once for each generation of the StatefulSet. It
 // reports whether the StatefulSet must be written again, which the removal of a rule would not cause by itself.
 func (s *Stager) checkTemplate(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record, set *appsv1.StatefulSet,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record, set *appsv1.StatefulSet,
 ) (needsWrite bool, err error) {
 	stored := s.Cache
 	rules := podrules.Of(in.Ignored)
@@ -92,7 +92,7 @@ func (s *Stager) checkTemplate(
 
 // tryRelease is [Stager.checkTemplate] for a caller that then writes the StatefulSet.
 func (s *Stager) tryRelease(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record, set *appsv1.StatefulSet,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record, set *appsv1.StatefulSet,
 ) (needsWrite bool, err error) {
 	needsWrite, err = s.checkTemplate(ctx, in, record, set)
 	if needsWrite {
@@ -162,7 +162,7 @@ func haveOtherTags(a, b string) bool {
 
 // observeRuleRemoval notes in an observation that the user has removed a rule that held files or an image back.
 func (s *Stager) observeRuleRemoval(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record, set *appsv1.StatefulSet,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record, set *appsv1.StatefulSet,
 	o *rolloutrecord.Observation,
 ) error {
 	if set == nil || !warnsOfHeldBack(in.Resource) {

@@ -15,11 +15,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // isStableUnusable reports whether a new StatefulSet could not start any pod from the stable revision.
-func (s *Stager) isStableUnusable(ctx context.Context, record rolloutstate.Record) (bool, error) {
+func (s *Stager) isStableUnusable(ctx context.Context, record rolloutrecord.Record) (bool, error) {
 	desired, err := record.Desired.PodTemplate()
 	if err != nil {
 		return false, err
@@ -36,7 +36,7 @@ func (s *Stager) isStableUnusable(ctx context.Context, record rolloutstate.Recor
 // missingFor names a volume or a file that a revision needs and that does not exist. An incomplete restore can lose
 // files, and a new StatefulSet can have other claim templates.
 func (s *Stager) missingFor(
-	ctx context.Context, namespace string, rendered []byte, r rolloutstate.Revision, aboutToBeStored []revision.Ref,
+	ctx context.Context, namespace string, rendered []byte, r rolloutrecord.Revision, aboutToBeStored []revision.Ref,
 ) (string, error) {
 	var set appsv1.StatefulSet
 	if err := json.Unmarshal(rendered, &set); err != nil {
@@ -70,7 +70,7 @@ func (s *Stager) missingFor(
 }
 
 // fitsClaims reports whether the recorded StatefulSet has the claim templates that a revision mounts.
-func fitsClaims(r rolloutstate.Revision, record rolloutstate.Record) bool {
+func fitsClaims(r rolloutrecord.Revision, record rolloutrecord.Record) bool {
 	var set appsv1.StatefulSet
 	template, err := r.PodTemplate()
 	if err != nil || json.Unmarshal(record.StatefulSet, &set) != nil {

@@ -20,7 +20,7 @@ import (
 // statefulSetFor returns the StatefulSet to apply. The UID makes the write fail if the observed StatefulSet was deleted
 // in the meantime, because a new StatefulSet needs another plan.
 func (s *Stager) statefulSetFor(
-	ctx context.Context, in kind.Staging, record rolloutstate.Record, plan rolloutstate.Plan,
+	ctx context.Context, in kind.Staging, record rolloutrecord.Record, plan rolloutstate.Plan,
 	observed *appsv1.StatefulSet,
 ) (*unstructured.Unstructured, error) {
 	set, err := rolloutrecord.StatefulSetFor(record, plan)
@@ -53,13 +53,13 @@ func keepScale(set *unstructured.Unstructured, pods []rolloutstate.Pod, ignored 
 }
 
 // revisionIn returns the revision with the pod template of a rendered StatefulSet.
-func revisionIn(set *unstructured.Unstructured) (rolloutstate.Revision, error) {
+func revisionIn(set *unstructured.Unstructured) (rolloutrecord.Revision, error) {
 	template, _, _ := unstructured.NestedFieldNoCopy(set.Object, "spec", "template")
 	encoded, err := json.Marshal(template)
 	if err != nil {
-		return rolloutstate.Revision{}, fmt.Errorf("encode the rendered pod template: %w", err)
+		return rolloutrecord.Revision{}, fmt.Errorf("encode the rendered pod template: %w", err)
 	}
-	return rolloutstate.NewRevision(encoded), nil
+	return rolloutrecord.NewRevision(encoded), nil
 }
 
 func workloadIn(rendered []*unstructured.Unstructured, service string) int {

@@ -12,13 +12,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 func TestTheForgedRecordFillsEveryField(t *testing.T) {
 	text, err := os.ReadFile("../../testdata/forged-record.yaml")
 	require.NoError(t, err)
-	var record rolloutstate.Record
+	var record rolloutrecord.Record
 	require.NoError(t, yaml.Unmarshal(text, &record))
 	var cache checkpoint
 	require.NoError(t, json.Unmarshal(record.Checkpoint, &cache))

@@ -8,13 +8,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	appsv1 "k8s.io/api/apps/v1"
 
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 func TestTheCopiesForUndoGiveWayOnlyIfAnUnfinishedChangeFillsTheQuota(t *testing.T) {
-	revisionOf := func(name string) rolloutstate.Revision {
+	revisionOf := func(name string) rolloutrecord.Revision {
 		volume := `{"name":"inputs","configMap":{"name":"gw-rev-` + name + `"}}`
-		revision := rolloutstate.NewRevision([]byte(`{"spec":{"volumes":[` + volume + `]}}`))
+		revision := rolloutrecord.NewRevision([]byte(`{"spec":{"volumes":[` + volume + `]}}`))
 		revision.Name = name
 		revision.Spec = []byte("{}")
 		revision.ConfigMaps = map[string]string{}
@@ -23,15 +24,15 @@ func TestTheCopiesForUndoGiveWayOnlyIfAnUnfinishedChangeFillsTheQuota(t *testing
 	previous := revisionOf("aaaaaaaaaaaaaaaa")
 	stable := revisionOf("bbbbbbbbbbbbbbbb")
 	other := revisionOf("cccccccccccccccc")
-	older := []rolloutstate.Revision{other}
+	older := []rolloutrecord.Revision{other}
 	for name, c := range map[string]struct {
-		record   rolloutstate.Record
+		record   rolloutrecord.Record
 		givesWay bool
 	}{
-		"a complete rollout":    {rolloutstate.Record{Desired: stable}, false},
-		"an unverified renewal": {rolloutstate.Record{Desired: other}, true},
-		"a promoted renewal":    {rolloutstate.Record{Desired: stable, Superseded: older}, true},
-		"a waiting site change": {rolloutstate.Record{Desired: other, Place: rolloutstate.PlaceAwaited}, true},
+		"a complete rollout":    {rolloutrecord.Record{Desired: stable}, false},
+		"an unverified renewal": {rolloutrecord.Record{Desired: other}, true},
+		"a promoted renewal":    {rolloutrecord.Record{Desired: stable, Superseded: older}, true},
+		"a waiting site change": {rolloutrecord.Record{Desired: other, Place: rolloutstate.PlaceAwaited}, true},
 	} {
 		c.record.Stable = &stable
 		c.record.Previous = &previous

@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
 // regenerateAnnotation on a service lists generated Secrets. If one of them is missing, it gets new content.
@@ -171,7 +171,7 @@ func (w revisionWriter) copiesOf(ctx context.Context, missing, holders []string)
 // hasOwnRecord reports whether the cache has a rollout record that does not belong to a deleted service.
 func (w revisionWriter) hasOwnRecord(ctx context.Context) bool {
 	record := metadataOf(revision.ConfigMap)
-	if w.Cached.Get(ctx, w.key(rolloutstate.RecordName(w.owner.Name)), record) != nil {
+	if w.Cached.Get(ctx, w.key(rolloutrecord.RecordName(w.owner.Name)), record) != nil {
 		return false
 	}
 	controller := metav1.GetControllerOf(record)
@@ -216,11 +216,11 @@ func (w revisionWriter) secretsInUse(ctx context.Context, pods []corev1.Pod, has
 // not check the seal of the record, because the hash key may be lost too.
 func (w revisionWriter) stableWithVolumes(ctx context.Context) (*corev1.PodSpec, error) {
 	stored := &corev1.ConfigMap{}
-	err := w.Live.Get(ctx, w.key(rolloutstate.RecordName(w.owner.Name)), stored)
+	err := w.Live.Get(ctx, w.key(rolloutrecord.RecordName(w.owner.Name)), stored)
 	if err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read the rollout record: %w", err)
 	}
-	record, err := rolloutstate.DecodeRecord(stored.BinaryData[rolloutstate.RecordKey])
+	record, err := rolloutrecord.DecodeRecord(stored.BinaryData[rolloutrecord.RecordKey])
 	if err == nil && record.Stable != nil {
 		template, err := record.Stable.PodTemplate()
 		if err == nil && gatewaypod.MissingVolume(&template.Spec, nil) != "" {

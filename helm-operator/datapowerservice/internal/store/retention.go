@@ -32,7 +32,7 @@ type workload struct {
 	set     *appsv1.StatefulSet
 	pods    []corev1.Pod
 	history []appsv1.ControllerRevision
-	record  rolloutstate.Record
+	record  rolloutrecord.Record
 }
 
 // decided reports whether the StatefulSet's status names all revisions from which pods may still be created. A missing
@@ -93,7 +93,7 @@ func (w revisionWriter) forUndo(l workload) sets.Set[revision.Ref] {
 }
 
 // namedByRecorded returns the objects that a revision of the record names. The revision may be nil.
-func namedByRecorded(r *rolloutstate.Revision) []revision.Ref {
+func namedByRecorded(r *rolloutrecord.Revision) []revision.Ref {
 	if r == nil {
 		return nil
 	}
@@ -158,7 +158,7 @@ func (s *Store) Prune(ctx context.Context, in Service, hibernating bool) error {
 // hasExactlyTheRecorded reports whether the record alone shows that there is nothing to prune or to repair. The record
 // must have each of several revisions in use, their objects must be intact, and all others kept for undo.
 func (w revisionWriter) hasExactlyTheRecorded(l workload, stored storedObjects) bool {
-	inUse, unknown := []*rolloutstate.Revision{&l.record.Desired, l.record.Stable}, l.revisions()
+	inUse, unknown := []*rolloutrecord.Revision{&l.record.Desired, l.record.Stable}, l.revisions()
 	if previous := l.record.Previous; previous != nil && (workload{pods: l.pods}).revisions().Has(previous.Name) {
 		inUse = append(inUse, previous)
 	}
@@ -166,7 +166,7 @@ func (w revisionWriter) hasExactlyTheRecorded(l workload, stored storedObjects) 
 	forUndo := w.forUndo(l)
 	for _, r := range inUse {
 		needed.Insert(namedByRecorded(r)...)
-		unknown.Delete(ptr.Deref(r, rolloutstate.Revision{}).Name)
+		unknown.Delete(ptr.Deref(r, rolloutrecord.Revision{}).Name)
 	}
 	for ref, m := range stored {
 		isIntact := needed.Has(ref) && m.UID == w.state.verified[ref]
@@ -253,7 +253,7 @@ func (w revisionWriter) ofService() []client.ListOption {
 
 // workload reads the StatefulSet before the pods. So a pod that it misses has a revision that the status names.
 func (w revisionWriter) workload(
-	ctx context.Context, from client.Reader, record rolloutstate.Record,
+	ctx context.Context, from client.Reader, record rolloutrecord.Record,
 ) (workload, error) {
 	l := workload{set: &appsv1.StatefulSet{}, record: record}
 	if err := from.Get(ctx, w.key(w.owner.Name), l.set); apierrors.IsNotFound(err) {

@@ -18,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
@@ -43,7 +43,7 @@ type Service struct {
 	// Desired is the zero value while the inputs are unusable.
 	Desired assembly.Revision
 	// Record names the revisions to keep. AwaitsKey is true if it could not be read, because the hash key was missing.
-	Record    rolloutstate.Record
+	Record    rolloutrecord.Record
 	AwaitsKey bool
 	Exists    kind.ExistenceCheck
 }

@@ -44,8 +44,8 @@ func wantedBy(door histories.Door) traffic.Wanted {
 }
 
 // revisionOf returns the revision that the operator renders for a front door.
-func revisionOf(name string, door histories.Door, record rolloutstate.Record) rolloutstate.Revision {
-	revision := rolloutstate.NewRevision(fmt.Appendf(nil, `{"metadata":{"name":%q}}`, name))
+func revisionOf(name string, door histories.Door, record rolloutrecord.Record) rolloutrecord.Revision {
+	revision := rolloutrecord.NewRevision(fmt.Appendf(nil, `{"metadata":{"name":%q}}`, name))
 	revision.Name = name
 	earlier := rolloutrecord.EarlierNeeds(record, revision.Hash)
 	revision.Support = traffic.AsStored(traffic.NeedsOf(wantedBy(door), earlier...))
@@ -56,8 +56,8 @@ func revisionOf(name string, door histories.Door, record rolloutstate.Record) ro
 // each deployment, the Service must select these gateways, and must send clients only to their listeners.
 func requireOldListeners(t *testing.T, doors []histories.Door) {
 	t.Helper()
-	stable := revisionOf("old", doors[0], rolloutstate.Record{})
-	record := rolloutstate.Record{Stable: &stable, Desired: stable}
+	stable := revisionOf("old", doors[0], rolloutrecord.Record{})
+	record := rolloutrecord.Record{Stable: &stable, Desired: stable}
 	pods := []rolloutstate.Pod{{Revision: stable.Name, Ready: true}}
 	o := rolloutrecord.Observation{Pods: pods, Replicas: 1, Writes: rolloutrecord.AllObjects}
 	record, _ = rolloutrecord.Conclude(record, o, rolloutrecord.Answers{})

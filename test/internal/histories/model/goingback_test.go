@@ -73,7 +73,7 @@ func (w *witness) changes() []change {
 }
 
 // changesSomething reports whether an undo to the target would succeed. The plugin fails if nothing would change.
-func (w *witness) changesSomething(target *rolloutstate.Revision) bool {
+func (w *witness) changesSomething(target *rolloutrecord.Revision) bool {
 	return target != nil && w.restored(*target) != w.inputs.edited()
 }
 
@@ -124,7 +124,7 @@ func (w *witness) judgeUndo() (outcome, fault string) {
 }
 
 // judgeResult restores the target, ends all faults and holds, and compares the gateways with those before a change.
-func (w *witness) judgeResult(target *rolloutstate.Revision, undone change) string {
+func (w *witness) judgeResult(target *rolloutrecord.Revision, undone change) string {
 	w.restoreRevision(target)
 	w.changeRelease(renew) // This corrects a bad Secret.
 	for _, kind := range []histories.Kind{histories.FixValues, histories.Resume, histories.Retry} {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -21,7 +22,7 @@ const startTicks = 3
 // statefulSet is a StatefulSet, and the template that its spec holds.
 type statefulSet struct {
 	appsv1.StatefulSet
-	template rolloutstate.Revision
+	template rolloutrecord.Revision
 	plan     rolloutstate.Plan
 	// restartedAt is the annotation of kubectl rollout restart. It stays when the operator writes another template.
 	restartedAt string

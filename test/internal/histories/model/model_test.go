@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 	"github.com/datapower-operator/datapower-operator/test/internal/histories"
@@ -60,7 +61,7 @@ type system struct {
 	killed                                             histories.Kind
 
 	// The operator writes these fields. rollout is the name of the newest DataPowerRollout.
-	record   rolloutstate.Record
+	record   rolloutrecord.Record
 	deployed deployment
 	trial    trial
 	rollout  string

@@ -113,7 +113,7 @@ func (s *system) helmOperator() {
 }
 
 // grantsPlace lets other services hold all places most of the time.
-func (s *system) grantsPlace(record rolloutstate.Record, o rolloutrecord.Observation) bool {
+func (s *system) grantsPlace(record rolloutrecord.Record, o rolloutrecord.Observation) bool {
 	isCurrent := !s.invalid && !s.inputLost
 	if s.site.Held || !isCurrent || !rolloutrecord.MayTakePlace(record, o) {
 		return false
@@ -127,7 +127,7 @@ func (s *system) recoverStable() {
 	if !rolloutrecord.NeedsRecovery(s.record, o) {
 		return
 	}
-	var history []rolloutstate.Revision
+	var history []rolloutrecord.Revision
 	for _, p := range s.pods {
 		if p != nil {
 			revision := s.render(p.inputs)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // files names the content of the ConfigMaps.
@@ -21,7 +20,7 @@ func (part usersPart) files() string {
 // pruneCopies keeps the copies of ConfigMaps as the store does. A copy that is gone returns only with a deployment.
 func (s *system) pruneCopies() {
 	needed := map[string]bool{}
-	kept := []*rolloutstate.Revision{s.record.Stable}
+	kept := []*rolloutrecord.Revision{s.record.Stable}
 	if !s.hibernating {
 		kept = append(kept, rolloutrecord.KeptForUndo(s.record))
 	}
@@ -51,7 +50,7 @@ func (s *system) undo() {
 
 // undoTarget returns the revision that the plugin chooses, or nil if that revision cannot be restored. The files come
 // only from the copies, so the undo must work after [histories.Prune] as it does before.
-func (s *system) undoTarget(choose func(rolloutstate.Record, bool) *rolloutstate.Revision) *rolloutstate.Revision {
+func (s *system) undoTarget(choose func(rolloutrecord.Record, bool) *rolloutrecord.Revision) *rolloutrecord.Revision {
 	target := choose(s.record, s.invalid || s.inputLost || s.inputs.edited() != s.deployed.inputs.edited())
 	if target == nil || len(target.Spec) == 0 || !s.copies[s.inputsOf(*target).files()] {
 		return nil
@@ -69,7 +68,7 @@ type editable struct {
 func (in inputs) edited() editable { return editable{in.usersPart, in.pin, in.specVersion} }
 
 // restored returns the spec and the files after an undo.
-func (s *system) restored(target rolloutstate.Revision) editable {
+func (s *system) restored(target rolloutrecord.Revision) editable {
 	var spec v1beta3.DataPowerServiceSpec
 	s.mustSucceed(json.Unmarshal(target.Spec, &spec))
 	after := editable{usersPart: s.inputsOf(target).usersPart}
@@ -86,7 +85,7 @@ func (s *system) restored(target rolloutstate.Revision) editable {
 }
 
 // restoreRevision restores the spec and the files of a revision. Secrets and chart values stay.
-func (s *system) restoreRevision(target *rolloutstate.Revision) bool {
+func (s *system) restoreRevision(target *rolloutrecord.Revision) bool {
 	if target == nil {
 		return false
 	}

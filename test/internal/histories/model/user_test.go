@@ -11,6 +11,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/internal/histories"
 )
@@ -93,9 +94,9 @@ func (s *system) ownSpec(d deployment) v1beta3.DataPowerServiceSpec {
 }
 
 // render returns the revision of some inputs. Half of all flaws are mistakes that lint finds.
-func (s *system) render(in inputs) rolloutstate.Revision {
+func (s *system) render(in inputs) rolloutrecord.Revision {
 	name := fmt.Sprintf("%q", in.version().Name)
-	revision := rolloutstate.NewRevision(fmt.Appendf(nil,
+	revision := rolloutrecord.NewRevision(fmt.Appendf(nil,
 		`{"%s":"%s-gw","metadata":{"annotations":{%q:%q},"labels":{%q:%q}},"spec":%s,"inputs":%s}`,
 		datapower.InstanceLabel, s.namespace, valuesAnnotation, numberText(in.values),
 		datapower.VersionLabel, in.firmware, s.podSpecOf(in), name))
@@ -105,15 +106,15 @@ func (s *system) render(in inputs) rolloutstate.Revision {
 	revision.ConfigMaps = map[string]string{"shop": in.files()}
 	if key := numberText(in.shipperKey); key != "" {
 		revision.Secrets["shipper"] = key
-		revision.Keys = map[string]rolloutstate.UsedKeys{"Secret/shipper": {Hashes: map[string]string{key: "same"}}}
+		revision.Keys = map[string]rolloutrecord.UsedKeys{"Secret/shipper": {Hashes: map[string]string{key: "same"}}}
 	}
 	if in.flaw != "" && s.lintFindsFlaws {
-		revision.Mistakes = []rolloutstate.Mistake{{ID: in.flaw, Message: "a file is missing"}}
+		revision.Mistakes = []rolloutrecord.Mistake{{ID: in.flaw, Message: "a file is missing"}}
 	}
 	return revision
 }
 
-func (s *system) inputsOf(revision rolloutstate.Revision) inputs {
+func (s *system) inputsOf(revision rolloutrecord.Revision) inputs {
 	_, name, _ := bytes.Cut(revision.Template, []byte(`"inputs":`))
 	return s.templates[strings.TrimSuffix(string(name), "}")]
 }

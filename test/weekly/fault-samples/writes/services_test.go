@@ -23,7 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
@@ -264,7 +264,7 @@ func (s *service) checkTemplate(what string, annotations map[string]string, pod 
 
 func (s *service) checkRecord() error {
 	key := client.ObjectKey{Namespace: s.Namespace, Name: serviceName}
-	record, err := rolloutstate.ReadRecord(s.Context(), s.bed.cached, key, "")
+	record, err := rolloutrecord.ReadRecord(s.Context(), s.bed.cached, key, "")
 	if err != nil {
 		return err
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/test/plugintest"
 )
@@ -62,7 +63,7 @@ func held(state rolloutstate.State, reason, message string) cause {
 			Verdict: rolloutstate.Verdict{Reason: reason, Message: message},
 			Policy:  rolloutstate.Policy{Operated: true},
 		}
-		w.record.Stable = &rolloutstate.Revision{}
+		w.record.Stable = &rolloutrecord.Revision{}
 		w.set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(plugintest.MustJSON(w.t, plan))}
 	}
 }

@@ -35,7 +35,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -76,7 +76,7 @@ type world struct {
 	pods    []*corev1.Pod
 	monitor *v1beta2.DataPowerMonitor
 	others  []client.Object
-	record  rolloutstate.Record
+	record  rolloutrecord.Record
 	// channel is the version of the channel 10.6-lts.
 	channel string
 	// series are the metrics that do not follow from these objects.
@@ -154,7 +154,7 @@ func (w *world) report() {
 	cluster := w.cluster()
 	reporter := &status.Reporter{
 		Cached: cluster, Live: cluster, Catalogue: known, Clock: plugintest.Clock,
-		Record: func(metav1.Object) rolloutstate.Record { return w.record },
+		Record: func(metav1.Object) rolloutrecord.Record { return w.record },
 	}
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(w.service)
 	require.NoError(w.t, err)

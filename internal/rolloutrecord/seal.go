@@ -1,4 +1,4 @@
-package rolloutstate
+package rolloutrecord
 
 import (
 	"crypto/hmac"

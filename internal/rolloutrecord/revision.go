@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package rolloutstate
+package rolloutrecord
 
 import (
 	"crypto/sha256"
@@ -119,4 +119,8 @@ func (r Revision) Firmware() string {
 		return ""
 	}
 	return template.Labels[datapower.VersionLabel]
+}
+
+func hasName(name string) func(Revision) bool {
+	return func(revision Revision) bool { return revision.Name == name }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package rolloutstate
+package rolloutrecord
 
 // MaxUsedKeys is the number of keys that [Revision.Keys] has at most, in all inputs together.
 const MaxUsedKeys = 100

@@ -1,13 +1,14 @@
-package rolloutstate
+package rolloutrecord
 
 import (
 	"encoding/json"
+	"slices"
 
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 )
 
-// Record is the operator's own memory of the revisions of a service. The helm-operator is its only writer, and
-// the package rolloutrecord has its transitions.
+// Record is the operator's own memory of the revisions of a service. The helm-operator is its only writer.
 type Record struct {
 	// Namespace is the namespace that the templates were rendered for. It differs after a restore elsewhere.
 	Namespace string `json:"namespace"`
@@ -40,20 +41,20 @@ type Record struct {
 	// Dropped are the fields of the spec that a foreign CRD has dropped. Desired has their last values.
 	Dropped []string `json:"dropped,omitempty"`
 	// Rejection is the verdict against Desired. The record keeps it, because a restore loses the DataPowerRollouts.
-	Rejection Verdict `json:"rejection,omitzero"`
+	Rejection rolloutstate.Verdict `json:"rejection,omitzero"`
 	// UnderRecheck is the rejection of a user's part that the gate may check again after a site change. The rejection
 	// applies again if the site removes the gate before that check has passed.
-	UnderRecheck Verdict `json:"underRecheck,omitzero"`
+	UnderRecheck rolloutstate.Verdict `json:"underRecheck,omitzero"`
 	// Failure is the check that the canary is failing. It becomes the Rejection if the canary disappears.
-	Failure Verdict `json:"failure,omitzero"`
+	Failure rolloutstate.Verdict `json:"failure,omitzero"`
 	// GivenUp are the groups whose data may be lost, although the gateways of Desired cannot join them.
-	GivenUp []Group `json:"givenUp,omitempty"`
+	GivenUp []rolloutstate.Group `json:"givenUp,omitempty"`
 	// WithoutSitePart is the hash that the candidate had before it got a site's part. A revert returns to that hash.
 	WithoutSitePart string `json:"withoutSitePart,omitempty"`
 	// Place says whether Desired is a site change that waits, or whether the service holds a place.
-	Place Place `json:"place,omitempty"`
+	Place rolloutstate.Place `json:"place,omitempty"`
 	// Policy is how Desired is rolled out.
-	Policy Policy `json:"policy"`
+	Policy rolloutstate.Policy `json:"policy"`
 	// StatefulSet is the rendered StatefulSet without its pod template. With it, a rollback needs no inputs.
 	StatefulSet json.RawMessage `json:"statefulSet,omitempty"`
 	// Checkpoint lets a restarted helm-operator recognise unchanged inputs. It has no effect on the rollout.
@@ -109,4 +110,28 @@ func (r Record) Revisions() []Revision {
 func (r Record) HasSitePart() bool { return r.HasCandidate() && r.Desired.Site != r.Stable.Site }
 
 // HasBegunChange reports whether the record has a candidate that does not wait for a place.
-func (r Record) HasBegunChange() bool { return r.HasCandidate() && r.Place != PlaceAwaited }
+func (r Record) HasBegunChange() bool {
+	return r.HasCandidate() && r.Place != rolloutstate.PlaceAwaited
+}
+
+// editRevisions returns the record after a change of each of its revisions. It does not change the original.
+func editRevisions(r Record, change func(*Revision)) Record {
+	change(&r.Desired)
+	if r.Stable != nil {
+		r.Stable = new(*r.Stable)
+		change(r.Stable)
+	}
+	if r.Replaced != nil {
+		r.Replaced = new(*r.Replaced)
+		change(r.Replaced)
+	}
+	if r.Previous != nil {
+		r.Previous = new(*r.Previous)
+		change(r.Previous)
+	}
+	r.Superseded = slices.Clone(r.Superseded)
+	for i := range r.Superseded {
+		change(&r.Superseded[i])
+	}
+	return r
+}
