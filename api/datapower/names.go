@@ -107,9 +107,6 @@ const (
 // UndoFieldManager is the field manager with which kubectl datapower rollout undo restores a spec.
 const UndoFieldManager = "kubectl-datapower"
 
-// HeadlessServiceName is the name of the Service that gives the pods of the named DataPowerService their DNS names.
-func HeadlessServiceName(service string) string { return service + "-headless" }
-
 // ShortHash returns the first eight hexadecimal digits of the SHA-256 of text. Shortened names end in it.
 func ShortHash(text string) string {
 	sum := sha256.Sum256([]byte(text))

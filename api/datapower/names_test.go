@@ -31,5 +31,5 @@ func TestVolumeName(t *testing.T) {
 
 func TestTheHeadlessServiceOfTheLongestNameIsValid(t *testing.T) {
 	longest := strings.Repeat("a", datapower.MaxServiceNameLength)
-	assert.Empty(t, validation.IsDNS1035Label(datapower.HeadlessServiceName(longest)))
+	assert.Empty(t, validation.IsDNS1035Label(longest+"-headless"))
 }

@@ -113,7 +113,7 @@ func TestGatewayPeerings(t *testing.T) {
 		{
 			"two objects",
 			`{"GatewayPeering":[{"name":"gwd","mAdminState":"enabled","LocalAddress":"10.1.1.1","LocalPort":16380,"EnablePeerGroup":"on",` +
-				`"PeerGroup":{"value":"members","href":"/mgmt/config/apiconnect/GatewayPeeringGroup/members"},"Priority":100},` +
+				`"Priority":100},` +
 				`{"name":"probe","mAdminState":"disabled","EnablePeerGroup":"off"}]}`,
 			[]GatewayPeering{
 				{Domain: "apiconnect", Name: "gwd", AdminState: Enabled, LocalAddress: "10.1.1.1", EnablePeerGroup: true},
@@ -133,8 +133,12 @@ func TestGatewayPeerings(t *testing.T) {
 				assert.Equal(t, "/mgmt/config/apiconnect/GatewayPeering", r.URL.RequestURI())
 				answer(http.StatusOK, test.answer)(w, r)
 			})
-			peerings, err := client.GatewayPeerings(t.Context(), "apiconnect")
+			topologies, err := client.PeeringTopologies(t.Context(), "apiconnect")
 			require.NoError(t, err)
+			var peerings []GatewayPeering
+			for _, topology := range topologies {
+				peerings = append(peerings, topology.GatewayPeering)
+			}
 			assert.Equal(t, test.want, peerings)
 		})
 	}

@@ -383,7 +383,7 @@ func TestObserveSeesEachCall(t *testing.T) {
 		o.Observe = func(call Call) { calls = append(calls, call) }
 	})
 	_, _ = client.Domains(t.Context())
-	_, _ = client.GatewayPeerings(t.Context(), "default")
+	_, _ = client.PeeringTopologies(t.Context(), "default")
 	_, _ = client.PeeringStatus(t.Context(), "default")
 	_ = client.SetAdminState(t.Context(), "default", "gwd", Enabled)
 	_, _ = client.Action(t.Context(), "default", json.RawMessage(`{"SaveConfig":0}`))

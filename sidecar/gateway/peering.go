@@ -103,18 +103,6 @@ func (c *Client) Domains(ctx context.Context) (names []string, err error) {
 	return names, nil
 }
 
-// GatewayPeerings returns the peering objects of a domain, in the gateway's order. The result is empty for a domain
-// without peerings. [ErrNotFound] means that the domain does not exist, or that the user may not see it or its
-// peerings.
-func (c *Client) GatewayPeerings(ctx context.Context, domain string) (peerings []GatewayPeering, err error) {
-	defer c.observe("gateway-peerings", &err)()
-	objects, err := peeringObjects[peeringObject](ctx, c, domain, classPeering)
-	for _, object := range objects {
-		peerings = append(peerings, object.peering(domain))
-	}
-	return peerings, err
-}
-
 // peeringObjects reads the peerings or the peering groups of a domain.
 func peeringObjects[T any](ctx context.Context, c *Client, domain, class string) (objects []T, err error) {
 	fields, err := c.get(ctx, resource("/mgmt/config", domain, class), class)

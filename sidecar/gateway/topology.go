@@ -51,8 +51,9 @@ type groupObject struct {
 	}] `json:"PeerNodes"`
 }
 
-// PeeringTopologies is [Client.GatewayPeerings] with mode, priority and peers. It reads groups only when a peering names one,
-// because older firmware lacks the class.
+// PeeringTopologies returns the peering objects of a domain, in the gateway's order. The result is empty for a domain
+// without peerings. [ErrNotFound] means that the domain does not exist, or that the user may not see it or its
+// peerings. The groups are read only when a peering names one, because older firmware lacks the class.
 func (c *Client) PeeringTopologies(ctx context.Context, domain string) (topologies []PeeringTopology, err error) {
 	defer c.observe("gateway-peerings", &err)()
 	objects, err := peeringObjects[topologyObject](ctx, c, domain, classPeering)

@@ -20,7 +20,7 @@ func TestADomainThatDoesNotExistIsNoWrongPassword(t *testing.T) {
 		do   func(context.Context, *Client, string) error
 	}{
 		{"its configuration", func(ctx context.Context, c *Client, domain string) error {
-			_, err := c.GatewayPeerings(ctx, domain)
+			_, err := c.PeeringTopologies(ctx, domain)
 			return err
 		}},
 		{"its status", func(ctx context.Context, c *Client, domain string) error {

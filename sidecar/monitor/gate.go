@@ -15,8 +15,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
-	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
 
 // openGates opens the readiness gates that need no inspection.
@@ -24,14 +24,14 @@ func (q *request) openGates(ctx context.Context) outcome {
 	if q.checksMembership() && slices.ContainsFunc(q.pods, gatewaypod.Serves) {
 		return outcome{} // A new gateway must show that it has joined the others.
 	}
-	gateways := rollout.Gateways{Service: q.service, Set: q.set, Pods: q.pods}
+	gateways := verifier.Gateways{Service: q.service, Set: q.set, Pods: q.pods}
 	return outcome{err: q.Rollout.OpenGates(ctx, gateways, &q.gate)}
 }
 
 // verify admits the new gateways that have joined their peerings, and lets the rollout gate check a changed gateway.
 func (q *request) verify(ctx context.Context) outcome {
 	var untilAdmission time.Duration
-	gateways := rollout.Gateways{Service: q.service, Set: q.set, Pods: q.pods}
+	gateways := verifier.Gateways{Service: q.service, Set: q.set, Pods: q.pods}
 	gateways.Connect = func(ctx context.Context, pod *corev1.Pod) (*gateway.Client, peering.Problem) {
 		return q.Inspector.Login(ctx, pod, q.service, q.monitor, q.logins)
 	}

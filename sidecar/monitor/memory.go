@@ -12,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
@@ -25,17 +26,17 @@ type memory struct {
 	patience *peering.Patience
 	logins   inspection.Logins
 
-	events     podEvents          // debounce.go
-	work       work               // debounce.go
-	completed  completedResets    // repair.go
-	schedule   schedule           // conclude.go
-	failover   failover           // failover.go
-	drained    []types.UID        // failover.go
-	identities identities         // identify.go
-	readiness  rollout.Readiness  // rollout.go
-	gate       rollout.GateMemory // gate.go
-	conflicts  int                // reconcile.go
-	errors     repeated.Errors    // report.go
+	events     podEvents         // debounce.go
+	work       work              // debounce.go
+	completed  completedResets   // repair.go
+	schedule   schedule          // conclude.go
+	failover   failover          // failover.go
+	drained    []types.UID       // failover.go
+	identities identities        // identify.go
+	readiness  rollout.Readiness // rollout.go
+	gate       verifier.Memory   // gate.go
+	conflicts  int               // reconcile.go
+	errors     repeated.Errors   // report.go
 
 	// concluded is the status from before the interim results since the last concluded inspection, or nil.
 	concluded *v1beta2.DataPowerMonitorStatus

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -46,13 +45,7 @@ type Watcher struct {
 	Live   client.Reader
 	Clock  clock.PassiveClock
 
-	// seen is a pointer, because the released type is comparable.
-	seen atomic.Pointer[results]
-}
-
-func (w *Watcher) results() *results {
-	w.seen.CompareAndSwap(nil, &results{})
-	return w.seen.Load()
+	results results
 }
 
 // SetupWithManager adds the controller to a manager. It runs on the leader only.
@@ -99,12 +92,12 @@ func (w *Watcher) watching(ctx context.Context, object client.Object) []reconcil
 func (w *Watcher) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	m := &v1beta1.DataPowerMustGatherManager{}
 	if err := w.Client.Get(ctx, req.NamespacedName, m); err != nil || m.DeletionTimestamp != nil {
-		w.results().forget(req.NamespacedName)
+		w.results.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	wait, err := w.attend(ctx, m)
 	writer := progress.ErrorWriter{Client: w.Client, Live: w.Live, Now: w.Clock.Now()}
-	return w.results().finish(ctx, writer, m, &m.Status.Conditions, wait, err)
+	return w.results.finish(ctx, writer, m, &m.Status.Conditions, wait, err)
 }
 
 // attend does the work of a reconcile. It returns when to be called again, or 0 for never.

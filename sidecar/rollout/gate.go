@@ -22,12 +22,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 )
 
-// Gateways are the pods of a service, and the way to their REST management interface.
-type Gateways verifier.Gateways
-
-// GateMemory is what [Roller.Gate] keeps between reconciles. Its zero value is ready for use.
-type GateMemory verifier.Memory
-
 func (r *Roller) verifier() verifier.Verifier {
 	return verifier.Verifier{
 		Client: r.Client, Inspector: r.Inspector, Clock: r.Clock, StartTimeout: r.StartTimeout, Evidence: r.evidence,
@@ -36,13 +30,13 @@ func (r *Roller) verifier() verifier.Verifier {
 
 // OpenGates opens the readiness gates of the admitted pods, even before their containers are ready. But while another
 // gateway serves, a new member of a peering has to start and to join that gateway's group first.
-func (r *Roller) OpenGates(ctx context.Context, g Gateways, memory *GateMemory) error {
-	return r.verifier().OpenGates(ctx, verifier.Gateways(g), (*verifier.Memory)(memory))
+func (r *Roller) OpenGates(ctx context.Context, g verifier.Gateways, memory *verifier.Memory) error {
+	return r.verifier().OpenGates(ctx, g, memory)
 }
 
 // Gate opens the readiness gates of the pods that the plan admits, and verifies the canary. It also marks a gateway
 // that serves although the change took objects down. It returns when to be called again, or 0 for never.
-func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time.Duration, error) {
+func (r *Roller) Gate(ctx context.Context, g verifier.Gateways, memory *verifier.Memory) (time.Duration, error) {
 	if err := r.OpenGates(ctx, g, memory); err != nil || !gatewaypod.IsObserved(g.Set) {
 		return 0, err
 	}
@@ -50,7 +44,7 @@ func (r *Roller) Gate(ctx context.Context, g Gateways, memory *GateMemory) (time
 	if err != nil {
 		return 0, err
 	}
-	wait, err := r.verifier().Verify(ctx, verifier.Gateways(g), current, (*verifier.Memory)(memory))
+	wait, err := r.verifier().Verify(ctx, g, current, memory)
 	return retrySuccessor(current, wait), err
 }
 

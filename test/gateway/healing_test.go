@@ -56,7 +56,7 @@ func TestTheAdministrativeStateHealsStalePeers(t *testing.T) {
 	status, err := clients[1].PeeringStatus(t.Context(), "apiconnect")
 	require.NoError(t, err)
 	assert.Empty(t, status, "a disabled peering has no rows")
-	peerings, err := clients[1].GatewayPeerings(t.Context(), "apiconnect")
+	peerings, err := clients[1].PeeringTopologies(t.Context(), "apiconnect")
 	require.NoError(t, err)
 	assert.Equal(t, gateway.Disabled, peerings[0].AdminState)
 	eventually(t, clients[0], "10.0.0.1 ok primary, 10.0.0.2 down, 10.0.0.3 down")

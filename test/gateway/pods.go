@@ -136,7 +136,7 @@ func identityOf(pod *corev1.Pod) (string, bool) {
 
 // issuer makes the certificate of a pod's gateway.
 func (f *Fleet) issuer(p *pod) func() (tls.Certificate, error) {
-	name := p.name.Name + "." + datapower.HeadlessServiceName(p.service.Name) + "." + p.name.Namespace + ".svc"
+	name := p.name.Name + "." + p.service.Name + "-headless." + p.name.Namespace + ".svc"
 	return func() (tls.Certificate, error) {
 		return f.options.Authority.Issue(name, name+".cluster.local", p.address)
 	}
