@@ -5,7 +5,6 @@ package config
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -28,19 +27,6 @@ func (m Mistakes) Error() string {
 		problems = append(problems, mistake.Error())
 	}
 	return "a service that relies on these values would be refused: " + strings.Join(problems, "; ")
-}
-
-// RefuseNew returns [ErrMalformed] for the mistakes that the installed values lack.
-func (m Mistakes) RefuseNew(installed Mistakes) error {
-	added := slices.DeleteFunc(slices.Clone(m), func(mistake *field.Error) bool {
-		return slices.ContainsFunc(installed, func(known *field.Error) bool {
-			return known.Field == mistake.Field && known.Type == mistake.Type
-		})
-	})
-	if len(added) == 0 {
-		return nil
-	}
-	return fmt.Errorf("%w in %s: %w", ErrMalformed, ServiceValuesKey, added)
 }
 
 // NameChartValues adds a remark to each problem whose field is in the effective spec of a service, but not in its

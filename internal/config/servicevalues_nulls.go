@@ -135,19 +135,6 @@ func (v ChartValues) NullWarnings() (warnings []string) {
 	return warnings
 }
 
-// RefuseNewNulls returns [ErrMalformed] for the harmful nulls that the installed values lack. Earlier versions accepted
-// such nulls, so the installed ones must neither stop the operator nor change a pod.
-func (v ChartValues) RefuseNewNulls(installed ChartValues) error {
-	problems := v.harmfulNulls()
-	for at := range installed.harmfulNulls() {
-		delete(problems, at)
-	}
-	if len(problems) == 0 {
-		return nil
-	}
-	return fmt.Errorf("%w in %s: %s", ErrMalformed, ServiceValuesKey, joinProblems(problems))
-}
-
 func joinProblems(problems map[string]string) string {
 	return strings.Join(slices.Sorted(maps.Values(problems)), "; ")
 }

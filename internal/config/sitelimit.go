@@ -15,7 +15,7 @@ var siteLimitPattern = regexp.MustCompile(`^([0-9]{1,6}|([0-9]{1,2}|100)%)$`)
 // SiteLimit is the chart value siteChanges.maxConcurrent: a number or a percentage.
 type SiteLimit string
 
-// defaultSiteLimit applies if the value is null, or if an older copy of the chart lacks it. The chart has the same.
+// defaultSiteLimit applies if the value is null. The chart has the same.
 const defaultSiteLimit SiteLimit = "10%"
 
 // SiteLimit returns how many services may have an unfinished site change.

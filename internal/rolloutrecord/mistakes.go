@@ -4,7 +4,6 @@ package rolloutrecord
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
@@ -75,14 +74,6 @@ func closedGaps(r Record) []finding.Gap {
 // mayHide reports whether one of the gaps could hide a mistake.
 func mayHide(gaps []finding.Gap, m Mistake) bool {
 	return slices.ContainsFunc(gaps, func(gap finding.Gap) bool { return gap.Covers(m.Rule, m.Domain) })
-}
-
-// wasStoredAs reports whether old is the entry that release 88d292a stored for the mistake.
-func wasStoredAs(m Mistake, old Mistake) bool {
-	if m.LegacyText != "" {
-		return old.Place == "" && strings.Contains(old.Message, m.LegacyText)
-	}
-	return old.ID == m.LegacyID
 }
 
 func causeFirst(m Mistake) string {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package rolloutrecord is the state machine of a rollout. The package rolloutstate explains the terms and the
-// protocol. All functions are pure, and return a changed copy of the record.
+// protocol. All transitions are pure, and return a changed copy of the record. recordfile.go has the stored form.
 //
 // The helm-operator, the previews of the plugin and the model test all take these steps:
 //

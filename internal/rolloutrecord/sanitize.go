@@ -47,9 +47,7 @@ func Sanitize(r Record, effective func(spec map[string]any) *v1beta3.DataPowerSe
 			nearest = cmp.Or(effective(spec), nearest)
 		}
 		*revision = withBoundedHashes(*revision)
-		if revision.Support != nil {
-			revision.Support = traffic.AsStored(revision.Support.Migrate(nearest))
-		}
+		*revision = migrate(*revision, nearest)
 	}), nil
 }
 

@@ -50,8 +50,8 @@ func podFieldsDiffer(a, b Revision) bool {
 }
 
 func configMapsDiffer(a, b Revision) bool {
-	if a.ConfigMaps == nil || b.ConfigMaps == nil { // Release 0.1.0 has stored only the snapshot's names.
-		return !slices.Equal(snapshotOf(a), snapshotOf(b))
+	if a.ConfigMaps == nil || b.ConfigMaps == nil {
+		return snapshotsDiffer(a, b)
 	}
 	return len(changedInputs(a, b, revision.ConfigMap)) > 0
 }
@@ -121,12 +121,4 @@ func podFieldsOf(r Revision) map[string]any {
 	fields := fieldclass.PodFields(all)
 	fields["rolloutGate"] = spec.RolloutGate != nil
 	return fields
-}
-
-func snapshotOf(r Revision) []revision.Ref {
-	template, err := r.PodTemplate()
-	if err != nil {
-		return nil
-	}
-	return revision.SnapshotHolders(&template.Spec)
 }

@@ -39,7 +39,7 @@ func (p Plan) Strategy() map[string]any {
 		return UseStable.Strategy()
 	case p.TriesExtraPod:
 		return rolling(int64(p.ExtraPod))
-	case p.Policy.Surge: // An older copy of the chart does not know maxSurge.
+	case p.Policy.Surge: // The sidecar replaces the pods, whatever strategy an edited chart renders.
 		return UseStable.Strategy()
 	case p.Policy.HasForeignReplicas && !p.Policy.Operated: // The chart does not know that maxSurge has no effect.
 		return rolling(0)

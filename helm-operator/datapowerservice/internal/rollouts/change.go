@@ -6,11 +6,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/support"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 )
@@ -77,4 +79,15 @@ func withoutTemplate(set *unstructured.Unstructured) (json.RawMessage, error) {
 		return nil, fmt.Errorf("encode the rendered StatefulSet: %w", err)
 	}
 	return encoded, nil
+}
+
+// withFirmware marks the passwords that the firmware of a revision ignores.
+func withFirmware(r rolloutrecord.Revision) rolloutrecord.Revision {
+	if len(r.Peerings) > 0 && gatewayconfig.LacksPeeringPassword(r.Firmware()) {
+		r.Peerings = slices.Clone(r.Peerings)
+		for i := range r.Peerings {
+			r.Peerings[i].Password.IsDefault = true
+		}
+	}
+	return r
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
 
-// This file is frozen. Its texts are those that release 88d292a stored in rollout records, and no user sees them.
+// This file recognises the mistakes in the rollout records of release 0.0.4. Its texts must stay as that release stored
+// them, and no user sees them.
 
 var (
 	legacyTerms = map[string]string{
@@ -22,7 +23,7 @@ var (
 	}
 )
 
-// legacyIdentity returns the ID that release 88d292a stored for a finding, which is a hash of the rule and the message.
+// legacyIdentity returns the ID that release 0.0.4 stored for a finding, which is a hash of the rule and the message.
 // Two messages also had a line number, so the function returns the part of these messages that names the subject.
 func legacyIdentity(f finding.Finding) (id, messagePart string) {
 	const maxMessage = 1024

@@ -20,19 +20,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
-// withFirmware marks the passwords that the firmware of a revision ignores.
-func withFirmware(r rolloutrecord.Revision) rolloutrecord.Revision {
-	if len(r.Peerings) > 0 && gatewayconfig.LacksPeeringPassword(r.Firmware()) {
-		r.Peerings = slices.Clone(r.Peerings)
-		for i := range r.Peerings {
-			r.Peerings[i].Password.IsDefault = true
-		}
-	}
-	return r
-}
+// This file completes the rollout records of release 0.0.4, whose revisions lack the settings of their peerings. A
+// revision that was recovered from running pods lacks these settings too.
 
-// readPeerings returns [rolloutrecord.Observation.Peerings]. An earlier release has recorded revisions without the
-// settings of their peerings, and recovered revisions lack them too. The Secrets of each such revision are read once.
+// readPeerings returns [rolloutrecord.Observation.Peerings]. The Secrets of each incomplete revision are read once.
 func (s *Stager) readPeerings(
 	ctx context.Context, in kind.Staging, record rolloutrecord.Record,
 ) (map[string][]membership.Settings, error) {
