@@ -36,7 +36,9 @@ func (n *namespace) startWith(chartValues string) site {
 }
 
 func (s site) render(cr *unstructured.Unstructured, operator map[string]any) []*unstructured.Unstructured {
-	merged, err := s.config.Overrides.Merge(cr.Object["spec"].(map[string]any), map[string]any{kind.ValuesKey: operator})
+	merged, err := s.config.Overrides.Merge(cr.Object["spec"].(map[string]any), map[string]any{
+		kind.ValuesKey: operator,
+	})
 	require.NoError(s, err)
 	result, err := s.chart.Render(render.Request{
 		Name: "gw", Namespace: "prod", Values: merged,

@@ -266,8 +266,9 @@ func TestWhatPodsNeedAndLackIsReportedWithItsPath(t *testing.T) {
 	n.secret("web-phrase", "other")
 	n.secret("env-secret", "other")
 	n.configMap("env-config", "other") // The variable is optional.
-	assert.Equal(t, `ReferenceUnusable: Secret "web-phrase" has no key "passphrase" (spec.domains[0].passphraseSecret); `+
-		`Secret "env-secret" has no key "a" (spec.env[0].valueFrom.secretKeyRef)`, n.blockedIn(cluster{}))
+	assert.Equal(t,
+		`ReferenceUnusable: Secret "web-phrase" has no key "passphrase" (spec.domains[0].passphraseSecret); `+
+			`Secret "env-secret" has no key "a" (spec.env[0].valueFrom.secretKeyRef)`, n.blockedIn(cluster{}))
 
 	n = complete(t)
 	n.secret("admin-credentials", "other")

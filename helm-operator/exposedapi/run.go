@@ -82,9 +82,13 @@ func (r run) Report(ctx context.Context, objects kind.View) (kind.Report, error)
 		return kind.Report{}, err
 	}
 	computed := status.Compute(in)
-	report := kind.Report{Fields: map[string]any{}, Conditions: computed.Conditions, Events: status.Transitions(in.Conditions, computed.Conditions)}
+	report := kind.Report{
+		Fields: map[string]any{}, Conditions: computed.Conditions,
+		Events: status.Transitions(in.Conditions, computed.Conditions),
+	}
 	if computed.APIStatus != nil {
-		if report.Fields["apiStatus"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(computed.APIStatus); err != nil {
+		report.Fields["apiStatus"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(computed.APIStatus)
+		if err != nil {
 			return report, fmt.Errorf("encode the status: %w", err)
 		}
 	}

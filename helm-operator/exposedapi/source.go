@@ -105,10 +105,14 @@ func (s *Source) RequiredKinds(cr *unstructured.Unstructured) ([]kind.RequiredKi
 	var out []kind.RequiredKind
 	place, _ := s.cluster.paths.Place(api, s.settings.Settings)
 	if _, exposure := s.settings.Route(api); exposure == oda.Routed && place.Conflict == nil {
-		out = append(out, kind.RequiredKind{GroupKind: virtualServiceKind, Versions: s.settings.IstioVersions, CRD: "virtualservices." + istioGroup})
+		out = append(out, kind.RequiredKind{
+			GroupKind: virtualServiceKind, Versions: s.settings.IstioVersions, CRD: "virtualservices." + istioGroup,
+		})
 	}
 	if oda.Metrics(api.Type) && !api.External() && s.settings.Metrics == oda.MetricsServiceMonitor {
-		out = append(out, kind.RequiredKind{GroupKind: serviceMonitorKind, Versions: []string{"v1"}, CRD: "servicemonitors." + serviceMonitorKind.Group})
+		out = append(out, kind.RequiredKind{
+			GroupKind: serviceMonitorKind, Versions: []string{"v1"}, CRD: "servicemonitors." + serviceMonitorKind.Group,
+		})
 	}
 	return out, nil
 }

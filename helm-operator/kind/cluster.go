@@ -26,8 +26,8 @@ type Watch struct {
 	// Object selects the kind and what is cached: metadata or whole objects. An unstructured object is watched in any
 	// version that the API server serves.
 	Object client.Object
-	// Requests returns the custom resources to reconcile after a change. before is nil when the object was created, after
-	// when it was deleted. A request without a name stands for all custom resources of the namespace.
+	// Requests returns the custom resources to reconcile after a change. before is nil when the object was created,
+	// after when it was deleted. A request without a name stands for all custom resources of the namespace.
 	Requests func(before, after client.Object) []reconcile.Request
 	// Required is true when the reconciler must wait until all objects of the kind are listed.
 	Required bool
@@ -46,7 +46,7 @@ type Reference struct {
 type GeneratedSecret struct {
 	Name string
 	Key  string
-	// Outlives is true when the Secret must be kept after the deletion of the custom resource, because kept data need it.
+	// Outlives is true when the Secret must be kept after the deletion of the resource, because kept data need it.
 	Outlives bool
 	// Certificate is true for a Secret with tls.crt, tls.key and ca.crt for mutual TLS, instead of Key.
 	Certificate bool

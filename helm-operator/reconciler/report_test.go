@@ -27,19 +27,25 @@ func TestTheStateOfAReleaseSumsUpItsConditions(t *testing.T) {
 	is := func(conditionType string, s metav1.ConditionStatus) metav1.Condition {
 		return metav1.Condition{Type: conditionType, Status: s}
 	}
-	initialized, deployed := is(datapower.ConditionInitialized, metav1.ConditionTrue), is(datapower.ConditionDeployed, metav1.ConditionTrue)
+	initialized := is(datapower.ConditionInitialized, metav1.ConditionTrue)
+	deployed := is(datapower.ConditionDeployed, metav1.ConditionTrue)
 	for name, test := range map[string]struct {
 		conditions []metav1.Condition
 		want       metrics.State
 	}{
-		"no conditions":           {nil, metrics.Pending},
-		"accepted":                {[]metav1.Condition{initialized}, metrics.Pending},
-		"deployed":                {[]metav1.Condition{initialized, deployed}, metrics.Deployed},
-		"a failed upgrade":        {[]metav1.Condition{deployed, is(datapower.ConditionReleaseFailed, metav1.ConditionTrue)}, metrics.Failed},
-		"a failure in the past":   {[]metav1.Condition{deployed, is(datapower.ConditionReleaseFailed, metav1.ConditionFalse)}, metrics.Deployed},
-		"values that are refused": {[]metav1.Condition{deployed, is(datapower.ConditionIrreconcilable, metav1.ConditionTrue)}, metrics.Irreconcilable},
-		"hibernated":              {[]metav1.Condition{{Type: datapower.ConditionDeployed, Status: metav1.ConditionFalse, Reason: "Hibernated"}}, metrics.Uninstalled},
-		"a kind is not served":    {[]metav1.Condition{{Type: datapower.ConditionDeployed, Status: metav1.ConditionFalse, Reason: "KindNotServed"}}, metrics.Pending},
+		"no conditions": {nil, metrics.Pending},
+		"accepted":      {[]metav1.Condition{initialized}, metrics.Pending},
+		"deployed":      {[]metav1.Condition{initialized, deployed}, metrics.Deployed},
+		"a failed upgrade": {[]metav1.Condition{deployed,
+			is(datapower.ConditionReleaseFailed, metav1.ConditionTrue)}, metrics.Failed},
+		"a failure in the past": {[]metav1.Condition{deployed,
+			is(datapower.ConditionReleaseFailed, metav1.ConditionFalse)}, metrics.Deployed},
+		"values that are refused": {[]metav1.Condition{deployed,
+			is(datapower.ConditionIrreconcilable, metav1.ConditionTrue)}, metrics.Irreconcilable},
+		"hibernated": {[]metav1.Condition{{Type: datapower.ConditionDeployed,
+			Status: metav1.ConditionFalse, Reason: "Hibernated"}}, metrics.Uninstalled},
+		"a kind is not served": {[]metav1.Condition{{Type: datapower.ConditionDeployed,
+			Status: metav1.ConditionFalse, Reason: "KindNotServed"}}, metrics.Pending},
 	} {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, test.want, releaseState(test.conditions)) })
 	}

@@ -36,16 +36,20 @@ func TestAHarmfulNullOrAMistakeIsRefusedUnlessItIsInstalled(t *testing.T) {
 			"livenessProbe: {httpGet: {port: http}}}]\n"
 	)
 	for name, c := range map[string]struct{ installed, desired, inForce, event string }{
-		"a new null":        {house, harmful, house, datapower.ReasonChartValuesRejected + ".*/terminationGrace"},
-		"an upgrade":        {harmful, harmful, harmful, datapower.ReasonChartValuesAccepted + ".*/terminationGrace"},
-		"an edit beside it": {harmful, harmful + house, harmful + house, datapower.ReasonChartValuesAccepted + ".*/terminationGrace"},
-		"a second null":     {harmful, harmful + another, harmful, datapower.ReasonChartValuesRejected + "[^/]*/snmpAgent/community"},
+		"a new null": {house, harmful, house, datapower.ReasonChartValuesRejected + ".*/terminationGrace"},
+		"an upgrade": {harmful, harmful, harmful, datapower.ReasonChartValuesAccepted + ".*/terminationGrace"},
+		"an edit beside it": {harmful, harmful + house, harmful + house,
+			datapower.ReasonChartValuesAccepted + ".*/terminationGrace"},
+		"a second null": {harmful, harmful + another, harmful,
+			datapower.ReasonChartValuesRejected + "[^/]*/snmpAgent/community"},
 
 		"a new mistake":             {house, mistake, house, datapower.ReasonChartValuesRejected + ".*defaultMode"},
 		"an upgrade with a mistake": {mistake, mistake, mistake, datapower.ReasonChartValuesAccepted + ".*defaultMode"},
-		"an edit beside a mistake":  {mistake, mistake + house, mistake + house, datapower.ReasonChartValuesAccepted + ".*defaultMode"},
-		"a second mistake":          {mistake, mistake + probe, mistake, datapower.ReasonChartValuesRejected + ".*livenessProbe"},
-		"a typo after a mistake":    {mistake, typo, mistake, datapower.ReasonChartValuesRejected + ".*'catalog'"},
+		"an edit beside a mistake": {mistake, mistake + house, mistake + house,
+			datapower.ReasonChartValuesAccepted + ".*defaultMode"},
+		"a second mistake": {mistake, mistake + probe, mistake,
+			datapower.ReasonChartValuesRejected + ".*livenessProbe"},
+		"a typo after a mistake": {mistake, typo, mistake, datapower.ReasonChartValuesRejected + ".*'catalog'"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			accepted := file(config.AcceptedValuesConfigMap, c.installed)

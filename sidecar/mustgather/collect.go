@@ -36,7 +36,8 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 	service := &v1beta3.DataPowerService{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.ServiceName}, service)
 	if apierrors.IsNotFound(err) {
-		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonServiceNotFound, serviceNotFound(m.Spec.ServiceName))
+		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonServiceNotFound,
+			serviceNotFound(m.Spec.ServiceName))
 	}
 	if err != nil {
 		return fmt.Errorf("read the service: %w", err)
@@ -44,7 +45,8 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 	if full, err := r.full(ctx, m.Namespace); err != nil {
 		return err
 	} else if full != "" {
-		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonNoSpace, full+": delete DataPowerMustGathers, or wait until archives expire")
+		return r.condition(ctx, m, metav1.ConditionFalse, datapower.ReasonNoSpace,
+			full+": delete DataPowerMustGathers, or wait until archives expire")
 	}
 	reason, may := start(m)
 	if !may {
@@ -60,7 +62,8 @@ func (r *Reconciler) collect(ctx context.Context, m *v1beta1.DataPowerMustGather
 		// Also when the operator ends in order. Else that would count as an interruption.
 		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), statusTime)
 		defer cancel()
-		return errors.Join(err, r.condition(last, m, metav1.ConditionFalse, datapower.ReasonCollectionFailed, err.Error()))
+		return errors.Join(err,
+			r.condition(last, m, metav1.ConditionFalse, datapower.ReasonCollectionFailed, err.Error()))
 	}
 	log.FromContext(ctx).Info("Collected a must-gather archive",
 		"File", archive.FileName, "Size", archive.Size, "Context", m.Spec.Context)

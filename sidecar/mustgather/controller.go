@@ -213,7 +213,8 @@ func (r *Reconciler) condition(ctx context.Context, m *v1beta1.DataPowerMustGath
 func set(s *v1beta1.DataPowerMustGatherStatus, generation int64, status metav1.ConditionStatus, reason, message string) {
 	s.ObservedGeneration = generation
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-		Type: datapower.ConditionCollected, Status: status, Reason: reason, Message: text.OneLine(message, text.MaxNote), ObservedGeneration: generation,
+		Type: datapower.ConditionCollected, Status: status, Reason: reason,
+		Message: text.OneLine(message, text.MaxNote), ObservedGeneration: generation,
 	})
 }
 

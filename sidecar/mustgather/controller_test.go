@@ -53,7 +53,8 @@ func newCollecting(t *testing.T, objects ...client.Object) *collecting {
 		}
 		err := api.Status().Patch(ctx, object, patch, options...)
 		m := object.(*v1beta1.DataPowerMustGather)
-		if now := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected); err == nil && now != nil && now.Status == metav1.ConditionUnknown {
+		now := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected)
+		if err == nil && now != nil && now.Status == metav1.ConditionUnknown {
 			c.during(m.DeepCopy())
 		}
 		return err

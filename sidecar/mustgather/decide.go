@@ -158,7 +158,8 @@ func next(m *v1beta1.DataPowerMustGather, pod string, now time.Time) time.Durati
 		age := now.Sub(archive.ExpiresAt.Add(-retention(m.Spec.RetentionPolicy)))
 		sooner(min(max(age, uploadPause), maxUploadPause))
 	}
-	if c := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected); c != nil && c.Reason == datapower.ReasonNoSpace {
+	collected := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected)
+	if collected != nil && collected.Reason == datapower.ReasonNoSpace {
 		sooner(spacePause)
 	}
 	if wait := progress.UntilStalled(m, m.Status.Conditions, now); wait > 0 {

@@ -42,8 +42,10 @@ func gather(reason string) *v1beta1.DataPowerMustGather {
 
 func TestACollectionThatWasInterruptedTwiceIsNotTriedAgain(t *testing.T) {
 	for before, want := range map[string]string{
-		"": datapower.ReasonCollecting, datapower.ReasonCollecting: datapower.ReasonCollectingAgain, datapower.ReasonCollectingAgain: "", datapower.ReasonCollectionInterrupted: "",
-		datapower.ReasonCollectionFailed: datapower.ReasonCollecting, datapower.ReasonNoSpace: datapower.ReasonCollecting,
+		"": datapower.ReasonCollecting, datapower.ReasonCollecting: datapower.ReasonCollectingAgain,
+		datapower.ReasonCollectingAgain: "", datapower.ReasonCollectionInterrupted: "",
+		datapower.ReasonCollectionFailed: datapower.ReasonCollecting,
+		datapower.ReasonNoSpace:          datapower.ReasonCollecting,
 	} {
 		reason, may := start(gather(before))
 		assert.Equal(t, want != "", may, before)
@@ -65,7 +67,8 @@ func TestOneArchiveForEachGeneration(t *testing.T) {
 	m.Status.Available = []v1beta1.AvailableArchive{{FileName: name, ExpiresAt: metav1.NewTime(now), Context: "why"}}
 	assert.True(t, collected(m))
 	retire(&m.Status, now, func(v1beta1.AvailableArchive) string { return datapower.ReasonArchiveExpired })
-	assert.Equal(t, []v1beta1.ExpiredArchive{{FileName: name, ExpiredAt: metav1.NewTime(now), Context: "why", Reason: datapower.ReasonArchiveExpired}}, m.Status.Expired)
+	assert.Equal(t, []v1beta1.ExpiredArchive{{FileName: name, ExpiredAt: metav1.NewTime(now), Context: "why",
+		Reason: datapower.ReasonArchiveExpired}}, m.Status.Expired)
 	assert.EqualValues(t, 1, m.Status.ExpiredCount)
 	assert.True(t, collected(m), "an expired archive is not made again")
 	m.Generation++

@@ -28,7 +28,8 @@ func setProgress(m *v1beta1.DataPowerMustGather, now time.Time) {
 // progressOf returns the state for kstatus. A DataPowerMustGather is up to date once its archive is collected and, if
 // the spec asks for that, uploaded.
 func progressOf(m *v1beta1.DataPowerMustGather, now time.Time) progress.State {
-	condition, upload := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected), m.Status.UploadStatus
+	condition := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionCollected)
+	upload := m.Status.UploadStatus
 	switch {
 	case condition == nil:
 	case condition.Reason == datapower.ReasonServiceNotFound:

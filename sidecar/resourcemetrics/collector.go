@@ -203,7 +203,8 @@ func (c *Collector) rollouts(ctx context.Context, metrics chan<- prometheus.Metr
 		}
 	}
 	for _, r := range bounded(c, metrics, "rollout", found, maxResources, byName[*v1beta1.DataPowerRollout]) {
-		if progressing := meta.FindStatusCondition(r.Status.Conditions, datapower.ConditionProgressing); progressing != nil {
+		progressing := meta.FindStatusCondition(r.Status.Conditions, datapower.ConditionProgressing)
+		if progressing != nil {
 			gauge(metrics, c.rollout, 1, r.Namespace, r.Labels[datapower.ServiceLabel], progressing.Reason)
 		}
 	}

@@ -179,7 +179,9 @@ func advance(state State) Step {
 	for at, pod := range state.Pods {
 		switch {
 		case state.Gateways[at].Terminating:
-			return Step{Ordinal: ordinal(pod), Reason: datapower.ReasonReplacingGateway, Message: "replacing pod " + pod.Name}
+			return Step{
+				Ordinal: ordinal(pod), Reason: datapower.ReasonReplacingGateway, Message: "replacing pod " + pod.Name,
+			}
 		case state.isStarting(pod):
 			return starting(state, pod)
 		}
@@ -281,10 +283,10 @@ func replace(state State, next *corev1.Pod) Step {
 	case mustWait:
 		return step
 	case state.Unknown != "" && len(state.Pods) > 1 && !state.MayMendAccess && !state.Accepted:
-		return Step{Ordinal: ordinal(next), Stopped: true, Reason: datapower.ReasonGatewaysNotInspected, Message: fmt.Sprintf(
-			"the peerings cannot be inspected: %s; to continue and risk losing their data, run "+
-				"kubectl annotate --overwrite dp %s -n %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
-			state.Set.Name, state.Set.Namespace, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)}
+		why := fmt.Sprintf("the peerings cannot be inspected: %s; to continue and risk losing their data, run "+
+			"kubectl annotate --overwrite dp %s -n %s %s=%s", text.OneLine(state.Unknown, maxUnknown),
+			state.Set.Name, state.Set.Namespace, datapower.AcceptRevisionAnnotation, state.Set.Status.UpdateRevision)
+		return Step{Ordinal: ordinal(next), Stopped: true, Reason: datapower.ReasonGatewaysNotInspected, Message: why}
 	case needed != "":
 		return awaitPeering(state, next, needed)
 	}
@@ -310,7 +312,10 @@ func finish(state State) Step {
 			return Step{Reason: datapower.ReasonWaitingForPods, Message: messageAwaitsPlan}
 		}
 	}
-	return Step{Reason: datapower.ReasonRolloutComplete, Message: "all gateways have revision " + state.Set.Status.UpdateRevision}
+	return Step{
+		Reason:  datapower.ReasonRolloutComplete,
+		Message: "all gateways have revision " + state.Set.Status.UpdateRevision,
+	}
 }
 
 // pending returns the moves that are not overdue.

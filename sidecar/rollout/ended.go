@@ -22,7 +22,8 @@ const messageSuperseded = "a newer revision replaced this unfinished rollout"
 // hasEnded reports whether a rollout is complete or superseded.
 func hasEnded(rollout *v1beta1.DataPowerRollout) bool {
 	progressing := meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
-	return rollout.Status.WorkComplete || (progressing != nil && progressing.Reason == datapower.ReasonRolloutSuperseded)
+	return rollout.Status.WorkComplete ||
+		(progressing != nil && progressing.Reason == datapower.ReasonRolloutSuperseded)
 }
 
 // isBehind reports whether status.observedGeneration makes kstatus wait for a rollout. kstatus ignores a missing field,
@@ -38,7 +39,8 @@ func endedStatus(rollout *v1beta1.DataPowerRollout, why string, now time.Time) v
 	if !hasEnded(rollout) {
 		status.WorkInProgress = false
 		meta.SetStatusCondition(&status.Conditions, metav1.Condition{
-			Type: datapower.ConditionProgressing, Status: metav1.ConditionFalse, Reason: datapower.ReasonRolloutSuperseded, Message: why,
+			Type: datapower.ConditionProgressing, Status: metav1.ConditionFalse,
+			Reason: datapower.ReasonRolloutSuperseded, Message: why,
 			ObservedGeneration: rollout.Generation, LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
 		})
 	}

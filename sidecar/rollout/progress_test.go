@@ -35,7 +35,8 @@ func TestKstatusJudgesARollout(t *testing.T) {
 		status    string
 	}{
 		{"a pod is replaced", func(*State) {}, "InProgress"},
-		{"the gate rejects", func(s *State) { s.Verdict = rolloutstate.Verdict{Reason: datapower.ReasonObjectsDown} }, "Failed"},
+		{"the gate rejects", func(s *State) { s.Verdict = rolloutstate.Verdict{Reason: datapower.ReasonObjectsDown} },
+			"Failed"},
 		{"the user pauses", func(s *State) { s.Paused = true }, "InProgress"},
 		{"a pod cannot start", func(s *State) {
 			update(s)

@@ -55,7 +55,8 @@ func TestANewerRevisionEndsTheRolloutBefore(t *testing.T) {
 	require.NoError(t, writer.Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "gw-1"}, old))
 	assert.False(t, old.Status.WorkInProgress)
 	assert.False(t, old.Status.WorkComplete)
-	assert.Equal(t, datapower.ReasonRolloutSuperseded, meta.FindStatusCondition(old.Status.Conditions, datapower.ConditionProgressing).Reason)
+	assert.Equal(t, datapower.ReasonRolloutSuperseded,
+		meta.FindStatusCondition(old.Status.Conditions, datapower.ConditionProgressing).Reason)
 }
 
 func TestAnAcceptanceEndsWithTheNextRollout(t *testing.T) {

@@ -30,7 +30,8 @@ func statusOf(current *v1beta1.DataPowerRollout, state State, step Step, now tim
 	status := *current.Status.DeepCopy()
 	status.CreationTimestamp = cmp.Or(status.CreationTimestamp, current.CreationTimestamp.UTC().Format(time.RFC3339))
 	status.WorkComplete = step.Reason == datapower.ReasonRolloutComplete
-	status.WorkInProgress = !step.Stopped && step.Reason != datapower.ReasonRolloutComplete && step.Reason != datapower.ReasonRolloutPausedByUser
+	status.WorkInProgress = !step.Stopped && step.Reason != datapower.ReasonRolloutComplete &&
+		step.Reason != datapower.ReasonRolloutPausedByUser
 	if !status.WorkComplete {
 		status.CompletionTimestamp = ""
 	} else if status.CompletionTimestamp == "" {

@@ -44,7 +44,9 @@ func (r *Roller) Advance(
 	step := Decide(state)
 	patience.Start(step.Waits...)
 	if err := r.checkSuccessor(ctx, set, step.Delete); errors.Is(err, successor.ErrRefused) {
-		refusal := Step{Ordinal: step.Ordinal, Stopped: true, Reason: datapower.ReasonSuccessorRefused, Message: err.Error()}
+		refusal := Step{
+			Ordinal: step.Ordinal, Stopped: true, Reason: datapower.ReasonSuccessorRefused, Message: err.Error(),
+		}
 		return false, r.report(ctx, service, current, state, refusal)
 	} else if err != nil {
 		return false, err

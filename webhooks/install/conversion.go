@@ -32,7 +32,8 @@ import (
 const conversionUse = "conversion"
 
 // errNoImage is returned when the image for the Deployment is unknown.
-var errNoImage = errors.New("no image for the conversion webhook: set CONVERSION_WEBHOOK_IMAGE, or run the operator as Deployment " + datapower.OperatorName)
+var errNoImage = errors.New("no image for the conversion webhook: set CONVERSION_WEBHOOK_IMAGE, " +
+	"or run the operator as Deployment " + datapower.OperatorName)
 
 // Conversion manages the conversion webhook of the cluster.
 type Conversion struct {
@@ -63,7 +64,9 @@ type Conversion struct {
 // AddToManager adds the controller, which runs in the leader.
 func (c *Conversion) AddToManager(mgr ctrl.Manager) error {
 	var err error
-	if c.client, err = manager.NewNamedClient(mgr, c.Namespace, ConversionName, datapower.OperatorName, AccountName, CRDName, ConversionSecret, ConversionCASecret); err != nil {
+	c.client, err = manager.NewNamedClient(mgr, c.Namespace, ConversionName, datapower.OperatorName, AccountName,
+		CRDName, ConversionSecret, ConversionCASecret)
+	if err != nil {
 		return err
 	}
 	c.Certificates.Client, c.Certificates.Namespace, c.Certificates.Use = c.client, c.Namespace, conversionUse
@@ -83,7 +86,8 @@ func (c *Conversion) AddToManager(mgr ctrl.Manager) error {
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Name: name} }
 	return c.client.Reconcile(mgr, "conversion-webhook", false, c.reconcile,
 		&apiextensionsv1.CustomResourceDefinition{ObjectMeta: named(CRDName)},
-		&appsv1.Deployment{ObjectMeta: named(ConversionName)}, &appsv1.Deployment{ObjectMeta: named(datapower.OperatorName)},
+		&appsv1.Deployment{ObjectMeta: named(ConversionName)},
+		&appsv1.Deployment{ObjectMeta: named(datapower.OperatorName)},
 		&corev1.Service{ObjectMeta: named(ConversionName)}, &corev1.ServiceAccount{ObjectMeta: named(AccountName)},
 		&corev1.ServiceAccount{ObjectMeta: named(datapower.OperatorName)},
 		&rbacv1.ClusterRole{ObjectMeta: named(AccountName)}, &rbacv1.ClusterRoleBinding{ObjectMeta: named(AccountName)},

@@ -41,7 +41,9 @@ func TestWhoManagesTheConversionWebhook(t *testing.T) {
 
 func TestADeploymentThatTookTheNameOfTheHolderIsNoOperator(t *testing.T) {
 	deployment := func(namespace, uid string) appsv1.Deployment {
-		return appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: datapower.OperatorName, UID: types.UID(uid)}}
+		return appsv1.Deployment{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: datapower.OperatorName, UID: types.UID(uid)},
+		}
 	}
 	all := []appsv1.Deployment{deployment("a", "1"), deployment("b", "2")}
 	const a, b = "a/datapower-operator", "b/datapower-operator"

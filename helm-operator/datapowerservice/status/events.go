@@ -17,13 +17,15 @@ func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event
 	wasReady, ready := meta.IsStatusConditionTrue(before, datapower.ConditionReady), meta.IsStatusConditionTrue(after, datapower.ConditionReady)
 	switch {
 	case ready && !wasReady:
-		events = append(events, newEvent(corev1.EventTypeNormal, datapower.ReasonReady, find(after, datapower.ConditionReady).Message))
+		events = append(events,
+			newEvent(corev1.EventTypeNormal, datapower.ReasonReady, find(after, datapower.ConditionReady).Message))
 	case wasReady && !ready:
 		eventType := corev1.EventTypeNormal
 		if hasLostPod && find(after, datapower.ConditionPending).Reason != datapower.ReasonStatefulSetChanging {
 			eventType = corev1.EventTypeWarning
 		}
-		events = append(events, newEvent(eventType, datapower.ReasonNotReady, find(after, datapower.ConditionReady).Message))
+		events = append(events,
+			newEvent(eventType, datapower.ReasonNotReady, find(after, datapower.ConditionReady).Message))
 	}
 
 	available := find(after, datapower.ConditionAvailable)
@@ -36,7 +38,8 @@ func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event
 	case hasError && (!hadError || old.Reason != current.Reason):
 		events = append(events, newEvent(corev1.EventTypeWarning, current.Reason, current.Message))
 	case hadError && !hasError:
-		events = append(events, newEvent(corev1.EventTypeNormal, datapower.ReasonErrorCleared, "Resolved: "+old.Message))
+		events = append(events,
+			newEvent(corev1.EventTypeNormal, datapower.ReasonErrorCleared, "Resolved: "+old.Message))
 	}
 	return events
 }

@@ -91,7 +91,8 @@ func stuckProblems(pod *corev1.Pod, in Input, r rollout) []problem {
 		return nil
 	case pod.DeletionTimestamp != nil:
 		why, remedy := whyTerminating(pod)
-		return []problem{{reason: datapower.ReasonPodNotTerminating, cause: "a pod does not terminate: " + why, remedy: remedy}}
+		return []problem{{reason: datapower.ReasonPodNotTerminating, cause: "a pod does not terminate: " + why,
+			remedy: remedy}}
 	}
 	startTimeout := cmp.Or(in.StartTimeout, gatewaypod.DefaultStartTimeout)
 	found := problem{reason: datapower.ReasonPodNotReady, waitUntil: stuckAt(pod).Add(startTimeout - startDelay)}

@@ -96,10 +96,11 @@ func conditionsOf(in Input) []metav1.Condition {
 	}
 	conditions = append(conditions, ready(in))
 	if len(in.Unenforced) > 0 {
-		conditions = append(conditions, condition(oda.ConditionPoliciesEnforced, metav1.ConditionFalse, oda.ReasonNotEnforced,
-			"The gateway does not enforce what the API asks for: %s. Correct or remove these fields, or protect "+
-				"the API in its implementation.",
-			strings.Join(in.Unenforced, ", ")))
+		conditions = append(conditions,
+			condition(oda.ConditionPoliciesEnforced, metav1.ConditionFalse, oda.ReasonNotEnforced,
+				"The gateway does not enforce what the API asks for: %s. Correct or remove these fields, or protect "+
+					"the API in its implementation.",
+				strings.Join(in.Unenforced, ", ")))
 	}
 	return conditions
 }
@@ -139,29 +140,38 @@ func monitored(in Input) metav1.Condition {
 	service := in.API.Namespace + "/" + in.API.Implementation
 	switch {
 	case in.API.External():
-		return say(metav1.ConditionFalse, oda.ReasonExternal, "spec.implementation is %s: nothing is monitored.", oda.ImplementationExternal)
+		return say(metav1.ConditionFalse, oda.ReasonExternal, "spec.implementation is %s: nothing is monitored.",
+			oda.ImplementationExternal)
 	case in.Settings.Metrics != oda.MetricsServiceMonitor && in.Service == nil:
-		return say(metav1.ConditionFalse, oda.ReasonServiceMissing, "The Service %s does not exist, so there are no pods to annotate. Create it.", service)
+		return say(metav1.ConditionFalse, oda.ReasonServiceMissing,
+			"The Service %s does not exist, so there are no pods to annotate. Create it.", service)
 	case in.Settings.Metrics != oda.MetricsServiceMonitor && len(in.Service.Spec.Selector) == 0:
-		return say(metav1.ConditionFalse, oda.ReasonNoSelector, "The Service %s has no selector, so its pods are not known. "+
-			"Give it one, or set %s to %s.", service, oda.EnvMetrics, oda.MetricsServiceMonitor)
+		return say(metav1.ConditionFalse, oda.ReasonNoSelector,
+			"The Service %s has no selector, so its pods are not known. "+
+				"Give it one, or set %s to %s.", service, oda.EnvMetrics, oda.MetricsServiceMonitor)
 	case in.Service != nil && scrape.ServicePort(in.Service, in.API.Port) == nil && in.failure() == "":
-		return say(metav1.ConditionFalse, oda.ReasonPortMissing, "Service %s has no TCP port %d. Its ports: %s. Correct spec.port, "+
-			"or add the port to the Service.", service, in.API.Port, portsText(in.Service))
+		return say(metav1.ConditionFalse, oda.ReasonPortMissing,
+			"Service %s has no TCP port %d. Its ports: %s. Correct spec.port, "+
+				"or add the port to the Service.", service, in.API.Port, portsText(in.Service))
 	case in.Settings.Metrics != oda.MetricsServiceMonitor && in.AnnotationError != "":
 		return say(metav1.ConditionFalse, datapower.ReasonClusterError,
 			"The operator cannot annotate the pods of Service %s: %s", service, in.AnnotationError)
 	case in.AnnotatedFor != nil:
-		return say(metav1.ConditionFalse, oda.ReasonAnnotationsTaken, "The annotations of a pod hold one port and path, and those of "+
-			"Service %s are for %s. Serve all metrics there, or set %s to %s.", service, in.AnnotatedFor, oda.EnvMetrics, oda.MetricsServiceMonitor)
+		return say(metav1.ConditionFalse, oda.ReasonAnnotationsTaken,
+			"The annotations of a pod hold one port and path, and those of "+
+				"Service %s are for %s. Serve all metrics there, or set %s to %s.", service, in.AnnotatedFor,
+			oda.EnvMetrics, oda.MetricsServiceMonitor)
 	case in.Settings.Metrics != oda.MetricsServiceMonitor && in.BasicAuth != NoBasicAuth:
-		return say(metav1.ConditionTrue, oda.ReasonPodsAnnotated, "The pods of Service %s carry the annotations of %s. "+
-			"spec.basicAuth has no effect, because annotations hold no credentials.", service, in.Settings.Metrics)
+		return say(metav1.ConditionTrue, oda.ReasonPodsAnnotated,
+			"The pods of Service %s carry the annotations of %s. "+
+				"spec.basicAuth has no effect, because annotations hold no credentials.", service, in.Settings.Metrics)
 	case in.Settings.Metrics != oda.MetricsServiceMonitor:
-		return say(metav1.ConditionTrue, oda.ReasonPodsAnnotated, "The pods of Service %s carry the annotations of %s.", service, in.Settings.Metrics)
+		return say(metav1.ConditionTrue, oda.ReasonPodsAnnotated, "The pods of Service %s carry the annotations of %s.",
+			service, in.Settings.Metrics)
 	case in.lacksKind(in.Monitor):
-		return say(metav1.ConditionFalse, oda.ReasonPrometheusMissing, "The cluster does not serve ServiceMonitor (monitoring.coreos.com). Install "+
-			"prometheus-operator, or its CRDs, or set %s to another value.", oda.EnvMetrics)
+		return say(metav1.ConditionFalse, oda.ReasonPrometheusMissing,
+			"The cluster does not serve ServiceMonitor (monitoring.coreos.com). Install "+
+				"prometheus-operator, or its CRDs, or set %s to another value.", oda.EnvMetrics)
 	case in.Monitor == "" && in.failure() != "":
 		return say(metav1.ConditionFalse, oda.ReasonNotDeployed, "Not monitored: %s", in.failure())
 	case in.Monitor == "":
@@ -171,12 +181,16 @@ func monitored(in Input) metav1.Condition {
 		return say(metav1.ConditionFalse, oda.ReasonBasicAuthIncomplete, "prometheus-operator skips the "+
 			"ServiceMonitor. Give both username and password of spec.basicAuth a name and a key.")
 	case in.Service == nil:
-		return say(metav1.ConditionFalse, oda.ReasonServiceMissing, "The Service %s does not exist, so nothing is scraped. Create it.", service)
+		return say(metav1.ConditionFalse, oda.ReasonServiceMissing,
+			"The Service %s does not exist, so nothing is scraped. Create it.", service)
 	case in.Service.Labels["name"] != in.API.Implementation:
-		return say(metav1.ConditionFalse, oda.ReasonLabelMissing, "The ServiceMonitor selects Services by the label name=%[2]s, which Service %[1]s "+
-			"does not carry: kubectl label service -n %[3]s %[2]s name=%[2]s", service, in.API.Implementation, in.API.Namespace)
+		return say(metav1.ConditionFalse, oda.ReasonLabelMissing,
+			"The ServiceMonitor selects Services by the label name=%[2]s, which Service %[1]s "+
+				"does not carry: kubectl label service -n %[3]s %[2]s name=%[2]s", service, in.API.Implementation,
+			in.API.Namespace)
 	}
-	return say(metav1.ConditionTrue, oda.ReasonMonitored, "The ServiceMonitor %s/%s is in place.", in.API.Namespace, in.API.Name)
+	return say(metav1.ConditionTrue, oda.ReasonMonitored, "The ServiceMonitor %s/%s is in place.", in.API.Namespace,
+		in.API.Name)
 }
 
 func ready(in Input) metav1.Condition {
@@ -186,11 +200,13 @@ func ready(in Input) metav1.Condition {
 	service := in.API.Namespace + "/" + in.API.Implementation
 	switch {
 	case in.API.External():
-		return say(metav1.ConditionUnknown, oda.ReasonExternal, "spec.implementation is %s: its endpoints are outside this cluster.", oda.ImplementationExternal)
+		return say(metav1.ConditionUnknown, oda.ReasonExternal,
+			"spec.implementation is %s: its endpoints are outside this cluster.", oda.ImplementationExternal)
 	case in.ReadyEndpoint:
 		return say(metav1.ConditionTrue, oda.ReasonReady, "Service %s has a ready endpoint.", service)
 	case in.Service == nil:
-		return say(metav1.ConditionFalse, oda.ReasonServiceMissing, "The Service %s that spec.implementation names does not exist. Create it, or correct the name.", service)
+		return say(metav1.ConditionFalse, oda.ReasonServiceMissing,
+			"The Service %s that spec.implementation names does not exist. Create it, or correct the name.", service)
 	}
 	return say(metav1.ConditionFalse, oda.ReasonNotReady,
 		"Service %s has no ready endpoint. Check the pods that it selects (%s).",

@@ -121,7 +121,8 @@ func unserved(in Input, route oda.Route, host string) *finding {
 		return uncertainty("The route is for all hosts that match %s, so the operator cannot follow one URL. Test "+
 			"the API with one of these hosts.", host)
 	case strings.HasPrefix(host, "*"):
-		return refusal(oda.ReasonHostNotServed, "The host %s of the URL is a wildcard. Name a host in spec.hostname.", host)
+		return refusal(oda.ReasonHostNotServed, "The host %s of the URL is a wildcard. Name a host in spec.hostname.",
+			host)
 	case specificity(served, host) == 0:
 		return refusal(oda.ReasonHostNotServed, "Gateway %s does not serve the host %s of the URL. Its HTTP hosts for "+
 			"this namespace: %s. Add the host to the Gateway, or name one of its hosts in spec.hostname or %s.",

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -82,7 +81,8 @@ type Status struct {
 // failure returns the reason why the objects do not match the API, "" when they do.
 func (in Input) failure() string {
 	for _, c := range in.Conditions {
-		if slices.Contains([]string{datapower.ConditionIrreconcilable, datapower.ConditionReleaseFailed}, c.Type) && c.Status == metav1.ConditionTrue {
+		isFailure := c.Type == datapower.ConditionIrreconcilable || c.Type == datapower.ConditionReleaseFailed
+		if isFailure && c.Status == metav1.ConditionTrue {
 			return c.Message
 		}
 	}

@@ -13,8 +13,8 @@ import (
 // permanent are the reasons of Routed=False that only the user can resolve. Other reasons, such as a missing address,
 // usually end while a Component is being installed.
 var permanent = []string{
-	oda.ReasonPathConflict, oda.ReasonPortMissing, oda.ReasonGatewayPortMissing, oda.ReasonHostNotServed, oda.ReasonHostTaken,
-	oda.ReasonNamespaceNotAdmitted, oda.ReasonExternalName, oda.ReasonServiceNotExported,
+	oda.ReasonPathConflict, oda.ReasonPortMissing, oda.ReasonGatewayPortMissing, oda.ReasonHostNotServed,
+	oda.ReasonHostTaken, oda.ReasonNamespaceNotAdmitted, oda.ReasonExternalName, oda.ReasonServiceNotExported,
 }
 
 // serviceGrace is how long an API waits for its Service before it is Stalled. A deployment tool may create the Service

@@ -52,7 +52,8 @@ func TestOnlyAMissingServiceStallsAnAPIAndOnlyAfterTheGracePeriod(t *testing.T) 
 			"Reconciling ServiceNotFound", 90 * time.Second,
 		},
 		"scaled to zero": {
-			changes{noEndpoint, was("Reconciling", oda.ReasonNotReady, 24*time.Hour)}, "Reconciling " + oda.ReasonNotReady, 0,
+			changes{noEndpoint, was("Reconciling", oda.ReasonNotReady, 24*time.Hour)},
+			"Reconciling " + oda.ReasonNotReady, 0,
 		},
 		"created, and starting": {
 			changes{noEndpoint, was("Stalled", "ServiceNotFound", time.Hour)}, "Reconciling " + oda.ReasonNotReady, 0,

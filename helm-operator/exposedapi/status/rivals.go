@@ -105,9 +105,11 @@ func taken(in Input, w way, host string) *finding {
 	for _, rival := range in.Rivals {
 		c := w.contenderOf(in, rival, host)
 		if c.closeness > own.closeness {
-			return refusal(oda.ReasonHostTaken, "%s names the host %s more closely than this route (%s), and so gets all "+
-				"of its requests. Let the route name the host too: set %s, or spec.hostname with "+
-				"APIOPERATORISTIO_HOSTFROMSPEC=true.", c.Key, host, in.Settings.Hosts(in.API)[0], oda.EnvPublicHostname)
+			return refusal(oda.ReasonHostTaken,
+				"%s names the host %s more closely than this route (%s), and so gets all "+
+					"of its requests. Let the route name the host too: set %s, or spec.hostname with "+
+					"APIOPERATORISTIO_HOSTFROMSPEC=true.", c.Key, host, in.Settings.Hosts(in.API)[0],
+				oda.EnvPublicHostname)
 		}
 		if c.closeness < own.closeness || !c.precedes(own) {
 			continue

@@ -70,10 +70,11 @@ func gravest(findings ...*finding) *finding {
 func unrouted(in Input, exposure oda.Exposure) *finding {
 	switch {
 	case exposure == oda.External:
-		return refusal(oda.ReasonExternal, "spec.implementation is %s: nothing is routed, and you supply the URL. A CRD "+
-			"with the status subresource drops the status of a manifest, so write it with: kubectl -n %s patch %s %s "+
-			"--subresource=status --type=merge "+
-			`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
+		return refusal(oda.ReasonExternal,
+			"spec.implementation is %s: nothing is routed, and you supply the URL. A CRD "+
+				"with the status subresource drops the status of a manifest, so write it with: kubectl -n %s patch %s %s "+
+				"--subresource=status --type=merge "+
+				`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
 			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
 	case exposure == oda.Internal:
 		return refusal(oda.ReasonInternal, "APIs of the segment %s are kept inside the cluster by %s; the URL works "+
@@ -83,7 +84,8 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 			"of another namespace. Use a Service that selects pods, or ask an administrator to set %s=true.",
 			in.API.Namespace, in.API.Implementation, oda.EnvAllowExternalName)
 	case in.Conflict != nil:
-		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.", in.Conflict)
+		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.",
+			in.Conflict)
 	}
 	return nil
 }
@@ -103,8 +105,9 @@ func undeployedRoute(in Input, route oda.Route) *finding {
 		return refusal(oda.ReasonRouteMissing, "There is no VirtualService %s/%s. %s",
 			in.API.Namespace, in.API.Name, checkPause)
 	case in.HeldBack:
-		return refusal(oda.ReasonNotDeployed, "The API is paused, and VirtualService %s/%s differs from the spec, or has "+
-			"an outdated rule of an API below its path. To end the pause, remove the annotation %s.",
+		return refusal(oda.ReasonNotDeployed,
+			"The API is paused, and VirtualService %s/%s differs from the spec, or has "+
+				"an outdated rule of an API below its path. To end the pause, remove the annotation %s.",
 			in.API.Namespace, in.API.Name, datapower.PauseAnnotation)
 	case in.Entrypoint.Gateway == nil && !in.Entrypoint.Hidden:
 		return refusal(oda.ReasonGatewayMissing, "The Gateway %s does not exist. Create it, or name another one in %s "+
@@ -135,8 +138,9 @@ func wrongPort(in Input) *finding {
 	if service == nil || hasPort(service, in.API.Port) {
 		return nil
 	}
-	return refusal(oda.ReasonPortMissing, "Service %s has no port %d, so requests fail. Its ports: %s. Correct spec.port, "+
-		"or add the port to the Service.", service.Name, in.API.Port, portsText(service))
+	return refusal(oda.ReasonPortMissing,
+		"Service %s has no port %d, so requests fail. Its ports: %s. Correct spec.port, "+
+			"or add the port to the Service.", service.Name, in.API.Port, portsText(service))
 }
 
 // unusableService returns the reason why the gateway cannot send requests to the API's Service.
@@ -207,8 +211,9 @@ func noAddress(in Input, gateway string) *finding {
 			"(selector %s), and none is labelled %s=%s. Create one, or set %s.",
 			gateway, selectorText(in.Entrypoint.Gateway), ingressLabel, ingressValue, oda.EnvPublicHostname)
 	}
-	return refusal(oda.ReasonAddressPending, "The address is not known: Service %s/%s in front of Gateway %s has no load "+
-		"balancer address yet (type %s). Wait for the address, or set %s.",
+	return refusal(oda.ReasonAddressPending,
+		"The address is not known: Service %s/%s in front of Gateway %s has no load "+
+			"balancer address yet (type %s). Wait for the address, or set %s.",
 		service.Namespace, service.Name, gateway, service.Spec.Type, oda.EnvPublicHostname)
 }
 
@@ -223,8 +228,9 @@ func wrongPods(in Input, name string) *finding {
 		return nil
 	}
 	if front != nil && inFront(gateway, front) == selectsOtherPods {
-		return refusal(oda.ReasonFrontMissing, "No Service selects the pods of Gateway %s (selector %s). Service %s/%s "+
-			"selects other pods. Correct the Gateway's selector.",
+		return refusal(oda.ReasonFrontMissing,
+			"No Service selects the pods of Gateway %s (selector %s). Service %s/%s "+
+				"selects other pods. Correct the Gateway's selector.",
 			name, selectorText(gateway), front.Namespace, front.Name)
 	}
 	return uncertainty("No Service has the selector of Gateway %s (%s), so the operator cannot verify that requests "+
@@ -253,17 +259,19 @@ func unexposed(in Input, name, host string) *finding {
 			"other servers. Requests arrive only if another load balancer terminates TLS. Test the API.",
 			name, host, port)
 	case hasWays && port != 0:
-		return refusal(oda.ReasonGatewayPortMissing, "No server of Gateway %s handles requests for %s. Correct %s, %s or "+
-			"the port in spec.hostname. If another load balancer forwards that port, set %s, and remove the port "+
-			"from the Gateway's Service.",
+		return refusal(oda.ReasonGatewayPortMissing,
+			"No server of Gateway %s handles requests for %s. Correct %s, %s or "+
+				"the port in spec.hostname. If another load balancer forwards that port, set %s, and remove the port "+
+				"from the Gateway's Service.",
 			name, wayOf(in, host).base(host), oda.EnvPublicScheme, oda.EnvPublicPort, oda.EnvPublicHostname)
 	case hasWays && len(needed) == 0 && hasName(in):
 		return uncertainty("Gateway %s only redirects to HTTPS. If a load balancer in front of the Gateway terminates "+
 			"TLS, set %s=https.", name, oda.EnvPublicScheme)
 	case isExposed:
-		return refusal(oda.ReasonHostTaken, "Istio does not use the server of Gateway %s for the host %s. Another server "+
-			"or Gateway has that host on the same port, or the server needs a TLS server name and the host is an IP "+
-			"address. Use one Gateway for each host and port.", name, host)
+		return refusal(oda.ReasonHostTaken,
+			"Istio does not use the server of Gateway %s for the host %s. Another server "+
+				"or Gateway has that host on the same port, or the server needs a TLS server name and the host is an IP "+
+				"address. Use one Gateway for each host and port.", name, host)
 	case slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return p.TargetPort.StrVal != "" }):
 		return namedTargets(name)
 	}

@@ -150,7 +150,9 @@ func (r *Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespa
 }
 
 // Metadata returns the cached metadata of an object, without annotations, and nil when it does not exist.
-func (r *Reader) Metadata(ctx context.Context, ref kind.Reference, namespace string) (*metav1.PartialObjectMetadata, error) {
+func (r *Reader) Metadata(
+	ctx context.Context, ref kind.Reference, namespace string,
+) (*metav1.PartialObjectMetadata, error) {
 	m := &metav1.PartialObjectMetadata{}
 	m.SetGroupVersionKind(ref.GroupVersionKind)
 	if found, err := get(ctx, r.cache, ref, namespace, m); !found {
@@ -160,7 +162,9 @@ func (r *Reader) Metadata(ctx context.Context, ref kind.Reference, namespace str
 }
 
 // get reads an object. It returns false when the object does not exist.
-func get(ctx context.Context, from client.Reader, ref kind.Reference, namespace string, object client.Object) (bool, error) {
+func get(
+	ctx context.Context, from client.Reader, ref kind.Reference, namespace string, object client.Object,
+) (bool, error) {
 	err := from.Get(ctx, types.NamespacedName{Namespace: namespace, Name: ref.Name}, object)
 	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return false, nil

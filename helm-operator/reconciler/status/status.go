@@ -12,7 +12,10 @@ import (
 )
 
 // types are the conditions that every custom resource has.
-var types = []string{datapower.ConditionInitialized, datapower.ConditionDeployed, datapower.ConditionReleaseFailed, datapower.ConditionIrreconcilable}
+var types = []string{
+	datapower.ConditionInitialized, datapower.ConditionDeployed, datapower.ConditionReleaseFailed,
+	datapower.ConditionIrreconcilable,
+}
 
 // ProgressTypes are the conditions that kstatus reads. A resource has at most one of them.
 var ProgressTypes = []string{datapower.ConditionStalled, datapower.ConditionReconciling}

@@ -33,7 +33,8 @@ func (u *undo) withFirmwareOf(spec specFields, catalogue *config.Catalogue) (spe
 	live := rolloutrecord.VersionChoice{Version: u.Service.Spec.Version, Firmware: runs}
 	// This includes the stable revision. Once an upgrade without a gate has begun, the licence no longer holds it back.
 	losesHold := ran != runs && catalogue.HoldsBack(ran, asked, license)
-	if !losesHold && !rolloutrecord.NeedsPin(ptr.Deref(u.Record, rolloutrecord.Record{}), u.target.Revision, ran, live) {
+	record := ptr.Deref(u.Record, rolloutrecord.Record{})
+	if !losesHold && !rolloutrecord.NeedsPin(record, u.target.Revision, ran, live) {
 		return spec, nil
 	}
 	note := fmt.Sprintf("spec.version is set to %s, which is the firmware of %s.", ran, u.target.title)

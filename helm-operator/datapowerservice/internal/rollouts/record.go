@@ -40,8 +40,8 @@ func (c *Cache) Record() rolloutrecord.Record { return c.record }
 
 // Extras has what a saved record gets besides the state of the rollout.
 type Extras struct {
-	// Checkpoint returns the new [rolloutrecord.Record.Checkpoint], or nil to keep the stored one. recordChanges is true
-	// if the record is written in any case.
+	// Checkpoint returns the new [rolloutrecord.Record.Checkpoint], or nil to keep the stored one. recordChanges is
+	// true if the record is written in any case.
 	Checkpoint func(recordChanges bool) json.RawMessage
 	// AddMetadata gives a new object the common metadata of the service.
 	AddMetadata func(object metav1.Object) error
