@@ -13,10 +13,10 @@ import (
 // configuration loads the configuration of DataPowerService. The webhooks follow later changes of the chart values
 // while they serve. The controllers restart if a value changes that they decide from.
 func (o *options) configuration(
-	ctx context.Context, watchesFile, valuesFile string, getenv func(string) string,
+	ctx context.Context, watchesFile string, getenv func(string) string,
 ) (*config.Service, error) {
-	if valuesFile != "" || getenv(chartvalues.Variable) == "" {
-		return config.LoadServiceWith(watchesFile, getenv, valuesFile)
+	if getenv(chartvalues.Variable) == "" {
+		return config.LoadService(watchesFile, getenv)
 	}
 	o.values = chartvalues.Follower{
 		WatchesFile: watchesFile, Getenv: getenv, Validate: defaults.Validate, RecordsEvents: true,

@@ -17,7 +17,7 @@ import (
 
 // parseConverter returns the function that only serves conversions. It does not use the API server.
 func parseConverter(args []string, getenv func(string) string, stderr io.Writer) (func(context.Context) error, logr.Logger, error) {
-	flags, watchesFile, valuesFile := newFlags(name+" "+webhooks.ConverterCommand, stderr)
+	flags, watchesFile := newFlags(name+" "+webhooks.ConverterCommand, stderr)
 	var options webhooks.ConverterOptions
 	options.BindFlags(flags)
 	var logging zap.Options
@@ -31,7 +31,7 @@ func parseConverter(args []string, getenv func(string) string, stderr io.Writer)
 	ctrl.SetLogger(log)
 	return func(ctx context.Context) error {
 		version.Log(log)
-		service, err := config.LoadServiceWith(*watchesFile, getenv, *valuesFile)
+		service, err := config.LoadService(*watchesFile, getenv)
 		if err != nil {
 			return err
 		}

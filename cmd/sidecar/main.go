@@ -57,15 +57,13 @@ func run(ctx context.Context, args []string, getenv func(string) string, stderr 
 	return exitOK
 }
 
-// newFlags returns a flag set with the flags that name the configuration.
-func newFlags(command string, stderr io.Writer) (flags *pflag.FlagSet, watchesFile, valuesFile *string) {
+// newFlags returns a flag set with the flag that names the configuration.
+func newFlags(command string, stderr io.Writer) (flags *pflag.FlagSet, watchesFile *string) {
 	flags = pflag.NewFlagSet(command, pflag.ContinueOnError)
 	flags.SetOutput(stderr)
-	valuesFile = flags.String("chart-values", "", "File with values for the chart of DataPowerService.")
-	_ = flags.MarkDeprecated("chart-values", "use the ConfigMap datapower-operator-chart-values, which both containers read")
 	watchesFile = flags.String("watches-file", "watches.yaml",
 		"The helm-operator's watches file. Defaults, catalogue and users are those of its chart for DataPowerService, with its overrideValues.")
-	return flags, watchesFile, valuesFile
+	return flags, watchesFile
 }
 
 // parseFlags parses a command line and rejects positional arguments.

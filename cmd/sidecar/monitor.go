@@ -29,10 +29,6 @@ func bindPolicy(policy *monitor.Policy, flags *pflag.FlagSet) {
 		"How soon to inspect gateways again after a problem or a reset; it doubles each time, up to the inspection interval.")
 	flags.IntVar(&policy.Workers, "monitor-workers", policy.Workers,
 		"Maximum number of services whose gateways are inspected at the same time.")
-	flags.DurationVar(&policy.Interval, "monitor-look-interval", policy.Interval, "Alias of --monitor-inspection-interval.")
-	flags.Lookup("monitor-look-interval").Deprecated = "use --monitor-inspection-interval"
-	flags.StringArray("peering-reset-action", nil, "Ignored.")
-	flags.Lookup("peering-reset-action").Deprecated = "it is ignored: the operator reads the action from the gateway's metadata"
 }
 
 // addMonitor adds the controller of DataPowerMonitors and rollouts to a manager.

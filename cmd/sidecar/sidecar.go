@@ -41,7 +41,7 @@ type options struct {
 // parseSidecar returns the function that runs the sidecar.
 func parseSidecar(args []string, getenv func(string) string, stderr io.Writer) (func(context.Context) error, logr.Logger, error) {
 	o := options{shared: manager.NewOptions(name, manager.Ports{Metrics: ":8444", Health: ":8082"})}
-	flags, watchesFile, valuesFile := newFlags(name, stderr)
+	flags, watchesFile := newFlags(name, stderr)
 	o.shared.BindFlags(flags)
 	o.webhooks.BindFlags(flags)
 	bindPolicy(&o.monitor, flags)
@@ -66,7 +66,7 @@ func parseSidecar(args []string, getenv func(string) string, stderr io.Writer) (
 	log := o.shared.SetLogger(stderr).WithName(name)
 	return func(ctx context.Context) error {
 		version.Log(log)
-		service, err := o.configuration(ctx, *watchesFile, *valuesFile, getenv)
+		service, err := o.configuration(ctx, *watchesFile, getenv)
 		if err != nil {
 			return err
 		}

@@ -100,7 +100,7 @@ func TestValuesOutliveTheirConfigMapForAWhile(t *testing.T) {
 }
 
 func TestTheConversionWebhookFollowsItsVolume(t *testing.T) {
-	service, err := config.LoadServiceWith(watches, nil, "")
+	service, err := config.LoadService(watches, nil)
 	require.NoError(t, err)
 	folder := t.TempDir()
 	path := filepath.Join(folder, config.ServiceValuesKey)

@@ -131,18 +131,9 @@ func load(path string, data []byte, open chartOpener, getenv func(string) string
 // ErrNoService is returned when a watches file does not contain DataPowerService.
 var ErrNoService = errors.New("the watches file does not name DataPowerService of datapower.ibm.com/v1beta3")
 
-// LoadServiceWith is [Load] for programs that need the configuration of DataPowerService. It adds the values of a file,
-// unless the file's name is empty. It also returns [ErrNoService].
-func LoadServiceWith(path string, getenv func(string) string, valuesFile string) (*Service, error) {
-	values := ChartValues{}
-	if valuesFile != "" {
-		data, err := os.ReadFile(valuesFile)
-		if err != nil {
-			return nil, fmt.Errorf("loading the configuration: %w", err)
-		}
-		values[ServiceValuesKey] = string(data)
-	}
-	c, err := LoadWith(path, getenv, values)
+// LoadService is [Load] for programs that need the configuration of DataPowerService. It also returns [ErrNoService].
+func LoadService(path string, getenv func(string) string) (*Service, error) {
+	c, err := Load(path, getenv)
 	if err != nil {
 		return nil, fmt.Errorf("loading the configuration: %w", err)
 	}
