@@ -63,10 +63,8 @@ type entry struct {
 	DriftManagers           []string              `json:"driftManagers,omitempty"`
 	FallbackVersions        []string              `json:"fallbackVersions,omitempty"`
 
-	// Deprecated keys, which have no effect.
-	DryRunOption      string `json:"dryRunOption,omitempty"`
-	MaxReleaseHistory *int   `json:"maxReleaseHistory,omitempty"`
-	MergeStatus       bool   `json:"mergeStatus,omitempty"`
+	// DryRunOption is a key of operator-sdk. It is only checked.
+	DryRunOption string `json:"dryRunOption,omitempty"`
 }
 
 // ParseWatches parses a watches file. Relative chart paths start at dir. Errors contain the position and kind of each
@@ -126,9 +124,6 @@ func (e entry) watch(dir string) (Watch, error) {
 
 func (e entry) readKinds(w *Watch) error {
 	if len(e.Kinds) == 0 {
-		e.Kinds = e.builtinKinds()
-	}
-	if len(e.Kinds) == 0 {
 		return errors.New("kinds must list the kinds that the chart renders, by apiVersion: {v1: [Service], apps/v1: [StatefulSet]}")
 	}
 	for _, apiVersion := range slices.Sorted(maps.Keys(e.Kinds)) {
@@ -187,4 +182,13 @@ func (e entry) readOptions(w *Watch) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// checkDryRunOption rejects "server", because a chart's lookup would silently find nothing.
+func (e entry) checkDryRunOption() error {
+	if slices.Contains([]string{"", "client", "none"}, e.DryRunOption) {
+		return nil
+	}
+	return fmt.Errorf("dryRunOption must be client, is %q: templates cannot read the cluster, so that "+
+		"'helm template' prints what is applied", e.DryRunOption)
 }

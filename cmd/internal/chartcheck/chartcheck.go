@@ -22,6 +22,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
@@ -66,10 +67,27 @@ func minimalSpec(w config.Watch, c *chart.Chart) map[string]any {
 	switch {
 	case w.Group == oda.Group:
 		return map[string]any{"implementation": "trial", "path": "/trial", "port": int64(8080), "apiType": "openapi"}
-	case w.Group == datapower.Group && w.Kind == "DataPowerService":
+	case isOfServices(w):
 		return config.MinimalServiceSpec(c.Values)
 	}
 	return nil
+}
+
+// operatorValues returns the values that the operator adds to the spec of each service. It is nil for other kinds.
+func operatorValues(w config.Watch) map[string]any {
+	if !isOfServices(w) {
+		return nil
+	}
+	return map[string]any{kind.ValuesKey: map[string]any{
+		"budgeted": false, "heldVersion": "", "legacyVolumes": false, "stopped": false, "surge": false,
+		"monitor":    map[string]any{"external": false, "peering": false},
+		"references": map[string]any{"configMaps": map[string]any{}, "secrets": map[string]any{}},
+		"revision":   map[string]any{},
+	}}
+}
+
+func isOfServices(w config.Watch) bool {
+	return w.Group == datapower.Group && w.Kind == "DataPowerService"
 }
 
 // renderValues returns the object that templates see as the dot.
@@ -78,7 +96,7 @@ func (t *trial) renderValues(getenv func(string) string, caps *chartutil.Capabil
 	if err != nil {
 		return nil, err
 	}
-	values, err := overrides.Merge(t.spec, nil)
+	values, err := overrides.Merge(t.spec, operatorValues(t.watch))
 	if err != nil {
 		return nil, err
 	}

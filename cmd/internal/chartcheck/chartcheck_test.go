@@ -3,15 +3,23 @@
 package chartcheck_test
 
 import (
+	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/cmd/internal/chartcheck"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/env"
 )
@@ -113,4 +121,38 @@ func TestTheShippedChartsHaveNoFinding(t *testing.T) {
 	warnings, err := check(t, env.File(t, "watches.yaml"))
 	require.NoError(t, err)
 	assert.Empty(t, warnings)
+}
+
+// The operator sets these values for each service, so a schema without one of them would refuse all services.
+func TestAChartThatLacksAValueOfTheOperatorIsRefused(t *testing.T) {
+	site, err := config.LoadService(env.File(t, "watches.yaml"), func(string) string { return "" })
+	require.NoError(t, err)
+	minimal := &unstructured.Unstructured{Object: map[string]any{"spec": config.MinimalServiceSpec(site.Values)}}
+	empty := fake.NewClientBuilder().Build()
+	set, err := datapowerservice.NewValues(site).WithoutInputs(t.Context(), minimal, references.NewReader(empty, empty))
+	require.NoError(t, err)
+
+	for _, name := range append(slices.Collect(maps.Keys(set)), "revision", "references") {
+		watches := env.WatchesFile(t)
+		folder := filepath.Join(filepath.Dir(watches), service)
+		removeField(t, folder+"/values.yaml", "operator", name)
+		removeField(t, folder+"/values.schema.json", "properties", "operator", "properties", name)
+		_, err := check(t, watches)
+		if assert.Error(t, err, name) {
+			assert.Regexp(t, `values.schema.json: .*'`+name+`' not allowed.*repeat your edits`, err.Error())
+		}
+	}
+}
+
+// removeField writes a YAML or JSON file again without a field. The result is JSON, which is YAML too.
+func removeField(t *testing.T, file string, path ...string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	var fields map[string]any
+	require.NoError(t, yaml.Unmarshal(text, &fields))
+	unstructured.RemoveNestedField(fields, path...)
+	text, err = json.Marshal(fields)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(file, text, 0o600))
 }

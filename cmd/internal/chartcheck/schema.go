@@ -10,7 +10,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chartutil"
 
-	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 
 // violation matches a line of Helm's error, which has no structure. The groups are the top-level key and the problem.
@@ -39,19 +39,15 @@ func (t *trial) checkSchema(top chartutil.Values) {
 		dependsOnSpec := t.spec[key] != nil || isPlaceholder || strings.HasPrefix(problem, "missing propert")
 		switch {
 		case summary.MatchString(problem):
-		case dependsOnSpec, key == "settings" && t.isOlderAPIChart():
+		case dependsOnSpec:
 			t.warn(errors.New(line))
+		case key == kind.ValuesKey:
+			t.refuse(chartutil.SchemafileName, "%s; the operator sets the values below this key, so repeat your "+
+				"edits on the chart of this version of the operator", line)
 		default:
 			t.refuse(chartutil.ValuesfileName, "%s; correct the value there or in overrideValues of watches.yaml, "+
 				"or allow the value in %s, which go run ./hack/chartdoc generates for the shipped charts",
 				strings.TrimPrefix(line, "at '': "), chartutil.SchemafileName)
 		}
 	}
-}
-
-// isOlderAPIChart reports whether a chart of APIs accepts its own values, so that only overrideValues are rejected.
-// The shipped watches.yaml sets settings that the first releases of that chart lack. A copy of those charts must not
-// stop the operator, which may have no API to render.
-func (t *trial) isOlderAPIChart() bool {
-	return t.watch.Group == oda.Group && chartutil.ValidateAgainstSchema(t.chart, t.chart.Values) == nil
 }
