@@ -27,6 +27,8 @@ type source struct {
 	// loose are spec fields that the chart's schema does not validate, because invalid values in them must not block
 	// the rendering of the other objects.
 	loose []string
+	// stored has the schemas of the values that only users' stored copies of values.yaml have, by their paths.
+	stored map[string]object
 	// kustomizations are built into files of the chart, by their names.
 	kustomizations map[string]string
 	// copies are files of the chart that are copied from another chart, by their names.
@@ -37,6 +39,9 @@ var sources = []source{
 	{
 		folder: "helm-charts/datapowerservice", version: "v1beta3", readme: "README.md.tmpl",
 		crd: "config/crd/bases/datapower.ibm.com_datapowerservices.yaml",
+		stored: map[string]object{
+			"operator.hold": {"const": false, "description": "Ignored. Copies of the values of release 0.6.0 have it."},
+		},
 		copies: map[string]string{
 			"templates/_capabilities.tpl": "helm-charts/exposedapi/templates/_capabilities.tpl",
 			"templates/_tracking.tpl":     "helm-charts/exposedapi/templates/_tracking.tpl",

@@ -81,6 +81,9 @@ func (src source) valuesSchema(entries []entry, crd []byte) ([]byte, error) {
 		schema["description"] = e.description
 		insert(root, e.path, schema)
 	}
+	for path, schema := range src.stored {
+		insert(root, strings.Split(path, "."), schema)
+	}
 	for name := range fields {
 		if _, found := root["properties"].(object)[name]; !found {
 			return nil, fmt.Errorf("spec.%s is not in values.yaml", name)

@@ -662,7 +662,5 @@ operator:
   # -- True if a PVC of the service has the label `datapower.ibm.com/volume-user: "101"`. The pods then run as user 101
   # instead of 1000. Any other `securityContext.runAsUser` applies as it is.
   legacyVolumes: false
-  # -- Deprecated. True renders a partition above all ordinals. The operator sets that partition itself during a rollout.
-  hold: false
   # -- (string) Version that the gateways keep until `license.license` names the licence of the next one.
   heldVersion: null

@@ -53,6 +53,9 @@ func (v ChartValues) mergeInto(c *chart.Chart) (map[string]any, error) {
 	if err != nil || len(given) == 0 {
 		return nil, err
 	}
+	if keyOf(c) == ServiceValuesKey {
+		dropHold(given)
+	}
 	merged := map[string]any{}
 	overlay(merged, runtime.DeepCopyJSON(c.Values))
 	overlay(merged, runtime.DeepCopyJSON(given))
@@ -91,7 +94,7 @@ func parseValues(text string) (map[string]any, error) {
 			return values, nil
 		}
 		if err == nil {
-			document, err = toJSON(document)
+			document, err = yaml.YAMLToJSONStrict(document)
 		}
 		if err != nil {
 			return nil, err
@@ -107,25 +110,6 @@ func parseValues(text string) (map[string]any, error) {
 			values = found
 		}
 	}
-}
-
-// toJSON converts a YAML document. Its error names the characters that pasting leaves, which the parser does not.
-func toJSON(document []byte) ([]byte, error) {
-	converted, err := yaml.YAMLToJSONStrict(document)
-	if err == nil {
-		return converted, nil
-	}
-	for i, line := range strings.Split(string(document), "\n") {
-		switch {
-		case strings.HasPrefix(line, "```"):
-			return nil, fmt.Errorf("%w; remove the Markdown fence in line %d", err, i+1)
-		case strings.HasPrefix(strings.TrimLeft(line, " "), "\t"):
-			return nil, fmt.Errorf("%w; line %d is indented with a tab: use spaces", err, i+1)
-		case strings.Contains(line, "\u00a0"):
-			return nil, fmt.Errorf("%w; line %d has a non-breaking space: use a plain one", err, i+1)
-		}
-	}
-	return nil, err
 }
 
 // removeNulls deletes the keys that the administrator set to null, as Helm does.

@@ -94,9 +94,9 @@ func TestATypoInChartValuesIsReportedByItsPath(t *testing.T) {
 		"debug: true\n---\nreplicas: 2":                         "several YAML documents",
 		"- debug":                                               "must be a YAML map",
 
-		"registries:\n\tproduction: a":                  "line 2 is indented with a tab",
-		"registries:\n  production:\u00a0a\n  other: b": "line 2 has a non-breaking space",
-		"```yaml\ndebug: true\n```":                     "Markdown fence in line 1",
+		"registries:\n\tproduction: a":                  "line 2: found character that cannot start any token",
+		"registries:\n  production:\u00a0a\n  other: b": "line 3: mapping values are not allowed",
+		"```yaml\ndebug: true\n```":                     "found character that cannot start any token",
 
 		"defaults: {healthCheck: {port: 0}}":                                "'/defaults/healthCheck/port'",
 		"defaults: {resources: {production: {limits: {memory: 12GB}}}}":     "'/defaults/resources/production/limits/memory'",

@@ -1,20 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package config
+package config_test
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/yaml"
 )
 
-func TestADefaultForEphemeralStorageCausesAWarningForItsLicenseUse(t *testing.T) {
-	s := &Service{}
-	const values = "defaults: {resources: {production: {requests: {ephemeral-storage: 2Gi}, limits: {memory: 8Gi}}}}"
-	require.NoError(t, yaml.Unmarshal([]byte(values), &s.Values))
-	assert.Equal(t, []string{"chart value defaults.resources.production.requests.ephemeral-storage has no effect: " +
-		"move it to the chart value resources.requests, which restarts the gateways"}, s.IgnoredValues("production"))
-	assert.Empty(t, s.IgnoredValues("nonproduction"))
+func TestACopyOfTheValuesOfRelease060IsAcceptedAndChangesNothing(t *testing.T) {
+	present, err := os.ReadFile(serviceChart + "/values.yaml")
+	require.NoError(t, err)
+	for _, without := range []string{string(present), "debug: true\noperator:\n  stopped: false\n"} {
+		stored := strings.Replace(without, "\noperator:\n", "\noperator:\n  hold: false\n", 1)
+		require.NotEqual(t, without, stored)
+		want, err := withServiceValues(without)
+		require.NoError(t, err)
+		got, err := withServiceValues(stored)
+		require.NoError(t, err)
+		assert.Equal(t, want.Service.Values, got.Service.Values)
+	}
+}
+
+// An upgrade must not put a ConfigMap in force that the release before has rejected.
+func TestOnlyTheDefaultOfTheValueHoldIsDropped(t *testing.T) {
+	for _, stored := range []string{"operator: {hold: true}", "operator: {hold: null}", "operator: {hold: 'false'}"} {
+		_, err := withServiceValues(stored)
+		assert.ErrorContains(t, err, "at '/operator'", stored)
+	}
 }

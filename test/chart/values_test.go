@@ -63,6 +63,8 @@ func TestEveryValueIsUsedByATemplate(t *testing.T) {
 		"catalogue.licenses", "catalogue.advisories", "catalogue.listOlderVersions", "readinessTimeoutSeconds",
 		"catalogue.unmaintained", "siteChanges.maxConcurrent",
 	}
+	// The schema admits this value for stored copies of values.yaml.
+	elsewhere = append(elsewhere, "operator.hold")
 	// The sidecar limits the number of DataPowerRollouts.
 	elsewhere = append(elsewhere, "defaults.updateStrategy.rolloutHistoryLimit")
 	// These reach the pods through the revision: see TestAChangedConfigurationRollsThePods.
@@ -132,4 +134,10 @@ func TestTheCatalogueAgreesWithItself(t *testing.T) {
 	for id := range catalogue["licenses"].(map[string]any) {
 		assert.Regexp(t, `^L-[A-Z0-9]{4}-[A-Z0-9]{6}$`, id)
 	}
+}
+
+// Helm validates a site's values with the schema. Those values can be a copy of the values.yaml of release 0.6.0.
+func TestHelmAcceptsTheStoredValueHold(t *testing.T) {
+	assert.Equal(t, render(t, values(t, minimal)), render(t, values(t, minimal, "operator: {hold: false}")))
+	assert.Contains(t, renderError(t, values(t, minimal, "operator: {hold: true}")), "/operator/hold")
 }

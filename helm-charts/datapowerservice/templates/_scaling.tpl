@@ -113,19 +113,15 @@ volumes, peering and an HPA rule the extra pod out.
 
 {{/*
 Update strategy of the StatefulSet. With OnDelete the operator deletes the pods one by one, after it moved the primaries
-of their gateway peerings away, and as far as the rollout gate allows. operator.hold is deprecated: the operator stages
-the rendered StatefulSet instead. The partition 0 is explicit: without rollingUpdate, Kubernetes creates a deleted pod
-from the previous revision until the update reaches its ordinal, so a broken pod would never get its fix.
+of their gateway peerings away, and as far as the rollout gate allows. The partition 0 is explicit: without
+rollingUpdate, Kubernetes creates a deleted pod from the previous revision until the update reaches its ordinal, so a
+broken pod would never get its fix.
 */}}
 {{- define "datapowerservice.updateStrategy" -}}
 {{- if eq (.Values.updateStrategy).mode "manual" -}}
 type: RollingUpdate
 rollingUpdate:
   partition: {{ int64 .Values.updateStrategy.partition }}
-{{- else if (.Values.operator).hold -}}
-type: RollingUpdate
-rollingUpdate:
-  partition: 2147483647
 {{- else if or (kindIs "map" .Values.rolloutGate) (include "datapowerservice.monitor.peering" .) (include "datapowerservice.surge" .) -}}
 type: OnDelete
 {{- else -}}

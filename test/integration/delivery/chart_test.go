@@ -144,6 +144,8 @@ func TestEachValueOfTheChartHasItsEffect(t *testing.T) {
 		"no chart values": {"", chartValues, "", ""},
 		"chart values": {"chartValues: {datapowerservice: {securityContext: {runAsUser: 1000650000}}}", chartValues,
 			`{.data.datapowerservice\.yaml}`, "securityContext:\n  runAsUser: 1000650000"},
+		"a stored copy of all chart values": {"chartValues: {datapowerservice: {operator: {hold: false}}}", chartValues,
+			"{.metadata.name}", "datapower-operator-chart-values"},
 		"chart values from a file": {"chartValues: {exposedapi: 'port: 80 # ours'}", chartValues, `{.data.exposedapi\.yaml}`, "port: 80 # ours"},
 		"restricted egress": {"networkPolicy: {egress: [{ports: [{port: 2040}]}]}", "NetworkPolicy/datapower-operator",
 			"{.spec.egress[*].to} {.spec.egress[*].ports[*].port}", `[{"namespaceSelector":{}}] 53 53 2040`},
