@@ -54,7 +54,7 @@ func decodeUTF16(data []byte, order binary.ByteOrder) ([]byte, error) {
 		endianness = unicode.LittleEndian
 	}
 	decoder := unicode.UTF16(endianness, unicode.IgnoreBOM).NewDecoder()
-	return decoder.Bytes(separateLowSurrogates(data, order))
+	return decoder.Bytes(data)
 }
 
 // withUnixLineEnds removes the carriage returns at the end of each line. A file that was converted twice has several.

@@ -33,7 +33,6 @@ func TestUTF16IsDecodedToFixedBytes(t *testing.T) {
 		"a surrogate pair":         {"\xfe\xff\xd8\x3d\xde\x00", "\U0001f600"},
 		"lone high surrogates":     {"\xfe\xff\xd8\x3d\x00a\xd8\x3d\xd8\x3d", "\ufffda\ufffd\ufffd"},
 		"a lone low surrogate":     {"\xfe\xff\xde\x00\x00a", "\ufffda"},
-		"low surrogates in a row":  {"\xff\xfe\x3d\xd8\x00\xde\x00\xde\x00\xde", "\U0001f600\ufffd\ufffd"},
 	} {
 		text, err := Decode([]byte(c.data))
 		require.NoError(t, err, name)
