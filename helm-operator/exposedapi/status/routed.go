@@ -71,8 +71,8 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 	switch {
 	case exposure == oda.External:
 		return refusal(oda.ReasonExternal,
-			"spec.implementation is %s: nothing is routed, and you supply the URL. A CRD "+
-				"with the status subresource drops the status of a manifest, so write it with: kubectl -n %s patch %s %s "+
+			"spec.implementation is %s: nothing is routed, and you supply the URL. A CRD with the status "+
+				"subresource drops the status of a manifest, so write it with: kubectl -n %s patch %s %s "+
 				"--subresource=status --type=merge "+
 				`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
 			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
@@ -269,8 +269,8 @@ func unexposed(in Input, name, host string) *finding {
 			"TLS, set %s=https.", name, oda.EnvPublicScheme)
 	case isExposed:
 		return refusal(oda.ReasonHostTaken,
-			"Istio does not use the server of Gateway %s for the host %s. Another server "+
-				"or Gateway has that host on the same port, or the server needs a TLS server name and the host is an IP "+
+			"Istio does not use the server of Gateway %s for the host %s. Another server or Gateway has that "+
+				"host on the same port, or the server needs a TLS server name and the host is an IP "+
 				"address. Use one Gateway for each host and port.", name, host)
 	case slices.ContainsFunc(ports, func(p corev1.ServicePort) bool { return p.TargetPort.StrVal != "" }):
 		return namedTargets(name)
