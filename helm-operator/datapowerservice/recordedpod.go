@@ -35,7 +35,9 @@ func renderableSpec(site *config.Service, recorded map[string]any, revision roll
 	}
 	spec := maps.Clone(recorded)
 	for _, field := range extraLists {
-		spec[field] = []any{}
+		if effective[field] != nil {
+			spec[field] = []any{}
+		}
 	}
 	hasSiteResources := !reflect.DeepEqual(effective["resources"], recorded["resources"])
 	if running := resourcesOf(revision); hasSiteResources && running != nil {

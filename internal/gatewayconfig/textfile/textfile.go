@@ -85,7 +85,8 @@ func utf16Order(data []byte) binary.ByteOrder {
 	return nil
 }
 
-// SecretValue returns the one line of a Secret's key, such as a password. Spaces are part of it; final blank lines are not.
+// SecretValue returns the one line of a Secret's key, such as a password. Spaces are part of it; final blank lines
+// are not.
 // Errors never contain the value.
 func SecretValue(data []byte) (string, error) {
 	text, err := Decode(data)
