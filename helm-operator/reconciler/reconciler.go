@@ -1,5 +1,5 @@
 // Package reconciler keeps the objects of custom resources as their charts render them. It works with any chart, and
-// the package helm-operator/internal/kind declares what a kind adds.
+// the package helm-operator/kind declares what a kind adds.
 //
 // Start to read at request.reconcile in this file. state.go names the states, each action has a file of its own, and
 // write.go is the only path on which the reconciler applies a rendered object.

@@ -85,6 +85,7 @@ func TestAMistakeThatBlocksEveryResourceIsRefusedWithItsFileAndRemedy(t *testing
 		`added.yaml: .*Secret.*outside the chart`:            {added: "{apiVersion: v1, kind: Secret}"},
 		`added.yaml: .*without apiVersion or kind`:           {added: "metadata: {name: a}"},
 		`values.yaml: .*'team'.*values.schema.json`:          {service + "values.yaml": "team: web"},
+		`values.yaml: at '/operator'.*'mine'`:                {service + "values.yaml": "  mine: 1"},
 		`values.yaml: at '/debug': got string`:               {service + "values.yaml": "debug: often"},
 		`values.schema.json: .*correct the schema`:           {service + "values.schema.json": "}"},
 		`web/values.schema.json: .*correct the schema`:       portal(`{"type": "thing"}`, ""),

@@ -41,7 +41,7 @@ func (t *trial) checkSchema(top chartutil.Values) {
 		case summary.MatchString(problem):
 		case dependsOnSpec:
 			t.warn(errors.New(line))
-		case key == kind.ValuesKey:
+		case key == kind.ValuesKey && t.acceptsOwnValues():
 			t.refuse(chartutil.SchemafileName, "%s; the operator sets the values below this key, so repeat your "+
 				"edits on the chart of this version of the operator", line)
 		default:
@@ -50,4 +50,9 @@ func (t *trial) checkSchema(top chartutil.Values) {
 				strings.TrimPrefix(line, "at '': "), chartutil.SchemafileName)
 		}
 	}
+}
+
+// acceptsOwnValues reports whether the chart's values.yaml passes the chart's schema.
+func (t *trial) acceptsOwnValues() bool {
+	return chartutil.ValidateAgainstSchema(t.chart, t.chart.Values) == nil
 }
