@@ -36,7 +36,7 @@ type Values struct {
 	settings  func() (gatewayconfig.Settings, error)
 }
 
-// NewValues returns the source of values for a preview, which stores nothing. The operator uses [NewKind].
+// NewValues returns the settings of a site. Their methods compute previews, which store nothing.
 func NewValues(service *config.Service) Values {
 	v := Values{config: service, catalogue: *service.Catalogue}
 	v.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) {

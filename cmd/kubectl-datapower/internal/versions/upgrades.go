@@ -81,7 +81,7 @@ func writeUpgrades(w io.Writer, service *v1beta3.DataPowerService, running strin
 		return
 	}
 	write(w, newer)
-	fmt.Fprintln(w, "\nTo upgrade, set spec.version. If the licence differs, read that licence and set\n"+
+	fmt.Fprintln(w, "\nTo upgrade, set spec.version. If the licence differs, read that licence and set "+
 		"spec.license.license in the same edit.")
 	if service.Spec.Image != "" {
 		fmt.Fprintln(w, "This service sets spec.image, so change the image too.")

@@ -30,8 +30,8 @@ type Names struct {
 	Inputs []corev1.VolumeProjection `json:"inputs"`
 	// Copies has the copies of the Secrets that variables and volumes use, by "Secret/name" of the original.
 	Copies map[string]string `json:"copies,omitempty"`
-	// ConfigMapCopies has the Secrets with the copies of such ConfigMaps, by the name of the ConfigMap. They are
-	// not in Copies, where an administrator's copy of an earlier chart would take them for ConfigMaps.
+	// ConfigMapCopies has the Secrets with the copies of such ConfigMaps, by the name of the ConfigMap.
+	// The pod template depends on these names, so merging them into Copies could restart gateways.
 	ConfigMapCopies map[string]string `json:"configMapCopies,omitempty"`
 	Login           string            `json:"login,omitempty"`
 	Generated       string            `json:"generated,omitempty"`
