@@ -106,7 +106,8 @@ func (r *Roller) observe(
 		}
 	}
 	if wait != "" {
-		state.Reason, state.Wait = datapower.ReasonWaitingForPods, wait
+		state.Reason = datapower.ReasonWaitingForPods
+		state.Wait = wait
 	}
 	if state.Unknown != "" && lacksOnlyAccess {
 		state.MayMendAccess, err = r.changesAccess(ctx, set)

@@ -102,11 +102,14 @@ func stuckProblems(pod *corev1.Pod, in Input, r rollout) []problem {
 		found.remedy = "check that the gate's controller runs; the operator's container sidecar sets " +
 			datapower.PodConditionRolloutGate
 	case gatewaypod.Lost(pod):
-		found.reason, found.cause = datapower.ReasonNodeLost, "a pod is not ready, because its node does not report"
+		found.reason = datapower.ReasonNodeLost
+		found.cause = "a pod is not ready, because its node does not report"
 		found.remedy = "see kubectl get nodes; Kubernetes evicts the pod if the node stays down"
 	case pod.Status.Phase != corev1.PodRunning:
 		why, remedy := whyPending(pod, in.PodEvents[pod.UID])
-		found.reason, found.cause, found.remedy = datapower.ReasonPodNotStarting, "a pod does not start: "+why, remedy
+		found.reason = datapower.ReasonPodNotStarting
+		found.cause = "a pod does not start: " + why
+		found.remedy = remedy
 	default:
 		found.cause, found.remedy = whyUnready(pod), "see kubectl logs and kubectl describe pod"
 		gateway := gatewaypod.Container(pod)

@@ -53,7 +53,8 @@ func (c *Cache) readContents(
 		return nil, err
 	}
 	c.readLane = neededLane[int64]{}
-	contents, known := map[kind.Reference]kind.Content{}, c.contents
+	contents := map[kind.Reference]kind.Content{}
+	known := c.contents
 	c.contents = map[kind.Reference]*kind.Content{}
 	var total, read revision.InputSize
 	var missing []string

@@ -158,7 +158,8 @@ func (s *Store) Prune(ctx context.Context, in Service, hibernating bool) error {
 // hasExactlyTheRecorded reports whether the record alone shows that there is nothing to prune or to repair. The record
 // must have each of several revisions in use, their objects must be intact, and all others kept for undo.
 func (w revisionWriter) hasExactlyTheRecorded(l workload, stored storedObjects) bool {
-	inUse, unknown := []*rolloutrecord.Revision{&l.record.Desired, l.record.Stable}, l.revisions()
+	inUse := []*rolloutrecord.Revision{&l.record.Desired, l.record.Stable}
+	unknown := l.revisions()
 	if previous := l.record.Previous; previous != nil && (workload{pods: l.pods}).revisions().Has(previous.Name) {
 		inUse = append(inUse, previous)
 	}
