@@ -27,7 +27,8 @@ type source struct {
 	// loose are spec fields that the chart's schema does not validate, because invalid values in them must not block
 	// the rendering of the other objects.
 	loose []string
-	// stored has the schemas of the values that only users' stored copies of values.yaml have, by their paths.
+	// stored has the schema of each value that values.yaml lacks, by the value's path. Users' stored copies of
+	// values.yaml still have these values, so the chart's schema must admit them.
 	stored map[string]object
 	// kustomizations are built into files of the chart, by their names.
 	kustomizations map[string]string

@@ -36,7 +36,7 @@ type Values struct {
 	settings  func() (gatewayconfig.Settings, error)
 }
 
-// NewValues returns the settings of a site. Their methods compute previews, which store nothing.
+// NewValues returns the [Values] for the configuration of a site. Its exported methods store nothing.
 func NewValues(service *config.Service) Values {
 	v := Values{config: service, catalogue: *service.Catalogue}
 	v.settings = sync.OnceValues(func() (gatewayconfig.Settings, error) {

@@ -22,7 +22,7 @@ type run struct {
 	cr *unstructured.Unstructured
 }
 
-// Values tells the chart whether another API has the path, and which routes must precede that of this API.
+// Values reports whether another API has the same path, and which routes must precede the route of this API.
 func (r run) Values(ctx context.Context) (map[string]any, error) {
 	api := oda.Read(r.cr)
 	place, known := r.cluster.paths.Place(api, r.settings.Settings)

@@ -55,8 +55,8 @@ func (m Mistakes) RefuseNew(installed Mistakes) error {
 	return fmt.Errorf("%w in %s: %w", ErrMalformed, ServiceValuesKey, added)
 }
 
-// dropHold removes the value operator.hold, which a stored copy of the whole values.yaml has. The releases accepted
-// only its default, so any other value stays, and is rejected.
+// dropHold removes the value operator.hold, which a stored copy of the whole values.yaml has. Release 0.6.0
+// accepted only false there. So the function leaves any other value in place, and the validation rejects that value.
 func dropHold(values map[string]any) {
 	if operator := mapAt(values, "operator"); operator["hold"] == false {
 		delete(operator, "hold")

@@ -52,7 +52,7 @@ func Check(
 	}
 	t.checkSchema(top)
 	t.checkTemplates(top)
-	if w.Kind == "DataPowerService" {
+	if isOfServices(w) {
 		for _, problem := range config.NullProblems(loaded.Values) {
 			t.warnings = append(t.warnings, path.Join(w.ChartPath, chartutil.ValuesfileName)+": "+problem)
 		}
