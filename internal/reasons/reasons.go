@@ -81,3 +81,9 @@ func WithoutUndo(steps, replacement string) string {
 	c, _ := Load()
 	return strings.ReplaceAll(steps, c.Steps[undo], cmp.Or(replacement, c.Steps[correct]))
 }
+
+// WithUndoFlag returns next steps whose undo has a flag.
+func WithUndoFlag(steps, flag string) string {
+	c, _ := Load()
+	return WithoutUndo(steps, c.Steps[undo]+" "+flag)
+}

@@ -203,7 +203,7 @@ service:
     meaning: Running gateways are not connected to each other.
     next: [correctPeering]
   LintFailed:
-    meaning: The change adds a lint error that a canary cannot show, or that would take the only gateway down. No gateway is replaced.
+    meaning: The change adds a lint error that no canary can show without harm. No gateway is replaced.
     next: [undo]
   Lost:
     meaning: The archive was lost with the operator's pod.

@@ -57,6 +57,17 @@ func CauseOf(before, after Revision) string {
 	return rolloutstate.CleanCause(strings.Join(causes, ", "))
 }
 
+// EditOf names the fields of the spec and the files in which two revisions differ. It is empty if they are unknown.
+func EditOf(before, after Revision) string {
+	if !haveSpecs(before, after) {
+		return ""
+	}
+	before = withoutNameHashes(before)
+	after = withoutNameHashes(after)
+	edits := slices.Concat(changedFields(before, after), changedFiles(before, after))
+	return rolloutstate.CleanCause(strings.Join(text.First(edits, maxCauses), ", "))
+}
+
 // nameHash matches the suffix that Kustomize derives from the content of a generated object, also within JSON.
 var nameHash = regexp.MustCompile(`-[245-9bcdfghkmt]{10}("|$)`)
 

@@ -8,7 +8,11 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/membership"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 )
@@ -98,6 +102,25 @@ func peeringObstacle(r Record, o Observation) string {
 		}
 	}
 	return describeConflicts(found)
+}
+
+// blockingSecrets returns the [rolloutstate.Plan.BlockingSecrets] of a candidate that a peering blocks.
+func blockingSecrets(r Record, o Observation) []string {
+	tls, password := v1beta3.Peering{}.Secrets(o.Service)
+	holders := map[membership.Difference]string{membership.OtherTrust: tls, membership.OtherPassword: password}
+	uses := InUse(r, nil)
+	causes := sets.New[string]()
+	for _, c := range conflictsBetween(uses[1], uses[0], o.Now) {
+		for _, difference := range c.differences {
+			causes.Insert(holders[difference])
+		}
+	}
+	for _, peering := range ownSpec(r.Desired).Peering { // A Secret that the spec names is the user's.
+		causes.Delete(peering.TLSSecret, peering.PasswordSecret)
+	}
+	isNoCause := func(name string) bool { return !causes.Has(name) }
+	blocking := slices.DeleteFunc(changedInputs(*r.Stable, r.Desired, revision.Secret), isNoCause)
+	return append([]string(nil), blocking...) // A plan must equal its decoded annotation, so an empty list is nil.
 }
 
 // sharesData reports whether the gateways of a revision have the data of a peering, or get the data when they start.

@@ -34,6 +34,10 @@ func Decide(r Record, o Observation) rolloutstate.Plan {
 		plan.Hash = r.Stable.Hash
 	}
 	plan = withWithheld(plan, r.Desired.Hash)
+	plan = withAcceptance(plan)
+	if state == rolloutstate.Blocked && verdict.Reason == datapower.ReasonPeeringIncompatible {
+		plan.BlockingSecrets = blockingSecrets(r, o)
+	}
 	if !plan.FreesRoom && needsExtraPod(r, o, plan) {
 		plan.ExtraPod = o.Replicas // A stopped service gets 0, which means no extra pod.
 		plan.TriesExtraPod = triesExtraPod(r, o, plan)
@@ -60,10 +64,19 @@ func withWithheld(plan rolloutstate.Plan, hash string) rolloutstate.Plan {
 		return plan
 	}
 	plan.Withheld = hash
-	if plan.Verdict.Reason == datapower.ReasonPeeringIncompatible {
-		acceptance := datapower.AcceptRevisionAnnotation + "=" + hash
-		plan.Verdict.Message += "; the annotation " + acceptance + " accepts this change"
+	return plan
+}
+
+// withAcceptance tells users without the plugin how to accept a blocked change. With the gate, the DataPowerRollout
+// normally has the name that accepts the change.
+func withAcceptance(plan rolloutstate.Plan) rolloutstate.Plan {
+	hasNamedRollout := plan.Policy.Gate != nil && plan.Withheld == ""
+	revision := cmp.Or(plan.Withheld, plan.Desired)
+	if plan.State != rolloutstate.Blocked || hasNamedRollout || revision == "" {
+		return plan
 	}
+	acceptance := datapower.AcceptRevisionAnnotation + "=" + revision
+	plan.Verdict.Message += "; the annotation " + acceptance + " accepts this change"
 	return plan
 }
 
@@ -84,24 +97,23 @@ func stateOf(r Record, o Observation) (rolloutstate.State, rolloutstate.Verdict)
 	unverified := r.Policy.Gate != nil && r.HasCandidate()
 	upToDate := !r.HasCandidate() && !o.anyOutdated(r.Desired.Name)
 	rejection := r.Rejection.Under(r.Policy)
-	added := addedMistakes(r)
-	obstacle := cmp.Or(obstacleAmong(added, o.Replicas == 1 && !r.Policy.Surge), expiryObstacle(r, o))
+	obstacle := mistakeObstacle(r, o)
 	split := peeringObstacle(r, o)
 	switch {
 	case rejection.Rejected():
 		if rejection.IsKept && r.HasSitePart() {
 			rejection.Message += "; a site change waits, and would be rolled out together with this change"
 		}
-		return rolloutstate.Rejected, withLintError(rejection, added)
+		return rolloutstate.Rejected, withLintError(rejection, addedMistakes(r))
 	case unverified && rolloutstate.AnyRuns(o.Pods, r.Desired.Name):
 		// A pause does not interrupt the check of an existing canary.
 		return rolloutstate.Verifying, rolloutstate.Verdict{}
 	case split != "":
-		if unverified && obstacle != "" { // Accepting overrides both obstacles.
+		if obstacle != "" { // Accepting overrides both obstacles.
 			split += "; also, " + obstacle
 		}
 		return rolloutstate.Blocked, rolloutstate.Verdict{Reason: datapower.ReasonPeeringIncompatible, Message: split}
-	case unverified && obstacle != "":
+	case obstacle != "":
 		return rolloutstate.Blocked, rolloutstate.Reject(r.Policy.Gate, datapower.ReasonLintFailed, obstacle)
 	case upToDate:
 		return rolloutstate.Stable, rolloutstate.Verdict{}
@@ -125,13 +137,12 @@ func stageOf(r Record, o Observation, state rolloutstate.State) rolloutstate.Sta
 		return rolloutstate.UseDesired
 	}
 	keep := keepStable(r, o)
-	isHeldWithoutGate := r.Policy.Gate == nil && (state == rolloutstate.Paused || state == rolloutstate.Rejected)
 	switch {
 	case state == rolloutstate.Waiting: // Kubernetes does not see the candidate, so the StatefulSet is complete.
 		return rolloutstate.UseStable
 	case rolloutstate.IsRestoring(o.Pods):
 		return keep
-	case isHeldWithoutGate && keep == rolloutstate.HoldDesired && r.Desired.Name != "":
+	case keep == rolloutstate.HoldDesired && isHeldWithoutGate(r, o, state):
 		// A StatefulSet that is restored from a backup loses its current revision. Without a gate, the pods that it
 		// creates from the desired template would get traffic.
 		return rolloutstate.UseStable
@@ -149,6 +160,19 @@ func stageOf(r Record, o Observation, state rolloutstate.State) rolloutstate.Sta
 		return rolloutstate.AdvanceCurrent
 	}
 	return rolloutstate.UseDesired
+}
+
+// isHeldWithoutGate reports whether the StatefulSet of a service without the gate must not have the desired template.
+// A paused or rejected candidate gets its name first. A restart has no other template that could be withheld.
+func isHeldWithoutGate(r Record, o Observation, state rolloutstate.State) bool {
+	switch {
+	case r.Policy.Gate != nil:
+		return false
+	case state == rolloutstate.Blocked:
+		return r.Desired.Hash != r.Stable.Hash && mistakeObstacle(r, o) != ""
+	}
+	isStopped := state == rolloutstate.Paused || state == rolloutstate.Rejected
+	return isStopped && r.Desired.Name != ""
 }
 
 // keepStable returns the stage in which no pod is replaced, and every new pod starts from the stable revision.

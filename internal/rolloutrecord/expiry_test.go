@@ -47,7 +47,8 @@ func TestAnExpiredCertificateBlocksOnlyAChangeThatWouldTakeObjectsDown(t *testin
 		upgraded, ungated, unchanged := record, record, record
 		upgraded.Stable = &Revision{Name: "old", Spec: []byte("{}")}
 		ungated.Policy.Gate, unchanged.Desired = nil, *record.Stable
-		for _, other := range []Record{upgraded, ungated, unchanged} {
+		assert.Equal(t, c.want == Blocked, Decide(ungated, o).State == Blocked, name)
+		for _, other := range []Record{upgraded, unchanged} {
 			assert.NotEqual(t, Blocked, Decide(other, o).State, name)
 		}
 	}

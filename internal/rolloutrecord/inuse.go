@@ -23,7 +23,8 @@ func InUse(r Record, pods []rolloutstate.Pod) []traffic.Use {
 			guess = r.Stable.Support
 		}
 		isHeld := r.Place == rolloutstate.PlaceAwaited || r.Rejection.Under(r.Policy).Rejected()
-		uses[0].IsNext = r.Policy.Gate == nil && !isHeld
+		isBlocked := !r.Policy.Manual && len(addedMistakes(r)) > 0
+		uses[0].IsNext = r.Policy.Gate == nil && !isHeld && !isBlocked
 		uses = append(uses, traffic.Use{
 			Name: r.Stable.Name, Support: guess, Peerings: r.Stable.Peerings, IsRecorded: true, IsNext: !uses[0].IsNext,
 		})

@@ -3,6 +3,7 @@
 package rolloutrecord
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -10,12 +11,26 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// obstacleAmong returns why added mistakes keep a candidate from being tried on a canary, or "".
-func obstacleAmong(added []Mistake, replacesOnlyGateway bool) string {
-	if at := slices.IndexFunc(added, func(m Mistake) bool { return m.Hidden }); at >= 0 {
-		return causeFirst(added[at]) + "; a canary might not show this mistake"
+// mistakeObstacle returns why a candidate that is known to be wrong must reach no pod, or "".
+func mistakeObstacle(r Record, o Observation) string {
+	if !r.HasCandidate() || r.Policy.Manual {
+		return ""
 	}
-	if len(added) > 0 && replacesOnlyGateway {
+	return cmp.Or(obstacleAmong(addedMistakes(r), r.Policy, o.Replicas), expiryObstacle(r, o))
+}
+
+// obstacleAmong returns why added mistakes block a candidate, or "". A mistake may reach only a canary that shows the
+// mistake, and only while another gateway serves.
+func obstacleAmong(added []Mistake, policy rolloutstate.Policy, replicas int32) string {
+	hidden := slices.IndexFunc(added, func(m Mistake) bool { return m.Hidden })
+	switch {
+	case len(added) == 0:
+		return ""
+	case policy.Gate == nil:
+		return causeFirst(added[0]) + "; the change adds this mistake"
+	case hidden >= 0:
+		return causeFirst(added[hidden]) + "; a canary might not show this mistake"
+	case replicas == 1 && !policy.Surge:
 		return causeFirst(added[0]) + "; the change would take objects of the only gateway down"
 	}
 	return ""

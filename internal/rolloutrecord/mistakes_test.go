@@ -3,6 +3,7 @@
 package rolloutrecord
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -72,5 +73,37 @@ func TestNewRulesNeitherBlockAnOldMistakeNorReleaseABlockedOne(t *testing.T) {
 		added := addedMistakes(r)
 		require.Len(t, added, 1)
 		assert.Equal(t, blocked.ID, added[0].ID)
+	}
+}
+
+func TestWithoutTheGateKubernetesNeverSeesATemplateThatAddsAMistake(t *testing.T) {
+	mistake := Mistake{ID: "a", Message: "no file"}
+	for name, o := range map[string]Observation{
+		"running":  {Replicas: 2, Pods: ready("old", "old"), Set: &Set{Replicas: 2, Current: "old", Update: "old"}},
+		"stopped":  {Set: &Set{Current: "old"}},
+		"starting": {Replicas: 2, Set: &Set{Current: "old"}},
+		"restored": {Replicas: 2, Set: &Set{Replicas: 2}},
+		"deleted":  {Replicas: 2},
+	} {
+		for _, policy := range []Policy{{}, {Operated: true}, {Operated: true, Surge: true}} {
+			record := gatedChange(mistake)
+			record.Policy = policy
+			record.Desired.Name = ""
+			plan := Decide(record, o)
+			assert.Equal(t, Blocked, plan.State, name)
+			assert.Equal(t, record.Stable.Hash, plan.Hash, name)
+			assert.False(t, InUse(record, nil)[0].IsNext, name)
+
+			_, annotation, _ := strings.Cut(plan.Verdict.Message, "accept-revision=")
+			accepted := o
+			accepted.Accepted, _, _ = strings.Cut(annotation, " ")
+			assert.Equal(t, record.Desired.Hash, Next(record, accepted, nil).Stable.Hash, name)
+
+			record.Policy = Policy{Manual: true}
+			assert.NotEqual(t, Blocked, Decide(record, o).State, name)
+			record.Policy = policy
+			record.Stable.Mistakes = []Mistake{mistake}
+			assert.NotEqual(t, Blocked, Decide(record, o).State, name)
+		}
 	}
 }

@@ -12,6 +12,8 @@ import (
 
 // Observation is the state of the cluster that a decision is based on.
 type Observation struct {
+	// Service is the name of the service.
+	Service string
 	// Set is nil if the StatefulSet does not exist.
 	Set *Set
 	// Pods are all pods of the service, also those that a deleted StatefulSet has left behind.

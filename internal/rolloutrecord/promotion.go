@@ -38,7 +38,7 @@ func desire(r Record, rendered Revision, policy rolloutstate.Policy) Record {
 // promote stores a rejection, or makes the desired revision stable once it has passed, was accepted or has worked.
 func promote(r Record, o Observation) Record {
 	isStable := r.Stable != nil && !r.HasCandidate()
-	isChecked := r.Policy.Gate != nil || r.Rejection.Under(r.Policy).Rejected()
+	isChecked := r.Policy.Gate != nil || r.Rejection.Under(r.Policy).Rejected() || mistakeObstacle(r, o) != ""
 	accepted := isChecked && isAccepted(r, o)
 	if isStable || (r.Desired.Name == "" && !accepted) {
 		return r

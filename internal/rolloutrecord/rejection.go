@@ -48,7 +48,7 @@ func keepRejection(r Record, before Record, o Observation) Record {
 }
 
 // rejectionToKeep returns the rejection of the candidate, if there is one. If the next policy removes the gate, a lint
-// error and an unfinished second check count as rejections too, because nothing else would stop the change.
+// error and an unfinished second check count as rejections too, so that no policy of the site lets the change go on.
 func rejectionToKeep(r Record, next rolloutstate.Policy, o Observation) rolloutstate.Verdict {
 	verdict := r.Rejection.Under(r.Policy)
 	losesGate := r.Policy.Gate != nil && next.Gate == nil

@@ -40,7 +40,7 @@ func MoveTo(r Record, namespace, service string) Record {
 		moved.Hash = renewed.Hash
 		moved.Template = renewed.Template
 	})
-	if wasReplaced { // An undo must still know that the newest change was no edit.
+	if wasReplaced { // The advice must still know that the newest change was no edit.
 		r.Replaced = &Revision{}
 	}
 	r.Superseded = superseded

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
 func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
@@ -21,7 +19,7 @@ func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
 		"waking":           {func(_ *Record, o *Observation) { o.Set, o.Pods = nil, nil }, asks},
 		"paused":           {func(_ *Record, o *Observation) { o.Paused = true }, waits},
 		"stopped":          {func(_ *Record, o *Observation) { o.Replicas, o.Set.Replicas, o.Pods = 0, 0, nil }, waits},
-		"blocked":          {func(r *Record, _ *Observation) { r.Policy.Gate = &v1beta3.RolloutGate{} }, waits},
+		"blocked":          {func(*Record, *Observation) {}, waits},
 		"manual":           {func(r *Record, _ *Observation) { r.Policy.Manual = true }, atOnce},
 		"down":             {func(_ *Record, o *Observation) { o.Pods[0].Ready = false }, atOnce},
 		"in a change":      {func(r *Record, _ *Observation) { r.Desired = named("own") }, atOnce},
@@ -40,7 +38,10 @@ func TestOnlyARolloutThatSaysSomethingAboutASiteChangeGetsAPlace(t *testing.T) {
 		}, holds},
 	} {
 		stable, site := named("a"), named("site")
-		stable.Spec, site.Mistakes = []byte("{}"), []Mistake{{ID: "syntax", Hidden: true}}
+		stable.Spec = []byte("{}")
+		if name == "blocked" {
+			site.Mistakes = []Mistake{{ID: "syntax", Hidden: true}}
+		}
 		before := Record{Stable: &stable, Desired: stable}
 		o := Observation{Replicas: 1, Pods: ready("a"), Set: &Set{Replicas: 1, Current: "a"}}
 		c.prepare(&before, &o)

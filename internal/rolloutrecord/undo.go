@@ -9,60 +9,34 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// UndoTarget returns the revision before the newest change, which a plain rollout undo restores. It returns nil if
-// there is no such revision, or if the newest change is no edit. isUndeployed is true if the operator has refused the
-// last change, or has not seen it yet.
-func UndoTarget(r Record, isUndeployed bool) *Revision {
-	if !isUndeployed && EndsWithoutEdit(r) {
-		return nil
-	}
-	return BeforeLastEdit(r, isUndeployed)
-}
-
-// BeforeLastEdit returns the revision before the last edit of the spec or of a ConfigMap, or nil.
-func BeforeLastEdit(r Record, isUndeployed bool) *Revision {
-	if isUndeployed || hasBegunEdit(r) {
-		return cmp.Or(r.Stable, &r.Desired) // Stable is nil until a first gateway has become ready.
-	}
-	return r.Previous
-}
-
-// EndsWithoutEdit reports whether the newest change of the record is only a renewal or a site change. A restart and a
-// waiting site change do not count as changes.
-func EndsWithoutEdit(r Record) bool {
-	if hasBegunTemplate(r) {
-		return !hasBegunEdit(r)
-	}
-	return r.Replaced != nil
-}
-
-// CauseWithoutEdit returns the cause of the change that [EndsWithoutEdit] has found. The result is empty if a later
-// event has overwritten that cause: a restart, a waiting site change, or an edit that was taken back.
-func CauseWithoutEdit(r Record) string {
-	isOverwritten := r.HasCandidate() || r.HasEdit || r.Cause == rolloutstate.RestartCause
-	if isOverwritten && !hasBegunTemplate(r) {
-		return ""
-	}
-	return rolloutstate.CleanCause(r.Cause)
-}
+// UndoTarget returns the revision that a plain rollout undo restores, which is the stable one. Until a first gateway
+// has become ready, only an edit that the operator has not deployed can be taken back.
+func UndoTarget(r Record) *Revision { return cmp.Or(r.Stable, &r.Desired) }
 
 // wayBackOf says how the user can take back the change that a rollout carries out.
 func wayBackOf(r Record) rolloutstate.WayBack {
-	target := UndoTarget(r, false)
-	isBegunRestart := r.HasBegunChange() && !hasBegunTemplate(r)
 	isPromotedRestart := !r.HasCandidate() && r.Cause == rolloutstate.RestartCause
 	switch {
-	case isBegunRestart, isPromotedRestart, r.Stable == nil:
+	case r.Stable == nil, isPromotedRestart:
 		return rolloutstate.NoWayBack
-	case target != nil && len(target.Spec) > 0:
-		return rolloutstate.ByUndo
-	case !EndsWithoutEdit(r):
-		return rolloutstate.NoWayBack
-	case !hasBegunTemplate(r): // The record does not say what a finished change consisted of.
+	case r.HasBegunChange():
+		return wayBackOfCandidate(r)
+	case r.Replaced != nil: // The record does not say what a finished change consisted of.
 		return rolloutstate.BySecretsOrSite
+	case r.Previous != nil && len(r.Previous.Spec) > 0:
+		return rolloutstate.ByPrevious
 	}
+	return rolloutstate.NoWayBack
+}
+
+func wayBackOfCandidate(r Record) rolloutstate.WayBack {
+	isRestart := r.Desired.Hash == r.Stable.Hash
 	isRenewal := len(changedInputs(*r.Stable, r.Desired, revision.Secret)) > 0
 	switch {
+	case isRestart, len(r.Stable.Spec) == 0:
+		return rolloutstate.NoWayBack
+	case isUndoable(*r.Stable, r.Desired):
+		return rolloutstate.ByUndo
 	case isRenewal && r.HasSitePart():
 		return rolloutstate.BySecretsOrSite
 	case isRenewal:
@@ -99,20 +73,6 @@ func NeedsPin(r Record, target Revision, firmware string, live VersionChoice) bo
 	}
 	return live != VersionChoice{Version: restored.Version, Firmware: firmware}
 }
-
-// KeptForUndo returns the revision whose ConfigMaps stay although no pod needs them, or nil. During an unfinished
-// edit the result is nil, because an undo then returns to the stable revision.
-func KeptForUndo(r Record) *Revision {
-	if hasBegunEdit(r) {
-		return nil
-	}
-	return r.Previous
-}
-
-// hasBegunTemplate reports whether the record has a begun change that is more than a restart.
-func hasBegunTemplate(r Record) bool { return r.HasBegunChange() && r.Desired.Hash != r.Stable.Hash }
-
-func hasBegunEdit(r Record) bool { return r.HasBegunChange() && isUndoable(*r.Stable, r.Desired) }
 
 // isUndoable reports whether two revisions may differ in something that an undo restores. It is false for a restart, a
 // renewal and a site change.

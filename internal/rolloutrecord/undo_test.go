@@ -37,58 +37,50 @@ func TestOnlyAnEditReplacesTheRevisionThatAnUndoRestores(t *testing.T) {
 		next.ConfigMaps = map[string]string{"shop": fmt.Sprint(file)}
 		next.Secrets = map[string]string{"tls": fmt.Sprint(secret)}
 		next.Site = fmt.Sprint(site)
-		isEdit := changed == &file || changed == &spec
-		if isEdit {
+		if changed == &file || changed == &spec {
 			beforeEdit = s.Stable
 		}
 
 		s.deploy(next, Policy{})
 		s.Desired.Name = next.Name
 		require.True(t, s.HasBegunChange())
-		if isEdit {
-			require.Nil(t, KeptForUndo(s.Record), "an edit takes the room of the previous revision")
-		} else {
-			require.Equal(t, beforeEdit.Name, KeptForUndo(s.Record).Name)
-		}
+		require.Equal(t, s.Stable, UndoTarget(s.Record))
 		s.complete()
 		require.Equal(t, next.Name, s.Stable.Name)
-		require.Equal(t, beforeEdit.Name, BeforeLastEdit(s.Record, false).Name)
-		require.Equal(t, beforeEdit.Name, KeptForUndo(s.Record).Name)
+		require.Equal(t, beforeEdit.Name, s.Previous.Name)
 	}
 }
 
-func TestAnUndoDuringARestartTakesBackTheEditBeforeIt(t *testing.T) {
+func TestARejectedRestartAdvisesNoUndo(t *testing.T) {
 	r := Record{Previous: new(named("a")), Stable: new(named("b")), Desired: named("b")}
 	r.Desired.Name = "restarted"
-	assert.Equal(t, "a", UndoTarget(r, false).Name)
-	assert.Equal(t, "b", UndoTarget(r, true).Name)
 	r.Rejection = Verdict{Reason: "ObjectsDown"}
-	assert.Equal(t, "a", UndoTarget(r, false).Name)
-	assert.Equal(t, rolloutstate.NoWayBack, wayBackOf(r), "the rejection of a restart must not advise that undo")
+	assert.Equal(t, rolloutstate.NoWayBack, wayBackOf(r))
 }
 
 func TestARestartThatHasPassedTheGateAdvisesNoUndoOfTheEditBeforeIt(t *testing.T) {
 	before := named("a")
 	before.Spec = []byte("{}")
 	r := Record{Previous: &before, Stable: new(named("b")), Desired: named("b"), Cause: "spec.env"}
-	assert.Equal(t, rolloutstate.ByUndo, wayBackOf(r))
+	assert.Equal(t, rolloutstate.ByPrevious, wayBackOf(r))
 	r.Cause = rolloutstate.RestartCause
 	assert.Equal(t, rolloutstate.NoWayBack, wayBackOf(r))
 }
 
-func TestARestoreIntoAnotherNamespaceDoesNotHideARenewalFromTheUndo(t *testing.T) {
+func TestARestoreIntoAnotherNamespaceDoesNotHideARenewalFromTheAdvice(t *testing.T) {
 	r := Record{Namespace: "old", Previous: new(named("a")), Stable: new(named("c")), Desired: named("c")}
-	assert.NotNil(t, UndoTarget(MoveTo(r, "new", "gw"), false))
+	r.Previous.Spec = []byte("{}")
+	assert.Equal(t, rolloutstate.ByPrevious, wayBackOf(MoveTo(r, "new", "gw")))
 	r.Replaced = &Revision{Name: "b", Hash: "b"}
 	moved := MoveTo(r, "new", "gw")
-	assert.Nil(t, UndoTarget(moved, false))
+	assert.Equal(t, rolloutstate.BySecretsOrSite, wayBackOf(moved))
 	assert.False(t, wasStable(moved, "b"), "the old name means nothing in the new namespace")
 
 	data, err := moved.Encode()
 	require.NoError(t, err)
 	stored, err := DecodeRecord(data)
 	require.NoError(t, err)
-	assert.Nil(t, UndoTarget(stored, false))
+	assert.Equal(t, rolloutstate.BySecretsOrSite, wayBackOf(stored))
 }
 
 func TestTheWayBackFollowsTheCauseOfTheChange(t *testing.T) {
@@ -102,8 +94,8 @@ func TestTheWayBackFollowsTheCauseOfTheChange(t *testing.T) {
 		desired         Revision
 		begun, finished rolloutstate.WayBack
 	}{
-		{revision("b", "a", "a"), rolloutstate.ByUndo, rolloutstate.ByUndo},
-		{revision("b", "b", "b"), rolloutstate.ByUndo, rolloutstate.ByUndo},
+		{revision("b", "a", "a"), rolloutstate.ByUndo, rolloutstate.ByPrevious},
+		{revision("b", "b", "b"), rolloutstate.ByUndo, rolloutstate.ByPrevious},
 		{revision("a", "b", "a"), rolloutstate.BySecrets, rolloutstate.BySecretsOrSite},
 		{revision("a", "a", "b"), rolloutstate.BySite, rolloutstate.BySecretsOrSite},
 		{revision("a", "b", "b"), rolloutstate.BySecretsOrSite, rolloutstate.BySecretsOrSite},

@@ -25,5 +25,5 @@ func TestTheStableRevisionKeepsItsPortsIfAWaitingServiceMovesAListener(t *testin
 
 	require.Equal(t, Progressing, s.deploy(listeningOn("8081", "new"), Policy{}))
 
-	assert.JSONEq(t, string(listeningOn("8080", "old").Spec), string(UndoTarget(s.Record, false).Spec))
+	assert.JSONEq(t, string(listeningOn("8080", "old").Spec), string(UndoTarget(s.Record).Spec))
 }

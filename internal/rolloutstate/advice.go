@@ -4,8 +4,12 @@ package rolloutstate
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
 // WayBack says how the user can take a change back.
@@ -13,8 +17,10 @@ type WayBack string
 
 // The ways back.
 const (
-	// ByUndo is for an edit of the spec or of a ConfigMap. The plans of earlier releases have only this value.
+	// ByUndo is for an edit of the spec or of a ConfigMap that is not stable yet.
 	ByUndo WayBack = ""
+	// ByPrevious is for an edit that has become stable.
+	ByPrevious WayBack = "Previous"
 	// BySecrets is for a renewal, and BySite is for a site change.
 	BySecrets WayBack = "Secrets"
 	BySite    WayBack = "Site"
@@ -23,6 +29,32 @@ const (
 	// NoWayBack is for a first installation, a restart, and a change whose earlier spec is unknown.
 	NoWayBack WayBack = "None"
 )
+
+// ToPrevious is the flag with which rollout undo takes back an edit that has become stable.
+const ToPrevious = "--to-revision=previous"
+
+// UndoCommand returns the command that takes the change back. It is empty if no undo can do that.
+func (p Plan) UndoCommand(service metav1.Object) string {
+	switch p.WayBack {
+	case ByUndo:
+		return Command("undo", service)
+	case ByPrevious:
+		return Command("undo", service) + " " + ToPrevious
+	default:
+		return ""
+	}
+}
+
+// RestoreCommand returns the command after which the operator restores the [Plan.BlockingSecrets], or "".
+func (p Plan) RestoreCommand(service metav1.Object) string {
+	tls, password := v1beta3.Peering{}.Secrets(service.GetName())
+	isFine := func(name string) bool { return !slices.Contains(p.BlockingSecrets, name) }
+	names := slices.DeleteFunc([]string{password, tls}, isFine) // Users can edit the plan, so it only selects names.
+	if len(names) == 0 {
+		return ""
+	}
+	return "kubectl delete secret " + strings.Join(names, " ") + " -n " + service.GetNamespace()
+}
 
 // Remedy says what the user can do about a failed change that rollout undo cannot take back.
 func (p Plan) Remedy() string {
@@ -45,13 +77,17 @@ func (p Plan) Advice(v Verdict, service metav1.Object) string {
 	if v.LacksRoom {
 		message += "; " + WithoutExtraPod
 	}
+	undo := p.UndoCommand(service)
+	restore := p.RestoreCommand(service)
 	switch {
+	case restore != "":
+		return message + ": accept the change, or let the operator restore the earlier content with " + restore
 	case v.FirstInstallation:
 		return message + ": correct or accept the configuration, or run " + Command("retry", service)
-	case p.WayBack == ByUndo && v.MayPassLater():
-		return message + ": correct, retry or accept the change, or run " + Command("undo", service)
-	case p.WayBack == ByUndo:
-		return message + ": correct or accept the change, or run " + Command("undo", service)
+	case undo != "" && v.MayPassLater():
+		return message + ": correct, retry or accept the change, or run " + undo
+	case undo != "":
+		return message + ": correct or accept the change, or run " + undo
 	case v.MayPassLater():
 		return message + ": " + p.Remedy() + ", accept the change, or run " + Command("retry", service)
 	}

@@ -38,8 +38,9 @@
 // A candidate is also Rejected if Kubernetes cannot create its canary, or if the canary disappears while it fails.
 //
 // A candidate is Blocked, and gets no canary, if it adds a mistake that a canary cannot show, or if it would restart
-// gateways with an expired certificate. Without a gate, a change goes straight to Progressing. With or without a gate,
-// a change is not even recorded if it adds a key that does not match its certificate.
+// gateways with an expired certificate. Without a gate, every added mistake blocks the candidate, and the StatefulSet
+// keeps the stable template. Any other change then goes straight to Progressing. With or without a gate, a change is
+// not even recorded if it adds a key that does not match its certificate.
 //
 // # The last gateway
 //

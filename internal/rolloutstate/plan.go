@@ -21,8 +21,8 @@ const (
 	Waiting State = "Waiting"
 	// Rejected means that the rollout gate has rejected the candidate.
 	Rejected State = "Rejected"
-	// Blocked means that the candidate has a new lint error that a canary cannot show, or that would take the only
-	// gateway down. An expired certificate, or a peering that new gateways could not join, has the same effect.
+	// Blocked means that the candidate has a new lint error that no canary can show without harm. An expired
+	// certificate, or a peering that new gateways could not join, has the same effect.
 	Blocked State = "Blocked"
 )
 
@@ -61,6 +61,9 @@ type Plan struct {
 	// Withheld is the hash of a stopped candidate while the StatefulSet must keep the stable template. Such a candidate
 	// gets neither a name nor a DataPowerRollout, so the user accepts it by this hash.
 	Withheld string `json:"withheld,omitempty"`
+	// BlockingSecrets are the generated Secrets of the peerings whose new content blocks the candidate. Nobody may know
+	// the earlier content, so a deleted one of these Secrets returns with the content of the stable revision.
+	BlockingSecrets []string `json:"blockingSecrets,omitempty"`
 	// FirstInstallation is true while there is no stable revision.
 	FirstInstallation bool `json:"firstInstallation,omitempty"`
 	// Verdict explains the states Rejected and Blocked.

@@ -250,8 +250,8 @@ func starting(state State, pod *corev1.Pod) Step {
 	}
 	if why != "" && !slices.ContainsFunc(gatewaypod.Problems(pod), hasGrace) {
 		remedy := state.Plan.Remedy()
-		if state.Plan.WayBack == rolloutstate.ByUndo {
-			remedy = "correct the DataPowerService, or run " + rolloutstate.Command("undo", state.Set)
+		if undo := state.Plan.UndoCommand(state.Set); undo != "" {
+			remedy = "correct the DataPowerService, or run " + undo
 		}
 		if state.Plan.LacksRoomFor(rolloutstate.PodOf(pod)) {
 			remedy = rolloutstate.WithoutExtraPod + "; otherwise " + remedy
@@ -263,7 +263,7 @@ func starting(state State, pod *corev1.Pod) Step {
 	step := Step{Ordinal: ordinal(pod), Reason: datapower.ReasonGatewayStarting, Message: "starting pod " + pod.Name}
 	switch gate := gatewaypod.Condition(pod, datapower.PodConditionRolloutGate); {
 	case gate.Status == corev1.ConditionFalse && gate.Reason == datapower.ReasonClusterError:
-		step.Message = "waiting to check " + pod.Name + ", because a request to the API server fails"
+		step.Message = "waiting to check " + pod.Name + ": " + text.OneLine(gate.Message, maxUnknown)
 	case state.Plan.AwaitsVerdict(): // The status has the results of the checks.
 		step.Message = "checking " + pod.Name
 	case gate.Status == corev1.ConditionFalse && gate.Reason == datapower.ReasonPeeringNotJoined:

@@ -10,6 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // lastGatewayStep says what a rollout waits for while the plan keeps the last gateway.
@@ -36,10 +37,23 @@ func awaitsGatewayInVain(in Input, r rollout) bool {
 	return !awaitsCreation && !slices.ContainsFunc(others, mayBecomeReady)
 }
 
-// lastGatewayStop names the command that ends the wait for another gateway.
+// lastGatewayStop names the commands that end the wait for another gateway. If the new revision has failed in a pod,
+// the last gateway would probably fail with that revision too, so the way back comes first.
 func lastGatewayStop(in Input) problems {
-	kept := planOf(in).LastGateway
+	plan := planOf(in)
+	remedy := fmt.Sprintf("repair the other pods, or accept an outage and run kubectl delete pod %s -n %s",
+		plan.LastGateway, in.Service.Namespace)
+	failsWithChange := func(pod corev1.Pod) bool {
+		summary := rolloutstate.PodOf(&pod)
+		return summary.Runs(in.StatefulSet.Status.UpdateRevision) && !summary.Ready
+	}
+	if slices.ContainsFunc(in.Pods, failsWithChange) {
+		wayBack := plan.Remedy()
+		if undo := plan.UndoCommand(in.Service); undo != "" {
+			wayBack = "correct the change, or run " + undo
+		}
+		remedy = "the new revision fails in another pod, so " + wayBack + "; if the change is not the cause, " + remedy
+	}
 	return newStop("", datapower.ReasonGatewayFailed, fmt.Sprintf(
-		"pod %[1]s is the only ready gateway, so it keeps the previous revision: repair the other pods, "+
-			"or accept an outage and run kubectl delete pod %[1]s -n %[2]s", kept, in.Service.Namespace))
+		"pod %s is the only ready gateway, so it keeps the previous revision: %s", plan.LastGateway, remedy))
 }

@@ -4,6 +4,7 @@ package status
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,7 +36,9 @@ status: {readyReplicas: 1, updatedReplicas: 0, updateRevision: gw-new}`)
 		const command = "run kubectl delete pod gw-2 -n gateways"
 		if c.isStalled {
 			assert.Equal(t, "Stalled", got.RolloutState, name)
-			assert.Contains(t, computed(got, "Stalled"), command, name)
+			beforeDeletion, _, found := strings.Cut(computed(got, "Stalled"), command)
+			assert.True(t, found, name)
+			assert.Equal(t, name == "the new pod fails", strings.Contains(beforeDeletion, "rollout undo"), name)
 			continue
 		}
 		assert.NotContains(t, computed(got, "Stalled")+computed(got, "Warning"), command, name)

@@ -93,6 +93,7 @@ func (w *world) play(t *testing.T, h histories.History) (found []histories.Viola
 		Env: w.env.With(t), world: w, history: h, checker: histories.NewChecker(h.Shape, grace), began: w.now(),
 		programs: map[string]*program{}, filesOfPods: map[string]map[string]string{}, site: h.Shape.FirstSite(),
 	}
+	r.checker.LintFindsFlaws()
 	if h.Shape.NodePorts {
 		r.nodePortBase = w.reserveNodePorts()
 	}

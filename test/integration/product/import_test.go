@@ -76,7 +76,8 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	run(apply)
 	assert.Regexp(t, `^configmap "shop-my-shop-config-\w+" deleted.*\n$`, run(prune))
 	assert.NotEqual(t, first, s.Field("pod/shop-0", ".metadata.labels.controller-revision-hash"))
-	assert.Contains(t, run("kubectl datapower rollout undo shop --yes -n appliance; "+status), "-  port 8081\n+  port 8080\n")
+	undo := "kubectl datapower rollout undo shop --yes -n appliance --to-revision=previous; "
+	assert.Contains(t, run(undo+status), "-  port 8081\n+  port 8080\n")
 	assert.Equal(t, first, s.Field("pod/shop-0", ".metadata.labels.controller-revision-hash"))
 
 	local := s.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")

@@ -50,9 +50,9 @@ func TestAVersionWithoutItsLicenceIsUnfinishedAndCannotBeAccepted(t *testing.T) 
 	s.Says("dp/gw", "Available", "True")
 	assert.Contains(t, s.Plugin("status gw", 1), "LicenseNotAccepted")
 	assert.Regexp(t, "kubectl --kubeconfig .* edit dp", s.Plugin("accept gw", 1))
-	assert.Contains(t, s.Plugin("undo gw --yes", 1), "set spec.version back to "+version)
 
-	s.Patch("dp/gw", `{"spec":{"version":"`+version+`"}}`)
+	s.Plugin("undo gw --yes", 0)
+	assert.Equal(t, version, s.Field("dp/gw", ".spec.version"))
 	s.Ready("gw")
 	assert.Equal(t, pod, s.UIDs("pod/gw-0"))
 }

@@ -36,3 +36,18 @@ func TestARenewedIntermediateKeepsTheDataOfThePeering(t *testing.T) {
 	shared.Renews(t, "intermediate",
 		pki.Secret(pki.Chain(issuer.Leaf(), issuer), root), pki.Secret(pki.Chain(renewed.Leaf(), renewed), root))
 }
+
+func TestAGeneratedPasswordThatBlocksThePeeringReturnsWhenItsSecretIsDeleted(t *testing.T) {
+	s := shared.Start(t, "peering-generated", "replicas: 2", "peering: [{name: sessions, domain: shop}]")
+	s.Promotes(s.Desired())
+	const secret = "secret/gw-peering-auth"
+	password := s.Field(secret, ".data.password")
+	pods := s.UIDs("pod/gw-0", "pod/gw-1")
+	s.Patch(secret, rollouttest.SecondPassword)
+	s.Says("dp/gw", "Stalled", "True PeeringIncompatible", "kubectl delete secret gw-peering-auth -n "+s.Namespace)
+
+	s.Kubectl("delete", secret)
+	s.Becomes(secret, ".data.password", password)
+	s.Ready("gw")
+	assert.Equal(t, pods, s.UIDs("pod/gw-0", "pod/gw-1"))
+}

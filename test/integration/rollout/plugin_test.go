@@ -35,10 +35,10 @@ func TestAnUndoAfterARenewalChangesNothingUnlessItIsToldToSkipTheRenewal(t *test
 	s.Promotes(s.Desired())
 	s.Promotes(s.Change("dp/gw", rollouttest.NewEnv))
 	s.Promotes(s.Change("secret/gw-admin", `{"stringData":{"password":"a-renewed-password"}}`))
-	assert.Regexp(t, `(?s)Secret gw-admin\n.*--to-revision=previous`, s.Plugin("undo gw --yes", 1))
+	assert.Regexp(t, `(?s)has changed spec.env\..*--to-revision=previous`, s.Plugin("undo gw --yes", 1))
 	assert.Equal(t, "TZ", s.Field("dp/gw", ".spec.env[*].name"))
 
-	assert.Contains(t, s.Plugin("undo gw --yes --to-revision=previous", 0), "restore them yourself: gw-admin")
+	assert.Contains(t, s.Plugin("undo gw --yes --to-revision=previous", 0), "keeps its present content")
 	assert.Empty(t, s.Field("dp/gw", ".spec.env[*].name"))
 }
 
@@ -65,6 +65,20 @@ func TestARetryRepeatsTheCheckOfARejectedChangeOnce(t *testing.T) {
 	assert.Equal(t, serving, s.UIDs("pod/gw-0"))
 }
 
+func TestTheLastStableEditCanBeTakenBackAfterARejectedEditWasUndone(t *testing.T) {
+	s := shared.Start(t, "undo-twice", rollouttest.Gated, "replicas: 1")
+	s.Promotes(s.Desired())
+	good := s.Edit("shop", "b.cfg", "logging category good\n")
+	s.Promotes(good)
+	s.Runs(good)
+	s.Edit("shop", "b.cfg", rollouttest.MissingFile)
+	s.Says("dp/gw", "Stalled", "True LintFailed")
+	s.Plugin("undo gw --yes", 0)
+	s.Ready("gw")
+	assert.Contains(t, s.Plugin("undo gw --yes", 1), "has changed shop/b.cfg.")
+	assert.Contains(t, s.Plugin("undo gw --yes --to-revision=previous", 0), "\n-logging category good")
+}
+
 func TestAnUndoRestoresTheFirmwareIfVersionAndLicenceCameInTwoEdits(t *testing.T) {
 	const version, license = `{"spec":{"version":"11.0.0.3"}}`, `{"spec":{"license":{"license":"L-MBWD-G64ATA"}}}`
 	for name, edits := range map[string][2]string{"version": {version, license}, "license": {license, version}} {
@@ -84,7 +98,7 @@ func undoesFirmware(s *rollouttest.Service, edits [2]string) {
 	s.Promotes(s.Change("dp/gw", edits[1]))
 	s.Ready("gw")
 
-	assert.Contains(s, s.Plugin("undo gw --yes", 0), "no longer follows the channel")
+	assert.Contains(s, s.Plugin("undo gw --yes --to-revision=previous", 0), "no longer follows the channel")
 	assert.Equal(s, old, s.Field("dp/gw", ".spec.version"))
 	s.Becomes("pod/gw-0", firmware, old)
 	s.Ready("gw")

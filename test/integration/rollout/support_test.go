@@ -62,6 +62,6 @@ func TestATargetPortWaitsForItsListener(t *testing.T) {
 	s.Reaches("gw-0:8081")
 	s.Says("dp/gw", "Warning", "False")
 
-	s.Runs(s.Edit("shop", "a.cfg", config.WebService("web", 8080)))
+	s.Runs(s.AcceptMistake("a.cfg", config.WebService("web", 8080)))
 	s.Reaches("gw-0:8080")
 }

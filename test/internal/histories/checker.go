@@ -15,7 +15,7 @@ type Property string
 const (
 	// Safe means that no rejected version gets traffic, that no client gets a wrong response which the gate's requests
 	// would notice, that the Service selects no unverified pod, and that no pod starts from a version that it must not
-	// have.
+	// have, such as one with a known mistake.
 	Safe Property = "safe"
 	// Available means that the operator takes at most one gateway out of service at a time, or none with an extra pod,
 	// that no change takes the last ready gateway of several, and that the Service selects all admitted gateways unless
@@ -94,6 +94,7 @@ type Checker struct {
 	surge
 	site
 	pins
+	knownFlaws
 	undos
 	versions
 	responses

@@ -31,6 +31,7 @@ func (c *Checker) PodCreated(ordinal int, version Version) {
 	if c.hasStable() && !c.trusted[version] && !c.shape.Manual() {
 		c.checkPodOfCandidate(ordinal, version)
 	}
+	c.checkKnownFlaw(ordinal, version)
 	c.checkSiteRules(ordinal, version)
 	c.checkShield(ordinal, version)
 	c.awaitsCanary = c.awaitsCanary && version != c.desired

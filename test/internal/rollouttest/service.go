@@ -181,6 +181,18 @@ func (s *Service) Accept(revision string) {
 	s.Patch("dp/gw", fmt.Sprintf(`{"metadata":{"annotations":{"datapower.ibm.com/accept-revision":%q}}}`, revision))
 }
 
+// AcceptMistake writes a file of the domain shop that blocks a service without the gate, and accepts the change. It
+// returns the revision that follows.
+func (s *Service) AcceptMistake(key, commands string) string {
+	s.Helper()
+	before := s.Desired()
+	s.Promotes(before)
+	s.Patch("configmap/shop", fmt.Sprintf(`{"data":{%q:%q}}`, key, commands))
+	s.Says("dp/gw", "Stalled", "True LintFailed")
+	s.Accept(rolloutstate.PlanOf(s.StatefulSet()).Withheld)
+	return s.Changes("statefulset/gw", UpdateRevision, before)
+}
+
 // UIDs identifies objects.
 func (s *Service) UIDs(objects ...string) []string {
 	s.Helper()

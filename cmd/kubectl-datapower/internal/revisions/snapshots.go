@@ -52,11 +52,6 @@ func ReadHistory(ctx context.Context, c cli.Clients, r Revisions, sealKey string
 	return h, err
 }
 
-// Undeployed reports whether the operator has refused the last change, or has not applied it yet.
-func (h History) Undeployed() bool {
-	return h.InputsEdited || !h.isSpecDeployed() || h.Failure() != nil
-}
-
 // Unavailable reports whether the inputs of a revision were pruned, or the user may not read them.
 func Unavailable(err error) bool {
 	return errors.Is(err, revision.ErrNotKept) || apierrors.IsNotFound(err) || apierrors.IsForbidden(err)

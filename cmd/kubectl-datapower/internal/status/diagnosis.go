@@ -99,6 +99,12 @@ func (s Screen) looksFine() bool {
 	return isReady && s.isServing() && !slices.ContainsFunc(s.Problems, isFailure)
 }
 
+// canBeTested reports whether the command test has requests to send, from the spec or from the chart values.
+func (s Screen) canBeTested() bool {
+	gate := ptr.Deref(s.Object.Spec.RolloutGate, v1beta3.RolloutGate{})
+	return len(gate.Requests) > 0 || s.plan.Policy.Requests != ""
+}
+
 // isServing reports whether a gateway gets traffic.
 func (s Screen) isServing() bool {
 	return slices.ContainsFunc(s.Pods, func(pod PodView) bool { return pod.Traffic })
@@ -194,18 +200,24 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 		step = "This rollout is a site change. If the chart values are the cause, correct or revert them. " +
 			"Otherwise: " + step
 	}
-	step = withWayBack(step, s.plan)
+	step = withWayBack(step, s)
 	name := s.Service.Name + " -n " + s.Service.Namespace
 	return strings.NewReplacer("NAME", name, "SELECTOR", datapower.ServiceLabel+"="+name).Replace(step)
 }
 
-// withWayBack replaces an undo that would be refused.
-func withWayBack(steps string, plan rolloutstate.Plan) string {
+// withWayBack replaces a plain undo that would be refused.
+func withWayBack(steps string, s Screen) string {
+	plan := s.plan
+	restore := plan.RestoreCommand(s.Object)
 	switch {
+	case restore != "":
+		return reasons.WithoutUndo(steps, "To let the operator restore the earlier content, run: "+restore)
 	case plan.Verdict.FirstInstallation, plan.WayBack == rolloutstate.NoWayBack:
 		return reasons.WithoutUndo(steps, "")
 	case plan.WayBack == rolloutstate.ByUndo:
 		return steps
+	case plan.WayBack == rolloutstate.ByPrevious:
+		return reasons.WithUndoFlag(steps, rolloutstate.ToPrevious)
 	}
 	return reasons.WithoutUndo(steps, "To take the change back, "+plan.Remedy()+".")
 }

@@ -213,3 +213,24 @@ func TestAFailedSiteChangeAdvisesTheRevertOnlyOnce(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(step, "chart values"), step)
 	assert.NotContains(t, step, "rollout undo")
 }
+
+func TestTheNextStepNamesTheCommandThatTakesTheChangeBack(t *testing.T) {
+	for want, plan := range map[string]rolloutstate.Plan{
+		"rollout undo gw -n prod;":                        {},
+		"rollout undo gw -n prod --to-revision=previous;": {WayBack: rolloutstate.ByPrevious},
+		"kubectl delete secret gw-peering-auth -n prod;":  {BlockingSecrets: []string{"gw-peering-auth", "other"}},
+	} {
+		screen := Screen{Object: Service(), Service: ServiceView{Name: "gw", Namespace: "prod"}, plan: plan}
+		assert.Contains(t, stepFor(screen, ProblemView{Reason: datapower.ReasonPeeringIncompatible}, true), want)
+	}
+}
+
+func TestOnlyAServiceWithRequestsCanBeTested(t *testing.T) {
+	screen := Screen{Object: Service()}
+	screen.Object.Spec.RolloutGate = &v1beta3.RolloutGate{}
+	assert.False(t, screen.canBeTested())
+	ofSite := Screen{Object: Service(), plan: rolloutstate.Plan{Policy: rolloutstate.Policy{Requests: "digest"}}}
+	assert.True(t, ofSite.canBeTested())
+	screen.Object.Spec.RolloutGate.Requests = []v1beta3.GateRequest{{Name: "hello"}}
+	assert.True(t, screen.canBeTested())
+}

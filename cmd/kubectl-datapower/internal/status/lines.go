@@ -119,7 +119,7 @@ func rolloutLines(s Screen) []line {
 		step.deadline = ptr.Deref(s.Canary, v1beta3.Canary{}).Deadline
 		lines = append(lines, step)
 	}
-	if s.looksFine() {
+	if s.looksFine() && s.canBeTested() {
 		lines = append(lines, newLine("Responses", 0, "not checked: run "+testCommand(s)))
 	}
 	return lines

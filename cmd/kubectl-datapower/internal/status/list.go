@@ -84,7 +84,7 @@ func runList(ctx context.Context, o cli.Options, c cli.Clients, flags statusFlag
 		if first := screens[0]; len(first.Problems) > 0 {
 			fmt.Fprintf(o.ErrOut, "\nFor the next step, run: kubectl datapower status %s -n %s\n",
 				first.Service.Name, first.Service.Namespace)
-		} else if first.looksFine() {
+		} else if first.looksFine() && first.canBeTested() {
 			fmt.Fprintf(o.ErrOut, "\nResponses are not checked. For one service, run: %s\n", testCommand(first))
 		}
 	case flags.allNamespaces:

@@ -49,15 +49,24 @@ func (u *undo) addInputs(ctx context.Context, c cli.Clients, snapshot *revision.
 	if err := u.addConfigMapDiffs(ctx, c); err != nil {
 		return err
 	}
-	newest, err := u.DesiredSnapshot(ctx, c)
-	if err != nil {
-		u.leaveOut(fmt.Sprintf("Secrets were not compared: %v.", err))
-	} else if snapshot.Secrets == nil {
-		u.leaveOut("Secrets were not compared, because the operator no longer knows the earlier ones.")
-	} else if names := differingSecrets(snapshot, newest); len(names) > 0 {
-		u.leaveOut("These Secrets differ, restore them yourself: " + cli.OneLine(strings.Join(names, ", ")) + ".")
-	}
+	u.noteSecrets(ctx, c, snapshot)
 	return nil
+}
+
+// noteSecrets says that Secrets stay as they are, if one of them may have changed since the target.
+func (u *undo) noteSecrets(ctx context.Context, c cli.Clients, target *revision.Snapshot) {
+	const stay = "Each Secret keeps its present content."
+	newest, err := u.DesiredSnapshot(ctx, c)
+	if err != nil || target.Secrets == nil {
+		u.partial = true
+		u.notes = append(u.notes, stay)
+		return
+	}
+	if names := differingSecrets(target, newest); len(names) > 0 {
+		u.partial = true
+		changed := fmt.Sprintf("These Secrets have changed since %s: %s.", u.target.title, strings.Join(names, ", "))
+		u.notes = append(u.notes, stay+" "+cli.OneLine(changed))
+	}
 }
 
 // addProjectLabels gives each deleted ConfigMap the project label of the ConfigMap that has replaced it. Without the

@@ -42,7 +42,7 @@ func TestAnUndoThatCannotRestoreTheRevisionChangesNothingAndFails(t *testing.T) 
 		if !c.copies {
 			deleteCopies(t, u, shop.Record.Previous)
 		}
-		err := u.Run("rollout", "undo", "gw", "--yes")
+		err := u.Run(toPrevious...)
 		require.ErrorContains(t, err, want)
 		require.ErrorContains(t, err, "nothing was changed")
 		assert.Equal(t, SpecWith(t, badImage), ServiceOf(t, u).Spec)
@@ -82,7 +82,7 @@ func TestARestoredConfigMapStaysInItsProject(t *testing.T) {
 	successor.Labels = map[string]string{domainfiles.Label: "shop", "other": "label"}
 
 	u := shop.Deploy("extraExe: ["+present+"]").Promote().Terminal(newTerminal, kept, successor)
-	require.NoError(t, u.Run("rollout", "undo", "gw", "--yes"))
+	require.NoError(t, u.Run(toPrevious...))
 	restored := &corev1.ConfigMap{}
 	require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKey{Namespace: "prod", Name: pruned}, restored))
 	assert.Equal(t, map[string]string{domainfiles.Label: "shop"}, restored.Labels)
@@ -92,5 +92,5 @@ func TestThereIsNothingToUndoAfterOnlyRenewals(t *testing.T) {
 	shop := NewShop(t).Deploy().Promote()
 	shop.Record.Previous, shop.Record.Replaced = nil, shop.Record.Previous
 	u := shop.Terminal(newTerminal, Rollout(1, true), Rollout(2, true))
-	assert.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), errNoEdit)
+	assert.ErrorIs(t, u.Run(toPrevious...), ErrNoRevision)
 }

@@ -47,7 +47,7 @@ func TestUndoChoosesTheRevisionAndSaysWhetherGatewaysAreReplaced(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := c.shop.Terminal(newTerminal)
-			require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+			require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 			assert.Contains(t, u.Problem.String(), ", and "+c.consequence+". Continue?")
 			assertUndone(t, u, c.edit)
 			assert.Equal(t, ShopCommands(c.port), shopOf(t, u))

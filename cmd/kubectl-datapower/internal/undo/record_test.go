@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/traffic"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
@@ -31,10 +32,13 @@ const (
 	badImage    = "image: bad"
 )
 
-// assertUndone runs rollout undo, and checks that the spec is shopSpec with these edits afterwards.
+// toPrevious takes back the last edit, whether or not that edit is stable.
+var toPrevious = []string{"rollout", "undo", "gw", "--yes", rolloutstate.ToPrevious}
+
+// assertUndone takes back the last edit, and checks that the spec is shopSpec with these edits afterwards.
 func assertUndone(t *testing.T, u *Terminal, edits ...string) {
 	t.Helper()
-	require.NoError(t, u.Run("rollout", "undo", "gw", "--yes"))
+	require.NoError(t, u.Run(toPrevious...))
 	assert.JSONEq(t, string(MustJSON(t, SpecWith(t, edits...))), string(MustJSON(t, ServiceOf(t, u).Spec)))
 }
 

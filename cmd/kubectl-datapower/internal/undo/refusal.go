@@ -3,87 +3,36 @@
 package undo
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	"github.com/datapower-operator/datapower-operator/internal/observed"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-var errNoEdit = errors.New("nothing was changed, because the newest change is a renewal or a site change")
-
-// waysBack says how to take back what an undo does not restore.
-const waysBack = "To take back a renewal, restore the earlier content of the Secret.\n" +
-	"To take back a site change, revert the chart values or the upgrade of the operator.\n" +
-	"If a channel has brought new firmware, you can also write the earlier version into spec.version."
-
-// checkNewestChange returns an error if a plain undo would skip the newest change, and take back an older one.
-func (u *undo) checkNewestChange(ctx context.Context, c cli.Clients) error {
-	if u.Record == nil || u.Undeployed() {
-		return nil
-	}
-	if rolloutrecord.EndsWithoutEdit(*u.Record) {
-		return u.refusal(ctx, c, rolloutrecord.CauseWithoutEdit(*u.Record))
-	}
-	if rolloutrecord.UndoTarget(*u.Record, false) == u.Record.Stable {
-		return nil // An unfinished edit goes back even if a renewal has joined it.
-	}
-	secret, err := u.unseenSecret(ctx, c)
-	if err != nil || secret == "" {
-		return err
-	}
-	return u.refusal(ctx, c, "Secret "+secret)
-}
-
-// unseenSecret returns the name of a Secret that has changed since the operator has last read it, or "".
-func (u *undo) unseenSecret(ctx context.Context, c cli.Clients) (string, error) {
-	versions := observed.Versions(u.Service.Status.ObservedVersions)
-	if !versions.Describes(u.Service.Status.DeployedRelease) {
-		return "", nil
-	}
-	for _, input := range versions.Inputs() {
-		if input.Kind != v1beta3.KindSecret {
-			continue
-		}
-		switch version, err := input.Version(ctx, c.Objects, c.Namespace); {
-		case apierrors.IsForbidden(err): // An undo needs no permission to read the Secrets.
-		case err != nil:
-			return "", err
-		case version != versions[input.Key()]:
-			return input.Name, nil
-		}
-	}
-	return "", nil
-}
-
-// refusal names each way back. cause is empty if it is unknown.
-func (u *undo) refusal(ctx context.Context, c cli.Clients, cause string) error {
-	if cause != "" {
-		cause = ": " + cli.OneLine(cause)
-	}
-	err := fmt.Errorf("%w%s\n\n%s", errNoEdit, cause, waysBack)
-	ctx = cli.WithoutWarnings(ctx)
-	trial := &undo{History: u.History}
-	if trial.plan(ctx, c, 0) != nil || trial.check(ctx, c) != nil {
-		return err
-	}
-	return fmt.Errorf("%w\nTo take back the last edit instead, run %s --to-revision=%s",
-		err, rolloutstate.Command("undo", u.Service), previous)
-}
+// notRestored names the changes that users must take back themselves.
+const notRestored = "An undo restores no Secret, no chart value and no setting that is already in effect without a " +
+	"restart, such as expose.\nIf you want to take such a change back, edit it again."
 
 // nothingToUndo explains that the spec and the ConfigMaps are those of the target already.
 func (u *undo) nothingToUndo() error {
-	sentences := append([]string{"found no change since " + u.target.title + "."}, u.notes...)
-	err := fmt.Errorf("%w: %s", ErrNoRevision, strings.Join(sentences, " "))
-	if u.Failure() == nil {
-		return err
+	sentences := append([]string{"found no edit since " + u.target.title + "."}, u.notes...)
+	return fmt.Errorf("%w: %s", ErrNoRevision, strings.Join(sentences, " "))
+}
+
+// withWaysBack completes the refusal of a plain undo. It names the other form of the command only if that would work.
+func (u *undo) withWaysBack(ctx context.Context, c cli.Clients, refusal error) error {
+	refusal = fmt.Errorf("%w\n\n%s", refusal, notRestored)
+	ctx = cli.WithoutWarnings(ctx)
+	trial, err := u.to(ctx, c, u.previousTarget)
+	if err != nil || trial.check(ctx, c) != nil {
+		return refusal
 	}
-	return fmt.Errorf("%w\n\n%s", err, waysBack) // The operator may have refused a Secret or a chart value.
+	stable, _ := u.stableTarget() // The trial has found the stable revision too.
+	edit := cmp.Or(rolloutrecord.EditOf(trial.target.Revision, stable.Revision), strings.Join(trial.changed, " and "))
+	return fmt.Errorf("%w\n\nThe last stable edit has changed %s. To take that edit back, run\n  %s %s",
+		refusal, cli.OneLine(edit), rolloutstate.Command("undo", u.Service), rolloutstate.ToPrevious)
 }

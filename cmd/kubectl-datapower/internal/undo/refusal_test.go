@@ -9,10 +9,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -38,40 +39,66 @@ func renewed(t *testing.T, change func(*rolloutrecord.Record)) *RecordedShop {
 	return shop
 }
 
-func TestAPlainUndoRefusesToSkipARenewalAndPrintsACommandThatWorks(t *testing.T) {
-	printed := regexp.MustCompile(`run kubectl datapower (rollout undo gw) -n prod (--to-revision=previous)$`)
-	for name, c := range map[string]struct {
-		shop  *RecordedShop
-		cause string
-	}{
-		"begun":    {renewing(t), ": " + renewal},
-		"rejected": {renewing(t).Reject(), ": " + renewal},
-		"finished": {renewed(t, func(*rolloutrecord.Record) {}), ": " + renewal},
-		"then a restart": {
-			renewed(t, func(r *rolloutrecord.Record) { r.Cause = rolloutstate.RestartCause }), "",
-		},
-		"then a waiting site change": {renewed(t, func(r *rolloutrecord.Record) {
-			r.Desired.Name, r.Desired.Hash, r.Place = "", "site", rolloutstate.PlaceAwaited
-			r.Cause = "chart values or operator"
-		}), ""},
-		"then an edit that was taken back": {
-			renewed(t, func(r *rolloutrecord.Record) { r.Cause, r.HasEdit = "revert of spec.env", true }), "",
-		},
+func TestAPlainUndoLeavesAStableEditAndPrintsACommandThatWorks(t *testing.T) {
+	printed := regexp.MustCompile(
+		`has changed (.*)\. To take that edit back, run\n  kubectl datapower (.*) -n prod (.*)$`)
+	stable := func() *RecordedShop { return NewShop(t).Deploy(edit).Promote() }
+	refusedRenewal := stable().Refuse(datapower.ReasonReferenceUnusable, "Secret shop-tls has no key", edit)
+	for name, shop := range map[string]*RecordedShop{
+		"no later change": stable(), "a begun renewal": renewing(t), "a rejected renewal": renewing(t).Reject(),
+		"a finished renewal": renewed(t, func(*rolloutrecord.Record) {}), "a refused renewal": refusedRenewal,
 	} {
 		t.Run(name, func(t *testing.T) {
-			u := c.shop.Terminal(newTerminal)
+			u := shop.Terminal(newTerminal)
 			err := u.Run("rollout", "undo", "gw", "--yes")
-			require.ErrorContains(t, err, "the newest change is a renewal or a site change"+c.cause+"\n")
-			assert.Contains(t, err.Error(), "restore the earlier content of the Secret")
+			require.ErrorIs(t, err, ErrNoRevision)
 			assert.Equal(t, SpecWith(t, edit), ServiceOf(t, u).Spec)
 			assert.Equal(t, ShopCommands(2), shopOf(t, u))
 
-			command := printed.FindStringSubmatch(err.Error())
-			require.NotNil(t, command, err)
-			require.NoError(t, u.Run(append(strings.Fields(command[1]), command[2], "--yes")...))
+			advice := printed.FindStringSubmatch(err.Error())
+			require.NotNil(t, advice, err)
+			assert.Contains(t, advice[1], "spec.image")
+			require.NoError(t, u.Run(append(strings.Fields(advice[2]), advice[3], "--yes")...))
 			assert.Equal(t, SpecWith(t), ServiceOf(t, u).Spec)
 			assert.Equal(t, ShopCommands(1), shopOf(t, u))
 		})
+	}
+}
+
+func TestASecondPlainUndoChangesNothing(t *testing.T) {
+	stable := func() *RecordedShop { return NewShop(t).Deploy(edit).Promote() }
+	for name, shop := range map[string]*RecordedShop{
+		"rejected": stable().Deploy(badImage).Reject(), "not seen": stable().EditConfigMap(),
+		"refused expose": stable().Refuse("UpgradeError", "no", edit, exposed),
+	} {
+		u := shop.Terminal(newTerminal)
+		for _, want := range []error{nil, ErrNoRevision} {
+			require.ErrorIs(t, u.Run("rollout", "undo", "gw", "--yes"), want, name)
+			assert.Equal(t, SpecWith(t, edit), ServiceOf(t, u).Spec, name)
+			assert.Equal(t, ShopCommands(2), shopOf(t, u), name)
+		}
+	}
+}
+
+func TestAnUndoFailsIfTheServiceChangesAfterTheDiff(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*v1beta3.DataPowerService)
+		want   error
+		shop   int
+	}{
+		"an edit":         {func(s *v1beta3.DataPowerService) { s.Generation++ }, errEditedMeanwhile, 2},
+		"another service": {func(s *v1beta3.DataPowerService) { s.UID = "other" }, errEditedMeanwhile, 2},
+		"a label":         {func(s *v1beta3.DataPowerService) { s.Labels = map[string]string{"a": "b"} }, nil, 1},
+	} {
+		u := NewShop(t).Deploy(badImage).Reject().Terminal(newTerminal)
+		clients := cli.Clients{Objects: u.Objects, Discovery: Discovery(), Namespace: "prod"}
+		planned, err := planUndo(t.Context(), clients, "gw", selection{})
+		require.NoError(t, err)
+		service := ServiceOf(t, u)
+		c.change(service)
+		require.NoError(t, u.Objects.Update(t.Context(), service))
+		require.ErrorIs(t, planned.carryOut(t.Context(), clients), c.want, name)
+		assert.Equal(t, ShopCommands(c.shop), shopOf(t, u), name)
 	}
 }
 
@@ -85,24 +112,10 @@ func TestARefusalPrintsNoCommandThatWouldFail(t *testing.T) {
 	} {
 		u := renewed(t, change).Terminal(newTerminal)
 		err := u.Run("rollout", "undo", "gw", "--yes")
-		require.ErrorContains(t, err, renewal, name)
+		require.ErrorIs(t, err, ErrNoRevision, name)
 		assert.NotContains(t, err.Error(), "kubectl", name)
 		assert.Error(t, u.Run("rollout", "undo", "gw", "--yes", "--to-revision=previous"), name)
 	}
-}
-
-func TestAPlainUndoRefusesToSkipARenewalThatTheOperatorHasNotSeen(t *testing.T) {
-	secret := &corev1.Secret{ObjectMeta: OwnedByService("shop-tls")}
-	u := NewShop(t).Deploy(edit).Promote().Terminal(newTerminal, secret)
-	observe := func(version string) {
-		service := ServiceOf(t, u)
-		service.Status.ObservedVersions = map[string]string{"Secret/shop-tls": version}
-		require.NoError(t, u.Objects.Update(t.Context(), service))
-	}
-	observe("earlier")
-	require.ErrorContains(t, u.Run("rollout", "undo", "gw", "--yes"), "a renewal or a site change: "+renewal)
-	observe(secret.ResourceVersion)
-	assertUndone(t, u)
 }
 
 func TestAnUnknownValueOfToRevisionChangesNothing(t *testing.T) {

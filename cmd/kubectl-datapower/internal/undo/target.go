@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
@@ -29,7 +31,7 @@ const previous = "previous"
 
 var errNoSelection = errors.New("use a revision number from rollout history, or the word " + previous)
 
-// selection is the value of --to-revision. The zero value selects the revision before the newest change.
+// selection is the value of --to-revision. The zero value selects the stable revision.
 type selection struct {
 	number     int64
 	isPrevious bool
@@ -56,23 +58,61 @@ func (s *selection) String() string {
 // Type implements pflag.Value.
 func (*selection) Type() string { return "revision" }
 
-// findTarget returns the revision with a number of rollout history, or for 0 the revision before the last edit.
-func (u *undo) findTarget(number int64) (undoTarget, error) {
-	if number == 0 && u.Record != nil && !u.predatesRecord() {
-		return u.targetInRecord()
-	}
-	for i := range u.Rollouts {
-		if rollout := &u.Rollouts[i]; u.selects(number, rollout) {
+// numberedTarget returns the revision with a number of rollout history.
+func (u *undo) numberedTarget(number int64) (undoTarget, error) {
+	for _, rollout := range u.Rollouts {
+		if rolloutstate.Number(&rollout) == number {
 			return u.targetOf(rolloutrecord.Revision{Name: rollout.Name}), nil
 		}
 	}
-	if number != 0 {
-		return undoTarget{}, fmt.Errorf("%w: there is no revision %d, see %s",
-			ErrNoRevision, number, rolloutstate.Command("history", u.Service))
+	return undoTarget{}, fmt.Errorf("%w: there is no revision %d, see %s",
+		ErrNoRevision, number, rolloutstate.Command("history", u.Service))
+}
+
+// stableTarget returns the revision that a plain undo restores. Without the record, the plan or the rollouts name it.
+func (u *undo) stableTarget() (undoTarget, error) {
+	if u.Record != nil {
+		return u.targetOf(*rolloutrecord.UndoTarget(*u.Record)), nil
 	}
-	return undoTarget{}, fmt.Errorf("%w: no earlier revision is complete, and ConfigMap %s is missing or you may not "+
-		"read it. Edit the DataPowerService, or choose a revision for --to-revision from %s",
-		ErrNoRevision, rolloutrecord.RecordName(u.Service.Name), rolloutstate.Command("history", u.Service))
+	name := cmp.Or(rolloutstate.PlanOf(u.Set).Stable, u.newestCompleteExcept(""))
+	if name == "" {
+		return undoTarget{}, fmt.Errorf("%w: no revision is complete, and ConfigMap %s is missing or you may not "+
+			"read it. Edit the DataPowerService, or choose a revision for --to-revision from %s",
+			ErrNoRevision, rolloutrecord.RecordName(u.Service.Name), rolloutstate.Command("history", u.Service))
+	}
+	return u.targetOf(rolloutrecord.Revision{Name: name}), nil
+}
+
+// previousTarget returns the revision that was stable before the last edit.
+func (u *undo) previousTarget() (undoTarget, error) {
+	stable, err := u.stableTarget()
+	if err != nil {
+		return stable, err
+	}
+	record := ptr.Deref(u.Record, rolloutrecord.Record{})
+	earlier := record.Previous
+	// The rollouts know better if the last edit was complete before the operator kept a record.
+	predatesRecord := record.Replaced == nil
+	if earlier != nil {
+		predatesRecord = len(earlier.Spec) == 0
+	}
+	if name := u.newestCompleteExcept(stable.Name); predatesRecord && name != "" {
+		earlier = &rolloutrecord.Revision{Name: name}
+	}
+	if earlier == nil {
+		return undoTarget{}, fmt.Errorf("%w: there is no revision with another spec or other ConfigMaps", ErrNoRevision)
+	}
+	return u.targetOf(*earlier), nil
+}
+
+// newestCompleteExcept returns the name of the newest complete rollout that has another name, or "".
+func (u *undo) newestCompleteExcept(name string) string {
+	for _, rollout := range u.Rollouts {
+		if rollout.Status.WorkComplete && rollout.Name != name {
+			return rollout.Name
+		}
+	}
+	return ""
 }
 
 // renumbering says under which number rollout history will list the target. It is empty if no number changes.
@@ -84,45 +124,9 @@ func (u *undo) renumbering() string {
 	return ", which gets a new number in the history"
 }
 
-// awaitsOnlyLicense reports whether the last change is a version whose licence is not accepted. Such a change has no
-// revision, so going back one revision would undo the good change before it.
-func (u *undo) awaitsOnlyLicense() bool {
-	stall, hasCandidate := u.Holds(datapower.ConditionStalled), u.Record != nil && u.Record.HasBegunChange()
-	return stall != nil && stall.Reason == datapower.ReasonLicenseNotAccepted && !hasCandidate && !u.Undeployed()
-}
-
-// selects reports whether a rollout has the number. The number 0 selects complete rollouts before the last change.
-func (u *undo) selects(number int64, rollout *v1beta1.DataPowerRollout) bool {
-	if number != 0 {
-		return rolloutstate.Number(rollout) == number
-	}
-	return rollout.Status.WorkComplete && (rollout != u.Current() || u.Undeployed())
-}
-
-// predatesRecord reports whether the last change was complete before the operator kept a record. The DataPowerRollouts
-// then know better which revision came before.
-func (u *undo) predatesRecord() bool {
-	isRecovered := u.Record.Replaced == nil // A service that has only had renewals and site changes needs no Previous.
-	if u.Record.Previous != nil {
-		isRecovered = len(u.Record.Previous.Spec) == 0
-	}
-	hasEarlier := slices.ContainsFunc(u.Rollouts, func(rollout v1beta1.DataPowerRollout) bool {
-		return rollout.Status.WorkComplete && rollout.Name != u.Record.Desired.Name
-	})
-	return isRecovered && hasEarlier && !u.Record.HasBegunChange() && !u.Undeployed()
-}
-
-func (u *undo) targetInRecord() (undoTarget, error) {
-	earlier := rolloutrecord.BeforeLastEdit(*u.Record, u.Undeployed())
-	if earlier == nil {
-		return undoTarget{}, fmt.Errorf("%w: there is no revision with another spec or other ConfigMaps", ErrNoRevision)
-	}
-	return u.targetOf(*earlier), nil
-}
-
 // targetOf completes a revision, and names it as rollout history does.
 func (u *undo) targetOf(known rolloutrecord.Revision) undoTarget {
-	t := undoTarget{Revision: u.Complete(known), title: "the earlier revision"}
+	t := undoTarget{Revision: u.Complete(known), title: "the recorded revision"}
 	t.firmware = t.Firmware()
 	if known.Name == "" {
 		return t

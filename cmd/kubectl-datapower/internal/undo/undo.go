@@ -4,7 +4,6 @@
 package undo
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,7 +19,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/interrupt"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
@@ -64,17 +62,18 @@ func NewCommand(o cli.Options) *cobra.Command {
 			revisions.NextStep(u.Service))
 		return nil
 	})
-	cmd.Long = short + `, by default of the one before the newest change.
+	cmd.Long = short + `.
 
-If the newest change is a renewal of a Secret or a site change, the command changes nothing and fails.
---to-revision=previous skips such changes, and takes back the last edit of the spec or of a ConfigMap.
+By default, the command returns to the stable revision, and so takes back the edits that are not stable yet. If there
+is no such edit, the command changes nothing and fails. With --to-revision=previous, the command then takes back the
+last edit that has become stable.
 
 Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. The
 requests of the rollout gate go back with the revision. If a channel may give another firmware now, the command writes
 the exact version. Secrets and chart values are not restored.
 
-The command shows the difference, and asks first. It names the Secrets that differ, the ports that will close and the
-objects that will be deleted. If the revision cannot be restored, the command changes nothing and fails.`
+The command shows the difference, and asks first. It names the ports that will close, and the objects that will be
+deleted. If the revision cannot be restored, the command changes nothing and fails.`
 	cmd.Flags().Var(&selected, "to-revision",
 		`a number from rollout history, or "previous" for the revision before the last edit`)
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
@@ -113,24 +112,36 @@ func planUndo(ctx context.Context, c cli.Clients, name string, selected selectio
 	if u.History, err = revisions.ReadHistory(ctx, c, r, sealKey); err != nil {
 		return nil, err
 	}
-	if selected.number == 0 && u.awaitsOnlyLicense() {
-		return nil, fmt.Errorf("%w: the new version has reached no gateway: set spec.version back to %s",
-			ErrNoRevision, cmp.Or(u.Service.Status.RequestedVersion, "its previous value"))
-	}
-	if selected == (selection{}) {
-		if err := u.checkNewestChange(ctx, c); err != nil {
-			return nil, err
-		}
-	}
-	return u, u.plan(ctx, c, selected.number)
+	return u.toSelected(ctx, c, selected)
 }
 
-// plan finds the target and all changes. It returns an error if there is nothing to change.
-func (u *undo) plan(ctx context.Context, c cli.Clients, number int64) (err error) {
-	u.after = u.Service
-	if u.target, err = u.findTarget(number); err != nil {
-		return err
+// toSelected returns the plan for a value of --to-revision.
+func (u *undo) toSelected(ctx context.Context, c cli.Clients, selected selection) (*undo, error) {
+	if selected.number != 0 {
+		return u.to(ctx, c, func() (undoTarget, error) { return u.numberedTarget(selected.number) })
 	}
+	toStable, err := u.to(ctx, c, u.stableTarget)
+	switch {
+	case !errors.Is(err, ErrNoRevision):
+		return toStable, err
+	case selected.isPrevious:
+		return u.to(ctx, c, u.previousTarget)
+	}
+	return nil, u.withWaysBack(ctx, c, err)
+}
+
+// to returns a new plan for a target. It returns [ErrNoRevision] if there is nothing to change.
+func (u *undo) to(ctx context.Context, c cli.Clients, find func() (undoTarget, error)) (*undo, error) {
+	target, err := find()
+	if err != nil {
+		return nil, err
+	}
+	planned := &undo{History: u.History, target: target, after: u.Service, notes: slices.Clone(u.notes)}
+	return planned, planned.plan(ctx, c)
+}
+
+// plan finds all changes.
+func (u *undo) plan(ctx context.Context, c cli.Clients) error {
 	u.noteCircumstances()
 	snapshot, err := u.inputsOfTarget(ctx, c)
 	if err != nil {
@@ -163,11 +174,6 @@ func (u *undo) noteCircumstances() {
 		u.notes = append(u.notes, "Argo CD manages this service. Its next sync repeats the change, except that it "+
 			"does not remove a restored field that Git lacks. Revert the commit instead.")
 	}
-}
-
-// leaveOut adds a note about a part of the target that the undo does not restore.
-func (u *undo) leaveOut(note string) {
-	u.notes, u.partial = append(u.notes, note), true
 }
 
 // addSpec plans the change of the spec, and finds the objects that the change deletes.
@@ -273,54 +279,4 @@ func withoutHeaderValues(spec v1beta3.DataPowerServiceSpec) v1beta3.DataPowerSer
 		}
 	}
 	return spec
-}
-
-// check finds out whether the undo can succeed as a whole. It changes nothing.
-func (u *undo) check(ctx context.Context, c cli.Clients) error {
-	if err := u.checkReferences(ctx, c); err != nil {
-		return fmt.Errorf("nothing was changed: %w", err)
-	}
-	if err := u.write(ctx, client.NewDryRunClient(c.Objects)); err != nil {
-		return fmt.Errorf("nothing was changed: %w", err)
-	}
-	return nil
-}
-
-// carryOut checks the undo again before it writes, because the cluster can change while the user reads the question.
-func (u *undo) carryOut(ctx context.Context, c cli.Clients) error {
-	if err := u.check(ctx, c); err != nil {
-		return err
-	}
-	interrupt.GuardOf(ctx).OnSignal(u.mayBeIncomplete)
-	if err := u.write(ctx, c.Objects); err != nil {
-		return fmt.Errorf("%w: %w", err, u.mayBeIncomplete())
-	}
-	return nil
-}
-
-// write changes the ConfigMaps first, because the spec may name one that was deleted.
-//
-// Unlike an annotation, these writes keep the field manager kubectl-datapower. Flux restores the fields that are in Git
-// under any manager. Under another manager, only the remaining fields would survive, and Git could never remove them.
-func (u *undo) write(ctx context.Context, objects client.Client) error {
-	for _, one := range u.restores {
-		if err := one.Write(ctx, objects); err != nil {
-			return fmt.Errorf("restore ConfigMap %s: %w", one.Live.Name, err)
-		}
-	}
-	u.stored = u.after.DeepCopy()
-	if u.after == u.Service {
-		return nil
-	}
-	// The patch has only the differences that the user saw.
-	if err := objects.Patch(ctx, u.stored, client.MergeFrom(u.Service)); err != nil {
-		return fmt.Errorf("change DataPowerService %s/%s: %w", u.Service.Namespace, u.Service.Name, err)
-	}
-	return nil
-}
-
-// mayBeIncomplete explains a failure or an interruption between the writes, which cannot be one transaction.
-func (u *undo) mayBeIncomplete() error {
-	return fmt.Errorf("only a part of %s may be restored: compare the cluster with the difference above",
-		u.target.title)
 }

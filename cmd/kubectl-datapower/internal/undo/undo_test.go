@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -27,7 +28,7 @@ func TestUndoRestoresConfigMapsWithoutARecord(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := TwoRevisions(t, newTerminal, c.live)
-			require.NoError(t, u.Run("rollout", "undo", "gw", "--yes"))
+			require.NoError(t, u.Run(toPrevious...))
 			assert.Equal(t, ShopCommands(c.want), shopOf(t, u))
 			assert.NotContains(t, u.Out.String(), "foreign", "the spec does not name it")
 		})
@@ -36,10 +37,11 @@ func TestUndoRestoresConfigMapsWithoutARecord(t *testing.T) {
 
 func TestUndoShowsContentAndNamesSecrets(t *testing.T) {
 	u := TwoRevisions(t, newTerminal, 2)
-	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.Contains(t, u.Out.String(),
 		"+++ revision 1/ConfigMap/shop/shop.cfg\n@@ -1,2 +1,2 @@\n-port 2\n+port 1\n password \"<removed>\"\n")
-	assert.Contains(t, u.Problem.String(), "restore them yourself: tls.")
+	assert.Contains(t, u.Problem.String(),
+		"Each Secret keeps its present content. These Secrets have changed since revision 1: tls.\n")
 	assert.Equal(t, ShopCommands(2), shopOf(t, u))
 }
 
@@ -58,7 +60,11 @@ func TestUndoGoesBackToTheLastRevisionThatWorked(t *testing.T) {
 			append(history, Running(3, "False"), StatefulSet("gw-3", onDelete)), nil, "image:2", nil,
 		},
 		"from one that works, too": {
-			append(history[:2:2], Running(2, "True"), StatefulSet("gw-2", onDelete)), nil, "image:1", nil,
+			append(history[:2:2], Running(2, "True"), StatefulSet("gw-2", onDelete)),
+			[]string{rolloutstate.ToPrevious}, "image:1", nil,
+		},
+		"but only on request": {
+			append(history[:2:2], Running(2, "True"), StatefulSet("gw-2", onDelete)), nil, "image:2", ErrNoRevision,
 		},
 		"from one that has not begun": {
 			append(history[:2:2], newer, StatefulSet("gw-2", onDelete)), nil, "image:2", nil,
@@ -88,30 +94,30 @@ func TestUndoGoesBackToTheLastRevisionThatWorked(t *testing.T) {
 
 func TestUndoShowsTheDifferenceAndAsks(t *testing.T) {
 	u := newTerminal(t, Running(2, "True"), Rollout(1, true))
-	assert.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	assert.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.Equal(t, "image:2", ServiceOf(t, u).Spec.Image)
 	Golden(t, "rollout-undo.txt", u.Out.String())
 }
 
 func TestUndoWarnsThatFluxRepeatsTheChange(t *testing.T) {
 	u := TwoRevisions(t, newTerminal, 2)
-	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.NotContains(t, u.Problem.String(), "Flux")
 
 	labels := []byte(`{"metadata":{"labels":{"kustomize.toolkit.fluxcd.io/name":"apps"}}}`)
 	require.NoError(t, u.Objects.Patch(t.Context(), Service(), client.RawPatch("application/merge-patch+json", labels)))
-	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.Contains(t, u.Problem.String(), "Revert the commit")
 }
 
 func TestUndoWarnsThatArgoCDManagesTheService(t *testing.T) {
 	u := TwoRevisions(t, newTerminal, 2)
-	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.NotContains(t, u.Problem.String(), "Argo CD")
 
 	tracked := []byte(`{"metadata":{"annotations":{"argocd.argoproj.io/tracking-id":"shop:x"}}}`)
 	patch := client.RawPatch("application/merge-patch+json", tracked)
 	require.NoError(t, u.Objects.Patch(t.Context(), Service(), patch))
-	require.ErrorIs(t, u.Run("rollout", "undo", "gw"), cli.ErrNotConfirmed)
+	require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.Contains(t, u.Problem.String(), "Argo CD manages this service")
 }

@@ -54,6 +54,7 @@ func (s *Stager) observe(
 	cr := in.Resource
 	record, annotations := s.recordFor(in, set), cr.GetAnnotations()
 	o := rolloutrecord.Observation{
+		Service:  cr.GetName(),
 		Paused:   operating.Of(annotations).PauseRollout,
 		Accepted: operating.Of(annotations).AcceptRevision,
 		Retry:    rolloutstate.RequestedRetry(cr),

@@ -24,12 +24,15 @@ func TestTheCopiesForUndoGiveWayOnlyIfAnUnfinishedChangeFillsTheQuota(t *testing
 	previous := revisionOf("aaaaaaaaaaaaaaaa")
 	stable := revisionOf("bbbbbbbbbbbbbbbb")
 	other := revisionOf("cccccccccccccccc")
+	edit := revisionOf("dddddddddddddddd")
+	edit.Spec = []byte(`{"image":"other"}`)
 	older := []rolloutrecord.Revision{other}
 	for name, c := range map[string]struct {
 		record   rolloutrecord.Record
 		givesWay bool
 	}{
 		"a complete rollout":    {rolloutrecord.Record{Desired: stable}, false},
+		"an unverified edit":    {rolloutrecord.Record{Desired: edit}, true},
 		"an unverified renewal": {rolloutrecord.Record{Desired: other}, true},
 		"a promoted renewal":    {rolloutrecord.Record{Desired: stable, Superseded: older}, true},
 		"a waiting site change": {rolloutrecord.Record{Desired: other, Place: rolloutstate.PlaceAwaited}, true},

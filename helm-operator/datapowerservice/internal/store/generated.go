@@ -57,14 +57,14 @@ func (s *Store) Restore(ctx context.Context, in Service, missing []string) (map[
 	if len(holders) == 0 && len(cached.pods) == 0 && !hasRecord {
 		return nil, nil
 	}
-	if missing, err = w.unintended(ctx, missing); err != nil || len(missing) == 0 {
+	if missing, err = w.unintended(ctx, missing, cached.blockingSecrets()); err != nil || len(missing) == 0 {
 		return nil, err
 	}
 	live, err := w.workload(ctx, s.Live, record)
 	if err != nil {
 		return nil, err
 	}
-	restored, err := w.copiesOf(ctx, missing, byPreference(holders, live))
+	restored, err := w.bestCopiesOf(ctx, missing, holders, live)
 	if key := assembly.HashKeyOf(cr.GetName()).Name; in.AwaitsKey && restored[key] != nil {
 		// Only the rollout record says which copies are the newest, and reading the record needs the hash key.
 		return map[string]map[string][]byte{key: restored[key]}, kind.ErrBusy
@@ -97,14 +97,15 @@ func lostError(cr metav1.Object, lost []string) error {
 }
 
 // unintended returns the Secrets that are really missing, and that the user has not deleted on purpose. It asks the API
-// server, because the caches may lack a new Secret or a new annotation.
-func (w revisionWriter) unintended(ctx context.Context, missing []string) ([]string, error) {
+// server, because the caches may lack a new Secret or a new annotation. A blocking Secret has got its new content
+// already, so its deletion takes that content back.
+func (w revisionWriter) unintended(ctx context.Context, missing, blocking []string) ([]string, error) {
 	service := &unstructured.Unstructured{}
 	service.SetGroupVersionKind(w.owner.GroupVersionKind)
 	if err := w.Live.Get(ctx, w.key(w.owner.Name), service); err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read the service again: %w", err)
 	}
-	intended := sets.New(toRegenerate(service)...)
+	intended := sets.New(toRegenerate(service)...).Delete(blocking...)
 	var names []string
 	for _, name := range missing {
 		if intended.Has(name) {

@@ -76,7 +76,7 @@ func (l workload) inUse() [][]revision.Ref {
 	return revisions
 }
 
-// forUndo returns the ConfigMaps that rollout undo needs.
+// forUndo returns the ConfigMaps that rollout undo needs to return to the previous revision.
 //
 // The Secrets of the previous revision are never kept, because a revoked password must not return. The ConfigMaps go
 // only if the correction of an unfinished change needs their room, so that a quota for three revisions is enough.
@@ -86,7 +86,7 @@ func (w revisionWriter) forUndo(l workload) sets.Set[revision.Ref] {
 	if l.set == nil || blocksCorrection {
 		return nil
 	}
-	kept := namedByRecorded(rolloutrecord.KeptForUndo(l.record))
+	kept := namedByRecorded(l.record.Previous)
 	return sets.New(slices.DeleteFunc(kept, func(ref revision.Ref) bool {
 		return ref.Kind != revision.ConfigMap || isLegacy(w.owner.Name, ref)
 	})...)

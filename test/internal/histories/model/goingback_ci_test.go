@@ -6,7 +6,7 @@ package model_test
 
 import "testing"
 
-func TestNoUndoSkipsTheNewestChange(t *testing.T) {
+func TestNoPlainUndoChangesTheStableRevision(t *testing.T) {
 	const firstSeed, seeds = 101, 500
 	exploreGoingBack(t, firstSeed, seeds)
 }

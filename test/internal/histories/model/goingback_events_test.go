@@ -21,6 +21,8 @@ type release struct {
 	// specVersion is the [channel] or an exact version, and channel is the version that the site gives that channel.
 	specVersion, channel string
 	firmware             string
+	// clientPort is the port of an entry of spec.expose, or 0. It changes no pod.
+	clientPort int
 }
 
 func (r release) resolved() string {
@@ -43,13 +45,16 @@ const (
 	upgrade histories.Kind = "upgrade"
 	// restart is kubectl rollout restart.
 	restart histories.Kind = "restart"
+	// moveClientPort edits only spec.expose.
+	moveClientPort histories.Kind = "move-client-port"
 )
 
 var (
+	// harmlessKinds are drawn for every service. Without the gate, a bad file is blocked or becomes stable.
 	harmlessKinds = []histories.Kind{
 		histories.GoodFile, histories.GoodSpec, histories.Values, histories.Pin, histories.HoldSite,
 		histories.ReleaseSite, histories.Pause, histories.Resume,
-		renew, moveChannel, moveChannel, pinChannel, pinRunning, upgrade, restart,
+		renew, moveChannel, moveChannel, pinChannel, pinRunning, upgrade, restart, moveClientPort, histories.BadFile,
 	}
 	// harmfulKinds are drawn only if a gate rejects them.
 	harmfulKinds = []histories.Kind{histories.BadFile, histories.BadResponse, histories.BadValues, badRenew}
@@ -87,6 +92,8 @@ func (s *system) changeRelease(kind histories.Kind) {
 	switch kind {
 	case renew, badRenew:
 		s.inputs.renewal, s.inputs.hasBadSecret = s.now, kind == badRenew
+	case moveClientPort:
+		s.inputs.clientPort = s.now
 	case moveChannel:
 		s.inputs.channel = newVersion
 	case pinChannel:

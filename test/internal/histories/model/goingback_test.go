@@ -19,8 +19,7 @@ import (
 // change is a step of the gateways from some inputs to others.
 type change struct {
 	before inputs
-	// mustGoBack is true if the change has other files, other pod fields or another exact version, and if the operator
-	// must still have the copies of the earlier files.
+	// mustGoBack is true if the change has other files, other pod fields or another exact version.
 	mustGoBack bool
 	// mayBeEdit is true also if the change may come from a pinned chart value, which the pods do not show.
 	mayBeEdit    bool
@@ -51,30 +50,6 @@ func (w *witness) settle() {
 		w.finished = append(w.finished, w.changeToInputs())
 		w.running = now
 	}
-	if w.changeToInputs().mayBeEdit { // An unfinished edit takes the room of the earlier copies.
-		for i := range w.finished {
-			w.finished[i].mustGoBack = false
-		}
-	}
-}
-
-// changes returns all changes, the newest first. A waiting site change is none.
-func (w *witness) changes() []change {
-	all := slices.Clone(w.finished)
-	next := w.changeToInputs()
-	next.isUnfinished = true
-	isRenewal := w.inputs.renewal != w.running.renewal
-	hasBegunSiteChange := w.set.plan.Verdict.Rejected() && w.inputs.rendered() != w.running
-	if next.mayBeEdit || isRenewal || hasBegunSiteChange {
-		all = append(all, next)
-	}
-	slices.Reverse(all)
-	return all
-}
-
-// changesSomething reports whether an undo to the target would succeed. The plugin fails if nothing would change.
-func (w *witness) changesSomething(target *rolloutrecord.Revision) bool {
-	return target != nil && w.restored(*target) != w.inputs.edited()
 }
 
 // judgeAdvice checks that the advice after a rejection follows the cause, and that its command would succeed.
@@ -89,7 +64,7 @@ func (w *witness) judgeAdvice() string {
 	renewed := w.running
 	renewed.renewal, renewed.hasBadSecret = w.inputs.renewal, w.inputs.hasBadSecret
 	switch {
-	case advises("undo") != w.changesSomething(w.undoTarget(rolloutrecord.UndoTarget)):
+	case advises("undo") && w.plainTarget() == nil, !advises("undo") && w.changeToInputs().mustGoBack:
 		return "the advice disagrees with the undo: " + advice
 	case advises("retry") && plan.State != rolloutstate.Rejected:
 		return "the advised retry would fail: " + advice
@@ -99,28 +74,56 @@ func (w *witness) judgeAdvice() string {
 	return ""
 }
 
-// judgeUndo runs a plain undo. After a refusal, it runs the command with --to-revision=previous.
-func (w *witness) judgeUndo() (outcome, fault string) {
-	changes := w.changes()
-	if target := w.undoTarget(rolloutrecord.UndoTarget); w.changesSomething(target) {
-		if len(changes) == 0 {
-			return "", "the undo succeeds, although nothing has changed"
-		}
-		return "undone", w.judgeResult(target, changes[0])
-	}
-	at := slices.IndexFunc(changes, func(c change) bool { return c.mayBeEdit })
-	target := w.undoTarget(rolloutrecord.BeforeLastEdit)
+// judgeUndo runs a plain undo twice, or else the command with --to-revision=previous. isAtRest is false if the last
+// change may be stable although it has not reached all gateways.
+func (w *witness) judgeUndo(isAtRest bool) (outcome, fault string) {
+	unfinished := w.changeToInputs()
+	unfinished.isUnfinished = true
+	target := w.plainTarget()
 	switch {
-	case at == 0 && changes[0].mustGoBack:
-		return "", "the undo of an edit fails"
-	case at > 0 && changes[at].mustGoBack && !w.changesSomething(target):
-		return "", "the refusal offers no way to the revision before the last edit"
-	case !w.changesSomething(target):
-		return "refused", ""
-	case at < 0:
+	case target == nil && isAtRest && unfinished.mustGoBack:
+		return "", "the undo of an edit that is not stable fails"
+	case target == nil && unfinished.mayBeEdit:
+		return w.judgePrevious(append(w.finished, unfinished))
+	case target == nil:
+		return w.judgePrevious(w.finished)
+	case w.inputsOf(*target).usersPart != w.running.usersPart:
+		return "", "a plain undo takes back a stable edit"
+	}
+	w.restoreRevision(target)
+	if w.plainTarget() != nil {
+		return "", "a second plain undo changes something"
+	}
+	w.await(histories.UntilQuiet)
+	isPromoted := w.pods[0].inputs != w.running // A renewal or a site change may have waited behind the edit.
+	if w.plainTarget() != nil && !isPromoted {
+		return "", "a later plain undo changes something"
+	}
+	if fault := w.judgeResult(target, unfinished); fault != "" || !isAtRest {
+		return "undone", fault
+	}
+	_, fault = w.judgePrevious(w.finished)
+	return "undone", fault
+}
+
+// judgePrevious runs the command with --to-revision=previous after some changes, the oldest first.
+func (w *witness) judgePrevious(changes []change) (outcome, fault string) {
+	target := w.previousTarget()
+	for _, last := range slices.Backward(changes) {
+		switch {
+		case !last.mayBeEdit:
+		case target != nil:
+			return "previous", w.judgeResult(target, last)
+		case last.mustGoBack:
+			return "", "no command returns to the revision before the last edit"
+		default:
+			return "refused", ""
+		}
+	}
+	if target != nil {
 		return "", "the refusal offers an undo, although nothing was edited"
 	}
-	return "previous", w.judgeResult(target, changes[at])
+	return "refused", ""
 }
 
 // judgeResult restores the target, ends all faults and holds, and compares the gateways with those before a change.
@@ -154,18 +157,18 @@ func goBack(t *testing.T, h histories.History, seed uint64) (outcome, fault stri
 		w.carryOut(event)
 		if event.Wait != histories.UntilQuiet {
 			w.await(event.Wait)
-			break
+			return w.judgeUndo(false)
 		}
 		w.settle()
 		if fault := w.judgeAdvice(); fault != "" {
 			return "", fault
 		}
 	}
-	return w.judgeUndo()
+	return w.judgeUndo(true)
 }
 
 // This test explores a quick sample, unless the flags choose other histories.
-func TestAnUndoTakesBackTheNewestChangeOrChangesNothing(t *testing.T) {
+func TestAPlainUndoOnlyReturnsToTheStableRevision(t *testing.T) {
 	exploreGoingBack(t, *first, *count)
 }
 

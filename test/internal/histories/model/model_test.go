@@ -155,6 +155,9 @@ func newSystem(t *testing.T, shape histories.Shape, seed uint64) *system {
 	}
 	s.record.Namespace = s.namespace
 	s.announced = s.inputs
+	if s.lintFindsFlaws {
+		s.checker.LintFindsFlaws()
+	}
 	s.checker.Desire(s.inputs.version())
 	return s
 }

@@ -3,6 +3,7 @@
 package model_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -22,7 +23,7 @@ func (s *system) pruneCopies() {
 	needed := map[string]bool{}
 	kept := []*rolloutrecord.Revision{s.record.Stable}
 	if !s.hibernating {
-		kept = append(kept, rolloutrecord.KeptForUndo(s.record))
+		kept = append(kept, s.record.Previous)
 	}
 	for _, revision := range kept {
 		if revision != nil {
@@ -40,7 +41,7 @@ func (s *system) pruneCopies() {
 
 // undo takes back the last edit, as --to-revision=previous does. The tests of going back judge the plain undo.
 func (s *system) undo() {
-	if !s.restoreRevision(s.undoTarget(rolloutrecord.BeforeLastEdit)) {
+	if !s.restoreRevision(s.previousTarget()) {
 		s.checker.UndoRefused()
 		return
 	}
@@ -48,11 +49,24 @@ func (s *system) undo() {
 	s.checker.Undo()
 }
 
-// undoTarget returns the revision that the plugin chooses, or nil if that revision cannot be restored. The files come
-// only from the copies, so the undo must work after [histories.Prune] as it does before.
-func (s *system) undoTarget(choose func(rolloutrecord.Record, bool) *rolloutrecord.Revision) *rolloutrecord.Revision {
-	target := choose(s.record, s.invalid || s.inputLost || s.inputs.edited() != s.deployed.inputs.edited())
+// plainTarget returns the revision that a plain undo restores, or nil if the command fails.
+func (s *system) plainTarget() *rolloutrecord.Revision {
+	return s.ifRestorable(rolloutrecord.UndoTarget(s.record))
+}
+
+// previousTarget is [system.plainTarget] for --to-revision=previous.
+func (s *system) previousTarget() *rolloutrecord.Revision {
+	return cmp.Or(s.plainTarget(), s.ifRestorable(s.record.Previous))
+}
+
+// ifRestorable returns nil unless an undo to the target would change something. The files come only from the copies, so
+// the undo must work after [histories.Prune] as it does before.
+func (s *system) ifRestorable(target *rolloutrecord.Revision) *rolloutrecord.Revision {
 	if target == nil || len(target.Spec) == 0 || !s.copies[s.inputsOf(*target).files()] {
+		return nil
+	}
+	lacksInput := s.namesAbsentInput || s.inputLost
+	if s.restored(*target) == s.inputs.edited() && !lacksInput {
 		return nil
 	}
 	return target

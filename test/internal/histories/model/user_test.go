@@ -37,6 +37,7 @@ const valuesAnnotation = "values"
 func (in inputs) rendered() inputs {
 	in.pin, in.storesProbe = 0, false
 	in.specVersion, in.channel = "", ""
+	in.clientPort = 0
 	return in
 }
 
@@ -77,6 +78,9 @@ func (s *system) ownSpec(d deployment) v1beta3.DataPowerServiceSpec {
 	}
 	if d.inputs.pin != 0 {
 		spec.Annotations = map[string]string{valuesAnnotation: numberText(d.inputs.pin)}
+	}
+	if port := d.inputs.clientPort; port != 0 {
+		spec.Expose = &v1beta3.Expose{Ports: []v1beta3.ExposedPort{{Name: "web", Port: int32(port)}}}
 	}
 	if d.inputs.storesProbe {
 		spec.LivenessProbe = siteProbe()

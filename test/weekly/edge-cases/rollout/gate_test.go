@@ -75,7 +75,7 @@ func TestAcceptedObjectsAreAWarningAndStopNoLaterChange(t *testing.T) {
 
 func TestTheChangeThatEnablesRESTManagementIsNotBlamedForObjectsThatWereDown(t *testing.T) {
 	s := shared.Start(t, "newly-manageable", "replicas: 2", "domains: [{name: shop, dpApp: {config: [shop]}}]")
-	s.Runs(s.Edit("shop", "b.cfg", rollouttest.MissingFile))
+	s.Runs(s.AcceptMistake("b.cfg", rollouttest.MissingFile))
 	s.Runs(s.Change("dp/gw", `{"spec":{"rolloutGate":{"timeoutSeconds":2},`+
 		`"domains":[{"name":"default","dpApp":{"config":["management"]}},`+
 		`{"name":"shop","dpApp":{"config":["shop"]}}]}}`))
