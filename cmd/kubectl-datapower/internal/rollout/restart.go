@@ -6,9 +6,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,7 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
-// ErrNotRestartable is returned when a restart would replace no gateway.
+// ErrNotRestartable is returned when a restart would replace no gateway, or would cause an outage.
 var ErrNotRestartable = errors.New("the gateways cannot be restarted now")
 
 // These are the annotation and the field manager of kubectl rollout restart. The operator keeps the fields of that
@@ -38,7 +41,14 @@ func newRestart(o cli.Options) *cobra.Command {
 			return err
 		}
 		now := o.Clock.Now().Format(time.RFC3339)
-		if obstacle := restartObstacle(r, now); obstacle != "" {
+		obstacle := restartObstacle(r, now)
+		if obstacle == "" && r.ByKubernetes() {
+			obstacle, err = harmOfRestart(ctx, c, r)
+			if err != nil {
+				return err
+			}
+		}
+		if obstacle != "" {
 			return fmt.Errorf("%w, because %s", ErrNotRestartable, obstacle)
 		}
 		patch := fmt.Appendf(nil, `{"spec":{"template":{"metadata":{"annotations":{%q:%q}}}}}`,
@@ -58,7 +68,7 @@ func newRestart(o cli.Options) *cobra.Command {
 // restartObstacle says why a restart would not begin, and what to do. It is empty if the restart would begin.
 func restartObstacle(r revisions.Revisions, now string) string {
 	asked := operating.Of(r.Service.Annotations)
-	seeStatus := fmt.Sprintf("see kubectl datapower status %s -n %s", r.Service.Name, r.Service.Namespace)
+	seeStatus := seeStatusOf(r)
 	switch {
 	case !metav1.IsControlledBy(r.Set, r.Service), rolloutstate.ReplicasOf(r.Set) == 0:
 		return "the service has no gateways: " + seeStatus
@@ -72,4 +82,43 @@ func restartObstacle(r revisions.Revisions, now string) string {
 		return "a restart began less than a second ago: " + seeStatus
 	}
 	return ""
+}
+
+func seeStatusOf(r revisions.Revisions) string {
+	return fmt.Sprintf("see kubectl datapower status %s -n %s", r.Service.Name, r.Service.Namespace)
+}
+
+// harmOfRestart says which outage Kubernetes' own rolling update would cause, or returns "". Kubernetes deletes the
+// first pod before the operator can hold the update.
+func harmOfRestart(ctx context.Context, c cli.Clients, r revisions.Revisions) (string, error) {
+	for _, warning := range r.Service.Status.Warnings {
+		if warning.Kind == datapower.WarningCertificateExpired {
+			return "a gateway does not load an expired certificate: " + cli.OneLine(warning.Message), nil
+		}
+	}
+	replicas := rolloutstate.ReplicasOf(r.Set)
+	pods := &corev1.PodList{}
+	ofService := client.MatchingLabels{datapower.ServiceLabel: r.Service.Name}
+	if err := c.Objects.List(ctx, pods, client.InNamespace(c.Namespace), ofService); err != nil {
+		return "", fmt.Errorf("list the pods of %s/%s: %w", c.Namespace, r.Service.Name, err)
+	}
+	unready := unreadyPods(r.Service.Name, replicas, pods.Items)
+	hasLastGateway := replicas > 1 && len(unready) == int(replicas)-1
+	if !hasLastGateway {
+		return "", nil
+	}
+	return "only one gateway is ready, and Kubernetes would delete that gateway: first repair or delete " +
+		strings.Join(unready, ", ") + "; " + seeStatusOf(r), nil
+}
+
+// unreadyPods names the pods of a service that are missing or do not serve.
+func unreadyPods(service string, replicas int32, pods []corev1.Pod) (names []string) {
+	for ordinal := range replicas {
+		name := fmt.Sprint(service, "-", ordinal)
+		serves := func(pod corev1.Pod) bool { return pod.Name == name && rolloutstate.PodOf(&pod).Serves() }
+		if !slices.ContainsFunc(pods, serves) {
+			names = append(names, name)
+		}
+	}
+	return names
 }

@@ -8,9 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	. "github.com/datapower-operator/datapower-operator/test/plugintest"
 )
 
@@ -27,5 +29,43 @@ func TestARestartIsRefusedIfNoGatewayWouldRestart(t *testing.T) {
 		require.ErrorIs(t, u.Run("rollout", "restart", "gw"), want)
 		require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKeyFromObject(set), set))
 		assert.Equal(t, want == nil, set.Spec.Template.Annotations[restartedAtAnnotation] != "")
+	}
+}
+
+func TestARestartIsRefusedIfKubernetesWouldCauseAnOutage(t *testing.T) {
+	const rolling, onDelete = appsv1.RollingUpdateStatefulSetStrategyType, appsv1.OnDeleteStatefulSetStrategyType
+	expired := []v1beta3.Warning{{Kind: datapower.WarningCertificateExpired, Message: "certificate shop has expired"}}
+	for name, c := range map[string]struct {
+		strategy appsv1.StatefulSetUpdateStrategyType
+		replicas int32
+		ready    []string
+		warnings []v1beta3.Warning
+		refusal  string
+	}{
+		"one of three is ready":   {rolling, 3, []string{"gw-2"}, nil, "first repair or delete gw-0, gw-1;"},
+		"two of three are ready":  {rolling, 3, []string{"gw-1", "gw-2"}, nil, ""},
+		"none is ready":           {rolling, 2, nil, nil, ""},
+		"a single gateway":        {rolling, 1, []string{"gw-0"}, nil, ""},
+		"the operator replaces":   {onDelete, 2, []string{"gw-1"}, expired, ""},
+		"a certificate is at end": {rolling, 1, []string{"gw-0"}, expired, "certificate shop has expired"},
+	} {
+		service := Service()
+		service.Status.Warnings = c.warnings
+		set := StatefulSet("gw-2", c.strategy)
+		set.ObjectMeta = OwnedByService("gw")
+		set.Spec.Replicas = &c.replicas
+		objects := []client.Object{service, set}
+		for _, podName := range c.ready {
+			pod := &corev1.Pod{ObjectMeta: OwnedByService(podName)}
+			pod.Labels = map[string]string{datapower.ServiceLabel: "gw"}
+			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+			objects = append(objects, pod)
+		}
+		err := newTerminal(t, objects...).Run("rollout", "restart", "gw")
+		if c.refusal == "" {
+			require.NoError(t, err, name)
+		} else {
+			require.ErrorContains(t, err, c.refusal, name)
+		}
 	}
 }
