@@ -4,6 +4,7 @@ package rolloutrecord
 
 import (
 	"slices"
+	"time"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
@@ -46,4 +47,14 @@ func adds(r Record, use certificate.Use) bool {
 	}
 	return !slices.ContainsFunc(stable, func(old certificate.Use) bool { return old.Period == use.Period }) &&
 		!mayHide(closedGaps(r), Mistake{Rule: finding.CertificateDates})
+}
+
+// RestartObstacle returns why the gateways must not restart with the stable revision, or "". A rollout would be blocked
+// for the same reason.
+func RestartObstacle(r Record, pods []rolloutstate.Pod, now time.Time) string {
+	if r.Stable == nil || r.Policy.Manual {
+		return ""
+	}
+	r.Desired = *r.Stable
+	return expiryObstacle(r, Observation{Pods: pods, Now: now})
 }

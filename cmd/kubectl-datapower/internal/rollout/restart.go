@@ -20,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -43,7 +44,7 @@ func newRestart(o cli.Options) *cobra.Command {
 		now := o.Clock.Now().Format(time.RFC3339)
 		obstacle := restartObstacle(r, now)
 		if obstacle == "" && r.ByKubernetes() {
-			obstacle, err = harmOfRestart(ctx, c, r)
+			obstacle, err = harmOfRestart(ctx, c, r, o.Clock.Now())
 			if err != nil {
 				return err
 			}
@@ -77,7 +78,7 @@ func restartObstacle(r revisions.Revisions, now string) string {
 	case asked.PauseRollout:
 		return "the rollout is paused: first run " + rolloutstate.Command("resume", r.Service)
 	case r.Rejected():
-		return "the last rollout is rejected or blocked: correct or retry that rollout first; " + seeStatus
+		return "the last rollout is rejected or blocked: correct, retry or accept that rollout first; " + seeStatus
 	case r.Set.Spec.Template.Annotations[restartedAtAnnotation] == now:
 		return "a restart began less than a second ago: " + seeStatus
 	}
@@ -90,32 +91,37 @@ func seeStatusOf(r revisions.Revisions) string {
 
 // harmOfRestart says which outage Kubernetes' own rolling update would cause, or returns "". Kubernetes deletes the
 // first pod before the operator can hold the update.
-func harmOfRestart(ctx context.Context, c cli.Clients, r revisions.Revisions) (string, error) {
-	for _, warning := range r.Service.Status.Warnings {
-		if warning.Kind == datapower.WarningCertificateExpired {
-			return "a gateway does not load an expired certificate: " + cli.OneLine(warning.Message), nil
-		}
-	}
-	replicas := rolloutstate.ReplicasOf(r.Set)
-	pods := &corev1.PodList{}
+func harmOfRestart(ctx context.Context, c cli.Clients, r revisions.Revisions, now time.Time) (string, error) {
+	list := &corev1.PodList{}
 	ofService := client.MatchingLabels{datapower.ServiceLabel: r.Service.Name}
-	if err := c.Objects.List(ctx, pods, client.InNamespace(c.Namespace), ofService); err != nil {
+	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace), ofService); err != nil {
 		return "", fmt.Errorf("list the pods of %s/%s: %w", c.Namespace, r.Service.Name, err)
 	}
-	unready := unreadyPods(r.Service.Name, replicas, pods.Items)
-	hasLastGateway := replicas > 1 && len(unready) == int(replicas)-1
-	if !hasLastGateway {
-		return "", nil
+	var pods []rolloutstate.Pod
+	for i := range list.Items {
+		pods = append(pods, rolloutstate.PodOf(&list.Items[i]))
 	}
-	return "only one gateway is ready, and Kubernetes would delete that gateway: first repair or delete " +
-		strings.Join(unready, ", ") + "; " + seeStatusOf(r), nil
+	replicas := rolloutstate.ReplicasOf(r.Set)
+	unready := unreadyPods(r.Service.Name, replicas, pods)
+	if replicas > 1 && len(unready) == int(replicas)-1 {
+		return "only one gateway is ready, and Kubernetes would delete that gateway: first repair or delete " +
+			strings.Join(unready, ", ") + "; " + seeStatusOf(r), nil
+	}
+	history, err := revisions.ReadHistory(ctx, c, r, "")
+	if err != nil || history.Record == nil {
+		return "", err
+	}
+	if expiry := rolloutrecord.RestartObstacle(*history.Record, pods, now); expiry != "" {
+		return cli.OneLine(expiry) + ": renew the certificate, which restarts the gateways too", nil
+	}
+	return "", nil
 }
 
 // unreadyPods names the pods of a service that are missing or do not serve.
-func unreadyPods(service string, replicas int32, pods []corev1.Pod) (names []string) {
+func unreadyPods(service string, replicas int32, pods []rolloutstate.Pod) (names []string) {
 	for ordinal := range replicas {
 		name := fmt.Sprint(service, "-", ordinal)
-		serves := func(pod corev1.Pod) bool { return pod.Name == name && rolloutstate.PodOf(&pod).Serves() }
+		serves := func(pod rolloutstate.Pod) bool { return pod.Name == name && pod.Serves() }
 		if !slices.ContainsFunc(pods, serves) {
 			names = append(names, name)
 		}

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -49,24 +48,22 @@ func (u *undo) addInputs(ctx context.Context, c cli.Clients, snapshot *revision.
 	if err := u.addConfigMapDiffs(ctx, c); err != nil {
 		return err
 	}
-	u.noteSecrets(ctx, c, snapshot)
+	newest, err := u.DesiredSnapshot(ctx, c)
+	u.partial = err != nil || snapshot.Secrets == nil || secretsDiffer(snapshot, newest)
+	if u.partial {
+		u.notes = append(u.notes, "Each Secret keeps its present content.")
+	}
 	return nil
 }
 
-// noteSecrets says that Secrets stay as they are, if one of them may have changed since the target.
-func (u *undo) noteSecrets(ctx context.Context, c cli.Clients, target *revision.Snapshot) {
-	const stay = "Each Secret keeps its present content."
-	newest, err := u.DesiredSnapshot(ctx, c)
-	if err != nil || target.Secrets == nil {
-		u.partial = true
-		u.notes = append(u.notes, stay)
-		return
+// secretsDiffer reports whether both revisions use a Secret with different content.
+func secretsDiffer(a, b *revision.Snapshot) bool {
+	for name, hash := range a.Secrets {
+		if b.Secrets[name] != "" && b.Secrets[name] != hash {
+			return true
+		}
 	}
-	if names := differingSecrets(target, newest); len(names) > 0 {
-		u.partial = true
-		changed := fmt.Sprintf("These Secrets have changed since %s: %s.", u.target.title, strings.Join(names, ", "))
-		u.notes = append(u.notes, stay+" "+cli.OneLine(changed))
-	}
+	return false
 }
 
 // addProjectLabels gives each deleted ConfigMap the project label of the ConfigMap that has replaced it. Without the
@@ -88,13 +85,6 @@ func (u *undo) addProjectLabels(ctx context.Context, c cli.Clients) error {
 		}
 	}
 	return nil
-}
-
-// differingSecrets names the Secrets that both revisions use, with different content.
-func differingSecrets(a, b *revision.Snapshot) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.Secrets)), func(name string) bool {
-		return b.Secrets[name] == "" || b.Secrets[name] == a.Secrets[name]
-	})
 }
 
 // checkReferences returns an error if the operator would refuse the restored spec because an input is absent.

@@ -75,6 +75,9 @@ func (u *undo) stableTarget() (undoTarget, error) {
 		return u.targetOf(*rolloutrecord.UndoTarget(*u.Record)), nil
 	}
 	name := cmp.Or(rolloutstate.PlanOf(u.Set).Stable, u.newestCompleteExcept(""))
+	if u.ByKubernetes() { // Such a service gets no rollouts, so those that exist may be old.
+		name = cmp.Or(u.Set.Status.CurrentRevision, name)
+	}
 	if name == "" {
 		return undoTarget{}, fmt.Errorf("%w: no revision is complete, and ConfigMap %s is missing or you may not "+
 			"read it. Edit the DataPowerService, or choose a revision for --to-revision from %s",

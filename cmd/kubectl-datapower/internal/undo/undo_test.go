@@ -35,13 +35,12 @@ func TestUndoRestoresConfigMapsWithoutARecord(t *testing.T) {
 	}
 }
 
-func TestUndoShowsContentAndNamesSecrets(t *testing.T) {
+func TestUndoShowsContentAndLeavesSecrets(t *testing.T) {
 	u := TwoRevisions(t, newTerminal, 2)
 	require.ErrorIs(t, u.Run("rollout", "undo", "gw", rolloutstate.ToPrevious), cli.ErrNotConfirmed)
 	assert.Contains(t, u.Out.String(),
 		"+++ revision 1/ConfigMap/shop/shop.cfg\n@@ -1,2 +1,2 @@\n-port 2\n+port 1\n password \"<removed>\"\n")
-	assert.Contains(t, u.Problem.String(),
-		"Each Secret keeps its present content. These Secrets have changed since revision 1: tls.\n")
+	assert.Contains(t, u.Problem.String(), "Each Secret keeps its present content.\n")
 	assert.Equal(t, ShopCommands(2), shopOf(t, u))
 }
 
