@@ -107,7 +107,7 @@ func TestNoDomainIsGuessedSilently(t *testing.T) {
 			require.NoError(t, u.Run(strings.Fields("import "+c.args)...))
 			var written []string
 			for name := range FilesOf(t, "gateway/domains") {
-				if ext := path.Ext(name); ext != ".gz" && ext != ".tgz" {
+				if ext := path.Ext(name); ext != ".tgz" && name != "default/rest-mgmt.cfg" {
 					written = append(written, name)
 				}
 			}

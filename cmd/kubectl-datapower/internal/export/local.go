@@ -64,6 +64,23 @@ func (c *commands) adoptExecuted(files map[string][]byte, keys *keyMover) map[st
 	return files
 }
 
+// WithExecuted returns some commands, and then each file of local: that they execute, directly or through other files.
+func WithExecuted(commands string, files map[string][]byte) []string {
+	texts, seen := []string{commands}, map[string]bool{}
+	for i := 0; i < len(texts); i++ {
+		for cmd := range command.All(texts[i]) {
+			name := command.LocalPath(cmd.Word(1))
+			executes := cmd.Word(0) == "exec" || cmd.Word(0) == "config-url"
+			if executes && !seen[name] && files[name] != nil {
+				seen[name] = true
+				text, _ := textfile.Decode(files[name]) // The text of a binary file is empty.
+				texts = append(texts, text)
+			}
+		}
+	}
+	return texts
+}
+
 // adoptCommands returns an executed file without secret values. The file also loses its password aliases, which would
 // replace the operator's by empty ones.
 func (c *commands) adoptCommands(name, text string, keys *keyMover) string {

@@ -58,6 +58,10 @@ type report struct {
 	Guesses, Skipped                            []string
 	// IsChannel is true if Version is a channel, and not an exact version.
 	IsChannel bool
+	// SurgeConflicts are the objects because of which the service gets no extra pod.
+	SurgeConflicts []string
+	// ManagementFile is the file in which the import has enabled REST management, or "".
+	ManagementFile string
 }
 
 type domainReport struct {

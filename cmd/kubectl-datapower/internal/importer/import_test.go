@@ -93,8 +93,7 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 		}
 	}
 	for _, note := range []string{
-		"`ethernet eth0`", "`no command of domain default enables rest-mgmt`",
-		"`Matching unsaved`", "`retired`", "`former`",
+		"`ethernet eth0`", "`Matching unsaved`", "`retired`", "`former`",
 		"`source-http orders: 8080`", "`local:///old.p12`", "`local:///partners.xml`",
 		"`user-agent backend: basicauth`", "`config:///copy.cfg`",
 	} {
@@ -147,6 +146,7 @@ func TestFoldersOfGatewaysAreImported(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			require.NoError(t, offline(t, c.input.Below("in/")).Run("import", "in"))
 			written := FilesOf(t, "gateway/domains")
+			delete(written, "default/rest-mgmt.cfg")
 			assert.Equal(t, c.want, slices.Sorted(maps.Keys(written)))
 			assert.Contains(t, written["shop/shop.cfg"], "\nstatistics\n")
 		})

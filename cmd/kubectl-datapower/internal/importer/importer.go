@@ -62,6 +62,7 @@ type importer struct {
 	// shared are the files of sharedcert: that an earlier domain has a Secret for.
 	shared    map[string]bool
 	listeners listener.Listeners
+	pollers   pollers
 	// applied are the deployment policies and variables that packages use.
 	applied []string
 	// created are the files and folders that this command has made, in that order.
@@ -98,15 +99,21 @@ func (im *importer) run(ctx context.Context, from *backup.Backup) error {
 	for _, skipped := range from.Skipped {
 		fmt.Fprintf(im.Progress, "Not imported: %s (to import it, name it as an argument)\n", skipped)
 	}
+	im.pollers = pollers{}
 	folders := export.Names{"": true}
+	defaultFolder := folders.New(backup.Default)
 	for i, name := range im.Domains {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		fmt.Fprintf(im.Progress, "[%d/%d] domain %s\n", i+1, len(im.Domains), name)
+		folder := defaultFolder
+		if name != backup.Default {
+			folder = folders.New(name)
+		}
 		domain, err := from.Read(name)
 		if err == nil {
-			err = im.addDomain(name, folders.New(name), domain)
+			err = im.addDomain(name, folder, domain)
 		}
 		if err != nil {
 			return fmt.Errorf("domain %s: %w", name, err)
@@ -116,6 +123,10 @@ func (im *importer) run(ctx context.Context, from *backup.Backup) error {
 		return err
 	}
 	im.noteListeners()
+	im.addGate()
+	if err := im.addManagement(defaultFolder); err != nil {
+		return err
+	}
 	return im.writeTop()
 }
 
@@ -133,7 +144,10 @@ func (im *importer) addUser(user v1beta3.User) {
 func (im *importer) convert(name, folder string, domain backup.Domain) (export.Result, error) {
 	adapted := adapt(name, domain, im.Domains)
 	commands := adapted.String()
-	im.listeners.AddCommands(name, commands)
+	for _, text := range export.WithExecuted(commands, domain.Files) {
+		im.listeners.AddCommands(name, text)
+		im.pollers.addCommands(name, text)
+	}
 	packages, err := im.addPackages(adapted, domain)
 	if err != nil {
 		return export.Result{}, err

@@ -24,14 +24,3 @@ func TestTheNameOfAKeyObjectOfAnExportStays(t *testing.T) {
 		assert.Equal(t, isKept, strings.Contains(written, "<ParameterValue>receipts<"), written)
 	}
 }
-
-func TestTheReportSaysIfNoCommandEnablesRESTManagement(t *testing.T) {
-	for commands, isMissing := range map[string]bool{
-		"statistics": true, "rest-mgmt\n admin-state disabled\nexit": true,
-		"rest-mgmt\n admin-state enabled\nexit": false,
-	} {
-		u := offline(t, Files{"default.cfg": commands})
-		require.NoError(t, u.Run("import", "default.cfg"))
-		assert.Equal(t, isMissing, strings.Contains(FilesOf(t, "gateway")["REPORT.md"], "enables rest-mgmt"), commands)
-	}
-}

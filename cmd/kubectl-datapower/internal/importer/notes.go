@@ -13,7 +13,10 @@ const (
 		"If a domain needs other visible domains or permissions, add a domain command to default.cfg"
 	noteUser = "Not imported: users that are disabled, restricted to domains, or of an access level that " +
 		"spec.users lacks. Add those that you need to spec.users, with a group"
-	noteLogin   = "Check: the operator cannot log in with these settings. Enable rest-mgmt and allow local users"
+	noteManagement = "Check: the rollout gate checks no objects, because the operator cannot reach REST management. " +
+		"Let rest-mgmt listen on 0.0.0.0 and port 5554"
+	noteLogin = "Check: the operator cannot log in with these settings, so the rollout gate checks no objects. " +
+		"Allow local users"
 	noteAddress = "Check: a pod does not have the appliance's addresses. Listen on 0.0.0.0"
 	noteClash   = "Check: these objects use the same port, and a pod has only one address. Give each its own port"
 	noteSource  = "Check: these objects connect from an address of the appliance. Remove their local address"

@@ -42,6 +42,7 @@ type packager struct {
 	*adapter
 	files     map[string][]byte
 	listeners *listener.Listeners
+	pollers   pollers
 	// inCommands has the names that the domain's commands may define.
 	inCommands map[string]bool
 	// loaded has the objects of the packages so far, by their title.
@@ -52,7 +53,7 @@ type packager struct {
 // addPackages adds the exports to the files of the domain, and returns their packages in the order of loading.
 func (im *importer) addPackages(a *adapter, domain backup.Domain) ([]importpackage.Package, error) {
 	p := packager{
-		adapter: a, files: domain.Files, listeners: &im.listeners,
+		adapter: a, files: domain.Files, listeners: &im.listeners, pollers: im.pollers,
 		inCommands: map[string]bool{}, loaded: map[string]*objectexport.Element{},
 	}
 	p.loadExisting()
@@ -94,8 +95,7 @@ func (p *packager) loadExisting() {
 			continue
 		}
 		for _, o := range document.Objects() {
-			p.loaded[o.Title()] = o
-			p.listeners.AddObject(p.domain, o)
+			p.record(o)
 		}
 	}
 }
@@ -158,8 +158,13 @@ func (p *packager) load(o *objectexport.Element, input string) {
 	if (earlier == nil && p.inCommands[o.Name()]) || (earlier != nil && !sameProperties(earlier, o)) {
 		p.notes.Add(noteReplaced, o.Title()+": from "+input)
 	}
+	p.record(o)
+}
+
+func (p *packager) record(o *objectexport.Element) {
 	p.loaded[o.Title()] = o
 	p.listeners.AddObject(p.domain, o)
+	p.pollers.addObject(p.domain, o)
 }
 
 func sameProperties(a, b *objectexport.Element) bool {

@@ -4,7 +4,6 @@ package importer
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
@@ -12,22 +11,15 @@ import (
 
 // noteListeners runs after all domains, because the domains share the gateway's ports and host aliases.
 func (im *importer) noteListeners() {
-	notes := map[string]export.Notes{}
-	for _, domain := range im.report.Domains {
-		notes[domain.Name] = domain.Notes
-	}
 	listeners := im.listeners.All()
-	if !slices.ContainsFunc(listeners, func(l listener.Listener) bool { return l.Command == "rest-mgmt" }) {
-		im.report.Domains[0].Notes.Add(noteLogin, "no command of domain default enables rest-mgmt")
-	}
 	for i, l := range listeners {
-		noteListener(notes[l.Domain], l)
+		noteListener(im.notesOf(l.Domain), l)
 		if !l.IsLoopback() {
 			listeners[i].Address = listener.AnyAddress // as after the user has followed the report
 		}
 	}
 	for _, c := range listener.Clashes(listeners) {
-		notes[c.Later.Domain].Add(noteClash, fmt.Sprintf("%s, and %s of domain %s: %d",
+		im.notesOf(c.Later.Domain).Add(noteClash, fmt.Sprintf("%s, and %s of domain %s: %d",
 			c.Later.Title(), c.Earlier.Title(), c.Earlier.Domain, c.Later.Port))
 	}
 }

@@ -58,7 +58,7 @@ func TestTheReportNamesTheProtectionsThatTheServiceLacks(t *testing.T) {
 	require.NoError(t, u.Run("import", "shop.cfg", "--name=channel"))
 	require.NoError(t, u.Run("import", "shop.cfg", "--name=exact", "--version=10.6.0.11"))
 	channel, exact := FilesOf(t, "channel"), FilesOf(t, "exact")
-	for _, field := range []string{"rolloutGate", "requests", "maxSurge", "replicas: 3", "topologySpreadConstraints"} {
+	for _, field := range []string{"requests", "replicas: 3", "topologySpreadConstraints"} {
 		assert.NotContains(t, channel["datapowerservice.yaml"], field)
 		assert.Contains(t, channel["REPORT.md"], field)
 	}
