@@ -17,7 +17,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -90,10 +89,11 @@ func (r *run) assemble(ctx context.Context, in assembly.Inputs, versions string)
 	if err != nil {
 		return assembled, err
 	}
-	if cause := rolloutrecord.Refusal(r.stager.Record(), assembled.Mistakes, assembled.Gaps...); cause != "" {
+	cause, err := r.stager.Refusal(ctx, r.cr, assembled.Mistakes, assembled.Gaps)
+	if cause != "" {
 		return assembled, &kind.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
 	}
-	return assembled, nil
+	return assembled, err
 }
 
 // accept computes the chart's values for a revision, and keeps both for the later steps.

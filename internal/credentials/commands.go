@@ -2,8 +2,9 @@
 
 // Package credentials knows where a gateway's commands and files contain secret values. Export, import and must-gather share it.
 //
-// Names and positions follow the management schema of firmware 10.0.4. Those of AAA steps and basicauth were compared with
-// files that gateways saved.
+// Names and positions follow the management schema of firmware 10.0.4, and for later objects the definitions of the
+// Terraform provider ScottW514/terraform-provider-datapower. Those of AAA steps and basicauth were compared
+// with files that gateways saved.
 package credentials
 
 import (
@@ -13,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
 
 // Value is the place of a secret value in a line.
@@ -58,6 +60,7 @@ var layouts = map[string]layout{
 	// These name an object or an alias, although they sound like a secret.
 	"shared-secret": {}, "token-secret": {}, "apic-token-secret": {},
 	"bind-pw": {aliases: []int{1}}, "federated-directory": {aliases: []int{6}},
+	"au-oidc-client-secret": {aliases: []int{1}},
 }
 
 // modes are the objects in which a command has a meaning of its own.
@@ -67,13 +70,14 @@ var modes = map[string]map[string]layout{
 	"apigw":                      {"proxy": {aliases: []int{6}}},
 	"assembly-invoke":            {"password": {aliases: []int{1}}},
 	"assembly-websocket-upgrade": {"password": {aliases: []int{1}}},
+	"gitops":                     {"password": {aliases: []int{1}}},
 	"isam-reverseproxy":          {"password": {aliases: []int{1}}},
 }
 
 // pairs are commands that set a header, parameter or variable, with the position of its name. The value comes last.
 var pairs = map[string]int{
 	"inject": 2, "add-header-policy": 2, "setvar": 2, "header-inject": 1, "http-header": 1, "http-header-exclude": 1,
-	"parameter": 1, "property": 1, "sql-config-param": 1, "variable": 1, "httpmatch": 1,
+	"parameter": 1, "property": 1, "sql-config-param": 1, "variable": 1, "httpmatch": 1, "header": 1,
 }
 
 var (
@@ -124,7 +128,7 @@ func (s *Scanner) Line(line string) []Value {
 		text := strings.TrimLeft(line[end+at:], "# \t")
 		for _, value := range inComment(text) {
 			value.Start, value.End = value.Start+len(line)-len(text), value.End+len(line)-len(text)
-			value.Setting = "a comment"
+			value.Setting = marker.Comment
 			found = append(found, value)
 		}
 	}
@@ -161,6 +165,8 @@ func (s *Scanner) command(line string, c command.Command) []Value {
 			s.Aliases = append(s.Aliases, word.Text)
 		case slices.Contains(positions.secrets, i) && !s.namesKey(c, i):
 			found = append(found, Value{Start: word.Start, End: word.End, Setting: setting, Argument: true})
+		case hasAuthorization(word.Text):
+			found = append(found, Value{Start: word.Start, End: word.End, Setting: name, Argument: true})
 		case strings.Contains(word.Text, "Property="):
 			found = append(found, valuesInMatch(line[:word.End], word.Start)...)
 		case strings.Contains(word.Text, "://"):

@@ -51,7 +51,8 @@ var examples = []string{
 	`meta-item "variable" "password" "var://context/INPUT/ftp/password"`, `password-field "password"`, `password-treatment masked`,
 	`client-authen-method secret`, `token-secret tokens`, `generate-client-secret on`, `summary "reset password hash"`,
 	"# the password is hush", `#  password "hush"`, "port 80 # token: hush", "# password must be changed monthly",
-	"# keys of the partners",
+	"# keys of the partners", `header "api-key" "hush"`, "gitops\n password alias\nexit\nsql-source a\n password \"hush\"",
+	"rbm\n au-oidc-client-secret alias\nexit",
 }
 
 func TestOnlySecretValuesAreFound(t *testing.T) {
@@ -120,5 +121,19 @@ func TestUnusualSpacesHideNoValue(t *testing.T) {
 	}
 	for _, line := range lines {
 		assert.NotContains(t, Replace(line, new(Scanner).Line(line), ""), "hush")
+	}
+}
+
+func TestBasicAndBearerAreFoundInEveryCommandButNotInProse(t *testing.T) {
+	for value, isSecret := range map[string]bool{
+		"Basic dXNlcjpodXNo": true, "Basic dTpodXNoMQ==": true, "bearer made-up-4711": true,
+		"Authorization: Bearer aBcdEfgHij": true, "Basic authentication": false, "Basic HTTP-Auth": false,
+		"Bearer token-based access": false, "Bearer OAuth2.0": false, "Bearer $(token)": false, "Bearer JWTs.": false,
+	} {
+		for _, form := range []string{`summary "VALUE"`, `later a "VALUE" on`, `basicauth "VALUE"`} {
+			text := strings.ReplaceAll(form, "VALUE", value)
+			got, _ := blank(text)
+			assert.Equal(t, isSecret, got != text, text)
+		}
 	}
 }

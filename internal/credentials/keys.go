@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
 
 // A key may stand in a command, a script, JSON, XML or a URL. So these patterns also match the escaped characters.
@@ -101,7 +103,7 @@ func groupsOf(pattern *regexp.Regexp, text string) (found []Value) {
 	for _, at := range pattern.FindAllStringSubmatchIndex(text, -1) {
 		for group := range slices.Chunk(at[2:], 2) {
 			if group[0] >= 0 {
-				found = append(found, Value{Start: group[0], End: group[1], Setting: "a private key"})
+				found = append(found, Value{Start: group[0], End: group[1], Setting: marker.PrivateKey})
 			}
 		}
 	}

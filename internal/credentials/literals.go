@@ -4,7 +4,6 @@ package credentials
 
 import (
 	"bytes"
-	"encoding/base64"
 	"iter"
 	"path"
 	"regexp"
@@ -23,6 +22,10 @@ var (
 	loginToken = regexp.MustCompile(`access|auth|api|bearer|refresh|session|secret|security|jwt|admin|vault`)
 	// randomValue matches a login, a long word, or a word in which letters and digits alternate.
 	randomValue = regexp.MustCompile(`^[\w.@-]+:\S+$|^[a-z0-9+/]{20,}=*$|^\S*(\d[a-z]+\d|[a-z]\d{3}|\d{6})\S*$`)
+	// wordsOnly matches a value that may also be a name, such as wsse:Password.
+	wordsOnly = regexp.MustCompile(`^[a-z_.:/-]+$`)
+	// exampleLogin matches the logins with which comments and messages explain a syntax.
+	exampleLogin = regexp.MustCompile(`^\s*["']?[\w.-]*:(pass(word|wd)?|pwd?|x+|\*+|%s)["'@]`)
 
 	// afterName has the forms in which a value follows its name.
 	afterName = []*regexp.Regexp{
@@ -52,7 +55,7 @@ var (
 
 	// anywhere has the forms that are a credential under any name, by the text that precedes them.
 	anywhere = map[string]*regexp.Regexp{
-		"://":     regexp.MustCompile(`^[^/\s:@"'<>]*:[^@/\s"'<>${][^@/\s"'<>]*@`),
+		"://":     regexp.MustCompile(`^[^/\s:@"'<>()\[]*:[^@/\s"'<>${][^@/\s"'<>]*@`),
 		"bearer ": regexp.MustCompile(`^([\w.~+/-]{16,}\d|[a-z]*\d[\w.~+/-]{15})`),
 		".eyj":    regexp.MustCompile(`^[\w-]{16}`), // the claims of a JSON web token
 		"encode(": encodedLogin, "buffer(": encodedLogin, "buffer.from(": encodedLogin, "btoa(": encodedLogin,
@@ -67,7 +70,13 @@ var programExtensions = []string{".js", ".mjs", ".ts", ".xsl", ".xslt", ".xq", "
 
 // SecretLines returns the numbers of the lines in which a program or document seems to have a literal credential.
 // Computed values do not count. Only a person can decide whether a literal is secret.
-func SecretLines(name string, data []byte) []int {
+func SecretLines(name string, data []byte) []int { return linesWith(name, data, false) }
+
+// CredentialLines returns those [SecretLines] that need no person: the form of the value shows a credential, or a
+// secret name has a random value.
+func CredentialLines(name string, data []byte) []int { return linesWith(name, data, true) }
+
+func linesWith(name string, data []byte, needsProof bool) []int {
 	lower := make([]byte, len(data))
 	for i, c := range data { // bytes.ToLower is slow on binary files, and moves offsets
 		if c >= 'A' && c <= 'Z' {
@@ -77,9 +86,14 @@ func SecretLines(name string, data []byte) []int {
 	}
 	text, isProgram := string(lower), slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
 	offsets, known := unnamedCredentials(text, data), map[string]bool{}
+	if needsProof {
+		offsets = slices.DeleteFunc(offsets, func(at int) bool { return exampleLogin.MatchString(text[at:]) })
+	}
 	for _, part := range nameParts {
 		for at := range endsOf(text, part) {
-			if m := mentionAt(text, at); m.isCredential(known) && m.hasLiteral(isProgram) {
+			m := mentionAt(text, at)
+			m.needsProof = needsProof
+			if m.isCredential(known) && m.hasLiteral(isProgram) {
 				offsets = append(offsets, at)
 			}
 		}
@@ -104,8 +118,7 @@ func unnamedCredentials(lower string, data []byte) (offsets []int) {
 		}
 	}
 	for at := range endsOf(lower, "basic ") {
-		word := base64Word.Find(data[at:min(len(data), at+reach)])
-		if login, err := base64.RawStdEncoding.DecodeString(string(word)); err == nil && plainLogin.Match(login) {
+		if isEncodedLogin(string(base64Word.Find(data[at:min(len(data), at+reach)]))) {
 			offsets = append(offsets, at)
 		}
 	}
@@ -125,13 +138,17 @@ func endsOf(text, part string) iter.Seq[int] {
 }
 
 // mention is an identifier with the text around it.
-type mention struct{ before, name, after string }
+type mention struct {
+	before, name, after string
+	// needsProof is true if only a random value counts.
+	needsProof bool
+}
 
 func mentionAt(text string, at int) mention {
 	const letters = "abcdefghijklmnopqrstuvwxyz0123456789_-"
 	from, to := max(0, at-reach), min(len(text), at+reach)
 	before, after := strings.TrimRight(text[from:at], letters), strings.TrimLeft(text[at:to], letters)
-	return mention{before, text[from+len(before) : to-len(after)], after}
+	return mention{before: before, name: text[from+len(before) : to-len(after)], after: after}
 }
 
 // isCredential reports whether the name is that of a credential. known caches the result, because files repeat names.
@@ -193,6 +210,9 @@ func valueOf(pattern *regexp.Regexp, text string) string {
 func (m mention) isLiteral(value string) bool {
 	if value == "" || placeholder.MatchString(value) {
 		return false
+	}
+	if m.needsProof {
+		return randomValue.MatchString(value) && !wordsOnly.MatchString(value)
 	}
 	// Parsers have tokens too, and browsers have the option credentials.
 	isAmbiguous := strings.Contains(m.name, "token") || m.name == "credentials"

@@ -44,6 +44,7 @@ func TestComputedValuesAreNotLiterals(t *testing.T) {
 		`password = request.password;`, `h.set('Authorization', 'Bearer ' + token)`, `log("password: " + p + "!")`,
 		`{password: "${PASSWORD}"}`, `{token: "comment.line"}`, `Basic authentication`, `"https://a:443/b@c"`,
 		`typeof password === 'undefined'`, `<Password class="PasswordAlias">db</Password>`,
+		`RegExp("^(?:https?://)?(?:[a-z]+@)?")`,
 	} {
 		assert.Empty(t, SecretLines("a.js", []byte(text)), text)
 	}
@@ -69,5 +70,17 @@ func TestOnlySecretPropertiesAreFound(t *testing.T) {
 		assert.Equal(t, strings.Contains(value.Text, "hush"), property.Secret, "line %d: %s", value.Line, value.Tag)
 		assert.Equal(t, value.Text == "alias", property.Alias, "line %d: %s", value.Line, value.Tag)
 		assert.NotContains(t, property.Rest, "hush")
+	}
+}
+
+func TestOnlyARandomValueOrAKnownFormIsMoreThanASuspicion(t *testing.T) {
+	for text, isProven := range map[string]bool{
+		`password = "Zq81vTx0"`: true, `credentials = "shop:s3cret"`: true, `x = "Basic dXNlcjpodXNo"`: true,
+		`ftp://u:hush@host`: true, `dp:encode('u:hush', 'base-64')`: true,
+		`password = "required field"`: false, `password = "wsse:Password"`: false, `ftp://user:password@host`: false,
+		`secret = "invalidClientCredentials"`: false, `btoa("user:pass")`: false,
+	} {
+		assert.Equal(t, []int{1}, SecretLines("a.js", []byte(text)), text)
+		assert.Equal(t, isProven, len(CredentialLines("a.js", []byte(text))) > 0, text)
 	}
 }

@@ -33,6 +33,7 @@ var namedBy = map[string][]string{
 	"HeaderTagValue": {"HeaderTag"}, "HeaderValue": {"HeaderName"}, "HttpValue": {"HttpTag", "HttpName"},
 	"AddValue": {"AddHeader"}, "PropValue": {"PropName"}, "ParamValue": {"ParamName"},
 	"ConnGroupPropValue": {"ConnGroupPropName"}, "VarValue": {"VarID"}, "InputReplaceRegexp": {"Header"},
+	"headerValue": {"headerName"}, "VariableValue": {"VariableName"},
 }
 
 // PropertyOf classifies a value that [objectexport.Element.Values] yields.
@@ -46,7 +47,8 @@ func PropertyOf(parent, value *objectexport.Element, variables SecretVariables) 
 		return Property{Alias: true}
 	case aliasProperty.MatchString(value.Tag):
 		return Property{Alias: value.Tag != "Alias" || strings.HasPrefix(parent.Tag, "Crypto")}
-	case secretProperty.MatchString(value.Tag), hasSecretName(parent, value, variables.keys):
+	case secretProperty.MatchString(value.Tag), hasSecretName(parent, value, variables.keys),
+		hasAuthorization(value.Text):
 		return Property{Secret: true}
 	case parent.Tag == "DeploymentPolicyParameter" && value.Tag == "ParameterValue" &&
 		variables.names[parent.Value("ParameterName")]:

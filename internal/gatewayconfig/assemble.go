@@ -155,7 +155,9 @@ func (a *assembler) assemble() Result {
 	sources := make([][]*source, len(domains))
 	for i, domain := range domains {
 		sources[i] = a.readSources(domain)
+		a.linter.CheckMarkersInCommands(domain.Name, forLinter(sources[i]))
 	}
+	a.linter.CheckMarkersInFiles()
 	extra := a.extraParts()
 	passwords := a.addUsers(accounts)
 	for i, domain := range domains {

@@ -202,12 +202,16 @@ func (l *linker) check(file *source, s command.Statement) {
 }
 
 func (l *linker) finishChecks(sources []*source) {
+	l.checks.Finish(forLinter(sources))
+	l.checkShare()
+}
+
+func forLinter(sources []*source) []lint.Source {
 	files := make([]lint.Source, len(sources))
 	for i, file := range sources {
 		files[i] = lint.Source{Text: file.text, PlaceOf: file.at}
 	}
-	l.checks.Finish(files)
-	l.checkShare()
+	return files
 }
 
 func (l *linker) checkShare() {

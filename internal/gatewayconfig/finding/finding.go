@@ -51,6 +51,7 @@ const (
 	UnusualSpace        = "unusual-space"
 	PollingHandler      = "polling-handler"
 	UnusableAddress     = "unusable-address"
+	RemovedValue        = "removed-value"
 
 	InvalidCertificate  = "invalid-certificate"
 	KeyMismatch         = "key-mismatch"

@@ -14,6 +14,9 @@ type Gap struct {
 
 // Covers reports whether the gap can hide a mistake. The domain is empty if the mistake belongs to no single domain.
 func (g Gap) Covers(rule, domain string) bool {
+	if rule == RemovedValue && (g.Cause != Limit || g.Rule != "") {
+		return false // The search for markers reads every file, whatever the commands do.
+	}
 	coversDomain := g.Domain == "" || domain == "" || g.Domain == domain
 	return coversDomain && (g.Rule == "" || g.Rule == rule)
 }

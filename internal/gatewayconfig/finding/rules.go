@@ -5,7 +5,7 @@ package finding
 // Edition numbers the set of rules. Increase it with each change that adds a rule or lets a rule find more, and give
 // that rule the new number in [Traits.Since]. Otherwise an upgrade could treat an old mistake of a running service as
 // a new one, and stop that service's changes. The number does not depend on releases.
-const Edition = 4
+const Edition = 5
 
 // Effect says what the operator does with a change that adds a certain finding. A doubtful finding stops nothing.
 type Effect int
@@ -44,6 +44,7 @@ var Rules = []Traits{
 	{Limit, Invalid, Error, "", 0},
 
 	{KeyMismatch, Refused, Error, Warning, 1},
+	{RemovedValue, Refused, Error, Warning, 5},
 
 	{FileSyntax, Blocked, Error, Warning, 3},
 	{MissingImport, Blocked, Error, Note, 3},

@@ -27,6 +27,8 @@ type Domain struct {
 	Exports []Export
 	// Files are those of local:, by path.
 	Files map[string][]byte
+	// Origins names the input that has each of the files.
+	Origins map[string]string
 	// LocalScripts are the .cfg files in subfolders of local:, including the subfolders of other domains.
 	LocalScripts []string
 	// Firmware has the versions that made the inputs.
@@ -52,7 +54,7 @@ type Export struct {
 
 // Read reads one of Domains.
 func (b *Backup) Read(name string) (Domain, error) {
-	d := Domain{Files: map[string][]byte{}}
+	d := Domain{Files: map[string][]byte{}, Origins: map[string]string{}}
 	for _, s := range b.domains[name] {
 		if err := d.add(name, s); err != nil {
 			return Domain{}, fmt.Errorf("%s: %w", s.origin, err)
@@ -93,6 +95,7 @@ func (d *Domain) add(name string, s source) error {
 			d.Replaced = append(d.Replaced, "local:///"+path+": from "+s.origin)
 		}
 		d.Files[path] = files[path]
+		d.Origins[path] = s.origin
 	}
 	d.LocalScripts = append(d.LocalScripts, f.local.matching("*/*.cfg")...)
 	d.Links = append(d.Links, links...)

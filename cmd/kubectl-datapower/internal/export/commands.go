@@ -10,11 +10,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
 
 const (
-	// RemovedMarker begins the comment above a line that lost a secret value.
-	RemovedMarker = "# VALUE REMOVED: "
 	// These comments stand for objects that the operator writes from Secrets.
 	aliasMarker      = "# MOVED to passwordMap of the DataPowerService: password-alias "
 	passphraseMarker = "# MOVED to settings of the DataPowerService: the passphrase of domain-settings"
@@ -157,7 +156,7 @@ func (c *commands) blank(text string) string {
 			} else {
 				c.notes.Add(useAlias, title(object)+": "+values[0].Setting)
 			}
-			out.WriteString(RemovedMarker + values[0].Setting + "\n")
+			out.WriteString(marker.Line(values[0].Setting))
 		} else if strings.HasPrefix(line, "exit") {
 			object = ""
 		} else if line[0] >= 'a' && line[0] <= 'z' {

@@ -36,6 +36,10 @@ type Source struct {
 	Config []byte
 	// Files are those in local:///, by their path there.
 	Files map[string][]byte
+	// Origins names the input that has each file. It is nil if the files are those of a running gateway.
+	Origins map[string]string
+	// TooLarge are the paths of the files in local:/// that could not be read because of their size.
+	TooLarge []string
 	// Others are the names of the files in config:/// that it does not execute.
 	Others []string
 }
@@ -69,11 +73,16 @@ const LocalKey = "local.tar.gz"
 // Notes are things that the user should know of, by what to do about them.
 type Notes map[string][]string
 
+const howToRestore = "Use a password alias if the object can have one, or else write the value back. " +
+	"Then delete the marker, which the operator refuses"
+
 const (
+	replacedFile = "Replaced by stubs, which the operator refuses: these originals have a credential. " +
+		"Put a copy without the credential in place of each stub"
 	useAlias = "Left out: secret values, marked VALUE REMOVED in the file. " +
-		"Use a password alias in their place, if the object can have one"
+		howToRestore
 	useAliasInXML = "Left out: secret values, marked <?value-removed?> in the package. " +
-		"Use a password alias in their place, if the object can have one"
+		howToRestore
 	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets that are listed above"
 	changedFile = "Left out: passwords in these files. " +
 		"To keep one, put the original into a Secret of certs and use it as cert:///NAME"
@@ -99,7 +108,7 @@ func Make(from Source) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("read the configuration of domain %s: %w", from.Domain, err)
 	}
-	config, files := cleanDomain(text, from.Files)
+	config, files := cleanDomain(text, from)
 	result := Result{
 		Aliases: config.aliases, Certificates: config.certificates, Passphrase: config.passphrase, Notes: config.notes,
 		Files: files, prefix: cmp.Or(from.Prefix, from.Domain),
@@ -126,7 +135,7 @@ func Make(from Source) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	for _, name := range tooLarge {
+	for _, name := range append(tooLarge, from.TooLarge...) {
 		result.Notes.Add(useImage, "local:///"+name)
 		delete(result.Files, name)
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
@@ -180,8 +181,9 @@ func TestHandWrittenFilesLoseOnlyTheirSecrets(t *testing.T) {
 	for text, want := range map[string]string{
 		`password-alias "db"; password "hush"; exit; statistics`: alias + "\nstatistics\n",
 		"sql-source a\npassword-alias db\nusername u\nexit":      alias + "\nsql-source a\npassword-alias db\nusername u\nexit\n",
-		"sql-source a\npassword hush\nexit":                      "\nsql-source a\n" + RemovedMarker + "password\npassword \"\"\nexit\n",
-		"# rotate the key yearly":                                "\n# rotate the key yearly\n",
+		"sql-source a\npassword hush\nexit": "\nsql-source a\n" + marker.Line("password") +
+			"password \"\"\nexit\n",
+		"# rotate the key yearly": "\n# rotate the key yearly\n",
 		"domain-settings\n passphrase hush\n password-treatment none\nexit": passphraseMarker +
 			"\n\ndomain-settings\n password-treatment none\nexit\n",
 	} {
@@ -280,7 +282,8 @@ func TestCopiesOfCommandsAndArchivesKeepNoSecret(t *testing.T) {
 		changedFile: {"local:///OLD.CFG", "local:///shop.cfg.bak"}, cleanArchive: {"local:///backup.tgz", "local:///keys.tgz"},
 		check: {"local:///locked.zip", "local:///scripts.tgz"},
 	}, result.Notes)
-	kept["OLD.CFG"] = []byte(RemovedMarker + "password\npassword \"\"\n")
-	kept["shop.cfg.bak"] = []byte(strings.Replace(saved, `  password "hush"`, RemovedMarker+"password\n  password \"\"", 1))
+	kept["OLD.CFG"] = []byte(marker.Line("password") + "password \"\"\n")
+	kept["shop.cfg.bak"] = []byte(strings.Replace(saved, `  password "hush"`,
+		marker.Line("password")+"  password \"\"", 1))
 	assert.Equal(t, kept, result.Files)
 }

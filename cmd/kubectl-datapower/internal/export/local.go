@@ -4,6 +4,7 @@ package export
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -13,26 +14,24 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
-
-// RemovedEntry replaces an entry of an AAA information file. It is no comment, because the entry may be inside one.
-const RemovedEntry = RemovedInXML + "an Authenticate entry with a password?>"
 
 // operatorFile matches what the operator puts into local: at each start.
 var operatorFile = regexp.MustCompile(`^(\.datapower-operator\.files$|datapower-operator[^/]*/)`)
 
 // cleanDomain returns the commands and the files of a domain without secret values.
-func cleanDomain(text string, files map[string][]byte) (commands, map[string][]byte) {
-	keys := &keyMover{files: files, moved: map[string]string{}}
+func cleanDomain(text string, from Source) (commands, map[string][]byte) {
+	keys := &keyMover{files: from.Files, moved: map[string]string{}}
 	config := clean(keys.inCommands(text))
-	files = config.adoptExecuted(files, keys)
+	files := config.adoptExecuted(from.Files, keys)
 	for _, name := range slices.Sorted(maps.Keys(keys.moved)) {
 		config.notes.Add(movedKey, "local:///"+name+" is now "+keys.moved[name])
 		delete(files, name)
 	}
-	return config, cleanFiles(files, config.notes)
+	return config, cleanFiles(files, from.Origins, config.notes)
 }
 
 // adoptExecuted adds the aliases and certificates of the files of local: that the commands execute or import. It
@@ -98,8 +97,9 @@ func (c *commands) adoptCommands(name, text string, keys *keyMover) string {
 	return text
 }
 
-// cleanFiles returns the files of local: without private keys, and without the passwords of known formats.
-func cleanFiles(files map[string][]byte, notes Notes) map[string][]byte {
+// cleanFiles returns the files of local: without private keys, and without the credentials that the plugin recognises.
+// origins is [Source.Origins].
+func cleanFiles(files map[string][]byte, origins map[string]string, notes Notes) map[string][]byte {
 	kept, budget := map[string][]byte{}, archive.NewBudget()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if operatorFile.MatchString(name) {
@@ -111,10 +111,13 @@ func cleanFiles(files map[string][]byte, notes Notes) map[string][]byte {
 			kept[name] = file.data
 		}
 		for _, remedy := range remedies {
-			if remedy != check {
-				notes.Add(remedy, "local:///"+name)
-			} else if kept[name] != nil {
-				notes.Add(remedy, "local:///"+name+describeLines(file.lines))
+			switch url := "local:///" + name; {
+			case remedy == replacedFile:
+				notes.Add(remedy, url+" in "+cmp.Or(origins[name], "the gateway")+describeLines(file.lines))
+			case remedy != check:
+				notes.Add(remedy, url)
+			case kept[name] != nil:
+				notes.Add(remedy, url+describeLines(file.lines))
 			}
 		}
 	}
@@ -140,7 +143,7 @@ type cleanedFile struct {
 	data []byte
 	// remedies are the headings of its notes.
 	remedies []string
-	// lines are the numbers of the lines that may still have a credential.
+	// lines are the numbers of the lines that may still have a credential, or that a stub has replaced.
 	lines []int
 }
 
@@ -157,17 +160,22 @@ func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 	case objectexport.IsExport(text):
 		cleaned, doubtful = cleanExport(text, budget)
 		if rest := credentials.WithoutKeys(string(cleaned), ""); rest != string(cleaned) {
-			cleaned = []byte(rest + RemovedInXML + "a private key in a comment or an attribute?>\n")
+			cleaned = []byte(rest + marker.InXML(marker.KeyInMarkup) + "\n")
 		}
 	case credentials.IsCommands(name, text):
 		cleaned = []byte((&commands{notes: Notes{}}).blank(string(text)))
 	default:
-		cleaned = credentials.WithoutAAAPasswords(text, RemovedEntry)
+		cleaned = credentials.WithoutAAAPasswords(text, marker.InXML(marker.AAAEntry))
 	}
 	if credentials.IsPrivateKey(name, cleaned) { // Only commands and exports remain usable without their keys.
 		return cleanedFile{remedies: []string{useSecret}}
 	}
 	file := cleanedFile{data: data, lines: credentials.SecretLines(name, cleaned)}
+	if stub := stubFor(name, cleaned); stub != "" && len(file.lines) > 0 && !objectexport.IsExport(text) {
+		if lines := credentials.CredentialLines(name, cleaned); len(lines) > 0 {
+			return cleanedFile{data: []byte(stub), remedies: []string{replacedFile}, lines: lines}
+		}
+	}
 	if !bytes.Equal(cleaned, text) {
 		file.data, file.remedies = cleaned, []string{changedFile}
 	}
@@ -187,7 +195,7 @@ func inspectArchive(data []byte, budget *archive.Budget) (remedies []string) {
 		}
 		for _, file := range files {
 			found := cleanFile(file.Path, file.Data, budget).remedies
-			if slices.Contains(found, useSecret) || slices.Contains(found, changedFile) {
+			if slices.ContainsFunc(found, isRemoval) {
 				return []string{cleanArchive}
 			} else if len(found) > 0 {
 				remedies = found
@@ -197,6 +205,9 @@ func inspectArchive(data []byte, budget *archive.Budget) (remedies []string) {
 	}
 	return remedies
 }
+
+// isRemoval reports whether the heading of a note is that of a secret, and not of a suspicion.
+func isRemoval(remedy string) bool { return remedy != check }
 
 func isCompressed(data []byte) bool {
 	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte{0x1f, 0x8b})

@@ -11,12 +11,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
-
-// RemovedInXML begins the processing instruction that marks a removed value in an XML file.
-const RemovedInXML = "<?value-removed "
 
 // secretVariablesOf reads the policies and key objects of all files, because a policy and its variables may be in
 // different packages.
@@ -87,7 +85,7 @@ func blankObject(
 ) (properties []string) {
 	for parent, value := range object.Values {
 		if property := credentials.PropertyOf(parent, value, variables); property.Secret {
-			export.SetText(value, property.Rest, RemovedInXML+value.Tag+"?>")
+			export.SetText(value, property.Rest, marker.InXML(value.Tag))
 			properties = append(properties, value.Tag)
 		}
 	}
@@ -114,8 +112,8 @@ func cleanExport(data []byte, budget *archive.Budget) (cleaned []byte, doubtful 
 		remedies := cleanFile(path.Base(file.Name()), content, budget).remedies
 		remedies = append(remedies, inspectArchive(content, budget)...)
 		inSecureFolder := strings.HasPrefix(file.Name(), "cert:") || strings.HasPrefix(file.Name(), "sharedcert:")
-		if inSecureFolder || slices.ContainsFunc(remedies, func(remedy string) bool { return remedy != check }) {
-			export.Replace(file, RemovedInXML+"the file "+strings.ReplaceAll(file.Name(), "?>", "")+"?>")
+		if inSecureFolder || slices.ContainsFunc(remedies, isRemoval) {
+			export.Replace(file, marker.InXML("the file "+file.Name()))
 		} else if err != nil || len(remedies) > 0 {
 			doubtful = true
 		}

@@ -21,7 +21,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/export"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/gateways"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/script"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 )
 
@@ -66,13 +65,14 @@ func NewCommand(o cli.Options) *cobra.Command {
 		})
 	cmd.Flags().StringVar(&options.domain, "domain", "", "the application domain")
 	cmd.Flags().StringVar(&options.gateway,
-		"gateway", "", "pod to export from; required if the domain differs between the gateways")
+		"gateway", "", "pod to export from; required if the gateways differ, or if one cannot be read")
 	cmd.Flags().BoolVar(&options.save, "save", false,
 		"first save the changes of the domain, like Save changes in the web interface")
 	return cmd
 }
 
-// exportDomain returns the domain as the gateways have it. All that have the domain must agree.
+// exportDomain returns the domain as the gateways have it. All must be read, and all that have the domain must
+// agree.
 func exportDomain(
 	ctx context.Context, w io.Writer, from *gateways.Gateways, options exportOptions,
 ) (export.Result, error) {
@@ -87,9 +87,12 @@ func exportDomain(
 		return readDomain(ctx, connection, options)
 	})
 	var results []export.Result
-	var have, unsaved, domains []string
+	var have, unread, unsaved, domains []string
 	for _, r := range replies {
-		gateways.WriteProblem(w, r.Gateway, r.Problem)
+		if r.Problem != nil {
+			gateways.WriteProblem(w, r.Gateway, r.Problem)
+			unread = append(unread, r.Gateway)
+		}
 		domains = append(domains, r.Answer.domains...)
 		if r.Answer.unsaved {
 			unsaved = append(unsaved, r.Gateway)
@@ -104,8 +107,11 @@ func exportDomain(
 	}
 	slices.Sort(domains)
 	switch {
-	case len(domains) == 0:
-		return export.Result{}, fmt.Errorf("%w: no gateway answered", ErrNotExported)
+	case len(unread) == len(replies):
+		return export.Result{}, fmt.Errorf("%w: %w", ErrNotExported, gateways.ErrNoResponse)
+	case len(unread) > 0:
+		return export.Result{}, fmt.Errorf("%w: %s could not be read, and may have your changes: "+
+			"try again, or name the gateway that you changed with --gateway", ErrNotExported, strings.Join(unread, ", "))
 	case len(unsaved) > 0:
 		return export.Result{}, fmt.Errorf("%w: domain %s has unsaved changes in %s: "+
 			"save them in the web interface, or add --save",
@@ -152,43 +158,6 @@ func readDomain(ctx context.Context, from *gateway.Client, options exportOptions
 			return foundDomain{}, err
 		}
 	}
-	names, _, err := from.Folder(ctx, options.domain, "config:///")
-	if err != nil {
-		return foundDomain{}, err
-	}
-	for i := range names {
-		names[i] = strings.TrimPrefix(names[i], "config:///")
-	}
-	text, unused, err := script.Inline(options.domain+".cfg", names, func(name string) ([]byte, error) {
-		return from.File(ctx, options.domain, "config:///"+name)
-	})
-	if err != nil {
-		return foundDomain{}, err
-	}
-	found.source = &export.Source{
-		Domain: options.domain, Config: []byte(text), Others: unused, Files: map[string][]byte{},
-	}
-	if err := readFolder(ctx, from, options.domain, "local:///", found.source.Files); err != nil {
-		return foundDomain{}, err
-	}
-	return found, nil
-}
-
-// readFolder reads all files of a folder, by their path in local:///.
-func readFolder(ctx context.Context, from *gateway.Client, domain, folder string, into map[string][]byte) error {
-	files, folders, err := from.Folder(ctx, domain, folder)
-	if err != nil {
-		return err
-	}
-	for _, name := range files {
-		if into[strings.TrimPrefix(name, "local:///")], err = from.File(ctx, domain, name); err != nil {
-			return err
-		}
-	}
-	for _, name := range folders {
-		if err := readFolder(ctx, from, domain, name, into); err != nil {
-			return err
-		}
-	}
-	return nil
+	found.source, err = readFiles(ctx, from, options.domain)
+	return found, err
 }

@@ -6,6 +6,8 @@ import (
 	"encoding/base64"
 	"fmt"
 	"maps"
+	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -42,7 +44,7 @@ func TestExportPrintsTheDomainAndWhatIsMissing(t *testing.T) {
 		Serve(t, shopWith("http x\n  client-secret hush\n  password-alias db\nexit\n", Answers{
 			"GET /mgmt/filestore/shop/config": `{"filestore":{"location":` +
 				`{"file":[{"name":"shop.cfg"},{"name":"more.cfg"}]}}}`,
-		})), nil)
+		})))
 	require.NoError(t, u.Run("export", "gw", "--domain", "shop"))
 	Golden(t, "export.yaml", u.Out.String())
 	Golden(t, "export.txt", u.Problem.String())
@@ -71,7 +73,8 @@ func TestExportNamesOnlyCertificatesThatAreNew(t *testing.T) {
 
 func TestExportLosesNoChangeSilently(t *testing.T) {
 	unsaved := Answers{
-		"GET /mgmt/status/default/DomainStatus": Status("DomainStatus", `{"Domain":"shop","SaveNeeded":"on"}`),
+		"GET /mgmt/status/default/DomainStatus":        Status("DomainStatus", `{"Domain":"shop","SaveNeeded":"on"}`),
+		`POST /mgmt/actionqueue/shop {"SaveConfig":0}`: `{"SaveConfig":"Operation completed."}`,
 	}
 	u := newTerminal(t)
 	GatewaysOf(t, u, Serve(t, shopWith("http old\nexit", nil)), Serve(t, shopWith("http new\nexit", nil)),
@@ -85,7 +88,7 @@ func TestExportLosesNoChangeSilently(t *testing.T) {
 		},
 		"gateways that differ": {
 			[]string{"--save"},
-			"domain shop is not the same in gw-0, gw-1: name the gateway that you changed with --gateway",
+			"domain shop is not the same in gw-0, gw-1, gw-2: name the gateway that you changed with --gateway",
 		},
 		"an unknown gateway": {[]string{"--gateway", "gw-7"}, "gw has no gateway gw-7"},
 	} {
@@ -99,4 +102,38 @@ func TestExportLosesNoChangeSilently(t *testing.T) {
 	require.NoError(t, u.Run("export", "gw", "--domain", "shop", "--gateway", "gw-1"))
 	assert.Contains(t, u.Out.String(), "http new")
 	require.ErrorIs(t, u.Run("export", "gw", "--domain", "default"), cli.ErrUsage)
+}
+
+func TestExportFailsIfASelectedGatewayCannotBeRead(t *testing.T) {
+	lacksFile := Answers{"GET /mgmt/filestore/shop/local": `{"filestore":{"location":{"file":{"name":"gone.js"}}}}`}
+	for _, second := range []*httptest.Server{nil, Serve(t, shopWith("http new\nexit", lacksFile))} {
+		u := newTerminal(t)
+		GatewaysOf(t, u, Serve(t, shopWith("http old\nexit", nil)), second)
+		assert.Regexp(t, "gw-1 could not be read.* --gateway", u.Run("export", "gw", "--domain", "shop"))
+		assert.Empty(t, u.Out.String())
+		require.ErrorIs(t, u.Run("export", "gw", "--domain", "shop", "--gateway", "gw-1"), ErrNotExported)
+		require.NoError(t, u.Run("export", "gw", "--domain", "shop", "--gateway", "gw-0"))
+	}
+}
+
+func TestExportReadsTheFoldersOfConfigAndLeavesOutALargeFile(t *testing.T) {
+	const store = "GET /mgmt/filestore/shop/"
+	file := func(content string) string {
+		return fmt.Sprintf(`{"file":%q}`, base64.StdEncoding.EncodeToString([]byte(content)))
+	}
+	folder := func(members string) string { return `{"filestore":{"location":{` + members + "}}}" }
+	u := newTerminal(t)
+	GatewaysOf(t, u, Serve(t, shopWith("exec config:///parts/a.cfg", Answers{
+		store + "config":             folder(`"file":{"name":"shop.cfg"},"directory":{"name":"config:/parts"}`),
+		store + "config/parts":       folder(`"file":[{"name":"a.cfg"},{"name":"b.cfg"}]`),
+		store + "config/parts/a.cfg": file("http orders\nexit"),
+		store + "local":              folder(`"file":[{"name":"a.jar"},{"name":"b.js"}]`),
+		store + "local/a.jar":        file(strings.Repeat("a", 13<<20)),
+		store + "local/b.js":         file("password = 'Zq81vTx0'"),
+	})))
+	require.NoError(t, u.Run("export", "gw", "--domain", "shop"))
+	assert.Contains(t, u.Out.String(), "http orders")
+	assert.Regexp(t, "does not execute.*\n\n  config:///parts/b.cfg\n", u.Problem.String())
+	assert.Regexp(t, "do not fit.*\n\n  local:///a.jar\n", u.Problem.String())
+	assert.Regexp(t, "stubs.*\n\n  local:///b.js in the gateway: line 1\n", u.Problem.String())
 }

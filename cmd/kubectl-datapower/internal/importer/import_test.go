@@ -101,12 +101,11 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	}
 	assert.Contains(t, written["domains/default/default.cfg"],
 		"# NOT IMPORTED: a container lacks this object\n# ethernet \"eth0\"\n")
-	require.NoError(t, u.Run("lint", "gw"), u.Out.String())
+	require.ErrorIs(t, u.Run("lint", "gw"), lint.ErrFindings)
 	assert.Regexp(t, `^gw/datapowerservice.yaml:\d+: warning: .*\[license\]\n.*\[metering\]\n`+
-		`gw/domains/my-shop/My_Shop.cfg:\d+: .*\[removed-value\]\n`+
-		`gw/domains/my-shop/local/partners.xml:2: warning: "partners.xml" .*\[removed-value\]\nErrors: 0`,
+		`gw/domains/my-shop/My_Shop.cfg:\d+: error: .*\[removed-value\]\n`+
+		`gw/domains/my-shop/local/partners.xml:2: warning: .* lacks the logins .*\[removed-value\]\nErrors: 1`,
 		u.Out.String())
-	require.ErrorIs(t, u.Run("lint", "gw", "--strict"), lint.ErrFindings)
 
 	secrets := secretsOf(written["create-secrets.sh"])
 	assert.Equal(t,

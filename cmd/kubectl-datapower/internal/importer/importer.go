@@ -164,7 +164,7 @@ func (im *importer) convert(name, folder string, domain backup.Domain) (export.R
 	}
 	result, err := export.Make(export.Source{
 		Domain: name, Prefix: im.Name + "-" + folder, Config: []byte(script.Join(commands, imports.String())),
-		Files: domain.Files, Others: domain.Unused,
+		Files: domain.Files, Origins: domain.Origins, Others: domain.Unused,
 	})
 	if err != nil {
 		return export.Result{}, err

@@ -6,6 +6,7 @@ package importer_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,8 +41,9 @@ func TestAPrivateKeyIsRemovedAndMarkedAndTheImportGoesOn(t *testing.T) {
 			for path, content := range FilesOf(t, "gateway") {
 				assert.NotContains(t, content, material, path)
 			}
-			require.NoError(t, u.Run("lint", "gateway"), u.Out.String())
-			assert.Equal(t, 1, strings.Count(u.Out.String(), "[removed-value]"), u.Out.String())
+			isValue := !slices.Contains([]string{"several lines", "attribute", "comment"}, name)
+			assert.Equal(t, isValue, u.Run("lint", "gateway") != nil, u.Out.String())
+			assert.Equal(t, isValue, strings.Count(u.Out.String(), "[removed-value]") == 1, u.Out.String())
 		})
 	}
 }

@@ -43,6 +43,11 @@ func policyXML(name string, port int) string {
 func startImport(t *testing.T, u *Terminal, folder string) *simulated.Config {
 	t.Helper()
 	require.NoError(t, u.Run("lint", folder), u.Out.String())
+	return startWithoutLint(t, folder)
+}
+
+func startWithoutLint(t *testing.T, folder string) *simulated.Config {
+	t.Helper()
 	_, started := assembled(t, secretsOf(FilesOf(t, folder)["create-secrets.sh"]), folder)
 	gateway := simulated.Load(started)
 	require.Empty(t, gateway.Errors)
@@ -86,9 +91,10 @@ func TestAnExportKeepsNoSecret(t *testing.T) {
 	} {
 		assert.Contains(t, written["REPORT.md"], "`"+item+"`")
 	}
-	alias := startImport(t, u, "gateway").Domain("default").Object(simulated.ClassPasswordAlias, "db")
+	alias := startWithoutLint(t, "gateway").Domain("default").Object(simulated.ClassPasswordAlias, "db")
 	assert.Equal(t, "new-value", alias.Text("Password"), "the package does not replace the alias of the spec")
-	assert.Regexp(t, `"imported-objects/all.xml" lacks secret values.*\[removed-value\]`, u.Out.String())
+	require.Error(t, u.Run("lint", "gateway"))
+	assert.Regexp(t, `imported-objects/all.xml:\d+: error: .*"orders: Password".*\[removed-value\]`, u.Out.String())
 }
 
 func TestExportsAreLoadedAfterTheBackupOfTheirDomain(t *testing.T) {

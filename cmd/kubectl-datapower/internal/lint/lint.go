@@ -4,7 +4,6 @@
 package lint
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"maps"
@@ -24,9 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/script"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
@@ -35,7 +32,6 @@ import (
 const (
 	RuleAdmission        = "admission"
 	RuleLicense          = "license"
-	RuleRemovedValue     = "removed-value"
 	RuleOutdatedArchive  = "outdated-archive"
 	RuleMetering         = "metering"
 	RuleUncheckedPort    = "unchecked-port"
@@ -254,14 +250,12 @@ func (l *Linter) object(in *inputs, ref v1beta3.Reference, budget *archive.Budge
 	for _, key := range slices.Sorted(maps.Keys(data)) {
 		size += len(data[key])
 		at := finding.Place{Kind: ref.Kind, Name: ref.Name, Key: key}
-		l.removedValues(data[key], func(line int) manifest.Position { return in.position(at.WithLine(line)) })
 		files, _, _ := archive.Read(data[key], budget) // Assemble reports what is wrong with an archive
 		if len(files) == 0 {
 			l.privateKey(in, at, archive.File{Path: key, Data: data[key]})
 		}
 		for _, file := range files {
 			at.Packed.Path = file.Path
-			l.removedInFile(in, at, file)
 			l.privateKey(in, at, file)
 		}
 	}
@@ -272,33 +266,6 @@ func (l *Linter) privateKey(in *inputs, at finding.Place, file archive.File) {
 	if at.Kind == v1beta3.KindConfigMap && credentials.IsPrivateKey(file.Path, file.Data) {
 		l.warn(in.position(at), RulePrivateKey, fmt.Sprintf("%.200q has a private key, which a ConfigMap does not "+
 			"protect: %s", file.Path, domainfiles.HowToKeepKey))
-	}
-}
-
-func (l *Linter) removedInFile(in *inputs, at finding.Place, file archive.File) {
-	offset := bytes.Index(file.Data, []byte(export.RemovedMarker))
-	if offset < 0 {
-		offset = bytes.Index(file.Data, []byte(export.RemovedInXML))
-	}
-	if offset < 0 {
-		return
-	}
-	at.Packed.Line = 1 + bytes.Count(file.Data[:offset], []byte("\n"))
-	remedy := "use password aliases, or a Secret of certs for the whole file"
-	if (importpackage.Package{Path: file.Path}).Prepared() {
-		remedy = "use password aliases"
-	}
-	l.warn(in.position(at), RuleRemovedValue,
-		fmt.Sprintf("%q lacks secret values: %s, then delete the marks of removed values", file.Path, remedy))
-}
-
-func (l *Linter) removedValues(data []byte, at func(line int) manifest.Position) {
-	text, _ := textfile.Decode(data) // empty for an archive
-	for i, line := range strings.Split(text, "\n") {
-		if strings.HasPrefix(line, export.RemovedMarker) {
-			l.warn(at(i+1), RuleRemovedValue,
-				"the next line lacks a secret value: use a password alias or set the value, then delete this comment")
-		}
 	}
 }
 
@@ -313,7 +280,6 @@ func (l *Linter) Commands(file string, data []byte) {
 		},
 	}}}
 	at := func(line int) manifest.Position { return manifest.Position{File: file, Line: line} }
-	l.removedValues(data, at)
 	for _, f := range gatewayconfig.Assemble(gatewayconfig.Input{
 		Spec: spec, Settings: l.settings, Offline: true, Strict: true, ConfigMaps: gatewayconfig.Objects{known: {"file.cfg": data}},
 	}).Findings {
