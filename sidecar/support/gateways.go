@@ -11,6 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/datapower-operator/datapower-operator/internal/credentials"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/logtail"
 )
@@ -107,7 +108,8 @@ func (i *interview) report(ctx context.Context) {
 		i.archive.problem(fmt.Errorf("%s is missing: %w", name, err))
 		return
 	}
-	i.AddText(i.archive, name, string(text))
+	// The report has the whole configuration, in which any name can have a secret value.
+	i.AddText(i.archive, name, credentials.WithoutNamedValues(string(text), removed))
 }
 
 func (i *interview) status(ctx context.Context, domain, provider string) error {

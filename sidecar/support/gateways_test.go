@@ -163,3 +163,16 @@ func TestAGatewayThatDoesNotAnswerIsNotedInTheArchive(t *testing.T) {
 	assert.Len(t, files, 1)
 	assert.Contains(t, files["datapower-must-gather/errors.txt"], "collect from the gateway of pod gw-0")
 }
+
+func TestOnlyTheErrorReportLosesEveryNamedValue(t *testing.T) {
+	const commands = "action a\n  parameter \"partnerKey\" \"4711\"\nexit\n"
+	files := asked(t, map[string]string{
+		"GET /mgmt/domains/config/":               `{"domain":{"name":"default"}}`,
+		"POST /mgmt/actionqueue/default":          `{"ErrorReport":"Operation completed."}`,
+		"GET /mgmt/filestore/default/logtemp":     `{"filestore":{"location":{"file":{"name":"log"}}}}`,
+		"GET /mgmt/filestore/default/logtemp/log": file([]byte(commands)),
+	}, "", file(zipped(t, commands)))
+	const folder = "datapower-must-gather/gateways/gw-0/"
+	assert.Contains(t, files[folder+"error-report.txt"], `parameter "partnerKey" "<removed>"`)
+	assert.Equal(t, commands, files[folder+"files/default/logtemp/log"])
+}
