@@ -72,13 +72,13 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	assert.NotRegexp(t, `hush|aHVzaC|\$[15]\$|H4sI`, run("tar -xzOf a.tgz"))
 
 	first := s.Field("sts/shop", ".status.updateRevision")
-	edit("domains/my-shop/My_Shop.cfg", "port 8080", "port 8081")
-	assert.Contains(t, run(diff), "-  port 8080\n+  port 8081\n")
+	edit("domains/my-shop/My_Shop.cfg", "port 8080", "port 8080\n  summary new")
+	assert.Contains(t, run(diff), "+  summary new\n")
 	run(apply)
 	assert.Regexp(t, `^configmap "shop-my-shop-config-\w+" deleted.*\n$`, run(prune))
 	assert.NotEqual(t, first, s.Field("pod/shop-0", ".metadata.labels.controller-revision-hash"))
 	undo := "kubectl datapower rollout undo shop --yes -n appliance --to-revision=previous; "
-	assert.Contains(t, run(undo+status), "-  port 8081\n+  port 8080\n")
+	assert.Contains(t, run(undo+status), "-  summary new\n")
 	assert.Equal(t, first, s.Field("pod/shop-0", ".metadata.labels.controller-revision-hash"))
 
 	local := s.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")

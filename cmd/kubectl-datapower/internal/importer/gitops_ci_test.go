@@ -92,6 +92,7 @@ func TestEveryLayoutOfTheArchivesCanBePackedAgain(t *testing.T) {
 	const tgz, tarGz = "gateway/domains/shop/local.tgz", "gateway/domains/shop/local.tar.gz"
 	const released = `{resources: [datapowerservice.yaml], generatorOptions: {disableNameSuffixHash: true},
   configMapGenerator: [{name: gateway-shop-config, files: [domains/shop/shop.cfg]},
+  {name: gateway-default-rest-mgmt, files: [domains/default/rest-mgmt.cfg]},
   {name: gateway-shop-local, files: [domains/shop/local.tar.gz]}]}`
 	for name, layout := range map[string]func(packed string) Files{
 		"of an earlier version": func(packed string) Files {

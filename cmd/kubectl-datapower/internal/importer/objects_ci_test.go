@@ -110,6 +110,8 @@ func TestADomainWithAPackageIsExportedAndImportedAgain(t *testing.T) {
 	Files{"exported.yaml": exported}.Write(t)
 	require.NoError(t, u.Run("import", "exported.yaml", "-o", "again"))
 	assert.Equal(t, first["local.tgz"], FilesOf(t, "again")["domains/shop/local.tgz"])
-	assert.Equal(t, map[string]int{"orders": 8080}, handlerPorts(startImport(t, u, "again").Domain("Shop")))
+	assert.Equal(t, map[string]int{"orders": 8080}, handlerPorts(startWithoutLint(t, "again").Domain("Shop")))
+	require.Error(t, u.Run("lint", "again"))
+	assert.Contains(t, u.Out.String(), "[removed-value]", "the marker survives the way through a gateway")
 	assert.Contains(t, FilesOf(t, "again")["REPORT.md"], "`source-http orders: 8080`")
 }
