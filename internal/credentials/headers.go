@@ -23,7 +23,8 @@ func hasAuthorization(text string) bool {
 	}
 	const shortestToken = 8
 	for _, match := range schemeAndWord.FindAllStringSubmatch(text, -1) {
-		isBasic, word := match[1] != "", match[2]
+		isBasic := match[1] != ""
+		word := match[2]
 		if isBasic && isEncodedLogin(word) {
 			return true
 		}

@@ -47,7 +47,8 @@ func namedValuesIn(line string) (found []Value) {
 // firstValueOf returns the position from which on the arguments may be the value of a header, parameter or variable.
 // It returns the number of words if a command has no such value.
 func firstValueOf(c command.Command) int {
-	name, last := strings.ToLower(c.Word(0)), len(c.Words)-1
+	name := strings.ToLower(c.Word(0))
+	last := len(c.Words) - 1
 	switch {
 	case name == "value" || name == "default-value":
 		return 1

@@ -45,9 +45,11 @@ func (l *Linter) CheckMarkersInFiles() {
 
 func (l *Linter) checkMarkersInFile(entry filetree.Entry, url string) {
 	text, _ := textfile.Decode(entry.Data) // The text of a binary file is empty.
-	counts, hasLostLogin := map[finding.Subject]int{}, false
+	counts := map[finding.Subject]int{}
+	hasLostLogin := false
 	for _, m := range marker.All(text, finding.MaxListed+1) {
-		at, file := placeIn(entry, m.Line), nameAt(entry, url, m.Line)+" of domain "+entry.Domain
+		at := placeIn(entry, m.Line)
+		file := nameAt(entry, url, m.Line) + " of domain " + entry.Domain
 		switch {
 		case m.What != marker.AAAEntry:
 			subject := finding.Subject{Domain: entry.Domain, Class: m.What, Name: url + " " + m.Object}

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	linePrefix           = "# VALUE REMOVED: "
-	xmlPrefix, xmlSuffix = "<?value-removed ", "?>"
+	linePrefix = "# VALUE REMOVED: "
+	xmlPrefix  = "<?value-removed "
+	xmlSuffix  = "?>"
 )
 
 // What a marker can name, besides a setting, a property or an embedded file.
@@ -61,7 +62,8 @@ func inLines(text string, limit int) (found []Marker) {
 	if !strings.Contains(text, linePrefix) {
 		return nil
 	}
-	number, opener := 0, ""
+	number := 0
+	opener := ""
 	for rest := text; rest != "" && len(found) < limit; {
 		var line string
 		line, rest, _ = strings.Cut(rest, "\n")

@@ -65,7 +65,8 @@ func (c *commands) adoptExecuted(files map[string][]byte, keys *keyMover) map[st
 
 // WithExecuted returns some commands, and then each file of local: that they execute, directly or through other files.
 func WithExecuted(commands string, files map[string][]byte) []string {
-	texts, seen := []string{commands}, map[string]bool{}
+	texts := []string{commands}
+	seen := map[string]bool{}
 	for i := 0; i < len(texts); i++ {
 		for cmd := range command.All(texts[i]) {
 			name := command.LocalPath(cmd.Word(1))

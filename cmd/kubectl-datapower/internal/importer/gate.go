@@ -95,7 +95,8 @@ func (im *importer) addManagement(folder string) error {
 	if im.spec.Domains[0].Name != backup.Default { // That domain comes first if the inputs have it.
 		im.spec.Domains = slices.Insert(im.spec.Domains, 0, v1beta3.Domain{Name: backup.Default, DPApp: &v1beta3.DPApp{}})
 	}
-	files, configMap := im.spec.Domains[0].DPApp, export.Name(im.Name, folder, restManagement)
+	files := im.spec.Domains[0].DPApp
+	configMap := export.Name(im.Name, folder, restManagement)
 	files.Config = append(files.Config, configMap)
 	im.report.ManagementFile = path.Join(domainsFolder, folder, restManagement+".cfg")
 	im.addGenerator(configMap, im.report.ManagementFile)
