@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
@@ -28,6 +29,7 @@ func (s site) refusalOf(commands string) string {
 	}
 	var refusal *kind.BlockedError
 	require.ErrorAs(s, err, &refusal)
+	assert.Equal(s, datapower.ReasonRenderError, refusal.Reason, "the status shows the error at once")
 	return refusal.Message
 }
 

@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
@@ -89,11 +88,7 @@ func (r *run) assemble(ctx context.Context, in assembly.Inputs, versions string)
 	if err != nil {
 		return assembled, err
 	}
-	cause, err := r.stager.Refusal(ctx, r.cr, assembled.Mistakes, assembled.Gaps)
-	if cause != "" {
-		return assembled, &kind.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
-	}
-	return assembled, err
+	return assembled, r.stager.CheckMistakes(ctx, r.cr, assembled.Mistakes, assembled.Gaps)
 }
 
 // accept computes the chart's values for a revision, and keeps both for the later steps.

@@ -3,34 +3,56 @@
 package rollouts
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
-// Refusal returns why a revision with these mistakes and gaps must not be deployed, or "". A stager without readers
-// cannot recognise a first installation.
-func (s *Stager) Refusal(
+// CheckMistakes returns a [kind.BlockedError] if a revision with these mistakes and gaps must not be deployed.
+func (s *Stager) CheckMistakes(
 	ctx context.Context, cr client.Object, mistakes []rolloutrecord.Mistake, gaps []finding.Gap,
-) (string, error) {
-	record := s.Record()
-	cause := rolloutrecord.FirstRefusal(record, mistakes)
-	if cause == "" || s.Cached == nil {
-		return rolloutrecord.Refusal(record, mistakes, gaps...), nil
+) error {
+	first, err := s.firstRefusal(ctx, cr, mistakes)
+	if err != nil {
+		return err
 	}
-	if record.HasDesired() {
+	isNoMarker := func(m rolloutrecord.Mistake) bool { return m.Rule != finding.RemovedValue }
+	markers := slices.DeleteFunc(slices.Clone(mistakes), isNoMarker)
+	if cause := cmp.Or(first, rolloutrecord.Refusal(s.Record(), markers, gaps...)); cause != "" {
+		// The status gives an unusable reference time to correct itself, but only a person resolves a marker.
+		return &kind.BlockedError{Reason: datapower.ReasonRenderError, Message: cause}
+	}
+	if cause := rolloutrecord.Refusal(s.Record(), mistakes, gaps...); cause != "" {
+		return &kind.BlockedError{Reason: datapower.ReasonReferenceUnusable, Message: cause}
+	}
+	return nil
+}
+
+// firstRefusal is [rolloutrecord.FirstRefusal], unless a running service has only lost its record. A stager without
+// readers cannot tell, and refuses nothing.
+func (s *Stager) firstRefusal(ctx context.Context, cr client.Object, mistakes []rolloutrecord.Mistake) (string, error) {
+	cause := rolloutrecord.FirstRefusal(s.Record(), mistakes)
+	if cause == "" || s.Cached == nil {
+		return "", nil
+	}
+	if s.Record().HasDesired() {
 		return cause, nil
 	}
 	set, err := setOf(ctx, s.Cached, cr)
 	if err != nil {
 		return "", err
 	}
-	// The StatefulSet shows that a running service has lost its record, unless a deleted namesake has left the set.
-	if set != nil && (metav1.GetControllerOf(set) == nil || metav1.IsControlledBy(set, cr)) {
+	// A StatefulSet with another controller is left over from a deleted service of the same name.
+	isRunning := set != nil && (metav1.GetControllerOf(set) == nil || metav1.IsControlledBy(set, cr))
+	if isRunning {
 		return "", nil
 	}
 	return cause, nil
