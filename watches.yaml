@@ -32,19 +32,19 @@
   kinds: &kinds
     monitoring.coreos.com/v1: [ServiceMonitor]
     networking.istio.io/v1: [VirtualService]
-  overrideValues: &api
-    settings.gateway: '{{ env "APIOPERATORISTIO_COMPONENTGATEWAY" | default "component-gateway" }}'
+  overrideValues: &api # A variable that is not set takes the chart's value. No spec can change a setting.
+    settings.gateway: '{{ env "APIOPERATORISTIO_COMPONENTGATEWAY" }}'
     settings.publicHostname: '{{ env "APIOPERATORISTIO_PUBLICHOSTNAME" }}'
     settings.publicScheme: '{{ env "APIOPERATORISTIO_PUBLICSCHEME" }}'
-    settings.publicPort: '{{ env "APIOPERATORISTIO_PUBLICPORT" | default "0" }}'
-    settings.allowExternalName: '{{ env "APIOPERATORISTIO_ALLOWEXTERNALNAME" | default "false" }}'
-    settings.metrics: '{{ env "OPENMETRICS_IMPLEMENTATION" | default "ServiceMonitor" }}'
+    settings.publicPort: '{{ env "APIOPERATORISTIO_PUBLICPORT" }}'
+    settings.allowExternalName: '{{ env "APIOPERATORISTIO_ALLOWEXTERNALNAME" }}'
+    settings.metrics: '{{ env "OPENMETRICS_IMPLEMENTATION" }}'
     settings.virtualServiceVersion: '{{ env "APIOPERATORISTIO_VIRTUALSERVICEVERSION" }}'
-    settings.hostFromSpec: '{{ env "APIOPERATORISTIO_HOSTFROMSPEC" | default "false" }}'
-    settings.segmentSafePrefix: '{{ env "APIOPERATORISTIO_SEGMENTSAFEPREFIX" | default "false" }}'
+    settings.hostFromSpec: '{{ env "APIOPERATORISTIO_HOSTFROMSPEC" }}'
+    settings.segmentSafePrefix: '{{ env "APIOPERATORISTIO_SEGMENTSAFEPREFIX" }}'
     settings.internalSegments: '[{{ env "APIOPERATORISTIO_INTERNALSEGMENTS" }}]'
-    settings.cors: '{{ env "APIOPERATORISTIO_CORS" | default "false" }}'
-    settings.unsupportedPolicies: '{{ env "APIOPERATORISTIO_UNSUPPORTEDPOLICIES" | default "ignore" }}'
+    settings.cors: '{{ env "APIOPERATORISTIO_CORS" }}'
+    settings.unsupportedPolicies: '{{ env "APIOPERATORISTIO_UNSUPPORTEDPOLICIES" }}'
 # What ExposedAPI was called until November 2024, and in lower case until 2024.
 - group: oda.tmforum.org
   version: v1beta4

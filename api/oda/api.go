@@ -46,6 +46,8 @@ type API struct {
 	Segment string
 	// Component that owns the API, "" for none.
 	Component string
+	// Policies are those that the spec asks for and no route enforces.
+	Policies []Policy
 }
 
 // Read reads the relevant fields of a custom resource. Fields of a wrong type, which a CustomResourceDefinition without
@@ -56,12 +58,14 @@ func Read(u *unstructured.Unstructured) API {
 		value, _ := spec[name].(string)
 		return value
 	}
-	return API{
+	api := API{
 		Key: Key{Kind: u.GetKind(), Namespace: u.GetNamespace(), Name: u.GetName()},
 		UID: u.GetUID(), Generation: u.GetGeneration(), Created: u.GetCreationTimestamp().Time, Component: componentOf(u),
 		Type: cmp.Or(text("apiType"), text("apitype")), Implementation: text("implementation"), Path: text("path"), Port: number(spec["port"]),
 		DeveloperUI: text("developerUI"), Hostname: text("hostname"), Segment: text("segment"),
 	}
+	api.Policies = policiesOf(spec, api.Type)
+	return api
 }
 
 func componentOf(api metav1.Object) string {

@@ -12,7 +12,7 @@ const (
 	ReasonInternal = "Internal"
 	// ReasonIstioMissing says that the cluster has no CRD for VirtualService.
 	ReasonIstioMissing = "IstioNotInstalled"
-	// ReasonPathConflict says that another API has the path.
+	// ReasonPathConflict says that another API has the path, or that a route cannot hold one more API below its path.
 	ReasonPathConflict = "PathConflict"
 	// ReasonNotDeployed says that the objects of the API cannot be created or changed.
 	ReasonNotDeployed = "NotDeployed"
@@ -67,6 +67,7 @@ const (
 	// ReasonServiceMissing says that the implementation does not exist.
 	ReasonServiceMissing = "ServiceNotFound"
 
-	// ReasonNotEnforced says that the gateway does not enforce a policy that the API asks for.
+	// ReasonNotEnforced says that the gateway does not enforce a policy that the API asks for. As the reason of
+	// Routed, it says that the API is closed.
 	ReasonNotEnforced = "PolicyNotEnforced"
 )

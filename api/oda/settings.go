@@ -18,6 +18,7 @@ const (
 	EnvPublicScheme      = "APIOPERATORISTIO_PUBLICSCHEME"
 	EnvPublicPort        = "APIOPERATORISTIO_PUBLICPORT"
 	EnvAllowExternalName = "APIOPERATORISTIO_ALLOWEXTERNALNAME"
+	EnvPolicies          = "APIOPERATORISTIO_UNSUPPORTEDPOLICIES"
 )
 
 // DefaultGateway is the default Istio Gateway of APIs, in the API's own namespace.
@@ -80,4 +81,6 @@ type Settings struct {
 	SegmentSafePrefix bool
 	// InternalSegments are the segments without routes on the gateway.
 	InternalSegments []string
+	// UnsupportedPolicies says which policies close an API. The zero value means [RefuseAccessControl].
+	UnsupportedPolicies PolicyMode
 }

@@ -28,7 +28,7 @@ spec:
         openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
       additionalPrinterColumns:
         - {name: Gateway, type: string, jsonPath: ".spec.gateways[0]"}
-        - {name: Prefix, type: string, jsonPath: ".spec.http[0].match[0].uri.prefix"}
+        - {name: Path, type: string, jsonPath: ".spec.http[0].match[0].uri.*"}
         - {name: Destination, type: string, jsonPath: ".spec.http[0].route[0].destination.host"}
 ---
 apiVersion: apiextensions.k8s.io/v1

@@ -40,27 +40,28 @@ hostname: null
 # -- (string) `coreFunction`, `managementFunction` or `securityFunction`; see `settings.internalSegments`.
 segment: null
 
-# -- (object) Credentials for the metrics, copied unchanged into the ServiceMonitor.
+# -- (object) Credentials for the metrics, copied unchanged into the ServiceMonitor. In another type of API, the
+# field closes the API by default.
 basicAuth: null
 
 # @section -- Policies
 
-# -- (object) Cross-origin requests; needs `settings.cors`.
+# -- (object) Cross-origin requests; see `settings.cors`.
 CORS: null
 
-# -- (object) Verification of an API key: ignored or refused, see `settings.unsupportedPolicies`.
+# -- (object) Verification of an API key. It closes the API by default; see `settings.unsupportedPolicies`.
 apiKeyVerification: null
 
-# -- (object) Rate limit for short intervals: ignored or refused, see `settings.unsupportedPolicies`.
+# -- (object) Rate limit for short intervals. It is not enforced; see `settings.unsupportedPolicies`.
 rateLimit: null
 
-# -- (object) Quota for long intervals: ignored or refused, see `settings.unsupportedPolicies`.
+# -- (object) Quota for long intervals. It is not enforced; see `settings.unsupportedPolicies`.
 quota: null
 
-# -- (object) Validation against the specification: ignored or refused, see `settings.unsupportedPolicies`.
+# -- (object) Validation against the specification. It is not enforced; see `settings.unsupportedPolicies`.
 OASValidation: null
 
-# -- (string) URL of gateway configuration: ignored or refused, see `settings.unsupportedPolicies`.
+# -- (string) URL of gateway configuration. It closes the API by default; see `settings.unsupportedPolicies`.
 template: null
 
 # @section -- Fields without effect
@@ -109,22 +110,24 @@ settings:
 
   # -- Do not match `/v4x` for the path `/v4`: match only `/v4` itself and paths that begin with `/v4/`. Environment:
   # `APIOPERATORISTIO_SEGMENTSAFEPREFIX`.
-  segmentSafePrefix: false
+  segmentSafePrefix: true
 
-  # -- Segments whose APIs get no route, for example `[managementFunction, securityFunction]`. Environment:
+  # -- Segments whose APIs get no route. `[]` publishes all segments. Environment:
   # `APIOPERATORISTIO_INTERNALSEGMENTS`, separated by commas.
-  internalSegments: []
+  internalSegments: [managementFunction, securityFunction]
 
   # -- Render `CORS` into the route. Environment: `APIOPERATORISTIO_CORS`.
-  cors: false
+  cors: true
 
-  # -- Handling of policies that this chart cannot render: `ignore` the policy, as upstream does, and report it in the
-  # status, or `refuse` the API. Environment: `APIOPERATORISTIO_UNSUPPORTEDPOLICIES`.
-  unsupportedPolicies: ignore
+  # -- Which policies close an API, because a route cannot enforce them: `refuseAccessControl` (`apiKeyVerification`,
+  # `template` and `basicAuth`), `refuse` (all but `CORS`) or `ignore` (none). Environment:
+  # `APIOPERATORISTIO_UNSUPPORTEDPOLICIES`.
+  unsupportedPolicies: refuseAccessControl
 
 # @section -- Set by the operator
 
 # -- (object) From the operator: `name` and `labels` of the ExposedAPI; `conflict`, the reason why the API gets no
-# route; `longerPaths`, the rules of other APIs that must precede its own; `metricsPort`, the `name` and `targetPort` of
-# the Service's port.
+# route; `closed`, true if its rule responds with 503; `withoutCORS`, true if the rule gets no CORS policy;
+# `longerPaths`, the rules of other APIs that must precede its own; `metricsPort`, the `name` and `targetPort` of the
+# Service's port.
 operator: {}

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -20,25 +22,45 @@ const (
 		"Access-Control-Request-Headers"
 )
 
-// corsPolicyOf returns the corsPolicy that the chart's _policies.tpl renders for an API, or nil if it renders none. The
-// status of a paused API needs this policy, because the chart is not rendered during a pause.
+// cors is spec.CORS, in which a value can have any type.
+type cors struct{ fields, preflight map[string]any }
+
+func readCORS(cr *unstructured.Unstructured) cors {
+	fields, _, _ := unstructured.NestedMap(cr.Object, "spec", "CORS")
+	preflight, _ := fields["handlePreflightRequests"].(map[string]any)
+	return cors{fields, preflight}
+}
+
+func (c cors) isAsked() bool { return c.fields["enabled"] != nil && c.fields["enabled"] != false }
+
+func (c cors) origins() []any { return itemsOf(c.fields["allowOrigins"], "*") }
+
+// maxAge returns the seconds for which a browser may cache a preflight response. It is negative for an invalid value.
+func (c cors) maxAge() int64 {
+	value := c.preflight["maxAge"]
+	if value == nil {
+		return defaultMaxAge
+	}
+	seconds, err := strconv.ParseInt(fmt.Sprint(value), 10, 32)
+	if err != nil {
+		return -1
+	}
+	return seconds
+}
+
+// corsPolicyOf returns the corsPolicy that the chart's _policies.tpl renders for an API, or nil if the route must have
+// none. The status of a paused API needs this policy, because the chart is not rendered during a pause.
 func corsPolicyOf(cr *unstructured.Unstructured, s config.APISettings) map[string]any {
-	cors, _, _ := unstructured.NestedMap(cr.Object, "spec", "CORS")
-	if enabled, _ := cors["enabled"].(bool); !enabled || !s.CORS {
+	c := readCORS(cr)
+	if field, _ := c.fault(); field != "" || !s.CORS || s.Closes(oda.Read(cr)) {
 		return nil
 	}
-	preflight, _ := cors["handlePreflightRequests"].(map[string]any)
-	maxAge, isSet := preflight["maxAge"].(int64)
-	if !isSet {
-		maxAge = defaultMaxAge
-	}
-	allowsCredentials, _ := cors["allowCredentials"].(bool)
 	return map[string]any{
-		"allowOrigins":     originMatches(itemsOf(cors["allowOrigins"], "*")),
-		"allowMethods":     itemsOf(preflight["allowMethods"], defaultMethods),
-		"allowHeaders":     itemsOf(preflight["allowHeaders"], defaultHeaders),
-		"maxAge":           fmt.Sprintf("%ds", cmp.Or(maxAge, 1)),
-		"allowCredentials": allowsCredentials,
+		"allowOrigins":     originMatches(c.origins()),
+		"allowMethods":     itemsOf(c.preflight["allowMethods"], defaultMethods),
+		"allowHeaders":     itemsOf(c.preflight["allowHeaders"], defaultHeaders),
+		"maxAge":           fmt.Sprintf("%ds", cmp.Or(c.maxAge(), 1)),
+		"allowCredentials": c.fields["allowCredentials"] == true,
 	}
 }
 

@@ -33,26 +33,29 @@ func object(t *testing.T, text string) *unstructured.Unstructured {
 }
 
 func TestPoliciesThatAreNotEnforcedAreNamed(t *testing.T) {
-	routed := oda.API{Implementation: "s", Path: "/p", Segment: oda.SegmentCore}
+	unenforcedIn := func(spec string, s config.APISettings) []string {
+		cr := object(t, "spec: {implementation: s, path: /p, segment: coreFunction, "+spec+"}")
+		return unenforced(cr, oda.Read(cr), s)
+	}
 	for field, text := range map[string]string{
 		"CORS": "CORS: {enabled: true}", "apiKeyVerification": "apiKeyVerification: {enabled: true, location: header}",
 		"rateLimit": `rateLimit: {enabled: true, identifier: IP, limit: "100", interval: pm}`, "quota": `quota: {identifier: x, limit: "1000"}`,
 		"OASValidation.responseEnabled": "OASValidation: {responseEnabled: true}",
 		"template":                      "template: 'https://plugins.example.com/auth.yaml'",
 	} {
-		got := unenforced(object(t, "spec: {"+text+"}"), routed, config.APISettings{})
+		got := unenforcedIn(text, config.APISettings{})
 		require.Len(t, got, 1, field)
 		assert.Contains(t, got[0], "spec."+field+" (")
 	}
 	for _, text := range []string{"CORS: {enabled: false}, rateLimit: {enabled: false}, quota: {}", "CORS: {}, rateLimit: [], quota: x", ""} {
-		assert.Empty(t, unenforced(object(t, "spec: {"+text+"}"), routed, config.APISettings{}), text)
+		assert.Empty(t, unenforcedIn(text, config.APISettings{}), text)
 	}
-	asked := object(t, "spec: {CORS: {enabled: true}}")
-	assert.Empty(t, unenforced(asked, routed, config.APISettings{CORS: true}))
-	assert.Empty(t, unenforced(asked, routed, config.APISettings{Settings: oda.Settings{InternalSegments: []string{oda.SegmentCore}}}), "no gateway")
-	require.NoError(t, unstructured.SetNestedField(asked.Object, int64(0),
-		"spec", "CORS", "handlePreflightRequests", "maxAge"))
-	assert.Len(t, unenforced(asked, routed, config.APISettings{CORS: true}), 1, "Istio has no maxAge of 0")
+	const asked = "CORS: {enabled: true}"
+	assert.Empty(t, unenforcedIn(asked, config.APISettings{CORS: true}))
+	internal := oda.Settings{InternalSegments: []string{oda.SegmentCore}}
+	assert.Empty(t, unenforcedIn(asked, config.APISettings{Settings: internal}), "no gateway")
+	const noCache = "CORS: {enabled: true, handlePreflightRequests: {maxAge: 0}}"
+	assert.Len(t, unenforcedIn(noCache, config.APISettings{CORS: true}), 1, "Istio has no maxAge of 0")
 }
 
 func TestListsOfAComponentAreNeverReplaced(t *testing.T) {

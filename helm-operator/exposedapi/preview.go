@@ -8,6 +8,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
@@ -22,8 +23,10 @@ func NewPreview(services client.Reader, settings map[string]config.APISettings) 
 	return Preview{&Cluster{cached: services, paths: paths.NewDirectory(func([]oda.Key) {})}, settings}
 }
 
-// Add records an API or a VirtualService, because each of them can claim a path. It ignores other objects.
+// Add records an API or a VirtualService, because each of them can claim a path. It ignores other objects. The
+// next call of Values decides about all paths again, so add many objects at a time.
 func (p Preview) Add(object *unstructured.Unstructured) {
+	p.cluster.paths.Postpone()
 	kind := object.GroupVersionKind().GroupKind()
 	if settings, isAPI := p.settings[kind.Kind]; isAPI && kind.Group == oda.Group {
 		p.cluster.paths.Set(oda.Read(object), settings.Settings)
@@ -36,4 +39,9 @@ func (p Preview) Add(object *unstructured.Unstructured) {
 func (p Preview) Values(ctx context.Context, api *unstructured.Unstructured) (map[string]any, error) {
 	source := &Source{cluster: p.cluster, settings: p.settings[api.GetKind()]}
 	return source.Begin(api, nil).Values(ctx)
+}
+
+// WhyClosed returns the message of an API that the settings close, and "" for any other API.
+func WhyClosed(api *unstructured.Unstructured, settings config.APISettings) string {
+	return status.WhyClosed(oda.Read(api), settings.Settings)
 }

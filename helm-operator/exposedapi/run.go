@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
@@ -22,7 +23,7 @@ type run struct {
 	cr *unstructured.Unstructured
 }
 
-// Values reports whether another API has the same path, and which routes must precede the route of this API.
+// Values reports whether the API gets its path, whether it is closed, and which rules must precede its own.
 func (r run) Values(ctx context.Context) (map[string]any, error) {
 	api := oda.Read(r.cr)
 	place, known := r.cluster.paths.Place(api, r.settings.Settings)
@@ -44,19 +45,13 @@ func (r run) Values(ctx context.Context) (map[string]any, error) {
 	if len(place.Longer) > 0 {
 		out["longerPaths"] = place.Longer
 	}
-	if err := r.withoutAliases(ctx, api.Namespace, api.Implementation, out); err != nil {
-		return nil, err
-	}
-	if out["conflict"] != nil {
-		return out, nil // A refused policy must not keep the route that the API had before.
-	}
-	if err := CheckPolicies(r.cr, r.settings); err != nil {
-		return nil, err
-	}
-	return out, nil
+	out["closed"] = r.settings.Closes(api)
+	out["withoutCORS"] = corsPolicyOf(r.cr, r.settings) == nil
+	return out, r.withoutAliases(ctx, api.Namespace, api.Implementation, out)
 }
 
-// Repair revises the deployed values. The repair would otherwise restore a rule that the guard has removed.
+// Repair revises the deployed values. The repair would otherwise restore a rule that the guard or the closer has
+// removed.
 func (r run) Repair(ctx context.Context, deployed map[string]any) (kind.Run, error) {
 	operator, found := deployed[kind.ValuesKey].(map[string]any)
 	if !found {
@@ -64,18 +59,17 @@ func (r run) Repair(ctx context.Context, deployed map[string]any) (kind.Run, err
 	}
 	api := oda.Read(&unstructured.Unstructured{Object: map[string]any{"spec": deployed}})
 	api.Key = keyOf(r.cr)
-	if copies, found := operator["longerPaths"].([]any); found {
-		neighbours, err := r.cluster.routes(ctx, api.Namespace)
-		if err != nil {
-			return r, err
-		}
-		route, _ := r.settings.Route(api)
-		operator["longerPaths"] = r.cluster.paths.RefreshCopies(route, copies, neighbours)
+	present := oda.Read(r.cr)
+	if _, exposure := r.settings.Route(present); exposure == oda.Internal {
+		operator["conflict"] = "its segment is internal"
 	}
+	isClosed := operator["closed"] == true || r.settings.Closes(present)
+	operator["closed"] = isClosed
+	operator["longerPaths"] = r.cluster.paths.Longer(paths.DeployedFor(api, r.settings.Settings, isClosed))
 	return r, r.withoutAliases(ctx, api.Namespace, api.Implementation, operator)
 }
 
-// Report computes the status, and updates the metrics and the guard.
+// Report computes the status, and updates the metrics, the guard and the closer.
 func (r run) Report(ctx context.Context, objects kind.View) (kind.Report, error) {
 	in, err := r.observe(ctx, r.cr, objects)
 	if err != nil {
@@ -100,9 +94,8 @@ func (r run) Report(ctx context.Context, objects kind.View) (kind.Report, error)
 	for i := range report.Conditions {
 		report.Conditions[i].ObservedGeneration = r.cr.GetGeneration()
 	}
-	isPublished := in.Route != "" // A route can serve even while the condition Routed is False.
-	isUnprotected := isPublished && len(in.Unenforced) > 0 && lacksProtection(r.cr, in.API, r.settings)
-	r.cluster.metrics.setUnprotected(in.API.Key, isUnprotected)
+	r.cluster.metrics.setUnprotected(in.API.Key, isUnprotected(in))
+	r.cluster.closer.serve(in.API.Key)
 	r.cluster.metrics.setConditions(in.API.Key, computed.Conditions)
 	r.cluster.guard.observeAPI(r.cr, isUndeployable(in.Conditions))
 	if _, known := r.cluster.paths.Place(in.API, r.settings.Settings); !known {

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
@@ -75,8 +75,16 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 		if isPaused(after) || after.GetDeletionTimestamp() != nil { // Otherwise the reconcile knows better.
 			s.cluster.guard.observeAPI(after, true)
 		}
+		if before != nil && before.GetGeneration() != after.GetGeneration() {
+			s.cluster.guard.observe(after, s.settings.Settings) // An internal API has no route that would change.
+		}
 	}
 	s.cluster.follow(before, after)
+}
+
+// Forget implements [kind.Kind].
+func (s *Source) Forget(name types.NamespacedName) {
+	s.cluster.closer.forget(oda.Key{Kind: s.kind, Namespace: name.Namespace, Name: name.Name})
 }
 
 // OnSynced implements [kind.Kind].
@@ -88,16 +96,6 @@ func keyOf(cr *unstructured.Unstructured) oda.Key {
 
 // Changed implements [kind.Kind].
 func (s *Source) Changed() <-chan event.GenericEvent { return s.changed }
-
-// CheckPolicies returns a [*kind.BlockedError] if the settings refuse an API because of its policies.
-func CheckPolicies(cr *unstructured.Unstructured, settings config.APISettings) error {
-	if asked := unenforced(cr, oda.Read(cr), settings); len(asked) > 0 && settings.RefuseUnsupported {
-		return &kind.BlockedError{Reason: oda.ReasonNotEnforced, Message: fmt.Sprintf(
-			"the spec is refused, because the gateway cannot enforce %s. Remove these fields, or ask an administrator "+
-				"to set APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", strings.Join(asked, ", "))}
-	}
-	return nil
-}
 
 // RequiredKinds implements [kind.Kind].
 func (s *Source) RequiredKinds(cr *unstructured.Unstructured) ([]kind.RequiredKind, error) {
@@ -133,8 +131,7 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	in := status.Input{
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
-		Conflict: place.Conflict, TooMany: place.TooMany,
-		Unenforced:   slices.Concat(unenforced(cr, api, s.settings), mistakes(cr, api, s.settings)),
+		Conflict: place.Conflict, Unenforced: unenforced(cr, api, s.settings),
 		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Now: time.Now(),
 	}
 	if isPaused(cr) {

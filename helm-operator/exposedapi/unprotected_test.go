@@ -15,10 +15,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
 )
 
-func TestEachMissingPolicyButCORSLeavesAnAPIUnprotected(t *testing.T) {
+func TestEachMissingPolicyButCORSLeavesAnOpenAPIUnprotected(t *testing.T) {
 	for spec, want := range map[string]bool{
 		"apiKeyVerification: {enabled: true}":                         true,
 		"rateLimit: {enabled: true}, CORS: {enabled: true}":           true,
@@ -29,9 +29,11 @@ func TestEachMissingPolicyButCORSLeavesAnAPIUnprotected(t *testing.T) {
 		"CORS: {enabled: true, handlePreflightRequests: {maxAge: 0}}": false,
 	} {
 		cr := object(t, "spec: {implementation: s, path: /p, "+spec+"}")
-		for _, handlesCORS := range []bool{false, true} {
-			assert.Equal(t, want, lacksProtection(cr, oda.Read(cr), config.APISettings{CORS: handlesCORS}), spec)
-		}
+		in := status.Input{API: oda.Read(cr), Route: "uid"}
+		in.Settings.UnsupportedPolicies = oda.IgnorePolicies
+		assert.Equal(t, want, isUnprotected(in), spec)
+		in.Settings.UnsupportedPolicies = oda.RefuseAll
+		assert.False(t, isUnprotected(in), "closed: %s", spec)
 	}
 }
 

@@ -70,6 +70,7 @@ func (s *Source) routeChanged(before, after client.Object) []reconcile.Request {
 		s.cluster.paths.ForgetVirtualService(client.ObjectKeyFromObject(before))
 	}
 	s.cluster.guard.observe(either(before, after), s.settings.Settings)
+	s.cluster.closer.schedule(either(before, after).GetNamespace())
 	var bindings []paths.Binding
 	contested := map[string]bool{}
 	for _, state := range []client.Object{before, after} {

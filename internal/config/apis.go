@@ -22,8 +22,6 @@ type APISettings struct {
 	IstioVersions []string
 	// CORS adds the CORS policy of an API to its route.
 	CORS bool
-	// RefuseUnsupported is true when the operator must not expose an API with a policy that the gateway cannot enforce.
-	RefuseUnsupported bool
 	// IgnoreDrift has the rules of the kind's watch.
 	IgnoreDrift []IgnoreRule
 }
@@ -73,16 +71,15 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 			return APISettings{}, fmt.Errorf("%w: %s has %q; known are %s", oda.ErrSettings, oda.EnvInternalSegments, segment, strings.Join(segments, ", "))
 		}
 	}
-	policies := strings.ToLower(strings.TrimSpace(s.UnsupportedPolicies))
-	if !slices.Contains([]string{"", "ignore", "refuse"}, policies) {
-		return APISettings{}, fmt.Errorf("%w: APIOPERATORISTIO_UNSUPPORTEDPOLICIES is %q; known are ignore and refuse",
-			oda.ErrSettings, s.UnsupportedPolicies)
+	policies, err := parsePolicyMode(s.UnsupportedPolicies)
+	if err != nil {
+		return APISettings{}, err
 	}
-	out := APISettings{IstioVersions: istioVersions, CORS: s.CORS, RefuseUnsupported: policies == "refuse", Settings: oda.Settings{
+	out := APISettings{IstioVersions: istioVersions, CORS: s.CORS, Settings: oda.Settings{
 		Gateway: cmp.Or(strings.TrimSpace(s.Gateway), oda.DefaultGateway), PublicHostname: strings.TrimSpace(s.PublicHostname), Metrics: metrics,
 		HostFromSpec: s.HostFromSpec, SegmentSafePrefix: s.SegmentSafePrefix, InternalSegments: s.InternalSegments,
 		PublicScheme: strings.ToLower(strings.TrimSpace(s.PublicScheme)), PublicPort: s.PublicPort,
-		AllowExternalName: s.AllowExternalName,
+		AllowExternalName: s.AllowExternalName, UnsupportedPolicies: policies,
 	}}
 	if err := validatePublicAddress(out.Settings); err != nil {
 		return APISettings{}, err
@@ -97,7 +94,21 @@ func ReadAPISettings(chartValues, overrideValues map[string]any, getenv func(str
 	return out, nil
 }
 
-const trueOrFalse = "true or false"
+// parsePolicyMode parses a mode in any case. An empty text is the default.
+func parsePolicyMode(text string) (oda.PolicyMode, error) {
+	name := cmp.Or(strings.TrimSpace(text), string(oda.RefuseAccessControl))
+	for _, mode := range []oda.PolicyMode{oda.RefuseAccessControl, oda.RefuseAll, oda.IgnorePolicies} {
+		if strings.EqualFold(name, string(mode)) {
+			return mode, nil
+		}
+	}
+	return "", fmt.Errorf("%w: %s is %q; use %s", oda.ErrSettings, oda.EnvPolicies, text, policyModes)
+}
+
+const (
+	trueOrFalse = "true or false"
+	policyModes = "ignore or refuse, or the default refuseAccessControl"
+)
 
 // settingVariables has the variable and the allowed values for each key of the chart value settings.
 var settingVariables = map[string]struct{ name, allowed string }{
@@ -112,7 +123,7 @@ var settingVariables = map[string]struct{ name, allowed string }{
 	"segmentSafePrefix":     {"APIOPERATORISTIO_SEGMENTSAFEPREFIX", trueOrFalse},
 	"internalSegments":      {oda.EnvInternalSegments, strings.Join(segments, ", ")},
 	"cors":                  {"APIOPERATORISTIO_CORS", trueOrFalse},
-	"unsupportedPolicies":   {"APIOPERATORISTIO_UNSUPPORTEDPOLICIES", "ignore or refuse"},
+	"unsupportedPolicies":   {oda.EnvPolicies, policyModes},
 }
 
 // undecodableSetting explains the error of decoding the chart values in text by the variable that has the wrong type.

@@ -32,3 +32,26 @@ func TestASettingOfTheWrongTypeNamesItsVariableAndTheAllowedValues(t *testing.T)
 		assert.ErrorContains(t, err, variable+c.want)
 	}
 }
+
+func TestNoSpecChoosesASettingWhoseVariableIsNotSet(t *testing.T) {
+	unset := func(string) string { return "" }
+	spec := map[string]any{"settings": map[string]any{
+		"internalSegments": []any{"coreFunction"}, "unsupportedPolicies": "ignore", "segmentSafePrefix": false,
+	}}
+	for values, segments := range map[string][]any{
+		"":                                   {"managementFunction", "securityFunction"},
+		"settings: {internalSegments: null}": {"managementFunction", "securityFunction"},
+		"settings: {internalSegments: []}":   {},
+	} {
+		c, err := config.LoadWith(productWatches, unset, config.ChartValues{config.APIValuesKey: values})
+		require.NoError(t, err, values)
+		assert.Len(t, c.APIs[oda.KindExposedAPI].InternalSegments, len(segments), values)
+		overrides, err := config.ParseOverrides(c.Watches[1].OverrideValues, unset)
+		require.NoError(t, err)
+		merged, err := overrides.Merge(spec, nil)
+		require.NoError(t, err)
+		assert.Subset(t, merged["settings"], map[string]any{
+			"internalSegments": segments, "unsupportedPolicies": "refuseAccessControl", "segmentSafePrefix": true,
+		}, values)
+	}
+}

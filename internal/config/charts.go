@@ -17,6 +17,8 @@ type loadedChart struct {
 	*chart.Chart
 	// given are the administrator's values alone.
 	given map[string]any
+	// own are the chart's values without those of the administrator.
+	own   map[string]any
 	files []*loader.BufferedFile
 }
 
@@ -31,7 +33,7 @@ func (open chartOpener) load(path string, values ChartValues) (loadedChart, erro
 	if err != nil {
 		return loadedChart{}, fmt.Errorf("load chart %s: %w", path, err)
 	}
-	loaded := loadedChart{Chart: c}
+	loaded := loadedChart{Chart: c, own: c.Values}
 	if loaded.given, err = values.mergeInto(c); err != nil {
 		return loadedChart{}, fmt.Errorf("%w in %s: %w", ErrMalformed, keyOf(c), err)
 	}

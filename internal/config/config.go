@@ -114,6 +114,9 @@ func load(path string, data []byte, open chartOpener, getenv func(string) string
 			charts[w.ChartPath], keys = chart, append(keys, keyOf(chart.Chart))
 		}
 		w.ChartFiles, w.OverrideValues = chart.files, withGivenFallbacks(w.OverrideValues, chart.given, getenv)
+		if w.Group == oda.Group {
+			w.OverrideValues = withChartFallbacks(w.OverrideValues, chart.own)
+		}
 		err := c.add(w, chart.Values, getenv)
 		if errors.Is(err, oda.ErrSettings) {
 			return nil, err // The error names the variable, which is in neither file.

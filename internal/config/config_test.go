@@ -78,7 +78,10 @@ func TestSettingsOfAPIsComeFromTheEnvironment(t *testing.T) {
 	assert.Equal(t, "istio-system/main", s.Gateway)
 	s, err = read(func(string) string { return "" })
 	require.NoError(t, err)
-	assert.Equal(t, oda.Settings{Gateway: "component-gateway", Metrics: oda.MetricsServiceMonitor, InternalSegments: []string{}}, s.Settings, "as upstream's")
+	assert.Equal(t, oda.Settings{
+		Gateway: "component-gateway", Metrics: oda.MetricsServiceMonitor, SegmentSafePrefix: true,
+		InternalSegments: []string{"managementFunction", "securityFunction"}, UnsupportedPolicies: oda.RefuseAccessControl,
+	}, s.Settings)
 	s, err = read(func(name string) string {
 		return map[string]string{
 			oda.EnvGateway: " canvas/component-gateway ", oda.EnvPublicHostname: " 10.1.2.3 ", "APIOPERATORISTIO_HOSTFROMSPEC": "true",
@@ -89,6 +92,7 @@ func TestSettingsOfAPIsComeFromTheEnvironment(t *testing.T) {
 	assert.Equal(t, oda.Settings{
 		Gateway: "canvas/component-gateway", PublicHostname: "10.1.2.3", Metrics: oda.MetricsServiceMonitor, HostFromSpec: true,
 		SegmentSafePrefix: true, InternalSegments: []string{"securityFunction", "managementFunction"},
+		UnsupportedPolicies: oda.RefuseAccessControl,
 	}, s.Settings)
 	for variable, c := range map[string][2]string{
 		oda.EnvMetrics:                  {"Graphite", `OPENMETRICS_IMPLEMENTATION is "Graphite"; known are ServiceMonitor, PrometheusAnnotation(s) and DataDogAnnotation(s)`},

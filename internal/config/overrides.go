@@ -63,6 +63,9 @@ func ParseOverrides(in map[string]any, lookupEnv func(string) string) (*Override
 }
 
 func expand(v any, lookupEnv func(string) string) (any, error) {
+	if either, ok := v.(variableOrValue); ok {
+		return either.expand(lookupEnv)
+	}
 	s, ok := v.(string)
 	if !ok {
 		return v, nil

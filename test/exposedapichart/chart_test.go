@@ -110,8 +110,16 @@ metadata: {name: metrics}
 spec: {name: metrics, apiType: prometheus, implementation: prdcat3-sm, path: /prdcat3/metrics, port: 4000, `+fields+`}`)
 }
 
+// likeUpstream sets the variables that give the routes of upstream's operator.
+func likeUpstream(t *testing.T) {
+	t.Setenv("APIOPERATORISTIO_SEGMENTSAFEPREFIX", "false")
+	t.Setenv("APIOPERATORISTIO_CORS", "false")
+	t.Setenv(oda.EnvPolicies, "ignore")
+}
+
 // The objects are those of upstream's operator for the same resources.
 func TestTheGoldenTable(t *testing.T) {
+	likeUpstream(t)
 	b := newBench(t)
 	for name, c := range map[string]struct {
 		cr  *unstructured.Unstructured
@@ -159,6 +167,7 @@ func golden(t *testing.T, name string, objects []*unstructured.Unstructured) {
 }
 
 func TestResourcesOfEveryVersionRender(t *testing.T) {
+	likeUpstream(t)
 	b := newBench(t)
 	files, err := filepath.Glob("testdata/*.yaml")
 	require.NoError(t, err)
@@ -168,6 +177,7 @@ func TestResourcesOfEveryVersionRender(t *testing.T) {
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
 			cr := resource(t, string(text))
+			unstructured.RemoveNestedField(cr.Object, "spec", "segment")
 			objects, err := b.render(cr, served, nil)
 			require.NoError(t, err)
 			api := oda.Read(cr)
@@ -322,7 +332,7 @@ func TestTheChartRoutesWhatTheOperatorDecidesAbout(t *testing.T) {
 	b := newBench(t)
 	for _, env := range []map[string]string{
 		nil,
-		{"APIOPERATORISTIO_SEGMENTSAFEPREFIX": "true", "APIOPERATORISTIO_INTERNALSEGMENTS": "managementFunction, securityFunction"},
+		{"APIOPERATORISTIO_SEGMENTSAFEPREFIX": "false", "APIOPERATORISTIO_INTERNALSEGMENTS": "securityFunction"},
 		{"APIOPERATORISTIO_HOSTFROMSPEC": "true", "APIOPERATORISTIO_PUBLICHOSTNAME": "h", "APIOPERATORISTIO_COMPONENTGATEWAY": "c/g"},
 	} {
 		t.Run("", func(t *testing.T) {

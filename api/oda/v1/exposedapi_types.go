@@ -95,7 +95,8 @@ type ExposedAPISpec struct {
 	// +kubebuilder:pruning:PreserveUnknownFields
 	BasicAuth *BasicAuth `json:"basicAuth,omitempty"`
 
-	// APIKeyVerification makes the gateway require an API key.
+	// APIKeyVerification asks the gateway to require an API key.
+	// Istio cannot do that, so by default the API is closed.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	APIKeyVerification *APIKeyVerification `json:"apiKeyVerification,omitempty"`
@@ -121,7 +122,7 @@ type ExposedAPISpec struct {
 	CORS *CORS `json:"CORS,omitempty"`
 
 	// Template is the URL of gateway configuration.
-	// Istio cannot apply it, and the condition PoliciesEnforced reports that.
+	// Istio cannot apply it, so by default the API is closed.
 	// +optional
 	Template string `json:"template,omitempty"`
 
@@ -138,6 +139,7 @@ type ExposedAPISpec struct {
 	Required *bool `json:"required,omitempty"`
 
 	// Segment of the Component that the API belongs to.
+	// By default, an API of managementFunction or securityFunction gets no route.
 	// +optional
 	// +kubebuilder:validation:Enum=coreFunction;managementFunction;securityFunction
 	Segment string `json:"segment,omitempty"`

@@ -1,5 +1,5 @@
-# Metrics that Prometheus collects. The Service needs a label `name` with its own name. The path also gets a public route
-# without authentication, unless the operator has APIOPERATORISTIO_INTERNALSEGMENTS=managementFunction.
+# Metrics that Prometheus collects. The Service needs a label `name` with its own name. The segment keeps the
+# API inside the cluster.
 apiVersion: oda.tmforum.org/v1
 kind: ExposedAPI
 metadata:

@@ -100,7 +100,7 @@ true
 {{/* The path matches of the route. */}}
 {{- define "exposedapi.match" -}}
 {{- $path := include "exposedapi.path" . -}}
-{{- if and .Values.settings.segmentSafePrefix (not (hasSuffix "/" $path)) -}}
+{{- if and (ne (toString .Values.settings.segmentSafePrefix) "false") (not (hasSuffix "/" $path)) -}}
 - uri:
     exact: {{ $path | toJson }}
 - uri:

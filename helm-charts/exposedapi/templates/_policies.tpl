@@ -21,7 +21,7 @@ regex: {{ regexQuoteMeta . | replace `\*` `[-a-zA-Z0-9.]+` | toJson }}
 {{/* The corsPolicy of the route, empty without CORS settings. helm-operator/exposedapi/cors.go must agree. */}}
 {{- define "exposedapi.corsPolicy" -}}
 {{- $cors := .Values.CORS | default dict -}}
-{{- if and .Values.settings.cors $cors.enabled -}}
+{{- if and .Values.settings.cors (not .Values.operator.withoutCORS) $cors.enabled -}}
 {{- $preflight := $cors.handlePreflightRequests | default dict -}}
 {{- $origins := include "exposedapi.items" ($cors.allowOrigins | default "*") | fromJsonArray -}}
 {{- $any := has "*" $origins -}}

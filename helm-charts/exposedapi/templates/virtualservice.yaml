@@ -18,6 +18,10 @@ spec:
     {{- end }}
     - match:
         {{- include "exposedapi.match" . | nindent 8 }}
+      {{- if .Values.operator.closed }}
+      directResponse:
+        status: 503
+      {{- else }}
       {{- with $cors }}
       corsPolicy:
         {{- . | nindent 8 }}
@@ -27,5 +31,6 @@ spec:
             host: {{ .Values.implementation | toJson }}
             port:
               number: {{ include "exposedapi.port" . }}
+      {{- end }}
 {{- end -}}
 {{- end -}}

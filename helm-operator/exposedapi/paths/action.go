@@ -12,6 +12,7 @@ type action struct {
 	// whole covers all fields. The other members only explain a difference.
 	whole, cors   [sha256.Size]byte
 	service, port string
+	isRefusal     bool
 }
 
 // actionOf includes the namespace, because Istio resolves the name of a destination in it.
@@ -27,12 +28,15 @@ func actionOf(rule map[string]any, namespace string) action {
 	return action{
 		whole:   sha256.Sum256(fmt.Appendf(nil, "%s %#v", namespace, rest)), // fmt sorts the keys of maps.
 		cors:    sha256.Sum256(fmt.Appendf(nil, "%#v", rule["corsPolicy"])),
-		service: service, port: port,
+		service: service, port: port, isRefusal: isRefusal(rule),
 	}
 }
 
 // difference names the parts in which two actions differ. It returns "" for equal actions.
 func (a action) difference(other action) string {
+	if a.isRefusal != other.isRefusal {
+		return "whether the path is closed"
+	}
 	var parts []string
 	if a.service != other.service {
 		parts = append(parts, "the Service")

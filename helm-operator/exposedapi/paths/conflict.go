@@ -18,10 +18,15 @@ type Conflict struct {
 	Path    string
 	// Equal is false when the paths overlap without being equal.
 	Equal bool
+	// IsFull is true if the route of Winner, which may be the API itself, cannot hold the rules below its path.
+	IsFull bool
 }
 
 // String explains the conflict to users.
 func (c Conflict) String() string {
+	if c.IsFull {
+		return c.explainLimit()
+	}
 	what := "overlaps with"
 	if c.Equal {
 		what = "is"
@@ -46,6 +51,13 @@ type claim struct {
 	foreign bool
 	// target is the Service and port of an API.
 	target string
+	// isClosed is true if the claim's rule responds with 503.
+	isClosed bool
+	// isDeployed is true if the API's VirtualService has the path, and size is the size of that rule in bytes.
+	isDeployed bool
+	size       int
+	// isTwin is true if a claim that was granted earlier has the same path and hosts.
+	isTwin bool
 }
 
 // resolve returns the conflicts of the claims on one gateway that get no route. It sorts the claims.
@@ -66,13 +78,17 @@ func resolve(claims []claim) map[oda.Key]Conflict {
 // place grants one claim after the other: first the routed ones, then the older ones.
 func place(claims []claim, lost map[oda.Key]Conflict) {
 	slices.SortFunc(claims, inOrder)
-	var placed []claim
+	var placed granted
 	for _, c := range claims {
-		if winner, found := conflictOf(placed, c); found && !c.existing {
-			lost[c.Key] = winner
+		conflict, loses := conflictOf(placed.claims, c)
+		if !loses {
+			conflict, loses = placed.overflow(c)
+		}
+		if loses && !c.existing {
+			lost[c.Key] = conflict
 			continue
 		}
-		placed = append(placed, c)
+		placed.add(c)
 	}
 }
 
@@ -110,13 +126,14 @@ func conflictOf(placed []claim, c claim) (found Conflict, exists bool) {
 
 // meet returns the first host of w on which l would get no requests, or would take requests from w. APIs of one
 // namespace may divide a path: the longest match gets a request. Two APIs with the same Service may share a path, as
-// two versions of an API often do.
+// two versions of an API often do, unless only one of them is closed.
 func meet(w, l claim) (host string, ok bool) {
 	switch {
 	case w.Key == l.Key:
 		return "", false // its own VirtualService still routes a former path
 	case !w.foreign && w.Namespace == l.Namespace:
-		ok = w.Path == l.Path && (w.target != l.target || w.Name == l.Name) // APIs of one name would share a VirtualService
+		isAlike := w.target == l.target && w.isClosed == l.isClosed
+		ok = w.Path == l.Path && (!isAlike || w.Name == l.Name) // APIs of one name would share a VirtualService
 	default:
 		ok = overlap(w.Matches, l.Matches)
 	}

@@ -15,19 +15,17 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
-// withRoutes returns a directory in which all APIs have their routes, and these routes.
-func withRoutes(all []oda.API, s oda.Settings) (*Directory, []unstructured.Unstructured) {
+// withRoutes returns a directory in which all APIs have their routes.
+func withRoutes(all []oda.API, s oda.Settings) *Directory {
 	d := NewDirectory(func([]oda.Key) {})
-	var routes []unstructured.Unstructured
 	for _, a := range all {
 		d.Set(a, s)
 		d.SetVirtualService(routeOf(a, s))
-		routes = append(routes, *routeOf(a, s))
 	}
-	return d, routes
+	return d
 }
 
-// The refreshed copies are those that a deployment would render, as far as the route had a copy for their path.
+// The refreshed copies are those that a deployment would render.
 func TestRefreshedCopiesLeadOnlyToPresentAPIs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := oda.Settings{Gateway: "canvas/g", HostFromSpec: true, SegmentSafePrefix: rapid.Bool().Draw(t, "safe")}
@@ -45,45 +43,30 @@ func TestRefreshedCopiesLeadOnlyToPresentAPIs(t *testing.T) {
 			}
 			return all
 		}
-		before, _ := withRoutes(draw(), s)
+		before := withRoutes(draw(), s)
 		copies := placeOf(before, shop, s).Longer
 		s.SegmentSafePrefix = rapid.Bool().Draw(t, "safe afterwards")
-		after, routes := withRoutes(draw(), s)
+		after := withRoutes(draw(), s)
 
-		want := []any{}
-		for _, rule := range placeOf(after, shop, s).Longer {
-			if slices.ContainsFunc(copies, func(old any) bool { return pathOf(old) == pathOf(rule) }) {
-				want = append(want, rule)
-			}
-		}
+		want := slices.Clone(placeOf(after, shop, s).Longer)
 		vs := routeOf(shop, s, copies...)
 		owner, route := after.OwnerOf(vs)
 		require.Equal(t, shop.Key, owner)
 		rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
-		require.Equal(t, append(want, ownRule(shop, s)), after.RefreshCopies(route, rules, routes))
+		require.Equal(t, append(want, ownRule(shop, s)), after.RefreshCopies(route, rules, nil))
 	})
 }
 
 func TestOnlyAPresentAPIKeepsACopyAndOtherRulesStay(t *testing.T) {
 	shop, admin := newAPI("a", "shop", "/shop", 1), newAPI("a", "admin", "/shop/admin", 2)
-	route, _ := shared.Route(shop)
+	route := DeployedFor(shop, shared, false)
 	redirect := map[string]any{
 		"match": []any{map[string]any{"uri": map[string]any{"exact": "/shop/old"}}}, "redirect": map[string]any{},
 	}
 	rules := []any{ownRule(admin, shared), redirect, ownRule(shop, shared)}
-	neighbours := []unstructured.Unstructured{*restored(routeOf(admin, shared))}
 	d := follow()
-	assert.Equal(t, rules[1:], d.RefreshCopies(route, rules, neighbours), "the original is an orphan")
+	d.SetVirtualService(restored(routeOf(admin, shared)))
+	assert.Equal(t, rules[1:], d.RefreshCopies(route, rules, nil), "the original is an orphan")
 	d.Set(admin, shared)
-	assert.Equal(t, rules, d.RefreshCopies(route, rules, neighbours), "the original is restored")
-}
-
-// The guard calls RefreshCopies for each invalid API, after each change of a route in the namespace.
-func TestARouteWithoutCopiesReadsNoNeighbour(t *testing.T) {
-	shop := newAPI("a", "shop", "/shop", 1)
-	route, _ := shared.Route(shop)
-	rules := []any{ownRule(shop, shared)}
-	d, routes := withRoutes([]oda.API{shop, newAPI("a", "other", "/other", 2)}, shared)
-	alone := testing.AllocsPerRun(1, func() { d.RefreshCopies(route, rules, nil) })
-	assert.InDelta(t, alone, testing.AllocsPerRun(1, func() { d.RefreshCopies(route, rules, routes) }), 10)
+	assert.Equal(t, rules, d.RefreshCopies(route, rules, nil), "the original is restored")
 }

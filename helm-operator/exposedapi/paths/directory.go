@@ -33,6 +33,8 @@ type Directory struct {
 	uncontrolled map[types.NamespacedName]*unstructured.Unstructured
 	// decided is true after the first call of Place. Before that, the directory is being filled.
 	decided bool
+	// nested is the cache of [Directory.nestedIn]. It is nil after a change.
+	nested map[scope][]nested
 }
 
 // api is an API with the outcome of its claim.
@@ -43,8 +45,45 @@ type api struct {
 	// trusted is true while the API's VirtualService proves that the API has its path: for new APIs, which includes all
 	// after a restart, and for APIs that have their place. After a change of the path it is false, because the user could
 	// have created the VirtualService by hand.
-	trusted bool
-	place   Place
+	trusted              bool
+	place                Place
+	isClosed, isInternal bool
+	// hidden is the route that a closed or internal API would have if it were open.
+	hidden oda.Route
+}
+
+// describe returns an API with what the settings make of it.
+func describe(a oda.API, s oda.Settings) *api {
+	route, exposure := s.Route(a)
+	out := &api{API: a, isClosed: s.Closes(a), isInternal: exposure == oda.Internal}
+	if !strings.HasPrefix(a.Path, "/") {
+		return out // No request can have this path.
+	}
+	out.route = route
+	if out.isPrivate() {
+		s.InternalSegments = nil
+		out.hidden, _ = s.Route(a)
+	}
+	return out
+}
+
+// isPrivate reports whether no request for the API's path may reach its Service.
+func (a *api) isPrivate() bool { return a.isClosed || a.isInternal }
+
+// actsLike reports whether two states of an API with the same route lead to the same decisions.
+func (a *api) actsLike(other *api) bool {
+	hasSameTarget := a.Implementation == other.Implementation && a.Port == other.Port
+	isAsPrivate := a.isClosed == other.isClosed && a.isInternal == other.isInternal
+	isSameAPI := a.Key == other.Key && a.Created.Equal(other.Created)
+	return isSameAPI && hasSameTarget && isAsPrivate && reflect.DeepEqual(a.hidden, other.hidden)
+}
+
+// destination returns the Service and port of the API's rule. It is empty for a closed API.
+func (a *api) destination() string {
+	if a.isClosed {
+		return ""
+	}
+	return target(a.Implementation, a.Port)
 }
 
 // Place is the result for an API on its gateway.
@@ -54,8 +93,6 @@ type Place struct {
 	// Longer are the rules of longer paths, as JSON, that the VirtualService must contain before its own. The longest path
 	// comes first.
 	Longer []any
-	// TooMany is true when some of these rules were omitted because of the limits.
-	TooMany bool
 }
 
 // NewDirectory returns an empty Directory. changed must not call its methods.
@@ -75,28 +112,31 @@ func (d *Directory) Set(a oda.API, s oda.Settings) {
 
 // record records an API if accept returns true for its previous state, which may be nil.
 func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) bool) {
-	route, _ := s.Route(a)
-	if !strings.HasPrefix(route.Path, "/") {
-		route = oda.Route{} // no request can have this path
-	}
+	now := describe(a, s)
 	d.update(func() []string {
 		before := d.apis[a.Key]
 		if !accept(before) {
 			return nil
 		}
 		if before == nil {
-			before = &api{route: route, trusted: true}
+			before = &api{route: now.route, trusted: true}
 		}
-		same := reflect.DeepEqual(before.route, route)
-		now := &api{API: a, route: route, routed: before.routed && same, trusted: before.trusted && same, place: before.place}
-		if d.apis[a.Key] = now; route.Gateway == "" {
-			now.place = Place{}
+		same := reflect.DeepEqual(before.route, now.route)
+		now.routed = before.routed && same
+		now.trusted = before.trusted && same
+		if d.apis[a.Key] = now; now.route.Gateway != "" {
+			now.place = before.place
 		}
-		if same && before.Key == a.Key && before.Created.Equal(a.Created) && before.Implementation == a.Implementation && before.Port == a.Port {
+		if same && now.actsLike(before) {
 			return nil
 		}
-		return append(d.reassign(nameOf(a.Key)), before.route.Gateway, route.Gateway)
+		return slices.Concat(d.reassign(nameOf(a.Key)), d.gatewaysOf(before), d.gatewaysOf(now))
 	})
+}
+
+// gatewaysOf returns the gateways whose rules depend on an API. The caller holds the lock.
+func (d *Directory) gatewaysOf(a *api) []string {
+	return []string{a.route.Gateway, a.hidden.Gateway, d.virtualServiceOf(a.Key).route().Gateway}
 }
 
 // Forget removes an API.
@@ -107,7 +147,7 @@ func (d *Directory) Forget(key oda.Key) {
 			return nil
 		}
 		delete(d.apis, key)
-		return append(d.reassign(nameOf(key)), before.route.Gateway)
+		return append(d.reassign(nameOf(key)), d.gatewaysOf(before)...)
 	})
 }
 
@@ -170,6 +210,14 @@ func (d *Directory) Place(a oda.API, s oda.Settings) (Place, bool) {
 	return known.place, true
 }
 
+// Postpone makes the following changes cheap: nothing is decided, and no change is reported, until the next call of
+// [Directory.Place].
+func (d *Directory) Postpone() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.decided = false
+}
+
 // Find returns the APIs for which a function returns true.
 func (d *Directory) Find(is func(oda.API) bool) []oda.API {
 	d.mu.Lock()
@@ -187,6 +235,9 @@ func (d *Directory) Find(is func(oda.API) bool) []oda.API {
 func (d *Directory) update(change func() (gateways []string)) {
 	d.mu.Lock()
 	gateways := change()
+	if len(gateways) > 0 {
+		d.nested = nil
+	}
 	var changed []oda.Key
 	if d.decided && len(gateways) > 0 {
 		changed = d.decide(func(gateway string) bool { return slices.Contains(gateways, gateway) })
@@ -211,14 +262,19 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		}
 		claims[a.route.Gateway] = append(claims[a.route.Gateway], claim{
 			Key: key, Route: a.route, created: created, routed: a.routed, target: target(a.Implementation, a.Port),
+			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size,
 		})
 		all = append(all, a)
 	}
 	for _, s := range d.routes {
 		owner := d.apis[s.owner]
+		if owner != nil && owner.isInternal {
+			continue // The VirtualService is about to be deleted.
+		}
 		for _, c := range s.claims {
 			if concerns(c.Gateway) && (owner == nil || owner.route.Path != c.Path) {
 				c.routed = owner == nil // else the user may have changed it by hand, to take the path of another API
+				c.isClosed, c.size = isRefusal(s.rule), s.size
 				claims[c.Gateway] = append(claims[c.Gateway], c)
 			}
 		}
@@ -244,18 +300,23 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 	slices.SortFunc(all, func(a, b *api) int {
 		return cmp.Or(strings.Compare(a.route.Gateway, b.route.Gateway), strings.Compare(a.route.Path, b.route.Path), strings.Compare(a.String(), b.String()))
 	})
+	before := make([]Place, len(all))
+	for i, a := range all {
+		before[i], a.place = a.place, Place{}
+		if conflict, is := lost[a.Key]; is {
+			a.place.Conflict = &conflict
+		}
+		a.trusted = a.place.Conflict == nil
+		a.routed = a.routed && a.trusted
+	}
+	d.nested = nil // The rules depend on the conflicts.
 	var changed []oda.Key
 	for i, a := range all {
-		var now Place
-		if conflict, is := lost[a.Key]; is {
-			now.Conflict = &conflict
-		} else {
-			now.Longer, now.TooMany = d.longer(a, all[i+1:], lost)
+		if a.place.Conflict == nil {
+			a.place.Longer = d.longer(Deployed{a.route, a.Namespace, a.destination()})
 		}
-		a.trusted = now.Conflict == nil
-		a.routed = a.routed && a.trusted
-		if !reflect.DeepEqual(a.place, now) {
-			a.place, changed = now, append(changed, a.Key)
+		if !reflect.DeepEqual(a.place, before[i]) {
+			changed = append(changed, a.Key)
 		}
 	}
 	return changed

@@ -237,23 +237,6 @@ func TestASpecThatIsNewerThanItsEventCounts(t *testing.T) {
 	assert.False(t, known)
 }
 
-func TestPathsThatBeginAlikeDoNotFillTheMemory(t *testing.T) {
-	d := follow()
-	path := "/a"
-	var first oda.API
-	for i := range 3 * maxLonger {
-		a := newAPI("a", fmt.Sprint("x", i), path, 1)
-		if path += "a"; i == 0 {
-			first = a
-		}
-		d.Set(a, shared)
-		d.SetVirtualService(routeOf(a, shared))
-	}
-	place := placeOf(d, first, shared)
-	assert.Len(t, place.Longer, maxLonger)
-	assert.True(t, place.TooMany)
-}
-
 // Istio prefers the route that names a request's host.
 func TestAnAPIWithTheGatewaysNameTakesNoPathOfThoseWithoutAName(t *testing.T) {
 	settings := oda.Settings{Gateway: "canvas/g", HostFromSpec: true}

@@ -3,6 +3,7 @@ package paths
 import (
 	"cmp"
 	"maps"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,82 +11,147 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
-// Limits of Place.Longer. They bound the memory for many paths with a common prefix.
-const (
-	maxLonger      = 50
-	maxLongerBytes = 32 << 10
-)
+// nested is a rule that may have to precede the rule of a shorter path.
+type nested struct {
+	name  string
+	route oda.Route
+	rule  map[string]any
+	// target is the Service and port of the rule, which a refusal lacks. For a shield, it is the one to protect.
+	target string
+	// isShield is true for a refusal that only a route to the same target needs. See hidden.go.
+	isShield bool
+	// created is the age of the VirtualService that has the rule.
+	created int64
+}
+
+// scope is the part of a gateway whose paths APIs may divide among themselves.
+type scope struct{ gateway, namespace string }
+
+// nestedIn returns the rules of a scope, sorted by path. The caller holds the lock.
+func (d *Directory) nestedIn(s scope) []nested {
+	if d.nested == nil {
+		d.nested = map[scope][]nested{}
+		for key, a := range d.apis {
+			for _, n := range a.rules(d.virtualServiceOf(key)) {
+				at := scope{n.route.Gateway, key.Namespace}
+				d.nested[at] = append(d.nested[at], n)
+			}
+		}
+		for _, rules := range d.nested {
+			slices.SortFunc(rules, func(x, y nested) int { return strings.Compare(x.route.Path, y.route.Path) })
+		}
+	}
+	return d.nested[s]
+}
+
+// rules returns what shorter paths need to know of an API. A rule that leads to a Service counts as it is deployed,
+// because a paused or invalid API keeps its former path and kind of match. A rule that keeps requests out follows the
+// spec, and so waits for no deployment.
+func (a *api) rules(deployed virtualService) []nested {
+	refusal := func(r oda.Route, status int64) nested {
+		return nested{name: a.Name, route: r, rule: respond(matchFields(r.Matches), status), created: deployed.created}
+	}
+	shield := func(status int64) []nested {
+		n := refusal(a.hidden, status)
+		n.target = target(a.Implementation, a.Port)
+		n.isShield = true
+		return []nested{n}
+	}
+	if a.isInternal {
+		return shield(http.StatusNotFound)
+	}
+	var rules []nested
+	if a.isClosed {
+		rules = shield(http.StatusServiceUnavailable)
+	}
+	hasPath := a.route.Gateway != "" && a.place.Conflict == nil
+	if a.isClosed && hasPath {
+		rules = append(rules, refusal(a.route, http.StatusServiceUnavailable))
+	}
+	route := deployed.route()
+	isOfSpec := route.Path == a.route.Path && route.Gateway == a.route.Gateway
+	switch {
+	case route.Gateway == "", isOfSpec && (a.isClosed || !hasPath):
+		return rules
+	case a.isClosed:
+		return append(rules, refusal(route, http.StatusServiceUnavailable))
+	}
+	return []nested{{
+		name: a.Name, route: route, rule: deployed.rule, target: targetOf(deployed.rule), created: deployed.created,
+	}}
+}
 
 // copied is the rule of a longer path, for the VirtualService of a shorter path.
 type copied struct {
-	name, path string
+	nested
 	// host limits the copy to one host. It is empty if the rule applies to all hosts of the shorter path.
 	host string
-	from virtualService
 }
 
-// longer returns the rules of longer paths that must precede the route of an API, because Istio uses the first match.
-// next are the APIs whose paths follow in the alphabet.
-func (d *Directory) longer(a *api, next []*api, lost map[oda.Key]Conflict) (rules []any, tooMany bool) {
-	var copies []copied
-	for _, b := range below(a, next) {
-		host, isHidden := hides(a, b)
-		if _, hasLost := lost[b.Key]; !isHidden || hasLost {
-			continue
-		}
-		if s := d.virtualServiceOf(b.Key); s.serves(b.route) {
-			copies = append(copies, copied{name: b.Name, path: b.route.Path, host: host, from: s})
+// longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
+// The caller holds the lock.
+func (d *Directory) longer(outer Deployed) []any {
+	if outer.Gateway == "" {
+		return nil
+	}
+	var copies, shields []copied
+	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.namespace})) {
+		if n.isShield {
+			shields = append(shields, copied{nested: n})
+		} else if host, isHidden := hides(outer.Route, n.route); isHidden {
+			copies = append(copies, copied{n, host})
 		}
 	}
-	return rulesOf(copies)
-}
-
-// rulesOf returns the rules for the copies that fit into one VirtualService. It reorders the copies.
-func rulesOf(copies []copied) (rules []any, tooMany bool) {
-	// A longer path comes before its prefixes, and one host comes before all hosts. Of two APIs that share a path, only
-	// the older rule is copied, because Istio never reaches the other rule.
 	slices.SortFunc(copies, inRuleOrder)
-	copies = slices.CompactFunc(copies, func(x, y copied) bool { return x.path == y.path && x.host == y.host })
-	size := 0
-	for _, c := range copies {
-		if size += c.from.size; len(rules) == maxLonger || size > maxLongerBytes {
-			return rules, true
+	shields = slices.DeleteFunc(shields, func(c copied) bool { return !exposes(outer, copies, c.nested) })
+	if outer.Path == "/" {
+		for i := range shields {
+			shields[i].rule = d.sparingOthers(outer.Route, shields[i].nested)
 		}
-		rules = append(rules, c.rule())
 	}
-	return rules, false
-}
-
-func inRuleOrder(x, y copied) int {
-	return cmp.Or(cmp.Compare(y.path, x.path), cmp.Compare(y.host, x.host),
-		cmp.Compare(x.from.created, y.from.created), cmp.Compare(x.name, y.name))
-}
-
-// below returns the APIs of next whose paths begin with the path of a.
-func below(a *api, next []*api) []*api {
-	if a.route.Path == "/" {
-		return nil // Istio puts "/" after all other paths.
-	}
-	end := slices.IndexFunc(next, func(b *api) bool {
-		return b.route.Gateway != a.route.Gateway || !strings.HasPrefix(b.route.Path, a.route.Path)
+	copies = append(copies, shields...)
+	slices.SortStableFunc(copies, inRuleOrder)
+	// Of two APIs that share a path, only the older rule is copied, because Istio never reaches the other rule.
+	copies = slices.CompactFunc(copies, func(x, y copied) bool {
+		return x.route.Path == y.route.Path && x.host == y.host
 	})
-	if end < 0 {
-		return next
+	var rules []any
+	for _, c := range copies {
+		rules = append(rules, c.limitedRule())
 	}
-	return next[:end]
+	return rules
 }
 
-// hides reports whether the route of a can get the requests of b, which has a longer path. If a has a wildcard and b
-// names a host, a Gateway for that host merges both routes. hides then returns the host.
-func hides(a, b *api) (host string, isHidden bool) {
-	if b.Namespace != a.Namespace || b.route.Path == a.route.Path || !overlap(a.route.Matches, b.route.Matches) {
+// inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
+func inRuleOrder(x, y copied) int {
+	return cmp.Or(cmp.Compare(y.route.Path, x.route.Path), cmp.Compare(y.host, x.host),
+		cmp.Compare(x.created, y.created), cmp.Compare(x.name, y.name))
+}
+
+// below returns the rules whose paths begin with a path and are longer. The rules are sorted by path.
+func below(path string, rules []nested) []nested {
+	start, _ := slices.BinarySearchFunc(rules, path, func(n nested, path string) int {
+		return cmp.Or(strings.Compare(n.route.Path, path), -1)
+	})
+	end := start
+	for end < len(rules) && strings.HasPrefix(rules[end].route.Path, path) {
+		end++
+	}
+	return rules[start:end]
+}
+
+// hides reports whether a route can get the requests of a route with a longer path. The route for "/" cannot, because
+// Istio puts it last. If the outer route has a wildcard and the inner one names a host, a Gateway for that host merges
+// both routes. hides then returns the host.
+func hides(outer, inner oda.Route) (host string, isHidden bool) {
+	isLonger := len(inner.Path) > len(outer.Path) && strings.HasPrefix(inner.Path, outer.Path)
+	if !isLonger || !overlap(outer.Matches, inner.Matches) {
 		return "", false
 	}
-	outer, inner := a.route.Hosts[0], b.route.Hosts[0]
-	if covers(inner, outer) {
+	if covers(inner.Hosts[0], outer.Hosts[0]) {
 		return "", true
 	}
-	return inner, covers(outer, inner)
+	return inner.Hosts[0], covers(outer.Hosts[0], inner.Hosts[0])
 }
 
 // covers reports whether a host, which may be a wildcard, includes another host.
@@ -95,21 +161,47 @@ func covers(pattern, host string) bool {
 	return pattern == host || (isWildcard && strings.HasSuffix(host, suffix))
 }
 
-// rule returns the rule as JSON. A copy for one host must not publish the API on the other hosts.
-func (c copied) rule() map[string]any {
+// limitedRule returns the rule as JSON. A copy for one host must not publish the API on the other hosts.
+func (c copied) limitedRule() map[string]any {
 	if c.host == "" {
-		return c.from.rule
+		return c.rule
 	}
-	authority := map[string]any{"regex": "(?i)" + regexp.QuoteMeta(c.host) + "(:[0-9]+)?"}
-	matches, _ := c.from.rule["match"].([]any)
+	return withCondition(c.rule, "authority", map[string]any{"regex": "(?i)" + regexp.QuoteMeta(c.host) + "(:[0-9]+)?"})
+}
+
+// withCondition returns a rule with a further field in each of its matches.
+func withCondition(rule map[string]any, name string, condition map[string]any) map[string]any {
+	matches, _ := rule["match"].([]any)
 	limited := make([]any, 0, len(matches))
 	for _, item := range matches {
 		match, _ := item.(map[string]any)
-		fields := map[string]any{"authority": authority}
+		fields := map[string]any{name: condition}
 		maps.Copy(fields, match)
 		limited = append(limited, fields)
 	}
-	rule := maps.Clone(c.from.rule)
+	rule = maps.Clone(rule)
 	rule["match"] = limited
 	return rule
+}
+
+// respond returns a rule that answers its requests with a status.
+func respond(matches any, status int64) map[string]any {
+	rule := map[string]any{"directResponse": map[string]any{"status": status}}
+	if matches != nil {
+		rule["match"] = matches
+	}
+	return rule
+}
+
+// matchFields returns matches as the chart renders them.
+func matchFields(matches []oda.Match) []any {
+	var fields []any
+	for _, m := range matches {
+		kind := "prefix"
+		if m.Exact {
+			kind = "exact"
+		}
+		fields = append(fields, map[string]any{"uri": map[string]any{kind: m.Path}})
+	}
+	return fields
 }

@@ -23,15 +23,16 @@ var apiKinds = []string{oda.KindExposedAPI, oda.KindLegacyAPI, oda.KindLegacyLow
 
 // OwnerOf returns the API to which a VirtualService belongs, and the route that is deployed for that API. Both are zero
 // for a user's VirtualService. For an orphan, which has outlived its API, the key has the kind [KindVirtualService].
-func (d *Directory) OwnerOf(vs *unstructured.Unstructured) (oda.Key, oda.Route) {
+func (d *Directory) OwnerOf(vs *unstructured.Unstructured) (oda.Key, Deployed) {
 	owner := d.ownerOf(vs)
 	switch {
 	case owner != oda.Key{}:
-		return owner, readAs(owner, vs).route()
+		s := readAs(owner, vs)
+		return owner, Deployed{s.route(), owner.Namespace, targetOf(s.rule)}
 	case lacksController(vs):
-		return oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}, oda.Route{}
+		return oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}, Deployed{}
 	}
-	return oda.Key{}, oda.Route{}
+	return oda.Key{}, Deployed{}
 }
 
 // ownerOf returns the API to which a VirtualService belongs, or zero.

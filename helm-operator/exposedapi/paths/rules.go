@@ -42,8 +42,10 @@ type textMatch struct{ exact, prefix, regex string }
 // matcher is one match of an HTTP rule.
 type matcher struct {
 	uri, authority textMatch
-	ignoreCase     bool
-	port           int64
+	// except has the paths that the match leaves out. The zero value leaves out none.
+	except     textMatch
+	ignoreCase bool
+	port       int64
 	// gateways are "namespace/name". An empty list means all gateways of the VirtualService.
 	gateways []string
 	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
@@ -87,6 +89,12 @@ func readMatcher(fields map[string]any, namespace string) matcher {
 	rest := maps.Clone(fields)
 	delete(rest, "authority")
 	delete(rest, "port")
+	if without, _ := fields["withoutHeaders"].(map[string]any); len(without) == 1 {
+		m.except = readTextMatch(without, pathHeader)
+	}
+	if m.except != (textMatch{}) {
+		delete(rest, "withoutHeaders")
+	}
 	m.conditional = hasConditions(rest)
 	return m
 }
@@ -128,13 +136,19 @@ func (m matcher) appliesTo(r Request) bool {
 
 func (m matcher) isCatchAll() bool {
 	hasAllPaths := m.uri == textMatch{} || m.uri.prefix == "/" || m.uri.regex == ".*"
-	return hasAllPaths && m.authority == textMatch{}
+	return hasAllPaths && m.authority == textMatch{} && m.except == textMatch{}
 }
 
 // evaluate reports whether the match gets a request for certain, or else whether it gets some requests of the API.
 func (m matcher) evaluate(r Request, budget *Budget) (isCertain, isPossible bool) {
 	if !m.mayMatchPath(r.Path) {
 		return false, false
+	}
+	if m.except != (textMatch{}) {
+		isLeftOut, isKnown := m.except.matches(r.Path, false, budget)
+		if isLeftOut || !isKnown {
+			return false, !isKnown
+		}
 	}
 	hasHost, isHostKnown := m.authority.matches(r.Authority, false, budget)
 	if isHostKnown && !hasHost {

@@ -127,7 +127,7 @@ func (s virtualService) serves(r oda.Route) bool {
 
 // isCurrent reports whether a VirtualService has the route and the destination of its API.
 func (s virtualService) isCurrent(a *api) bool {
-	return s.serves(a.route) && targetOf(s.rule) == target(a.Implementation, a.Port)
+	return s.serves(a.route) && targetOf(s.rule) == a.destination()
 }
 
 // holds reports whether a VirtualService has the path of a route. After a change of the settings its host, gateway or

@@ -25,7 +25,8 @@ func Compute(in Input) Status {
 		return out // the author of the resource writes the status of an external API
 	}
 	out.Ready = &in.ReadyEndpoint
-	if in.failure() == "" || in.Route == "" {
+	_, exposure := in.Settings.Route(in.API)
+	if in.failure() == "" || in.Route == "" || exposure == oda.Internal {
 		out.APIStatus = apiStatusOf(in)
 	} // else requests are served as before
 	return out
@@ -92,7 +93,7 @@ func addressOf(in Input) (base, ip string) {
 func conditionsOf(in Input) []metav1.Condition {
 	conditions := []metav1.Condition{routed(in)}
 	if oda.Metrics(in.API.Type) {
-		conditions = append(conditions, monitored(in))
+		conditions = append(conditions, withPlainScrape(in, monitored(in)))
 	}
 	conditions = append(conditions, ready(in))
 	if len(in.Unenforced) > 0 {

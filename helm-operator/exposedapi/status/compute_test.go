@@ -109,3 +109,32 @@ func TestPoliciesThatAreNotEnforcedAreNamed(t *testing.T) {
 	assert.Equal(t, "False PolicyNotEnforced", says(got, oda.ConditionPoliciesEnforced))
 	assert.Contains(t, message(t, got, oda.ConditionPoliciesEnforced), "spec.quota (why), spec.CORS.")
 }
+
+func TestAClosedAPIKeepsItsURLAndIsStalled(t *testing.T) {
+	api := catalog()
+	api.Policies = []oda.Policy{{Field: "spec.template", ControlsAccess: true}, {Field: "spec.quota"}}
+	input := in(t, api)
+	got := Compute(input)
+	assert.Equal(t, "False PolicyNotEnforced", says(got, oda.ConditionRouted))
+	assert.Regexp(t, `spec.template .* remove .*UNSUPPORTEDPOLICIES=ignore`, message(t, got, oda.ConditionRouted))
+	assert.NotContains(t, message(t, got, oda.ConditionRouted), "spec.quota")
+	assert.Equal(t, "https://203.0.113.10"+api.Path, got.APIStatus.URL)
+	assert.Equal(t, "Stalled", Progress(input, got.Conditions)[0].Type)
+}
+
+func TestAPortThatDeclaresHTTPSIsNamedInBothConditions(t *testing.T) {
+	for declared, isHTTPS := range map[[2]string]bool{
+		{"https", ""}: true, {"https-api", ""}: true, {"web", "HTTPS"}: true,
+		{"https", "http"}: false, {"http", ""}: false, {"httpsish", ""}: false,
+	} {
+		got := Compute(in(t, metrics(), func(in *Input) {
+			in.Service.Spec.Ports[0].Name = declared[0]
+			if declared[1] != "" {
+				in.Service.Spec.Ports[0].AppProtocol = &declared[1]
+			}
+		}))
+		assert.Equal(t, "True Routed", says(got, oda.ConditionRouted))
+		assert.Equal(t, isHTTPS, strings.Contains(message(t, got, oda.ConditionRouted), "DestinationRule"), declared)
+		assert.Equal(t, isHTTPS, strings.Contains(message(t, got, oda.ConditionMonitored), "plain HTTP"), declared)
+	}
+}

@@ -26,9 +26,7 @@ type Input struct {
 	// Conflict is the reason why the API does not get its path; nil when it does.
 	Conflict *paths.Conflict
 	// HeldBack is true if the API is paused and its VirtualService differs from the spec or has an outdated copy.
-	HeldBack bool
-	// TooMany is true when rules of longer paths were omitted.
-	TooMany    bool
+	HeldBack   bool
 	Entrypoint Entrypoint
 	// Rivals are the VirtualServices that may get the API's requests.
 	Rivals []paths.Rival

@@ -15,6 +15,7 @@ import (
 var permanent = []string{
 	oda.ReasonPathConflict, oda.ReasonPortMissing, oda.ReasonGatewayPortMissing, oda.ReasonHostNotServed,
 	oda.ReasonHostTaken, oda.ReasonNamespaceNotAdmitted, oda.ReasonExternalName, oda.ReasonServiceNotExported,
+	oda.ReasonNotEnforced,
 }
 
 // serviceGrace is how long an API waits for its Service before it is Stalled. A deployment tool may create the Service

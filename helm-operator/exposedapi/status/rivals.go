@@ -142,6 +142,5 @@ func shadowed(matching []contender, requests string) *finding {
 			matching[i].Key, requests, matching[i].Difference)
 	}
 	return refusal(oda.ReasonRouteShadowed, "%s of another API gets the requests for %s until the operator has "+
-		"updated both routes. If this lasts, check whether the other API is paused or invalid, or has too many APIs "+
-		"below its path.", matching[0].Key, requests)
+		"updated both routes. If this lasts, check whether the other API is paused.", matching[0].Key, requests)
 }

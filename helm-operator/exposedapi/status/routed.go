@@ -39,21 +39,40 @@ func uncertainty(message string, args ...any) *finding {
 // routed is True only if a request for the API's URL reaches the API's own Service with the API's own policies.
 func routed(in Input) metav1.Condition {
 	route, exposure := in.Settings.Route(in.API)
-	problem := cmp.Or(unrouted(in, exposure), undeployedRoute(in, route))
-	if problem == nil {
-		problem = gravest(wildcardPath(in), wrongPort(in), unreachable(in, route), unusableService(in))
-	}
-	if problem != nil {
+	if problem := cmp.Or(unrouted(in, exposure), closed(in), undeployedRoute(in, route)); problem != nil {
 		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s", problem.message)
 	}
-	crowded := ""
-	if in.TooMany {
-		crowded = " Requests for some APIs below this path may go there too, because one VirtualService " +
-			"cannot hold all their rules."
+	problem := gravest(wildcardPath(in), wrongPort(in), unreachable(in, route), unusableService(in))
+	if problem != nil {
+		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s%s", problem.message, plainRoute(in))
 	}
 	return condition(oda.ConditionRouted, metav1.ConditionTrue, oda.ReasonRouted,
 		"Gateway %s sends requests for %s to Service %s, port %d.%s",
-		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, crowded)
+		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, plainRoute(in))
+}
+
+// closed reports an API whose deployed rule responds with 503.
+func closed(in Input) *finding {
+	why := WhyClosed(in.API, in.Settings)
+	isDeployed := in.Route != "" && in.failure() == "" && !in.HeldBack
+	if why == "" || !isDeployed {
+		return nil
+	}
+	return refusal(oda.ReasonNotEnforced, "%s", why)
+}
+
+// WhyClosed returns the message of an API that the settings close, and "" for any other API.
+func WhyClosed(api oda.API, settings oda.Settings) string {
+	var fields []string
+	for _, p := range settings.ClosedBy(api) {
+		fields = append(fields, p.String())
+	}
+	if len(fields) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("The API is closed and responds with 503, because the gateway cannot enforce %s. Protect the "+
+		"API in its implementation and remove these fields, or ask an administrator to set %s=%s.",
+		strings.Join(fields, ", "), oda.EnvPolicies, oda.IgnorePolicies)
 }
 
 // gravest returns the first refusal, or else the first uncertainty, or else nil.
@@ -77,12 +96,16 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 				`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
 			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
 	case exposure == oda.Internal:
-		return refusal(oda.ReasonInternal, "APIs of the segment %s are kept inside the cluster by %s; the URL works "+
-			"there only.", in.API.Segment, oda.EnvInternalSegments)
+		return refusal(oda.ReasonInternal, "APIs of the segment %s are kept inside the cluster; the URL works there "+
+			"only. To publish the API, change spec.segment, or ask an administrator to change %s or the chart value "+
+			"settings.internalSegments.", in.API.Segment, oda.EnvInternalSegments)
 	case in.isForbidden():
 		return refusal(oda.ReasonExternalName, "Service %s/%s has the type ExternalName, which can publish a Service "+
 			"of another namespace. Use a Service that selects pods, or ask an administrator to set %s=true.",
 			in.API.Namespace, in.API.Implementation, oda.EnvAllowExternalName)
+	case in.Conflict != nil && in.Conflict.IsFull:
+		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or remove an API below %s.",
+			in.Conflict, in.Conflict.Path)
 	case in.Conflict != nil:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.",
 			in.Conflict)

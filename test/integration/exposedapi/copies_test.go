@@ -42,6 +42,11 @@ func TestTheRouteOfAnInvalidAPILeadsToNoDeletedOrMovedAPI(t *testing.T) {
 	s.Delete(route)
 	s.Becomes(route, destinations, "d b shop") // A repair restores no outdated copy.
 
+	s.api("a", "/shop/a", "implementation: a")
+	s.Becomes(route, destinations, "d b a shop")
+	s.Says("exposedapi/a", "Routed", "True")
+	s.Delete("exposedapi/a")
+
 	s.stop()
 	s.Delete("exposedapi/d")
 	s.restart(oda.EnvAllowExternalName + "=true")

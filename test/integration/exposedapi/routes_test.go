@@ -24,12 +24,19 @@ func nextSecond() {
 // destinations are the implementations that a route leads to, the longest path first.
 const destinations = ".spec.http[*].route[*].destination.host"
 
+// withoutProtection are the variables that give upstream's routes to all APIs outside of the segment coreFunction. Only
+// the chart values can publish all segments.
+var withoutProtection = []string{
+	"APIOPERATORISTIO_SEGMENTSAFEPREFIX=false", "APIOPERATORISTIO_CORS=false",
+	"APIOPERATORISTIO_UNSUPPORTEDPOLICIES=ignore", "APIOPERATORISTIO_INTERNALSEGMENTS=coreFunction",
+}
+
 func TestResourcesOfEveryVersionAreRoutedAsUpstreamRoutesThem(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob(env.File(t, "test/exposedapichart/testdata/v1*.yaml"))
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	s := open(t, shared.With(t), "published")
+	s := open(t, shared.With(t), "published", withoutProtection...)
 	manifests := []string{env.ExposedAPI("ctk-productcatalogmanagement-productcatalogmanagement-with-a-name-of-many-letters", "/long")}
 	for _, file := range files {
 		content, err := os.ReadFile(file)
@@ -39,6 +46,7 @@ func TestResourcesOfEveryVersionAreRoutedAsUpstreamRoutesThem(t *testing.T) {
 	for _, manifest := range manifests {
 		api := env.Objects(t, manifest)[0]
 		api.Object["metadata"] = map[string]any{"name": api.GetName()}
+		delete(api.Object["spec"].(map[string]any), "segment")
 		text, err := api.MarshalJSON()
 		require.NoError(t, err)
 		s.Apply(string(text))
@@ -170,7 +178,7 @@ spec:
   http: [{match: [{uri: {prefix: /before/v4}}], route: [{destination: {host: old, port: {number: 1}}}]}]`, s.Field("exposedapi/catalog", ".metadata.uid")))
 	before := s.Get("virtualservice/catalog").GetUID()
 	s.restart()
-	s.Becomes("virtualservice/catalog", ".spec.http[*].match[*].uri.prefix", "/adopt/v4")
+	s.Becomes("virtualservice/catalog", ".spec.http[*].match[*].uri.exact", "/adopt/v4")
 	assert.Equal(t, before, s.Get("virtualservice/catalog").GetUID(), "it is the same object")
 }
 
@@ -198,8 +206,8 @@ func TestTheSettingsBeyondUpstream(t *testing.T) {
 	assert.Nil(t, s.Get("servicemonitor/internal"), "its pods are annotated instead")
 
 	s.Apply(env.ExposedAPI("limited", "/limited", `rateLimit: {enabled: true, limit: "100"}`, "apiKeyVerification: {enabled: true}"))
-	s.Says("exposedapi/limited", "Irreconcilable", "True", "spec.rateLimit", "spec.apiKeyVerification")
-	assert.Nil(t, s.Get("virtualservice/limited"))
+	s.Says("exposedapi/limited", "Routed", "False PolicyNotEnforced", "spec.rateLimit", "spec.apiKeyVerification")
+	assert.Equal(t, "503", s.Field("virtualservice/limited", responses))
 }
 
 func TestAnAPIThatChangesItsTypeKeepsItsRouteAndLosesItsServiceMonitor(t *testing.T) {

@@ -23,6 +23,8 @@ type status struct {
 	routed, policies, url string
 	// works is true if the requests arrive although Routed is Unknown.
 	works bool
+	// answer is what a request for the URL gets instead of the Service. Only [Istiod.CheckAnswers] compares it.
+	answer string
 }
 
 // Play applies all steps. The routes of one step are not younger than those of the next step.
@@ -47,6 +49,23 @@ func (c Case) Check(s *Scene) error {
 	for name, api := range apis {
 		if want, found := c.want[name]; !found || !want.matches(statusOf(api)) {
 			problems = append(problems, fmt.Errorf("%s has %+v, should have %+v", name, statusOf(api), want))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// CheckAnswers returns an error for each API of a judged scene whose URL does not get the expected answer.
+func (i Istiod) CheckAnswers(c Case, s *Scene) error {
+	s.Helper()
+	var problems []error
+	for name, api := range s.reported() {
+		want, address := c.want[name].answer, urlOf(api)
+		if want == "" {
+			continue
+		}
+		at, _ := s.world.atPod(address)
+		if got := i.follow(s, s.expand("$gw"), map[string]arrival{address: at}).Answers[address]; got != want {
+			problems = append(problems, fmt.Errorf("%s: %s gets %q, should get %q", name, address, got, want))
 		}
 	}
 	return errors.Join(problems...)

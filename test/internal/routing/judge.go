@@ -25,6 +25,8 @@ const (
 	Refused     Outcome = "refused on purpose"
 	Unevaluated Outcome = "Unknown, and the requests do not arrive"
 	Unverified  Outcome = "Unknown, and the requests arrive"
+	Private     Outcome = "closed or internal, and no request reaches the Service"
+	WrongOpen   Outcome = "WRONG: closed or internal, but requests reach the Service"
 	WrongTrue   Outcome = "WRONG: True, but the requests do not arrive"
 	WrongFalse  Outcome = "WRONG: False, but the requests arrive"
 )
@@ -97,7 +99,13 @@ func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (m
 	s.Helper()
 	requests := map[string]arrival{}
 	for _, api := range apis {
-		for _, request := range requestsOf(api, apis) {
+		urls := requestsOf(api, apis)
+		if s.world.isPrivate(api) {
+			for _, p := range probesOf(api) {
+				urls = append(urls, p.url)
+			}
+		}
+		for _, request := range urls {
 			if at, accepted := s.world.atPod(request); accepted {
 				requests[request] = at
 			}
@@ -110,7 +118,13 @@ func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (m
 		routed, promise := env.Condition(api, "Routed"), s.promise(api)
 		arrives, details := v.arrive(requestsOf(api, apis), promise)
 		result := outcome(routed, urlOf(api) != "", arrives)
-		if counts[result]++; result == WrongTrue || result == WrongFalse {
+		if s.world.isPrivate(api) && result != WrongTrue {
+			result = Private
+			if details = s.world.leaks(v, api, apis); details != "" {
+				result = WrongOpen
+			}
+		}
+		if counts[result]++; slices.Contains([]Outcome{WrongTrue, WrongFalse, WrongOpen}, result) {
 			problems = append(problems,
 				fmt.Sprintf("%s: %s\n  Routed: %s\n  the API asks for: %s%s", name, result, routed, promise, details))
 		}

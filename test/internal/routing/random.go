@@ -58,7 +58,7 @@ func (d dice) oneIn(n int) bool { return d.IntN(n) == 0 }
 func Random(seed uint64) World {
 	d := dice{rand.New(rand.NewPCG(seed, 0)), randomGateways}
 	w := World{Name: fmt.Sprintf("seed-%d", seed), ports: randomPorts, Steps: make([][]string, steps)}
-	for _, setting := range []string{"HOSTFROMSPEC=true", "SEGMENTSAFEPREFIX=true", "CORS=true"} {
+	for _, setting := range []string{"HOSTFROMSPEC=true", "SEGMENTSAFEPREFIX=false", "CORS=false"} {
 		if d.oneIn(2) {
 			w.settings = append(w.settings, setting)
 		}
@@ -129,6 +129,9 @@ func (d dice) api(object, prefix string) string {
 			", allowOrigins: 'https://shop.example.com'",
 			", allowOrigins: 'https://admin.example.com', allowCredentials: true",
 			", handlePreflightRequests: {enabled: true, allowMethods: PUT, maxAge: 0}")+"}")
+	}
+	if d.oneIn(4) {
+		fields = append(fields, d.pick(needsKey, isInternal))
 	}
 	return api(object, d.path(prefix), target, fields...)
 }

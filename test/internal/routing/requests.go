@@ -72,7 +72,10 @@ func (s *Scene) promise(api *unstructured.Unstructured) string {
 		host = cmp.Or(s.At(namespace).Field("service/"+service, ".spec.externalName"), host)
 	}
 	cluster := clusterName(host, field("port", ""))
-	if !slices.Contains(s.world.settings, "CORS=true") || field("CORS.enabled", "") != "true" {
+	if slices.Contains(s.world.settings, "CORS=false") || field("CORS.enabled", "") != "true" {
+		return cluster
+	}
+	if strings.Contains(env.Condition(api, "PoliciesEnforced"), "no CORS policy") {
 		return cluster
 	}
 	patterns := strings.Split(field("CORS.allowOrigins", "*"), ",")

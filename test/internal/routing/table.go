@@ -18,7 +18,7 @@ import (
 func Table(t testing.TB) []Case {
 	return slices.Concat(
 		[]Case{samples(t), foreignRoutes(), allowedAliases(), policies(), refusedPolicies(), hostFromSpec()},
-		[]Case{exportedServices(), portsInHostnames()},
+		[]Case{exportedServices(), portsInHostnames(), privateAPIs()},
 		uselessGateways(), tlsAtTheLoadBalancer(), outerLoadBalancers(), namedTargets(), passthroughServers())
 }
 
@@ -47,7 +47,13 @@ func samples(t testing.TB) Case {
 		step = append(step, string(text), manifest("v1", "Service", "a/"+env.Field(sample, ".spec.implementation"),
 			fmt.Sprintf("ports: [{name: http, port: %s}]", env.Field(sample, ".spec.port"))))
 		url := "https://" + balancerIP + env.Field(sample, ".spec.path")
-		want["a/"+sample.GetName()] = status{routed: "True", url: url}
+		expected := status{routed: "True", url: url}
+		if env.Field(sample, ".spec.segment") == "managementFunction" {
+			expected = internal
+		} else if (World{}).isPrivate(sample) {
+			expected = status{routed: closed.routed, url: url, answer: closedAnswer}
+		}
+		want["a/"+sample.GetName()] = expected
 	}
 	return Case{World{Name: "samples", localGateway: true, Steps: [][]string{step}}, want}
 }
@@ -103,7 +109,7 @@ func exportedServices() Case {
 // policies has twins, which are APIs with the same path and Service, and policies that the route might lose.
 func policies() Case {
 	const shopOnly = "CORS: {enabled: true, allowOrigins: 'https://shop.example.com'}"
-	return Case{World{Name: "policies", settings: []string{"CORS=true"}, Steps: [][]string{
+	return Case{World{Name: "policies", settings: []string{"UNSUPPORTEDPOLICIES=ignore"}, Steps: [][]string{
 		{
 			canvasGateway, service("a/one"), service("a/two"),
 			api("a/orders-v4", "/orders", "one:8080", "CORS: {enabled: true}"),
@@ -111,6 +117,8 @@ func policies() Case {
 			api("a/shop-v4", "/shop/stock", "one:8080", shopOnly),
 			api("a/no-cache", "/no-cache", "one:8080",
 				"CORS: {enabled: true, handlePreflightRequests: {enabled: true, maxAge: 0}}"),
+			api("a/unusable", "/unusable", "one:8080",
+				"CORS: {enabled: true, handlePreflightRequests: {enabled: true, allowMethods: get}}"),
 			api("a/wildcard", "/wildcard", "one:8080", "CORS: {enabled: true, allowOrigins: 'https://*.example.com'}"),
 			api("a/template", "/template", "one:8080", "template: 'https://example.com/plugins.yaml'"),
 		}, {
@@ -119,7 +127,7 @@ func policies() Case {
 		},
 	}}, map[string]status{
 		"a/orders-v4": routed, "a/orders-v5": notRouted, "a/shop": routed, "a/shop-v4": routed, "a/shop-v5": routed,
-		"a/wildcard": routed, "a/no-cache": reportsPolicy, "a/template": reportsPolicy,
+		"a/wildcard": routed, "a/no-cache": reportsPolicy, "a/template": reportsPolicy, "a/unusable": reportsPolicy,
 	}}
 }
 
@@ -128,8 +136,9 @@ func refusedPolicies() Case {
 		canvasGateway, service("a/one"),
 		api("a/plain", "/plain", "one:8080"),
 		api("a/template", "/template", "one:8080", "template: 'https://example.com/plugins.yaml'"),
+		api("a/limited", "/limited", "one:8080", "rateLimit: {enabled: true}"),
 		api("a/url-as-host", "/url-as-host", "one:8080", "hostname: 'https://api.example.com'"),
-	}}}, map[string]status{"a/plain": routed, "a/template": {routed: "False NotDeployed"}, "a/url-as-host": notRouted}}
+	}}}, map[string]status{"a/plain": routed, "a/template": closed, "a/limited": closed, "a/url-as-host": notRouted}}
 }
 
 // hostFromSpec has a route for every host and a route for one host, which Istio merges into one virtual host.

@@ -43,6 +43,7 @@ func TestRoutedAgreesWithIstiod(t *testing.T) {
 				outcomes.add(counts)
 				assert.Equal(t, c.Unverified(), counts[routing.Unverified], routing.Unverified)
 				assert.NoError(t, c.Check(scene))
+				assert.NoError(t, istiod.CheckAnswers(c, scene))
 			})
 		}
 	})
@@ -57,6 +58,7 @@ func judgeRandomWorlds(t *testing.T, istiod routing.Istiod) {
 		margin := max(0, 1000-outcomes.total) / 50
 		t.Logf("the limits have a margin of %d percentage points", margin)
 		assert.Greater(t, outcomes.percent(routing.Arrives), 40-margin, "percent of the APIs are routed")
+		assert.Positive(t, outcomes.counts[routing.Private], "closed or internal APIs")
 		assert.Less(t, outcomes.percent(routing.Refused), 35+margin, "percent of the APIs are refused")
 		assert.Less(t, outcomes.percent(routing.Unevaluated, routing.Unverified), 5+margin,
 			"percent of the APIs have Routed=Unknown")
@@ -105,10 +107,11 @@ func (tally *istioTally) add(counts map[routing.Outcome]int) {
 	}
 }
 
+// percent returns the share of some outcomes among the APIs that ask for an open route.
 func (tally *istioTally) percent(outcomes ...routing.Outcome) int {
 	count := 0
 	for _, outcome := range outcomes {
 		count += tally.counts[outcome]
 	}
-	return 100 * count / max(1, tally.total)
+	return 100 * count / max(1, tally.total-tally.counts[routing.Private])
 }

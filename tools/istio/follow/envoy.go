@@ -36,6 +36,9 @@ func (g gateway) follow(address string, at arrival, origins []string) (string, e
 		return "404 no route", nil
 	}
 	chosen := host.GetRoutes()[i]
+	if response := chosen.GetDirectResponse(); response != nil {
+		return fmt.Sprintf("%d direct response", response.GetStatus()), nil
+	}
 	name := chosen.GetRoute().GetCluster()
 	if !slices.ContainsFunc(g.clusters, func(c *cluster.Cluster) bool { return c.GetName() == name }) {
 		return "503 no cluster " + name, nil
@@ -113,7 +116,8 @@ func rankOf(pattern, host string) int {
 
 // matches reports whether a route takes a GET request that has no query and no special headers.
 func matches(m *route.RouteMatch, request *url.URL) bool {
-	path, headers := request.Path, map[string]string{":method": "GET", ":authority": request.Host}
+	path := request.Path
+	headers := map[string]string{":method": "GET", ":authority": request.Host, ":path": request.RequestURI()}
 	for _, header := range m.GetHeaders() {
 		value, present := headers[header.GetName()]
 		if matched := present && matchesText(header.GetStringMatch(), value); matched == header.GetInvertMatch() {

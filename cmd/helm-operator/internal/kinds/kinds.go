@@ -54,6 +54,9 @@ func (m *Kinds) setUpAPIs() error {
 	if err := m.apis.GuardRoutes(m.Manager); err != nil {
 		return fmt.Errorf("add the controller that guards the routes of exposed APIs: %w", err)
 	}
+	if err := m.apis.CloseRoutes(m.Manager); err != nil {
+		return fmt.Errorf("add the controller that closes the routes of exposed APIs: %w", err)
+	}
 	return m.apis.AnnotatePods(m.Manager, annotations(m.Config))
 }
 

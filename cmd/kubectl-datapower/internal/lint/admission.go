@@ -154,9 +154,8 @@ func (l *Linter) admitAPI(object manifest.Object) *unstructured.Unstructured {
 		l.report(object, problems, nil)
 		return nil
 	}
-	if err := exposedapi.CheckPolicies(api, l.chart.APIs[api.GetKind()]); err != nil {
-		l.Error(object.Field("spec"), RuleAdmission, err.Error())
-		return nil
+	if why := exposedapi.WhyClosed(api, l.chart.APIs[api.GetKind()]); why != "" {
+		l.warn(object.Field("spec"), RuleAdmission, why)
 	}
 	return api
 }

@@ -5,8 +5,8 @@ package preview
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
+	"reflect"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -37,34 +37,64 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 	for _, c := range apis {
 		routing.Add(c.resource)
 	}
-	// A route copies rules from the routes of longer paths, which exist only after the first round.
-	for _, warnings := range []io.Writer{io.Discard, p.Warnings} {
-		for i := range apis {
-			if err := p.renderAPI(ctx, &apis[i], routing, warnings); err != nil {
-				return err
-			}
+	values := make([]map[string]any, len(apis))
+	for range maxRounds {
+		hasChanged, err := p.renderRound(ctx, apis, values, routing)
+		if err != nil {
+			return err
 		}
+		if !hasChanged {
+			break
+		}
+	}
+	for i, c := range apis {
+		p.warnOfRoute(c.resource, values[i])
 	}
 	return nil
 }
 
-func (p Previewer) renderAPI(ctx context.Context, c *Change, routing exposedapi.Preview, warnings io.Writer) error {
-	values, err := routing.Values(ctx, c.resource)
-	if err != nil {
-		return c.cannotBeRendered(err)
+// maxRounds is enough for an API to leave a path, for another API to take it, and for a shorter path to copy that rule.
+const maxRounds = 4
+
+// renderRound renders each API whose values differ from those in values. It then adds the new routes, because a route
+// copies rules from the routes of longer paths.
+func (p Previewer) renderRound(
+	ctx context.Context, apis []Change, values []map[string]any, routing exposedapi.Preview,
+) (hasChanged bool, _ error) {
+	var rendered []*unstructured.Unstructured
+	for i := range apis {
+		c := &apis[i]
+		present, err := routing.Values(ctx, c.resource)
+		if err != nil {
+			return false, c.cannotBeRendered(err)
+		}
+		if reflect.DeepEqual(present, values[i]) {
+			continue
+		}
+		values[i] = present
+		c.Objects, err = p.Chart.Render(c.resource, chart.Cluster{Values: present, Capabilities: p.Capabilities})
+		if err != nil {
+			return false, err
+		}
+		rendered = append(rendered, c.owned()...)
 	}
-	api := oda.Read(c.resource)
-	if _, exposure := p.Chart.APIs[api.Kind].Route(api); exposure != oda.Routed {
-		fmt.Fprintf(warnings, "%s gets no route, because its segment is internal or its implementation is external.\n",
-			api.Key)
-	} else if conflict, found := values["conflict"]; found {
-		fmt.Fprintf(warnings, "Warning: %s gets no route: %s.\n", api.Key, conflict)
-	}
-	c.Objects, err = p.Chart.Render(c.resource, chart.Cluster{Values: values, Capabilities: p.Capabilities})
-	for _, object := range c.owned() {
+	for _, object := range rendered {
 		routing.Add(object)
 	}
-	return err
+	return len(rendered) > 0, nil
+}
+
+// warnOfRoute says why the requests for an API will not reach its Service.
+func (p Previewer) warnOfRoute(resource *unstructured.Unstructured, values map[string]any) {
+	api, settings := oda.Read(resource), p.Chart.APIs[resource.GetKind()]
+	if _, exposure := settings.Route(api); exposure != oda.Routed {
+		fmt.Fprintf(p.Warnings, "%s gets no route, because its segment is internal or its implementation is external.\n",
+			api.Key)
+	} else if conflict, found := values["conflict"]; found {
+		fmt.Fprintf(p.Warnings, "Warning: %s gets no route: %s.\n", api.Key, conflict)
+	} else if why := exposedapi.WhyClosed(resource, settings); why != "" {
+		fmt.Fprintf(p.Warnings, "Warning: %s: %s\n", api.Key, why)
+	}
 }
 
 // addRivals adds the cluster's APIs and routes, which may already have a path.

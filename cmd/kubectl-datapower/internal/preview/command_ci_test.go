@@ -34,9 +34,8 @@ func TestALocalRenderRefusesTheSpecsThatLintRefuses(t *testing.T) {
 			"lifecycleDebounceMs"},
 		"a monitor of v1beta3": {PlainService + strings.Replace(monitor, "v1beta2", "v1beta3", 1),
 			"apiVersion"},
-		"an unknown segment": {strings.Replace(plainAPI, "coreFunction", "core", 1), "spec.segment"},
-		"a refused policy": {strings.Replace(plainAPI, "port:", "rateLimit: {enabled: true}, port:", 1),
-			"rateLimit"},
+		"an unknown segment":    {strings.Replace(plainAPI, "coreFunction", "core", 1), "spec.segment"},
+		"a closed API":          {strings.Replace(plainAPI, "port:", "rateLimit: {enabled: true}, port:", 1), ""},
 		"an API without a port": {strings.Replace(plainAPI, "port: 8080, ", "", 1), "port"},
 	} {
 		t.Run(name, func(t *testing.T) {

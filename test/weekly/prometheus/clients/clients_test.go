@@ -93,19 +93,19 @@ func changeWithoutHarmToClients(p prometheus, project guide.Project) {
 	}
 }
 
-// publishWithoutPolicies checks that an API without its key check is visible, and that CORS alone raises no alert.
+// publishWithoutPolicies checks that an API without its rate limit is visible, and that CORS alone raises no alert.
 func publishWithoutPolicies(p prometheus) {
 	const alert = `ALERTS{alertname="DataPowerExposedAPIUnprotected"`
 	p.Apply(istioGateway)
 	p.Kubectl("create", "service", "clusterip", "backend", "--tcp=8080:8080")
 	const backend = "{implementation: backend, port: 8080}"
-	p.Apply(env.ExposedAPI("shared", "/shared", backend, "CORS: {enabled: true}"))
+	p.Apply(env.ExposedAPI("shared", "/shared", backend, "CORS: {enabled: true, allowCredentials: true}"))
 	p.Says("exposedapi/shared", "PoliciesEnforced", "False")
-	p.Apply(env.ExposedAPI("open", "/open", backend, "apiKeyVerification: {enabled: true}"))
+	p.Apply(env.ExposedAPI("open", "/open", backend, "rateLimit: {enabled: true}"))
 	p.await(1, alert+`, alertstate="firing", service="open"}`)
 	p.await(1, alert+"}")
 	assert.Regexp(p, `AGE +POLICIES\n.* PolicyNotEnforced$`, p.Kubectl("get", "exposedapi/open"))
 
-	p.Patch("exposedapi/open", `{"spec":{"apiKeyVerification":null}}`)
+	p.Patch("exposedapi/open", `{"spec":{"rateLimit":null}}`)
 	p.await(0, alert+"}")
 }

@@ -13,9 +13,9 @@ func TestPoliciesThatDoNotDoWhatTheySeemToAreReported(t *testing.T) {
 	const auth = "basicAuth: {username: {name: s, key: u}}"
 	origins := func(value string) string { return "CORS: {enabled: true, allowOrigins: " + value + "}" }
 	for spec, want := range map[string]string{
-		origins(`""`):                               "allows every origin",
-		origins("[]"):                               "allows every origin",
-		origins(`" , "`):                            "allows no origin",
+		origins(`""`):                               "names no origin",
+		origins("[]"):                               "names no origin",
+		origins(`" , "`):                            "names no origin",
 		origins("'https://shop.example.com/'"):      `"https://shop.example.com/"`,
 		origins("['https://a.com', b.com]"):         `"b.com"`,
 		origins("'https://a.com https://b.com'"):    `"https://a.com https://b.com"`,
@@ -31,7 +31,7 @@ func TestPoliciesThatDoNotDoWhatTheySeemToAreReported(t *testing.T) {
 		"apiType: openmetrics, " + auth:             "",
 	} {
 		cr := object(t, "spec: {implementation: s, path: /p, "+spec+"}")
-		got := mistakes(cr, oda.Read(cr), config.APISettings{CORS: true})
+		got := unenforced(cr, oda.Read(cr), config.APISettings{CORS: true})
 		if want == "" {
 			assert.Empty(t, got, spec)
 		} else if assert.Len(t, got, 1, spec) {
