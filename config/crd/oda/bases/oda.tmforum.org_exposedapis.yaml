@@ -122,7 +122,9 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               apiKeyVerification:
-                description: APIKeyVerification makes the gateway require an API key.
+                description: |-
+                  APIKeyVerification asks the gateway to require an API key.
+                  Istio cannot do that, so by default the API is closed.
                 properties:
                   enabled:
                     description: Enabled switches the policy on.
@@ -248,7 +250,9 @@ spec:
                   Not used by this operator.
                 x-kubernetes-preserve-unknown-fields: true
               segment:
-                description: Segment of the Component that the API belongs to.
+                description: |-
+                  Segment of the Component that the API belongs to.
+                  By default, an API of managementFunction or securityFunction gets no route.
                 enum:
                 - coreFunction
                 - managementFunction
@@ -262,7 +266,7 @@ spec:
               template:
                 description: |-
                   Template is the URL of gateway configuration.
-                  Istio cannot apply it, and the condition PoliciesEnforced reports that.
+                  Istio cannot apply it, so by default the API is closed.
                 type: string
             required:
             - apiType
