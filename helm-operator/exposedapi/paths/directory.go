@@ -37,55 +37,6 @@ type Directory struct {
 	nested map[scope][]nested
 }
 
-// api is an API with the outcome of its claim.
-type api struct {
-	oda.API
-	route  oda.Route // without a gateway when the API is not to be routed
-	routed bool      // see claim
-	// trusted is true while the API's VirtualService proves that the API has its path: for new APIs, which includes all
-	// after a restart, and for APIs that have their place. After a change of the path it is false, because the user could
-	// have created the VirtualService by hand.
-	trusted              bool
-	place                Place
-	isClosed, isInternal bool
-	// hidden is the route that a closed or internal API would have if it were open.
-	hidden oda.Route
-}
-
-// describe returns an API with what the settings make of it.
-func describe(a oda.API, s oda.Settings) *api {
-	route, exposure := s.Route(a)
-	out := &api{API: a, isClosed: s.Closes(a), isInternal: exposure == oda.Internal}
-	if !strings.HasPrefix(a.Path, "/") {
-		return out // No request can have this path.
-	}
-	out.route = route
-	if out.isPrivate() {
-		s.InternalSegments = nil
-		out.hidden, _ = s.Route(a)
-	}
-	return out
-}
-
-// isPrivate reports whether no request for the API's path may reach its Service.
-func (a *api) isPrivate() bool { return a.isClosed || a.isInternal }
-
-// actsLike reports whether two states of an API with the same route lead to the same decisions.
-func (a *api) actsLike(other *api) bool {
-	hasSameTarget := a.Implementation == other.Implementation && a.Port == other.Port
-	isAsPrivate := a.isClosed == other.isClosed && a.isInternal == other.isInternal
-	isSameAPI := a.Key == other.Key && a.Created.Equal(other.Created)
-	return isSameAPI && hasSameTarget && isAsPrivate && reflect.DeepEqual(a.hidden, other.hidden)
-}
-
-// destination returns the Service and port of the API's rule. It is empty for a closed API.
-func (a *api) destination() string {
-	if a.isClosed {
-		return ""
-	}
-	return target(a.Implementation, a.Port)
-}
-
 // Place is the result for an API on its gateway.
 type Place struct {
 	// Conflict is the reason why the API does not get its path, nil when it does.
@@ -124,7 +75,8 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 		same := reflect.DeepEqual(before.route, now.route)
 		now.routed = before.routed && same
 		now.trusted = before.trusted && same
-		if d.apis[a.Key] = now; now.route.Gateway != "" {
+		d.apis[a.Key] = now
+		if now.route.Gateway != "" {
 			now.place = before.place
 		}
 		if same && now.actsLike(before) {
@@ -274,7 +226,8 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		for _, c := range s.claims {
 			if concerns(c.Gateway) && (owner == nil || owner.route.Path != c.Path) {
 				c.routed = owner == nil // else the user may have changed it by hand, to take the path of another API
-				c.isClosed, c.size = isRefusal(s.rule), s.size
+				c.isClosed = isRefusal(s.rule)
+				c.size = s.size
 				claims[c.Gateway] = append(claims[c.Gateway], c)
 			}
 		}
@@ -302,7 +255,8 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 	})
 	before := make([]Place, len(all))
 	for i, a := range all {
-		before[i], a.place = a.place, Place{}
+		before[i] = a.place
+		a.place = Place{}
 		if conflict, is := lost[a.Key]; is {
 			a.place.Conflict = &conflict
 		}

@@ -42,8 +42,8 @@ func takes(matches []oda.Match, path string) bool {
 	})
 }
 
-// sparingOthers returns a shield for the VirtualService of "/". Istio puts only the rule for "/" last, so the shield can
-// precede the routes of any namespace. It therefore leaves out their paths, as far as these fit into one regular
+// sparingOthers returns a shield for the VirtualService of "/". Istio puts only the rule for "/" last, so the shield
+// can precede the routes of any namespace. It therefore leaves out their paths, as far as these fit into one regular
 // expression. The caller holds the lock.
 func (d *Directory) sparingOthers(root oda.Route, shield nested) map[string]any {
 	var patterns []string

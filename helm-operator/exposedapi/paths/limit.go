@@ -92,7 +92,8 @@ func (g *granted) hasTwin(c claim) bool {
 
 // mustCopy reports whether the VirtualService of a claim needs a copy that counts for the limits.
 func (c claim) mustCopy(inner claim) bool {
-	if c.foreign || inner.foreign || inner.isClosed || c.Namespace != inner.Namespace {
+	areSiblings := !c.foreign && !inner.foreign && c.Namespace == inner.Namespace
+	if !areSiblings || inner.isClosed {
 		return false
 	}
 	if len(c.Hosts) == 0 || len(inner.Hosts) == 0 { // A user has edited the VirtualService.

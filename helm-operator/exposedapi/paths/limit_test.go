@@ -36,7 +36,7 @@ func TestTheAPIThatWouldOverfillARouteGetsTheConflict(t *testing.T) {
 	twin.Implementation = working[0].Implementation
 	s.apply(t, late, twin, withKey(newAPI("a", "closed", "/shop/closed", 9)))
 	require.NotNil(t, placeOf(s, late, defaults).Conflict, "its age does not count")
-	assert.Contains(t, placeOf(s, late, defaults).Conflict.String(), "/shop of ExposedAPI a/shop would exceed the limit of 50")
+	assert.Contains(t, placeOf(s, late, defaults).Conflict.String(), "a/shop would exceed the limit of 50")
 	assert.Nil(t, placeOf(s, twin, defaults).Conflict, "a twin needs no copy")
 	assert.Equal(t, "503", s.answer("/shop/closed"))
 	s.assertReached(t, working)

@@ -19,7 +19,8 @@ func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 	key, deployed := d.OwnerOf(vs)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	owner, controller := d.apis[key], metav1.GetControllerOf(vs)
+	owner := d.apis[key]
+	controller := metav1.GetControllerOf(vs)
 	switch {
 	case owner == nil || (controller != nil && controller.UID != owner.UID):
 		return rules
@@ -54,10 +55,9 @@ func closeOwnRules(rules []any, deployed Deployed) {
 // leadsAlike reports whether one of the rules sends the path of a rule to the same Service and port.
 func leadsAlike(rules []any, rule any) bool {
 	fields, _ := rule.(map[string]any)
-	path, destination := pathOf(rule), targetOf(fields)
 	return slices.ContainsFunc(rules, func(other any) bool {
 		otherFields, _ := other.(map[string]any)
-		return pathOf(other) == path && targetOf(otherFields) == destination
+		return pathOf(other) == pathOf(rule) && targetOf(otherFields) == targetOf(fields)
 	})
 }
 

@@ -69,7 +69,8 @@ spec: {hosts: ["*"], gateways: [component-gateway], http: [{route: [{destination
 	s.Gone("virtualservice/metrics", "virtualservice/renamed")
 	s.There("virtualservice/of-a-user")
 	s.There("servicemonitor/metrics")
-	s.Becomes("component/ctk", ".status.managementAPIs[0].url", "http://prodcatapi.internal.svc.cluster.local:8080/metrics")
+	s.Becomes("component/ctk", ".status.managementAPIs[0].url",
+		"http://prodcatapi.internal.svc.cluster.local:8080/metrics")
 }
 
 func TestSaferSettingsReachPausedAndInvalidAPIs(t *testing.T) {
@@ -93,7 +94,8 @@ func (s *canvas) checkChangeToDefaults(t *testing.T, change func()) {
 		s.Becomes("virtualservice/"+outer, answers,
 			"inner-valid;"+outer+";inner-paused;inner-metrics;inner-key;inner-invalid;"+outer+";")
 	}
-	for _, api := range []string{"paused", "valid-paused", "paused-paused", "invalid-paused", "paused-key", "paused-roles"} {
+	paused := []string{"paused", "valid-paused", "paused-paused", "invalid-paused", "paused-key", "paused-roles"}
+	for _, api := range paused {
 		s.Kubectl("annotate", "exposedapi/"+api, "datapower.ibm.com/pause=true")
 	}
 	for _, api := range []string{"invalid", "valid-invalid", "paused-invalid", "invalid-invalid", "invalid-key"} {

@@ -25,7 +25,7 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 	if len(apis) == 0 {
 		return nil
 	}
-	routing := exposedapi.NewPreview(objects, p.Chart.APIs)
+	routing := exposedapi.NewPreview(indexed(objects), p.Chart.APIs)
 	if err := p.addRivals(ctx, routing); err != nil {
 		return err
 	}
@@ -51,6 +51,27 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 		p.warnOfRoute(c.resource, values[i])
 	}
 	return nil
+}
+
+// indexedOverlay is an overlay whose Get does not search all files, because each API reads a Service.
+type indexedOverlay struct {
+	overlay
+	byName map[string][]*unstructured.Unstructured
+}
+
+func indexed(objects overlay) indexedOverlay {
+	out := indexedOverlay{objects, map[string][]*unstructured.Unstructured{}}
+	for _, file := range objects.files {
+		out.byName[file.GetName()] = append(out.byName[file.GetName()], file)
+	}
+	return out
+}
+
+// Get implements [client.Reader].
+func (o indexedOverlay) Get(ctx context.Context, key client.ObjectKey, to client.Object, _ ...client.GetOption) error {
+	named := o.overlay
+	named.files = o.byName[key.Name]
+	return named.Get(ctx, key, to)
 }
 
 // maxRounds is enough for an API to leave a path, for another API to take it, and for a shorter path to copy that rule.
@@ -86,7 +107,8 @@ func (p Previewer) renderRound(
 
 // warnOfRoute says why the requests for an API will not reach its Service.
 func (p Previewer) warnOfRoute(resource *unstructured.Unstructured, values map[string]any) {
-	api, settings := oda.Read(resource), p.Chart.APIs[resource.GetKind()]
+	api := oda.Read(resource)
+	settings := p.Chart.APIs[api.Kind]
 	if _, exposure := settings.Route(api); exposure != oda.Routed {
 		fmt.Fprintf(p.Warnings, "%s gets no route, because its segment is internal or its implementation is external.\n",
 			api.Key)
