@@ -36,7 +36,7 @@ func Start(t testing.TB) Site {
 	settings := gateway.Settings{Start: config.Variant{BuiltInsDown: true}} // The manual must work with such gateways.
 	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{Settings: settings})
 	ServePortForwarding(e, fleet)
-	const setting = "APIOPERATORISTIO_INTERNALSEGMENTS=securityFunction"
+	const setting = "APIOPERATORISTIO_INTERNALSEGMENTS=coreFunction,managementFunction,securityFunction"
 	e.In(t, "datapower-system").Kubectl("create", "cm", "datapower-operator-settings", "--from-literal="+setting)
 	metricsAddresses := map[string]string{}
 	for program, args := range map[string][]string{"helm-operator": nil, "sidecar": {
