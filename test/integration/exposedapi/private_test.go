@@ -106,7 +106,11 @@ func (s *canvas) checkChangeToDefaults(t *testing.T, change func()) {
 	change()
 
 	for _, outer := range states {
-		s.Becomes("virtualservice/"+outer, answers, "inner-valid;404;inner-paused;503;inner-invalid;"+outer+";")
+		want := "inner-valid;404;inner-paused;503;inner-invalid;" + outer + ";"
+		if outer == "paused" { // The other rules of a paused route keep their places.
+			want = "inner-valid;inner-paused;inner-invalid;404;503;paused;"
+		}
+		s.Becomes("virtualservice/"+outer, answers, want)
 		s.Becomes("virtualservice/"+outer+"-key", answers, "503;")
 		s.Gone("virtualservice/"+outer+"-roles", "virtualservice/"+outer+"-metrics")
 	}
