@@ -11,10 +11,16 @@ refuse() {
 }
 
 print_removal() {
-  printf 'To remove the operator and its namespace, run: make undeploy'
+  printf 'To remove the operator, run: make undeploy'
   printf ' %q' "$1" ${NAMESPACE:+"NAMESPACE=$NAMESPACE"} ${WATCH_NAMESPACE:+"WATCH_NAMESPACE=$WATCH_NAMESPACE"} |
     sed 's/\\,/,/g' # A comma needs no quoting.
   echo
+}
+
+print_kept_namespace() {
+  echo "The namespace $1 stays, with any chart values, gateways and volumes in it."
+  printf 'To delete all of that too, run: KUBECONFIG=%q kubectl --context %q delete namespace %s\n' \
+    "${KUBECONFIG:-}" "$context" "$1"
 }
 
 command -v "$kubectl" >/dev/null || refuse "$kubectl is not on the PATH. Install kubectl."
@@ -36,8 +42,9 @@ case $1 in
     print_removal "$2"
     ;;
   undeploy)
-    manifests=$(hack/manifests.sh)
+    manifests=$(hack/manifests.sh --without-namespace)
     in_context delete --ignore-not-found -f - <<<"$manifests"
+    print_kept_namespace "${NAMESPACE:-datapower-system}"
     ;;
   *) refuse "usage: $0 install|deploy|undeploy|uninstall [SELECTOR]" ;;
 esac

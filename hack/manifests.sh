@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the operator's manifests from config/default. Environment variables:
+# manifests.sh [--without-namespace]: prints the operator's manifests from config/default. Use the flag for a removal,
+# because the namespace may have the user's chart values, gateways and volumes. Environment variables:
 #   NAMESPACE        of the operator (default datapower-system)
 #   WATCH_NAMESPACE  watched namespaces, separated by commas; empty means all
 #   IMAGE            of the operator (default: that of config/default)
@@ -18,6 +19,7 @@ refuse() {
   exit 2
 }
 
+[[ $* =~ ^(--without-namespace)?$ ]] || refuse "usage: $0 [--without-namespace]"
 [[ $namespace =~ $label ]] || refuse "NAMESPACE is '$namespace'. Use at most 63 lower-case letters, digits and hyphens."
 tr ',' '\n' <<<"$watched" | while read -r name; do
   [[ -z $name || $name =~ $label ]] || refuse "WATCH_NAMESPACE has '$name'. Use names of namespaces, with commas between."
@@ -60,9 +62,15 @@ repository=$(sed -e 's/@.*//' -e 's|:[^:/]*$||' <<<"$configured")
       *) echo "images: [{name: \"$repository\", newName: \"$IMAGE\", newTag: latest}]" ;;
     esac
   fi
+  echo 'patches:'
+  if [ "${1:-}" = --without-namespace ]; then
+    cat <<YAML
+  - target: {kind: Namespace}
+    patch: '{\$patch: delete, apiVersion: v1, kind: Namespace, metadata: {name: any}}'
+YAML
+  fi
   if [ -n "$watched" ]; then
     cat <<YAML
-patches:
   - patch: |
       \$patch: delete
       apiVersion: rbac.authorization.k8s.io/v1

@@ -48,7 +48,7 @@ require_kubeconfig = files="$(call with_home,$(1))"; [ -e "$${files%%:*}" ] || {
 .PHONY: install deploy undeploy
 install: ## Install the CRDs; IMG=name:tag selects kubectl's current context
 deploy: ## Install IMG=name:tag into kubectl's context; NAMESPACE=, WATCH_NAMESPACE=a,b (empty means all namespaces)
-undeploy: ## Remove the operator, with the variables of make deploy; keeps the CRDs, but deletes its namespace
+undeploy: ## Remove the operator, with the variables of make deploy; keeps the CRDs and the namespace
 install deploy undeploy: _need-deploy-kubeconfig $(call provide,$(DEPLOY_KUBECTL))
 	@$(DEPLOY_ENV) hack/deploy.sh $@ '$(DEPLOY_SELECTOR)'
 

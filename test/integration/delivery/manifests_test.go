@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -110,6 +111,32 @@ func TestOneSettingGivesEachMode(t *testing.T) {
 	} {
 		assert.ElementsMatch(t, manifests.Lines(t, manifests.Built(t, overlay)),
 			manifests.Lines(t, printed(t, "WATCH_NAMESPACE="+setting)), overlay)
+	}
+}
+
+func TestUndeployAndTheManualsCommandDeleteEverythingButTheNamespace(t *testing.T) {
+	original, folder := filepath.Join(os.Getenv("DATAPOWER_CLUSTER_BIN"), "kubectl"), t.TempDir()
+	// This kubectl writes what it would delete into a file.
+	kubectl := "#!/bin/sh\ncase $1 in config) echo context ;; delete) cat >" + folder + "/deleted ;; " +
+		"*) exec " + original + ` "$@" ;; esac`
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "kubectl"), []byte(kubectl), 0o700))
+	inManual := regexp.MustCompile(`(?m)^hack/manifests.sh.*kubectl delete.*$`).
+		FindString(env.ReadFile(t, filepath.Join(repository, "docs/install.md")))
+	require.NotEmpty(t, inManual)
+	isNamespace := func(u *unstructured.Unstructured) bool { return u.GetKind() == "Namespace" }
+	for _, settings := range [][]string{nil, {"NAMESPACE=team", "WATCH_NAMESPACE=team,other"}} {
+		installed := printed(t, settings...)
+		require.True(t, slices.ContainsFunc(installed, isNamespace))
+		want := manifests.Lines(t, slices.DeleteFunc(installed, isNamespace))
+		for _, command := range []string{"hack/deploy.sh undeploy", inManual} {
+			cmd := exec.Command("sh", "-c", command)
+			cmd.Dir = repository
+			cmd.Env = append([]string{"PATH=" + folder + ":" + os.Getenv("PATH"), "KUBECONFIG=none"}, settings...)
+			output, err := cmd.CombinedOutput()
+			require.NoError(t, err, string(output))
+			deleted := env.Objects(t, env.ReadFile(t, filepath.Join(folder, "deleted")))
+			assert.ElementsMatch(t, want, manifests.Lines(t, deleted), command)
+		}
 	}
 }
 
