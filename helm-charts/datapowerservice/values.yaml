@@ -558,8 +558,9 @@ securityContext:
 snmpAgent:
   # -- SNMP v1/v2c community with read access. The exporter uses it, too.
   community: public
-  # -- Client addresses that may use the community. The exporter's is 127.0.0.1.
-  allowedHosts: 0.0.0.0/0
+  # -- (string) Client addresses that may use the community. The exporter's is 127.0.0.1. When absent: `127.0.0.1/32` for
+  # a service with the exporter, and `0.0.0.0/0` for other services.
+  allowedHosts: null
 
 snmpExporter:
   # -- Image of the Prometheus SNMP exporter.

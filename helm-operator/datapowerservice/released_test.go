@@ -21,6 +21,8 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 // fixedKeyPair returns the same bytes in each run, because Ed25519 signs without randomness.
@@ -66,8 +68,23 @@ func (n *namespace) digestOfRevision() string {
 	return fmt.Sprintf("%d objects %.16x", len(byName), sha256.Sum256(text))
 }
 
+// releasedPasswords has the users' Secrets with which the digests of the samples were computed.
+var releasedPasswords = secrets{
+	"admin-credentials":   {"password": []byte("change-me-please")},
+	"editor-credentials":  {"password": []byte("change-me-please")},
+	"elastic-credentials": {"password": []byte("change-me-please")},
+	"peers-admin":         {"password": []byte("change-me-please")},
+	"orders-admin":        {"password-hashed": []byte("$1$12345678$8.nskQfP4gQ8tk5xw6Wa8/")},
+	"orders-operator": {
+		"password": []byte("pass word with 'quotes' and $dollars"), "method": []byte("sha256"), "salt": []byte("NaCl"),
+	},
+}
+
 // applySample takes the inputs and the spec of a sample.
 func (n *namespace) applySample(path string) {
+	for name, data := range releasedPasswords {
+		n.write("Secret "+name, data)
+	}
 	text, err := os.ReadFile(path)
 	require.NoError(n, err)
 	for document := range strings.SplitSeq(string(text), "\n---\n") {
@@ -115,6 +132,15 @@ func (n *namespace) drawSpec(random *rand.Rand) {
 			"{name: B, valueFrom: {configMapKeyRef: {name: shop, key: a.cfg}}}]")...)
 }
 
+// admit restarts the operator with the chart value snmpAgent.allowedHosts.
+func (n *namespace) admit(hosts string) {
+	values := n.chart.Values()
+	values["snmpAgent"] = map[string]any{"community": "public", "allowedHosts": hosts}
+	settings, err := config.NewService(values, nil, nil)
+	require.NoError(n, err)
+	n.kind = n.newKind(n.api, settings)
+}
+
 // Another name would restart all gateways at an upgrade of the operator. The code of release 3ff185d has computed the
 // digests with this test, so change a digest only together with its sample.
 func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
@@ -129,9 +155,35 @@ func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
 	for seed := range uint64(40) {
 		n := newNamespace(t)
 		n.drawSpec(rand.New(rand.NewPCG(seed, 0)))
+		if _, hasExporter := n.cr.Object["spec"].(map[string]any)["snmp"]; hasExporter {
+			n.admit("0.0.0.0/0") // The release had this default.
+		}
 		fmt.Fprintf(&digests, "seed %d: %s\n", seed, n.digestOfRevision())
 	}
 	released, err := os.ReadFile("testdata/revisions-3ff185d.txt")
 	require.NoError(t, err, digests.String())
 	assert.Equal(t, string(released), digests.String())
+}
+
+func TestOnlyTheExporterClosesTheSNMPCommunity(t *testing.T) {
+	const everyone, loopback = "0.0.0.0/0", "127.0.0.1/32"
+	for snmp, want := range map[string]string{
+		"config: {port: 1161}":                            everyone,
+		"exporter: {enabled: false}":                      everyone,
+		"exporter: {enabled: true}":                       loopback,
+		"exporter: {enabled: true}, config: {port: 1161}": loopback, // The webhook stores this port.
+	} {
+		digests := map[string]string{}
+		for _, hosts := range []string{"", everyone, loopback} {
+			n := newNamespace(t)
+			n.write("ConfigMap mibs", map[string][]byte{"generator.yaml": []byte("modules: {}")})
+			n.use("snmp: {generator: {config: mibs}, " + snmp + "}")
+			if hosts != "" {
+				n.admit(hosts)
+			}
+			digests[hosts] = n.digestOfRevision()
+		}
+		assert.Equal(t, digests[want], digests[""], snmp)
+		assert.NotEqual(t, digests[everyone], digests[loopback], snmp)
+	}
 }

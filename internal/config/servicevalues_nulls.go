@@ -47,7 +47,6 @@ var neededDefaults = append([]neededDefault{
 	{"healthCheckListener", "nothing answers the default probes, as with false", nil},
 	{"networkPolicy/mode", "the NetworkPolicy needs a mode", disables("networkPolicy")},
 	{"podDisruptionBudget/maxUnavailable", "a budget without a limit blocks each drain of a node", needsNoMaximum},
-	{"snmpAgent/allowedHosts", "the SNMP agent needs the allowed hosts", nil},
 	{"snmpAgent/community", "the SNMP agent needs a community", nil},
 	{"snmpExporter/generatorImage", "the SNMP generator needs an image", nil},
 	{"snmpExporter/image", "the SNMP exporter needs an image", nil},

@@ -106,12 +106,22 @@ func (a *assembler) gatewayCommands() string {
 		commands += ifAvailable("snmp", command.Block("snmp", "admin-state enabled", "version 2c", "ip-address 0.0.0.0",
 			fmt.Sprint("port ", port),
 			fmt.Sprintf(`community %s "default" "read-only" %s`,
-				a.quoted("snmpAgent.community", agent.Community), a.quoted("snmpAgent.allowedHosts", agent.AllowedHosts))))
+				a.quoted("snmpAgent.community", agent.Community), a.quoted("snmpAgent.allowedHosts", a.snmpClients()))))
 	}
 	if len(a.Spec.Peering) > 0 {
 		commands += command.Block("rest-mgmt", "admin-state enabled", "local-address 0.0.0.0 5554")
 	}
 	return commands
+}
+
+// snmpClients returns the addresses that may use the community. An agent without the exporter exists only for clients
+// outside the pod.
+func (a *assembler) snmpClients() string {
+	needed := "0.0.0.0/0"
+	if deref(deref(a.Spec.SNMP).Exporter).Enabled {
+		needed = "127.0.0.1/32"
+	}
+	return cmp.Or(a.Settings.SNMPAgent.AllowedHosts, needed)
 }
 
 // snmpPort is 0 without SNMP. As in the chart, an empty spec.snmp counts as absent.

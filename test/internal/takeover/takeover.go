@@ -84,6 +84,9 @@ func From(t *testing.T, released env.Release) {
 			if r.RecordsPlaces {
 				t.Run("waiting site change", func(t *testing.T) { keepsAWaitingSiteChange(t, e.In(t, "site"), *r) })
 			}
+			if r.Version == lastWithOpenCommunity {
+				t.Run("SNMP", func(t *testing.T) { restartsOnlyExporters(t, e.In(t, "snmp"), *r) })
+			}
 			takeOver(e, *r)
 		})
 		switch {

@@ -311,7 +311,7 @@ spec:
     metadata:
       annotations:
         datapower.ibm.com/generated-secrets: horizontal-rev-17597f01cb66cd27
-        datapower.ibm.com/init.reconciled: cfad33d905dce9b6
+        datapower.ibm.com/init.reconciled: 9a37ce77c21654d1
         datapower.ibm.com/login: horizontal-rev-bec4be0085c09747
         datapower.ibm.com/references.reconciled: 12ae32cb1ec02d01
         datapower.ibm.com/user.admin.reconciled: e811dfbd1327936b
@@ -474,7 +474,7 @@ spec:
           - secret:
               name: horizontal-rev-60460ab67fdb1d45
           - secret:
-              name: horizontal-rev-4e1887ed70ca3e4b
+              name: horizontal-rev-92b6182e0ee9309d
       - name: revision-inputs
         projected:
           sources:

@@ -164,7 +164,7 @@ func assertCompleteSettings(t *testing.T, service *config.Service) {
 	s, err := gatewayconfig.SettingsFrom(service.Values)
 	require.NoError(t, err)
 	for _, setting := range []any{
-		s.HealthCheckListener, s.SNMPAgent.Community, s.SNMPAgent.AllowedHosts, s.Defaults.Users,
+		s.HealthCheckListener, s.SNMPAgent.Community, s.Defaults.Users,
 		s.Defaults.HealthCheck.LogLevel, s.Defaults.HealthCheck.HardTimeoutSeconds,
 	} {
 		assert.NotZero(t, setting, "%+v", s)
