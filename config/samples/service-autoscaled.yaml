@@ -1,12 +1,6 @@
 # Two to six gateways, scaled by a HorizontalPodAutoscaler.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: elastic-credentials
-type: Opaque
-stringData:
-  password: change-me-please
----
+# First create the password:
+#   openssl rand -hex 10 | tr -d '\n' | kubectl create secret generic elastic-credentials --from-file=password=/dev/stdin
 apiVersion: datapower.ibm.com/v1beta3
 kind: DataPowerService
 metadata:

@@ -1,24 +1,8 @@
 # Three gateways with an application domain of their own: certificates, files, password aliases,
 # a generated passphrase, environment, start commands, probes, scheduling.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: orders-admin
-type: Opaque
-stringData:
-  # A crypt(3) hash instead of the password: password "helloworld", salt 12345678, md5.
-  password-hashed: $1$12345678$8.nskQfP4gQ8tk5xw6Wa8/
----
-apiVersion: v1
-kind: Secret
-metadata:
-  name: orders-operator
-type: Opaque
-stringData:
-  password: "pass word with 'quotes' and $dollars"
-  method: sha256
-  salt: NaCl
----
+# First create the passwords:
+#   openssl rand -hex 10 | tr -d '\n' | kubectl create secret generic orders-admin --from-file=password=/dev/stdin
+#   openssl rand -hex 10 | tr -d '\n' | kubectl create secret generic orders-operator --from-file=password=/dev/stdin
 apiVersion: v1
 kind: Secret
 metadata:

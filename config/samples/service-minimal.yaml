@@ -1,13 +1,7 @@
 # The smallest useful DataPowerService: one gateway, an administrator, and the REST management interface enabled in the
 # default domain.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: admin-credentials
-type: Opaque
-stringData:
-  password: change-me-please
----
+# First create the password:
+#   openssl rand -hex 10 | tr -d '\n' | kubectl create secret generic admin-credentials --from-file=password=/dev/stdin
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,13 +1,7 @@
 # Three gateways that share data through gateway peering. The operator gives each its peers, generates TLS and a password,
 # and keeps the peering healthy.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: peers-admin
-type: Opaque
-stringData:
-  password: change-me-please
----
+# First create the password:
+#   openssl rand -hex 10 | tr -d '\n' | kubectl create secret generic peers-admin --from-file=password=/dev/stdin
 apiVersion: datapower.ibm.com/v1beta3
 kind: DataPowerService
 metadata:

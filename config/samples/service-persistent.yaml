@@ -1,13 +1,7 @@
 # A gateway that keeps changes from its web interface: its configuration and keys are on persistent volumes of the
 # cluster's default storage class.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: editor-credentials
-type: Opaque
-stringData:
-  password: change-me-please
----
+# First create the password:
+#   openssl rand -hex 10 | tr -d '\n' | kubectl create secret generic editor-credentials --from-file=password=/dev/stdin
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -27,6 +27,7 @@ new_namespace
 
 step "Create a small DataPowerService (dp), whose pods run a simulator instead of IBM's image."
 resources='resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {cpu: 500m, memory: 2Gi}}'
+create_passwords admin-credentials
 show "awk '1; /^  replicas/ {print \"  $simulator\"
     print \"  $resources\"}' \\
     config/samples/service-minimal.yaml | $k apply -f -" 'gateway created$'
@@ -50,4 +51,5 @@ cat <<EOF
 The operator and the gateways keep running. To remove them, run:
   kubectl delete namespace $ns
   make undeploy uninstall CLUSTER=existing
+The namespace datapower-system stays, with the demo's chart values.
 EOF

@@ -12,11 +12,20 @@ preview() {
     ' StatefulSet$' ' Service$' ' DataPowerMonitor$'
 }
 
+# create_passwords SECRET... creates the Secrets that samples name for their users. It needs no openssl.
+create_passwords() {
+  local name
+  for name; do
+    od -An -N10 -tx1 /dev/urandom | tr -d ' \n' | $k create secret generic "$name" --from-file=password=/dev/stdin >/dev/null
+  done
+}
+
 apply_samples() {
   step "Apply the samples, and the helm-operator creates such objects for each DataPowerService (dp)."
   # A sample names this pull Secret. The simulated gateways need no real key.
   $k create secret docker-registry ibm-entitlement-key \
     --docker-server=registry.example.com --docker-username=demo --docker-password=demo >/dev/null
+  create_passwords admin-credentials orders-admin orders-operator peers-admin editor-credentials elastic-credentials
   show "$k apply -k config/samples >/dev/null"
   eventually "$k wait --for=condition=Ready dp --all --timeout=0"
   show_eventually "$k get dp orders peers" '^orders +Running +True .* 3/3 .*Stable' '^peers +Running +True .* 3/3 .*Stable'

@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 // mistakes are what kubectl says of published resources. The API server drops such fields when it is asked to.
@@ -71,6 +72,7 @@ func TestOurOwnSamplesBecomeReadyAsHelmTemplatePrintsThem(t *testing.T) {
 	t.Parallel()
 	s := shared.In(t, "samples")
 	samples := env.File(t, "config", "samples")
+	s.Apply(guide.SamplePasswords(s))
 	s.Kubectl("apply", "-k", samples)
 	// This package simulates no gateways, so the request of the sample "orders" cannot pass.
 	s.There("sts/orders")

@@ -17,7 +17,8 @@ import (
 var (
 	preparation = regexp.MustCompile(`(?ms)^## Prepare$.*?^## `)
 	shellBlock  = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
-	literals    = regexp.MustCompile(`(?m)^kubectl create (secret generic|configmap) \S+ --from-literal[^|\\\n]*$`)
+	literals    = regexp.MustCompile(`(?m)^kubectl create (secret generic|configmap) \S+ --from-literal[^|\\\n]*$|` +
+		`^openssl rand .* \| kubectl create secret generic .*$`)
 )
 
 // printOnly replaces kubectl: it prints the Secrets and ConfigMaps that a command would create, and ignores other commands.
@@ -29,7 +30,7 @@ const printOnly = `kubectl() {
 `
 
 // Inputs returns the Secrets and ConfigMaps that a document's commands create: those of its section "Prepare", or without one
-// those that are made of literals.
+// those that are made of literals or random text.
 func Inputs(e *env.Env, document string) string {
 	e.Helper()
 	return inputsIn(e, Page(e, document))
@@ -49,6 +50,18 @@ func inputsIn(e *env.Env, text string) string {
 	manifests, err := e.Exec(cmd, "")
 	require.NoError(e, err)
 	return manifests + "\n"
+}
+
+// SamplePasswords returns the Secrets that the commands in the heads of the samples create.
+func SamplePasswords(e *env.Env) string {
+	e.Helper()
+	samples, err := filepath.Glob(env.File(e, "config/samples/service-*.yaml"))
+	require.NoError(e, err)
+	var text string
+	for _, sample := range samples {
+		text += strings.ReplaceAll(env.ReadFile(e, sample), "\n#   ", "\n")
+	}
+	return inputsIn(e, text)
 }
 
 // Basics returns what the guides assume: the Secret admin-credentials and the ConfigMap management.

@@ -19,7 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 )
 
-// samplePassword is what config/samples/service-peering.yaml sets.
+// samplePassword is the password that [Site.Sample] gives to an administrator.
 const samplePassword = "change-me-please"
 
 // Certificate is what all gateways show: names of pods behind the headless Service of the sample.

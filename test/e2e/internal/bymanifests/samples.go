@@ -93,7 +93,7 @@ func (w *Site) StartPeers(namespace string, shown Certificate) {
 	w.Peered(shown)
 }
 
-// Sample is a file of a tree's config/samples.
+// Sample is a file of a tree's config/samples, with the Secret of its administrator.
 func (w *Site) Sample(from Tree, name string, more func(spec map[string]any)) string {
 	w.Helper()
 	text, err := os.ReadFile(filepath.Join(from.Root, "config/samples", name))
@@ -103,7 +103,11 @@ func (w *Site) Sample(from Tree, name string, more func(spec map[string]any)) st
 		var object map[string]any
 		require.NoError(w, yaml.Unmarshal([]byte(part), &object))
 		if object["kind"] == "DataPowerService" {
-			more(object["spec"].(map[string]any))
+			spec := object["spec"].(map[string]any)
+			more(spec)
+			const secret = "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {password: %s}}\n"
+			admin := spec["users"].([]any)[0].(map[string]any)
+			out = append(out, fmt.Sprintf(secret, admin["passwordSecret"], samplePassword))
 		}
 		encoded, err := yaml.Marshal(object)
 		require.NoError(w, err)

@@ -51,7 +51,7 @@ func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, samples)
 	for _, path := range samples {
-		try(filepath.Base(path), func(s *env.Env) string { return env.ReadFile(s, path) })
+		try(filepath.Base(path), func(s *env.Env) string { return guide.SamplePasswords(s) + env.ReadFile(s, path) })
 	}
 	try("other-samples", func(s *env.Env) string {
 		s.Apply(basics)

@@ -20,6 +20,16 @@ import (
 const prerequisites = `
 {apiVersion: v1, kind: Secret, metadata: {name: admin-credentials}, stringData: {password: change-me-please}}
 ---
+{apiVersion: v1, kind: Secret, metadata: {name: orders-admin}, stringData: {password: change-me-please}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: orders-operator}, stringData: {password: change-me-please}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: peers-admin}, stringData: {password: change-me-please}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: editor-credentials}, stringData: {password: change-me-please}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: elastic-credentials}, stringData: {password: change-me-please}}
+---
 {apiVersion: v1, kind: Service, metadata: {name: r1-productcatalogmanagement-sm}, spec: {ports: [{port: 4000}]}}
 `
 
