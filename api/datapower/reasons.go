@@ -29,7 +29,7 @@ const (
 	ReasonKindNotListed = "KindNotListed"
 	// ReasonWaitingForDeletion says that an object of a deleted resource with the same name still exists.
 	ReasonWaitingForDeletion = "WaitingForDeletion"
-	// ReasonClaimOfAnotherService says that a PVC that the service would use has the label of another service.
+	// ReasonClaimOfAnotherService says that a PVC that the service would use belongs to another service.
 	ReasonClaimOfAnotherService = "ClaimOfAnotherService"
 	// ReasonClaimsOfDeletedService says that a PVC of a deleted service with the same name still exists.
 	ReasonClaimsOfDeletedService = "ClaimsOfDeletedService"
@@ -62,6 +62,8 @@ const (
 	ReasonWaitingForPeering = "WaitingForPeering"
 	// ReasonNodeLost says that a pod's node does not report.
 	ReasonNodeLost = "NodeLost"
+	// ReasonCryptoModeNotInEffect says that the spec asks for FIPS mode, and a gateway reports another mode.
+	ReasonCryptoModeNotInEffect = "CryptoModeNotInEffect"
 )
 
 // Reasons that only events of the helm-operator have.

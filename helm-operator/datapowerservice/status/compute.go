@@ -40,6 +40,7 @@ func Compute(in Input) Status {
 	if len(haltsOf(in, r)) == 0 { // A held version stops no other change.
 		r.step = stepOf(in, r)
 	}
+	r.complete = r.complete && !slices.ContainsFunc(found, problem.isCryptoError)
 	ready, pending := readiness(r, found)
 	situation, why := assess(in, r, found, pending)
 	shown := appearances[situation]

@@ -2,7 +2,6 @@ package status
 
 import (
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 
@@ -57,29 +56,4 @@ func firmwareWarnings(in Input) []string {
 		}
 	}
 	return nil
-}
-
-// cryptoWarnings lists the ready gateways that do not confirm the FIPS mode of the spec. Those that the sidecar has not asked
-// yet are left out: it asks them soon.
-func cryptoWarnings(in Input) []string {
-	if in.Service.Spec.CryptoMode != v1beta3.CryptoModeFIPS {
-		return nil
-	}
-	pods := map[string][]string{}
-	for _, pod := range byOrdinal(in.Pods) {
-		var report gatewaypod.Report
-		ready, _ := gatewaypod.Ready(&pod)
-		if ready && gatewaypod.Read(&pod, &report) && report.Asked != "" && report.CryptoMode != v1beta3.CryptoModeFIPS {
-			pods[report.CryptoMode] = append(pods[report.CryptoMode], pod.Name)
-		}
-	}
-	var warnings []string
-	for _, mode := range slices.Sorted(maps.Keys(pods)) {
-		text := "is not in effect on pods %s: they report " + mode + ". DataPower sets the mode for its next boot, and a container starts without it"
-		if mode == "" {
-			text = "could not be confirmed on pods %s: enable rest-mgmt in the domain default, or enter 'show crypto-mode' in their command line"
-		}
-		warnings = append(warnings, "spec.cryptoMode "+v1beta3.CryptoModeFIPS+" "+fmt.Sprintf(text, quoted(pods[mode])))
-	}
-	return warnings
 }

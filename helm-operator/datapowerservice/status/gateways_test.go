@@ -26,33 +26,6 @@ func TestFirmwareIsGroupedByWhatGatewaysSay(t *testing.T) {
 	assert.Equal(t, []v1beta3.Firmware{}, Compute(healthy(t)).Firmware, "an empty list replaces an old one")
 }
 
-func TestAFIPSModeThatGatewaysDoNotConfirmIsReported(t *testing.T) {
-	const asked, permissive, fips = `"asked":"1"`, `"asked":"1","cryptoMode":"permissive"`, `"asked":"1","cryptoMode":"fips-140-3-l1"`
-	wanted := service("spec: {cryptoMode: fips-140-3-l1}")
-	for name, test := range map[string]struct {
-		changes []func(*Input)
-		want    []string
-	}{
-		"all confirm it":                {[]func(*Input){wanted, says(0, fips), says(1, fips), says(2, fips)}, nil},
-		"none was asked yet":            {[]func(*Input){wanted, says(0, `"x":1`)}, nil},
-		"nobody wants it":               {[]func(*Input){says(0, permissive), service("spec: {cryptoMode: permissive}")}, nil},
-		"a gateway that is not ready":   {[]func(*Input){wanted, says(0, permissive), pod(0, `status: {conditions: [{type: Ready, status: "False"}]}`)}, nil},
-		"a former run of the container": {[]func(*Input){wanted, says(0, permissive), containerIs(0, "restartCount: 1")}, nil},
-		"some report another, one nothing": {[]func(*Input){wanted, says(0, permissive), says(1, asked), says(2, permissive)}, []string{
-			`spec.cryptoMode fips-140-3-l1 could not be confirmed on pods "gw-1": `, `spec.cryptoMode fips-140-3-l1 is not in effect on pods "gw-0", "gw-2": they report permissive. `}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			warning := computed(Compute(healthy(t, test.changes...)), "Warning")
-			if test.want == nil {
-				assert.Equal(t, "False NoWarning: ", warning)
-			}
-			for _, text := range test.want {
-				assert.Contains(t, warning, text)
-			}
-		})
-	}
-}
-
 func TestTheReportedFirmwareCountsMoreThanTheDeclaredVersion(t *testing.T) {
 	catalogue, err := config.ParseCatalogue([]byte(knownCatalogue +
 		"  advisories: {CVE-1: {summary: bad, affected: [{from: 10.5.0.0, before: 10.5.0.9, fixed: 10.5.0.9}]}}"))

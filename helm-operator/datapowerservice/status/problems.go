@@ -127,8 +127,8 @@ func problemsOf(in Input, r rollout) (found, mayPass problems) {
 		found = append(found, refusalProblem(in))
 	}
 	halts, held := haltsOf(in, r), heldVersion(in)
-	found = slices.Concat(found, podProblems(in, r, len(found)), halts, held.with(severityStopped), controlWarnings(in),
-		objectWarnings(in), in.observed, certificateWarnings(in), sidecarWarnings(in, halts),
+	found = slices.Concat(found, podProblems(in, r, len(found)), halts, held.with(severityStopped), cryptoErrors(in),
+		controlWarnings(in), objectWarnings(in), in.observed, certificateWarnings(in), sidecarWarnings(in, halts),
 		warn(datapower.WarningCRD, slices.Concat(foreignDefinitions(in), missingKinds(in))...),
 		held.with(severityWarning), pauseWarnings(in, halts),
 		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...),
@@ -144,7 +144,7 @@ func problemsOf(in Input, r rollout) (found, mayPass problems) {
 			found[i].severity = severityWaiting
 		}
 	}
-	if len(found) > 0 && found[0].severity <= severityStopped {
+	if len(found) > 0 && found[0].severity <= severityStopped && !found[0].isCryptoError() {
 		found[0].sitePart = sitePartOf(in)
 	}
 	return found, mayPass

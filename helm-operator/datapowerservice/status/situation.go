@@ -67,6 +67,8 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 	hasFailedPod := slices.ContainsFunc(lasting, func(p problem) bool { return p.place != "" })
 	isHeldUp := len(stop) > 0 || (r.updating && hasFailedPod && len(pause) == 0)
 	switch {
+	case len(stop) > 0 && lasting.first().isCryptoError(): // That error does not explain the stop.
+		return updateFailed, explanation{stop[0].reason, stop[0].cause}
 	case len(lasting) > 0 && isHeldUp && planOf(in).LastGateway != "": // The stop has another remedy than the faults.
 		return updateFailed, slices.Concat(lasting, stop).explain()
 	case len(lasting) > 0 && isHeldUp:

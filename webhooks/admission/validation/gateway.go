@@ -12,6 +12,10 @@ func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 		f.warn(specPath.Child("rbm",
 			"passwordHashAlgorithm"), "may lock users out: cryptoMode "+v1beta3.CryptoModeFIPS+" does not support md5")
 	}
+	if spec.CryptoMode == v1beta3.CryptoModeFIPS && spec.Image == "" {
+		f.warn(specPath.Child("cryptoMode"),
+			"probably has no effect: the service is not Ready while a gateway reports another mode")
+	}
 	f.snmp(spec.SNMP, specPath.Child("snmp"))
 	if spec.CreateServiceBinding != "" {
 		f.warn(specPath.Child("createServiceBinding"), "is ignored: this operator creates no DataPowerServiceBinding")
