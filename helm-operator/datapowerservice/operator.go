@@ -40,6 +40,7 @@ func (k *serviceKind) newOperatorRun(cr *unstructured.Unstructured, cluster kind
 	r := &operatorRun{run: newRun(k.source, k.stager, cache, cr, cluster), kind: k}
 	r.store = &store.Store{
 		Cached: k.cached, Live: k.live, Writer: k.writer, AddMetadata: r.AddMetadata, Cache: &cache.store,
+		FormerPassphrases: k.claims.FormerPassphrases,
 	}
 	return r
 }

@@ -40,7 +40,7 @@ func regenerationWarnings(cr metav1.Object) []string {
 		"deleted: remove the annotation when they have been replaced"}
 }
 
-// Restore returns the former data of missing generated Secrets. It sends no request for a new service.
+// Restore returns the former data of missing generated Secrets. Most new services cost no request.
 //
 // The content comes only from Secrets. ConfigMaps, which more users may write, can at most make the service wait.
 func (s *Store) Restore(ctx context.Context, in Service, missing []string) (map[string]map[string][]byte, error) {
@@ -54,8 +54,10 @@ func (s *Store) Restore(ctx context.Context, in Service, missing []string) (map[
 		return nil, err
 	}
 	hasRecord := w.hasOwnRecord(ctx)
-	if len(holders) == 0 && len(cached.pods) == 0 && !hasRecord {
-		return nil, nil
+	if isNew := len(holders) == 0 && !hasRecord; isNew {
+		if err := w.awaitPassphrases(ctx, missing); err != nil || len(cached.pods) == 0 {
+			return nil, err
+		}
 	}
 	if missing, err = w.unintended(ctx, missing, cached.blockingSecrets()); err != nil || len(missing) == 0 {
 		return nil, err

@@ -5,6 +5,7 @@
 package store
 
 import (
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"slices"
@@ -29,7 +30,9 @@ type Store struct {
 	Writer       client.Writer
 	// AddMetadata gives a new object the common metadata of its service.
 	AddMetadata func(object metav1.Object) error
-	Cache       *Cache
+	// FormerPassphrases returns a PVC for each passphrase that a new service must not get anew.
+	FormerPassphrases func(ctx context.Context, cr *unstructured.Unstructured) (map[string]string, error)
+	Cache             *Cache
 
 	// isWritten is true once this reconcile has made sure that all objects of the desired revision exist.
 	isWritten bool
