@@ -78,17 +78,9 @@ func (o Owner) Unlabel(u *unstructured.Unstructured) {
 	u.SetOwnerReferences(slices.DeleteFunc(u.GetOwnerReferences(), isOwner))
 }
 
-// IsCopy reports whether an object has the labels of an object with another name. Such a copy belongs to the user,
-// whatever its owner reference says.
-func IsCopy(m metav1.Object) bool {
-	hash, hasHash := m.GetLabels()[NameHashLabel]
-	return hasHash && hash != datapower.ShortHash(m.GetName())
-}
-
 // Owns reports whether an object has the owner's label and controller reference, and is not a copy.
 func (o Owner) Owns(m metav1.Object) bool {
-	isControlled := metav1.IsControlledBy(m, &metav1.ObjectMeta{UID: o.UID})
-	return isControlled && m.GetLabels()[OwnerUIDLabel] == string(o.UID) && !IsCopy(m)
+	return RelationOf(m, o.UID) == Ours && labelOf(m, OwnerUIDLabel) == string(o.UID)
 }
 
 // MayWrite returns nil for an object of the owner. It also accepts an object that lost its owner reference, because it
@@ -96,21 +88,22 @@ func (o Owner) Owns(m metav1.Object) bool {
 // bring it into this state.
 func (o Owner) MayWrite(live client.Object) error {
 	ref := RefOf(live)
-	if IsCopy(live) {
+	switch RelationOf(live, o.UID) {
+	case Ours, Orphan:
+		return nil
+	case Copy:
 		return fmt.Errorf("%w: %s (it has the labels of another object: delete or rename it, or rename the resource)",
 			ErrForeign, ref)
+	case Foreign:
 	}
 	if c := metav1.GetControllerOf(live); c != nil {
 		gv, err := schema.ParseGroupVersion(c.APIVersion)
-		switch {
-		case c.UID == o.UID:
-			return nil
-		case err == nil && gv.Group == o.Group && c.Kind == o.Kind && c.Name == o.Name:
+		if err == nil && gv.Group == o.Group && c.Kind == o.Kind && c.Name == o.Name {
 			return fmt.Errorf("%w: %s", ErrFormerOwner, ref)
 		}
 		return fmt.Errorf("%w: %s (its owner is %s %s)", ErrForeign, ref, c.Kind, c.Name)
 	}
-	if _, labelled := live.GetLabels()[OwnerUIDLabel]; labelled || slices.ContainsFunc(live.GetManagedFields(), applied) {
+	if slices.ContainsFunc(live.GetManagedFields(), applied) { // The object has lost its label too.
 		return nil
 	}
 	return fmt.Errorf("%w: %s (delete or rename it, or rename the resource)", ErrForeign, ref)

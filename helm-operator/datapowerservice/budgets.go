@@ -55,14 +55,7 @@ func podLabels(svc *v1beta3.DataPowerService) labels.Set {
 // deleted service: the service of the same name takes the object over.
 func foreignSelector(budget client.Object) any {
 	u, isObject := budget.(*unstructured.Unstructured)
-	if !isObject {
-		return nil
-	}
-	// GetLabels would copy the labels of each PodDisruptionBudget for each service of the namespace.
-	owner, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", apply.OwnerUIDLabel)
-	hash, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", apply.NameHashLabel)
-	isCopy := hash != "" && hash != datapower.ShortHash(u.GetName())
-	if owner != "" && !isCopy {
+	if !isObject || apply.IsRendered(u) {
 		return nil
 	}
 	selector, _, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "selector")

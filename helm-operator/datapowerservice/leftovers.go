@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
@@ -41,7 +42,7 @@ func (r *operatorRun) leftovers(ctx context.Context, svc *v1beta3.DataPowerServi
 		if client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("read %s: %w", ref, err)
 		}
-		isOurs := err == nil && metav1.IsControlledBy(object, svc)
+		isOurs := err == nil && apply.RelationOf(object, svc.UID) == apply.Ours
 		if wasHibernated := err != nil; (isOurs || wasHibernated) && r.stableNeeds(svc, ref) {
 			kinds = append(kinds, ref.Kind)
 			continue

@@ -194,3 +194,38 @@ func TestACopyOfARenderedObjectIsNeitherPrunedNorTakenOver(t *testing.T) {
 	after := []any{w.find(kind, "gw-outside"), w.find(kind, "orders")}
 	assert.Equal(t, before, after)
 }
+
+func TestTwoServicesOfOneApplyNeverShareAClaim(t *testing.T) {
+	site, paths := loadSite(t), map[string]string{"gw": "/data/logs", "logs-gw": "/data"}
+	for first, second := range map[string]string{"gw": "logs-gw", "logs-gw": "gw"} {
+		w := newWorld(t, site)
+		for name, path := range paths { // Without a replica, no claim shows who uses its name.
+			w.apply(name, nil, volume(path, true), "replicas: 0")
+		}
+		w.settle(first, second)
+		w.deploy(first, hibernation, volume(paths[first], true), "replicas: 0")
+		w.operator = startOperator(t, w.server, site)
+		w.settle(second, first)
+		assert.Nil(t, w.find(setKind, second))
+		assert.Equal(t, fmt.Sprintf("False ClaimOfAnotherService: the service %s uses the same PVCs, such as %s. "+
+			"Create %s again with another name, or with another path in spec.storage", first, logsClaim, second),
+			w.condition(second, "Deployed"))
+
+		w.remove(first, metav1.DeletePropagationBackground)
+		w.settle(second)
+		assert.NotNil(t, w.find(setKind, second))
+	}
+}
+
+func TestACopyOfAGeneratedSecretGetsNoCommonLabels(t *testing.T) {
+	site := loadSite(t)
+	for _, hasOwner := range []bool{true, false} {
+		w := newWorld(t, site)
+		w.deploy("gw", nil, shopDomain, volume("/own", hasOwner))
+		w.copyOf(w.find(secretKind, shopPassphrase), "saved")
+		before := w.find(secretKind, "saved")
+		w.deploy("gw", nil, shopDomain, volume("/own", hasOwner), "commonMetadata: {labels: {team: a}}")
+		assert.Equal(t, "a", w.find(secretKind, shopPassphrase).GetLabels()["team"])
+		assert.Equal(t, before, w.find(secretKind, "saved"))
+	}
+}

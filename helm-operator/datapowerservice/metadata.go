@@ -159,12 +159,13 @@ func cachedList(kind schema.GroupVersionKind) client.ObjectList {
 // isUnrendered reports whether an object belongs to the service, and gets no metadata from the chart.
 func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated func() sets.Set[string]) bool {
 	name, objectLabels := object.GetName(), object.GetLabels()
+	relation := apply.RelationOf(object, cr.GetUID())
 	switch kind {
 	case claimKind.Kind:
 		return objectLabels[datapower.ServiceLabel] == cr.GetName()
 	case revision.ConfigMap:
 		isRecord := name == rolloutrecord.RecordName(cr.GetName())
-		return metav1.IsControlledBy(object, cr) &&
+		return relation == apply.Ours &&
 			(isRecord || store.Keeps(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
 	case revision.Secret:
 		if evidence.IsSecretOf(cr.GetName(), object) {
@@ -172,11 +173,11 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 		}
 		owner, isRelease := objectLabels[apply.OwnerUIDLabel], objectLabels["owner"] == "helm"
 		// A generated Secret that has outlived an earlier service of the same name has the UID of that service.
-		isInherited := owner != "" && metav1.GetControllerOfNoCopy(object) == nil && generated().Has(name)
-		isAdopted := owner != "" && metav1.IsControlledBy(object, cr)
-		return !isRelease && (owner == string(cr.GetUID()) || isInherited || isAdopted)
+		isKept := relation == apply.Orphan && (owner == string(cr.GetUID()) || generated().Has(name))
+		isOwned := relation == apply.Ours && apply.IsRendered(object)
+		return !isRelease && (isKept || isOwned)
 	}
-	return metav1.IsControlledBy(object, cr)
+	return relation == apply.Ours
 }
 
 // generatedNames returns the names of the service's generated Secrets, as far as its spec can be read.

@@ -119,7 +119,7 @@ func isPaused(cr *unstructured.Unstructured) bool {
 func (g *guard) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	routes, err := g.cluster.routes(ctx, request.Namespace)
 	for i := range routes {
-		if vs := &routes[i]; vs.GetLabels()[apply.OwnerUIDLabel] != "" {
+		if vs := &routes[i]; apply.IsRendered(vs) {
 			err = errors.Join(err, g.check(ctx, vs, routes))
 		}
 	}

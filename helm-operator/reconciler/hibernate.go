@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
@@ -62,7 +61,7 @@ func (q *request) hasOrphans(ctx context.Context) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		if object != nil && isOrphan(object) {
+		if object != nil && apply.RelationOf(object, q.cr.GetUID()) == apply.Orphan {
 			return true, nil
 		}
 	}
@@ -76,12 +75,6 @@ func (q *request) untilHibernation(o observation) time.Duration {
 		return conflictRetry
 	}
 	return 0
-}
-
-// isOrphan reports whether an object was rendered for a resource, and has lost its owner reference.
-func isOrphan(object metav1.Object) bool {
-	wasRendered := object.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(object)
-	return wasRendered && metav1.GetControllerOfNoCopy(object) == nil
 }
 
 // holdsSettings reports whether users keep their own settings in a rendered object.

@@ -146,6 +146,8 @@ type decision struct {
 	inherited []string
 	// shared are claims that the service's StatefulSet would use, and that have the label of another service.
 	shared []*metav1.PartialObjectMetadata
+	// labelled has the template of each claim that the StatefulSet would use, and that has the service's own label.
+	labelled []string
 }
 
 // decide compares the claims of a namespace with the service's spec. released says that Kubernetes no longer makes the
@@ -154,7 +156,7 @@ func decide(s service, claims []metav1.PartialObjectMetadata, released bool) dec
 	var d decision
 	for i := range claims {
 		claim := &claims[i]
-		_, isUsed := s.templateOf(claim.Name)
+		template, isUsed := s.templateOf(claim.Name)
 		o := s.ownersOf(claim)
 		if isUsed && o.former {
 			d.inherited = append(d.inherited, claim.Name)
@@ -162,6 +164,9 @@ func decide(s service, claims []metav1.PartialObjectMetadata, released bool) dec
 		}
 		if isUsed && s.otherService(claim) != "" {
 			d.shared = append(d.shared, claim)
+		}
+		if isUsed && claim.Labels[datapower.ServiceLabel] == s.name {
+			d.labelled = append(d.labelled, template)
 		}
 		if c := s.changeOf(claim, o, isUsed && released); c.changesOwners() {
 			d.changes = append(d.changes, c)

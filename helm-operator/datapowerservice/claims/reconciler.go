@@ -8,6 +8,7 @@ import (
 	"maps"
 	"reflect"
 	"strings"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -38,13 +39,16 @@ type Reconciler struct {
 	config *config.Service
 	// attempts are the expansions that were refused a moment ago, and refusals has the API server's reasons.
 	attempts, refusals *expiring.Expiring
+	// admitted has the UIDs of the new services that may create their claims. admission orders these decisions.
+	admitted  *expiring.Expiring
+	admission sync.Mutex
 }
 
 // New returns a Reconciler. It reads the storage of a service from the effective spec.
 func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues map[string]any, overrides *config.Overrides) *Reconciler {
 	return &Reconciler{
 		cache: c, live: live, writer: writer, config: &config.Service{Values: chartValues, Overrides: overrides},
-		attempts: expiring.NewExpiring(), refusals: expiring.NewExpiring(),
+		attempts: expiring.NewExpiring(), refusals: expiring.NewExpiring(), admitted: expiring.NewExpiring(),
 	}
 }
 
@@ -134,7 +138,7 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 		return &kind.BlockedError{Reason: datapower.ReasonClaimsOfDeletedService, Waits: true, Message: fmt.Sprintf(
 			"waiting until the claims of a deleted DataPowerService of the same name are gone: %s", strings.Join(d.inherited, ", "))}
 	}
-	if err := r.waitForShared(ctx, cr, s, d.shared); err != nil {
+	if err := r.waitForShared(ctx, cr, s, d); err != nil {
 		return err
 	}
 	return r.updateUnnamedSecrets(ctx, cr, s, claims)

@@ -40,7 +40,7 @@ const maxVerdict = 32 << 10
 // slimBudget keeps what is compared with the pods of services. Those who create budgets need no rights on services.
 func slimBudget(budget *unstructured.Unstructured) {
 	delete(budget.Object, "status")
-	if budget.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(budget) {
+	if apply.IsRendered(budget) {
 		return // rendered by a chart, and compared as a whole
 	}
 	budget.SetAnnotations(nil)

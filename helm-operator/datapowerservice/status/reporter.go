@@ -193,8 +193,9 @@ func (r *Reporter) observe(ctx context.Context, service *v1beta3.DataPowerServic
 	if client.IgnoreNotFound(err) != nil {
 		return in, fmt.Errorf("read the StatefulSet: %w", err)
 	}
-	in.Orphaned = err == nil && isOrphan(set)
-	if err != nil || (!metav1.IsControlledBy(set, service) && !in.Orphaned) {
+	relation := apply.RelationOf(set, service.UID)
+	in.Orphaned = relation == apply.Orphan
+	if relation != apply.Ours && !in.Orphaned {
 		return in, nil // it does not exist, or another controller owns it
 	}
 	in.StatefulSet = set
@@ -222,12 +223,6 @@ func (r *Reporter) rollouts(ctx context.Context, service *v1beta3.DataPowerServi
 		return nil, fmt.Errorf("list the rollouts: %w", err)
 	}
 	return rolloutstate.History(service, list.Items), nil
-}
-
-// isOrphan reports whether the operator has created an object that has no controller any more.
-func isOrphan(object metav1.Object) bool {
-	wasRendered := object.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(object)
-	return wasRendered && metav1.GetControllerOf(object) == nil
 }
 
 // refusal returns the reason why pods cannot be created: the newest FailedCreate event of the StatefulSet, unless a pod

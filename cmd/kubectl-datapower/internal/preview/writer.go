@@ -111,7 +111,6 @@ func (p Previewer) existing(
 	if err != nil || resource.GetUID() == "" {
 		return nil, nil, err
 	}
-	owner := &metav1.ObjectMeta{UID: resource.GetUID()}
 	for _, kind := range p.Chart.Watch(resource).Kinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -123,7 +122,7 @@ func (p Previewer) existing(
 			return nil, nil, fmt.Errorf("list %s: %w", kind.Kind, err)
 		}
 		for i := range list.Items {
-			if metav1.IsControlledBy(&list.Items[i], owner) && !apply.IsCopy(&list.Items[i]) {
+			if apply.RelationOf(&list.Items[i], resource.GetUID()) == apply.Ours {
 				found = append(found, list.Items[i])
 				found[len(found)-1].SetGroupVersionKind(kind)
 			}

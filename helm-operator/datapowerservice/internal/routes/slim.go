@@ -82,7 +82,7 @@ func bounded(foreign string, limit int) string {
 // Slim reduces a route for the cache to what [Problems] reads. Of a route that no chart has rendered, Slim keeps only
 // the identity. A second call changes nothing.
 func Slim(u *unstructured.Unstructured) {
-	if u.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(u) {
+	if apply.IsRendered(u) {
 		r := decode(u)
 		if fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&r); err == nil && r.Name != "" {
 			u.Object = fields
