@@ -98,7 +98,8 @@ func (o Owner) MayWrite(live client.Object) error {
 	}
 	if c := metav1.GetControllerOf(live); c != nil {
 		gv, err := schema.ParseGroupVersion(c.APIVersion)
-		if err == nil && gv.Group == o.Group && c.Kind == o.Kind && c.Name == o.Name {
+		isOfOurKind := err == nil && gv.Group == o.Group && c.Kind == o.Kind
+		if isOfOurKind && c.Name == o.Name {
 			return fmt.Errorf("%w: %s", ErrFormerOwner, ref)
 		}
 		return fmt.Errorf("%w: %s (its owner is %s %s)", ErrForeign, ref, c.Kind, c.Name)

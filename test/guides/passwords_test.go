@@ -18,7 +18,8 @@ import (
 var (
 	passwordSecret = regexp.MustCompile(`passwordSecret(?::| =) "?([a-z0-9-]+)`)
 	// writtenSecret matches a Secret whose content a text shows. One of its groups is the name.
-	writtenSecret = regexp.MustCompile(`secret generic (\S+) .*--from-literal|kind: Secret\nmetadata:\s+\{?name: ([\w-]+)`)
+	writtenSecret = regexp.MustCompile(
+		`secret generic (\S+) .*--from-literal|kind: Secret\nmetadata:\s+\{?name: ([\w-]+)`)
 )
 
 func TestNoGuideOrSamplePublishesThePasswordOfAUser(t *testing.T) {
