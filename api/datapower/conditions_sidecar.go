@@ -22,7 +22,7 @@ const (
 const (
 	// ReasonNoStalePeers says that all peerings are healthy.
 	ReasonNoStalePeers = "NoStalePeers"
-	// ReasonNotMonitored says that spec.monitorGatewayPeering is false.
+	// ReasonNotMonitored says that spec.monitorGatewayPeering is false, and that the service has no spec.peering.
 	ReasonNotMonitored = "NotMonitored"
 	// ReasonNotInspectedYet says that the operator has not inspected the gateways with the current settings.
 	ReasonNotInspectedYet = "NotInspectedYet"
@@ -171,6 +171,8 @@ const (
 const (
 	// ReasonPeeringReset says that a reset has removed stale peers, or that a peering starts again with an empty group.
 	ReasonPeeringReset = "PeeringReset"
+	// ReasonPrimaryChanged says that another member is the primary, after an election or a switchover.
+	ReasonPrimaryChanged = "PrimaryChanged"
 	// ReasonPrimaryPromoted says that the operator promoted a replica, because the primary was gone.
 	ReasonPrimaryPromoted = "PrimaryPromoted"
 	// ReasonPromotionFailed says that the operator could not promote a replica.

@@ -17,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/tracking"
 )
@@ -44,15 +45,15 @@ func (r *operatorRun) readMonitor(ctx context.Context) (map[string]any, error) {
 }
 
 // monitorValues returns what the chart depends on in the service's monitor, which may be nil: whether the user created
-// the monitor, so that the operator does not change it, and whether it monitors peering.
+// the monitor, so that the operator does not change it, and whether peering is monitored.
 func (r *run) monitorValues(monitor *unstructured.Unstructured) map[string]any {
-	implied := len(r.service.Spec.Peering) > 0
-	if monitor == nil {
-		return map[string]any{"external": false, "peering": implied || r.source.config.MonitorsPeering()}
+	external, setting := false, r.source.config.MonitorsPeering()
+	if monitor != nil {
+		uid := cmp.Or(r.service.UID, "new") // In a preview, a new service has no UID.
+		external = ownerOf(monitor, uid) != uid
+		setting = monitorsPeering(monitor)
 	}
-	uid := cmp.Or(r.service.UID, "new") // In a preview, a new service has no UID.
-	external := ownerOf(monitor, uid) != uid
-	return map[string]any{"external": external, "peering": monitorsPeering(monitor) || implied && !external}
+	return map[string]any{"external": external, "peering": config.IsPeeringMonitored(r.service, &setting)}
 }
 
 // ownerOf returns the UID of the resource that owns a monitor, "" when a user created the monitor. A rendered monitor

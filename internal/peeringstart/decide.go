@@ -27,15 +27,16 @@ func Decide(pods []Pod, plan rolloutstate.Plan, now time.Time) []Sign {
 		case HasTurn:
 			isTurnFree = false
 		case Member:
-			if !pod.Lost && pod.Deadline.IsZero() {
+			if pod.stays() {
 				members = append(members, pod)
 			}
 		case Absent:
 		}
 	}
+	isHeld := func(pod *Pod) bool { return pod.IsHeld(pods, plan, now) }
 	first := -1
 	if isTurnFree {
-		first = firstInLine(queue, now)
+		first = firstInLine(queue, isHeld, now)
 	}
 	var signs []Sign
 	for i := range queue {
@@ -43,6 +44,9 @@ func Decide(pods []Pod, plan rolloutstate.Plan, now time.Time) []Sign {
 		sign := Sign{
 			Word: pod.waitOrJoin(members, now), Pod: pod.UID, Container: pod.Container,
 			Issued: now.Unix(), LastTurn: pod.Sign.LastTurn, Claimed: i == first,
+		}
+		if isHeld(pod) {
+			sign.Word = Wait
 		}
 		isOld := now.Sub(time.Unix(pod.Sign.Issued, 0)).Abs() >= Renewal
 		if sign.Word != pod.Sign.Word || sign.Claimed != pod.Sign.Claimed || isOld {
@@ -57,7 +61,7 @@ func Decide(pods []Pod, plan rolloutstate.Plan, now time.Time) []Sign {
 }
 
 // firstInLine returns the index of the pod that gets the next turn, or -1.
-func firstInLine(queue []Pod, now time.Time) int {
+func firstInLine(queue []Pod, isHeld func(*Pod) bool, now time.Time) int {
 	// A started pod ends its turn at once, and a pod that may be booting could found a group anyway. The other pods
 	// alternate, so that a pod that never starts cannot keep them waiting for ever.
 	rank := func(pod *Pod) int64 {
@@ -72,7 +76,8 @@ func firstInLine(queue []Pod, now time.Time) int {
 	precedes := func(a, b *Pod) bool { return cmp.Or(cmp.Compare(rank(a), rank(b)), a.Ordinal-b.Ordinal) < 0 }
 	first := -1
 	for i := range queue {
-		if queue[i].Deadline.IsZero() && (first < 0 || precedes(&queue[i], &queue[first])) {
+		mayStart := queue[i].Deadline.IsZero() && !isHeld(&queue[i])
+		if mayStart && (first < 0 || precedes(&queue[i], &queue[first])) {
 			first = i
 		}
 	}

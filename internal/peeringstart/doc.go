@@ -13,6 +13,12 @@
 // probe, or when its container has ended. The other pods wait, because the only member could crash while they boot.
 // Once two members live, the other pods join without waiting for their turn.
 //
+// # A group without a primary
+//
+// A primary that returns empty at its old address erases its replicas. So a pod is held while a running container of
+// its group is marked as having the data, and no marked primary stays. A restarted container is also held until the
+// monitor has inspected the group again. A held pod waits, and gets no turn. The hold ends after [HoldTime].
+//
 // # One turn at a time
 //
 // The API server cannot change several pods atomically, so a turn takes two writes. The first write marks a pod as

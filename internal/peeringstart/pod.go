@@ -38,6 +38,9 @@ type Pod struct {
 	Deadline time.Time
 	// Sign is the sign of the running container.
 	Sign Sign
+	// Marks are those of the running container. WasMarked is true if the pod still has the marks of a former container.
+	Marks     gatewaypod.Marks
+	WasMarked bool
 }
 
 // PodOf summarizes a pod. Legacy is false for a cached pod, because caches keep no containers.
@@ -50,15 +53,31 @@ func PodOf(pod *corev1.Pod) Pod {
 	}
 	p.Ordinal = int(gatewaypod.Ordinal(pod.Name))
 	p.Legacy = len(p.Peerings) == 0 && slices.ContainsFunc(pod.Spec.Containers, discoversPeers)
-	hasEnded := pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
-	if status.State.Running != nil && !hasEnded {
-		p.Container = status.State.Running.StartedAt.Unix()
-	}
+	p.Container = containerOf(pod)
 	if pod.DeletionTimestamp != nil {
 		p.Deadline = pod.DeletionTimestamp.Time
 	}
-	p.Sign = Parse(pod.Annotations[datapower.PeeringStartAnnotation]).For(p.UID, p.Container)
+	p.Sign = SignOf(pod)
+	p.Marks, p.WasMarked = gatewaypod.MarksOf(pod)
 	return p
+}
+
+// SignOf returns the sign of a pod's running container.
+func SignOf(pod *corev1.Pod) Sign {
+	text, isSigned := pod.Annotations[datapower.PeeringStartAnnotation]
+	if !isSigned {
+		return Sign{}
+	}
+	return Parse(text).For(pod.UID, containerOf(pod))
+}
+
+func containerOf(pod *corev1.Pod) int64 {
+	running := gatewaypod.Container(pod).State.Running
+	hasEnded := pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
+	if running == nil || hasEnded {
+		return 0
+	}
+	return running.StartedAt.Unix()
 }
 
 func discoversPeers(container corev1.Container) bool {

@@ -25,6 +25,8 @@ type Facts struct {
 	Certificate string `json:"certificate,omitempty"`
 	// Refused identifies the login that the gateway refused last. It does not derive from the password.
 	Refused string `json:"refused,omitempty"`
+	// Marks has the peerings whose data the gateway is known to have.
+	Marks gatewaypod.Marks `json:"marks,omitempty"`
 	// Resets were begun and are not confirmed.
 	Resets []peering.Reset `json:"resets,omitempty"`
 }

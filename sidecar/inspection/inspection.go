@@ -20,6 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -60,9 +61,13 @@ type Inspection struct {
 	Pods     []*corev1.Pod
 	// Problems say why a gateway was not, or not completely, inspected.
 	Problems map[types.UID]peering.Problem
+	// Basis says what a deletion can rely on.
+	Basis Basis
 
 	clients map[types.UID]*gateway.Client
 	plan    rolloutstate.Plan
+	// desired is the StatefulSet's newest revision.
+	desired string
 	// replicas is the number of gateways that the service wants, without an extra pod.
 	replicas int
 }
@@ -79,6 +84,7 @@ func Pods(ctx context.Context, reader client.Reader, set *appsv1.StatefulSet) ([
 func Of(set *appsv1.StatefulSet, pods []*corev1.Pod) *Inspection {
 	result := &Inspection{Pods: pods, Problems: map[types.UID]peering.Problem{}, clients: map[types.UID]*gateway.Client{}}
 	result.plan = rolloutstate.PlanOf(set)
+	result.desired = set.Status.UpdateRevision
 	// The ordinal of an extra pod is the number of the other pods.
 	result.replicas = int(cmp.Or(rolloutstate.ExtraPodOf(set), ptr.Deref(set.Spec.Replicas, 1)))
 	for _, pod := range pods {
@@ -176,11 +182,14 @@ func gatewayOf(pod *corev1.Pod, set *appsv1.StatefulSet) *peering.Gateway {
 		started = running.StartedAt.Time
 	}
 	isScheduled := gatewaypod.Condition(pod, corev1.PodScheduled).Status == corev1.ConditionTrue
+	facts := FactsOf(pod)
 	return &peering.Gateway{
+		Namespace: pod.Namespace, Service: set.Name, Marks: facts.Marks,
+		Held: peeringstart.SignOf(pod).Word == peeringstart.Wait,
 		Name: pod.Name, UID: pod.UID, Address: address, Created: pod.CreationTimestamp.Time, Ready: ready,
 		Alive:   gatewaypod.Container(pod).State.Running != nil && !gatewaypod.Lost(pod),
 		Running: pod.Status.Phase == corev1.PodRunning, Terminating: pod.DeletionTimestamp != nil,
-		Outdated: Outdated(set, pod), Resets: FactsOf(pod).Resets, Started: started, Stopped: stopped(pod),
+		Outdated: Outdated(set, pod), Resets: facts.Resets, Started: started, Stopped: stopped(pod),
 		Revision:    gatewaypod.Revision(pod),
 		NeverReady:  neverReady(pod),
 		Unscheduled: !address.IsValid() && !isScheduled,

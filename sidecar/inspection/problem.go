@@ -74,8 +74,7 @@ var explanations = []struct {
 	{gateway.ErrNotFound, ReasonNotAuthorized, "give the operator a user with accessLevel privileged in spec.users of the DataPowerService"},
 	{gateway.ErrUnsupported, ReasonNotAuthorized, "give the operator a user with accessLevel privileged in spec.users of the DataPowerService"},
 	{gateway.ErrMalformed, peering.ReasonBadAnswer, checkRoute},
-	{errTooManyPeerings, peering.ReasonBadAnswer, "this exceeds the operator's limit: " +
-		"split the service, or set spec.monitorGatewayPeering to false"},
+	{errTooManyPeerings, peering.ReasonBadAnswer, "this exceeds the operator's limit: split the service"},
 	{gateway.ErrAnswerTooLarge, peering.ReasonBadAnswer, checkRoute},
 }
 

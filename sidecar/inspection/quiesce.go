@@ -7,10 +7,10 @@ import (
 	"errors"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
@@ -25,7 +25,7 @@ func (i *Inspector) Quiesce(
 	if problem.Reason != "" {
 		return problem
 	}
-	if !ptr.Deref(monitor.Spec.MonitorGatewayPeering, false) {
+	if !config.IsPeeringMonitored(service, monitor.Spec.MonitorGatewayPeering) {
 		to.options.Observe = nil
 	}
 	connection, err := i.Connect(ctx, pod, to)

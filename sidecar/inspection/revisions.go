@@ -18,9 +18,13 @@ func (i *Inspection) addRollout(service *v1beta3.DataPowerService) {
 		for key := range gw.Peerings {
 			keys[key] = true
 		}
+		for marked := range gw.Marks {
+			keys[peering.ParseKey(marked)] = true
+		}
 	}
 	for at, gw := range i.Gateways {
 		gw.Replicas = i.replicas
+		gw.Waived = gw.Outdated && rolloutstate.Accepted(service, i.desired)
 		revision := i.Pods[at].Labels[appsv1.ControllerRevisionHashLabelKey]
 		gw.Accepted, gw.GivenUp = rolloutstate.Accepted(service, revision), map[peering.Key]bool{}
 		for key := range keys {

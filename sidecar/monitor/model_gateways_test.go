@@ -13,6 +13,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )
@@ -40,6 +41,8 @@ type container struct {
 	isolatedSince int
 	// disabledByPerson is true while a person keeps the first peering disabled.
 	disabledByPerson bool
+	// sign is the last sign for this container.
+	sign peeringstart.Sign
 }
 
 // member returns the running member of a peering in a pod, or nil.
@@ -79,7 +82,7 @@ func (c *container) close() {
 // runGateway boots a gateway, and applies the faults that concern its members.
 func (w *world) runGateway(pod *modelPod) {
 	c := pod.container
-	if c.booted == 0 && w.mayBoot() {
+	if c.booted == 0 && w.mayBoot(pod) {
 		c.booted = w.now
 	}
 	isCutOff := pod.silentSince > 0 || w.suffers(partition, pod.ordinal)
@@ -92,23 +95,9 @@ func (w *world) runGateway(pod *modelPod) {
 	}
 	if isDisabled := w.suffers(disabledMember, pod.ordinal); c.members != nil && isDisabled != c.disabledByPerson {
 		c.disabledByPerson = isDisabled
+		w.judge.groups[w.peerings()[0]].personSwitches(pod)
 		w.setAdminState(c, w.peerings()[0], !isDisabled)
 	}
-}
-
-// mayBoot imitates the package peeringstart: with spec.peering, gateways start one by one until two members live.
-func (w *world) mayBoot() bool {
-	members, isTurnFree := 0, true
-	for _, pod := range w.livePods() {
-		switch c := pod.container; {
-		case c == nil || c.booted == 0 || pod.reported.isNodeLost:
-		case c.members == nil:
-			isTurnFree = false
-		case pod.deleted == 0:
-			members++
-		}
-	}
-	return !w.has(generated) || isTurnFree || members >= 2
 }
 
 func (w *world) load(c *container, priority int) {
@@ -136,7 +125,9 @@ func (w *world) isolate(c *container, isCutOff bool) {
 func (w *world) setAdminState(c *container, name string, isEnabled bool) {
 	w.judge.changes()
 	if !isEnabled {
+		w.judge.groups[name].read()
 		c.members[name].Disable()
+		w.judge.groups[name].read()
 		return
 	}
 	if c.members[name] == nil || !c.members[name].Enabled() {
@@ -169,11 +160,12 @@ func (w *world) runStranger() {
 	}
 }
 
+func (w *world) hasStarted(c *container) bool { return c.members != nil && w.now >= c.loaded+probeTime }
+
 func (w *world) passesProbe(pod *modelPod) bool {
 	const restlessPeriod = 4
-	isUp := pod.container.members != nil && w.now >= pod.container.loaded+probeTime
 	isDownForAMoment := w.suffers(restless, pod.ordinal) && w.now/restlessPeriod%2 == 0
-	return isUp && !isDownForAMoment && !w.suffers(unready, pod.ordinal)
+	return w.hasStarted(pod.container) && !isDownForAMoment && !w.suffers(unready, pod.ordinal)
 }
 
 // isOpaque reports whether the operator can learn nothing from the gateway of a pod, although the gateway may run.
@@ -237,6 +229,8 @@ func (w *world) act(pod *modelPod, sent string) (err error) {
 	name := names[slices.IndexFunc(names, func(name string) bool { return strings.Contains(sent, name) })]
 	if strings.Contains(sent, gateway.ActionSwitchPrimary) {
 		err = w.judge.promote(pod, name)
+	} else if w.suffers(refusedResets, pod.ordinal) {
+		err = errors.ErrUnsupported
 	} else if w.judge.beforeReset(pod, name); !w.suffers(ignoredResets, pod.ordinal) {
 		err = pod.container.members[name].Reset()
 	}

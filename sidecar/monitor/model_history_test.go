@@ -21,11 +21,12 @@ const (
 	ordered     = "ordered"      // The StatefulSet has the policy OrderedReady.
 	gated       = "gated"        // The pods have the readiness gate.
 	earlyREST   = "early-rest"   // A gateway opens REST management before it has started its peerings.
+	manual      = "manual"       // The update strategy is manual, so Kubernetes replaces the pods.
 	slow        = "slow"         // A gateway needs minutes to start.
 )
 
 var modelTraits = []string{
-	generated, twoPeerings, ordered, gated, earlyREST, slow,
+	generated, twoPeerings, ordered, gated, earlyREST, slow, manual,
 	"own=always", "link=eager", "join=alive", "switch=direct", "unknown=peers", "unknown=all",
 }
 
@@ -40,7 +41,7 @@ const (
 	sidecarRestart = "restart-sidecar"
 )
 
-// Faults that last for the seconds of their event. The last three have no target.
+// Faults that last for the seconds of their event. The last four have no target.
 const (
 	silentNode     = "silent-node"   // The node is cut off from everything, but its gateway keeps running.
 	partition      = "partition"     // The gateway is cut off from the other gateways only.
@@ -48,19 +49,21 @@ const (
 	hiddenDomain   = "hidden-domain" // The gateway does not show the domain of its peerings.
 	disabledMember = "disable"       // A person has disabled the first peering.
 	ignoredResets  = "ignore-resets" // The action that removes stale peers has no effect.
+	refusedResets  = "refuse-resets" // The firmware lacks that action.
 	restless       = "restless"      // The readiness changes more often than the debounce allows.
 	unready        = "unready"       // The readiness probe fails.
 	quickStart     = "quick-start"   // A new container starts its peerings before a failover can finish.
 	noRoom         = "no-room"       // New pods find no node.
 	reusedAddress  = "reuse-address" // A new pod gets the address of the pod that was removed last.
 	stranger       = "stranger"      // A gateway of another service is a member.
+	paused         = "pause"         // The user has paused the service.
 )
 
 // modelEvents has the frequent events twice.
 var modelEvents = []string{
 	crash, crash, backOff, eviction, eviction, deadNode, scaling, newRevision, newRevision, sidecarRestart,
 	silentNode, partition, mute, hiddenDomain, disabledMember, ignoredResets, restless, unready, quickStart,
-	noRoom, reusedAddress, stranger,
+	noRoom, reusedAddress, stranger, refusedResets, paused,
 }
 
 // setup is the service at the start of a history.
@@ -134,18 +137,30 @@ func drawHistory(t *rapid.T) (h history) {
 			h.traits = append(h.traits, trait)
 		}
 	}
-	event := rapid.Custom(func(t *rapid.T) modelEvent {
-		// rapid prefers small numbers, so the sum of two numbers gives the kinds more equal chances.
-		kind := (rapid.Uint32().Draw(t, "kind") + rapid.Uint32().Draw(t, "offset")) % uint32(len(modelEvents))
-		return modelEvent{
-			kind:    modelEvents[kind],
-			target:  rapid.IntRange(0, maxGateways-1).Draw(t, "target"),
-			seconds: rapid.SampledFrom([]int{90, 400, 20, 1800, 5}).Draw(t, "seconds"),
-			pause:   rapid.SampledFrom([]int{0, 30, 3, 12, 120, 20, 45}).Draw(t, "pause"),
-		}
-	})
-	h.events = rapid.SliceOfN(event, 2, 10).Draw(t, "events")
+	h.events = rapid.SliceOfN(rapid.Custom(drawEvent), 2, 10).Draw(t, "events")
 	return h
+}
+
+func drawEvent(t *rapid.T) modelEvent {
+	// rapid prefers small numbers, so the sum of two numbers gives the kinds more equal chances.
+	kind := (rapid.Uint32().Draw(t, "kind") + rapid.Uint32().Draw(t, "offset")) % uint32(len(modelEvents))
+	return modelEvent{
+		kind:    modelEvents[kind],
+		target:  rapid.IntRange(0, maxGateways-1).Draw(t, "target"),
+		seconds: rapid.SampledFrom([]int{90, 400, 20, 1800, 5}).Draw(t, "seconds"),
+		pause:   rapid.SampledFrom([]int{0, 30, 3, 12, 120, 20, 45}).Draw(t, "pause"),
+	}
+}
+
+// withRestarts returns the history with a restart of the sidecar after each event.
+func (h history) withRestarts() history {
+	restarting := history{setup: h.setup}
+	for _, e := range h.events {
+		restart := modelEvent{kind: sidecarRestart, pause: e.pause}
+		e.pause = 0
+		restarting.events = append(restarting.events, e, restart)
+	}
+	return restarting
 }
 
 // fault is a kind of fault at one ordinal.
@@ -176,6 +191,9 @@ func (w *world) happen(e modelEvent) {
 		w.startOperator()
 	case noRoom, reusedAddress, stranger:
 		w.faults[fault{e.kind, 0}] = w.now + e.seconds
+	case paused:
+		w.faults[fault{paused, 0}] = w.now + e.seconds
+		w.setPause(true)
 	case restless:
 		w.faults[fault{e.kind, ordinal}] = w.now + min(e.seconds, longestRestlessness)
 	case crash, backOff, eviction, deadNode, silentNode:

@@ -5,7 +5,6 @@ package monitor
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -45,7 +44,7 @@ type judge struct {
 	spells map[string]int
 	held   map[string]bool
 	// inspected is the time of the last inspection. lastSeenLeading has the primary's container at the last inspection
-	// of the present sidecar that showed one.
+	// that showed one.
 	inspected       int
 	lastSeenLeading map[string]*container
 	sidecarStarted  int
@@ -62,7 +61,7 @@ func newJudge(w *world) *judge {
 	for _, name := range w.peerings() {
 		j.groups[name] = &groupTruth{
 			world: w, name: name, disabledByOperator: map[*container]int{}, superseded: map[*container]bool{},
-			ledInSplit: map[string]bool{},
+			seenJoined: map[*container]int{}, mayHaveWon: map[*container]bool{}, life: newEntryLife(),
 		}
 	}
 	return j
@@ -97,13 +96,13 @@ func (j *judge) beforeEvent(e modelEvent) {
 	if e.kind == sidecarRestart { // A new process waits once more.
 		j.sidecarStarted = j.now
 		clear(j.spells)
-		clear(j.lastSeenLeading)
 	}
 }
 
 func (j *judge) inspects(pod *modelPod) {
 	j.inspected = j.now
-	for name := range j.groups {
+	for name, g := range j.groups {
+		g.inspects(pod)
 		if member := pod.member(name); member != nil && member.IsPrimary() && pod.deleted == 0 {
 			j.lastSeenLeading[name] = pod.container
 		}
@@ -184,16 +183,8 @@ func (j *judge) checkHealth(g *groupTruth) {
 
 // beforeDeletion checks the operator's deletion of a pod.
 func (j *judge) beforeDeletion(pod *modelPod) {
-	// A gateway that has never been ready and that says nothing looks like a failed first installation.
-	isUnwitnessed := !pod.hasBeenReady && j.isOpaque(pod)
-	// A peering that two gateways have disabled, and that none shows as running, looks like an unused object.
-	disabled := slices.DeleteFunc(j.livePods(), func(p *modelPod) bool {
-		return p.container == nil || !p.container.disabledByPerson
-	})
 	for _, name := range j.peerings() {
-		looksUnused := len(disabled) > 1 && !j.groups[name].hasWitness()
-		isException := j.replicas() == 1 || looksUnused || (isUnwitnessed && !j.groups[name].hasWitness())
-		j.require(isException || !j.groups[name].isLastCopy(pod),
+		j.require(j.groups[name].mayErase(pod),
 			"keeping: the operator deleted %s, which has the last copy of %s", pod.name(), name)
 		j.require(!j.groups[name].isNeededForQuorum(pod),
 			"keeping: the operator deleted %s, without which %s cannot elect a primary", pod.name(), name)
@@ -217,7 +208,7 @@ func (j *judge) beforeAdminState(pod *modelPod, name string, isEnabled bool) {
 	if j.isStranded(name) {
 		g.refounded = j.now
 	}
-	j.require(!g.isLastCopy(pod), "keeping: the operator disabled the last copy of %s, in %s", name, pod.name())
+	j.require(g.mayErase(pod), "keeping: the operator disabled the last copy of %s, in %s", name, pod.name())
 	j.require(!g.follows(pod, pod), "keeping: the operator disabled the primary of %s", name)
 	j.require(!g.isWhole(), "quiet: the operator disabled the healthy peering %s in %s", name, pod.name())
 }
@@ -246,28 +237,31 @@ func (j *judge) promote(pod *modelPod, name string) error {
 	g.asked, g.lastAsked = j.now, pod
 	isSwitchover := slices.ContainsFunc(g.primaries, func(p *modelPod) bool { return g.mayLookConnected(p, pod) })
 	hasRival := slices.ContainsFunc(g.primaries, func(p *modelPod) bool {
-		return slices.Contains(g.holders, p) && !g.superseded[p.container]
+		if g.isOpaque(p) {
+			return g.holds(p) && !g.superseded[p.container]
+		}
+		return g.holds(p) || p.reported.isReady
 	})
-	// Each side of a split brain may have data of its own, so a side that loses its primary gets a new one.
-	mayHaveOwnData := g.ledInSplit[g.primaryOf(pod).Address] && !slices.Contains(g.holders, pod)
+	g.mayHaveWon[pod.container] = g.mayHaveWon[pod.container] || !isSwitchover
 	erasesData := !slices.Contains(g.holders, pod) && g.followsHolder(pod)
 	if err := pod.container.members[name].SwitchPrimary(); err != nil {
 		return err
 	}
 	g.read()
-	hadStranger := j.faults[fault{stranger, 0}] > 0
+	hadStranger := j.faults[fault{stranger, 0}] > max(j.now-lagTime, 0)
 	hasReplacedWinner := hasJustWon && len(g.primaries) == 1
-	isException := hadStranger || hasReplacedWinner || mayHaveOwnData
+	isException := hadStranger || hasReplacedWinner
 	j.require(isSwitchover || !hasRival || isException,
 		"single: the operator promoted %s beside a running primary of %s", pod.name(), name)
 	j.require(!erasesData, "keeping: the operator promoted the empty member of %s in %s", name, pod.name())
 	return nil
 }
 
+func (j *judge) isAtRest() bool { return !j.status().WorkPending && !j.status().WorkInProgress }
+
 // isHealthy reports whether all gateways are up to date and in whole groups, and whether the monitor says so.
 func (j *judge) isHealthy() bool {
-	status := j.status()
-	if j.health.Status != metav1.ConditionTrue || status.WorkPending || status.WorkInProgress {
+	if j.health.Status != metav1.ConditionTrue || !j.isAtRest() {
 		return false
 	}
 	pods := j.livePods()
@@ -279,21 +273,8 @@ func (j *judge) isHealthy() bool {
 		!slices.ContainsFunc(j.peerings(), isBroken)
 }
 
-// advisesUser reports whether the members have a fault that only a person can resolve, and the status says how.
-func (j *judge) advisesUser() bool {
-	hasAdvice := slices.ContainsFunc([]string{"delete", "run gateway-peering", "run show"}, func(advice string) bool {
-		return strings.Contains(fmt.Sprint(j.health.Message, j.status().Gateways), advice)
-	})
-	isApart := func(name string) bool {
-		g := j.groups[name]
-		return !g.isOneGroup() || len(g.rows[g.primaries[0]]) < len(g.members)
-	}
-	needsPerson := slices.ContainsFunc(j.peerings(), isApart) && !slices.ContainsFunc(j.peerings(), j.isStranded)
-	return j.health.Status == metav1.ConditionFalse && hasAdvice && needsPerson
-}
-
 // isStranded reports whether the operator can know that a peering has neither a primary nor data: each member has
-// started after the last primary was gone, and the present sidecar has seen that primary.
+// started after the last primary was gone.
 func (j *judge) isStranded(name string) bool {
 	g := j.groups[name]
 	mayHaveMetPrimary := func(pod *modelPod) bool {
@@ -302,7 +283,7 @@ func (j *judge) isStranded(name string) bool {
 		})
 		return hasBeenOpaque || pod.container.loaded <= g.hadPrimary
 	}
-	isKnown := j.lastSeenLeading[name] != nil && !j.has("unknown=all")
+	isKnown := !j.has("unknown=all")
 	return isKnown && len(g.members) > 0 && !slices.ContainsFunc(g.members, mayHaveMetPrimary)
 }
 

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
 // The seconds that Kubernetes needs.
@@ -52,7 +54,7 @@ type podReport struct {
 	runs, started             int
 	isRunning, isTerminating  bool
 	isContainerReady, isReady bool
-	isNodeLost                bool
+	isStarted, isNodeLost     bool
 }
 
 func (p *modelPod) name() string { return fmt.Sprint("gw-", p.ordinal) }
@@ -76,6 +78,12 @@ func (w *world) runStatefulSet(ordinal int) {
 		if !hasHigher || !w.has(ordered) {
 			w.terminate(pod)
 		}
+	case pod != nil && w.has(manual) && pod.revision != w.set.Status.UpdateRevision:
+		isUnfinished := func(p *modelPod) bool { return isUnavailable(p) || p.revision != w.set.Status.UpdateRevision }
+		awaitsOthers := slices.ContainsFunc(w.pods[ordinal+1:w.replicas()], isUnfinished)
+		if !awaitsOthers && (!w.has(ordered) || pod.reported.isReady) {
+			w.terminate(pod)
+		}
 	}
 }
 
@@ -92,6 +100,10 @@ func (w *world) create(ordinal int) {
 	}}
 	owner := metav1.NewControllerRef(w.set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))
 	object.OwnerReferences = []metav1.OwnerReference{*owner}
+	if w.has(generated) {
+		names := modelDomain + "/" + strings.Join(w.peerings(), " "+modelDomain+"/")
+		object.Annotations = map[string]string{revision.PeeringsAnnotation: names}
+	}
 	if w.has(gated) {
 		object.Spec.ReadinessGates = []corev1.PodReadinessGate{{ConditionType: datapower.PodConditionRolloutGate}}
 	}
@@ -182,6 +194,7 @@ func (w *world) reportOf(pod *modelPod) podReport {
 		report = podReport{address: pod.address, runs: pod.runs, isRunning: pod.container != nil}
 		if report.isRunning {
 			report.started, report.isContainerReady = pod.container.started, w.passesProbe(pod)
+			report.isStarted = w.hasStarted(pod.container)
 		}
 		report.isReady = report.isContainerReady && pod.isGateOpen
 	}
@@ -232,6 +245,7 @@ func (w *world) statusOf(pod *modelPod, before *corev1.Pod) corev1.PodStatus {
 	}
 	gateway := corev1.ContainerStatus{
 		Name: datapower.ContainerName, Ready: report.isContainerReady, RestartCount: int32(max(report.runs-1, 0)),
+		Started: &report.isStarted,
 	}
 	switch {
 	case report.isRunning:

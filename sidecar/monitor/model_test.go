@@ -3,22 +3,29 @@
 package monitor
 
 import (
+	"cmp"
 	"flag"
+	"math/rand/v2"
 	"os"
+	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
 
 // The files model_*_test.go are the model of peering. The real Reconciler looks after simulated pods (pods) and
 // gateways (gateways), through a fake client (api) and with a fake clock (world). A history (history) says what
-// happens to them. The judge (judge) compares the operator's actions with the members' roles and data (truth).
+// happens to them, and the real protocol lets them start (start). The judge (judge) compares the operator's actions
+// with the members' roles and data (truth), and judges each loss (loss). In the end, a user (user) runs the commands
+// that the status prints.
 
 // play runs a history, and returns the first violation of a property, or "".
 func play(h history, metrics *Metrics, trace func(string, ...any)) string {
-	const healingTime, restTime = 3600, 800
+	const healingTime, restTime, userTime, maxCommands = 3600, 800, 120, 6
 	w := newWorld(h.setup, metrics, trace)
 	j := w.judge
 	runUntil := func(end int, isDone func() bool) bool {
@@ -38,14 +45,29 @@ func play(h history, metrics *Metrics, trace func(string, ...any)) string {
 		runUntil(end, never)
 	}
 	runUntil(w.now+lagTime, never)
-	isResolved := func() bool { return w.now%sentinelPeriod == 0 && (j.isHealthy() || j.advisesUser()) }
-	j.require(runUntil(w.now+healingTime, isResolved), "live: the peerings stay unhealthy without advice")
+	for tried, round := map[string]int{}, 0; j.failure == ""; round++ {
+		// The user reads a status that is newer than the faults and than the last command.
+		earliest := w.now + userTime
+		var commands []advice
+		isResolved := func() bool {
+			if j.inspected == w.now && w.now >= earliest && j.isAtRest() {
+				commands = j.advice()
+			}
+			return len(commands) > 0 || (w.now%sentinelPeriod == 0 && j.isHealthy())
+		}
+		j.require(runUntil(w.now+healingTime, isResolved), "live: the peerings stay unhealthy without a command")
+		if len(commands) == 0 {
+			break
+		}
+		j.require(round < maxCommands, "live: the peerings stay unhealthy after %d printed commands", round)
+		w.follow(commands, tried)
+	}
 	runUntil(w.now+restTime, never)
 	j.checkNothingStaysDisabled()
-	if version := w.api.version; j.isHealthy() {
-		runUntil(w.now+restTime, never)
-		j.require(w.api.version == version, "quiet: the operator writes although the peerings are healthy")
-	}
+	j.require(j.isHealthy(), "live: the peerings do not stay healthy")
+	version := w.api.version
+	runUntil(w.now+restTime, never)
+	j.require(w.api.version == version, "quiet: the operator writes although the peerings are healthy")
 	return j.failure
 }
 
@@ -136,6 +158,22 @@ var pastViolations = []struct{ name, history string }{
 		"the only other gateway hides that its peering is disabled",
 		"2; silent-node 1 90 0; rollout 0 90 0; disable 0 90 0; hidden-domain 0 90 45",
 	},
+	{"the primary restarts at once", "3 generated; quick-start 0 90 0; crash 0 0 0"},
+	{"the primary restarts at once during a pause", "2 generated; pause 0 90 0; quick-start 0 90 0; crash 0 0 0"},
+	{
+		"an elected primary restarts before an inspection has seen it",
+		"3 generated; partition 0 20 60; quick-start 1 90 0; crash 1 0 0",
+	},
+	{
+		"the only copy holds up a manual update",
+		"2 ordered manual; no-room 0 400 0; evict 1 0 30; unready 0 400 3; rollout 0 0 0",
+	},
+	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
+	{
+		"a rollout finds only a cut-off copy",
+		"3; partition 2 1800 12; crash 3 20 30; hidden-domain 0 400 30; evict 1 400 0; reuse-address 1 400 0; " +
+			"rollout 4 400 12",
+	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {
@@ -143,7 +181,29 @@ func TestPastViolationsStayMended(t *testing.T) {
 		t.Run(past.name, func(t *testing.T) {
 			h, err := parseHistory(past.history)
 			require.NoError(t, err)
-			require.Empty(t, play(h, modelMetrics(t), nil), "HISTORY='%s'", h)
+			for _, h := range []history{h, h.withRestarts()} {
+				require.Empty(t, play(h, modelMetrics(t), nil), "HISTORY='%s'", h)
+			}
 		})
+	}
+}
+
+// TestPastViolationsWithOneMoreEvent tries one neighbour of each history, and one more for every 250 RAPID_CHECKS.
+func TestPastViolationsWithOneMoreEvent(t *testing.T) {
+	checks, err := strconv.Atoi(flag.Lookup("rapid.checks").Value.String())
+	require.NoError(t, err)
+	seed, err := strconv.ParseUint(flag.Lookup("rapid.seed").Value.String(), 10, 64)
+	require.NoError(t, err)
+	random, metrics := rand.New(rand.NewPCG(cmp.Or(seed, rand.Uint64()), 0)), modelMetrics(t)
+	for _, past := range pastViolations {
+		for range 1 + checks/250 {
+			h, err := parseHistory(past.history)
+			require.NoError(t, err)
+			h.events = slices.Insert(h.events, random.IntN(len(h.events)+1), rapid.Custom(drawEvent).Example(random.Int()))
+			if random.IntN(2) == 0 {
+				h = h.withRestarts()
+			}
+			assert.Empty(t, play(h, metrics, nil), "HISTORY='%s'", h)
+		}
 	}
 }

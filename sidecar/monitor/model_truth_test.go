@@ -27,8 +27,13 @@ type groupTruth struct {
 	refounded int
 	// superseded is true for each container whose primary was cut off, and has been replaced by another primary.
 	superseded map[*container]bool
-	// ledInSplit is true for the address of each primary without the entry that ran beside another primary.
-	ledInSplit map[string]bool
+	// seenJoined is when an inspection first saw each container with the entry, in the group.
+	seenJoined map[*container]int
+	// copies are the containers of the holders.
+	copies []*container
+	life   entryLife
+	// mayHaveWon is true for each container that the operator has asked to become the primary.
+	mayHaveWon map[*container]bool
 	// lastAsked is the pod that the operator has last asked to become the primary.
 	lastAsked *modelPod
 	// lastReset is the pod whose member the operator has reset last.
@@ -58,10 +63,13 @@ func (g *groupTruth) read() {
 	for _, primary := range g.primaries {
 		isReplaced := len(g.primaries) > 1 && primary.container.isolatedSince > 0
 		g.superseded[primary.container] = g.superseded[primary.container] || isReplaced
-		if len(g.primaries) > 1 && !slices.Contains(g.holders, primary) {
-			g.ledInSplit[primary.address] = true
-		}
 	}
+	before := g.copies
+	g.copies = nil
+	for _, pod := range g.holders {
+		g.copies = append(g.copies, pod.container)
+	}
+	g.followEntry(before)
 	if len(g.holders) < hadHolders {
 		g.lostHolder = g.now
 		g.log("%d members have the data of %s", len(g.holders), g.name)
@@ -75,7 +83,8 @@ func (g *groupTruth) read() {
 func (g *groupTruth) write() {
 	entry := fmt.Sprint("entry-", g.now)
 	if g.primaries[0].member(g.name).Write(entry) == nil {
-		g.entry = entry
+		g.entry, g.life = entry, newEntryLife()
+		clear(g.seenJoined)
 		g.judge.changes()
 	}
 }
@@ -99,6 +108,11 @@ func (g *groupTruth) follows(pod, primary *modelPod) bool {
 		return row.Address == pod.address && !row.Up
 	})
 	return pod == primary || (!isCutOff && !isOwnLinkDown && !slices.Contains(g.primaries, pod))
+}
+
+// listsAsUp reports whether one member lists another as connected.
+func (g *groupTruth) listsAsUp(reporter, pod *modelPod) bool {
+	return slices.ContainsFunc(g.rows[reporter], func(r backend.Row) bool { return r.Address == pod.address && r.Up })
 }
 
 // followers counts the pods that follow a primary, including the primary.
@@ -142,39 +156,6 @@ func (g *groupTruth) followsHolder(pod *modelPod) bool {
 	})
 }
 
-// isLastCopy reports whether a pod has the data, and no other pod that stays has it. The operator cannot know of a
-// loss before the lists show it. The loser of a split brain is the younger side, or a replaced primary.
-func (g *groupTruth) isLastCopy(pod *modelPod) bool {
-	g.read()
-	hasOtherCopy := slices.ContainsFunc(g.holders, func(p *modelPod) bool { return p != pod && p.deleted == 0 })
-	if !slices.Contains(g.holders, pod) || pod.deleted > 0 || hasOtherCopy {
-		return false
-	}
-	isOlderRival := func(other *modelPod) bool {
-		isRival := !slices.Contains(g.holders, other) && g.hasPrimary(other)
-		return isRival && other.container.started < pod.container.started
-	}
-	isLoser := g.superseded[pod.container] || slices.ContainsFunc(g.members, isOlderRival)
-	return g.now-g.lostHolder > lagTime && !isLoser && !g.hidesEmptyReturn(pod)
-}
-
-// hidesEmptyReturn reports whether the primary of a cut-off member has returned empty, and no list shows that: another
-// replica still lists the member, or the group is large enough for a reset. The guide lists this loss. An example is
-// "3; unready 1 400 0; partition 1 400 0; quick-start 0 90 0; crash 0 0 0".
-func (g *groupTruth) hidesEmptyReturn(pod *modelPod) bool {
-	primary := g.podAt(g.primaryOf(pod).Address)
-	if primary == pod || !slices.Contains(g.primaries, primary) {
-		return false
-	}
-	listsPod := func(other *modelPod) bool {
-		isPod := func(row backend.Row) bool { return row.Address == pod.address }
-		return other != primary && g.follows(other, primary) && slices.ContainsFunc(g.rows[other], isPod)
-	}
-	hasSpareMember := g.followers(primary)-1 > len(g.members)/2
-	isEmpty := !slices.Contains(g.holders, primary)
-	return isEmpty && (hasSpareMember || slices.ContainsFunc(g.members, listsPod))
-}
-
 // isNeededForQuorum reports whether a pod belongs to the bare majority of a settled group of three or more members.
 func (g *groupTruth) isNeededForQuorum(pod *modelPod) bool {
 	isSettled := len(g.primaries) == 1 && g.now-g.judge.changed > lagTime && g.stranger == nil
@@ -210,10 +191,10 @@ func (w *world) podAt(address string) *modelPod {
 }
 
 // needsPromotion reports whether a member with the data has no primary, and the operator can know that for certain.
-// lastSeenLeading is the container that the present sidecar last saw as the primary.
+// lastSeenLeading is the container that an inspection last saw as the primary.
 func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 	hidesRoles := g.has("unknown=all")
-	if len(g.primaries) > 0 || hidesRoles || g.stranger != nil {
+	if len(g.primaries) > 0 || hidesRoles || g.stranger != nil || g.suffers(paused, 0) {
 		return false
 	}
 	survivors := slices.DeleteFunc(slices.Clone(g.holders), func(pod *modelPod) bool {
@@ -227,7 +208,7 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 	opaque := slices.DeleteFunc(g.livePods(), func(pod *modelPod) bool { return !g.isOpaque(pod) })
 	mayStillLead := func(pod *modelPod) bool {
 		hasLed := lastSeenLeading != nil && lastSeenLeading.address == pod.address
-		return hasLed && lastSeenLeading.started == pod.reported.started
+		return g.mayHaveWon[pod.container] || (hasLed && lastSeenLeading.started == pod.reported.started)
 	}
 	if slices.ContainsFunc(opaque, mayStillLead) {
 		return false

@@ -67,6 +67,8 @@ type world struct {
 	freed string
 	// stranger is a gateway of another service, or nil.
 	stranger *container
+	// signedVersion is the version of the API server at the last decision about signs.
+	signedVersion int
 	// faults has the time at which each fault ends.
 	faults map[fault]int
 }
@@ -98,7 +100,7 @@ func (w *world) createObjects() {
 	}
 	w.api.put(service)
 	w.api.put(&v1beta2.DataPowerMonitor{ObjectMeta: named, Spec: v1beta2.DataPowerMonitorSpec{
-		MonitorGatewayPeering: new(true), PeeringRecoveryCheckIntervalMs: new(int32(3000)),
+		MonitorGatewayPeering: new(!w.has(generated)), PeeringRecoveryCheckIntervalMs: new(int32(3000)),
 		RestManagement: &v1beta2.RestManagement{TLS: &v1beta2.GatewayTLS{InsecureSkipVerify: new(true)}},
 	}})
 	w.api.put(&corev1.Secret{
@@ -108,6 +110,12 @@ func (w *world) createObjects() {
 	owner := metav1.NewControllerRef(service, v1beta3.GroupVersion.WithKind("DataPowerService"))
 	w.set.OwnerReferences = []metav1.OwnerReference{*owner}
 	w.set.Spec.UpdateStrategy.Type = appsv1.OnDeleteStatefulSetStrategyType
+	if w.has(manual) {
+		w.set.Spec.UpdateStrategy.Type = appsv1.RollingUpdateStatefulSetStrategyType
+	}
+	if !w.has(ordered) {
+		w.set.Spec.PodManagementPolicy = appsv1.ParallelPodManagement
+	}
 	w.set.Spec.Replicas = new(int32(w.gateways))
 	w.rollOut()
 }
@@ -135,12 +143,23 @@ func (w *world) scale(replicas int) {
 	w.reconcileAt = w.now
 }
 
+func (w *world) setPause(isPaused bool) {
+	service, _ := w.api.ofType((*v1beta3.DataPowerService)(nil))[modelKey.Name].(*v1beta3.DataPowerService)
+	service.Annotations = nil
+	if isPaused {
+		service.Annotations = map[string]string{datapower.PauseAnnotation: "true"}
+	}
+	w.api.put(service)
+	w.reconcileAt = w.now
+}
+
 // rollOut gives the StatefulSet a new revision, which needs no verification.
 func (w *world) rollOut() {
 	w.revision++
 	name := fmt.Sprint("gw-r", w.revision)
 	plan := rolloutstate.Plan{State: rolloutstate.Stable, Stable: name, Desired: name, Hash: name}
-	plan.Policy.Operated = true
+	plan.Policy = rolloutstate.Policy{Operated: !w.has(manual), Manual: w.has(manual)}
+	plan.Stage = rolloutstate.UseDesired
 	encoded, err := json.Marshal(plan)
 	w.judge.require(err == nil, "failed to encode the plan: %v", err)
 	w.set.Annotations = map[string]string{datapower.RolloutPlanAnnotation: string(encoded)}
@@ -164,12 +183,16 @@ func (w *world) tick() {
 	w.now++
 	w.clock.SetTime(w.timeAt(w.now).Time)
 	w.runStranger()
+	if w.faults[fault{paused, 0}] == w.now {
+		w.setPause(false)
+	}
 	for ordinal := range w.pods {
 		w.runStatefulSet(ordinal)
 		if pod := w.pods[ordinal]; pod != nil {
 			w.runNode(pod)
 		}
 	}
+	w.writeSigns()
 	if w.now >= w.reconcileAt {
 		w.reconcile()
 	}

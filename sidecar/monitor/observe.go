@@ -17,6 +17,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
@@ -79,35 +80,39 @@ func (q *request) observeRollout(ctx context.Context) (err error) {
 }
 
 // observeGateways inspects the peerings of all gateways if that is due, and plans what to do about them. Nothing else
-// inspects a peering.
-func (q *request) observeGateways(ctx context.Context) {
+// inspects a peering. If the marks cannot be written, the plan begins nothing.
+func (q *request) observeGateways(ctx context.Context) error {
 	if q.set == nil {
-		return
+		return nil
 	}
 	if q.found = inspection.Of(q.set, q.pods); !q.isMonitored {
-		q.failover.veterans = nil // Without inspections, the operator cannot know which gateways have joined.
-		return
+		return q.Inspector.RemoveMarks(ctx, q.found)
 	}
 	q.draining = slices.DeleteFunc(slices.Clone(q.found.Gateways), func(gw *peering.Gateway) bool {
 		return !gw.Terminating || !gw.Alive || slices.Contains(q.drained, gw.UID)
 	})
 	cause := q.causeOfInspection(q.Clock.Now())
 	if q.isInspected = cause != ""; !q.isInspected {
-		return
+		return nil
 	}
 	ctrl.LoggerFrom(ctx).V(1).Info("Inspecting the gateways", "cause", cause)
 	q.Inspector.Inspect(ctx, q.found, q.service, q.monitor, q.logins)
 	q.completed.apply(q.found.Gateways)
-	q.failover.recall(q.found)
+	successions, err := q.Inspector.RecordMarks(ctx, q.found)
+	for _, succession := range successions {
+		q.reportSuccession(succession)
+	}
 	q.plan = q.limitReplacements(peering.Decide(q.found.Gateways, q.patience.Timers().Overdue))
-	if !q.mayChangePeerings() {
+	if !q.mayChangePeerings() || err != nil {
 		q.plan = q.plan.Passive()
 	}
+	q.plan.Busy = q.plan.Busy || err != nil
 	q.patience.Start(q.plan.Waits...)
 	q.failover.observe(q.found, q.plan)
 	if q.untilQuiet == 0 || q.plan.Leaderless {
 		q.schedule.next = time.Time{} // Inspections are due until one of them is concluded.
 	}
+	return err
 }
 
 // causeOfInspection says why the gateways must be inspected now. It returns "" if they need not be.
@@ -118,10 +123,14 @@ func (q *request) causeOfInspection(now time.Time) string {
 		return "a gateway terminates"
 	case q.failover.lacksPrimary(q.found):
 		return "a primary may be gone"
+	case slices.ContainsFunc(q.pods, hasFormerMarks):
+		return "a member's container has restarted"
 	case q.checksMembership() && slices.ContainsFunc(q.pods, q.isJoining):
 		return "a new gateway must join its peerings"
 	case overdue != nil:
 		return "a gateway has exceeded its readiness timeout"
+	case q.blockingPod() != nil:
+		return "a gateway holds up Kubernetes' own update"
 	case q.status.WorkInProgress:
 		return "the work is in progress"
 	case q.rollout != nil && q.untilQuiet == 0:
@@ -136,8 +145,13 @@ func (q *request) causeOfInspection(now time.Time) string {
 	return ""
 }
 
+func hasFormerMarks(pod *corev1.Pod) bool {
+	_, wasMarked := gatewaypod.MarksOf(pod)
+	return wasMarked
+}
+
 func (q *request) monitoringEnabled() bool {
-	return ptr.Deref(q.monitor.Spec.MonitorGatewayPeering, false)
+	return config.IsPeeringMonitored(q.service, q.monitor.Spec.MonitorGatewayPeering)
 }
 
 // mayChangePeerings reports whether the user lets the operator begin a reset or a promotion.

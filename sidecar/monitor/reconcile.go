@@ -55,7 +55,7 @@ func (q *request) reconcile(ctx context.Context) (done outcome) {
 		return done // The monitor has new settings, and its event causes another reconcile.
 	}
 	done.err = errors.Join(done.err, q.observeRollout(ctx))
-	q.observeGateways(ctx)
+	done.err = errors.Join(done.err, q.observeGateways(ctx))
 	done = q.act(ctx, done, decide(afterInspection, &q.observation))
 	done = done.and(q.report(ctx, done))
 	return q.act(ctx, done, decide(afterReport, &q.observation))

@@ -104,8 +104,12 @@ func TestAGatewayThatItsPeersNeedIsNotRestarted(t *testing.T) {
 		r, monitor := reconcilerOf(t, service, interceptor.Funcs{}, pod)
 		set := &appsv1.StatefulSet{}
 		require.NoError(t, r.Client.Get(t.Context(), client.ObjectKeyFromObject(monitor), set))
-		restarted, wait, err := r.Rollout.RestartUnready(t.Context(), service, set, []*corev1.Pod{pod}, &rollout.Readiness{},
-			func(*corev1.Pod) bool { return !needed })
+		found := inspection.Of(set, []*corev1.Pod{pod})
+		found.Basis, found.Gateways[0].Alive, found.Gateways[0].Replicas = inspection.Recorded, true, 1
+		if needed {
+			found.Gateways[0].Replicas = 2
+		}
+		restarted, wait, err := r.Rollout.RestartUnready(t.Context(), service, set, found, &rollout.Readiness{})
 		require.NoError(t, err)
 		assert.Equal(t, !needed, restarted)
 		assert.Equal(t, needed, wait > 0, "it is tried again")

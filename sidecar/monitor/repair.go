@@ -121,7 +121,6 @@ func names(resets []peering.Reset) string {
 func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 	key := targets[0].Key
 	reset := peering.Reset{Domain: key.Domain, Peering: key.Name, Strategy: peering.StrategyAdminState}
-	var connections []*gateway.Client
 	var pods []string
 	for _, target := range targets {
 		pod := podOf(q.found, target.UID)
@@ -129,10 +128,10 @@ func (q *request) rejoin(ctx context.Context, targets []peering.Target) error {
 			return err
 		}
 		delete(q.completed, target)
-		connections, pods = append(connections, q.found.Client(pod.UID)), append(pods, pod.Name)
+		pods = append(pods, pod.Name)
 		q.work.resets++
 	}
-	disabled, err := disable(ctx, reset, connections)
+	disabled, err := q.disable(ctx, reset, targets...)
 	if slices.Contains(q.plan.WithoutPrimary, key) {
 		q.reportEmptyGroup(targets[0], err)
 		return nil
@@ -155,12 +154,13 @@ func (q *request) reportEmptyGroup(first peering.Target, result error) {
 	if result != nil {
 		return
 	}
-	note := "starting peering %s again with an empty group, because all members are new and follow a dead primary"
+	note := "starting peering %s again with an empty group, because all members are empty and follow a dead primary"
 	q.recordEvent(q.monitor, pod, corev1.EventTypeNormal, datapower.ReasonPeeringReset, "ResetPeering",
 		fmt.Sprintf(note, first.Key))
 }
 
-// recordResets appends resets to the facts of a pod, in place of earlier ones of the same peerings.
+// recordResets appends resets to the facts of a pod, in place of earlier ones of the same peerings. A member that is
+// about to be disabled loses its mark.
 func (q *request) recordResets(ctx context.Context, pod *corev1.Pod, resets ...peering.Reset) error {
 	facts := inspection.FactsOf(pod)
 	for _, reset := range resets {
@@ -170,6 +170,9 @@ func (q *request) recordResets(ctx context.Context, pod *corev1.Pod, resets ...p
 			}
 			return other.Key() == reset.Key()
 		})
+		if reset.Strategy == peering.StrategyAdminState {
+			delete(facts.Marks, reset.Key().String())
+		}
 	}
 	facts.Resets = append(facts.Resets, resets...)
 	return q.Inspector.Record(ctx, pod, facts)
@@ -182,7 +185,7 @@ func (q *request) reset(ctx context.Context, pod *corev1.Pod, resets []peering.R
 	}
 	facts, anyRefused := inspection.FactsOf(pod), false
 	for _, reset := range resets {
-		err := execute(ctx, q.found.Client(pod.UID), reset)
+		err := q.execute(ctx, pod, reset)
 		q.completed.remember(peering.Target{UID: pod.UID, Key: reset.Key()}, err)
 		q.logOf(q.monitor, pod).Info("Reset the peering of a gateway",
 			"Peering", reset.Key().String(), "Strategy", reset.Strategy, "error", errorText(err))
@@ -205,19 +208,26 @@ func errorText(err error) string {
 }
 
 // execute does one reset. After an error it may have been done all the same, unless the gateway refused it.
-func execute(ctx context.Context, connection *gateway.Client, reset peering.Reset) error {
+func (q *request) execute(ctx context.Context, pod *corev1.Pod, reset peering.Reset) error {
 	if reset.Strategy == peering.StrategyAdminState {
-		disabled, err := disable(ctx, reset, []*gateway.Client{connection})
+		disabled, err := q.disable(ctx, reset, peering.Target{UID: pod.UID, Key: reset.Key()})
 		return errors.Join(err, enable(ctx, reset, disabled))
 	}
-	return connection.RemoveStalePeers(ctx, reset.Domain, reset.Peering)
+	return q.found.Client(pod.UID).RemoveStalePeers(ctx, reset.Domain, reset.Peering)
 }
 
-// disable disables a peering on gateways. It returns the gateways that have not refused.
-func disable(
-	ctx context.Context, reset peering.Reset, connections []*gateway.Client,
+var errNoProof = errors.New("a member may hold the last copy of the data")
+
+// disable disables a peering on gateways, if there is a proof for each. No other code of the operator does that. It
+// returns the gateways that have not refused.
+func (q *request) disable(
+	ctx context.Context, reset peering.Reset, targets ...peering.Target,
 ) (disabled []*gateway.Client, failures error) {
-	for _, connection := range connections {
+	if q.found.Basis != inspection.Recorded || !peering.MayDisable(q.found.Gateways, targets...) {
+		return nil, errNoProof
+	}
+	for _, target := range targets {
+		connection := q.found.Client(target.UID)
 		err := connection.SetAdminState(ctx, reset.Domain, reset.Peering, gateway.Disabled)
 		if failures = errors.Join(failures, err); !refused(err) {
 			disabled = append(disabled, connection)

@@ -40,7 +40,7 @@ func (q *request) limitReplacements(plan peering.Plan) peering.Plan {
 		return plan
 	}
 	return plan.WithoutReplacement(fmt.Sprintf("the operator has replaced such pods %d times, and has stopped; "+
-		"check that the gateways reach each other, and then delete the pod, which has no data of its own",
+		"check that the gateways reach each other; to replace the pods, which have no data of their own",
 		maxReplacements))
 }
 
@@ -58,7 +58,7 @@ func (q *request) replaceOutsiders(ctx context.Context) outcome {
 		})
 	}
 	deleter := owned.Deleter{Client: q.Client, Inspector: q.Inspector, Recorder: q.Recorder}
-	_, err := deleter.Delete(ctx, q.set, q.pods, deletions...)
+	_, err := deleter.Delete(ctx, q.set, q.found, deletions...)
 	return outcome{err: err}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
+	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )
 
 // unmonitoredPause is how often a rollout without monitored peering checks its timeouts.
@@ -38,29 +39,43 @@ func (q *request) rollOut(ctx context.Context) outcome {
 
 // unblockUpdate deletes a broken pod that holds up Kubernetes' own rolling update.
 func (q *request) unblockUpdate(ctx context.Context) outcome {
-	return outcome{err: q.Rollout.Unblock(ctx, q.service, q.set, q.pods)}
+	return outcome{err: q.Rollout.Unblock(ctx, q.service, q.set, q.found)}
 }
 
-// addKept gives a problem to the gateway that [request.restartUnready] keeps for its peerings.
-func (q *request) addKept(found *inspection.Inspection) {
-	pod, _ := q.readiness.Due(q.service, q.set, q.pods, q.Clock.Now())
-	if pod == nil {
-		return
+// blockingPod returns the pod that [request.unblockUpdate] deletes unless a peering needs it, or nil.
+func (q *request) blockingPod() *corev1.Pod {
+	if q.isOperated {
+		return nil
 	}
-	if why := peering.MayEnd(found.Gateways, pod.UID); why != "" {
-		found.Problems[pod.UID] = peering.Problem{Reason: datapower.ReasonGatewayKept, Message: fmt.Sprintf(
-			"the gateway has exceeded spec.readinessTimeoutSeconds, but is not restarted (%s): bring the other "+
-				"gateways up; to give up the pod's data instead, run kubectl delete pod %s -n %s",
-			why, pod.Name, pod.Namespace)}
+	return rollout.DueToUnblock(q.service, q.set, q.pods)
+}
+
+// addKept gives a problem to each gateway that [request.restartUnready] or [request.unblockUpdate] keeps for its
+// peerings.
+func (q *request) addKept(found *inspection.Inspection) {
+	overdue, _ := q.readiness.Due(q.service, q.set, q.pods, q.Clock.Now())
+	blocking := q.blockingPod()
+	for at, gw := range found.Gateways {
+		var cause string
+		switch found.Pods[at] {
+		case overdue:
+			cause = "has exceeded spec.readinessTimeoutSeconds"
+		case blocking:
+			cause = "is not ready and holds up the update"
+		default:
+			continue
+		}
+		if why := peering.MayDelete(found.Gateways, gw.UID); why != "" {
+			found.Problems[gw.UID] = peering.Problem{Reason: datapower.ReasonGatewayKept, Message: fmt.Sprintf(
+				"the gateway %s, but is not restarted (%s): bring the other gateways up; "+
+					"to give up the pod's data instead, run %s", cause, why, peering.DeleteCommand(gw))}
+		}
 	}
 }
 
 // restartUnready deletes a pod that was not ready for spec.readinessTimeoutSeconds, unless a monitored peering needs
 // its gateway.
 func (q *request) restartUnready(ctx context.Context) outcome {
-	mayEnd := func(pod *corev1.Pod) bool {
-		return !q.isMonitored || (q.isInspected && peering.MayEnd(q.found.Gateways, pod.UID) == "")
-	}
-	_, next, err := q.Rollout.RestartUnready(ctx, q.service, q.set, q.pods, &q.readiness, mayEnd)
+	_, next, err := q.Rollout.RestartUnready(ctx, q.service, q.set, q.found, &q.readiness)
 	return outcome{requeue: next, err: err}
 }

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
@@ -82,7 +81,7 @@ func rolloutIncidents(rollouts []v1beta1.DataPowerRollout) []incident {
 // peeringIncident returns an unhealthy peering, or when it will have been so for long enough.
 func peeringIncident(m *v1beta2.DataPowerMonitor, now time.Time) (found []incident, wait time.Duration) {
 	healthy := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionPeeringHealthy)
-	if !ptr.Deref(m.Spec.MonitorGatewayPeering, false) || healthy == nil || healthy.Status != metav1.ConditionFalse {
+	if healthy == nil || healthy.Status != metav1.ConditionFalse {
 		return nil, 0
 	}
 	since := healthy.LastTransitionTime

@@ -6,7 +6,7 @@ import "slices"
 
 // findBystanders marks the findings that only reflect the fault of another member, which has a problem of its own.
 func (p *planner) findBystanders(g *group) {
-	outsiders := slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return g.active[gw.UID] })
+	outsiders := g.outsiders()
 	servesOutside := slices.ContainsFunc(outsiders, func(gw *Gateway) bool { return !gw.NeverReady })
 	if servesOutside && !g.hasQuorum() {
 		return // The fault affects the whole peering.

@@ -12,6 +12,8 @@ import (
 // group is one peering over all gateways of a service.
 type group struct {
 	key Key
+	// gateways are all gateways of the service.
+	gateways []*Gateway
 	// members are the gateways that have the peering, or may have it because they were not inspected.
 	members []*Gateway
 	// terminating are gateways that end. They are members until their pod is deleted.
@@ -43,8 +45,21 @@ type group struct {
 func quorumOf(members int) int { return members/2 + 1 }
 
 // groupsOf returns the groups of all peerings that a gateway reports, ordered by domain and name. Clusters have none.
-func groupsOf(gateways []*Gateway) []*group {
-	clusters := map[Key]bool{}
+func groupsOf(gateways []*Gateway) []*group { return groupsWith(gateways, map[Key]bool{}) }
+
+// knownGroups is [groupsOf] with the peerings that only marks show.
+func knownGroups(gateways []*Gateway) []*group {
+	marked := map[Key]bool{}
+	for _, gw := range gateways {
+		for peering := range gw.Marks {
+			marked[ParseKey(peering)] = false
+		}
+	}
+	return groupsWith(gateways, marked)
+}
+
+// groupsWith adds the reported peerings to clusters, and returns a group for each peering that is no cluster.
+func groupsWith(gateways []*Gateway, clusters map[Key]bool) []*group {
 	for _, gw := range gateways {
 		for key, member := range gw.Peerings {
 			clusters[key] = clusters[key] || member.Cluster
@@ -54,6 +69,7 @@ func groupsOf(gateways []*Gateway) []*group {
 	for key, cluster := range clusters {
 		if !cluster {
 			g := groupOf(withoutGivenUp(gateways, key), key)
+			g.gateways = gateways
 			g.findExpected(gateways)
 			groups = append(groups, g)
 		}
@@ -96,7 +112,8 @@ func groupOf(gateways []*Gateway, key Key) *group {
 // this one. An update that adds the first peering also opens the REST management interface. A gateway that hangs, hides
 // a domain or is on a silent node has another reason not to report the peering.
 func predates(gateways []*Gateway, gw *Gateway, key Key) bool {
-	hasOtherCause := gw.Partial || gw.mayHideData() || gw.isOnSilentNode()
+	_, hasMark := gw.Marks[key.String()]
+	hasOtherCause := hasMark || gw.Partial || gw.mayHang() || gw.isOnSilentNode()
 	return gw.Outdated && !hasOtherCause && !slices.ContainsFunc(gateways, func(other *Gateway) bool {
 		member, has := other.Peerings[key]
 		_, listed := member.row(gw.Address)
@@ -118,12 +135,23 @@ func (g *group) rowOf(reporter, gw *Gateway) (Row, bool) {
 
 // primaries returns the members that are the primary by their own report, the longest-running first.
 func (g *group) primaries() []*Gateway {
-	primaries := slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool {
-		own, _ := g.rowOf(gw, gw)
-		return !own.Primary || !own.Up
-	})
+	primaries := slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return !g.leads(gw) })
 	slices.SortStableFunc(primaries, func(a, b *Gateway) int { return a.Started.Compare(b.Started) })
 	return primaries
+}
+
+// running returns the members and the terminating gateways.
+func (g *group) running() []*Gateway { return slices.Concat(g.members, g.terminating) }
+
+// outsiders returns the members that are not active.
+func (g *group) outsiders() []*Gateway {
+	return slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return g.active[gw.UID] })
+}
+
+// membersConnectedTo is [group.connectedTo] as a list.
+func (g *group) membersConnectedTo(primary *Gateway) []*Gateway {
+	connected := g.connectedTo(primary)
+	return slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return !connected[gw.UID] })
 }
 
 // anyActive reports whether an active member meets a condition.

@@ -9,65 +9,28 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// MayEnd returns why a gateway must not terminate now, or "".
+// MayEnd returns why a rollout must not replace a gateway now, or "". In addition to [MayDelete], a ready gateway stays
+// while one of its peerings has no quorum.
 func MayEnd(gateways []*Gateway, uid types.UID) string {
-	groups := groupsWithData(gateways, uid)
-	if len(groups) == 0 {
-		return neededWithoutReports(gateways, uid)
+	if _, why := needing(groupsOf(gateways), uid); why != "" {
+		return why
 	}
-	_, why := needing(groups, uid)
-	return why
+	return MayDelete(gateways, uid)
 }
 
-// groupsWithData returns the peerings whose data a gateway may have. It leaves out a peering that no gateway runs,
-// if two gateways report that peering as disabled. A user may have disabled a single member by hand, so one report is
-// enough only if the gateway has never been ready.
-func groupsWithData(gateways []*Gateway, uid types.UID) []*group {
-	isNew := slices.ContainsFunc(gateways, func(gw *Gateway) bool { return gw.UID == uid && gw.NeverReady })
-	return slices.DeleteFunc(groupsOf(gateways), func(g *group) bool {
-		disabled := 0
-		for _, gw := range gateways {
-			if gw.mayHaveRun(g.key) {
-				return false
-			}
-			if gw.Peerings[g.key].Disabled {
-				disabled++
-			}
-		}
-		return isNew || disabled > 1
-	})
-}
-
-// mayHaveRun reports whether there is any sign that a gateway runs a peering, or has run it.
-func (g *Gateway) mayHaveRun(key Key) bool {
-	member, has := g.Peerings[key]
-	_, hasLed := g.LastPrimary[key]
-	mayBeEnabled := (has && !member.Disabled) || member.StateUnknown
-	return mayBeEnabled || hasLed || g.isDisabledByReset(key)
-}
-
-// needing returns the first peering that needs a gateway, and the reason. It returns nil if no peering does.
+// needing returns the first peering that makes a rollout wait for one of its members, and the reason.
 func needing(groups []*group, uid types.UID) (*group, string) {
 	for _, g := range groups {
 		at := slices.IndexFunc(g.members, func(gw *Gateway) bool { return gw.UID == uid })
-		if at < 0 {
+		if at < 0 || g.isSwitchedOff(g.members[at]) {
 			continue
 		}
 		gw := g.members[at]
-		if g.unknownInQuorum != "" {
-			return g, "peering " + g.key.String() + ": " + g.unknownInQuorum
-		}
-		if gw.Ready && !g.hasQuorum() {
+		if gw.Ready && !g.hasQuorum() && g.unknownInQuorum == "" {
 			return g, "peering " + g.key.String() + " has no quorum"
 		}
-		if g.mayHoldLastCopy(gw) || g.isOnlyMemberWithData(gw) {
-			return g, "pod " + gw.Name + " may hold the last copy of the data of peering " + g.key.String()
-		}
-		if survivor := g.survivorKnownOnlyTo(gw); survivor != nil {
-			return g, "pod " + survivor.Name + " must rejoin peering " + g.key.String() + " first"
-		}
-		if _, message := g.atRisk(gw); message != "" {
-			return g, "peering " + g.key.String() + ": " + message
+		if why := g.objection(gw); why != "" {
+			return g, why
 		}
 	}
 	return nil, ""
@@ -90,35 +53,14 @@ func (d Disconnection) String() string {
 // BlockingDisconnection returns a disconnected member of the peering for which [MayEnd] keeps a gateway. It prefers a
 // member that is deletable, and returns nil if no member is disconnected from a live primary.
 func BlockingDisconnection(gateways []*Gateway, uid types.UID) (found *Disconnection) {
-	groups := groupsWithData(gateways, uid)
-	g, _ := needing(groups, uid)
+	g, _ := needing(groupsOf(gateways), uid)
 	if g == nil || g.primary == nil || g.unknown != "" {
 		return nil
 	}
-	for _, gw := range g.members {
-		if g.active[gw.UID] {
-			continue
-		}
-		if isDeletable := deletable(groups, gw); found == nil || (isDeletable && !found.Deletable) {
+	for _, gw := range g.outsiders() {
+		if isDeletable := g.mayAdviseDeleting(gw); found == nil || (isDeletable && !found.Deletable) {
 			found = &Disconnection{Key: g.key, Member: gw, Primary: g.primary, Deletable: isDeletable}
 		}
 	}
 	return found
-}
-
-// deletable reports whether a gateway's pod can be deleted without harm to any peering.
-func deletable(groups []*group, gw *Gateway) bool {
-	return !slices.ContainsFunc(groups, func(g *group) bool { return g.harmedByDeleting(gw) })
-}
-
-// harmedByDeleting reports whether the peering may lose data or its quorum when a gateway's pod is deleted.
-func (g *group) harmedByDeleting(gw *Gateway) bool {
-	if !slices.Contains(g.members, gw) {
-		return false
-	}
-	reason, _ := g.atRisk(gw)
-	hasOwnGroup := gw != g.primary && slices.Contains(g.primaries(), gw)
-	isUnknown := gw.isUninspected(g.key) || g.unknown != ""
-	mayLoseData := hasOwnGroup || g.mayHoldLastCopy(gw) || g.isOnlyMemberWithData(gw)
-	return isUnknown || reason != "" || mayLoseData
 }

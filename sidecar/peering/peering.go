@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 )
 
@@ -20,14 +21,20 @@ func (k Key) Compare(other Key) int {
 	return cmp.Or(cmp.Compare(k.Domain, other.Domain), cmp.Compare(k.Name, other.Name))
 }
 
+// ParseKey is the reverse of [Key.String].
+func ParseKey(text string) Key {
+	domain, name, _ := strings.Cut(text, "/")
+	return Key{domain, name}
+}
+
 // String returns domain/name.
 func (k Key) String() string { return k.Domain + "/" + k.Name }
 
 // Gateway is a pod of the service, and what its gateway reported.
 type Gateway struct {
-	// Name and UID are those of the pod.
-	Name string
-	UID  types.UID
+	// Namespace, Name and UID are those of the pod. Service is the name of its service.
+	Namespace, Name, Service string
+	UID                      types.UID
 	// Address is the pod's address. It is invalid while the pod has none.
 	Address netip.Addr
 	// Created is when the pod was created.
@@ -42,6 +49,8 @@ type Gateway struct {
 	Stopped bool
 	// Booting means that the container runs, is not ready, and refuses connections.
 	Booting bool
+	// Held means that the container's sign does not permit the gateway to start.
+	Held bool
 	// Unscheduled means that the pod has no node.
 	Unscheduled bool
 	// Replicas is the number of gateways that the service wants, without an extra pod. It is equal in all gateways.
@@ -60,10 +69,10 @@ type Gateway struct {
 	Peerings map[Key]Member
 	// Partial means that the gateway did not show some of its domains, so Peerings may lack a peering.
 	Partial bool
-	// LastPrimary has the peerings whose primary was last seen at this address, with the start of that container.
-	LastPrimary map[Key]time.Time
-	// Newcomer is true for the peerings in which this container had no member yet when a primary was last seen.
-	Newcomer map[Key]bool
+	// Marks has the peerings whose data this container is known to have.
+	Marks gatewaypod.Marks
+	// Waived means that the user wants this outdated gateway replaced, even if it cannot be inspected.
+	Waived bool
 	// Unanswered means that the inspection failed, and that another attempt may succeed.
 	Unanswered bool
 	// Resets are those that were begun on this gateway and whose effect is not confirmed.
@@ -268,4 +277,10 @@ func localAddress(text string) netip.Addr {
 		return netip.Addr{}
 	}
 	return address
+}
+
+// mayHang reports whether an uninspected gateway has been in service and is not ready, although its members may run.
+func (g *Gateway) mayHang() bool {
+	mayRun := g.serving() && !g.Stopped && !g.Booting
+	return mayRun && !g.Ready && !g.NeverReady
 }

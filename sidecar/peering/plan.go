@@ -233,7 +233,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 		finding.Problem = Problem{
 			Reason: ReasonLinkDown, Passing: p.wait(forConnection, gw.UID, g.key) || isExcused, Brief: brief,
 			Message: brief + ": check the network policies between the gateways and the gateway's log" +
-				p.rejoinAdvice(g, gw),
+				g.rejoinAdvice(gw),
 		}
 	case len(finding.Disconnected) > 0:
 		finding.Problem = Problem{Reason: ReasonLinkDown, Passing: true, Message: "no connection to " + Join(finding.Disconnected)}
@@ -251,27 +251,6 @@ func (p *planner) missing(g *group, gw *Gateway, finding Finding) string {
 	return "no connection to " + Join(finding.Disconnected)
 }
 
-// rejoinAdvice names the pod to delete: the first of the members that is disconnected and that no peering needs. The
-// operator does not restart the peering of a member that the primary lists. The member may still be copying the data,
-// and behind a network fault it would found a second group.
-func (p *planner) rejoinAdvice(g *group, members ...*Gateway) string {
-	for _, gw := range members {
-		if !g.active[gw.UID] && deletable(p.groups, gw) {
-			return "; to make the disconnected gateway join again, run kubectl delete pod " + gw.Name
-		}
-	}
-	at := slices.IndexFunc(members, g.mayHoldLastCopy)
-	if at < 0 {
-		return ""
-	}
-	warning := "; pod " + members[at].Name + " may have data that the primary lacks, " +
-		"and you give up that data if you delete the pod"
-	if followed, _ := members[at].Peerings[g.key].followed(); g.owners[followed.Address] == g.primary {
-		warning += " or if the pod reconnects"
-	}
-	return warning
-}
-
 // lost describes a peering without a quorum, for one member. Members that are still awaited excuse that, but not for a
 // ready gateway outside the group.
 func (p *planner) lost(g *group, member *Gateway) Problem {
@@ -287,15 +266,17 @@ func (p *planner) lost(g *group, member *Gateway) Problem {
 	brief := fmt.Sprintf("only %d of %d members are connected to the primary in pod %s",
 		len(g.active), len(g.members), g.primary.Name)
 	return Problem{Reason: ReasonQuorumLost, Passing: p.wait(forConnection, g.key) || starting, Brief: brief,
-		Message: brief + ": check the network policies between the gateways" + p.rejoinAdvice(g, g.members...)}
+		Message: brief + ": check the network policies between the gateways" + g.rejoinAdvice(g.members...)}
 }
 
 // split describes a peering with several primaries. Each has accepted writes, so only the user can give one up.
 func (p *planner) split(g *group, primaries []*Gateway) Problem {
-	var sides []string
+	var sides [][]*Gateway
+	var names []string
 	for _, primary := range primaries {
-		connected := g.connectedTo(primary)
-		sides = append(sides, podNames(slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return !connected[gw.UID] })))
+		side := g.membersConnectedTo(primary)
+		sides = append(sides, side)
+		names = append(names, podNames(side))
 	}
 	isPassing := !p.overdue(forConnection.of(g.key, "split"))
 	maySwitch := slices.ContainsFunc(primaries, func(gw *Gateway) bool {
@@ -304,17 +285,9 @@ func (p *planner) split(g *group, primaries []*Gateway) Problem {
 	p.waiting = p.waiting || (isPassing && maySwitch) // A second group without traffic is no switchover to wait for.
 	return Problem{Reason: ReasonSplitBrain, Passing: isPassing, Message: fmt.Sprintf(
 		"the groups [%s] each have a primary and their own data, and the first group's primary has run longest: "+
-			"check that the gateways name and reach each other as peers; then choose the data to keep, and delete the pods of the "+
-			"other groups together, which takes them out of service", strings.Join(sides, "] and [")),
+			"check that the gateways name and reach each other as peers%s",
+		strings.Join(names, "] and ["), choiceBetween(sides...)),
 		Brief: "the pods [" + podNames(primaries) + "] are all primaries, which is normal only in a switchover"}
-}
-
-func podNames(gateways []*Gateway) string {
-	names := make([]string, len(gateways))
-	for at, gw := range gateways {
-		names[at] = gw.Name
-	}
-	return strings.Join(names, " ")
 }
 
 // Join returns a few addresses as text.

@@ -7,7 +7,7 @@ import (
 )
 
 // mayRefound reports whether a peering without a primary may start again with an empty group. That is the case if all
-// gateways are stranded: they are new, and follow a dead primary that they never reached. A gateway that still boots
+// gateways are stranded: they are empty, and follow a dead primary that they never reached. A gateway that still boots
 // prevents the new start, because that gateway could found a second group while the others are disabled.
 func (p *planner) mayRefound(g *group) bool {
 	isOtherRestartRunning := len(p.Rejoin) > 0 || p.disabled != ""
@@ -16,7 +16,7 @@ func (p *planner) mayRefound(g *group) bool {
 	}
 	isUntried := false
 	for _, gw := range g.owners {
-		isStranded := gw.Newcomer[g.key] && g.blank(gw) && g.lostPrimary(gw)
+		isStranded := g.isEmpty(gw) && g.lostPrimary(gw)
 		if !isStranded || !slices.Contains(g.members, gw) {
 			return false
 		}

@@ -16,11 +16,11 @@ func (p *planner) rejoin(g *group) {
 	untried := false
 	for _, gw := range g.members {
 		_, foreign := p.foreignAddresses(g, gw)
-		mayFollowForeignPrimary := len(foreign) > 0 && !g.blank(gw)
+		mayFollowForeignPrimary := len(foreign) > 0 && g.mayHaveData(gw)
 		if !g.stray(gw) || !g.mayDisable(gw) || mayFollowForeignPrimary {
 			continue
 		}
-		if hopeless := g.blank(gw) && g.lostPrimary(gw); !hopeless && p.wait(forRejoin, gw.UID, g.key) {
+		if hopeless := g.isEmpty(gw) && g.lostPrimary(gw); !hopeless && p.wait(forRejoin, gw.UID, g.key) {
 			continue
 		}
 		before, _ := gw.reset(g.key)
@@ -57,7 +57,7 @@ func (p *planner) isStillUnlisted(gw *Gateway, reset Reset) bool {
 // mayDisable reports whether a member gets its data back after it was disabled. It must name an active peer: a member that
 // finds none founds a second group.
 func (g *group) mayDisable(gw *Gateway) bool {
-	if own, _ := g.rowOf(gw, gw); own.Primary || g.claimed[gw.UID] || g.mayHoldLastCopy(gw) {
+	if g.mayLead(gw) || g.claimed[gw.UID] || !g.mayErase(gw) {
 		return false
 	}
 	if g.primary == nil || g.primary.isUninspected(g.key) || !g.primary.serving() {

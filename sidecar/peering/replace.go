@@ -17,7 +17,7 @@ func (p *planner) replace() {
 	for _, g := range p.groups {
 		for _, gw := range g.members {
 			membership := g.membership(gw)
-			if membership.State != Outside || !g.failedToJoin(gw) || !expendable(p.groups, gw) {
+			if membership.State != Outside || !g.failedToJoin(gw) || !p.isExpendable(gw) {
 				continue
 			}
 			target := Target{gw.UID, g.key}
@@ -70,57 +70,28 @@ func (g *group) failedToJoin(gw *Gateway) bool {
 	if g.inLiveGroup(gw) {
 		return g.inUnusedGroup(gw)
 	}
-	return gw.NeverReady || (g.blank(gw) && g.lostPrimary(gw))
-}
-
-// expendable reports whether no peering loses data, its primary or its quorum when a gateway's pod is deleted.
-func expendable(groups []*group, gw *Gateway) bool {
-	return !slices.ContainsFunc(groups, func(g *group) bool {
-		isNeeded := g.harmedByDeleting(gw) || g.claimed[gw.UID]
-		return isNeeded && !g.inUnusedGroup(gw)
-	})
-}
-
-// inUnusedGroup reports whether a member is in a group that no client has reached, and that has no copy of another
-// group's data. Offsets cannot show this, because Redis does not count the writes of a primary without replicas.
-func (g *group) inUnusedGroup(gw *Gateway) bool {
 	followed, _ := gw.Peerings[g.key].followed()
-	founder := g.owners[followed.Address]
-	if founder == nil || g.unknown != "" || !slices.Contains(g.primaries(), founder) {
-		return false
+	namesPrimary := g.primary != nil && g.owners[followed.Address] == g.primary
+	if gw.NeverReady {
+		return g.isEmpty(gw) || namesPrimary
 	}
-	// A group that inherited data lists the members that it came from.
-	listsOthers := slices.ContainsFunc(slices.Concat(gw.Peerings[g.key].Rows, founder.Peerings[g.key].Rows),
-		func(row Row) bool { return g.owners[row.Address] == nil || !g.owners[row.Address].NeverReady })
-	hasClients := slices.ContainsFunc(slices.Concat(g.members, g.terminating), func(other *Gateway) bool {
-		row, _ := g.rowOf(other, founder) // A row of a replica is about an earlier pod at the same address.
-		return row.Primary && !other.NeverReady
-	})
-	mayHaveMore := slices.ContainsFunc(g.uninspected(), func(other *Gateway) bool { return !g.active[other.UID] })
-	return gw.NeverReady && !listsOthers && !hasClients && !mayHaveMore && g.isYoungerThanService(founder)
+	return g.isEmpty(gw) && g.lostPrimary(gw)
 }
 
-// isYoungerThanService reports whether a ready gateway that started before a founder is in the running group, or runs
-// without the peering. Otherwise the founder may be all that is left of an earlier group.
-func (g *group) isYoungerThanService(founder *Gateway) bool {
-	for _, other := range g.owners {
-		_, hasPeering := other.Peerings[g.key]
-		isWitness := !other.isUninspected(g.key) && (g.active[other.UID] || !hasPeering)
-		if isWitness && other.Ready && other.Started.Before(founder.Started) {
-			return true
-		}
-	}
-	return false
+// isExpendable reports whether a gateway's pod may be deleted, and no peering needs a switchover before that.
+func (p *planner) isExpendable(gw *Gateway) bool {
+	isNeeded := func(g *group) bool { return g.unknown != "" || (g.claimed[gw.UID] && !g.inUnusedGroup(gw)) }
+	return !slices.ContainsFunc(p.groups, isNeeded) && MayDelete(p.gateways, gw.UID) == ""
 }
 
 // WithoutReplacement returns the plan for an operator that replaces no more members. The members that the plan would
-// have replaced get a lasting problem with the advice.
+// have replaced get a lasting problem with the advice and with the command that deletes them.
 func (p Plan) WithoutReplacement(advice string) Plan {
 	p.Findings = maps.Clone(p.Findings)
 	for target, finding := range p.Findings {
 		isReplaced := slices.ContainsFunc(p.Replace, func(gw *Gateway) bool { return gw.UID == target.UID })
 		if isReplaced && finding.Reason == datapower.ReasonPeeringNotJoined {
-			finding.Passing, finding.Message = false, finding.Message+": "+advice
+			finding.Passing, finding.Message = false, finding.Message+": "+advice+", run "+DeleteCommand(p.Replace...)
 			p.Findings[target] = finding
 		}
 	}

@@ -58,7 +58,7 @@ func (r Reset) ineffective(finding Finding) bool {
 	return slices.ContainsFunc(finding.Stale, func(address netip.Addr) bool { return r.Stale == "" || r.Stale == address.String() })
 }
 
-// repeatable reports whether the action gets a second attempt before a strategy that erases data.
+// repeatable reports whether the action gets a second attempt.
 func (r Reset) repeatable() bool { return r.Strategy == StrategyAction && !r.Refused && !r.Repeated }
 
 // recovered reports whether a member lists all active members of a peering with a quorum.
@@ -127,14 +127,14 @@ func (c *candidate) before(other *candidate) bool {
 	return cmp.Less(c.gw.Name, other.gw.Name)
 }
 
-// nextReset returns how to reset a member next. It finds none when everything safe was tried.
+// nextReset returns how to reset a member next. Disabling is only for a gateway that refuses the action.
 func (p *planner) nextReset(g *group, gw *Gateway) (next Reset, found bool) {
 	next = Reset{Domain: g.key.Domain, Peering: g.key.Name, Strategy: StrategyAction}
 	switch before, tried := gw.reset(g.key); {
 	case !tried || slices.Contains(p.Ended[gw.UID], before):
 	case before.repeatable():
 		next.Repeated = true
-	case before.Strategy == StrategyAction && g.mayDisable(gw):
+	case before.Strategy == StrategyAction && before.Refused && g.mayDisable(gw):
 		next.Strategy = StrategyAdminState
 	default:
 		return Reset{}, false
@@ -156,7 +156,7 @@ func (p *planner) obstacle(g *group, gw *Gateway) Problem {
 		return soon("the reset has had no effect yet")
 	case !found:
 		return Problem{Reason: ReasonResetFailed, Message: "no safe reset had an effect: " +
-			"remove the stale peers in the gateway's web interface, or delete the pod"}
+			"remove the stale peers in the gateway's web interface" + g.restartAdvice(gw)}
 	case p.disabled != "" && next.Strategy == StrategyAdminState:
 		return soon("a peering of the gateway in pod " + p.disabled + " must be enabled again first")
 	}
@@ -172,10 +172,7 @@ func (p *planner) obstacle(g *group, gw *Gateway) Problem {
 	if g.primary.isUninspected(g.key) && (!g.primary.Ready || p.wait(forResponse, g.primary.UID)) {
 		return soon("the primary in pod " + g.primary.Name + " must respond first")
 	}
-	if survivor := g.survivorKnownOnlyTo(gw); survivor != nil {
-		return soon("the gateway in pod " + survivor.Name + " must rejoin first")
-	}
-	if gw.NeverReady && len(g.active) == 1 { // Only its stale peers show that it has inherited data.
+	if gw.NeverReady && len(g.active) == 1 && !g.isMarked(gw) { // Only its stale peers show that it may have data.
 		return soon("the gateway must become ready first")
 	}
 	if reason, message := g.atRisk(gw); reason != "" {

@@ -5,6 +5,7 @@ package peering
 import (
 	"cmp"
 	"fmt"
+	"slices"
 )
 
 // findUnknown finds the first member that reports an unknown value that decisions depend on.
@@ -23,8 +24,7 @@ func (g *group) findUnknown() {
 }
 
 // isHarmlessOutsider reports whether a member is disconnected from a primary with a quorum, and reports nothing
-// unknown except its own role. Even as a primary, such a member does not hold the last copy of the data if an active
-// member lists it or is older.
+// unknown except its own role. Such a member says nothing about the quorum of the others.
 func (g *group) isHarmlessOutsider(gw *Gateway) bool {
 	member := gw.Peerings[g.key]
 	if g.active[gw.UID] || !g.hasQuorum() || member.StateUnknown {
@@ -36,15 +36,7 @@ func (g *group) isHarmlessOutsider(gw *Gateway) bool {
 			return false
 		}
 	}
-	return g.isListedOrYounger(gw)
-}
-
-// isListedOrYounger reports whether another active member lists a gateway, or has started before it.
-func (g *group) isListedOrYounger(gw *Gateway) bool {
-	return g.anyActive(func(other *Gateway) bool {
-		_, lists := g.rowOf(other, gw)
-		return other != gw && (lists || other.Started.Before(gw.Started))
-	})
+	return true
 }
 
 // unknownValue names the value that a member reports as unknown, or returns "". A member has one primary. If the member
@@ -69,9 +61,12 @@ func (g *group) unknownValue(gw *Gateway) string {
 
 // stateUnknown describes a peering with an unknown value. The members get as much time as for an election.
 func (p *planner) stateUnknown(g *group) Problem {
-	advice := "before you delete a pod, check that the primary in another pod has the data"
+	var advice string
 	if g.primary == nil {
-		advice = "if no gateway is the primary, run gateway-peering-switch-primary on the gateway that has run longest"
+		advice = "if no gateway is the primary, " + g.promotionAdvice()
+	} else {
+		unclear := slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return g.unknownValue(gw) == "" })
+		advice = "if another pod has the data, give up the data of these pods: run " + DeleteCommand(unclear...)
 	}
 	return Problem{Reason: ReasonStateUnknown, Passing: p.wait(forConnection, g.key, "unknown"), Message: g.unknown +
 		", so the operator does not repair the peering, and a rollout may wait: " +

@@ -147,6 +147,9 @@ func nextStep(state State, discarded *corev1.Pod) Step {
 	switch {
 	case state.Plan.FreesRoom && extra >= 0: // Under OrderedReady, Kubernetes would wait for the lower pods.
 		pod := state.Pods[extra]
+		if needed := peering.MayDelete(state.Gateways, pod.UID); needed != "" {
+			return awaitPeering(state, pod, needed)
+		}
 		return Step{Delete: pod, Ordinal: ordinal(pod), Reason: datapower.ReasonReplacingGateway,
 			Message: "pod " + pod.Name + " is the extra pod, and another pod needs its room"}
 	case state.Verdict.Rejected():

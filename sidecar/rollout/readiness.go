@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
 
 // Readiness measures how long the gateways of a service have not been ready.
@@ -95,7 +96,7 @@ func (r *Readiness) observe(set *appsv1.StatefulSet, pods []*corev1.Pod, now tim
 		if reported := unreadySince(pod); !known || !reported.Equal(gw.reported) {
 			gw.reported, gw.since = reported, r.convert(reported, now)
 		}
-		gw.excludeWait(peeringstart.PodOf(pod).Sign, now)
+		gw.excludeWait(peeringstart.SignOf(pod), now)
 		gateways[pod.UID] = gw
 	}
 	switch enough := len(pods) >= int(ptr.Deref(set.Spec.Replicas, 1)); {
@@ -145,25 +146,24 @@ func (r *Readiness) Due(
 }
 
 // RestartUnready restarts a gateway that has not been ready for spec.readinessTimeoutSeconds: it deletes the pod, and the
-// StatefulSet creates another one. wait is how long until this has to be called again, 0 for until a pod changes. mayEnd
-// says whether the gateway's peerings can do without it.
+// StatefulSet creates another one. wait is how long until this has to be called again, 0 for until a pod changes.
 func (r *Roller) RestartUnready(
-	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, pods []*corev1.Pod, readiness *Readiness,
-	mayEnd func(*corev1.Pod) bool,
+	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, found *inspection.Inspection,
+	readiness *Readiness,
 ) (restarted bool, wait time.Duration, err error) {
-	pod, wait := readiness.Due(service, set, pods, r.Clock.Now())
+	pod, wait := readiness.Due(service, set, found.Pods, r.Clock.Now())
 	if pod == nil {
 		return false, wait, nil
 	}
 	// The rollout gate rejects the revision of such a canary. A restart would begin its timeout again.
 	isAdmitted := rolloutstate.PlanOf(set).Admits(gatewaypod.Revision(pod), rolloutstate.NextRevision(set))
-	if (gatewaypod.GateClosed(pod) && !isAdmitted) || !mayEnd(pod) {
+	if (gatewaypod.GateClosed(pod) && !isAdmitted) || found.MayDelete(pod.UID) != "" {
 		return false, keptTime, nil
 	}
 	why := fmt.Sprintf("the gateway was not ready for %s (spec.readinessTimeoutSeconds): "+
 		"check the events and the log of the new pod", gatewaypod.ReadinessTimeout(service))
 	// When the cache is behind, the events of the changed pods follow.
-	restarted, err = r.deleter().Delete(ctx, set, pods, deletion(service, pod, corev1.EventTypeWarning, why))
+	restarted, err = r.deleter().Delete(ctx, set, found, deletion(service, pod, corev1.EventTypeWarning, why))
 	return restarted, 0, err
 }
 

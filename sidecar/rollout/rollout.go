@@ -79,7 +79,9 @@ func Managed(service *v1beta3.DataPowerService, set *appsv1.StatefulSet, monitor
 }
 
 // Unblock deletes a pod that keeps Kubernetes from updating the others. It ends the rollouts that Kubernetes took over.
-func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, pods []*corev1.Pod) error {
+func (r *Roller) Unblock(
+	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet, found *inspection.Inspection,
+) error {
 	history, err := r.history(ctx, service)
 	if err != nil {
 		return err
@@ -94,12 +96,19 @@ func (r *Roller) Unblock(ctx context.Context, service *v1beta3.DataPowerService,
 			return err
 		}
 	}
-	isReleased := rolloutstate.PlanOf(set).Stage == rolloutstate.UseDesired
-	if pod := Blocking(set, pods); pod != nil && isReleased && !Held(service) {
+	if pod := DueToUnblock(service, set, found.Pods); pod != nil {
 		why := strings.TrimSuffix("the pod is not ready and has a previous revision: "+failure(pod), ": ")
-		_, err = r.deleter().Delete(ctx, set, pods, deletion(service, pod, corev1.EventTypeNormal, why))
+		_, err = r.deleter().Delete(ctx, set, found, deletion(service, pod, corev1.EventTypeNormal, why))
 	}
 	return err
+}
+
+// DueToUnblock returns the pod that [Roller.Unblock] deletes unless a peering needs it, or nil.
+func DueToUnblock(service *v1beta3.DataPowerService, set *appsv1.StatefulSet, pods []*corev1.Pod) *corev1.Pod {
+	if rolloutstate.PlanOf(set).Stage != rolloutstate.UseDesired || Held(service) {
+		return nil
+	}
+	return Blocking(set, pods)
 }
 
 // Current returns the rollout of the StatefulSet's newest revision and whether it has something to do. It creates the

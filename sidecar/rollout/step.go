@@ -64,7 +64,7 @@ func (r *Roller) Advance(
 	if step.Stopped || state.Unknown != "" {
 		eventType = corev1.EventTypeWarning
 	}
-	isDeleted, err := r.deleter().Delete(ctx, set, found.Pods, deletion(service, step.Delete, eventType, step.Message))
+	isDeleted, err := r.deleter().Delete(ctx, set, found, deletion(service, step.Delete, eventType, step.Message))
 	return !isDeleted && err == nil, err
 }
 
@@ -112,7 +112,19 @@ func (r *Roller) observe(
 	if state.Unknown != "" && lacksOnlyAccess {
 		state.MayMendAccess, err = r.changesAccess(ctx, set)
 	}
+	if state.MayMendAccess {
+		waiveInaccessible(found)
+	}
 	return state, err
+}
+
+// waiveInaccessible lets the rollout replace the outdated gateways that deny the operator access.
+func waiveInaccessible(found *inspection.Inspection) {
+	for _, gw := range found.Gateways {
+		if gw.Outdated && slices.Contains(accessReasons, found.Problems[gw.UID].Reason) {
+			gw.Waived = true
+		}
+	}
 }
 
 func (r *Roller) deleter() owned.Deleter {

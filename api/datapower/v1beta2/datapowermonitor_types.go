@@ -63,14 +63,14 @@ type DataPowerMonitorSpec struct {
 	// +kubebuilder:validation:Minimum=1000
 	LifecycleDebounceMs *int32 `json:"lifecycleDebounceMs,omitempty"`
 
-	// MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
-	// Otherwise the operator changes no peering.
+	// MonitorGatewayPeering lets the operator repair hand-written peerings.
+	// A service with spec.peering is monitored regardless of this field.
 	// +optional
 	// +kubebuilder:default=false
 	MonitorGatewayPeering *bool `json:"monitorGatewayPeering,omitempty"`
 
 	// PeeringRecoveryCheckIntervalMs is the wait between two inspections of a peering that recovers, in milliseconds.
-	// Used only with monitorGatewayPeering.
+	// Used only if peering is monitored.
 	// +optional
 	// +kubebuilder:default=1000
 	// +kubebuilder:validation:Minimum=1000

@@ -118,14 +118,14 @@ spec:
               monitorGatewayPeering:
                 default: false
                 description: |-
-                  MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
-                  Otherwise the operator changes no peering.
+                  MonitorGatewayPeering lets the operator repair hand-written peerings.
+                  A service with spec.peering is monitored regardless of this field.
                 type: boolean
               peeringRecoveryCheckIntervalMs:
                 default: 1000
                 description: |-
                   PeeringRecoveryCheckIntervalMs is the wait between two inspections of a peering that recovers, in milliseconds.
-                  Used only with monitorGatewayPeering.
+                  Used only if peering is monitored.
                 format: int32
                 minimum: 1000
                 type: integer

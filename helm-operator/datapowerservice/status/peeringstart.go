@@ -12,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // peeringWait reports a pod that may not start its gateway yet. Waiting for another pod never becomes an error, because
@@ -23,11 +24,17 @@ func peeringWait(pod *corev1.Pod, in Input) []problem {
 		return nil
 	}
 	found := problem{reason: datapower.ReasonWaitingForPeering, waitUntil: in.Now.Add(gracePeriod)}
+	var all []peeringstart.Pod
+	for i := range in.Pods {
+		all = append(all, peeringstart.PodOf(&in.Pods[i]))
+	}
 	switch {
+	case start.Sign.Word == peeringstart.Wait && start.IsHeld(all, rolloutstate.PlanOf(in.StatefulSet), in.Now):
+		found.cause = "a pod waits up to two minutes for a primary of the peering, so that the peering keeps its data"
 	case in.Now.Sub(time.Unix(start.Sign.Issued, 0)) < peeringstart.Timeout/2:
 		found.cause = "a pod waits until another gateway has started, so that the peering has one group"
-		for i := range in.Pods {
-			if other := peeringstart.PodOf(&in.Pods[i]); other.State(in.Now) == peeringstart.HasTurn {
+		for _, other := range all {
+			if other.State(in.Now) == peeringstart.HasTurn {
 				found.cause = fmt.Sprintf("a pod waits until pod %q has started, so that the peering has one group",
 					other.Name)
 			}

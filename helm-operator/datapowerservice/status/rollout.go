@@ -10,6 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/successor"
 )
@@ -40,9 +41,9 @@ func rolloutOf(in Input) rollout {
 	if set == nil {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
 	}
-	desired := desiredReplicas(set)
+	desired, ready := desiredReplicas(set), readyReplicas(set, in.Pods)
 	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d",
-		rolloutstate.GatewaysAmong(set, set.Status.ReadyReplicas), desired)
+		rolloutstate.GatewaysAmong(set, ready), desired)
 	target := updateTarget(set, desired)
 	written := rolloutstate.PlanOf(set) // The mode in the spec may still wait for a missing input.
 	isManual := written.Policy.Manual || (written.IsLegacy() && rolloutstate.Manual(in.Service))
@@ -63,14 +64,14 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: message + ", the StatefulSet is not adopted yet"}
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
-	case written.State == rolloutstate.Waiting && set.Status.ReadyReplicas == desired:
+	case written.State == rolloutstate.Waiting && ready == desired:
 		if rolloutstate.PauseRequested(in.Service) {
 			return rollout{complete: true, message: message + ", a site change waits because the rollout is paused"}
 		}
 		return rollout{complete: true, message: message + ", a site change waits for its turn"}
 	case desired == 0 && written.HoldsChange():
 		return rollout{changing: true, updating: true, message: message + ", a change waits for the next start"}
-	case set.Status.ReadyReplicas != desired:
+	case ready != desired:
 		// No outdated pod is left while the last gateway is being replaced.
 		isUnfinished := in.Record.HasCandidate() || set.Status.CurrentRevision != set.Status.UpdateRevision
 		isDue := target == desired && written.State != rolloutstate.Waiting
@@ -83,6 +84,17 @@ func rolloutOf(in Input) rollout {
 	default:
 		return rollout{complete: true, message: message}
 	}
+}
+
+// readyReplicas counts the pods that serve. The status of the StatefulSet still counts a lost pod for a moment.
+func readyReplicas(set *appsv1.StatefulSet, pods []corev1.Pod) int32 {
+	var serving int32
+	for i := range pods {
+		if gatewaypod.Serves(&pods[i]) {
+			serving++
+		}
+	}
+	return min(serving, set.Status.ReadyReplicas)
 }
 
 // unprocessed reports whether the status of the StatefulSet, which must exist, describes a previous spec.

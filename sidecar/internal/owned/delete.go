@@ -9,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,12 +33,20 @@ type Deletion struct {
 	Type, Action, Note string
 }
 
-// Delete deletes pods of a StatefulSet, and records an event for each pod. seen are all pods as the decision saw them.
-// If the API server has other pods, Delete deletes nothing and returns false. So no two decisions delete pods at once.
+// Delete deletes pods of a StatefulSet, and records an event for each pod. found has all pods as the decision saw them.
+// Delete deletes nothing and returns false if a peering needs one of the pods, or if the API server has other pods. So
+// no two decisions delete pods at once.
 func (d Deleter) Delete(
-	ctx context.Context, set *appsv1.StatefulSet, seen []*corev1.Pod, deletions ...Deletion,
+	ctx context.Context, set *appsv1.StatefulSet, found *inspection.Inspection, deletions ...Deletion,
 ) (bool, error) {
-	if changed, err := d.Inspector.Changed(ctx, set, &inspection.Inspection{Pods: seen}); err != nil || changed {
+	var uids []types.UID
+	for _, one := range deletions {
+		uids = append(uids, one.Pod.UID)
+	}
+	if found.MayDelete(uids...) != "" {
+		return false, nil
+	}
+	if changed, err := d.Inspector.Changed(ctx, set, found); err != nil || changed {
 		return false, err
 	}
 	for _, one := range deletions {

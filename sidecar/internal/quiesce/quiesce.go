@@ -196,7 +196,7 @@ func (c *Controller) ownerOf(ctx context.Context, pod *corev1.Pod) (*podOwner, e
 	}
 	return &podOwner{
 		service: found.Service, monitor: monitor,
-		monitored:    isCurrent && ptr.Deref(monitor.Spec.MonitorGatewayPeering, false),
+		monitored:    isCurrent && config.IsPeeringMonitored(found.Service, monitor.Spec.MonitorGatewayPeering),
 		keepsRunning: isCurrent && set.DeletionTimestamp == nil && ptr.Deref(set.Spec.Replicas, 1) > 0,
 	}, nil
 }

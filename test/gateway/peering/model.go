@@ -18,7 +18,7 @@ const (
 	// The model advances in ticks, and is at rest some periods after a change.
 	ticksPerPeriod  = 10
 	periodsToSettle = 6
-	// modelOffset is the offset of a store without entries that is, or once reached, a primary.
+	// modelOffset is the first offset of a store that is, or once reached, a primary.
 	modelOffset = 1000
 )
 
@@ -50,6 +50,8 @@ type modelNode struct {
 	source string
 	data   []string
 	offset int
+	// founded is when the first store of this history started. Offsets grow with time, because a primary sends pings.
+	founded time.Time
 
 	// The Sentinel: known has the primary and the replicas.
 	primary      string
@@ -115,6 +117,7 @@ func (m *Model) start(options Options) (node, error) {
 		}
 	}
 	n.source = n.primary
+	n.founded = m.now
 	n.forget()
 	m.nodes = append(m.nodes, n)
 	return n, nil
@@ -171,7 +174,8 @@ func (n *modelNode) replicate() {
 		source = source.reach(source.source)
 	}
 	if source != nil && source.writable() {
-		n.data, n.offset = slices.Clip(source.data), modelOffset+len(source.data)
+		n.data, n.founded = slices.Clip(source.data), source.founded
+		n.offset = modelOffset + len(n.data) + int(n.now.Sub(n.founded)*ticksPerPeriod/n.period())
 	}
 }
 

@@ -26,7 +26,8 @@ func Monitor(monitor, old *v1beta2.DataPowerMonitor, serviceExists bool) (field.
 	spec := monitor.Spec
 	interval := spec.PeeringRecoveryCheckIntervalMs
 	if !isTrue(spec.MonitorGatewayPeering) && interval != nil && *interval != defaultInterval {
-		f.warn(specPath.Child("peeringRecoveryCheckIntervalMs"), "has no effect: monitorGatewayPeering is false")
+		f.warn(specPath.Child("peeringRecoveryCheckIntervalMs"),
+			"has no effect without monitorGatewayPeering or spec.peering")
 	}
 	f.restManagement(spec.RestManagement)
 	if old == nil {

@@ -35,7 +35,7 @@ func TestMonitors(t *testing.T) {
 		"a name with a dot":       {"a.b", `{}`, false, nil, lonely},
 		"an interval that nothing uses": {
 			"gw", `{peeringRecoveryCheckIntervalMs: 2000}`, false, nil,
-			[]string{`spec.peeringRecoveryCheckIntervalMs has no effect: monitorGatewayPeering is false`},
+			[]string{`spec.peeringRecoveryCheckIntervalMs has no effect without monitorGatewayPeering or spec.peering`},
 		},
 		"pinned certificates": {"gw", `{monitorGatewayPeering: true, restManagement: {port: 5555, tls: {secretName: certs, serverName: gw.example.com}}}`, false, nil, nil},
 		"the request for the firmware uses the interface": {

@@ -12,11 +12,13 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 // ErrNotMonitored is returned when the operator ignores the gateways' peerings, so a request would have no effect.
@@ -64,7 +66,11 @@ func monitorOf(ctx context.Context, c cli.Clients, name string) (*v1beta2.DataPo
 	if err != nil {
 		return nil, fmt.Errorf("read DataPowerMonitor %s/%s: %w", c.Namespace, name, err)
 	}
-	if !ptr.Deref(monitor.Spec.MonitorGatewayPeering, false) {
+	service := &v1beta3.DataPowerService{}
+	if err := c.Objects.Get(ctx, client.ObjectKeyFromObject(monitor), service); client.IgnoreNotFound(err) != nil {
+		return nil, fmt.Errorf("read DataPowerService %s/%s: %w", c.Namespace, name, err)
+	}
+	if !config.IsPeeringMonitored(service, monitor.Spec.MonitorGatewayPeering) {
 		return nil, fmt.Errorf("%w: spec.monitorGatewayPeering of DataPowerMonitor %s/%s is false; "+
 			"set it to true first, which starts an inspection",
 			ErrNotMonitored, c.Namespace, name)

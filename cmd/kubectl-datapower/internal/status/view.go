@@ -23,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -201,7 +202,7 @@ func newScreen(
 			Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
 		},
 		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
-		Peering: peeringOf(monitor), Object: svc, Step: svc.Status.Step, Canary: svc.Status.Canary,
+		Peering: peeringOf(svc, monitor), Object: svc, Step: svc.Status.Step, Canary: svc.Status.Canary,
 		Cause: rolloutstate.CleanCause(ptr.Deref(svc.Status.Change, v1beta3.Change{}).Cause),
 	}
 	// An autoscaler or a stop overrides the spec, and an earlier operator does not report the desired gateways.
@@ -256,15 +257,16 @@ func podView(pod corev1.Pod) PodView {
 	return out
 }
 
-func peeringOf(m *v1beta2.DataPowerMonitor) PeeringScreen {
+func peeringOf(service *v1beta3.DataPowerService, m *v1beta2.DataPowerMonitor) PeeringScreen {
 	if m == nil {
 		return PeeringScreen{Monitor: "none", Healthy: "Unknown", Gateways: []v1beta2.MonitoredGateway{}}
 	}
 	condition := meta.FindStatusCondition(m.Status.Conditions, datapower.ConditionPeeringHealthy)
 	healthy := ptr.Deref(condition, metav1.Condition{Status: metav1.ConditionUnknown})
 	return PeeringScreen{
-		Monitor: cmp.Or(string(m.Status.Phase), "Pending"), Monitoring: ptr.Deref(m.Spec.MonitorGatewayPeering, false),
-		Healthy: string(healthy.Status), Reason: healthy.Reason, Conditions: m.Status.Conditions,
+		Monitor:    cmp.Or(string(m.Status.Phase), "Pending"),
+		Monitoring: config.IsPeeringMonitored(service, m.Spec.MonitorGatewayPeering),
+		Healthy:    string(healthy.Status), Reason: healthy.Reason, Conditions: m.Status.Conditions,
 		Gateways: append([]v1beta2.MonitoredGateway{}, m.Status.Gateways...),
 		LastWork: m.Status.LastWork, InProgress: m.Status.WorkInProgress, Pending: m.Status.WorkPending,
 	}

@@ -25,7 +25,7 @@ func policyOf(
 	policy.HasForeignReplicas = hasForeignReplicas(in)
 	switch {
 	case isMonitored:
-		conflict = "the DataPowerMonitor has monitorGatewayPeering, and an extra member would change the quorum"
+		conflict = "peering is monitored, and an extra member would change the quorum"
 	case policy.HasForeignReplicas:
 		conflict = "an ignore-drift rule leaves the replicas of the StatefulSet to another program"
 	default:

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package peering
+
+import (
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+)
+
+// Succession is a change of a peering's primary.
+type Succession struct {
+	Key Key
+	// From is the name of the former primary's pod. After a promotion, it may be empty.
+	From string
+	To   *Gateway
+	// IsPromotion means that the operator has asked for the change, because the former primary was gone.
+	IsPromotion bool
+}
+
+// UpdateMarks changes the marks of the gateways after an inspection, and returns the changes of primaries that the new
+// marks record.
+func UpdateMarks(gateways []*Gateway) (successions []Succession) {
+	for _, g := range knownGroups(gateways) {
+		next := g.nextMarks()
+		for _, gw := range g.running() {
+			if succession, hasChanged := g.successionOf(gw, next[gw]); hasChanged {
+				successions = append(successions, succession)
+			}
+		}
+		for _, gw := range withoutGivenUp(gateways, g.key) {
+			if mark, isMarked := next[gw]; isMarked {
+				gw.Marks = gw.Marks.With(g.key.String(), mark)
+			} else if !gw.isUninspected(g.key) {
+				delete(gw.Marks, g.key.String())
+			}
+		}
+	}
+	return successions
+}
+
+// nextMarks returns the marks that follow from the present marks and the readings.
+func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
+	next := map[*Gateway]gatewaypod.Mark{}
+	for _, gw := range g.running() {
+		mark, isMarked := g.markOf(gw)
+		if mark.Role == gatewaypod.Primary && g.followsAnother(gw) {
+			mark.Role = gatewaypod.Replica
+		}
+		if isMarked {
+			next[gw] = mark
+		}
+	}
+	for _, primary := range g.running() {
+		switch side := g.sideOf(primary); {
+		case len(side) == 0:
+		case g.isRightful(primary, side):
+			g.markSide(next, primary, side)
+		default: // These members have copied the store of a primary that may never have had the data.
+			for _, gw := range side {
+				delete(next, gw)
+			}
+		}
+	}
+	return next
+}
+
+// sideOf returns the members whose own readings show that they are a given primary, or have a copy of its store.
+func (g *group) sideOf(primary *Gateway) []*Gateway {
+	isSilentHolder := primary.isUninspected(g.key) && g.isMarked(primary)
+	if !g.leads(primary) && !isSilentHolder {
+		return nil
+	}
+	return slices.DeleteFunc(g.running(), func(gw *Gateway) bool {
+		followed, _ := g.rowOf(gw, primary)
+		own, listsItself := g.rowOf(gw, gw)
+		seen, _ := g.rowOf(primary, gw)
+		// If the primary has no mark, the member's lagging list may be about a former container at that address.
+		isLinked := own.Up && g.isMarked(primary)
+		isConfirmed := seen.Up && (own.Up || !listsItself)
+		return !followed.Primary || !followed.Up || (!isLinked && !isConfirmed)
+	})
+}
+
+// isRightful reports whether a primary has the data of the service: it is marked, or its side has had traffic and all
+// other members are empty.
+func (g *group) isRightful(primary *Gateway, side []*Gateway) bool {
+	if g.isMarked(primary) {
+		return true
+	}
+	hasHadTraffic := slices.ContainsFunc(side, func(gw *Gateway) bool { return !gw.NeverReady })
+	return hasHadTraffic && !slices.ContainsFunc(g.running(), func(gw *Gateway) bool {
+		seen, _ := g.rowOf(primary, gw)
+		isSilentReplica := gw.isUninspected(g.key) && seen.Up
+		return !slices.Contains(side, gw) && !isSilentReplica && g.mayHaveData(gw)
+	})
+}
+
+// markSide marks a rightful primary and its side. With a quorum, that primary has replaced any silent primary.
+func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, side []*Gateway) {
+	hasQuorum := len(side) >= quorumOf(len(g.running()))
+	for gw, mark := range next {
+		if hasQuorum && gw.isUninspected(g.key) && !g.claimed[gw.UID] {
+			mark.Role = gatewaypod.Replica
+			next[gw] = mark
+		}
+	}
+	mark := gatewaypod.Mark{Role: gatewaypod.Replica, Primary: primary.Address.String(), PrimaryPod: primary.Name}
+	for _, gw := range side {
+		next[gw] = mark
+	}
+	mark.Role = gatewaypod.Primary
+	next[primary] = mark
+}
+
+// successionOf returns the change of the primary that a member's next mark records.
+func (g *group) successionOf(gw *Gateway, next gatewaypod.Mark) (Succession, bool) {
+	before, wasMarked := g.markOf(gw)
+	if next.Role != gatewaypod.Primary || before.PrimaryPod == gw.Name {
+		return Succession{}, false
+	}
+	succession := Succession{Key: g.key, From: before.PrimaryPod, To: gw, IsPromotion: before.Role == gatewaypod.Asked}
+	if at := slices.IndexFunc(g.running(), g.isMarked); !wasMarked && at >= 0 {
+		succession.From = g.running()[at].Marks[g.key.String()].PrimaryPod
+	}
+	return succession, succession.From != "" || succession.IsPromotion
+}
