@@ -48,7 +48,7 @@ test-programs: core-programs $(BIN)/helm ## Build the programs that tests start
 .PHONY: need-slow
 need-slow: ## Install the Debian packages of test-slow; needs root
 	@hack/need.sh prometheus promtool redis-server redis-server busybox-static busybox jq jq curl curl nodejs node \
-		prometheus-blackbox-exporter prometheus-blackbox-exporter
+		prometheus-blackbox-exporter prometheus-blackbox-exporter iproute2 ip iptables iptables
 
 .PHONY: slow-programs
 slow-programs: test-programs need-slow

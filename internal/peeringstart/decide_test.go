@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
@@ -26,6 +27,10 @@ func podsOf(traits ...string) []Pod {
 		}
 		changes := map[string]func(){
 			"member":      func() { p.Started, p.Sign.Word = true, Next },
+			"primary":     func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Primary}} },
+			"replica":     func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Replica}} },
+			"restarted":   func() { p.WasMarked = true },
+			"joining":     func() { p.Sign.Word = Join },
 			"turn":        func() { p.Sign.Word = Found },
 			"probed":      func() { p.Started = true },
 			"pending":     func() { p.Container = 0 },
@@ -85,6 +90,15 @@ func TestWhichPodStarts(t *testing.T) {
 		"the founder terminates":          {[]string{"turn terminating", ""}, "- wait"},
 		"the founder's node is lost":      {[]string{"turn overdue", ""}, "- found"},
 		"probes pass before the gateways": {[]string{"probed", "probed", "probed"}, "found next join"},
+		"the group has a primary":         {[]string{"member primary", ""}, "- next"},
+		"the group has no primary":        {[]string{"member replica", "member replica", "", "probed"}, "- - wait wait"},
+		"the primary terminates":          {[]string{"member primary terminating", ""}, "- wait"},
+		"the primary's node is lost":      {[]string{"member primary lost", "member replica", ""}, "- - wait"},
+		"the last copy is gone":           {[]string{"member replica overdue", ""}, "- found"},
+		"another group has no primary":    {[]string{"member replica rekeyed", ""}, "- found"},
+		"a pod already joins":             {[]string{"member replica", "turn", "joining"}, "- - join"},
+		"no inspection since a restart":   {[]string{"member primary", "restarted"}, "- wait"},
+		"the only gateway has restarted":  {[]string{"restarted"}, "found"},
 	} {
 		assert.Equal(t, c.words, decideAll(podsOf(c.pods...), epoch), name)
 	}
@@ -95,4 +109,10 @@ func TestOnlyTheSignsOfWaitingPodsAreRenewed(t *testing.T) {
 	decideAll(pods, epoch)
 	assert.Equal(t, "- - -", decideAll(pods, epoch.Add(Renewal-time.Second)))
 	assert.Equal(t, "- - wait", decideAll(pods, epoch.Add(Renewal)))
+}
+
+func TestTheHoldEnds(t *testing.T) {
+	pods := podsOf("member replica", "")
+	assert.Equal(t, "- wait", decideAll(pods, epoch.Add(HoldTime-time.Second)))
+	assert.Equal(t, "- next", decideAll(pods, epoch.Add(HoldTime)))
 }

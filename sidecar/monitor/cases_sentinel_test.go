@@ -43,6 +43,7 @@ func variants() (all []string) {
 
 // The cases sleep through Sentinel's real periods, so they run side by side, whatever -parallel says. The longest are first.
 func TestAgainstRealSentinels(t *testing.T) {
+	t.Parallel()
 	var cases errgroup.Group
 	var starting sync.Mutex
 	cases.SetLimit(16)
@@ -65,6 +66,8 @@ func TestAgainstRealSentinels(t *testing.T) {
 	run("the primary's address returns in an empty group", 3, primarysAddressReturnsInAnEmptyGroup, "join=alive")
 	run("a restarted primary answers before its peering", 2, primaryAnswersBeforeItsPeering, "switch=sentinel")
 	run("a restarted primary fails without a refusal", 2, primaryFailsWithoutARefusal, "link=eager,switch=direct")
+	run("a restarted primary waits for its sign", 2, restartedPrimaryIsHeld, "switch=sentinel")
+	run("a restarted primary of three waits for its sign", 3, restartedPrimaryIsHeld, "link=eager")
 	run("primary crashes during an update", 3, crashDuringUpdate, "link=eager,switch=pause")
 	run("new primary crashes during an update", 3, crashAfterSwitchover, "own=always,switch=pause")
 	run("update of 3", 3, update, "switch=sentinel", "own=always,switch=direct", "link=eager,switch=pause")
@@ -176,7 +179,7 @@ func primaryIsCutOff(l *lab) {
 	l.snapshot()[0].instance.SetFaults(simulator.Faults{Unreachable: true})
 	l.report(0, func(status *corev1.PodStatus) { status.Conditions[0].Status = corev1.ConditionFalse })
 	l.crash(1)
-	l.awaitNote(2*time.Minute, "kubectl delete pod --force gw-0")
+	l.awaitNote(2*time.Minute, "kubectl delete pod --force gw-0 -n ns")
 	assert.Zero(l, l.sent("GatewayPeering")+l.sent("disabled"))
 	l.crash(0) // as advised
 	l.recovers()
@@ -185,8 +188,9 @@ func primaryIsCutOff(l *lab) {
 func newcomersFoundAGroup(l *lab) {
 	l.boot = time.Second
 	l.crash(0, 1)
-	l.awaitNote(2*time.Minute, "SplitBrain: the groups [gw-2] and [")
-	assert.Zero(l, l.sent("disabled"))
+	l.awaitNote(2*time.Minute, "to keep only the data of [gw-2], run kubectl delete pod gw-0 gw-1 -n ns")
+	assert.Zero(l, l.sent("disabled")+l.sent(gateway.ActionSwitchPrimary))
+	l.boot = 30 * time.Second
 	l.crash(0, 1) // as advised
 	l.recovers()
 }

@@ -104,7 +104,7 @@ func TestALastingFaultIsWrittenOnceEvenIfTheOperatorRestarts(t *testing.T) {
 
 func TestTheStatusAdvisesNoDrasticStepWhileAFaultMayStillPass(t *testing.T) {
 	for advice, listed := range map[string]views{
-		"delete the pods":    secondGroup,
+		"to keep only":       secondGroup,
 		"kubectl delete pod": {"0* 1 (2)", "0* 1 (2)", "0* 1 (2)"},
 		"--force":            {noResponse, "(0*) (1) (2)", "(0*) (1) (2)"},
 	} {

@@ -44,8 +44,7 @@ func (l *lab) reloadPrimary(whileLoading simulator.Faults) {
 
 // onlyCopyIsNotReady leaves one gateway, which first fails its probe and then hangs too.
 func onlyCopyIsNotReady(l *lab) {
-	service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw"}}
-	require.NoError(l, l.r.Client.Patch(l.Context(), service, mergePatch(`{"spec":{"readinessTimeoutSeconds":20}}`)))
+	l.setReadinessTimeout()
 	for _, ordinal := range []int{1, 2} {
 		l.kill(ordinal)
 		l.releasePod(ordinal)
@@ -91,6 +90,21 @@ func primarysAddressReturnsInAnEmptyGroup(l *lab) {
 	})
 	assert.Zero(l, l.sent("disabled"))
 	assert.NotContains(l, l.noted(), "GatewayReplaced")
+}
+
+// restartedPrimaryIsHeld restarts the primary's container, whose gateway would run long before a failover.
+func restartedPrimaryIsHeld(l *lab) {
+	l.boot, l.readsSigns = 0, true
+	l.restart(0)
+	l.recovers()
+	assert.False(l, l.member(0).IsPrimary())
+	assert.Regexp(l, "Primary(Promoted|Changed) .*the primary in pod gw-0", l.noted())
+}
+
+// setReadinessTimeout makes the operator restart a gateway that has not been ready for 20 seconds.
+func (l *lab) setReadinessTimeout() {
+	service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw"}}
+	require.NoError(l, l.r.Client.Patch(l.Context(), service, mergePatch(`{"spec":{"readinessTimeoutSeconds":20}}`)))
 }
 
 // setReady reports the result of a gateway's readiness probe.

@@ -6,7 +6,9 @@ package monitor
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -22,6 +24,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	simulator "github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"
@@ -99,6 +104,9 @@ func (l *lab) start(ordinal int) {
 	if !l.sleep(l.boot) {
 		return
 	}
+	if l.readsSigns {
+		l.await(3*time.Minute, func() error { return l.sign(ordinal) })
+	}
 	pods := l.snapshot()
 	var peers []string
 	for other, pod := range pods {
@@ -127,6 +135,26 @@ func (l *lab) start(ordinal int) {
 			}
 		}
 	})
+}
+
+// sign writes the signs of the start protocol. It fails while the pod of an ordinal must wait.
+func (l *lab) sign(ordinal int) error {
+	objects, err := gatewaypod.List(l.Context(), l.r.Client, "ns", "gw")
+	var pods []peeringstart.Pod
+	for _, object := range objects {
+		pod := peeringstart.PodOf(object)
+		pod.Peerings = []string{"default/sessions"}
+		if pod.Ordinal == ordinal && (pod.Sign.Word.IsTurn() || pod.Sign.Word == peeringstart.Join) {
+			return nil
+		}
+		pods = append(pods, pod)
+	}
+	for _, sign := range peeringstart.Decide(pods, rolloutstate.Plan{}, time.Now()) {
+		at := slices.IndexFunc(pods, func(pod peeringstart.Pod) bool { return pod.UID == sign.Pod })
+		patch := mergePatch(`{"metadata":{"annotations":{%q:%q}}}`, datapower.PeeringStartAnnotation, sign)
+		err = errors.Join(err, l.r.Client.Patch(l.Context(), objects[at], patch))
+	}
+	return errors.Join(err, errors.New("the gateway must wait"))
 }
 
 func (l *lab) kill(ordinal int) {

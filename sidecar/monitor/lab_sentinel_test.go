@@ -77,6 +77,8 @@ type lab struct {
 	boot time.Duration
 	// isGateClosed keeps the gateways that start from becoming ready.
 	isGateClosed atomic.Bool
+	// readsSigns makes a gateway wait for a sign that permits its start, as with spec.peering.
+	readsSigns bool
 	// old are the entries that all members had at the start.
 	old []string
 

@@ -95,7 +95,7 @@ func (w *world) runGateway(pod *modelPod) {
 	}
 	if isDisabled := w.suffers(disabledMember, pod.ordinal); c.members != nil && isDisabled != c.disabledByPerson {
 		c.disabledByPerson = isDisabled
-		w.judge.groups[w.peerings()[0]].personSwitches(pod)
+		w.judge.groups[w.peerings()[0]].personSwitches()
 		w.setAdminState(c, w.peerings()[0], !isDisabled)
 	}
 }

@@ -49,7 +49,7 @@ func (g *groupTruth) followEntry(before []*container) {
 
 func (g *groupTruth) holds(pod *modelPod) bool { return slices.Contains(g.holders, pod) }
 
-func (g *groupTruth) personSwitches(*modelPod) { g.life.wasRestartedInside = true }
+func (g *groupTruth) personSwitches() { g.life.wasRestartedInside = true }
 
 // mayBeOverwritten lists the permitted causes for which the last running copy is replaced by another store.
 func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {

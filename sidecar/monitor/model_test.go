@@ -168,6 +168,11 @@ var pastViolations = []struct{ name, history string }{
 		"the only copy holds up a manual update",
 		"2 ordered manual; no-room 0 400 0; evict 1 0 30; unready 0 400 3; rollout 0 0 0",
 	},
+	{"a stale peer stays during a pause", "3; pause 0 1800 30; evict 0 0 0"},
+	{
+		"the only survivor that responds names a former primary",
+		"4; partition 3 400 32; hidden-domain 2 90 12; crash 0 0 20; dead-node 1 20 0",
+	},
 	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
 	{
 		"a rollout finds only a cut-off copy",

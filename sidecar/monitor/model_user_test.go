@@ -18,6 +18,9 @@ var printedCommand = regexp.MustCompile(`([^;:]*:? ?)run (?:` +
 	`gateway-peering-switch-primary in pod (gw-\d)|` +
 	`kubectl scale dp gw -n ns --replicas=0)`)
 
+// warnsOfLoss matches a clause that names the loss of data as a consequence.
+var warnsOfLoss = regexp.MustCompile(`give up|keep only|risk`)
+
 // advice is a command that the status prints for a peering.
 type advice struct {
 	peering string
@@ -54,7 +57,7 @@ func (w *world) follow(commands []advice, tried map[string]int) {
 	tried[chosen.parts[0]]++
 	w.log("THE USER FOLLOWS %s", chosen.parts[0])
 	clause, isForced, deleted, promoted := chosen.parts[1], chosen.parts[2] != "", chosen.parts[3], chosen.parts[4]
-	if regexp.MustCompile(`give up|keep only|risk`).MatchString(clause) || isForced {
+	if warnsOfLoss.MatchString(clause) || isForced {
 		for _, g := range w.judge.groups {
 			g.life.isGivenUp = true
 		}

@@ -103,6 +103,9 @@ func (q *request) observeGateways(ctx context.Context) error {
 		q.reportSuccession(succession)
 	}
 	q.plan = q.limitReplacements(peering.Decide(q.found.Gateways, q.patience.Timers().Overdue))
+	if q.isPaused && q.plan.BeginsRepair() && q.patience.Overdue(peering.Long("pause", q.service.UID)) {
+		q.plan = q.plan.Unrepaired("the operator repairs nothing while the service is paused")
+	}
 	if !q.mayChangePeerings() || err != nil {
 		q.plan = q.plan.Passive()
 	}

@@ -66,7 +66,7 @@ func (g *Gateway) reportsOff(key Key) bool {
 // reset explains that.
 func (g *group) blank(gw *Gateway) bool {
 	reset, _ := gw.reset(g.key)
-	if reset.Strategy == StrategyAction || g.uninterpretable(gw) != "" {
+	if reset.Strategy == StrategyAction || len(gw.Peerings[g.key].Unreadable) > 0 {
 		return false
 	}
 	return !slices.ContainsFunc(gw.Peerings[g.key].Rows, func(row Row) bool {

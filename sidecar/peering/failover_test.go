@@ -3,6 +3,7 @@
 package peering_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	clocktesting "k8s.io/utils/clock/testing"
 
+	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
@@ -42,6 +44,20 @@ func wasReset(gw *peering.Gateway, _ *peering.Member) {
 	gw.Resets = []peering.Reset{{Domain: gwd.Domain, Peering: gwd.Name, Strategy: peering.StrategyAction, Repeated: true}}
 }
 
+func wasRefused(gw *peering.Gateway, _ *peering.Member) {
+	gw.Resets = []peering.Reset{{Domain: gwd.Domain, Peering: gwd.Name, Strategy: peering.StrategyAction, Refused: true}}
+}
+
+// marked gives a gateway a mark that names the primary at 10.0.0.N.
+func marked(role gatewaypod.Role, primary byte) func(*peering.Gateway, *peering.Member) {
+	return func(gw *peering.Gateway, _ *peering.Member) {
+		mark := gatewaypod.Mark{Role: role, Primary: address(primary).String(), PrimaryPod: fmt.Sprint("gw-", primary-1)}
+		gw.Marks = gw.Marks.With(gwd.String(), mark)
+	}
+}
+
+var asPrimary, asReplica = marked(gatewaypod.Primary, 1), marked(gatewaypod.Replica, 1)
+
 func actions(plan peering.Plan) string {
 	var all []string
 	for _, promotion := range plan.Promote {
@@ -61,7 +77,8 @@ func actions(plan peering.Plan) string {
 type gateways = []*peering.Gateway
 
 func TestActionsAfterAllTimeouts(t *testing.T) {
-	survivor := listing(3, "(1*) (2) (3)")
+	survivor, holder := listing(3, "(1*) (2) (3)"), listing(3, "(1*) (2) (3)", asReplica)
+	held := func(gw *peering.Gateway, _ *peering.Member) { gw.Held = true }
 	for _, test := range []struct {
 		name, actions string
 		gateways      gateways
@@ -79,11 +96,20 @@ func TestActionsAfterAllTimeouts(t *testing.T) {
 		{"addresses that are no pod's prove nothing", "", gateways{listing(3, "(7*) (8) (9)")}},
 		{"nor is an empty newcomer promoted beside them", "", gateways{listing(3, "(7*) (8) (9)"), listing(4, "(7*)")}},
 		{"newcomers rejoin together", "rejoin gw-3, rejoin gw-4", gateways{listing(3, "(1) 3*"), listing(4, "(1*)"), listing(5, "1*")}},
-		{"the survivor does not join an empty group", "promote gw-2", gateways{survivor, listing(4, "4* 5"), listing(5, "4* 5")}},
+		{"a group with traffic gets no rival", "", gateways{survivor, listing(4, "4* 5"), listing(5, "4* 5")}},
+		{"a group without traffic does", "promote gw-2", gateways{survivor, listing(4, "4*", neverReady)}},
+		{"a silent replica delays nothing", "promote gw-2", gateways{listing(2, "", asReplica), holder}},
+		{"a silent member was asked before", "", gateways{listing(2, "", marked(gatewaypod.Asked, 1)), holder}},
+		{"a silent member was the primary", "", gateways{listing(2, "", marked(gatewaypod.Primary, 2)), holder}},
+		{"only the silent member has a mark", "", gateways{listing(2, "", asReplica), survivor}},
+		{"a mark comes before age", "promote gw-2", gateways{listing(2, "(1*) (2) (3)"), holder}},
+		{"a silent container at the mark's address is new", "promote gw-2", gateways{listing(1, ""), holder}},
+		{"unless it has a mark itself", "", gateways{listing(1, "", asPrimary), holder}},
+		{"a container waits for its sign", "promote gw-2", gateways{listing(1, "", held), survivor}},
 		{"two primaries are left alone", "", gateways{listing(3, "(1) 3*"), listing(4, "4* 5"), listing(5, "4* 5")}},
-		{"a replica may be disabled", "admin-state gw-1", gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasReset)}},
-		{"not if it names no live peer", "", gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasReset, noPeers)}},
-		{"the primary never", "", gateways{listing(1, "1* 2 (9)", wasReset), listing(2, "1* 2")}},
+		{"a replica may be disabled", "admin-state gw-1", gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasRefused)}},
+		{"not if it names no live peer", "", gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasRefused, noPeers)}},
+		{"the primary never", "", gateways{listing(1, "1* 2 (9)", wasRefused), listing(2, "1* 2")}},
 		{"rows lag behind a dead primary", "", gateways{listing(1, "", stopped), listing(2, "1* 2 3 (9)"), listing(3, "1* 2 3")}},
 		{"a cluster is left alone", "", gateways{listing(1, "1* 2 (9)", cluster), listing(2, "1* 2 (9)", cluster)}},
 	} {
@@ -92,7 +118,7 @@ func TestActionsAfterAllTimeouts(t *testing.T) {
 }
 
 func TestAMemberThatNamesAnotherPrimaryPreventsAPromotionOnlyIfThatPrimaryMayLead(t *testing.T) {
-	for rowsOfNamed, want := range map[string]string{"(1*)": "promote gw-2", "(2*)": ""} {
+	for rowsOfNamed, want := range map[string]string{"(1*)": "promote gw-2, promote gw-3", "(2*)": ""} {
 		all := gateways{listing(2, rowsOfNamed), listing(3, "(1*) (2) (3)"), listing(4, "(2*) (3) (4)")}
 		assert.Equal(t, want, actions(peering.Decide(all, always)), rowsOfNamed)
 	}
@@ -131,7 +157,7 @@ func TestAPromotionAfterALongOutageIsFollowedUp(t *testing.T) {
 func TestSilentMembersThatPreventAPromotionAreNamed(t *testing.T) {
 	plan := peering.Decide(gateways{listing(2, ""), listing(3, "(1*) (2) (3) (4)"), listing(4, "")}, always)
 	message := plan.Findings[peering.Target{UID: "gw-2", Key: gwd}].Message
-	assert.Contains(t, message, "kubectl delete pod --force gw-1 gw-3")
+	assert.Contains(t, message, "kubectl delete pod --force gw-1 gw-3 -n ns")
 	assert.NotContains(t, message, "switch-primary", "that could make a second primary")
 }
 
@@ -152,6 +178,8 @@ func TestWhatBlocksAnUpdate(t *testing.T) {
 	assert.Contains(t, peering.MayEnd(split, "gw-2"), "last copy")
 	finding := peering.Decide(split, always).Findings[peering.Target{UID: "gw-2", Key: gwd}]
 	assert.Contains(t, finding.Message, "the groups [gw-2] and [gw-3 gw-4]")
+	assert.Contains(t, finding.Message, "to keep only the data of [gw-2], run kubectl delete pod gw-3 gw-4 -n ns")
+	assert.Contains(t, finding.Message, "to keep only the data of [gw-3 gw-4], run kubectl delete pod gw-2 -n ns")
 	outdated := func(gw *peering.Gateway, _ *peering.Member) { gw.Outdated = true }
 	first := gateways{listing(1, "", outdated), listing(2, "", outdated), listing(3, "3*")}
 	first[1].Ready = true

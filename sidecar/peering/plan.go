@@ -2,6 +2,7 @@ package peering
 
 import (
 	"fmt"
+	"maps"
 	"net/netip"
 	"slices"
 	"strings"
@@ -120,6 +121,21 @@ func (p Plan) Passive() Plan {
 	return p
 }
 
+// BeginsRepair reports whether the plan begins a reset or a replacement.
+func (p Plan) BeginsRepair() bool { return len(p.Begin)+len(p.Rejoin)+len(p.Replace) > 0 }
+
+// Unrepaired returns the plan in which the problems that only a repair can end are lasting, for the given cause.
+func (p Plan) Unrepaired(cause string) Plan {
+	p.Findings = maps.Clone(p.Findings)
+	for target, finding := range p.Findings {
+		if len(finding.Stale) > 0 || finding.Reason == datapower.ReasonPeeringNotJoined {
+			finding.Passing, finding.Message = false, finding.Message+"; "+cause
+			p.Findings[target] = finding
+		}
+	}
+	return p
+}
+
 // planner makes a plan.
 type planner struct {
 	Plan
@@ -174,7 +190,7 @@ func Decide(gateways []*Gateway, overdue func(Wait) bool) Plan {
 	}
 	p.reportGivenUp()
 	p.waiting = p.waiting || len(p.Ended) > 0
-	p.Busy = p.waiting || len(p.Begin)+len(p.Rejoin)+len(p.Replace) > 0
+	p.Busy = p.waiting || p.BeginsRepair()
 	return p.Plan
 }
 
@@ -277,6 +293,10 @@ func (p *planner) split(g *group, primaries []*Gateway) Problem {
 		side := g.membersConnectedTo(primary)
 		sides = append(sides, side)
 		names = append(names, podNames(side))
+	}
+	isSurvivor := func(gw *Gateway) bool { return g.isMarked(gw) && g.isSurvivor(gw) }
+	if at := slices.IndexFunc(g.members, isSurvivor); at >= 0 {
+		sides = append(sides, g.members[at:at+1])
 	}
 	isPassing := !p.overdue(forConnection.of(g.key, "split"))
 	maySwitch := slices.ContainsFunc(primaries, func(gw *Gateway) bool {

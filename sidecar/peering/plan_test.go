@@ -28,6 +28,7 @@ func running(last byte, connected, down []byte) *peering.Gateway {
 	}
 	name := "gw-" + string(rune('0'+last-1))
 	return &peering.Gateway{
+		Namespace: "ns", Service: "gw", Alive: true,
 		Name: name, UID: types.UID(name), Address: address(last), Ready: true, Running: true, Created: time.Unix(int64(last), 0),
 		Peerings: map[peering.Key]peering.Member{gwd: member},
 	}
@@ -122,7 +123,7 @@ func TestResetsEscalate(t *testing.T) {
 		reason  peering.Reason
 	}{
 		"a reset gets time to have an effect":          {reset, never, "", peering.ReasonStalePeers},
-		"without an effect, the peering is disabled":   {repeated, always, peering.StrategyAdminState, peering.ReasonStalePeers},
+		"an accepted action erases nothing":            {repeated, always, "", peering.ReasonResetFailed},
 		"the action may have been lost":                {reset, always, peering.StrategyAction, peering.ReasonStalePeers},
 		"a refused action is followed at once":         {peering.Reset{Domain: "apiconnect", Peering: "gwd", Strategy: "action", Refused: true}, never, peering.StrategyAdminState, peering.ReasonStalePeers},
 		"when nothing has an effect, the user is told": {peering.Reset{Domain: "apiconnect", Peering: "gwd", Strategy: "admin-state"}, always, "", peering.ReasonResetFailed},

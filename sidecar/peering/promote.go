@@ -24,10 +24,10 @@ func (g *group) mayPromote(candidate *Gateway) bool {
 	return true
 }
 
-// isSurvivor proves that a member's primary is gone.
+// isSurvivor proves that a member's primary is gone, or has become a replica.
 func (g *group) isSurvivor(gw *Gateway) bool {
 	row, _ := gw.Peerings[g.key].followed()
-	return !row.Up && g.lostPrimary(gw) && g.uninterpretable(gw) == ""
+	return !row.Up && g.namesFormerPrimary(gw) && g.uninterpretable(gw) == ""
 }
 
 // hasNoLivePrimary proves that the inspected members know no primary that may run, except for that of a fresh group.
@@ -49,8 +49,12 @@ func (g *group) mayFollowLivePrimary(gw *Gateway) bool {
 	if !follows {
 		return false
 	}
-	isFormerPrimary := g.lostPrimary(gw) || g.followsAnother(g.owners[row.Address])
-	return !isFormerPrimary || (row.Up && g.mayHaveData(gw))
+	return !g.namesFormerPrimary(gw) || (row.Up && g.mayHaveData(gw))
+}
+
+func (g *group) namesFormerPrimary(gw *Gateway) bool {
+	row, _ := gw.Peerings[g.key].followed()
+	return g.lostPrimary(gw) || g.followsAnother(g.owners[row.Address])
 }
 
 // hasNoSilentPrimary proves that the uninspected members neither have a primary nor can elect one.

@@ -13,10 +13,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-func startedLate(gw *peering.Gateway, _ *peering.Member) {
-	gw.Newcomer = map[peering.Key]bool{gwd: true}
-}
-
 func leaving(gw *peering.Gateway, _ *peering.Member) { gw.Terminating = true }
 
 func wasRestarted(gw *peering.Gateway, _ *peering.Member) {
@@ -30,7 +26,7 @@ func leftDisabled(gw *peering.Gateway, m *peering.Member) {
 
 func TestAPeeringIsFoundedAgainOnlyIfNoMemberMayHaveData(t *testing.T) {
 	stranded := func(last byte, changes ...func(*peering.Gateway, *peering.Member)) *peering.Gateway {
-		return listing(last, "(9*)", append(changes, startedLate)...)
+		return listing(last, "(9*)", changes...)
 	}
 	for _, test := range []struct {
 		name      string
@@ -40,8 +36,8 @@ func TestAPeeringIsFoundedAgainOnlyIfNoMemberMayHaveData(t *testing.T) {
 		{"all members are stranded", gateways{stranded(1), stranded(2)}, 2},
 		{"another gateway still boots", gateways{stranded(1), stranded(2), listing(3, "", restarted)}, 0},
 		{"a member has priority 0", gateways{stranded(1), stranded(2, priority0)}, 2},
-		{"a member ran beside the primary", gateways{stranded(1), listing(2, "(9*)")}, 0},
-		{"a member lists itself and a replica", gateways{stranded(1), listing(2, "(9*) (2) (8)", startedLate)}, 0},
+		{"a member ran beside the primary", gateways{stranded(1), stranded(2, asReplica)}, 0},
+		{"a member lists itself and a replica", gateways{stranded(1), listing(2, "(9*) (2) (8)")}, 0},
 		{"a member was reset", gateways{stranded(1), stranded(2, wasReset)}, 0},
 		{"a gateway does not respond", gateways{stranded(1), stranded(2), listing(3, "")}, 0},
 		{"a gateway terminates", gateways{stranded(1), stranded(2), stranded(3, leaving)}, 0},

@@ -24,7 +24,7 @@ func TestAMemberIsDisabledOnlyIfAnInspectedPrimaryServes(t *testing.T) {
 	} {
 		// With five members, the quorum is no reason to wait.
 		all := gateways{
-			listing(1, healthy), listing(2, healthy+" (9)", wasReset),
+			listing(1, healthy), listing(2, healthy+" (9)", wasRefused),
 			listing(3, healthy), listing(4, healthy), listing(5, healthy),
 		}
 		c.change(all[0])

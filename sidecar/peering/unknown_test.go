@@ -57,6 +57,9 @@ func drawGateway(t *rapid.T, last byte) *peering.Gateway {
 	if gw.Ready = rapid.Bool().Draw(t, "ready"); rapid.Bool().Draw(t, "reset") {
 		wasReset(gw, nil)
 	}
+	if rapid.Bool().Draw(t, "marked") {
+		asReplica(gw, nil)
+	}
 	return gw
 }
 
@@ -141,13 +144,13 @@ func TestAnUnknownValueDelaysNoOtherPeering(t *testing.T) {
 	}
 }
 
-func TestADisconnectedMemberWithAnUnknownRoleBlocksNeitherItsReplacementNorASwitchover(t *testing.T) {
+func TestANewMemberWithAnUnknownRoleBlocksNeitherItsReplacementNorASwitchover(t *testing.T) {
 	all := gateways{listing(1, "1* 2 (3)"), listing(2, "1* 2 (3)"), listing(3, "(1) (2) 3", unknownRole(3))}
-	all[2].Ready = false
+	neverReady(all[2], nil)
 	assert.ElementsMatch(t, []string{"delete gw-2", "switch to gw-1"}, slices.Compact(slices.Sorted(
 		slices.Values(changes(all)))))
 
 	all[0], all[1] = listing(1, "1* 2"), listing(2, "1* 2")
 	all[2].Started = all[0].Started.Add(-time.Hour)
-	assert.Empty(t, changes(all), "an older member that no other member lists may have data of its own")
+	assert.NotContains(t, changes(all), "delete gw-2", "an older member may have data of its own")
 }

@@ -32,11 +32,15 @@ func TestTheReadinessTimeoutLeavesAPodOnTrialToTheGate(t *testing.T) {
 	require.NoError(t, yaml.Unmarshal([]byte(`
 metadata: {creationTimestamp: "2020-01-01T00:00:00Z"}
 status: {containerStatuses: [{name: datapower, state: {running: {startedAt: "2020-01-01T00:00:00Z"}}}]}`), pod))
-	due := func() (asked bool) {
-		_, _, err := (&Roller{Clock: clock.RealClock{}}).RestartUnready(t.Context(), service, &appsv1.StatefulSet{},
-			[]*corev1.Pod{pod}, &Readiness{}, func(*corev1.Pod) bool { asked = true; return false })
+	due := func() bool {
+		set := &appsv1.StatefulSet{}
+		found := inspection.Of(set, []*corev1.Pod{pod})
+		found.Basis = inspection.NotMonitored
+		// The API server lacks the pod, so a deletion ends at its check of the pods, and asks for no second attempt.
+		r := &Roller{Clock: clock.RealClock{}, Inspector: &inspection.Inspector{Live: fake.NewClientBuilder().Build()}}
+		_, wait, err := r.RestartUnready(t.Context(), service, set, found, &Readiness{})
 		require.NoError(t, err)
-		return asked
+		return wait == 0
 	}
 	assert.True(t, due())
 	pod.Spec.ReadinessGates = []corev1.PodReadinessGate{{ConditionType: datapower.PodConditionRolloutGate}}

@@ -50,12 +50,35 @@ func TestAPodIsDeletedOnlyAsTheDecisionSawIt(t *testing.T) {
 			require.NoError(t, cluster.Status().Update(t.Context(), live))
 
 			d := owned.Deleter{Client: cluster, Inspector: &inspection.Inspector{Live: cluster}, Recorder: recorder}
-			isDeleted, err := d.Delete(t.Context(), set, seen, owned.Deletion{Pod: seen[0], Regarding: set})
+			isDeleted, err := d.Delete(t.Context(), set, inspection.Of(set, seen), owned.Deletion{Pod: seen[0], Regarding: set})
 			assert.Equal(t, test.isDeleted, isDeleted)
 			assert.Equal(t, test.isConflict, apierrors.IsConflict(err), err)
 			assert.Equal(t, test.isDeleted, len(recorder.Events) == 1)
 			err = cluster.Get(t.Context(), client.ObjectKeyFromObject(seen[0]), &corev1.Pod{})
 			assert.Equal(t, test.isDeleted, apierrors.IsNotFound(err))
 		})
+	}
+}
+
+func TestNoCallerCanDeleteAGatewayThatAPeeringMayNeed(t *testing.T) {
+	for basis, isDeleted := range map[inspection.Basis]bool{
+		inspection.PodsOnly: false, inspection.Recorded: false, inspection.NotMonitored: true,
+	} {
+		set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw", UID: "set"}}
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+			Namespace: "ns", Name: "gw-0", Labels: map[string]string{datapower.ServiceLabel: "gw"},
+			OwnerReferences: []metav1.OwnerReference{{UID: set.UID, Controller: new(true)}},
+		}}
+		pod.Status.Phase = corev1.PodRunning
+		cluster := fake.NewClientBuilder().Build()
+		require.NoError(t, cluster.Create(t.Context(), pod))
+		found := inspection.Of(set, []*corev1.Pod{pod})
+		found.Basis, found.Gateways[0].Replicas = basis, 2
+
+		d := owned.Deleter{Client: cluster, Inspector: &inspection.Inspector{Live: cluster}, Recorder: &events.FakeRecorder{}}
+		_, err := d.Delete(t.Context(), set, found, owned.Deletion{Pod: pod, Regarding: set})
+		require.NoError(t, err)
+		err = cluster.Get(t.Context(), client.ObjectKeyFromObject(pod), pod)
+		assert.Equal(t, isDeleted, apierrors.IsNotFound(err), "basis %d", basis)
 	}
 }

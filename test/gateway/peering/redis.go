@@ -28,6 +28,8 @@ const (
 	failoverTimeout = 15_000
 )
 
+const dialTime = 2 * time.Second
+
 // shortWait is how long a new member waits for each peer with [Variant.WaitShort].
 const shortWait = time.Second
 
@@ -188,11 +190,20 @@ func (n *redisNode) client(address string, port int) *redis.Client {
 	if n.clients[endpoint] == nil {
 		n.clients[endpoint] = redis.NewClient(&redis.Options{
 			Addr: endpoint, Password: n.options.Password, TLSConfig: n.tls, Protocol: 2, DisableIdentity: true,
-			DialTimeout: 2 * time.Second, MaxRetries: 1, // a failover closes the connections of all clients
-			ContextTimeoutEnabled: true,
+			DialTimeout: dialTime, MaxRetries: 1, // a failover closes the connections of all clients
+			ContextTimeoutEnabled: true, Dialer: n.dial,
 		})
 	}
 	return n.clients[endpoint]
+}
+
+// dial connects from the member's own address, so that a firewall can cut the member off.
+func (n *redisNode) dial(ctx context.Context, network, endpoint string) (net.Conn, error) {
+	dialer := &net.Dialer{Timeout: dialTime, LocalAddr: &net.TCPAddr{IP: net.ParseIP(n.options.Address)}}
+	if n.tls == nil {
+		return dialer.DialContext(ctx, network, endpoint)
+	}
+	return (&tls.Dialer{NetDialer: dialer, Config: n.tls}).DialContext(ctx, network, endpoint)
 }
 
 func (n *redisNode) store(address string) *redis.Client { return n.client(address, n.options.Port) }

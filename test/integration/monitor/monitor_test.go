@@ -84,14 +84,19 @@ func TestAnUpdateReplacesTheGatewaysOneByOneAndNoPrimaryEnds(t *testing.T) {
 func TestAllPodsAtOnceHeal(t *testing.T) {
 	t.Parallel()
 	s := shared.Peered(t, "all-pods")
+	deleteAllPods(s)
+	s.Healed(3)
+	checkWork(s, monitortest.Debounce)
+}
+
+func deleteAllPods(s *monitortest.Service) {
+	s.Helper()
 	before := strings.Fields(s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}"))
 	s.Kubectl("delete", "pods", "--all", "--wait=false") // See DeleteRecreated for why kubectl must not wait.
 	s.Eventually("the deleted pods are gone", func() bool {
 		now := s.Kubectl("get", "pods", "--output=jsonpath={.items[*].metadata.uid}")
 		return !slices.ContainsFunc(before, func(uid string) bool { return strings.Contains(now, uid) })
 	})
-	s.Healed(3)
-	checkWork(s, monitortest.Debounce)
 }
 
 func TestAMonitorThatNamesAnAuthorityTrustsNoOtherCertificate(t *testing.T) {

@@ -73,3 +73,25 @@ func TestTheSurvivorIsPromotedWhenTwoOfThreeCrash(t *testing.T) {
 	s.Healed(3)
 	keptTheData(s)
 }
+
+func TestAllPodsOfSpecPeeringAtOnceHeal(t *testing.T) {
+	t.Parallel()
+	s := declared(t, "all-declared-pods")
+	deleteAllPods(s)
+	s.Healed(3)
+}
+
+func TestSpecPeeringIsMonitoredUnderAMonitorThatSaysOtherwise(t *testing.T) {
+	t.Parallel()
+	s := shared.Service(t, "own-monitor")
+	s.Apply(env.Monitor("gw", "{lifecycleDebounceMs: 1000, monitorGatewayPeering: false}"))
+	s.Apply(env.Service("gw", "{replicas: 2, domains: [{name: shop}], peering: [{name: sessions, domain: shop}]}"))
+	t.Cleanup(func() { s.Delete("dp/gw") })
+	s.Healed(2)
+	require.NoError(t, s.Instance("gw-1").Member("shop", "sessions").Write("order-17"))
+	s.Patch("dp/gw", `{"spec":{"env":[{"name":"TZ","value":"UTC"}]}}`)
+	s.RolledOut()
+	s.Healed(2)
+	keptTheData(s)
+	s.Event("gw", "PrimaryChanged", "pod gw-1 has replaced the primary in pod gw-0")
+}
