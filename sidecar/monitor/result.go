@@ -28,8 +28,8 @@ const (
 	resultNotMonitored = datapower.ReasonNotMonitored
 )
 
-// maxMessage limits the message of a problem in the status.
-const maxMessage = 512
+// maxMessage limits the message of a problem in the status. Two commands with long names must fit.
+const maxMessage = 1024
 
 // result is what an inspection found.
 type result struct {

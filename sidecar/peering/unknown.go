@@ -61,12 +61,13 @@ func (g *group) unknownValue(gw *Gateway) string {
 
 // stateUnknown describes a peering with an unknown value. The members get as much time as for an election.
 func (p *planner) stateUnknown(g *group) Problem {
-	var advice string
+	advice := "before you delete a pod, check that the primary in another pod has the data"
+	unclear := slices.DeleteFunc(g.outsiders(), func(gw *Gateway) bool { return g.unknownValue(gw) == "" })
 	if g.primary == nil {
 		advice = "if no gateway is the primary, " + g.promotionAdvice()
-	} else {
-		unclear := slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return g.unknownValue(gw) == "" })
-		advice = "if another pod has the data, give up the data of these pods: run " + DeleteCommand(unclear...)
+	} else if len(unclear) > 0 {
+		advice = "check that the primary in pod " + g.primary.Name + " has the data" +
+			choiceBetween(g.membersConnectedTo(g.primary), unclear)
 	}
 	return Problem{Reason: ReasonStateUnknown, Passing: p.wait(forConnection, g.key, "unknown"), Message: g.unknown +
 		", so the operator does not repair the peering, and a rollout may wait: " +

@@ -72,9 +72,10 @@ func discard(state State) (discarded *corev1.Pod, kept string) {
 		switch needed := peering.MayEnd(state.Gateways, pod.UID); {
 		case failure(pod) != "":
 			return pod, kept
+		case state.Reason == datapower.ReasonWaitingForPods: // The gateways may not have been inspected.
 		case needed != "":
 			kept += "; pod " + pod.Name + " is kept: " + needed
-		case state.Reason != datapower.ReasonWaitingForPods:
+		default:
 			return pod, kept
 		}
 	}

@@ -49,7 +49,7 @@ func transitions(before, after []metav1.Condition, hasLostPod bool) []kind.Event
 func lostPod(in Input) bool {
 	var ready int32
 	if in.StatefulSet != nil {
-		ready = in.StatefulSet.Status.ReadyReplicas
+		ready = readyPods(in)
 	}
 	return !hibernated(in) && ready < ptr.Deref(in.Service.Status.Replicas, 0)
 }

@@ -18,7 +18,7 @@ func TestReady(t *testing.T) {
 		"a pod is not ready":                                     {"status: {readyReplicas: 2}", notReady, "2/3"},
 		"pods do not exist yet":                                  {"status: {replicas: 1, readyReplicas: 1, updatedReplicas: 1}", notReady, "1/3"},
 		"a deleted pod is missing, which is no update":           {"status: {readyReplicas: 2, updatedReplicas: 2}", notReady, "2/3"},
-		"numbers contradict each other after a pod's exchange":   {"status: {updatedReplicas: 2}", notReady, "3/3, updated: 2/3"},
+		"the StatefulSet still counts pods that are gone":        {"status: {updatedReplicas: 2}", notReady, "0/3"},
 		"no pods are desired":                                    {"{spec: {replicas: 0}, status: {replicas: 0, readyReplicas: 0, updatedReplicas: 0}}", ready, "0/0"},
 		"a scale-down has to delete a pod":                       {"spec: {replicas: 2}", changing, "3/2, surplus: 1"},
 		"an autoscaler's number counts and not the spec's":       {"{spec: {replicas: 5}, status: {replicas: 5, readyReplicas: 5, updatedReplicas: 5}}", ready, "5/5"},

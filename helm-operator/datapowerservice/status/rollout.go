@@ -41,9 +41,9 @@ func rolloutOf(in Input) rollout {
 	if set == nil {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
 	}
-	desired, ready := desiredReplicas(set), readyReplicas(set, in.Pods)
+	desired := desiredReplicas(set)
 	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d",
-		rolloutstate.GatewaysAmong(set, ready), desired)
+		rolloutstate.GatewaysAmong(set, set.Status.ReadyReplicas), desired)
 	target := updateTarget(set, desired)
 	written := rolloutstate.PlanOf(set) // The mode in the spec may still wait for a missing input.
 	isManual := written.Policy.Manual || (written.IsLegacy() && rolloutstate.Manual(in.Service))
@@ -64,18 +64,20 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: message + ", the StatefulSet is not adopted yet"}
 	case set.Status.Replicas > desired:
 		return rollout{changing: true, message: fmt.Sprintf("%s, surplus: %d", message, set.Status.Replicas-desired)}
-	case written.State == rolloutstate.Waiting && ready == desired:
+	case written.State == rolloutstate.Waiting && set.Status.ReadyReplicas == desired:
 		if rolloutstate.PauseRequested(in.Service) {
 			return rollout{complete: true, message: message + ", a site change waits because the rollout is paused"}
 		}
 		return rollout{complete: true, message: message + ", a site change waits for its turn"}
 	case desired == 0 && written.HoldsChange():
 		return rollout{changing: true, updating: true, message: message + ", a change waits for the next start"}
-	case ready != desired:
+	case set.Status.ReadyReplicas != desired:
 		// No outdated pod is left while the last gateway is being replaced.
 		isUnfinished := in.Record.HasCandidate() || set.Status.CurrentRevision != set.Status.UpdateRevision
 		isDue := target == desired && written.State != rolloutstate.Waiting
 		return rollout{updating: isUnfinished && isDue, message: message}
+	case set.Status.UpdatedReplicas < target && readyPods(in) < desired:
+		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: %d/%d", readyPods(in), desired)}
 	case set.Status.UpdatedReplicas < target:
 		return rollout{message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target)}
 	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set, in.Pods):
@@ -86,15 +88,19 @@ func rolloutOf(in Input) rollout {
 	}
 }
 
-// readyReplicas counts the pods that serve. The status of the StatefulSet still counts a lost pod for a moment.
-func readyReplicas(set *appsv1.StatefulSet, pods []corev1.Pod) int32 {
-	var serving int32
-	for i := range pods {
-		if gatewaypod.Serves(&pods[i]) {
-			serving++
+// readyPods counts the ready gateways of the StatefulSet, which must exist. Its status counts a deleted pod as ready,
+// but not as updated. So the pods decide while those numbers differ without an update.
+func readyPods(in Input) (count int32) {
+	status := in.StatefulSet.Status
+	if status.UpdatedReplicas >= status.ReadyReplicas || hasOutdated(in.StatefulSet, in.Pods) {
+		return status.ReadyReplicas
+	}
+	for i := range in.Pods {
+		if gatewaypod.Serves(&in.Pods[i]) {
+			count++
 		}
 	}
-	return min(serving, set.Status.ReadyReplicas)
+	return count
 }
 
 // unprocessed reports whether the status of the StatefulSet, which must exist, describes a previous spec.
