@@ -47,7 +47,8 @@ func (r *operatorRun) readMonitor(ctx context.Context) (map[string]any, error) {
 // monitorValues returns what the chart depends on in the service's monitor, which may be nil: whether the user created
 // the monitor, so that the operator does not change it, and whether peering is monitored.
 func (r *run) monitorValues(monitor *unstructured.Unstructured) map[string]any {
-	external, setting := false, r.source.config.MonitorsPeering()
+	external := false
+	setting := r.source.config.MonitorsPeering()
 	if monitor != nil {
 		uid := cmp.Or(r.service.UID, "new") // In a preview, a new service has no UID.
 		external = ownerOf(monitor, uid) != uid

@@ -21,7 +21,7 @@ func (p *Pod) IsHeld(pods []Pod, plan rolloutstate.Plan, now time.Time) bool {
 		return false
 	}
 	return slices.ContainsFunc(p.Peerings, func(peering string) bool {
-		hasCopy, hasPrimary := false, false
+		var hasCopy, hasPrimary bool
 		for i := range pods {
 			other := &pods[i]
 			mark, isMarked := other.Marks[peering]

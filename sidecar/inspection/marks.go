@@ -65,7 +65,8 @@ func (i *Inspector) RecordMarks(ctx context.Context, found *Inspection) (recorde
 		}
 	}
 	for _, at := range slices.Concat(primaries, replicas, restarted) {
-		gw, facts := found.Gateways[at], FactsOf(found.Pods[at])
+		gw := found.Gateways[at]
+		facts := FactsOf(found.Pods[at])
 		facts.Marks = gw.Marks
 		if err := i.Record(ctx, found.Pods[at], facts); err != nil {
 			return recorded, err
@@ -85,7 +86,8 @@ func (i *Inspector) RemoveMarks(ctx context.Context, found *Inspection) (failure
 			continue
 		}
 		facts := FactsOf(found.Pods[at])
-		gw.Marks, facts.Marks = nil, nil
+		gw.Marks = nil
+		facts.Marks = nil
 		failures = errors.Join(failures, i.Record(ctx, found.Pods[at], facts))
 	}
 	return failures

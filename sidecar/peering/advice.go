@@ -27,7 +27,8 @@ func podNames(gateways []*Gateway) string {
 
 // remedy says what is left to do for a peering without a primary.
 func (g *group) remedy() string {
-	silent, best := g.uninspected(), g.bestCopy()
+	silent := g.uninspected()
+	best := g.bestCopy()
 	if at := slices.IndexFunc(silent, g.mayLead); at >= 0 {
 		return "the primary in pod " + silent[at].Name + " may still be running, so no replica is promoted: " +
 			"restore its node; if the node is shut down, run " + forceCommand(silent[at])

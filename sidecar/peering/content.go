@@ -59,7 +59,8 @@ func (g *Gateway) IsDown() bool { return g.Stopped || (!g.Running && !g.Alive) }
 // reportsOff reports whether a gateway says clearly that it does not run a peering.
 func (g *Gateway) reportsOff(key Key) bool {
 	member, has := g.Peerings[key]
-	return !g.isUninspected(key) && !member.StateUnknown && (!has || member.Disabled)
+	isClear := !g.isUninspected(key) && !member.StateUnknown
+	return isClear && (!has || member.Disabled)
 }
 
 // blank reports whether a member's list shows that it has never reached its primary: it knows no other replica, and no

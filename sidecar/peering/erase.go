@@ -44,7 +44,8 @@ func (g *group) isBehindMarkedPrimary(gw *Gateway, leaving []types.UID) bool {
 	}
 	_, isListed := g.rowOf(g.primary, gw)
 	isNewer := !g.isMarked(gw) && g.primary.Started.Before(gw.Started)
-	return g.isMarked(g.primary) && g.leads(g.primary) && (isListed || isNewer)
+	isRightful := g.isMarked(g.primary) && g.leads(g.primary)
+	return isRightful && (isListed || isNewer)
 }
 
 // isSilentNewcomer proves that a gateway which hides its role has had no traffic, and came after the primary.
@@ -52,7 +53,8 @@ func (g *group) isSilentNewcomer(gw *Gateway, leaving []types.UID) bool {
 	own, _ := g.rowOf(gw, gw)
 	hidesRole := gw.isUninspected(g.key) || own.RoleUnknown
 	isNew := gw.NeverReady && !g.isMarked(gw)
-	return hidesRole && isNew && g.hasStayingPrimary(gw, leaving) && !g.primary.Started.After(gw.Started)
+	hasOlderPrimary := g.hasStayingPrimary(gw, leaving) && !g.primary.Started.After(gw.Started)
+	return hidesRole && isNew && hasOlderPrimary
 }
 
 func (g *group) hasStayingPrimary(gw *Gateway, leaving []types.UID) bool {
@@ -64,7 +66,8 @@ func (g *group) hasStayingPrimary(gw *Gateway, leaving []types.UID) bool {
 func (g *group) isGivenUpByUser(gw *Gateway, _ []types.UID) bool {
 	isApart := !g.active[gw.UID] && len(g.members) > 1
 	isOnlyWantedMember := g.wanted < 2 && !isApart
-	return isOnlyWantedMember || gw.GivenUp[g.key] || (gw.Waived && gw.isUninspected(g.key))
+	isWaived := gw.Waived && gw.isUninspected(g.key)
+	return isOnlyWantedMember || gw.GivenUp[g.key] || isWaived
 }
 
 // hasNeverRunPeering proves that the configuration of an uninspected gateway does not run the peering: the peering is
@@ -95,12 +98,14 @@ func (g *group) isSwitchedOff(gw *Gateway) bool {
 // mayEraseUnseen is the guard while no gateway reports a peering or has a mark. A gateway that was not inspected may
 // have a peering all the same.
 func mayEraseUnseen(gateways []*Gateway, gw *Gateway) bool {
-	isEmpty := !gw.isUninspected(Key{}) || gw.Booting || gw.Held || gw.NeverReady
+	isNew := gw.Booting || gw.Held || gw.NeverReady
+	isEmpty := isNew || !gw.isUninspected(Key{})
 	isGivenUp := gw.Replicas < 2 || gw.Waived
 	return isEmpty || isGivenUp || slices.ContainsFunc(gateways, func(other *Gateway) bool {
 		// A younger gateway that cannot be inspected may have founded an empty group.
 		isWitness := !other.isUninspected(Key{}) || !other.Started.After(gw.Started)
-		return other != gw && other.Ready && !other.Terminating && isWitness
+		serves := other.Ready && !other.Terminating
+		return other != gw && serves && isWitness
 	})
 }
 

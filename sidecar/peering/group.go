@@ -112,8 +112,10 @@ func groupOf(gateways []*Gateway, key Key) *group {
 // this one. An update that adds the first peering also opens the REST management interface. A gateway that hangs, hides
 // a domain or is on a silent node has another reason not to report the peering.
 func predates(gateways []*Gateway, gw *Gateway, key Key) bool {
-	_, hasMark := gw.Marks[key.String()]
-	hasOtherCause := hasMark || gw.Partial || gw.mayHang() || gw.isOnSilentNode()
+	if _, hasMark := gw.Marks[key.String()]; hasMark {
+		return false
+	}
+	hasOtherCause := gw.Partial || gw.mayHang() || gw.isOnSilentNode()
 	return gw.Outdated && !hasOtherCause && !slices.ContainsFunc(gateways, func(other *Gateway) bool {
 		member, has := other.Peerings[key]
 		_, listed := member.row(gw.Address)

@@ -78,7 +78,8 @@ func (g *group) sideOf(primary *Gateway) []*Gateway {
 		// If the primary has no mark, the member's lagging list may be about a former container at that address.
 		isLinked := own.Up && g.isMarked(primary)
 		isConfirmed := seen.Up && (own.Up || !listsItself)
-		return !followed.Primary || !followed.Up || (!isLinked && !isConfirmed)
+		follows := followed.Primary && followed.Up
+		return !follows || (!isLinked && !isConfirmed)
 	})
 }
 

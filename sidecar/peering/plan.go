@@ -129,7 +129,8 @@ func (p Plan) Unrepaired(cause string) Plan {
 	p.Findings = maps.Clone(p.Findings)
 	for target, finding := range p.Findings {
 		if len(finding.Stale) > 0 || finding.Reason == datapower.ReasonPeeringNotJoined {
-			finding.Passing, finding.Message = false, finding.Message+"; "+cause
+			finding.Passing = false
+			finding.Message += "; " + cause
 			p.Findings[target] = finding
 		}
 	}

@@ -91,7 +91,8 @@ func (p Plan) WithoutReplacement(advice string) Plan {
 	for target, finding := range p.Findings {
 		isReplaced := slices.ContainsFunc(p.Replace, func(gw *Gateway) bool { return gw.UID == target.UID })
 		if isReplaced && finding.Reason == datapower.ReasonPeeringNotJoined {
-			finding.Passing, finding.Message = false, finding.Message+": "+advice+", run "+DeleteCommand(p.Replace...)
+			finding.Passing = false
+			finding.Message += ": " + advice + ", run " + DeleteCommand(p.Replace...)
 			p.Findings[target] = finding
 		}
 	}
