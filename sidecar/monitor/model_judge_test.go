@@ -240,7 +240,8 @@ func (j *judge) promote(pod *modelPod, name string) error {
 		if g.isOpaque(p) {
 			return g.holds(p) && !g.superseded[p.container]
 		}
-		return g.holds(p) || p.reported.isReady
+		getsWrites := p.reported.isReady && g.follows(p, p) // Clients write to the store that the Sentinel names.
+		return g.holds(p) || getsWrites
 	})
 	g.mayHaveWon[pod.container] = g.mayHaveWon[pod.container] || !isSwitchover
 	erasesData := !slices.Contains(g.holders, pod) && g.followsHolder(pod)

@@ -173,6 +173,10 @@ var pastViolations = []struct{ name, history string }{
 		"the only survivor that responds names a former primary",
 		"4; partition 3 400 32; hidden-domain 2 90 12; crash 0 0 20; dead-node 1 20 0",
 	},
+	{
+		"only a silent member has a mark",
+		"3; unready 0 90 30; rollout 1 90 33; dead-node 2 400 30; dead-node 1 20 45",
+	},
 	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
 	{
 		"a rollout finds only a cut-off copy",

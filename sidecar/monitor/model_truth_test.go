@@ -224,7 +224,9 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 		}
 		opaque = slices.DeleteFunc(opaque, func(pod *modelPod) bool { return pod == former })
 	}
-	return len(opaque) < 2
+	// A survivor that has joined after the last inspection is not preferred to a silent member.
+	isKnown := func(pod *modelPod) bool { return g.joinedBefore(pod, g.now+1) }
+	return len(opaque) == 0 || (len(opaque) == 1 && slices.ContainsFunc(survivors, isKnown))
 }
 
 // wasPrimaryDisabled reports whether the members follow a gateway that still runs, so that no pod event showed a loss.

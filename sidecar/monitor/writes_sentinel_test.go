@@ -176,7 +176,7 @@ func unknownRoleOfADeadPrimary(l *lab) {
 	l.boot = time.Second
 	l.crash(0)
 	l.awaitPrimary(2*time.Minute, 1, 2)
-	l.awaitNote(2*time.Minute, "check that the primary in another pod has the data")
+	l.awaitNote(2*time.Minute, "], run kubectl delete pod gw-0 -n ns")
 	assert.Zero(l, l.sent("GatewayPeering")+l.sent("disabled"))
 	l.crash(0)
 	l.recovers()
