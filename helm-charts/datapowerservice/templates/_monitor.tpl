@@ -35,5 +35,8 @@ because a mix of two trust settings can be invalid or less safe than either.
 {{- if not (or (kindIs "bool" $monitored) ((.Values.operator).monitor).external) -}}
 {{- $monitored = (include "datapowerservice.monitor.spec" . | fromJson).monitorGatewayPeering -}}
 {{- end -}}
-{{- if or $monitored .Values.peering -}}true{{- end -}}
+{{- if and .Values.peering (not (kindIs "bool" $monitored)) -}}
+{{- $monitored = true -}}
+{{- end -}}
+{{- if $monitored -}}true{{- end -}}
 {{- end -}}

@@ -9,11 +9,14 @@ import (
 	"regexp"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
+	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 
@@ -59,7 +62,9 @@ func addLegacyMonitor(values map[string]any, service *unstructured.Unstructured)
 	monitor, _ := values["monitor"].(map[string]any)
 	spec, _, _ := conversion.MonitorSpec(service) // The sidecar also ignores invalid settings.
 	if monitor["external"] == false && spec.MonitorGatewayPeering != nil {
-		monitor["peering"] = *spec.MonitorGatewayPeering
+		typed := &v1beta3.DataPowerService{}
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(service.Object, typed) // The check reports a bad spec.
+		monitor["peering"] = config.IsPeeringMonitored(typed, spec.MonitorGatewayPeering)
 	}
 }
 

@@ -24,16 +24,16 @@ func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {
 	}{
 		"gated":       {[]string{rollouttest.Gated}, "secret/link", rollouttest.SecondPassword, "password"},
 		"ungated":     {nil, "secret/link", rollouttest.StringData(t, rollouttest.AnyTLS()), "ca.crt"},
-		"unmonitored": {nil, "dp/gw", port, "monitorPort"},
+		"own-monitor": {nil, "dp/gw", port, "monitorPort"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			e := shared.In(t, "peering-accept-"+name)
-			if name == "unmonitored" {
+			if name == "own-monitor" {
 				e.Apply(env.Monitor("gw", "monitorGatewayPeering: false"))
 			}
 			s := shared.CreatePeered(e, rollouttest.AnyTLS(), c.spec...)
-			assert.Equal(t, name != "unmonitored", s.Record().Policy.Operated)
+			assert.True(t, s.Record().Policy.Operated)
 			pods := s.UIDs("pod/gw-0", "pod/gw-1", "pod/gw-2")
 			revision := s.Change(c.object, c.patch)
 			s.Blocks(revision, c.setting)
