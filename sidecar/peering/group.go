@@ -117,7 +117,9 @@ func predates(gateways []*Gateway, gw *Gateway, key Key) bool {
 	}
 	hasOtherCause := gw.Partial || gw.mayHang() || gw.isOnSilentNode()
 	return gw.Outdated && !hasOtherCause && !slices.ContainsFunc(gateways, func(other *Gateway) bool {
-		member, has := other.Peerings[key]
+		member, isReported := other.Peerings[key]
+		_, isMarked := other.Marks[key.String()]
+		has := isReported || isMarked
 		_, listed := member.row(gw.Address)
 		isOfLaterRevision := !other.hasRevisionOf(gw) && other.Created.After(gw.Created)
 		isUpdated := !other.Outdated || isOfLaterRevision
