@@ -93,7 +93,8 @@ func (g *group) leads(gw *Gateway) bool {
 func (g *group) mayLead(gw *Gateway) bool {
 	if !gw.isUninspected(g.key) {
 		own, _ := g.rowOf(gw, gw)
-		return own.Primary || own.RoleUnknown
+		mayBeUp := own.Up || own.LinkUnknown // A store that was made a replica names itself as a primary that is down.
+		return own.RoleUnknown || (own.Primary && mayBeUp)
 	}
 	mark, hasMark := g.markOf(gw)
 	return g.claimed[gw.UID] || (hasMark && mark.Role != gatewaypod.Replica)

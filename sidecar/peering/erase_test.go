@@ -32,6 +32,7 @@ func TestAMemberIsErasedOnlyWithAProof(t *testing.T) {
 		"the primary terminates":                {listing(1, "1* (2)", asPrimary, leaving), listing(2, cutOff), false},
 		"it is newer and has no mark":           {forgotIt, listing(2, cutOff), true},
 		"it is older and has no mark":           {forgotIt, listing(2, cutOff, oldest), false},
+		"it was a founder and is demoted":       {listsIt, listing(2, "(2*)", neverReady), true},
 		"it leads":                              {listsIt, listing(2, "2* (1)", asReplica), false},
 		"it is silent and was asked to lead":    {listsIt, listing(2, "", marked(gatewaypod.Asked, 1)), false},
 		"it is a silent newcomer":               {listing(1, "1*"), listing(2, "", neverReady), true},
