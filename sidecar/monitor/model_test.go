@@ -178,6 +178,7 @@ var pastViolations = []struct{ name, history string }{
 		"3; unready 0 90 30; rollout 1 90 33; dead-node 2 400 30; dead-node 1 20 45",
 	},
 	{"only a mark shows the peering during a rollout", "2; silent-node 1 90 12; evict 0 5 20; rollout 2 400 0"},
+	{"an elected primary restarts beside a dead node", "3 generated; dead-node 0 90 20; backoff 1 400 45"},
 	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
 	{
 		"a rollout finds only a cut-off copy",

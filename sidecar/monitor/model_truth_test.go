@@ -210,7 +210,10 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 		hasLed := lastSeenLeading != nil && lastSeenLeading.address == pod.address
 		return g.mayHaveWon[pod.container] || (hasLed && lastSeenLeading.started == pod.reported.started)
 	}
-	if slices.ContainsFunc(opaque, mayStillLead) {
+	// If all survivors have joined after the last inspection, nothing is known about a silent gateway's role or data.
+	isKnown := func(pod *modelPod) bool { return g.joinedBefore(pod, g.now+1) }
+	lacksKnowledge := len(opaque) > 0 && !slices.ContainsFunc(survivors, isKnown)
+	if lacksKnowledge || slices.ContainsFunc(opaque, mayStillLead) {
 		return false
 	}
 	for _, survivor := range survivors {
@@ -224,9 +227,7 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 		}
 		opaque = slices.DeleteFunc(opaque, func(pod *modelPod) bool { return pod == former })
 	}
-	// A survivor that has joined after the last inspection is not preferred to a silent member.
-	isKnown := func(pod *modelPod) bool { return g.joinedBefore(pod, g.now+1) }
-	return len(opaque) == 0 || (len(opaque) == 1 && slices.ContainsFunc(survivors, isKnown))
+	return len(opaque) < 2
 }
 
 // wasPrimaryDisabled reports whether the members follow a gateway that still runs, so that no pod event showed a loss.

@@ -44,8 +44,8 @@ func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
 	next := map[*Gateway]gatewaypod.Mark{}
 	for _, gw := range g.running() {
 		mark, isMarked := g.markOf(gw)
-		if mark.Role == gatewaypod.Primary && g.followsAnother(gw) {
-			mark.Role = gatewaypod.Replica
+		if mark.Role == gatewaypod.Primary {
+			mark.Role = g.roleOfFormerPrimary(gw)
 		}
 		if isMarked {
 			next[gw] = mark
@@ -63,6 +63,22 @@ func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
 		}
 	}
 	return next
+}
+
+// roleOfFormerPrimary returns the role of a member that is marked as the primary. If it is silent and the others name
+// another primary, it may still lead, but no starting gateway must rely on that.
+func (g *group) roleOfFormerPrimary(gw *Gateway) gatewaypod.Role {
+	isDeserted := !g.claimed[gw.UID] && slices.ContainsFunc(g.running(), func(other *Gateway) bool {
+		_, follows := other.Peerings[g.key].followed()
+		return follows && g.isMarked(other)
+	})
+	switch {
+	case g.followsAnother(gw):
+		return gatewaypod.Replica
+	case gw.isUninspected(g.key) && isDeserted:
+		return gatewaypod.Asked
+	}
+	return gatewaypod.Primary
 }
 
 // sideOf returns the members whose own readings show that they are a given primary, or have a copy of its store.

@@ -38,7 +38,7 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			"replica primary replica", "gw-0 to gw-1",
 		},
 		"a minority has not": {
-			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "primary primary", "gw-0 to gw-1",
+			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "asked primary", "gw-0 to gw-1",
 		},
 		"a newcomer was elected": {
 			gateways{listing(2, "2 3*", asReplica), listing(3, "2 3*")}, "replica primary", "gw-0 to gw-2",
