@@ -13,6 +13,8 @@ import (
 
 // accepted are specs at the limits of the rules.
 var accepted = []string{`
+license: {accept: true, use: production}
+`, `
 license: {accept: true, use: developers, license: L-ABCD-012345}
 version: 10.0.4.0sr1
 replicas: 0
@@ -78,7 +80,6 @@ func sharedRefusals() (refusals []refusal) {
 var refused = append(sharedRefusals(), []refusal{
 	// The licence, the version and the image.
 	{`license: {accept: true, use: production, license: L-ABCD-01234}`, "spec.license.license", "should match '^L-[A-Z0-9]{4}-[A-Z0-9]{6}$'"},
-	{`license: {accept: true, use: production}`, "spec.license.license", "Required value"},
 	{`license: {accept: true, use: test, license: L-RJON-CCCP46}`, "spec.license.use", `supported values: "production", "nonproduction", "developers", "developers-limited"`},
 	{`version: ""`, "spec.version", "should be at least 1 chars long"},
 	{`replicas: -1`, "spec.replicas", "should be greater than or equal to 0"},

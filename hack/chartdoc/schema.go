@@ -35,12 +35,6 @@ var open = map[string]bool{
 	"extraVolumes[].downwardAPI":            true,
 }
 
-// waived are fields that v1beta3 requires and the chart does not, because services that were converted from older
-// versions may lack them.
-var waived = map[string]bool{
-	"license.license": true,
-}
-
 // object is a JSON object of a JSON Schema.
 type object = map[string]any
 
@@ -187,8 +181,7 @@ func fromCRD(path string, in object) object {
 	if !found {
 		return out
 	}
-	listed, _ := in["required"].([]any)
-	required := slices.DeleteFunc(slices.Clone(listed), func(name any) bool { return waived[fmt.Sprint(path, ".", name)] })
+	required, _ := in["required"].([]any)
 	properties := object{}
 	for name, field := range fields {
 		schema := fromCRD(path+"."+name, field.(object))

@@ -391,8 +391,8 @@ type License struct {
 	Accept bool `json:"accept"`
 
 	// License is the identifier of the licence, for example L-EYGU-PVGRBC.
-	// The licence must match the version and the use.
-	// +required
+	// The licence must match the version and the use. The admission webhook requires this field.
+	// +optional
 	// +kubebuilder:validation:Pattern=`^L-[A-Z0-9]{4}-[A-Z0-9]{6}$`
 	License string `json:"license"`
 

@@ -5731,7 +5731,7 @@ spec:
                   license:
                     description: |-
                       License is the identifier of the licence, for example L-EYGU-PVGRBC.
-                      The licence must match the version and the use.
+                      The licence must match the version and the use. The admission webhook requires this field.
                     pattern: ^L-[A-Z0-9]{4}-[A-Z0-9]{6}$
                     type: string
                   use:
@@ -5745,7 +5745,6 @@ spec:
                     type: string
                 required:
                 - accept
-                - license
                 - use
                 type: object
               lifecycle:
