@@ -81,6 +81,7 @@ func (o olderWrite) validateConverted(whole *unstructured.Unstructured) findings
 }
 
 // warnOfHiddenFields names the hidden fields that are no defaults, because a revert of a manifest does not remove them.
+// A later apply in v1beta3 does not remove them either, because kubectl then does not count them as applied.
 func (o olderWrite) warnOfHiddenFields(whole, shown *unstructured.Unstructured) []string {
 	hidden := hiddenFields(whole.Object["spec"], shown.Object["spec"], field.NewPath("spec"))
 	staying := o.withoutDefaults(hidden, shown)
@@ -88,7 +89,8 @@ func (o olderWrite) warnOfHiddenFields(whole, shown *unstructured.Unstructured) 
 		return nil
 	}
 	return []string{fmt.Sprintf("%s does not show stored fields that stay in effect: %s; "+
-		"changing or removing such a field needs v1beta3", o.version(), namesOf(staying))}
+		"an apply does not remove such a field, even in v1beta3: use kubectl edit dp %s -n %s",
+		o.version(), namesOf(staying), o.service.GetName(), o.service.GetNamespace())}
 }
 
 func (o olderWrite) version() string { return o.service.GroupVersionKind().Version }

@@ -166,7 +166,7 @@ func TestAWriteInAnOlderVersionWarnsOfHiddenFieldsThatAreNoDefaults(t *testing.T
 			var want []string
 			if c.hidden != "" {
 				want = []string{version + " does not show stored fields that stay in effect: " + c.hidden +
-					"; changing or removing such a field needs v1beta3"}
+					"; an apply does not remove such a field, even in v1beta3: use kubectl edit dp gw -n ns"}
 			}
 			response := r.update(validateService, r.stored(c.createdAs, c.fields, version), "")
 			require.True(t, response.Allowed, c.fields)
