@@ -187,6 +187,7 @@ func (i *installer) conversion(ctx context.Context, service *config.Service, o O
 	webhook := &install.Conversion{
 		Namespace: i.namespace, Deployment: o.conversion != conversionProcess, Image: o.getenv(imageVariable), Command: converterCommand(o),
 		Serving: &certs.Serving{}, Certificates: i.rotator(o), Recorder: i.mgr.GetEventRecorder("datapower-" + i.name),
+		ServeOlderVersions: install.InstalledByClassicOLM(o.getenv),
 	}
 	var served *server.Server
 	if o.conversion != conversionDeployment {

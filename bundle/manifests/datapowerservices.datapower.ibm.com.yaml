@@ -1486,7 +1486,7 @@ spec:
           optionalOldSelf: true
           reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
-    served: true
+    served: false
     storage: false
     subresources:
       status: {}
@@ -3092,7 +3092,7 @@ spec:
           optionalOldSelf: true
           reason: FieldValueForbidden
           rule: oldSelf.hasValue() || self.metadata.name.matches('^[a-z][-a-z0-9]*$')
-    served: true
+    served: false
     storage: false
     subresources:
       status: {}
@@ -5730,7 +5730,7 @@ spec:
                   license:
                     description: |-
                       License is the identifier of the licence, for example L-EYGU-PVGRBC.
-                      The licence must match the version and the use.
+                      The licence must match the version and the use. The admission webhook requires this field.
                     pattern: ^L-[A-Z0-9]{4}-[A-Z0-9]{6}$
                     type: string
                   use:
@@ -5744,7 +5744,6 @@ spec:
                     type: string
                 required:
                 - accept
-                - license
                 - use
                 type: object
               lifecycle:

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -125,7 +126,7 @@ func TestWhatTheScorecardLooksAt(t *testing.T) {
 		exemplified[example["kind"].(string)+" "+example["apiVersion"].(string)] = example
 	}
 	for _, crd := range definitions(t, bundle) {
-		for _, v := range crd.Spec.Versions {
+		for _, v := range servedVersions(crd) {
 			kind := crd.Spec.Names.Kind + " " + crd.Spec.Group + "/" + v.Name
 			schema := v.Schema.OpenAPIV3Schema
 			d := described(t, bundle, crd.Name, v.Name)
@@ -163,7 +164,7 @@ func TestTheExamplesHaveNoFieldThatTheirVersionDoesNotHave(t *testing.T) {
 	}
 	schemas := map[string]*structural.Structural{}
 	for _, crd := range definitions(t, bundle) {
-		for _, v := range crd.Spec.Versions {
+		for _, v := range servedVersions(crd) {
 			internal := &apiextensions.JSONSchemaProps{}
 			if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(v.Schema.OpenAPIV3Schema, internal, nil); err != nil {
 				t.Fatal(err)
@@ -181,6 +182,36 @@ func TestTheExamplesHaveNoFieldThatTheirVersionDoesNotHave(t *testing.T) {
 		if len(unknown) > 0 {
 			t.Errorf("%s: %v", kind, unknown)
 		}
+	}
+}
+
+// OLM reads each served version before the conversion webhook runs, and waits until each owned version is served.
+func TestTheBundleServesOwnsAndShowsOnlyStorageVersions(t *testing.T) {
+	bundle, folder := made(t)
+	catalogue, err := os.ReadFile(filepath.Join(folder, "catalog", packageName, "catalog.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	examples := bundle.CSV.Annotations["alm-examples"]
+	var withheld []string
+	for _, crd := range definitions(t, bundle) {
+		for _, v := range crd.Spec.Versions {
+			isOwned := slices.ContainsFunc(bundle.CSV.Spec.CustomResourceDefinitions.Owned,
+				func(d v1alpha1.CRDDescription) bool { return d.Name == crd.Name && d.Version == v.Name })
+			kind := crd.Spec.Names.Kind
+			isOffered := regexp.MustCompile("kind: " + kind + `\s+version: ` + v.Name).Match(catalogue)
+			isShown := regexp.MustCompile(v.Name + `",\s+"kind": "` + kind + `"`).MatchString(examples)
+			if slices.Contains([]bool{v.Served, isOwned, isOffered, isShown}, !v.Storage) {
+				t.Errorf("%s %s: storage %t, served %t, owned %t, offered %t, shown %t",
+					kind, v.Name, v.Storage, v.Served, isOwned, isOffered, isShown)
+			}
+			if !v.Served {
+				withheld = append(withheld, kind+" "+v.Name)
+			}
+		}
+	}
+	if !slices.Equal(withheld, []string{"DataPowerService v1beta1", "DataPowerService v1beta2"}) {
+		t.Errorf("the operator serves the older versions of DataPowerService, but the bundle withholds %v", withheld)
 	}
 }
 

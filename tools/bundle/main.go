@@ -136,6 +136,9 @@ func read(o options) (sources, error) {
 			*into = append(*into, found)
 		}
 	}
+	for _, definition := range s.definitions {
+		withholdOlderVersions(definition)
+	}
 	for name, into := range map[string]*[]byte{"clusterserviceversion.yaml": &s.csv, "icon.svg": &s.icon} {
 		var err error
 		if *into, err = os.ReadFile(filepath.Join(config, "manifests", name)); err != nil {

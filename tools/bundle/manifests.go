@@ -47,3 +47,22 @@ func anywhere(o object) {
 		delete(labels, "app.kubernetes.io/managed-by")
 	}
 }
+
+// convertedDefinition is the CRD whose older versions need the operator's conversion webhook.
+const convertedDefinition = "datapowerservices.datapower.ibm.com"
+
+// withholdOlderVersions makes that CRD serve only its storage version. OLM lists all resources in each served version
+// before it installs the operator, which fails while the webhook is gone. The operator serves the other versions when
+// its webhook responds.
+func withholdOlderVersions(definition object) {
+	if definition.name() != convertedDefinition {
+		return
+	}
+	spec, _ := definition["spec"].(map[string]any)
+	versions, _ := spec["versions"].([]any)
+	for _, each := range versions {
+		if version, isObject := each.(map[string]any); isObject {
+			version["served"] = version["storage"] == true
+		}
+	}
+}

@@ -23,10 +23,16 @@ func kindsOf(definition object) []map[string]any {
 		return nil // ownedOf has said why
 	}
 	var out []map[string]any
-	for _, v := range crd.Spec.Versions {
+	for _, v := range servedVersions(&crd) {
 		out = append(out, map[string]any{"group": crd.Spec.Group, "kind": crd.Spec.Names.Kind, "version": v.Name})
 	}
 	return out
+}
+
+// servedVersions are the versions that a bundle may own, because OLM waits until each owned version is served.
+func servedVersions(crd *apiextensionsv1.CustomResourceDefinition) []apiextensionsv1.CustomResourceDefinitionVersion {
+	isWithheld := func(version apiextensionsv1.CustomResourceDefinitionVersion) bool { return !version.Served }
+	return slices.DeleteFunc(slices.Clone(crd.Spec.Versions), isWithheld)
 }
 
 // resources are what a kind becomes, for user interfaces that show the objects of a resource.
@@ -42,7 +48,7 @@ var resources = map[string][]v1alpha1.APIResourceReference{
 	"DataPowerMustGatherManager": {{Kind: "DataPowerMustGather", Version: "v1beta1", Name: "datapowermustgathers.datapower.ibm.com"}},
 }
 
-// ownedOf describes every kind, version and field.
+// ownedOf describes every kind, served version and field.
 func ownedOf(s sources) ([]v1alpha1.CRDDescription, error) {
 	var out []v1alpha1.CRDDescription
 	for _, definition := range s.definitions {
@@ -53,7 +59,7 @@ func ownedOf(s sources) ([]v1alpha1.CRDDescription, error) {
 		if err := typed(definition, &crd); err != nil {
 			return nil, err
 		}
-		for _, v := range crd.Spec.Versions {
+		for _, v := range servedVersions(&crd) {
 			if v.Schema == nil || v.Schema.OpenAPIV3Schema == nil {
 				return nil, fmt.Errorf("config/crd: add schema.openAPIV3Schema to version %s of %s", v.Name, crd.Name)
 			}

@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 	"strconv"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -50,6 +51,8 @@ type Conversion struct {
 	Serving *certs.Serving
 	// Certificates rotates the certificate. AddToManager sets its namespace, names and client.
 	Certificates certs.Rotator
+	// ServeOlderVersions makes the CRD serve the older versions once they can be converted. See [InstalledByClassicOLM].
+	ServeOlderVersions bool
 	// Recorder records events that require action by an administrator.
 	Recorder events.EventRecorder
 
@@ -57,8 +60,8 @@ type Conversion struct {
 	owners    []metav1.OwnerReference // of the current reconcile: the CRD
 	role      role                    // of the last reconcile
 	wasHolder bool                    // whether this process has managed the webhook before
-	// waiting is true when the webhook did not respond in the last reconcile.
-	waiting bool
+	// silentSince is when the webhook first failed to respond. It is zero while the webhook responds.
+	silentSince time.Time
 }
 
 // AddToManager adds the controller, which runs in the leader.
@@ -123,7 +126,9 @@ func (c *Conversion) reconcile(ctx context.Context, _ ctrl.Request) (ctrl.Result
 	}
 	c.role = next
 	if next == standBy {
-		return ctrl.Result{}, nil
+		c.silentSince = time.Time{}
+		// The holder may be an operator that does not serve the older versions.
+		return ctrl.Result{}, c.update(ctx, crd, crd.Spec.Conversion)
 	}
 	if next == claim || uid != ownUID {
 		claimed := crd.DeepCopy()
@@ -170,17 +175,13 @@ func (c *Conversion) manage(ctx context.Context, crd *apiextensionsv1.CustomReso
 			return ctrl.Result{}, err
 		}
 	}
-	if desired := c.stanza(trusted); !equality.Semantic.DeepEqual(observed, desired) {
-		err := certs.Handshake(ctx, c.address(), c.Certificates.Names.DNS[0], trusted)
-		if err != nil && !c.waiting {
-			log.FromContext(ctx).Info("waiting for the conversion webhook before updating the CustomResourceDefinition of DataPowerService", "reason", err.Error())
-		}
-		if c.waiting = err != nil; c.waiting {
-			return ctrl.Result{RequeueAfter: retryInterval}, nil
-		}
-		next := crd.DeepCopy()
-		next.Spec.Conversion = desired
-		return ctrl.Result{}, c.patch(ctx, next, crd)
+	desired := c.stanza(trusted)
+	isOutdated := c.updated(crd, desired) != nil
+	if c.mustWait(ctx, isOutdated, trusted) {
+		return ctrl.Result{RequeueAfter: retryInterval}, nil
+	}
+	if isOutdated {
+		return ctrl.Result{}, c.update(ctx, crd, desired)
 	}
 	if c.removeOrphans(ctx) || forbidden {
 		requeueAfter = min(requeueAfter, forbiddenRetry)

@@ -276,11 +276,7 @@ func container(settings podSettings) corev1.Container {
 		},
 		LivenessProbe:  probe("/healthz", 10),
 		ReadinessProbe: probe("/readyz", 5),
-		Resources: corev1.ResourceRequirements{
-			Requests: corev1.ResourceList{
-				corev1.ResourceCPU: resource.MustParse("20m"), corev1.ResourceMemory: resource.MustParse("64Mi")},
-			Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("512Mi")},
-		},
+		Resources:      containerResources(),
 		SecurityContext: &corev1.SecurityContext{
 			AllowPrivilegeEscalation: ptr.To(false),
 			ReadOnlyRootFilesystem:   ptr.To(true),
@@ -291,4 +287,17 @@ func container(settings podSettings) corev1.Container {
 			{Name: valuesVolume, MountPath: chartvalues.MountPath, ReadOnly: true},
 		},
 	}
+}
+
+// containerResources names each resource that the operator's containers name, because a ResourceQuota refuses a pod
+// that lacks one of the quota's resources.
+func containerResources() corev1.ResourceRequirements {
+	list := func(cpu, memory, storage string) corev1.ResourceList {
+		return corev1.ResourceList{
+			corev1.ResourceCPU:              resource.MustParse(cpu),
+			corev1.ResourceMemory:           resource.MustParse(memory),
+			corev1.ResourceEphemeralStorage: resource.MustParse(storage),
+		}
+	}
+	return corev1.ResourceRequirements{Requests: list("20m", "64Mi", "16Mi"), Limits: list("1", "512Mi", "256Mi")}
 }

@@ -1,6 +1,7 @@
 package install
 
 import (
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,6 +15,7 @@ import (
 	"k8s.io/pod-security-admission/policy"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
@@ -42,6 +44,25 @@ func TestThePodsSatisfyTheRestrictedPodSecurityStandard(t *testing.T) {
 		assert.True(t, result.Allowed, "%s: %s", result.ForbiddenReason, result.ForbiddenDetail)
 	}
 	assert.Equal(t, ptr.To(false), pod.Spec.AutomountServiceAccountToken, "a conversion needs no API server")
+}
+
+// A ResourceQuota that accepts the operator's pods must not refuse the webhook's pods for a missing value.
+func TestThePodsNameEachResourceThatTheOperatorNames(t *testing.T) {
+	text, err := os.ReadFile("../../config/manager/deployment.yaml")
+	require.NoError(t, err)
+	operator := &appsv1.Deployment{}
+	require.NoError(t, yaml.Unmarshal(text, operator))
+	require.NotEmpty(t, operator.Spec.Template.Spec.Containers)
+	webhook := container(podSettings{}).Resources
+	for _, own := range operator.Spec.Template.Spec.Containers {
+		require.NotEmpty(t, own.Resources.Limits, own.Name)
+		for name := range own.Resources.Requests {
+			assert.Contains(t, webhook.Requests, name)
+		}
+		for name := range own.Resources.Limits {
+			assert.Contains(t, webhook.Limits, name)
+		}
+	}
 }
 
 func TestWhatOthersRightlySetIsKept(t *testing.T) {

@@ -42,21 +42,23 @@ type Migration struct {
 	Upgradeable *olm.Upgradeable
 	Metrics     *MigrationMetrics
 
-	client *manager.NamedClient
+	client client.Client
 	// target identifies the CRD's generation and storage version, next is the continue token of the next page.
 	target, next string
-	// problems are the errors of the current run over all objects. stuck is true if the last run had errors.
+	// problems are the errors of the current run over all objects.
 	problems []error
-	stuck    bool
+	// stuck is true from a failed list or run until a run ends without errors.
+	stuck bool
 }
 
 // AddToManager adds the controller, which runs in the leader.
 func (m *Migration) AddToManager(mgr ctrl.Manager) error {
-	var err error
-	if m.client, err = manager.NewNamedClient(mgr, m.Namespace, CRDName); err != nil {
+	named, err := manager.NewNamedClient(mgr, m.Namespace, CRDName)
+	if err != nil {
 		return err
 	}
-	return m.client.Reconcile(mgr, "storage-migration", false, m.reconcile,
+	m.client = named
+	return named.Reconcile(mgr, "storage-migration", false, m.reconcile,
 		&apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: CRDName}})
 }
 
@@ -87,6 +89,7 @@ func (m *Migration) reconcile(ctx context.Context, _ ctrl.Request) (ctrl.Result,
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	}
 	if err != nil {
+		m.stuck = true
 		return ctrl.Result{}, fmt.Errorf("listing objects to rewrite: %w", err)
 	}
 	for i := range page.Items {
@@ -139,8 +142,8 @@ func (m *Migration) rewrite(ctx context.Context, object *metav1.PartialObjectMet
 // migrationNeeded reports whether objects may be stored in an old version and can be converted.
 func migrationNeeded(crd *apiextensionsv1.CustomResourceDefinition, storage string) bool {
 	stored := crd.Status.StoredVersions
-	return storage != "" && len(stored) > 0 && !slices.Equal(stored, []string{storage}) &&
-		crd.Spec.Conversion != nil && crd.Spec.Conversion.Strategy == apiextensionsv1.WebhookConverter
+	mayBeOld := len(stored) > 0 && !slices.Equal(stored, []string{storage})
+	return storage != "" && mayBeOld && usesWebhook(crd.Spec.Conversion)
 }
 
 // storageVersion returns the storage version of a CRD, "" if it has none.

@@ -1,4 +1,4 @@
-# One example of each kind and version, for catalogues (alm-examples).
+# One example of each kind, for catalogues (alm-examples).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -3,6 +3,7 @@
 package webhooks_test
 
 import (
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,4 +48,27 @@ func TestTheConversionWebhookIsInstalledAndRepaired(t *testing.T) {
 	s.Changes(deployment, ".metadata.uid", uid)
 	s.Becomes(deployment, ".spec.template.spec.containers[*].image", "operator:1")
 	require.NoError(t, converts(s, "old"))
+}
+
+func TestOnlyUnderTheClassicOLMDoesTheOperatorServeTheOlderVersions(t *testing.T) {
+	const state = "{.spec.conversion.strategy} {.spec.versions[*].served}"
+	e := env.New(t, cluster.Options{})
+	installBundle := func() {
+		e.Kubectl("replace", "--filename="+env.File(t, "bundle/manifests/"+install.CRDName+".yaml"))
+	}
+	installBundle()
+	first := installation(t, e, "first")
+	holder := webhooksidecar.Start(first, "--webhooks=false", "--conversion=process")
+	e.Becomes(definition, state, "Webhook false false true")
+
+	second := installation(t, e, "second")
+	webhooksidecar.Start(second, "--webhooks=false", "--conversion=process", "OPERATOR_CONDITION_NAME=operator.v1")
+	e.Becomes(definition, state, "Webhook true true true")
+	e.Becomes(definition, `.metadata.annotations.datapower\.ibm\.com/conversion-managed-by`, "first/datapower-operator")
+
+	holder.Stop(syscall.SIGTERM)
+	installBundle()
+	e.Becomes(definition, state, "Webhook true true true")
+	makeOld(second, "old")
+	require.NoError(t, converts(second, "old"))
 }
