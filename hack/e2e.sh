@@ -128,25 +128,34 @@ need_prerequisites() {
 
 build_operator() { bin/image --arch="$(go env GOARCH)" "$@"; }
 
-# build_previous builds the release from which the test upgrades. An upgrade from that release must replace no gateway.
+# unpack_previous RELEASE unpacks the release from which a test upgrades, and exports its folder as E2E_PREVIOUS.
 # A file names the release, because the newest tag is the commit under test while a release is being made.
-build_previous() {
+unpack_previous() {
   local previous
-  previous=$(release_commit "${E2E_UPGRADE_FROM:-newest}")
+  previous=$(release_commit "$1")
+  export E2E_PREVIOUS=
   if ! git cat-file -e "$previous^{commit}" 2>/dev/null; then
     say "This checkout lacks $previous, so the upgrade is not tested. Run git fetch --unshallow." >&2
     [ -z "${CI:-}" ] || exit 1
     return
   fi
+  rm -rf "$out/previous"
   mkdir -p "$out/previous"
   git archive "$previous" | tar -x -C "$out/previous"
+  E2E_PREVIOUS=$out/previous
+}
+
+# build_previous builds the release from which the test upgrades. An upgrade from that release must replace no gateway.
+build_previous() {
+  unpack_previous "${E2E_UPGRADE_FROM:-newest}"
+  [ -n "$E2E_PREVIOUS" ] || return 0
   build_operator --repository="$out/previous" --output="$out/previous.tar" --version=previous
   if [ ! -d "$out/previous/internal/gatewayconfig" ]; then
     # These are the images that the samples of a release without revisions select.
     LAYOUT=2018 test/gateway/image/build.sh "$out/simulator-2018.tar" \
       cp.icr.io/cp/datapower/datapower-{nonprod:10.6.0.10sr1,deved:10.6.5.0}
   fi
-  export E2E_PREVIOUS=$out/previous E2E_PREVIOUS_IMAGE=datapower-operator:previous
+  export E2E_PREVIOUS_IMAGE=datapower-operator:previous
 }
 
 # build_simulator empties the folder of the archives, and builds the simulator's image there.
@@ -235,6 +244,7 @@ prepare_olm() {
 
 test_olm() {
   prepare_olm
+  unpack_previous newest
   step "installation by OLM"
   run_tests weekly/olm
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -24,20 +25,34 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
+	"github.com/datapower-operator/datapower-operator/test/env"
 )
 
 // journey is that of the operator through the Operator Lifecycle Manager.
 type journey struct {
 	*byolm.Site
-	// next is the next patch version, to which the test upgrades. Both versions are made of the same sources.
+	// first is the version that the test installs: the newest release, or this version if the checkout lacks it.
+	first string
+	// next is the next patch version, to which the test upgrades last. It is made of this version's sources.
 	next string
+	// sources has the folder of each version.
+	sources map[string]string
 }
 
 func newJourney(t *testing.T) *journey {
 	site := byolm.New(t)
 	current, err := utilversion.ParseSemantic(site.Version)
 	require.NoError(t, err, "the chart's appVersion")
-	return &journey{Site: site, next: fmt.Sprintf("%d.%d.%d", current.Major(), current.Minor(), current.Patch()+1)}
+	w := &journey{Site: site, first: site.Version, next: current.WithPatch(current.Patch() + 1).String()}
+	w.sources = map[string]string{w.Version: w.Repository, w.next: w.Repository}
+	if folder := os.Getenv("E2E_PREVIOUS"); folder != "" {
+		releases := env.Releases(t)
+		w.first = releases[len(releases)-1].Version
+		w.sources[w.first] = folder
+		// The release's scripts use the tools that are already built.
+		require.NoError(t, os.Symlink(filepath.Join(w.Repository, "bin"), filepath.Join(folder, "bin")))
+	}
+	return w
 }
 
 func TestTheOperatorInTheLifecycleManager(t *testing.T) {
@@ -48,13 +63,17 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	var has byolm.Images
 	w.Phase("images", func() { has = w.provide() })
 	w.Phase("OLM is installed", func() { w.InstallLifecycleManager(has) })
-	w.Phase(w.Version+" by a Subscription, for its own namespace", func() {
-		w.Subscribe(byolm.Gateways, has.Catalogues[w.Version])
-		w.Runs(byolm.Gateways, w.Version)
+	w.Phase(w.first+" by a Subscription, for its own namespace", func() {
+		w.Subscribe(byolm.Gateways, has.Catalogues[w.first])
+		w.Runs(byolm.Gateways, w.first)
 	})
 	w.Phase("a DataPowerService becomes Running", func() { w.Serve(has.Gateway) })
 	before := w.Identities()
-	w.Phase(w.next+" by the channel", func() { w.upgrade(has) })
+	w.Phase("a tenant stores a service without a licence ID", w.storeWithoutLicence)
+	if w.first != w.Version {
+		w.Phase(w.Version+" by the channel", func() { w.upgrade(has, w.first, w.Version) })
+	}
+	w.Phase(w.next+" by the channel", func() { w.upgrade(has, w.Version, w.next) })
 	w.Phase("the examples of the bundle apply", func() { w.examples(w.next) })
 	w.Phase("uninstalled, the gateways run on", func() {
 		unregistered := w.deletions()
@@ -74,9 +93,10 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 		maps.DeleteFunc(after, func(name, _ string) bool { return before[name] == "" })
 		assert.Equal(w, before, after, "gateways are not restarted")
 	})
+	w.Phase("installed again after its namespace was deleted", func() { w.reinstall(has, w.next) })
 	w.Phase("chart values change the registry", func() { w.chartValues(byolm.Everywhere, has.Gateway) })
 	w.Phase("uninstalled with its services, nothing is left", func() {
-		w.At(byolm.Gateways).Delete("dp/gateway")
+		w.At(byolm.Gateways).Delete("dp/gateway", "dp/"+withoutLicence)
 		w.Eventually("the gateways are gone", func() bool { return len(w.Identities()) == 0 })
 		w.Unsubscribe(byolm.Everywhere, w.next)
 		w.Delete(byolm.Definitions...)
@@ -90,14 +110,14 @@ func TestTheOperatorInTheLifecycleManager(t *testing.T) {
 	})
 }
 
-// provide loads all images. Those of this tree are built as by make bundle-image, and are pushed to no registry.
+// provide loads all images. Those of the operator are built as by make bundle-image, and are not pushed.
 func (w *journey) provide() byolm.Images {
 	w.Helper()
 	found := w.ProvideOLM()
-	for _, version := range []string{w.Version, w.next} {
+	for version, sources := range w.sources {
 		folder := filepath.Join(w.Scratch, version)
 		w.Run("", "env", "REGISTRY=localhost", "IMAGE_ARCH="+runtime.GOARCH,
-			"hack/images.sh", version, folder, "--by-digest")
+			filepath.Join(sources, "hack", "images.sh"), version, folder, "--by-digest")
 		w.Load(filepath.Join(folder, "datapower-operator.tar"), byolm.ByDigest)
 		w.Load(filepath.Join(folder, "datapower-operator-bundle.tar"), byolm.ByDigest)
 		found.Catalogues[version] = w.Load(filepath.Join(folder, "datapower-operator-catalog.tar"), byolm.ByDigest)
@@ -119,9 +139,9 @@ func (w *journey) leftovers() error {
 	return nil
 }
 
-// upgrade gives OLM a catalogue with the next version. Meanwhile no webhook configuration may go, as the API server
+// upgrade gives OLM a catalogue with a newer version. Meanwhile no webhook configuration may go, as the API server
 // would let everything pass, and no gateway may be restarted.
-func (w *journey) upgrade(has byolm.Images) {
+func (w *journey) upgrade(has byolm.Images, from, to string) {
 	w.Helper()
 	s := w.At(byolm.Gateways)
 	certificates := func() string {
@@ -130,13 +150,13 @@ func (w *journey) upgrade(has byolm.Images) {
 	}
 	before, kept := w.Identities(), certificates()
 	unregistered, refused := w.deletions(), w.asking()
-	w.Catalogue(has.Catalogues[w.next])
-	w.Runs(byolm.Gateways, w.next)
-	s.Gone("csv/" + byolm.CSV(w.Version))
+	w.Catalogue(has.Catalogues[to])
+	w.Runs(byolm.Gateways, to)
+	s.Gone("csv/" + byolm.CSV(from))
 	w.Eventually("the roles of the last version are gone", func() bool {
-		return w.Kubectl("get", "clusterroles", "--selector=olm.owner="+byolm.CSV(w.Version), "--output=name") == ""
+		return w.Kubectl("get", "clusterroles", "--selector=olm.owner="+byolm.CSV(from), "--output=name") == ""
 	})
-	w.Runs(byolm.Gateways, w.next) // still, without them
+	w.Runs(byolm.Gateways, to) // still, without them
 	assert.Empty(w, unregistered(), "a webhook configuration was gone for a while")
 	assert.Empty(w, refused(), "a webhook did not answer for a while")
 	assert.Equal(w, kept, certificates(), "the new version keeps the certificates of the old one")
@@ -146,7 +166,7 @@ func (w *journey) upgrade(has byolm.Images) {
 	_, err := s.TryKubectl("", "patch", "dp", "gateway", "--type=merge",
 		`--patch={"spec":{"license":{"accept":false}}}`)
 	require.ErrorContains(w, err, "license")
-	assert.NotNil(w, s.Get("datapowerservices.v1beta1.datapower.ibm.com/gateway"), "conversion works")
+	w.Until("v1beta1 can be read", w.readOldestVersion)
 }
 
 // deletions watches the validating webhook configurations to the end of the phase. The function that it returns names
