@@ -34,7 +34,6 @@ const (
 	WarningGateClosed             = "GateClosed"
 	WarningObjectsDown            = "ObjectsDown"
 	WarningObjectsNotChecked      = "ObjectsNotChecked"
-	WarningPeeringNotMonitored    = "PeeringNotMonitored"
 	WarningPeeringUnhealthy       = "PeeringUnhealthy"
 	WarningCertificateExpired     = "CertificateExpired"
 	WarningCertificateExpiring    = "CertificateExpiring"

@@ -646,7 +646,7 @@ operator:
     # -- True if another installation has replaced the DataPowerMonitor's CRD. The default monitor then gets only the
     # fields of `defaults.monitor` that IBM's CRD has, because the API server would refuse the other fields.
     foreignCRD: false
-    # -- (bool) True if the DataPowerMonitor of the same name has `monitorGatewayPeering: true`. The operator then replaces
+    # -- (bool) True if the service has `peering`, or if its DataPowerMonitor has `monitorGatewayPeering: true`. The operator then replaces
     # the pods itself, one by one, unless `updateStrategy.mode` is `manual`. When absent, the default monitor decides.
     peering: null
   # -- True if a PodDisruptionBudget of another owner selects the pods. The chart then renders none, because Kubernetes

@@ -1,11 +1,11 @@
 package datapowerservice
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -50,26 +50,23 @@ func (r *run) monitorValues(monitor *unstructured.Unstructured) map[string]any {
 	external := false
 	setting := r.source.config.MonitorsPeering()
 	if monitor != nil {
-		uid := cmp.Or(r.service.UID, "new") // In a preview, a new service has no UID.
-		external = ownerOf(monitor, uid) != uid
+		external = !isDefault(monitor, r.service.UID)
 		setting = monitorsPeering(monitor)
 	}
 	return map[string]any{"external": external, "peering": config.IsPeeringMonitored(r.service, &setting)}
 }
 
-// ownerOf returns the UID of the resource that owns a monitor, "" when a user created the monitor. A rendered monitor
-// without an owner reference was orphaned or restored from a backup, and belongs to the service of its name.
-func ownerOf(monitor client.Object, service types.UID) types.UID {
-	if apply.IsCopy(monitor) {
-		return ""
-	}
-	if controller := metav1.GetControllerOf(monitor); controller != nil {
-		return controller.UID
-	}
-	if monitor.GetLabels()[apply.OwnerUIDLabel] != "" {
-		return service
-	}
-	return ""
+// isDefault reports whether the operator has created a monitor for the service. An orphan belongs to the service of
+// its name.
+func isDefault(monitor client.Object, service types.UID) bool {
+	relation := apply.RelationOf(monitor, service)
+	return relation == apply.Ours || relation == apply.Orphan
+}
+
+// haveSameOwner reports whether two states of a monitor give the same result of [isDefault] for every service.
+func haveSameOwner(a, b client.Object) bool {
+	haveSameController := equality.Semantic.DeepEqual(metav1.GetControllerOf(a), metav1.GetControllerOf(b))
+	return haveSameController && apply.IsRendered(a) == apply.IsRendered(b)
 }
 
 // isClaimed reports whether Argo CD or Helm has applied its own manifest to the default monitor of a service. These
@@ -77,7 +74,7 @@ func ownerOf(monitor client.Object, service types.UID) types.UID {
 func isClaimed(monitor client.Object, service types.UID) bool {
 	annotations := monitor.GetAnnotations()
 	isTracked := annotations[tracking.ArgoCD] != "" || annotations[tracking.Helm] != ""
-	return isTracked && ownerOf(monitor, service) == service
+	return isTracked && isDefault(monitor, service)
 }
 
 // giveUpMonitor turns a claimed default monitor into the user's own monitor. The monitor keeps all its settings.
@@ -128,8 +125,7 @@ func watchValues(wake func(before, after client.Object) []reconcile.Request) []k
 
 // monitorChanged returns the service of a monitor if the value operator.monitor or a reported problem may have changed.
 func monitorChanged(before, after client.Object) []reconcile.Request {
-	const service = "of the same name"
-	if before != nil && after != nil && ownerOf(before, service) == ownerOf(after, service) &&
+	if before != nil && after != nil && haveSameOwner(before, after) &&
 		maps.Equal(before.GetAnnotations(), after.GetAnnotations()) &&
 		monitorsPeering(before) == monitorsPeering(after) &&
 		status.MonitorError(before) == status.MonitorError(after) &&

@@ -38,7 +38,7 @@ const guardDelay = 2 * time.Second
 // guard corrects the operator's routes that no reconcile of an API corrects:
 //
 //   - Every route loses the rules that lead to a forbidden ExternalName Service, also a paused or orphaned route.
-//   - The route of a stuck API loses its outdated copies of other APIs' rules. An API is stuck if it cannot be
+//   - The route of a stuck API gets the present copies of other APIs' rules. An API is stuck if it cannot be
 //     deployed or is being deleted, unless a pause or an ignore-drift rule leaves its rules to the user.
 type guard struct {
 	cluster *Cluster
@@ -120,20 +120,20 @@ func (g *guard) Reconcile(ctx context.Context, request reconcile.Request) (recon
 	routes, err := g.cluster.routes(ctx, request.Namespace)
 	for i := range routes {
 		if vs := &routes[i]; apply.IsRendered(vs) {
-			err = errors.Join(err, g.check(ctx, vs, routes))
+			err = errors.Join(err, g.check(ctx, vs))
 		}
 	}
 	return reconcile.Result{}, err
 }
 
 // check corrects the rules of a VirtualService, and deletes the VirtualService if no rule is left.
-func (g *guard) check(ctx context.Context, vs *unstructured.Unstructured, all []unstructured.Unstructured) (err error) {
+func (g *guard) check(ctx context.Context, vs *unstructured.Unstructured) (err error) {
 	owner, route := g.cluster.paths.OwnerOf(vs)
 	deployed, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
 	rules := deployed
 	_, isStuck := g.stuck.Load(owner)
 	if isStuck && len(rules) > 0 {
-		rules = g.cluster.paths.RefreshCopies(route, rules, all)
+		rules = g.cluster.paths.RefreshCopies(route, rules)
 	}
 	if len(rules) > 0 && g.forbidsAliases(owner) {
 		rules, err = g.cluster.allowedRules(ctx, vs.GetNamespace(), rules)

@@ -38,7 +38,6 @@ steps:
   installIstio: Install Istio, or let another operator serve the API.
   installKind: Install the CustomResourceDefinition that the message names.
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
-  monitorPeering: "Set spec.monitorGatewayPeering of your monitor to true: kubectl edit dpm NAME"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.
@@ -87,7 +86,7 @@ service:
     meaning: The ConfigMap of chart values is invalid.
     next: [correctValues]
   ClaimOfAnotherService:
-    meaning: A PVC that the service would use has the label of another service.
+    meaning: A PVC that the service would use belongs to another service.
     next: [followMessage]
   ClaimsOfDeletedService:
     meaning: A PVC of a deleted service with the same name still exists.
@@ -115,6 +114,9 @@ service:
   CredentialsMissing:
     meaning: No user of the service has a usable password Secret.
     next: [correctUser]
+  CryptoModeNotInEffect:
+    meaning: The spec asks for FIPS mode, and a gateway reports another mode.
+    next: [correctNamed]
   CredentialsRefused:
     meaning: The gateway rejected the user name or the password.
     next: [correctUser]
@@ -143,7 +145,7 @@ service:
     meaning: An updated gateway cannot start, or does not become ready.
     next: [undo]
   GatewayKept:
-    meaning: A gateway has exceeded its readiness timeout, but is not restarted, because a peering needs the gateway.
+    meaning: A gateway that has exceeded its readiness timeout, or that holds up a manual update, is not replaced, because a peering needs the gateway.
     next: [correctPeering]
   GatewayReplaced:
     meaning: The operator deleted a gateway pod.
@@ -238,7 +240,7 @@ service:
   NotManaged:
     meaning: All peerings are in cluster mode, which the operator does not manage.
   NotMonitored:
-    meaning: The monitor's spec.monitorGatewayPeering is false.
+    meaning: The service has no spec.peering, and the monitor's spec.monitorGatewayPeering is false.
   NotReady:
     meaning: The service is no longer ready. The event is a Warning only if a pod failed.
   ObjectsDown:
@@ -293,6 +295,8 @@ service:
   PrimaryNotMoved:
     meaning: A switchover failed.
     next: [correctPeering]
+  PrimaryChanged:
+    meaning: Another member is the primary, after an election or a switchover.
   PrimaryPromoted:
     meaning: The operator promoted a replica, because the primary was gone.
   PromotionFailed:
@@ -471,9 +475,6 @@ warnings:
   ObjectsNotChecked:
     meaning: The rollout gate could not read the objects of a gateway.
     next: [restoreManagement]
-  PeeringNotMonitored:
-    meaning: The service has spec.peering, but its monitor does not repair peering.
-    next: [monitorPeering]
   PeeringUnhealthy:
     meaning: The monitor has found a problem with a peering.
     next: [correctPeering]
@@ -543,12 +544,12 @@ api:
     meaning: The objects of the API cannot be created or changed.
     next: [correctAPI]
   PathConflict:
-    meaning: Another API has the path.
+    meaning: Another API has the path, or a route cannot hold one more API below its path.
     next: [resolveConflict]
   PodsAnnotated:
     meaning: The implementation's pods are annotated.
   PolicyNotEnforced:
-    meaning: The gateway does not enforce a policy that the API asks for.
+    meaning: The gateway does not enforce a policy that the API asks for. As the reason of Routed, the API is closed.
     next: [enforce]
   PrometheusOperatorNotInstalled:
     meaning: The cluster has no CRD for ServiceMonitor.

@@ -3,19 +3,25 @@ package rollout
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // expireAcceptance removes the user's acceptance of a revision when the rollout of another one begins. Revisions are named by
 // their content, so the same mistake would otherwise pass unchecked whenever it returns.
-func (r *Roller) expireAcceptance(ctx context.Context, service *v1beta3.DataPowerService, revision string) error {
-	if accepted := operating.Of(service.Annotations).AcceptRevision; accepted == "" || accepted == revision {
+func (r *Roller) expireAcceptance(
+	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet,
+) error {
+	current := []string{"", set.Status.UpdateRevision, rolloutstate.PlanOf(set).Withheld}
+	if slices.Contains(current, operating.Of(service.Annotations).AcceptRevision) {
 		return nil
 	}
 	desired := service.DeepCopy()

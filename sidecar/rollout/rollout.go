@@ -92,7 +92,7 @@ func (r *Roller) Unblock(
 		}
 	}
 	if gatewaypod.IsObserved(set) {
-		if err := r.expireAcceptance(ctx, service, set.Status.UpdateRevision); err != nil {
+		if err := r.expireAcceptance(ctx, service, set); err != nil {
 			return err
 		}
 	}
@@ -124,7 +124,7 @@ func (r *Roller) Current(
 		return nil, false, err
 	}
 	if len(history) == 0 || history[0].Name != set.Status.UpdateRevision {
-		if err := r.expireAcceptance(ctx, service, set.Status.UpdateRevision); err != nil {
+		if err := r.expireAcceptance(ctx, service, set); err != nil {
 			return nil, false, err
 		}
 		created, err := r.create(ctx, service, set, history, pods)

@@ -108,7 +108,6 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	in.MonitorError = MonitorError(monitor)
 	in.Warnings = slices.Concat(ofPulls, sizes.Warnings, r.Config.IgnoredValues(service.Spec.License.Use))
 	in.observed = slices.Concat(warn(datapower.WarningPeeringUnhealthy, PeeringFault(monitor)),
-		warn(datapower.WarningPeeringNotMonitored, unmonitoredPeering(service, monitor)),
 		warn(datapower.WarningNotExposed, slices.Concat(ofRoutes, ingress, []string{ofAddress})...),
 		r.furtherWarnings(in), ofScaling)
 	computed := Compute(withProblems(in, objects))

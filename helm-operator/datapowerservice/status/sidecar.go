@@ -13,8 +13,6 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 )
@@ -44,22 +42,6 @@ func MonitorError(monitor client.Object) string { return cachedField(monitor, er
 
 // PeeringFault returns what the sidecar has found wrong with the peerings of a cached DataPowerMonitor, or "".
 func PeeringFault(monitor client.Object) string { return cachedField(monitor, peeringField) }
-
-// unmonitoredPeering returns a warning if the user's own monitor leaves the peerings of spec.peering alone, or "". The
-// operator switches the monitoring on only in its default monitor.
-func unmonitoredPeering(service *v1beta3.DataPowerService, monitor client.Object) string {
-	u, _ := monitor.(*unstructured.Unstructured)
-	isUsers := u != nil && u.GetName() != "" && u.GetLabels()[apply.OwnerUIDLabel] == ""
-	if len(service.Spec.Peering) == 0 || !isUsers {
-		return ""
-	}
-	if isMonitored, _, _ := unstructured.NestedBool(u.Object, "spec", "monitorGatewayPeering"); isMonitored {
-		return ""
-	}
-	return fmt.Sprintf("spec.peering is not monitored, so nothing repairs the peering or moves its primary before a "+
-		"restart: run kubectl patch dpm %s -n %s --type=merge -p '{\"spec\":{\"monitorGatewayPeering\":true}}'",
-		service.Name, service.Namespace)
-}
 
 func cachedField(monitor client.Object, field string) string {
 	u, _ := monitor.(*unstructured.Unstructured)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
 
@@ -35,7 +33,7 @@ func (d *Directory) Longer(deployed Deployed) []any {
 }
 
 // RefreshCopies returns the rules of a deployed route with [Directory.Longer] in place of its copies.
-func (d *Directory) RefreshCopies(deployed Deployed, rules []any, _ []unstructured.Unstructured) []any {
+func (d *Directory) RefreshCopies(deployed Deployed, rules []any) []any {
 	others := slices.DeleteFunc(slices.Clone(rules), func(rule any) bool { return isCopy(rule, deployed.Route) })
 	return append(d.Longer(deployed), others...)
 }

@@ -53,7 +53,7 @@ func TestRefreshedCopiesLeadOnlyToPresentAPIs(t *testing.T) {
 		owner, route := after.OwnerOf(vs)
 		require.Equal(t, shop.Key, owner)
 		rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
-		require.Equal(t, append(want, ownRule(shop, s)), after.RefreshCopies(route, rules, nil))
+		require.Equal(t, append(want, ownRule(shop, s)), after.RefreshCopies(route, rules))
 	})
 }
 
@@ -66,7 +66,7 @@ func TestOnlyAPresentAPIKeepsACopyAndOtherRulesStay(t *testing.T) {
 	rules := []any{ownRule(admin, shared), redirect, ownRule(shop, shared)}
 	d := follow()
 	d.SetVirtualService(restored(routeOf(admin, shared)))
-	assert.Equal(t, rules[1:], d.RefreshCopies(route, rules, nil), "the original is an orphan")
+	assert.Equal(t, rules[1:], d.RefreshCopies(route, rules), "the original is an orphan")
 	d.Set(admin, shared)
-	assert.Equal(t, rules, d.RefreshCopies(route, rules, nil), "the original is restored")
+	assert.Equal(t, rules, d.RefreshCopies(route, rules), "the original is restored")
 }

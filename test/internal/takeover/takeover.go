@@ -152,7 +152,7 @@ func takeOver(e *env.Env, r release) {
 	kept()
 
 	e.Patch("exposedapi/orders", `{"spec":{"path":"/orders/v5"}}`)
-	e.Becomes(virtualService, ".spec.http[0].match[0].uri.prefix", "/orders/v5")
+	e.Becomes(virtualService, ".spec.http[0].match[0].uri.exact", "/orders/v5")
 
 	e.Delete("dp/gw")
 	e.Delete("exposedapi/orders")

@@ -197,7 +197,7 @@ version: 10.6-lts`,
 		`updateStrategy: {mode: manual, partition: 1, rolloutHistoryLimit: 1}`, []string{`spec.updateStrategy.rolloutHistoryLimit has no effect: mode is manual`},
 	},
 	"md5 in FIPS mode": {
-		`{cryptoMode: fips-140-3-l1, rbm: {passwordHashAlgorithm: md5}}`,
+		`{cryptoMode: fips-140-3-l1, image: example.com/fips:1, rbm: {passwordHashAlgorithm: md5}}`,
 		[]string{`spec.rbm.passwordHashAlgorithm may lock users out: cryptoMode fips-140-3-l1 does not support md5`},
 	},
 	"an empty snmp": {`snmp: {}`, []string{`spec.snmp has no effect: it is empty`}},

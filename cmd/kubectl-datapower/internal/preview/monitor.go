@@ -27,7 +27,7 @@ func (p Previewer) withDefaultMonitor(ctx context.Context, c Change, objects ove
 	key, live := client.ObjectKeyFromObject(c.resource), &unstructured.Unstructured{}
 	live.SetGroupVersionKind(datapowerservice.MonitorKind)
 	err := p.Client.Get(ctx, key, live)
-	isDefault := live.GetLabels()[apply.OwnerUIDLabel] != "" && !apply.IsCopy(live)
+	isDefault := apply.IsRendered(live)
 	if err != nil || !isDefault {
 		return objects, client.IgnoreNotFound(err)
 	}

@@ -55,8 +55,7 @@ func TestExamplesAreAdmittedWithoutWarningAndBoot(t *testing.T) {
 	}
 	try("other-samples", func(s *env.Env) string {
 		s.Apply(basics)
-		// The bundle's further examples are of deprecated versions, which warn on purpose.
-		current, _, _ := strings.Cut(env.ReadFile(s, filepath.Join(root, "config/samples/olm/service.yaml")), "---\n")
+		current := env.ReadFile(s, filepath.Join(root, "config/samples/olm/service.yaml"))
 		return env.ReadFile(s, filepath.Join(root, "config/samples/monitor.yaml")) + "---\n" + current + "---\n" +
 			s.Kubectl("kustomize", filepath.Join(root, "config/samples/exposedapi"))
 	})

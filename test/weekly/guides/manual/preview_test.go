@@ -93,7 +93,7 @@ func TestThePreviewOfAnAPIUsesTheCluster(t *testing.T) {
 	e.Apply(env.ExposedAPI("old", "/orders"))
 	e.There("virtualservice/old")
 	assert.Empty(t, previewOf(e, env.ExposedAPI("new", "/orders", "implementation: other")), "the path is taken")
-	assert.Empty(t, previewOf(e, env.ExposedAPI("new", "/roles", "segment: securityFunction")),
+	assert.Empty(t, previewOf(e, env.ExposedAPI("new", "/roles", "segment: coreFunction")),
 		"the segment is internal")
 	assert.Equal(t, "No differences.", previewOf(e, env.ExposedAPI("old", "/orders"), "--diff"))
 	assert.Regexp(t, `\+ +prefix: /sales`, previewOf(e, env.ExposedAPI("old", "/sales"), "--diff"))
