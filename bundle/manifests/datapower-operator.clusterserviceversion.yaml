@@ -137,14 +137,14 @@ spec:
         path: metrics.intervalSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: MonitorGatewayPeering lets the operator reset the peering of
-          gateways that list stale peers. Otherwise the operator changes no peering.
+      - description: MonitorGatewayPeering lets the operator repair hand-written peerings.
+          A service with spec.peering is monitored regardless of this field.
         displayName: Monitor Gateway Peering
         path: monitorGatewayPeering
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: PeeringRecoveryCheckIntervalMs is the wait between two inspections
-          of a peering that recovers, in milliseconds. Used only with monitorGatewayPeering.
+          of a peering that recovers, in milliseconds. Used only if peering is monitored.
         displayName: Peering Recovery Check Interval Ms
         path: peeringRecoveryCheckIntervalMs
         x-descriptors:
@@ -729,8 +729,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:always
         - urn:alm:descriptor:com.tectonic.ui:select:never
       - description: 'CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS
-          140-3 level 1. With fips-140-3-l1, the condition Warning names the gateways
-          that run in another mode. Default: DataPower''s own. Since 1.13.'
+          140-3 level 1. With fips-140-3-l1, the service is not Ready, and is Stalled,
+          while a gateway reports another mode. Default: DataPower''s own. Since 1.13.'
         displayName: Crypto Mode
         path: cryptoMode
         x-descriptors:

@@ -117,14 +117,14 @@ spec:
               monitorGatewayPeering:
                 default: false
                 description: |-
-                  MonitorGatewayPeering lets the operator reset the peering of gateways that list stale peers.
-                  Otherwise the operator changes no peering.
+                  MonitorGatewayPeering lets the operator repair hand-written peerings.
+                  A service with spec.peering is monitored regardless of this field.
                 type: boolean
               peeringRecoveryCheckIntervalMs:
                 default: 1000
                 description: |-
                   PeeringRecoveryCheckIntervalMs is the wait between two inspections of a peering that recovers, in milliseconds.
-                  Used only with monitorGatewayPeering.
+                  Used only if peering is monitored.
                 format: int32
                 minimum: 1000
                 type: integer
@@ -5403,7 +5403,7 @@ spec:
               cryptoMode:
                 description: |-
                   CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS 140-3 level 1.
-                  With fips-140-3-l1, the condition Warning names the gateways that run in another mode.
+                  With fips-140-3-l1, the service is not Ready, and is Stalled, while a gateway reports another mode.
                   Default: DataPower's own.
                   Since 1.13.
                 enum:

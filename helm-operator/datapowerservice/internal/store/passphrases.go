@@ -20,7 +20,7 @@ func (w revisionWriter) awaitPassphrases(ctx context.Context, missing []string) 
 	if err != nil || len(claims) == 0 {
 		return err
 	}
-	if missing, err = w.unintended(ctx, missing); err != nil {
+	if missing, err = w.unintended(ctx, missing, nil); err != nil {
 		return err
 	}
 	lost := slices.DeleteFunc(slices.Clone(missing), func(name string) bool { return claims[name] == "" })
