@@ -15,8 +15,8 @@ import (
 // unknownMode is the crypto mode of a gateway that was asked, and has not named its mode.
 const unknownMode = ""
 
-// podsWithoutFIPS groups the serving gateways that do not confirm the FIPS mode of the spec by their mode. It leaves out
-// those that the sidecar has not asked yet.
+// podsWithoutFIPS groups the serving gateways that do not confirm the FIPS mode of the spec by their mode. It leaves
+// out those that the sidecar has not asked yet.
 func podsWithoutFIPS(in Input) map[string][]string {
 	if in.Service.Spec.CryptoMode != v1beta3.CryptoModeFIPS {
 		return nil
