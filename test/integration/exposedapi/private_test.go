@@ -102,7 +102,7 @@ func (s *canvas) checkChangeToDefaults(t *testing.T, change func()) {
 		s.Patch("exposedapi/"+api, `{"spec":{"implementation":"No.Name"}}`)
 		s.Says("exposedapi/"+api, "Irreconcilable", "True")
 	}
-	changes := s.watch(s.Get("virtualservice/valid"))
+	changes := s.watch(s.Get("virtualservice/invalid")) // This route was written last.
 	change()
 
 	for _, outer := range states {
