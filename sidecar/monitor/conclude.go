@@ -47,7 +47,11 @@ func (q *request) conclude(ctx context.Context) outcome {
 // planInspection sets the time of the next regular inspection. word is the result of the concluded inspection.
 func (q *request) planInspection(word string) {
 	unhealthy := q.schedule.unhealthy + 1
-	if word == resultClean && !q.plan.Outlived { // After a reset, a late connection can bring a stale peer back.
+	// After a reset, a late connection can bring a stale peer back. A gateway that stays unready starts its peerings
+	// without a pod event.
+	isUnready := func(gw *peering.Gateway) bool { return !gw.Ready }
+	mayChangeUnseen := q.plan.Outlived || slices.ContainsFunc(q.found.Gateways, isUnready)
+	if word == resultClean && !mayChangeUnseen {
 		unhealthy = 0
 	}
 	q.schedule = schedule{

@@ -179,6 +179,10 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{"only a mark shows the peering during a rollout", "2; silent-node 1 90 12; evict 0 5 20; rollout 2 400 0"},
 	{"an elected primary restarts beside a dead node", "3 generated; dead-node 0 90 20; backoff 1 400 45"},
+	{
+		"a gateway starts its peerings without a pod event",
+		"1 ordered early-rest; unready 0 1800 0; scale 1 90 12; pause 0 1800 30; evict 0 20 0",
+	},
 	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
 	{
 		"a rollout finds only a cut-off copy",
