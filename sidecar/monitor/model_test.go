@@ -183,6 +183,10 @@ var pastViolations = []struct{ name, history string }{
 		"a gateway starts its peerings without a pod event",
 		"1 ordered early-rest; unready 0 1800 0; scale 1 90 12; pause 0 1800 30; evict 0 20 0",
 	},
+	{
+		"new members learn the dead primary from a kept survivor",
+		"3 link=eager unknown=peers; rollout 2 5 0; partition 2 1800 30; dead-node 0 90 3; evict 0 20 30; backoff 2 90 30",
+	},
 	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
 	{
 		"a rollout finds only a cut-off copy",

@@ -67,6 +67,11 @@ func (g *group) rejoinAdvice(members ...*Gateway) string {
 	outsiders := slices.DeleteFunc(g.outsiders(), func(gw *Gateway) bool {
 		return gw.isUninspected(g.key) || !slices.Contains(members, gw)
 	})
+	// New members learn the dead primary from a survivor, so deleting those members would not help.
+	isKeptSurvivor := func(gw *Gateway) bool { return g.isSurvivor(gw) && !g.mayErase(gw) }
+	if at := slices.IndexFunc(outsiders, isKeptSurvivor); at >= 0 {
+		outsiders = outsiders[at : at+1]
+	}
 	if at := slices.IndexFunc(outsiders, g.mayAdviseDeleting); at >= 0 {
 		return "; to make the disconnected gateway join again, run " + DeleteCommand(outsiders[at])
 	}
