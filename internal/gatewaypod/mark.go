@@ -3,6 +3,8 @@
 package gatewaypod
 
 import (
+	"encoding/json"
+	"fmt"
 	"maps"
 
 	corev1 "k8s.io/api/core/v1"
@@ -29,6 +31,21 @@ type Mark struct {
 
 // Marks has the mark of each peering, by "domain/name". It is a part of the same annotation as [Report].
 type Marks map[string]Mark
+
+// MaxPeerings is the number of peerings that the operator monitors in one gateway.
+const MaxPeerings = 100
+
+// UnmarshalJSON ignores marks that exceed [MaxPeerings]. Tenants can write the annotation, and each mark causes work.
+func (m *Marks) UnmarshalJSON(data []byte) error {
+	var marks map[string]Mark
+	if err := json.Unmarshal(data, &marks); err != nil {
+		return fmt.Errorf("decode the marks: %w", err)
+	}
+	if len(marks) <= MaxPeerings {
+		*m = marks
+	}
+	return nil
+}
 
 // MarksOf returns the marks of the present run of a pod's container. wasMarked is true if the pod still has the marks
 // of a former run instead.

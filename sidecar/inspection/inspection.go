@@ -34,7 +34,7 @@ const (
 	// parallel is the number of gateways that are inspected at the same time.
 	parallel = 8
 	// maxPeerings is the number of peerings of one gateway.
-	maxPeerings = 100
+	maxPeerings = gatewaypod.MaxPeerings
 	// maxAnswer is the size of an answer in bytes.
 	maxAnswer = 512 << 10
 )

@@ -21,6 +21,8 @@ type entryLife struct {
 	hadStranger, hadSplitBrain bool
 	// wasRestartedInside means that a person has restarted the peering inside a container.
 	wasRestartedInside bool
+	// troubledAt is the last second at which one of these excuses arose, or a member lacked the entry.
+	troubledAt int
 }
 
 func newEntryLife() entryLife {
@@ -37,6 +39,7 @@ func (g *groupTruth) followEntry(before []*container) {
 	isSplit := slices.ContainsFunc(g.primaries, g.holds) && slices.ContainsFunc(g.primaries, lacksEntry)
 	g.life.hadSplitBrain = g.life.hadSplitBrain || isSplit
 	g.life.hadStranger = g.life.hadStranger || g.stranger != nil
+	g.expireExcuses()
 	if len(g.holders) > 0 {
 		return
 	}
@@ -47,9 +50,23 @@ func (g *groupTruth) followEntry(before []*container) {
 	}
 }
 
+// expireExcuses forgets the permitted causes of a loss once all members have shared the entry for a while.
+func (g *groupTruth) expireExcuses() {
+	isShared := g.stranger == nil && g.isOneGroup() && len(g.holders) == len(g.members)
+	switch {
+	case !isShared:
+		g.life.troubledAt = g.now
+	case g.now-g.life.troubledAt > lagTime:
+		g.life = entryLife{held: g.life.held, addresses: g.life.addresses}
+	}
+}
+
 func (g *groupTruth) holds(pod *modelPod) bool { return slices.Contains(g.holders, pod) }
 
-func (g *groupTruth) personSwitches() { g.life.wasRestartedInside = true }
+func (g *groupTruth) personSwitches() {
+	g.life.wasRestartedInside = true
+	g.life.troubledAt = g.now
+}
 
 // mayBeOverwritten lists the permitted causes for which the last running copy is replaced by another store.
 func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {

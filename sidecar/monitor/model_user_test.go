@@ -60,6 +60,7 @@ func (w *world) follow(commands []advice, tried map[string]int) {
 	if warnsOfLoss.MatchString(clause) || isForced {
 		for _, g := range w.judge.groups {
 			g.life.isGivenUp = true
+			g.life.troubledAt = g.now
 		}
 	}
 	w.judge.changes()

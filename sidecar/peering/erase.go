@@ -29,10 +29,11 @@ func (g *group) mayErase(gw *Gateway, leaving ...types.UID) bool {
 	return false
 }
 
-// leavesConnectedCopy proves that a member is connected, and that another connected member stays.
+// leavesConnectedCopy proves that a member is connected, and that another connected member stays. If the user has
+// waived the inspections, the lists of the others are enough to show that.
 func (g *group) leavesConnectedCopy(gw *Gateway, leaving []types.UID) bool {
 	return g.active[gw.UID] && g.anyActive(func(other *Gateway) bool {
-		isKnownCopy := !other.isUninspected(g.key) || g.isMarked(other)
+		isKnownCopy := !other.isUninspected(g.key) || g.isMarked(other) || gw.Waived
 		return other != gw && isKnownCopy && !slices.Contains(leaving, other.UID)
 	})
 }

@@ -47,6 +47,14 @@ func TestAMemberIsErasedOnlyWithAProof(t *testing.T) {
 	}
 }
 
+func TestAnAcceptedRevisionThatBreaksManagementAccessReplacesTheLastOldGateway(t *testing.T) {
+	all := gateways{listing(1, "1* 2", asPrimary), listing(2, "")}
+	all[0].Replicas = 2
+	assert.Contains(t, peering.MayDelete(all, "gw-0"), "last copy")
+	all[0].Waived = true
+	assert.Empty(t, peering.MayDelete(all, "gw-0"))
+}
+
 func TestMembersThatLeaveTogetherAreNoProofForEachOther(t *testing.T) {
 	all := gateways{listing(1, "1* 2", asPrimary), listing(2, "1* 2", asReplica)}
 	all[0].Replicas = 2

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
@@ -190,4 +191,13 @@ func TestPriority0NeverTakesOver(t *testing.T) {
 	all := gateways{listing(1, "1* 2"), listing(2, "1* 2", priority0)}
 	assert.Empty(t, peering.MovesFrom(all, "gw-0"))
 	assert.Empty(t, peering.MovesTo(all, "gw-1"))
+}
+
+func TestACandidateThatWasOnlyAskedExcludesNoOtherCandidate(t *testing.T) {
+	asked := func(gw *peering.Gateway, _ *peering.Member) {
+		gw.Marks = gw.Marks.With(gwd.String(), gatewaypod.Mark{Role: gatewaypod.Asked})
+	}
+	plan := peering.Decide(gateways{listing(2, "(1*) (2) (3)", asked), listing(3, "(1*) (2) (3)")}, always)
+	require.Len(t, plan.Promote, 1)
+	assert.Len(t, plan.Promote[0].Candidates, 2)
 }

@@ -69,8 +69,15 @@ func (g *group) passesOverNoData(candidate *Gateway) bool {
 	case groupData:
 		return true
 	case unknownContent:
-		return !slices.ContainsFunc(g.running(), g.isMarked)
+		return !slices.ContainsFunc(g.running(), g.wasSeenWithData)
 	default:
 		return !slices.ContainsFunc(g.running(), g.mayHaveData)
 	}
+}
+
+// wasSeenWithData reports whether a member has a mark from an inspection. The first mark of a candidate that was only
+// asked says nothing about its data, so a refusal of that candidate leaves the turn to the next one.
+func (g *group) wasSeenWithData(gw *Gateway) bool {
+	mark, isMarked := g.markOf(gw)
+	return isMarked && mark.Primary != ""
 }
