@@ -74,7 +74,7 @@ var modes = map[string]map[string]layout{
 	"isam-reverseproxy":          {"password": {aliases: []int{1}}},
 }
 
-// pairs are commands that set a header, parameter or variable, with the position of its name. The value comes last.
+// pairs are commands that set a header, parameter or variable, with the position of its name. The value follows.
 var pairs = map[string]int{
 	"inject": 2, "add-header-policy": 2, "setvar": 2, "header-inject": 1, "http-header": 1, "http-header-exclude": 1,
 	"parameter": 1, "property": 1, "sql-config-param": 1, "variable": 1, "httpmatch": 1, "header": 1,
@@ -118,7 +118,7 @@ func (s *Scanner) Line(line string) []Value {
 	for c := range command.All(line) {
 		found = append(found, s.command(line, c)...)
 		end = c.Words[len(c.Words)-1].End
-		at := slices.IndexFunc(c.Words, func(w command.Word) bool { return !w.Quoted && w.Text == "#" })
+		at := slices.IndexFunc(c.Words, startsComment)
 		if at > 0 && (len(found) == 0 || found[len(found)-1].End <= c.Words[at].Start) &&
 			!strings.Contains(line[end:], ";") {
 			end = c.Words[at].Start // meant as a comment
@@ -134,6 +134,8 @@ func (s *Scanner) Line(line string) []Value {
 	}
 	return merged(slices.Concat(found, s.keysInLine(line), s.encoded.in(line)))
 }
+
+func startsComment(w command.Word) bool { return !w.Quoted && w.Text == "#" }
 
 // inComment finds values in a command that is commented out, or in a sentence that states one.
 func inComment(text string) []Value {
@@ -231,7 +233,7 @@ func (s *Scanner) layoutOf(name string, c command.Command) (l layout, setting st
 		}
 		return l, name
 	}
-	switch at := s.namedSecret(name, c); {
+	switch values := s.namedSecret(name, c); {
 	case name == "key" || name == "certificate" || name == "sskey":
 		for i := 3; i < last; i++ {
 			if c.Word(i) == "password" {
@@ -243,10 +245,8 @@ func (s *Scanner) layoutOf(name string, c command.Command) (l layout, setting st
 		return l, "password"
 	case name == "add" && c.Word(1) == "password-map":
 		return layout{aliases: []int{2}, secrets: []int{3}}, "password-map"
-	case at > 0:
-		if !indirect.MatchString(c.Word(at)) {
-			l.secrets = []int{at}
-		}
+	case len(values) > 0:
+		l.secrets = slices.DeleteFunc(values, func(at int) bool { return indirect.MatchString(c.Word(at)) })
 	case strings.HasSuffix(name, "-alias") && aliasSetting.MatchString(name):
 		l.aliases = []int{1}
 	case containsAny(name, "pass", "pw", "secret", "key", "token") && secretSetting.MatchString(name):
@@ -255,26 +255,29 @@ func (s *Scanner) layoutOf(name string, c command.Command) (l layout, setting st
 	return l, name
 }
 
-// namedSecret returns the position of the value if a command sets a secret header, parameter, variable or property.
-// Otherwise it returns 0.
-func (s *Scanner) namedSecret(name string, c command.Command) int {
-	at, secret := len(c.Words)-1, false
-	switch nameAt := pairs[name]; {
+// namedSecret returns the positions of the value if a command sets a secret header, parameter, variable or property.
+func (s *Scanner) namedSecret(name string, c command.Command) []int {
+	if at := slices.IndexFunc(c.Words, startsComment); at > 0 {
+		c.Words = c.Words[:at]
+	}
+	last := len(c.Words) - 1
+	first, secret := last, false
+	switch {
 	case name == "header-rewrite": // header-rewrite NAME PATTERN VALUE NORMALIZE
-		at, secret = 3, secretName.MatchString(c.Word(1))
-	case name == "modify" && at > 2:
+		first, last, secret = 3, 3, secretName.MatchString(c.Word(1))
+	case name == "modify" && last > 2:
 		secret = ruleOfCommand(c).setsSecret()
 	case name == "value":
-		secret = secretName.MatchString(s.variable)
-	case nameAt > 0 && nameAt < at:
-		secret = secretName.MatchString(c.Word(nameAt)) || (name == "variable" && s.policyVariables.names[c.Word(1)])
+		first, secret = 1, secretName.MatchString(s.variable)
+	case pairs[name] > 0 && last > 1:
+		first = firstValueOf(c)
+		secret = secretName.MatchString(c.Word(first-1)) || (name == "variable" && s.policyVariables.names[c.Word(1)])
 	default:
-		return 0
+		return nil
 	}
-	if secret || authorization.MatchString(c.Word(at)) {
-		return at
-	}
-	return 0
+	return slices.DeleteFunc(span(first, last), func(at int) bool {
+		return !secret && !authorization.MatchString(c.Word(at))
+	})
 }
 
 func span(first, last int) (positions []int) {

@@ -53,6 +53,9 @@ var examples = []string{
 	"# the password is hush", `#  password "hush"`, "port 80 # token: hush", "# password must be changed monthly",
 	"# keys of the partners", `header "api-key" "hush"`, "gitops\n password alias\nexit\nsql-source a\n password \"hush\"",
 	"rbm\n au-oidc-client-secret alias\nexit",
+	`inject back "X-Api-Key" "hush" # for the backend`, `httpmatch "X-Api-Key" "hush" # of a partner`,
+	`inject "X-Api-Key" "hush"`, `parameter password "hush" "hush"`, `inject back "X-Api-Key" "$(key)" # of a partner`,
+	"var var://context/a/password\nvalue \"hush\" # of the database",
 }
 
 func TestOnlySecretValuesAreFound(t *testing.T) {
@@ -129,6 +132,7 @@ func TestBasicAndBearerAreFoundInEveryCommandButNotInProse(t *testing.T) {
 		"Basic dXNlcjpodXNo": true, "Basic dTpodXNoMQ==": true, "bearer made-up-4711": true,
 		"Authorization: Bearer aBcdEfgHij": true, "Basic authentication": false, "Basic HTTP-Auth": false,
 		"Bearer token-based access": false, "Bearer OAuth2.0": false, "Bearer $(token)": false, "Bearer JWTs.": false,
+		"Uses Bearer OAuth2Token": false, "Bearer AccessToken check": false,
 	} {
 		for _, form := range []string{`summary "VALUE"`, `later a "VALUE" on`, `basicauth "VALUE"`} {
 			text := strings.ReplaceAll(form, "VALUE", value)

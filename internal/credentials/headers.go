@@ -11,8 +11,8 @@ import (
 var (
 	// schemeAndWord matches the scheme of an Authorization header, and the word after that scheme.
 	schemeAndWord = regexp.MustCompile(`\b(?i:(basic)|bearer) +([\w.~+/-]+)`)
-	// prose matches a word of a sentence or a title, such as "token-based", "JWTs" or "OAuth2.0".
-	prose = regexp.MustCompile(`^([A-Z]{0,5}[a-z]{0,15}(\d(\.\d)?)?([._/-]|$))+$`)
+	// prose matches a word of a sentence or a title, such as "token-based", "JWTs", "OAuth2.0" or "AccessToken".
+	prose = regexp.MustCompile(`^([A-Z]{0,5}[a-z]{0,15}(\d(\.\d)?)?([A-Z][a-z]{3,15}|Key|Id)*([._/-]|$))+$`)
 )
 
 // hasAuthorization reports whether a text has a Basic or Bearer credential. The text may also be a summary or a realm,

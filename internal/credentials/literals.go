@@ -17,13 +17,21 @@ const reach = 400
 // quoted matches a string literal. The end of a long literal may be out of reach.
 const quoted = `(?:"([^"\n]*)(?:"|$)|'([^'\n]*)(?:'|$)|` + "`([^`\n]*)`)"
 
+const laterWords = `(/[a-z]{1,15}|/?[A-Z][a-z]{2,15}|Id|In|Is|Of|To|By|Or)*`
+
+// identifier matches a path or a name of several words, such as invalidClientCredentials. It may have one acronym.
+var identifier = regexp.MustCompile(`^[a-z]{0,15}` + laterWords + `[A-Z]{0,5}` + laterWords + `/?$`)
+
 // All patterns are for lower-case text. The groups of a pattern are the candidates for the value.
 var (
 	loginToken = regexp.MustCompile(`access|auth|api|bearer|refresh|session|secret|security|jwt|admin|vault`)
 	// randomValue matches a login, a long word, or a word in which letters and digits alternate.
 	randomValue = regexp.MustCompile(`^[\w.@-]+:\S+$|^[a-z0-9+/]{20,}=*$|^\S*(\d[a-z]+\d|[a-z]\d{3}|\d{6})\S*$`)
-	// wordsOnly matches a value that may also be a name, such as wsse:Password.
-	wordsOnly = regexp.MustCompile(`^[a-z_.:/-]+$`)
+	// algorithm matches a word whose digits are not random, such as aes256.
+	algorithm = regexp.MustCompile(`(\b|_|hmac)(aes|a|sha|rsa|[hrep]s)-?(128|192|256|384|512|1024|2048|4096)`)
+	// qualifiedName matches a name that has the form of a login, such as wsse:Password or group:gold.
+	qualifiedName = regexp.MustCompile(
+		`^(ws[a-z]{0,3}|samlp?|xs[dil]?|ds|dsig|xenc|soap|soapenv|dp|t?ns|oauth|group|role|scope|read|write):[a-z_.:/-]+$`)
 	// exampleLogin matches the logins with which comments and messages explain a syntax.
 	exampleLogin = regexp.MustCompile(`^\s*["']?[\w.-]*:(pass(word|wd)?|pwd?|x+|\*+|%s)["'@]`)
 
@@ -73,7 +81,7 @@ var programExtensions = []string{".js", ".mjs", ".ts", ".xsl", ".xslt", ".xq", "
 func SecretLines(name string, data []byte) []int { return linesWith(name, data, false) }
 
 // CredentialLines returns those [SecretLines] that need no person: the form of the value shows a credential, or a
-// secret name has a random value.
+// secret name has a random value. The file must be a script or a stylesheet.
 func CredentialLines(name string, data []byte) []int { return linesWith(name, data, true) }
 
 func linesWith(name string, data []byte, needsProof bool) []int {
@@ -84,7 +92,8 @@ func linesWith(name string, data []byte, needsProof bool) []int {
 		}
 		lower[i] = c
 	}
-	text, isProgram := string(lower), slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
+	text := string(lower)
+	isProgram := needsProof || slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
 	offsets, known := unnamedCredentials(text, data), map[string]bool{}
 	if needsProof {
 		offsets = slices.DeleteFunc(offsets, func(at int) bool { return exampleLogin.MatchString(text[at:]) })
@@ -93,6 +102,7 @@ func linesWith(name string, data []byte, needsProof bool) []int {
 		for at := range endsOf(text, part) {
 			m := mentionAt(text, at)
 			m.needsProof = needsProof
+			m.original = data[max(0, at-reach):min(len(data), at+reach)]
 			if m.isCredential(known) && m.hasLiteral(isProgram) {
 				offsets = append(offsets, at)
 			}
@@ -140,6 +150,8 @@ func endsOf(text, part string) iter.Seq[int] {
 // mention is an identifier with the text around it.
 type mention struct {
 	before, name, after string
+	// original has before, name and after in the case of the file.
+	original []byte
 	// needsProof is true if only a random value counts.
 	needsProof bool
 }
@@ -212,9 +224,19 @@ func (m mention) isLiteral(value string) bool {
 		return false
 	}
 	if m.needsProof {
-		return randomValue.MatchString(value) && !wordsOnly.MatchString(value)
+		return m.isRandom(value)
 	}
 	// Parsers have tokens too, and browsers have the option credentials.
 	isAmbiguous := strings.Contains(m.name, "token") || m.name == "credentials"
 	return !isAmbiguous || loginToken.MatchString(m.name) || randomValue.MatchString(value)
+}
+
+// isRandom reports whether a value matches randomValue, and is neither a name nor an example.
+func (m mention) isRandom(value string) bool {
+	isExplained := qualifiedName.MatchString(value) || exampleLogin.MatchString(value+`"`)
+	if isExplained || !randomValue.MatchString(algorithm.ReplaceAllString(value, "")) {
+		return false
+	}
+	at := strings.LastIndex(m.before+m.name+m.after, value)
+	return at < 0 || !identifier.Match(m.original[at:at+len(value)])
 }
