@@ -5,7 +5,10 @@ package export
 import (
 	"bytes"
 	"cmp"
+	"compress/gzip"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"regexp"
 	"slices"
@@ -107,7 +110,7 @@ func cleanFiles(files map[string][]byte, origins map[string]string, notes Notes)
 			continue
 		}
 		file := cleanFile(name, files[name], budget)
-		remedies := slices.Concat(file.remedies, inspectArchive(file.data, budget))
+		remedies := slices.Concat(file.remedies, inspectArchive(name, file.data, budget))
 		if !slices.Contains(remedies, useSecret) && !slices.Contains(remedies, cleanArchive) {
 			kept[name] = file.data
 		}
@@ -188,10 +191,10 @@ func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 
 // inspectArchive returns the headings for a file that is an archive, such as an earlier backup. It is not changed, because a
 // signature or checksum may cover it.
-func inspectArchive(data []byte, budget *archive.Budget) (remedies []string) {
-	for pending := [][]byte{data}; len(pending) > 0; pending = pending[1:] {
-		files, _, err := archive.Read(pending[0], budget) // the budget also ends archives that contain themselves
-		if err != nil && isCompressed(pending[0]) {
+func inspectArchive(name string, data []byte, budget *archive.Budget) (remedies []string) {
+	for pending := []archive.File{{Path: name, Data: data}}; len(pending) > 0; pending = pending[1:] {
+		files, err := unpack(pending[0], budget) // the budget also ends archives that contain themselves
+		if err != nil && isCompressed(pending[0].Data) {
 			remedies = []string{check}
 		}
 		for _, file := range files {
@@ -201,10 +204,28 @@ func inspectArchive(data []byte, budget *archive.Budget) (remedies []string) {
 			} else if len(found) > 0 {
 				remedies = found
 			}
-			pending = append(pending, file.Data)
+			pending = append(pending, file)
 		}
 	}
 	return remedies
+}
+
+// unpack returns the files of an archive, or the one file of a gzip stream that has no tar archive. A damaged stream
+// gives its readable part and an error.
+func unpack(packed archive.File, budget *archive.Budget) ([]archive.File, error) {
+	files, _, err := archive.Read(packed.Data, budget)
+	if !errors.Is(err, archive.ErrNotArchive) || !isCompressed(packed.Data) {
+		return files, err
+	}
+	stream, err := gzip.NewReader(bytes.NewReader(packed.Data))
+	if err != nil {
+		return nil, err
+	}
+	data, damage := io.ReadAll(io.LimitReader(stream, budget.Bytes+1))
+	if err := budget.Take(int64(len(data))); err != nil {
+		return nil, err
+	}
+	return []archive.File{{Path: strings.TrimSuffix(strings.ToLower(packed.Path), ".gz"), Data: data}}, damage
 }
 
 // isRemoval reports whether the heading of a note is that of a secret, and not of a suspicion.

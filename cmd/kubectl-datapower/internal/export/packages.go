@@ -110,7 +110,7 @@ func cleanExport(data []byte, budget *archive.Budget) (cleaned []byte, doubtful 
 		}
 		content, err := file.Content()
 		remedies := cleanFile(path.Base(file.Name()), content, budget).remedies
-		remedies = append(remedies, inspectArchive(content, budget)...)
+		remedies = append(remedies, inspectArchive(path.Base(file.Name()), content, budget)...)
 		inSecureFolder := strings.HasPrefix(file.Name(), "cert:") || strings.HasPrefix(file.Name(), "sharedcert:")
 		if inSecureFolder || slices.ContainsFunc(remedies, isRemoval) {
 			export.Replace(file, marker.InXML("the file "+file.Name()))

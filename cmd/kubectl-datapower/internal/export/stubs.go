@@ -5,7 +5,9 @@ package export
 import (
 	"bytes"
 	"path"
+	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
@@ -28,15 +30,15 @@ var (
 </xsl:stylesheet>
 `
 	stubs = map[string]string{
-		".js": scriptStub, ".mjs": scriptStub, ".cjs": scriptStub, ".xsl": stylesheetStub, ".xslt": stylesheetStub,
-		".xq": queryStub, ".xqy": queryStub, ".xquery": queryStub,
+		".js": scriptStub, ".mjs": scriptStub, ".cjs": scriptStub, ".gws": scriptStub, ".ts": scriptStub,
+		".xsl": stylesheetStub, ".xslt": stylesheetStub, ".xq": queryStub, ".xqy": queryStub, ".xquery": queryStub,
 	}
 )
 
-// stubFor returns what replaces a script or a stylesheet, or "" for another file. A copy such as login.js.old counts
-// too, and so does a stylesheet of any name.
+// stubFor returns what replaces a script or a stylesheet, or "" for another file. The extension may be anywhere in
+// the name, as in login.js.bak.1 or login_js. The content also shows a stylesheet of any name.
 func stubFor(name string, text []byte) string {
-	name = strings.ToLower(name)
+	name = strings.ToLower(path.Base(name))
 	if stub := stubs[path.Ext(name)]; stub != "" {
 		return stub
 	}
@@ -44,5 +46,12 @@ func stubFor(name string, text []byte) string {
 	if bytes.Contains(text[:min(len(text), head)], []byte(xsltNamespace)) {
 		return stylesheetStub
 	}
-	return stubs[path.Ext(strings.TrimSuffix(name, path.Ext(name)))]
+	afterStem := strings.TrimLeftFunc(name, unicode.IsLetter)
+	words := strings.FieldsFunc(afterStem, func(r rune) bool { return !unicode.IsLetter(r) })
+	for _, word := range slices.Backward(words) {
+		if stub := stubs["."+word]; stub != "" {
+			return stub
+		}
+	}
+	return ""
 }

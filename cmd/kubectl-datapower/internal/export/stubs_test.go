@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package export
+
+import (
+	"bytes"
+	"compress/gzip"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+)
+
+const scriptWithPassword = `var password = "Zx9q8w7e6SECRET";`
+
+func cleanedAs(name string, data []byte) []byte {
+	return cleanFiles(map[string][]byte{name: data}, nil, Notes{})[name]
+}
+
+func TestACopyOfAScriptIsJudgedAsAScript(t *testing.T) {
+	const computed = "password = request.field123\n"
+	for _, name := range []string{
+		"a.js.bak.1", "a.js.2024.01.05", "a.js_20240101", "a.js-old", "a_js", "a.gws", "a.ts", "b/A.JS~",
+	} {
+		assert.Equal(t, scriptStub, string(cleanedAs(name, []byte(scriptWithPassword))), name)
+		assert.Equal(t, computed, string(cleanedAs(name, []byte(computed))), name)
+	}
+	for _, name := range []string{"a.json", "a.js/b.txt", "js.txt", "charts"} {
+		assert.Empty(t, stubFor(name, nil), name)
+	}
+}
+
+func TestAGzippedFileIsJudgedByItsContent(t *testing.T) {
+	gzipped := func(data []byte) []byte {
+		var packed bytes.Buffer
+		writer := gzip.NewWriter(&packed)
+		_, err := writer.Write(data)
+		require.NoError(t, err)
+		require.NoError(t, writer.Close())
+		return packed.Bytes()
+	}
+	script := gzipped([]byte(scriptWithPassword))
+	assert.Nil(t, cleanedAs("y.js.gz", script))
+	assert.Nil(t, cleanedAs("y.js.gz.gz", gzipped(script)))
+	assert.Nil(t, cleanedAs("y.cfg.gz", gzipped([]byte("password hush\n"))))
+	harmless := gzipped(bytes.Repeat([]byte("var a = 1;\n"), 100))
+	assert.Equal(t, harmless, cleanedAs("y.js.gz", harmless))
+	assert.Equal(t, []string{check}, inspectArchive("y.js.gz", harmless, &archive.Budget{Bytes: 1000, Files: 9}))
+}
