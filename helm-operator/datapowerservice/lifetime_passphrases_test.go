@@ -5,6 +5,7 @@ package datapowerservice_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -85,6 +86,27 @@ func TestAServiceThatWaitsForItsPassphrasesLeavesRoomForTheWholeRestore(t *testi
 	w.restorePassphrase("gw-bank-passphrase", metav1.Now())
 	w.settle("gw")
 	assert.NotNil(t, w.find(setKind, "gw"))
+}
+
+func TestARestoredPassphraseEndsTheWaitForThatOfANewDomainAfterAMinute(t *testing.T) {
+	site := loadSite(t)
+	for _, c := range []struct {
+		age                         time.Duration
+		regenerated, irreconcilable string
+		starts                      bool
+	}{
+		{age: time.Second, irreconcilable: "False GeneratedSecretLost"}, // The reconciler tries such a service again.
+		{age: time.Minute, starts: true},
+		{age: time.Minute, regenerated: shopPassphrase, irreconcilable: "True GeneratedSecretLost"},
+	} {
+		w := newWorld(t, site)
+		w.restoreClaim(configFolder, "0")
+		w.restorePassphrase(shopPassphrase, metav1.NewTime(time.Now().Add(-c.age)))
+		annotations := map[string]string{"datapower.ibm.com/regenerate-secrets": c.regenerated}
+		w.deploy("gw", annotations, twoDomains, volume(configFolder, false))
+		assert.Equal(t, c.starts, w.find(setKind, "gw") != nil, c)
+		assert.Contains(t, w.condition("gw", "Irreconcilable"), c.irreconcilable)
+	}
 }
 
 func TestThePrintedAnnotationStartsAServiceWithNewPassphrases(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 // awaitPassphrases stops a new service that would start on an old volume with a new passphrase. The error also holds
 // back the other missing Secrets, because the restore of a backup skips the Secrets that exist.
 func (w revisionWriter) awaitPassphrases(ctx context.Context, missing []string) error {
-	claims, err := w.FormerPassphrases(ctx, w.Resource)
+	claims, isRestoring, err := w.FormerPassphrases(ctx, w.Resource, toRegenerate(w.Resource))
 	if err != nil || len(claims) == 0 {
 		return err
 	}
@@ -32,7 +32,6 @@ func (w revisionWriter) awaitPassphrases(ctx context.Context, missing []string) 
 		"passphrase. Restore the Secret from a backup. To start with a new passphrase instead, which cannot read those "+
 		"passwords, run: kubectl annotate --overwrite -n %s dp/%s %s=%s", strings.Join(named, ", "), claims[named[0]],
 		w.owner.Namespace, w.owner.Name, regenerateAnnotation, strings.Join(named, ","))
-	return &kind.LostError{
-		BlockedError: &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message}, Names: missing,
-	}
+	blocked := &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message, Waits: isRestoring}
+	return &kind.LostError{BlockedError: blocked, Names: missing}
 }
