@@ -88,7 +88,7 @@ func (r *run) assemble(ctx context.Context, in assembly.Inputs, versions string)
 	if err != nil {
 		return assembled, err
 	}
-	return assembled, r.stager.CheckMistakes(ctx, r.cr, assembled.Mistakes, assembled.Gaps)
+	return assembled, r.stager.CheckMistakes(ctx, r.cr, assembled.Result)
 }
 
 // accept computes the chart's values for a revision, and keeps both for the later steps.

@@ -16,7 +16,8 @@ func FirstRefusal(r Record, mistakes []Mistake) string {
 	}
 	for _, m := range mistakes {
 		isSame := func(deployed Mistake) bool { return deployed.ID == m.ID }
-		if m.Rule == finding.RemovedValue && !slices.ContainsFunc(r.Desired.Mistakes, isSame) {
+		mayBeDeployed := r.HasDesired() && m.Since > r.Desired.Checks
+		if m.Rule == finding.RemovedValue && !mayBeDeployed && !slices.ContainsFunc(r.Desired.Mistakes, isSame) {
 			return causeFirst(m)
 		}
 	}

@@ -4,6 +4,7 @@ package rolloutrecord
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -110,6 +111,22 @@ func Refusal(r Record, mistakes []Mistake, gaps ...finding.Gap) string {
 		return causeFirst(added[0])
 	}
 	return ""
+}
+
+// MarkerRefusal is [Refusal] for the markers of removed values. configMaps has the hashes of the new inputs.
+//
+// A stable revision of an earlier edition lists no markers, so the desired revision shows which markers are new. The
+// exception is a return to the stable revision's ConfigMaps, which may have markers that the candidate has resolved.
+func MarkerRefusal(r Record, mistakes []Mistake, configMaps map[string]string, gaps ...finding.Gap) string {
+	mayBeReturn := r.Stable == nil || r.Stable.ConfigMaps == nil || maps.Equal(r.Stable.ConfigMaps, configMaps)
+	var markers []Mistake
+	for _, m := range mistakes {
+		if m.Rule == finding.RemovedValue {
+			m.Added = !mayBeReturn && m.Since <= r.Desired.Checks && !mayHide(r.Desired.Gaps, m)
+			markers = append(markers, m)
+		}
+	}
+	return Refusal(r, markers, gaps...)
 }
 
 // withLintError puts a lint error in front of the message, if the error can explain the rejection. The error names the

@@ -26,7 +26,7 @@ func refusalOfChange(t *testing.T, from, to checkedService, stableChecks int) st
 	}
 	record := rolloutrecord.Record{Stable: &stable, Desired: stable}
 	return rolloutrecord.FirstRefusal(record, desired.Mistakes) +
-		rolloutrecord.Refusal(record, desired.Mistakes, desired.Gaps...)
+		rolloutrecord.MarkerRefusal(record, desired.Mistakes, desired.ConfigMaps, desired.Gaps...)
 }
 
 func TestOnlyAChangeThatAddsAMarkerIsRefused(t *testing.T) {
@@ -73,4 +73,31 @@ func TestCleanedCommentsAndRemovedAAAEntriesAreNoMistakes(t *testing.T) {
 		},
 	}
 	assert.Empty(t, service.revision(t, "a", "key").Mistakes)
+}
+
+func TestACandidateShowsWhichMarkersAreNewToAStableRevisionOfAnEarlierEdition(t *testing.T) {
+	stable := checkedService{commands: markedCommand}.revision(t, "old", "key")
+	stable.Checks, stable.Mistakes = 4, nil
+	record := rolloutrecord.Record{Stable: &stable}
+	isRefused := func(candidate, commands string, gaps ...finding.Gap) bool {
+		record.Desired = checkedService{commands: candidate}.revision(t, "candidate", "key")
+		record.Desired.Gaps = gaps
+		next := checkedService{commands: commands}.revision(t, "new", "key")
+		return rolloutrecord.MarkerRefusal(record, next.Mistakes, next.ConfigMaps, next.Gaps...) != ""
+	}
+	another := strings.ReplaceAll(markedCommand, "action a", "action b")
+	assert.True(t, isRefused("top\n"+markedCommand, markedCommand+another))
+	assert.False(t, isRefused("top\n"+markedCommand, "statistics\n"+markedCommand), "the candidate has the marker")
+	assert.False(t, isRefused("top", markedCommand), "a return to the stable revision")
+	assert.False(t, isRefused("top", another, finding.Gap{Cause: finding.Limit}), "a limit may hide the marker")
+}
+
+func TestAMarkerThatAnEarlierReleaseDeployedStopsNoRenewalBeforeTheFirstStableRevision(t *testing.T) {
+	marked := checkedService{commands: markedCommand}.revision(t, "a", "key").Mistakes
+	isRefused := func(desired rolloutrecord.Revision) bool {
+		return rolloutrecord.FirstRefusal(rolloutrecord.Record{Desired: desired}, marked) != ""
+	}
+	assert.False(t, isRefused(rolloutrecord.Revision{Hash: "a", Checks: 4}))
+	assert.True(t, isRefused(rolloutrecord.Revision{Hash: "a", Checks: finding.Edition}))
+	assert.True(t, isRefused(rolloutrecord.Revision{}), "a first installation")
 }

@@ -5,28 +5,26 @@ package rollouts
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/revision"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
 )
 
-// CheckMistakes returns a [kind.BlockedError] if a revision with these mistakes and gaps must not be deployed.
-func (s *Stager) CheckMistakes(
-	ctx context.Context, cr client.Object, mistakes []rolloutrecord.Mistake, gaps []finding.Gap,
-) error {
+// CheckMistakes returns a [kind.BlockedError] if the mistakes of an assembled revision forbid its deployment.
+func (s *Stager) CheckMistakes(ctx context.Context, cr client.Object, assembled assembly.Result) error {
+	mistakes, gaps := assembled.Mistakes, assembled.Gaps
 	first, err := s.firstRefusal(ctx, cr, mistakes)
 	if err != nil {
 		return err
 	}
-	isNoMarker := func(m rolloutrecord.Mistake) bool { return m.Rule != finding.RemovedValue }
-	markers := slices.DeleteFunc(slices.Clone(mistakes), isNoMarker)
-	if cause := cmp.Or(first, rolloutrecord.Refusal(s.Record(), markers, gaps...)); cause != "" {
+	added := rolloutrecord.MarkerRefusal(s.Record(), mistakes, assembled.Hashes[revision.ConfigMap], gaps...)
+	if cause := cmp.Or(first, added); cause != "" {
 		// The status gives an unusable reference time to correct itself, but only a person resolves a marker.
 		return &kind.BlockedError{Reason: datapower.ReasonRenderError, Message: cause}
 	}
