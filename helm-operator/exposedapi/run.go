@@ -45,7 +45,7 @@ func (r run) Values(ctx context.Context) (map[string]any, error) {
 	if len(place.Longer) > 0 {
 		out["longerPaths"] = place.Longer
 	}
-	out["closed"] = r.settings.Closes(api)
+	out["closed"] = r.settings.Closes(api) || place.Unshielded != ""
 	out["withoutCORS"] = corsPolicyOf(r.cr, r.settings) == nil
 	return out, r.withoutAliases(ctx, api.Namespace, api.Implementation, out)
 }
@@ -64,8 +64,9 @@ func (r run) Repair(ctx context.Context, deployed map[string]any) (kind.Run, err
 		operator["conflict"] = "its segment is internal"
 	}
 	isClosed := operator["closed"] == true || r.settings.Closes(present)
-	operator["closed"] = isClosed
-	operator["longerPaths"] = r.cluster.paths.Longer(paths.DeployedFor(api, r.settings.Settings, isClosed))
+	place := r.cluster.paths.PlaceOf(paths.DeployedFor(api, r.settings.Settings, isClosed))
+	operator["closed"] = isClosed || place.Unshielded != ""
+	operator["longerPaths"] = place.Longer
 	return r, r.withoutAliases(ctx, api.Namespace, api.Implementation, operator)
 }
 

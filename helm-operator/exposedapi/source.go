@@ -131,7 +131,7 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	in := status.Input{
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
-		Conflict: place.Conflict, Unenforced: unenforced(cr, api, s.settings),
+		Conflict: place.Conflict, Unshielded: place.Unshielded, Unenforced: unenforced(cr, api, s.settings),
 		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Now: time.Now(),
 	}
 	if isPaused(cr) {

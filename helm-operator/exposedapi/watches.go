@@ -80,6 +80,9 @@ func (s *Source) routeChanged(before, after client.Object) []reconcile.Request {
 			maps.Copy(contested, s.cluster.contested(binding))
 		}
 	}
+	for _, namespace := range s.cluster.paths.ShieldedNamespaces(bindings...) {
+		s.cluster.closer.schedule(namespace)
+	}
 	return s.requests(func(api oda.API) bool {
 		route, _ := s.settings.Route(api)
 		return contested[route.Gateway] ||

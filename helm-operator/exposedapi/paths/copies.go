@@ -24,18 +24,22 @@ func DeployedFor(a oda.API, s oda.Settings, isClosed bool) Deployed {
 	return Deployed{described.route, a.Namespace, described.destination()}
 }
 
-// Longer returns the rules that must precede a deployed route. It is for an API whose spec cannot be deployed. Every
-// other API gets [Place.Longer].
-func (d *Directory) Longer(deployed Deployed) []any {
+// PlaceOf returns the place of a deployed route. It is for an API whose spec cannot be deployed. Every other API gets
+// [Directory.Place].
+func (d *Directory) PlaceOf(deployed Deployed) Place {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.longer(deployed)
 }
 
-// RefreshCopies returns the rules of a deployed route with [Directory.Longer] in place of its copies.
+// RefreshCopies returns the rules of a deployed route with [Place.Longer] in place of its copies.
 func (d *Directory) RefreshCopies(deployed Deployed, rules []any) []any {
+	place := d.PlaceOf(deployed)
+	if place.Unshielded != "" {
+		return rules // The route needs its shields until [Directory.Restrict] closes it.
+	}
 	others := slices.DeleteFunc(slices.Clone(rules), func(rule any) bool { return isCopy(rule, deployed.Route) })
-	return append(d.Longer(deployed), others...)
+	return append(place.Longer, others...)
 }
 
 // isCopy reports whether a rule in the VirtualService of a route sends a longer path to a Service or refuses that path,

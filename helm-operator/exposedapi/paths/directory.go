@@ -44,6 +44,9 @@ type Place struct {
 	// Longer are the rules of longer paths, as JSON, that the VirtualService must contain before its own. The longest path
 	// comes first.
 	Longer []any
+	// Unshielded is the path of a closed or internal API that the route for "/" cannot refuse without hiding other
+	// routes. Unless it is empty, the route must be closed.
+	Unshielded string
 }
 
 // NewDirectory returns an empty Directory. changed must not call its methods.
@@ -267,7 +270,7 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 	var changed []oda.Key
 	for i, a := range all {
 		if a.place.Conflict == nil {
-			a.place.Longer = d.longer(Deployed{a.route, a.Namespace, a.destination()})
+			a.place = d.longer(Deployed{a.route, a.Namespace, a.destination()})
 		}
 		if !reflect.DeepEqual(a.place, before[i]) {
 			changed = append(changed, a.Key)

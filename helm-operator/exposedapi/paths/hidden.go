@@ -3,9 +3,11 @@
 package paths
 
 import (
-	"regexp"
+	"reflect"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
@@ -13,9 +15,6 @@ import (
 // An internal API has no route, and a closed API may have none. But a shorter route to the same Service and port would
 // publish the path of such an API. That route therefore gets a shield, which is a rule that refuses the path. A shield
 // claims nothing: it takes no request from another route.
-
-// pathHeader is the name under which Envoy matches the path of a request, with the query, as a header.
-const pathHeader = ":path"
 
 // exposes reports whether a VirtualService would send the requests for a shield's path to the shield's target.
 // copies are in the order of the rules.
@@ -42,45 +41,52 @@ func takes(matches []oda.Match, path string) bool {
 	})
 }
 
-// sparingOthers returns a shield for the VirtualService of "/". Istio puts only the rule for "/" last, so the shield
-// can precede the routes of any namespace. It therefore leaves out their paths, as far as these fit into one regular
-// expression. The caller holds the lock.
-func (d *Directory) sparingOthers(root oda.Route, shield nested) map[string]any {
-	var patterns []string
-	for _, s := range d.routes {
-		isLeaving := d.apis[s.owner] != nil && d.apis[s.owner].isInternal
-		if isLeaving || len(s.exportTo) > 0 { // The gateway may not see such a route, and "/" would get the requests.
-			continue
-		}
-		for _, c := range s.claims {
-			hasHost := slices.Contains(c.Hosts, root.Hosts[0])
-			if c.Gateway == root.Gateway && hasHost && overlap(c.Matches, shield.route.Matches) {
-				patterns = append(patterns, patternsOf(c.Matches)...)
-			}
+// readShield returns a deployed shield without its exceptions. It returns false for any other kind of rule.
+func readShield(rule any) (nested, bool) {
+	fields, _ := rule.(map[string]any)
+	status, _, _ := unstructured.NestedInt64(fields, "directResponse", "status")
+	route := oda.Route{Path: pathOf(rule)}
+	matches, _, _ := unstructured.NestedSlice(fields, "match")
+	var plain []any
+	for _, item := range matches {
+		if match, _ := item.(map[string]any); match["authority"] == nil {
+			delete(match, "withoutHeaders")
+			plain = append(plain, match)
 		}
 	}
-	slices.Sort(patterns)
-	var regex string
-	for _, pattern := range slices.Compact(patterns) {
-		if len(regex)+len(pattern) < maxRegex {
-			regex += "|" + pattern
-		}
-	}
-	if regex == "" {
-		return shield.rule
-	}
-	return withCondition(shield.rule, "withoutHeaders", map[string]any{pathHeader: map[string]any{"regex": regex[1:]}})
+	route.Matches = urisOf(plain)
+	shield := nested{route: route, rule: respond(matchFields(route.Matches), status)}
+	isPlain := len(plain) > 0 && reflect.DeepEqual(shield.rule, respond(plain, status))
+	return shield, isPlain && isRefusal(rule) && route.Path != "/"
 }
 
-// patternsOf returns the matches as regular expressions for [pathHeader].
-func patternsOf(matches []oda.Match) []string {
-	var patterns []string
-	for _, m := range matches {
-		rest := ".*"
-		if m.Exact {
-			rest = `(\?.*)?`
+// readCopies returns the deployed rules that precede the rule of a route.
+func readCopies(rules []any, of oda.Route) []copied {
+	var copies []copied
+	for _, rule := range rules {
+		if !isCopy(rule, of) {
+			continue
 		}
-		patterns = append(patterns, regexp.QuoteMeta(m.Path)+rest)
+		fields, _ := rule.(map[string]any)
+		matches, _ := fields["match"].([]any)
+		c := copied{nested: nested{route: oda.Route{Path: pathOf(rule), Matches: urisOf(matches)}}}
+		c.target = targetOf(fields)
+		if _, isShield := readShield(rule); !isShield && len(matchesOf(fields)) < len(matches) {
+			c.host = "some" // Like a copy for one host, a rule with any condition leaves requests to later rules.
+		}
+		copies = append(copies, c)
 	}
-	return patterns
+	return copies
+}
+
+// urisOf returns the literal paths of matches, whatever their further conditions are.
+func urisOf(matches []any) []oda.Match {
+	var uris []oda.Match
+	for _, item := range matches {
+		match, _ := item.(map[string]any)
+		if uri := readTextMatch(match, "uri"); uri.exact+uri.prefix != "" {
+			uris = append(uris, oda.Match{Exact: uri.exact != "", Path: uri.exact + uri.prefix})
+		}
+	}
+	return uris
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -90,9 +89,9 @@ type copied struct {
 
 // longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
 // The caller holds the lock.
-func (d *Directory) longer(outer Deployed) []any {
+func (d *Directory) longer(outer Deployed) Place {
 	if outer.Gateway == "" {
-		return nil
+		return Place{}
 	}
 	var copies, shields []copied
 	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.namespace})) {
@@ -106,7 +105,11 @@ func (d *Directory) longer(outer Deployed) []any {
 	shields = slices.DeleteFunc(shields, func(c copied) bool { return !exposes(outer, copies, c.nested) })
 	if outer.Path == "/" {
 		for i := range shields {
-			shields[i].rule = d.sparingOthers(outer.Route, shields[i].nested)
+			rule, isPossible := d.sparingOthers(outer.Route, shields[i].nested)
+			if !isPossible {
+				return Place{Unshielded: shields[i].route.Path}
+			}
+			shields[i].rule = rule
 		}
 	}
 	copies = append(copies, shields...)
@@ -119,7 +122,7 @@ func (d *Directory) longer(outer Deployed) []any {
 	for _, c := range copies {
 		rules = append(rules, c.limitedRule())
 	}
-	return rules
+	return Place{Longer: rules}
 }
 
 // inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
@@ -166,7 +169,7 @@ func (c copied) limitedRule() map[string]any {
 	if c.host == "" {
 		return c.rule
 	}
-	return withCondition(c.rule, "authority", map[string]any{"regex": "(?i)" + regexp.QuoteMeta(c.host) + "(:[0-9]+)?"})
+	return withCondition(c.rule, "authority", map[string]any{"regex": authorityPattern(c.host)})
 }
 
 // withCondition returns a rule with a further field in each of its matches.

@@ -73,7 +73,7 @@ func (s *site) reconcile(a oda.API) {
 		rules = s.Restrict(deployed)
 	case s.paused[a.Key] || place.Conflict != nil || exposure != oda.Routed:
 		rules = nil
-	case s.settings.Closes(a):
+	case s.settings.Closes(a) || place.Unshielded != "":
 		rules[len(rules)-1] = respond(matchFields(s.settings.Matches(a.Path)), 503)
 	}
 	if len(rules) == 0 {
@@ -97,12 +97,18 @@ func rulesIn(vs *unstructured.Unstructured) []any {
 }
 
 // answer returns "namespace/Service", the status of a direct response, or "" for a request that no rule matches.
-func (s *site) answer(path string) string {
+func (s *site) answer(path string) string { return s.answerAt("api.example.com", path) }
+
+// answerAt plays a Gateway for the request's host, which merges all routes that cover the host.
+func (s *site) answerAt(host, path string) string {
 	byAge := func(a, b *unstructured.Unstructured) int {
 		return a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time)
 	}
 	var catchAll string
 	for _, vs := range slices.SortedFunc(maps.Values(s.routes), byAge) {
+		if !covers(BindingOf(vs).hosts[0], host) {
+			continue
+		}
 		for _, item := range rulesIn(vs) {
 			rule := item.(map[string]any)
 			answer := vs.GetNamespace() + "/" + strings.TrimSuffix(targetOf(rule), ":80")
@@ -111,7 +117,7 @@ func (s *site) answer(path string) string {
 			}
 			if pathOf(rule) == "/" {
 				catchAll = cmp.Or(catchAll, answer)
-			} else if slices.ContainsFunc(rule["match"].([]any), func(m any) bool { return gets(m, path) }) {
+			} else if slices.ContainsFunc(rule["match"].([]any), func(m any) bool { return gets(m, host, path) }) {
 				return answer
 			}
 		}
@@ -119,11 +125,25 @@ func (s *site) answer(path string) string {
 	return catchAll
 }
 
-func gets(match any, path string) bool {
+func gets(match any, host, path string) bool {
 	fields := match.(map[string]any)
-	except, _, _ := unstructured.NestedString(fields, "withoutHeaders", ":path", "regex")
-	isLeftOut := regexp.MustCompile("^(?:" + except + ")$").MatchString(path)
-	return !isLeftOut && readTextMatch(fields, "uri").matchesLiterally(path, false)
+	has := func(text string, field ...string) bool {
+		regex, found, _ := unstructured.NestedString(fields, append(field, "regex")...)
+		return found && regexp.MustCompile("^(?:"+regex+")$").MatchString(text)
+	}
+	isLeftOut := has(path, "withoutHeaders", ":path") || has(host, "withoutHeaders", ":authority")
+	hasHost := fields["authority"] == nil || has(host, "authority")
+	return hasHost && !isLeftOut && readTextMatch(fields, "uri").matchesLiterally(path, false)
+}
+
+// remove deletes an API with its route.
+func (s *site) remove(t require.TestingT, key oda.Key) {
+	s.apis = slices.DeleteFunc(s.apis, func(a oda.API) bool { return a.Key == key })
+	delete(s.routes, key)
+	delete(s.paused, key)
+	s.Forget(key)
+	s.ForgetVirtualService(nameOf(key))
+	s.apply(t)
 }
 
 func (s *site) isPrivate(a oda.API) bool { return a.Segment != "" || len(a.Policies) > 0 }

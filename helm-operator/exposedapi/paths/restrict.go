@@ -13,7 +13,8 @@ import (
 )
 
 // Restrict returns the rules of an API's VirtualService, changed so that no request reaches a closed or internal API.
-// It makes no other change. The VirtualService of an internal API has no rule left.
+// It also keeps the shields of "/" from hiding other routes, and makes no other change. The VirtualService of an
+// internal API has no rule left.
 func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 	rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
 	key, deployed := d.OwnerOf(vs)
@@ -30,7 +31,7 @@ func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 		closeOwnRules(rules, deployed)
 		deployed.target = ""
 	}
-	wanted := d.longer(deployed)
+	wanted := d.longer(deployed).Longer
 	rules = slices.DeleteFunc(rules, func(rule any) bool {
 		return isCopy(rule, deployed.Route) && !leadsAlike(wanted, rule) && d.leadsToPrivateAPI(key.Namespace, rule)
 	})
@@ -39,7 +40,53 @@ func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 			rules = withRefusal(rules, rule, wanted)
 		}
 	}
+	rules = d.withShields(rules, deployed, wanted)
+	if deployed.Path == "/" {
+		return d.withPresentExceptions(rules, deployed)
+	}
 	return rules
+}
+
+// withShields adds the shields that a route needs because its deployed copies differ from the wanted ones. The caller
+// holds the lock.
+func (d *Directory) withShields(rules []any, deployed Deployed, wanted []any) []any {
+	copies, present := readCopies(rules, deployed.Route), readCopies(wanted, deployed.Route)
+	for _, n := range below(deployed.Path, d.nestedIn(scope{deployed.Gateway, deployed.namespace})) {
+		if !n.isShield || !exposes(deployed, copies, n) {
+			continue
+		}
+		isPublished := slices.ContainsFunc(present, func(c copied) bool {
+			return c.route.Path == n.route.Path && c.target == n.target && c.host == ""
+		})
+		if !isPublished {
+			rules = withRefusal(rules, n.rule, wanted)
+			copies = readCopies(rules, deployed.Route)
+		}
+	}
+	return rules
+}
+
+// withPresentExceptions lets each shield of "/" leave out the present routes, also a shield that has outlived its API.
+// If one shield cannot, the route is closed instead. The caller holds the lock.
+func (d *Directory) withPresentExceptions(rules []any, root Deployed) []any {
+	var updated, others []any
+	mustClose := false
+	for _, rule := range rules {
+		shield, isShield := readShield(rule)
+		if !isShield {
+			updated = append(updated, rule)
+			others = append(others, rule)
+			continue
+		}
+		sparing, isPossible := d.sparingOthers(root.Route, shield)
+		updated = append(updated, sparing)
+		mustClose = mustClose || !isPossible
+	}
+	if !mustClose {
+		return updated
+	}
+	closeOwnRules(others, root)
+	return others
 }
 
 // closeOwnRules lets the last rule, and each other rule for the same path, respond with 503.
@@ -61,15 +108,21 @@ func leadsAlike(rules []any, rule any) bool {
 	})
 }
 
-// leadsToPrivateAPI reports whether a rule sends the path of a closed or internal API to a Service. The caller holds
-// the lock.
+// leadsToPrivateAPI reports whether a rule sends the path of a closed or internal API to any Service, or a path below
+// it to the API's Service. The caller holds the lock.
 func (d *Directory) leadsToPrivateAPI(namespace string, rule any) bool {
 	if isRefusal(rule) {
 		return false
 	}
 	path := pathOf(rule)
+	fields, _ := rule.(map[string]any)
+	destination := targetOf(fields)
 	for _, a := range d.apis {
-		if a.isPrivate() && a.Namespace == namespace && a.Path == path {
+		if !a.isPrivate() || a.Namespace != namespace {
+			continue
+		}
+		isBelow := takes(a.hidden.Matches, path) && destination == target(a.Implementation, a.Port)
+		if a.Path == path || isBelow {
 			return true
 		}
 	}

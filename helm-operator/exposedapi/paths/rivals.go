@@ -121,6 +121,9 @@ func (d *Directory) IsDeployed(key oda.Key, corsPolicy map[string]any) bool {
 	if a == nil || own.hasOutdatedCopy(a.place) {
 		return false
 	}
+	if a.place.Unshielded != "" {
+		corsPolicy = nil // A closed rule has none.
+	}
 	deployed, _ := own.rule["corsPolicy"].(map[string]any)
 	return own.isCurrent(a) && equality.Semantic.DeepEqual(deployed, corsPolicy)
 }

@@ -42,8 +42,9 @@ type textMatch struct{ exact, prefix, regex string }
 // matcher is one match of an HTTP rule.
 type matcher struct {
 	uri, authority textMatch
-	// except has the paths that the match leaves out. The zero value leaves out none.
-	except     textMatch
+	// except and exceptHosts have the paths and authorities that the match leaves out. The zero value leaves out none.
+	except, exceptHosts textMatch
+
 	ignoreCase bool
 	port       int64
 	// gateways are "namespace/name". An empty list means all gateways of the VirtualService.
@@ -89,13 +90,15 @@ func readMatcher(fields map[string]any, namespace string) matcher {
 	rest := maps.Clone(fields)
 	delete(rest, "authority")
 	delete(rest, "port")
-	if without, _ := fields["withoutHeaders"].(map[string]any); len(without) == 1 {
-		m.except = readTextMatch(without, pathHeader)
-	}
-	if m.except != (textMatch{}) {
-		delete(rest, "withoutHeaders")
-	}
+	without, _ := fields["withoutHeaders"].(map[string]any)
+	m.except = readTextMatch(without, pathHeader)
+	m.exceptHosts = readTextMatch(without, authorityHeader)
+	delete(rest, "withoutHeaders")
 	m.conditional = hasConditions(rest)
+	for name := range without {
+		isURL := name == pathHeader || name == authorityHeader
+		m.conditional = m.conditional || !isURL || readTextMatch(without, name) == textMatch{}
+	}
 	return m
 }
 
@@ -111,6 +114,14 @@ func (t textMatch) matches(text string, ignoreCase bool, budget *Budget) (isMatc
 		return budget.match(t.regex, text)
 	}
 	return t.matchesLiterally(text, ignoreCase), true
+}
+
+// leavesOut is like matches for an exception, whose zero value matches no text.
+func (t textMatch) leavesOut(text string, budget *Budget) (isLeftOut, isKnown bool) {
+	if t == (textMatch{}) {
+		return false, true
+	}
+	return t.matches(text, false, budget)
 }
 
 func (t textMatch) matchesLiterally(text string, ignoreCase bool) bool {
@@ -136,7 +147,7 @@ func (m matcher) appliesTo(r Request) bool {
 
 func (m matcher) isCatchAll() bool {
 	hasAllPaths := m.uri == textMatch{} || m.uri.prefix == "/" || m.uri.regex == ".*"
-	return hasAllPaths && m.authority == textMatch{} && m.except == textMatch{}
+	return hasAllPaths && m.authority == textMatch{} && m.except == textMatch{} && m.exceptHosts == textMatch{}
 }
 
 // evaluate reports whether the match gets a request for certain, or else whether it gets some requests of the API.
@@ -144,11 +155,11 @@ func (m matcher) evaluate(r Request, budget *Budget) (isCertain, isPossible bool
 	if !m.mayMatchPath(r.Path) {
 		return false, false
 	}
-	if m.except != (textMatch{}) {
-		isLeftOut, isKnown := m.except.matches(r.Path, false, budget)
-		if isLeftOut || !isKnown {
-			return false, !isKnown
-		}
+	if isLeftOut, isKnown := m.except.leavesOut(r.Path, budget); isLeftOut || !isKnown {
+		return false, !isKnown
+	}
+	if isLeftOut, isKnown := m.exceptHosts.leavesOut(r.Authority, budget); isLeftOut || !isKnown {
+		return false, !isKnown
 	}
 	hasHost, isHostKnown := m.authority.matches(r.Authority, false, budget)
 	if isHostKnown && !hasHost {

@@ -127,6 +127,9 @@ func (s virtualService) serves(r oda.Route) bool {
 
 // isCurrent reports whether a VirtualService has the route and the destination of its API.
 func (s virtualService) isCurrent(a *api) bool {
+	if a.place.Unshielded != "" {
+		return s.serves(a.route) && isRefusal(s.rule)
+	}
 	return s.serves(a.route) && targetOf(s.rule) == a.destination()
 }
 

@@ -25,6 +25,8 @@ type Input struct {
 	Route, Monitor types.UID
 	// Conflict is the reason why the API does not get its path; nil when it does.
 	Conflict *paths.Conflict
+	// Unshielded is [paths.Place.Unshielded].
+	Unshielded string
 	// HeldBack is true if the API is paused and its VirtualService differs from the spec or has an outdated copy.
 	HeldBack   bool
 	Entrypoint Entrypoint

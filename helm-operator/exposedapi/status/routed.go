@@ -55,10 +55,16 @@ func routed(in Input) metav1.Condition {
 func closed(in Input) *finding {
 	why := WhyClosed(in.API, in.Settings)
 	isDeployed := in.Route != "" && in.failure() == "" && !in.HeldBack
-	if why == "" || !isDeployed {
-		return nil
+	switch {
+	case isDeployed && why != "":
+		return refusal(oda.ReasonNotEnforced, "%s", why)
+	case isDeployed && in.Unshielded != "":
+		return refusal(oda.ReasonPathConflict, "The API is closed and responds with 503. A closed or internal API has "+
+			"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
+			"routes, because too many of them overlap with the path, or one has a wider host. Give one of the two APIs "+
+			"another spec.path, spec.implementation or spec.port.", in.Unshielded)
 	}
-	return refusal(oda.ReasonNotEnforced, "%s", why)
+	return nil
 }
 
 // WhyClosed returns the message of an API that the settings close, and "" for any other API.

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package paths
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// Istio puts only the rule for "/" last, so a shield in the VirtualService of "/" can precede the routes of any
+// namespace. Such a shield must leave out all of their requests. If it cannot, "/" is closed and has no shields.
+
+// Envoy matches the path of a request, with the query, and its authority as headers of these names.
+const (
+	pathHeader      = ":path"
+	authorityHeader = ":authority"
+)
+
+// maxSparedHosts bounds the size of a shield, which has matches for each host.
+const maxSparedHosts = 20
+
+// sparingOthers returns the rule of a shield for the VirtualService of "/". It returns false if no rule can both refuse
+// the shield's path and leave out the other routes. The caller holds the lock.
+func (d *Directory) sparingOthers(root oda.Route, shield nested) (map[string]any, bool) {
+	own := strings.ToLower(root.Hosts[0])
+	spared, isPossible := d.sparedBy(root, shield.route.Matches)
+	if !isPossible || len(spared) > maxSparedHosts {
+		return nil, false
+	}
+	others := slices.DeleteFunc(slices.Sorted(maps.Keys(spared)), func(host string) bool { return host == own })
+	var matches []any
+	for _, host := range append([]string{own}, others...) {
+		without, fits := exceptionsFor(host, spared)
+		if !fits {
+			return nil, false
+		}
+		rule := shield.rule
+		if len(without) > 0 {
+			rule = withCondition(rule, "withoutHeaders", without)
+		}
+		if host != own {
+			rule = withCondition(rule, "authority", map[string]any{"regex": authorityPattern(host)})
+		}
+		ofHost, _ := rule["match"].([]any)
+		matches = append(matches, ofHost...)
+	}
+	rule := maps.Clone(shield.rule)
+	rule["match"] = matches
+	return rule, true
+}
+
+// sparedBy returns, by host, the patterns of the routes that a shield with some matches would hide. It returns false if
+// such a route has only a wider host than "/". A Gateway for the host of "/" merges both routes, so the shield would
+// hide the route. A Gateway for the wider host does not, so "/" would get the requests that the shield leaves out.
+func (d *Directory) sparedBy(root oda.Route, matches []oda.Match) (map[string][]string, bool) {
+	own := root.Hosts[0]
+	spared := map[string][]string{}
+	for _, s := range d.routes {
+		for _, c := range d.visibleClaims(s) {
+			if c.Gateway != root.Gateway || !overlap(c.Matches, matches) {
+				continue
+			}
+			isWider := slices.ContainsFunc(c.Hosts, func(host string) bool { return covers(host, own) })
+			hasHost := slices.ContainsFunc(c.Hosts, func(host string) bool { return strings.EqualFold(host, own) })
+			if isWider && !hasHost && !isRefusal(s.rule) {
+				return nil, false
+			}
+			for _, host := range hostsWithin(own, c.Hosts) {
+				spared[host] = append(spared[host], patternsOf(c.Matches)...)
+			}
+		}
+	}
+	return spared, true
+}
+
+// visibleClaims returns no claims if the gateway may not see a VirtualService, because "/" would get its requests.
+func (d *Directory) visibleClaims(s virtualService) []claim {
+	isLeaving := d.apis[s.owner] != nil && d.apis[s.owner].isInternal
+	isExported := len(s.exportTo) == 0 || slices.Contains(s.exportTo, "*")
+	if isLeaving || !isExported {
+		return nil
+	}
+	return s.claims
+}
+
+// hostsWithin returns the hosts that a host covers, in lower case.
+func hostsWithin(outer string, hosts []string) []string {
+	var within []string
+	for _, host := range hosts {
+		if covers(outer, host) {
+			within = append(within, strings.ToLower(host))
+		}
+	}
+	return within
+}
+
+// exceptionsFor returns the field withoutHeaders of a shield's matches for a host. It has the paths of the routes that
+// apply to the whole host, and the narrower hosts, which get matches of their own.
+func exceptionsFor(host string, spared map[string][]string) (without map[string]any, fits bool) {
+	patterns := map[string][]string{}
+	for other, paths := range spared {
+		if covers(other, host) {
+			patterns[pathHeader] = append(patterns[pathHeader], paths...)
+		} else if covers(host, other) {
+			patterns[authorityHeader] = append(patterns[authorityHeader], authorityPattern(other))
+		}
+	}
+	without = map[string]any{}
+	for header, alternatives := range patterns {
+		slices.Sort(alternatives)
+		regex := strings.Join(slices.Compact(alternatives), "|")
+		if len(regex) > maxRegex {
+			return nil, false
+		}
+		without[header] = map[string]any{"regex": regex}
+	}
+	return without, true
+}
+
+// authorityPattern returns a host, which may be a wildcard, as a regular expression for the authority of a request.
+func authorityPattern(host string) string {
+	return "(?i)" + strings.Replace(regexp.QuoteMeta(host), `\*`, ".*", 1) + "(:[0-9]+)?"
+}
+
+// patternsOf returns the matches as regular expressions for [pathHeader].
+func patternsOf(matches []oda.Match) []string {
+	path := matches[0].Path
+	if slices.Equal(matches, []oda.Match{{Exact: true, Path: path}, {Path: path + "/"}}) {
+		return []string{regexp.QuoteMeta(path) + "([/?].*)?"} // One pattern needs half the room.
+	}
+	var patterns []string
+	for _, m := range matches {
+		rest := ".*"
+		if m.Exact {
+			rest = `(\?.*)?`
+		}
+		patterns = append(patterns, regexp.QuoteMeta(m.Path)+rest)
+	}
+	return patterns
+}
+
+// ShieldedNamespaces returns the namespaces whose deployed shields depend on a VirtualService with one of the bindings.
+func (d *Directory) ShieldedNamespaces(bindings ...Binding) []string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	namespaces := map[string]bool{}
+	for name, s := range d.routes {
+		root := s.route()
+		hasShield := root.Path == "/" && slices.ContainsFunc(s.copies, isRefusal)
+		if hasShield && slices.ContainsFunc(bindings, func(b Binding) bool { return b.IsFor(root.Gateway) }) {
+			namespaces[name.Namespace] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(namespaces))
+}
