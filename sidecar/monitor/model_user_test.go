@@ -33,7 +33,8 @@ func (j *judge) advice() (commands []advice) {
 	isApart := func(name string) bool {
 		g := j.groups[name]
 		g.read()
-		isSettled := g.isOneGroup() && len(g.rows[g.primaries[0]]) >= len(g.members)
+		isUnlisted := func(pod *modelPod) bool { return !g.listsAsUp(g.primaries[0], pod) }
+		isSettled := g.isOneGroup() && !slices.ContainsFunc(g.members, isUnlisted)
 		return !isSettled && !j.isStranded(name)
 	}
 	if j.health.Status != metav1.ConditionFalse {
