@@ -544,7 +544,7 @@ api:
     meaning: The objects of the API cannot be created or changed.
     next: [correctAPI]
   PathConflict:
-    meaning: Another API has the path, or a route cannot hold one more API below its path.
+    meaning: Another API has the path, a route cannot hold one more API below its path, or the route for / cannot refuse the path of a closed or internal API.
     next: [resolveConflict]
   PodsAnnotated:
     meaning: The implementation's pods are annotated.
