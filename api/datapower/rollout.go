@@ -3,8 +3,8 @@
 package datapower
 
 // AcceptRevisionAnnotation on a DataPowerService names a DataPowerRollout that goes on although the rollout gate rejected it,
-// or the gateways cannot be inspected. A blocked change that has no DataPowerRollout is named by the hash in its message.
-// The annotation has no effect on other rollouts.
+// or the gateways cannot be inspected. A blocked change that has no DataPowerRollout is named by the hash in its
+// message. The annotation has no effect on other rollouts.
 const AcceptRevisionAnnotation = "datapower.ibm.com/accept-revision"
 
 // RetryRolloutAnnotation on a DataPowerService repeats the check of a change that the rollout gate has rejected. Each

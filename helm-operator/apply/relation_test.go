@@ -30,7 +30,9 @@ func TestEachObjectHasOneRelationThatAllQuestionsAgreeWith(t *testing.T) {
 			case unlabelled:
 				u.SetLabels(nil)
 			}
-			typed := &metav1.ObjectMeta{Name: u.GetName(), Labels: u.GetLabels(), OwnerReferences: u.GetOwnerReferences()}
+			typed := &metav1.ObjectMeta{
+				Name: u.GetName(), Labels: u.GetLabels(), OwnerReferences: u.GetOwnerReferences(),
+			}
 			title := form + ", with the controller " + string(controller)
 			assert.Equal(t, want, RelationOf(u, gw.UID), title)
 			assert.Equal(t, want, RelationOf(typed, gw.UID), title)

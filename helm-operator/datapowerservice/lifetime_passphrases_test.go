@@ -44,8 +44,9 @@ func TestANewServiceWaitsOnlyForThePassphraseOfAnExistingConfigVolume(t *testing
 	}{
 		"the volume has config:":        {path: configFolder, spec: shopDomain, ordinal: "0", waits: true},
 		"a later gateway has the claim": {path: configFolder, spec: shopDomain, ordinal: "2", waits: true},
-		"the volume has a parent":       {path: "/opt/ibm/datapower/drouter", spec: shopDomain, ordinal: "0", waits: true},
-		"the volume has the domain":     {path: configFolder + "/shop", spec: shopDomain, ordinal: "0", waits: true},
+		"the volume has a parent": {path: "/opt/ibm/datapower/drouter", spec: shopDomain, ordinal: "0",
+			waits: true},
+		"the volume has the domain": {path: configFolder + "/shop", spec: shopDomain, ordinal: "0", waits: true},
 		"another service's passphrase": {
 			path: configFolder, spec: shopDomain, ordinal: "0", survivor: "gw-a-shop-passphrase", waits: true,
 		},
@@ -54,7 +55,8 @@ func TestANewServiceWaitsOnlyForThePassphraseOfAnExistingConfigVolume(t *testing
 		"there is no such claim":        {path: configFolder, spec: shopDomain, ordinal: "old"},
 		"the claim is being deleted":    {path: configFolder, spec: shopDomain, ordinal: "0", isClaimDeleted: true},
 		"a domain is new":               {path: configFolder, spec: twoDomains, ordinal: "0", survivor: shopPassphrase},
-		"the domain was renamed":        {path: configFolder, spec: shopDomain, ordinal: "0", survivor: "gw-a-passphrase"},
+		"the domain was renamed": {path: configFolder, spec: shopDomain, ordinal: "0",
+			survivor: "gw-a-passphrase"},
 		"no passphrase is generated": {
 			path: configFolder, ordinal: "0",
 			spec: "peering: [{name: a, domain: a}]\ndomains: [{name: a, passwordMap: [{alias: db, generate: true}]}]",

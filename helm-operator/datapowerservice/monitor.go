@@ -63,12 +63,6 @@ func isDefault(monitor client.Object, service types.UID) bool {
 	return relation == apply.Ours || relation == apply.Orphan
 }
 
-// haveSameOwner reports whether two states of a monitor give the same result of [isDefault] for every service.
-func haveSameOwner(a, b client.Object) bool {
-	haveSameController := equality.Semantic.DeepEqual(metav1.GetControllerOf(a), metav1.GetControllerOf(b))
-	return haveSameController && apply.IsRendered(a) == apply.IsRendered(b)
-}
-
 // isClaimed reports whether Argo CD or Helm has applied its own manifest to the default monitor of a service. These
 // tools do not delete the monitor while it has our owner or keep mark, so its settings would outlive that manifest.
 func isClaimed(monitor client.Object, service types.UID) bool {
@@ -123,13 +117,19 @@ func watchValues(wake func(before, after client.Object) []reconcile.Request) []k
 	}
 }
 
+// isSameMonitor reports whether two states of a monitor give each service the same values and the same problems.
+func isSameMonitor(a, b client.Object) bool {
+	hasSameController := equality.Semantic.DeepEqual(metav1.GetControllerOf(a), metav1.GetControllerOf(b))
+	hasSameOwner := hasSameController && apply.IsRendered(a) == apply.IsRendered(b)
+	hasSameSettings := maps.Equal(a.GetAnnotations(), b.GetAnnotations()) && monitorsPeering(a) == monitorsPeering(b)
+	hasSameError := status.MonitorError(a) == status.MonitorError(b)
+	hasSameProblems := hasSameError && status.PeeringFault(a) == status.PeeringFault(b)
+	return hasSameOwner && hasSameSettings && hasSameProblems
+}
+
 // monitorChanged returns the service of a monitor if the value operator.monitor or a reported problem may have changed.
 func monitorChanged(before, after client.Object) []reconcile.Request {
-	if before != nil && after != nil && haveSameOwner(before, after) &&
-		maps.Equal(before.GetAnnotations(), after.GetAnnotations()) &&
-		monitorsPeering(before) == monitorsPeering(after) &&
-		status.MonitorError(before) == status.MonitorError(after) &&
-		status.PeeringFault(before) == status.PeeringFault(after) {
+	if before != nil && after != nil && isSameMonitor(before, after) {
 		return nil
 	}
 	if after == nil {

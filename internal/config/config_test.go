@@ -80,7 +80,8 @@ func TestSettingsOfAPIsComeFromTheEnvironment(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, oda.Settings{
 		Gateway: "component-gateway", Metrics: oda.MetricsServiceMonitor, SegmentSafePrefix: true,
-		InternalSegments: []string{"managementFunction", "securityFunction"}, UnsupportedPolicies: oda.RefuseAccessControl,
+		InternalSegments:    []string{"managementFunction", "securityFunction"},
+		UnsupportedPolicies: oda.RefuseAccessControl,
 	}, s.Settings)
 	s, err = read(func(name string) string {
 		return map[string]string{

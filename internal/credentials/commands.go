@@ -261,14 +261,18 @@ func (s *Scanner) namedSecret(name string, c command.Command) []int {
 		c.Words = c.Words[:at]
 	}
 	last := len(c.Words) - 1
-	first, secret := last, false
+	first := last
+	var secret bool
 	switch {
 	case name == "header-rewrite": // header-rewrite NAME PATTERN VALUE NORMALIZE
-		first, last, secret = 3, 3, secretName.MatchString(c.Word(1))
+		first = 3
+		last = first
+		secret = secretName.MatchString(c.Word(1))
 	case name == "modify" && last > 2:
 		secret = ruleOfCommand(c).setsSecret()
 	case name == "value":
-		first, secret = 1, secretName.MatchString(s.variable)
+		first = 1
+		secret = secretName.MatchString(s.variable)
 	case pairs[name] > 0 && last > 1:
 		first = firstValueOf(c)
 		secret = secretName.MatchString(c.Word(first-1)) || (name == "variable" && s.policyVariables.names[c.Word(1)])

@@ -31,7 +31,8 @@ var (
 	algorithm = regexp.MustCompile(`(\b|_|hmac)(aes|a|sha|rsa|[hrep]s)-?(128|192|256|384|512|1024|2048|4096)`)
 	// qualifiedName matches a name that has the form of a login, such as wsse:Password or group:gold.
 	qualifiedName = regexp.MustCompile(
-		`^(ws[a-z]{0,3}|samlp?|xs[dil]?|ds|dsig|xenc|soap|soapenv|dp|t?ns|oauth|group|role|scope|read|write):[a-z_.:/-]+$`)
+		`^(ws[a-z]{0,3}|samlp?|xs[dil]?|ds|dsig|xenc|soap|soapenv|dp|t?ns|` +
+			`oauth|group|role|scope|read|write):[a-z_.:/-]+$`)
 	// exampleLogin matches the logins with which comments and messages explain a syntax.
 	exampleLogin = regexp.MustCompile(`^\s*["']?[\w.-]*:(pass(word|wd)?|pwd?|x+|\*+|%s)["'@]`)
 

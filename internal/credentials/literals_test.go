@@ -80,8 +80,9 @@ func TestOnlyARandomValueOrAKnownFormIsMoreThanASuspicion(t *testing.T) {
 		`password = "required field"`: false, `password = "wsse:Password"`: false, `ftp://user:password@host`: false,
 		`secret = "invalidClientCredentials"`: false, `btoa("user:pass")`: false,
 		`secretKey = "QwHdKzMxNvBaLsKdJfHgPoIuYt"`: true, `apiKey = "qwhdkzmxnvbalskdjfhgpoiuyt"`: true,
-		`password="admin:supersecret"`: true, `secret = "aes256-Zq81vTx0"`: true, `credentials = "user:password"`: false,
-		`credential = "group:gold"`: false, `secret = "jwt-hs256-key"`: false, `secretKey = "aes256-cbc"`: false,
+		`password="admin:supersecret"`: true, `secret = "aes256-Zq81vTx0"`: true,
+		`credentials = "user:password"`: false,
+		`credential = "group:gold"`:     false, `secret = "jwt-hs256-key"`: false, `secretKey = "aes256-cbc"`: false,
 		`secret = "A128CBC-HS256"`: false, `secret = "missingJWTSigningSecret"`: false,
 	} {
 		assert.Equal(t, []int{1}, SecretLines("a.js", []byte(text)), text)

@@ -15,7 +15,8 @@ func TestEachNamedValueIsReplacedAndItsNameStays(t *testing.T) {
 		`header "partner" "hush"`, `add-header-policy "*" "X-Partner" "hush"`, `Protected-Header kid "hush"`,
 		`header-rewrite X-Partner "hush" "hush"`, `setvar INPUT var://context/a/b "hush"`, `variable partner "hush"`,
 		"variable \"var://context/a/b\"\n  value \"hush\"", `modify "*/*/*?Property=Value" change "hush"`,
-		`action a; parameter partner "hush"; exit`, `<ParameterName>a</ParameterName><ParameterValue>hush</ParameterValue>`,
+		`action a; parameter partner "hush"; exit`,
+		`<ParameterName>a</ParameterName><ParameterValue>hush</ParameterValue>`,
 	} {
 		for _, start := range []string{"", "  ", "\t", "#  ", "\u00a0"} {
 			text := start + form + "\r\n"

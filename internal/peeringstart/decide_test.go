@@ -91,14 +91,15 @@ func TestWhichPodStarts(t *testing.T) {
 		"the founder's node is lost":      {[]string{"turn overdue", ""}, "- found"},
 		"probes pass before the gateways": {[]string{"probed", "probed", "probed"}, "found next join"},
 		"the group has a primary":         {[]string{"member primary", ""}, "- next"},
-		"the group has no primary":        {[]string{"member replica", "member replica", "", "probed"}, "- - wait wait"},
-		"the primary terminates":          {[]string{"member primary terminating", ""}, "- wait"},
-		"the primary's node is lost":      {[]string{"member primary lost", "member replica", ""}, "- - wait"},
-		"the last copy is gone":           {[]string{"member replica overdue", ""}, "- found"},
-		"another group has no primary":    {[]string{"member replica rekeyed", ""}, "- found"},
-		"a pod already joins":             {[]string{"member replica", "turn", "joining"}, "- - join"},
-		"no inspection since a restart":   {[]string{"member primary", "restarted"}, "- wait"},
-		"the only gateway has restarted":  {[]string{"restarted"}, "found"},
+		"the group has no primary": {[]string{"member replica", "member replica", "", "probed"},
+			"- - wait wait"},
+		"the primary terminates":         {[]string{"member primary terminating", ""}, "- wait"},
+		"the primary's node is lost":     {[]string{"member primary lost", "member replica", ""}, "- - wait"},
+		"the last copy is gone":          {[]string{"member replica overdue", ""}, "- found"},
+		"another group has no primary":   {[]string{"member replica rekeyed", ""}, "- found"},
+		"a pod already joins":            {[]string{"member replica", "turn", "joining"}, "- - join"},
+		"no inspection since a restart":  {[]string{"member primary", "restarted"}, "- wait"},
+		"the only gateway has restarted": {[]string{"restarted"}, "found"},
 	} {
 		assert.Equal(t, c.words, decideAll(podsOf(c.pods...), epoch), name)
 	}

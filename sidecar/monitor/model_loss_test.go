@@ -17,7 +17,8 @@ type entryLife struct {
 	addresses map[string]bool
 	// isGivenUp means that the user has run a command which the status has printed with that consequence.
 	isGivenUp bool
-	// hadStranger and hadSplitBrain say that a foreign member has run, and a primary without the entry beside one with it.
+	// hadStranger and hadSplitBrain say that a foreign member has run, and a primary without the entry beside one
+	// with it.
 	hadStranger, hadSplitBrain bool
 	// wasRestartedInside means that a person has restarted the peering inside a container.
 	wasRestartedInside bool

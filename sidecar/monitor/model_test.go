@@ -185,7 +185,8 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{
 		"new members learn the dead primary from a kept survivor",
-		"3 link=eager unknown=peers; rollout 2 5 0; partition 2 1800 30; dead-node 0 90 3; evict 0 20 30; backoff 2 90 30",
+		"3 link=eager unknown=peers; rollout 2 5 0; partition 2 1800 30; dead-node 0 90 3; evict 0 20 30; " +
+			"backoff 2 90 30",
 	},
 	{"a cut-off replica has a lower offset", "3; partition 1 1800 30; crash 0 0 120"},
 	{
@@ -218,7 +219,8 @@ func TestPastViolationsWithOneMoreEvent(t *testing.T) {
 		for range 1 + checks/250 {
 			h, err := parseHistory(past.history)
 			require.NoError(t, err)
-			h.events = slices.Insert(h.events, random.IntN(len(h.events)+1), rapid.Custom(drawEvent).Example(random.Int()))
+			h.events = slices.Insert(h.events, random.IntN(len(h.events)+1),
+				rapid.Custom(drawEvent).Example(random.Int()))
 			if random.IntN(2) == 0 {
 				h = h.withRestarts()
 			}

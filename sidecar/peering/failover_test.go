@@ -46,13 +46,16 @@ func wasReset(gw *peering.Gateway, _ *peering.Member) {
 }
 
 func wasRefused(gw *peering.Gateway, _ *peering.Member) {
-	gw.Resets = []peering.Reset{{Domain: gwd.Domain, Peering: gwd.Name, Strategy: peering.StrategyAction, Refused: true}}
+	gw.Resets = []peering.Reset{{Domain: gwd.Domain, Peering: gwd.Name, Strategy: peering.StrategyAction,
+		Refused: true}}
 }
 
 // marked gives a gateway a mark that names the primary at 10.0.0.N.
 func marked(role gatewaypod.Role, primary byte) func(*peering.Gateway, *peering.Member) {
 	return func(gw *peering.Gateway, _ *peering.Member) {
-		mark := gatewaypod.Mark{Role: role, Primary: address(primary).String(), PrimaryPod: fmt.Sprint("gw-", primary-1)}
+		mark := gatewaypod.Mark{
+			Role: role, Primary: address(primary).String(), PrimaryPod: fmt.Sprint("gw-", primary-1),
+		}
 		gw.Marks = gw.Marks.With(gwd.String(), mark)
 	}
 }
@@ -108,7 +111,8 @@ func TestActionsAfterAllTimeouts(t *testing.T) {
 		{"unless it has a mark itself", "", gateways{listing(1, "", asPrimary), holder}},
 		{"a container waits for its sign", "promote gw-2", gateways{listing(1, "", held), survivor}},
 		{"two primaries are left alone", "", gateways{listing(3, "(1) 3*"), listing(4, "4* 5"), listing(5, "4* 5")}},
-		{"a replica may be disabled", "admin-state gw-1", gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasRefused)}},
+		{"a replica may be disabled", "admin-state gw-1",
+			gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasRefused)}},
 		{"not if it names no live peer", "", gateways{listing(1, "1* 2"), listing(2, "1* 2 (9)", wasRefused, noPeers)}},
 		{"the primary never", "", gateways{listing(1, "1* 2 (9)", wasRefused), listing(2, "1* 2")}},
 		{"rows lag behind a dead primary", "", gateways{listing(1, "", stopped), listing(2, "1* 2 3 (9)"), listing(3, "1* 2 3")}},

@@ -19,8 +19,9 @@ func TestWhichMembersGetAMark(t *testing.T) {
 		gateways      gateways
 		roles, change string
 	}{
-		"a group with traffic":      {gateways{listing(1, "1* 2"), listing(2, "1* 2")}, "primary replica", ""},
-		"a group without traffic":   {gateways{listing(1, "1* 2", neverReady), listing(2, "1* 2", neverReady)}, "- -", ""},
+		"a group with traffic": {gateways{listing(1, "1* 2"), listing(2, "1* 2")}, "primary replica", ""},
+		"a group without traffic": {gateways{listing(1, "1* 2", neverReady), listing(2, "1* 2", neverReady)}, "- -",
+			""},
 		"only others list a member": {gateways{listing(1, "1* 2"), listing(2, "")}, "primary -", ""},
 		"the primary is silent":     {gateways{listing(1, "", asPrimary), listing(2, "1* 2")}, "primary replica", ""},
 		"a member is disabled": {

@@ -27,8 +27,9 @@ func TestThePublicAddressIsReadFromTheEnvironment(t *testing.T) {
 		require.NoError(t, err, host)
 		assert.Equal(t, oda.Settings{
 			Gateway: oda.DefaultGateway, Metrics: oda.MetricsServiceMonitor, SegmentSafePrefix: true,
-			InternalSegments: []string{oda.SegmentManagement, oda.SegmentSecurity}, UnsupportedPolicies: oda.RefuseAccessControl,
-			PublicHostname: host, PublicScheme: "https", PublicPort: 8443, AllowExternalName: true,
+			InternalSegments:    []string{oda.SegmentManagement, oda.SegmentSecurity},
+			UnsupportedPolicies: oda.RefuseAccessControl,
+			PublicHostname:      host, PublicScheme: "https", PublicPort: 8443, AllowExternalName: true,
 		}, got.Settings)
 	}
 }

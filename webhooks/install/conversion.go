@@ -51,7 +51,8 @@ type Conversion struct {
 	Serving *certs.Serving
 	// Certificates rotates the certificate. AddToManager sets its namespace, names and client.
 	Certificates certs.Rotator
-	// ServeOlderVersions makes the CRD serve the older versions once they can be converted. See [InstalledByClassicOLM].
+	// ServeOlderVersions makes the CRD serve the older versions once they can be converted.
+	// See [InstalledByClassicOLM].
 	ServeOlderVersions bool
 	// Recorder records events that require action by an administrator.
 	Recorder events.EventRecorder

@@ -33,6 +33,8 @@ func TestAnEventReportsFiveMinutesWithoutAResponse(t *testing.T) {
 	callAfter(time.Second, refused)
 	require.Len(t, recorder.Events, 1)
 	assert.Equal(t, "Warning ClusterError The conversion webhook has not responded for 5 minutes, so the older API "+
-		"versions of DataPowerService do not work (connection refused). To see why its pods do not run: kubectl describe "+
-		"replicasets,pods -l app.kubernetes.io/name=datapower-operator-conversion-webhook -n operators", <-recorder.Events)
+		"versions of DataPowerService do not work (connection refused). To see why its pods do not run: "+
+		"kubectl describe "+
+		"replicasets,pods -l app.kubernetes.io/name=datapower-operator-conversion-webhook -n operators",
+		<-recorder.Events)
 }

@@ -25,7 +25,8 @@ func InstalledByClassicOLM(getenv func(string) string) bool { return getenv(vers
 
 // update writes spec.conversion and the served versions in one patch, if they differ.
 func (c *Conversion) update(
-	ctx context.Context, crd *apiextensionsv1.CustomResourceDefinition, stanza *apiextensionsv1.CustomResourceConversion,
+	ctx context.Context, crd *apiextensionsv1.CustomResourceDefinition,
+	stanza *apiextensionsv1.CustomResourceConversion,
 ) error {
 	next := c.updated(crd, stanza)
 	if next == nil {

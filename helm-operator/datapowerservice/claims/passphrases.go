@@ -115,7 +115,8 @@ func (r *Reconciler) creationOfPassphrases(
 	}
 	created := map[string]time.Time{}
 	for _, secret := range secrets.Items {
-		isNamed := slices.ContainsFunc(passphrases, func(g v1beta3.GeneratedSecret) bool { return g.Name == secret.Name })
+		isNamed := slices.ContainsFunc(passphrases,
+			func(g v1beta3.GeneratedSecret) bool { return g.Name == secret.Name })
 		isPassphrase := isNamed || isPassphraseOf(svc.Name, secret.Name)
 		if isPassphrase && secret.DeletionTimestamp == nil {
 			created[secret.Name] = secret.CreationTimestamp.Time

@@ -34,11 +34,13 @@ func TestOnlyAReportOfAnotherModeStallsTheService(t *testing.T) {
 		changes []func(*Input)
 		warning string
 	}{
-		"all confirm it":     {[]func(*Input){wantsFIPS, says(0, saysFIPS), says(1, saysFIPS), says(2, saysFIPS)}, none},
+		"all confirm it": {[]func(*Input){wantsFIPS, says(0, saysFIPS), says(1, saysFIPS), says(2, saysFIPS)},
+			none},
 		"none was asked yet": {[]func(*Input){wantsFIPS, says(0, `"x":1`)}, none},
 		"nobody wants it":    {[]func(*Input){says(0, saysPermissive)}, none},
-		"a former run":       {[]func(*Input){wantsFIPS, says(0, saysPermissive), containerIs(0, "restartCount: 1")}, none},
-		"an unknown mode":    {[]func(*Input){wantsFIPS, says(0, saysNoMode)}, unconfirmed},
+		"a former run": {[]func(*Input){wantsFIPS, says(0, saysPermissive), containerIs(0, "restartCount: 1")},
+			none},
+		"an unknown mode": {[]func(*Input){wantsFIPS, says(0, saysNoMode)}, unconfirmed},
 	} {
 		got := Compute(healthy(t, c.changes...))
 		assert.Contains(t, computed(got, "Ready"), "True", name)

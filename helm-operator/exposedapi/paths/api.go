@@ -15,8 +15,8 @@ type api struct {
 	route  oda.Route // without a gateway when the API is not to be routed
 	routed bool      // see claim
 	// trusted is true while the API's VirtualService proves that the API has its path: for new APIs, which includes all
-	// after a restart, and for APIs that have their place. After a change of the path it is false, because the user could
-	// have created the VirtualService by hand.
+	// after a restart, and for APIs that have their place. After a change of the path it is false, because the user
+	// could have created the VirtualService by hand.
 	trusted              bool
 	place                Place
 	isClosed, isInternal bool

@@ -61,7 +61,8 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 		assert.True(t, s.IsDeployed(root.Key, nil))
 
 		open := rulesIn(routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404)))
-		assert.Equal(t, open, s.RefreshCopies(DeployedFor(root, s.settings, false), open), "an open rule stays shielded")
+		assert.Equal(t, open, s.RefreshCopies(DeployedFor(root, s.settings, false), open),
+			"an open rule stays shielded")
 
 		s.paused[root.Key] = false
 		s.remove(t, internalAPI("").Key)

@@ -50,7 +50,8 @@ func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 // withShields adds the shields that a route needs because its deployed copies differ from the wanted ones. The caller
 // holds the lock.
 func (d *Directory) withShields(rules []any, deployed Deployed, wanted []any) []any {
-	copies, present := readCopies(rules, deployed.Route), readCopies(wanted, deployed.Route)
+	copies := readCopies(rules, deployed.Route)
+	present := readCopies(wanted, deployed.Route)
 	for _, n := range below(deployed.Path, d.nestedIn(scope{deployed.Gateway, deployed.namespace})) {
 		if !n.isShield || !exposes(deployed, copies, n) {
 			continue

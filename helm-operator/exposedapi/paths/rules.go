@@ -147,7 +147,8 @@ func (m matcher) appliesTo(r Request) bool {
 
 func (m matcher) isCatchAll() bool {
 	hasAllPaths := m.uri == textMatch{} || m.uri.prefix == "/" || m.uri.regex == ".*"
-	return hasAllPaths && m.authority == textMatch{} && m.except == textMatch{} && m.exceptHosts == textMatch{}
+	hasNoException := m.except == textMatch{} && m.exceptHosts == textMatch{}
+	return hasAllPaths && hasNoException && m.authority == textMatch{}
 }
 
 // evaluate reports whether the match gets a request for certain, or else whether it gets some requests of the API.

@@ -61,8 +61,8 @@ func closed(in Input) *finding {
 	case isDeployed && in.Unshielded != "":
 		return refusal(oda.ReasonPathConflict, "The API is closed and responds with 503. A closed or internal API has "+
 			"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
-			"routes, because too many of them overlap with the path, or one has a wider host. Give one of the two APIs "+
-			"another spec.path, spec.implementation or spec.port.", in.Unshielded)
+			"routes, because too many of them overlap with the path, or one has a wider host. "+
+			"Give one of the two APIs another spec.path, spec.implementation or spec.port.", in.Unshielded)
 	}
 	return nil
 }

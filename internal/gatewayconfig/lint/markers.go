@@ -73,7 +73,9 @@ func numbered(subject finding.Subject, counts map[finding.Subject]int) finding.S
 
 // reportMarker does not use [Linter.mistakef], because a marker is certain whatever else may edit the files.
 func (l *Linter) reportMarker(m marker.Marker, at finding.Place, subject finding.Subject, where string) {
-	f := finding.Finding{Severity: finding.Warning, Rule: finding.RemovedValue, Place: at, Subject: subject, Certain: true}
+	f := finding.Finding{
+		Severity: finding.Warning, Rule: finding.RemovedValue, Place: at, Subject: subject, Certain: true,
+	}
 	if l.Strict {
 		f.Severity = finding.TraitsOf(f.Rule).Certain
 	}

@@ -50,7 +50,9 @@ func TestAPodIsDeletedOnlyAsTheDecisionSawIt(t *testing.T) {
 			require.NoError(t, cluster.Status().Update(t.Context(), live))
 
 			d := owned.Deleter{Client: cluster, Inspector: &inspection.Inspector{Live: cluster}, Recorder: recorder}
-			isDeleted, err := d.Delete(t.Context(), set, inspection.Of(set, seen), owned.Deletion{Pod: seen[0], Regarding: set})
+			isDeleted, err := d.Delete(t.Context(), set, inspection.Of(set, seen), owned.Deletion{
+				Pod: seen[0], Regarding: set,
+			})
 			assert.Equal(t, test.isDeleted, isDeleted)
 			assert.Equal(t, test.isConflict, apierrors.IsConflict(err), err)
 			assert.Equal(t, test.isDeleted, len(recorder.Events) == 1)
@@ -75,7 +77,9 @@ func TestNoCallerCanDeleteAGatewayThatAPeeringMayNeed(t *testing.T) {
 		found := inspection.Of(set, []*corev1.Pod{pod})
 		found.Basis, found.Gateways[0].Replicas = basis, 2
 
-		d := owned.Deleter{Client: cluster, Inspector: &inspection.Inspector{Live: cluster}, Recorder: &events.FakeRecorder{}}
+		d := owned.Deleter{
+			Client: cluster, Inspector: &inspection.Inspector{Live: cluster}, Recorder: &events.FakeRecorder{},
+		}
 		_, err := d.Delete(t.Context(), set, found, owned.Deletion{Pod: pod, Regarding: set})
 		require.NoError(t, err)
 		err = cluster.Get(t.Context(), client.ObjectKeyFromObject(pod), pod)

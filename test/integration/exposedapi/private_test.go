@@ -57,7 +57,8 @@ func TestAnInternalAPILosesTheRoutesOfUpstreamsOperator(t *testing.T) {
 	s.service("prodcatapi")
 	s.Apply(env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics", "segment: managementFunction"))
 	s.component("managementAPIs", "metrics")
-	const route = `{apiVersion: networking.istio.io/v1, kind: VirtualService, metadata: {name: %s, ownerReferences: [%s]},
+	const route = `{apiVersion: networking.istio.io/v1, kind: VirtualService,
+		metadata: {name: %s, ownerReferences: [%s]},
 spec: {hosts: ["*"], gateways: [component-gateway], http: [{route: [{destination: {host: prodcatapi}}]}]}}`
 	owner := fmt.Sprintf("{apiVersion: oda.tmforum.org/v1, kind: ExposedAPI, name: metrics, uid: %s, controller: true}",
 		s.Field("exposedapi/metrics", ".metadata.uid"))

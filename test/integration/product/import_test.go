@@ -64,7 +64,8 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	}
 	edit("datapowerservice.yaml", "accept: false", "accept: true")
 	edit("datapowerservice.yaml", "spec:\n", "spec:\n"+extras)
-	edit("domains/my-shop/My_Shop.cfg", "# VALUE REMOVED: basicauth\n  basicauth \"*/old/*\" \"reader\" \"\" \"\"\n", "")
+	edit("domains/my-shop/My_Shop.cfg", "# VALUE REMOVED: basicauth\n  basicauth \"*/old/*\" \"reader\" \"\" \"\"\n",
+		"")
 	run("shop/create-secrets.sh secrets -n appliance; kubectl datapower lint shop; " + apply)
 	assert.Equal(t, "No differences.\n", run(diff))
 	assert.NotRegexp(t, `hush|aHVzaC|\$[15]\$|H4sI`, run("kubectl datapower render -k shop -n appliance"), "as text, base64, hash or archive")

@@ -97,22 +97,8 @@ func (s *Scene) settled() (apis, routes map[string]*unstructured.Unstructured) {
 
 func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (map[Outcome]int, []string) {
 	s.Helper()
-	requests := map[string]arrival{}
-	for _, api := range apis {
-		urls := requestsOf(api, apis)
-		if s.world.isPrivate(api) {
-			for _, p := range probesOf(api) {
-				urls = append(urls, p.url)
-			}
-		}
-		for _, request := range urls {
-			if at, accepted := s.world.atPod(request); accepted {
-				requests[request] = at
-			}
-		}
-	}
 	var problems []string
-	v, counts := i.follow(s, s.expand("$gw"), requests), map[Outcome]int{}
+	v, counts := i.follow(s, s.expand("$gw"), s.arrivals(apis)), map[Outcome]int{}
 	for _, name := range slices.Sorted(maps.Keys(apis)) {
 		api := apis[name]
 		routed, promise := env.Condition(api, "Routed"), s.promise(api)
@@ -135,6 +121,25 @@ func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (m
 		}
 	}
 	return counts, problems
+}
+
+// arrivals returns the requests for the APIs that reach the gateway's pod.
+func (s *Scene) arrivals(apis map[string]*unstructured.Unstructured) map[string]arrival {
+	requests := map[string]arrival{}
+	for _, api := range apis {
+		urls := requestsOf(api, apis)
+		if s.world.isPrivate(api) {
+			for _, p := range probesOf(api) {
+				urls = append(urls, p.url)
+			}
+		}
+		for _, request := range urls {
+			if at, accepted := s.world.atPod(request); accepted {
+				requests[request] = at
+			}
+		}
+	}
+	return requests
 }
 
 // arrive reports whether all requests get what was promised. The details say what each request gets.

@@ -111,7 +111,8 @@ func exportDomain(
 		return export.Result{}, fmt.Errorf("%w: %w", ErrNotExported, gateways.ErrNoResponse)
 	case len(unread) > 0:
 		return export.Result{}, fmt.Errorf("%w: %s could not be read, and may have your changes: "+
-			"try again, or name the gateway that you changed with --gateway", ErrNotExported, strings.Join(unread, ", "))
+			"try again, or name the gateway that you changed with --gateway", ErrNotExported,
+			strings.Join(unread, ", "))
 	case len(unsaved) > 0:
 		return export.Result{}, fmt.Errorf("%w: domain %s has unsaved changes in %s: "+
 			"save them in the web interface, or add --save",

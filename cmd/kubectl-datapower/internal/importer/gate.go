@@ -93,7 +93,9 @@ func (im *importer) addManagement(folder string) error {
 		return nil
 	}
 	if im.spec.Domains[0].Name != backup.Default { // That domain comes first if the inputs have it.
-		im.spec.Domains = slices.Insert(im.spec.Domains, 0, v1beta3.Domain{Name: backup.Default, DPApp: &v1beta3.DPApp{}})
+		im.spec.Domains = slices.Insert(im.spec.Domains, 0, v1beta3.Domain{
+			Name: backup.Default, DPApp: &v1beta3.DPApp{},
+		})
 	}
 	files := im.spec.Domains[0].DPApp
 	configMap := export.Name(im.Name, folder, restManagement)

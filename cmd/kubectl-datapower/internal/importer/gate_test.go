@@ -65,7 +65,8 @@ func TestRESTManagementIsAddedIfNoInputEnablesIt(t *testing.T) {
 	} {
 		u := offline(t, input)
 		require.NoError(t, u.Run("import", "in"))
-		assert.Contains(t, FilesOf(t, "gateway")["REPORT.md"], "`domains/default/rest-mgmt.cfg` enables REST management")
+		assert.Contains(t, FilesOf(t, "gateway")["REPORT.md"],
+			"`domains/default/rest-mgmt.cfg` enables REST management")
 		var states []string
 		for management := range startImport(t, u, "gateway").Domain("default").All("RestMgmtInterface") {
 			states = append(states, management.Text("mAdminState"))

@@ -45,9 +45,10 @@ func TestARemovedValueReachesNoFileAndFailsLint(t *testing.T) {
 		"an unknown property": inExport(`<Later name="a"><Send>Bearer ` + randomKey + "</Send></Later>"),
 		"an exporter's header": inExport(`<OpenTelemetryExporter name="a"><Header><headerName>api-key</headerName>` +
 			"<headerValue>" + randomKey + "</headerValue></Header></OpenTelemetryExporter>"),
-		"a script":                     withLocalFile("a.js", script),
-		"a copy of a script":           withLocalFile("A.JS.old", script),
-		"a script in UTF-16":           withLocalFile("a.js", "\xff\xfe"+strings.Join(strings.Split(script, ""), "\x00")+"\x00"),
+		"a script":           withLocalFile("a.js", script),
+		"a copy of a script": withLocalFile("A.JS.old", script),
+		"a script in UTF-16": withLocalFile("a.js",
+			"\xff\xfe"+strings.Join(strings.Split(script, ""), "\x00")+"\x00"),
 		"a stylesheet":                 withLocalFile("a.xsl", stylesheet),
 		"a stylesheet named like data": withLocalFile("a.xml", stylesheet),
 		"a query":                      withLocalFile("a.xq", `let $password := "`+randomKey+`" return 1`),

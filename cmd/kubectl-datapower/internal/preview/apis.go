@@ -110,7 +110,8 @@ func (p Previewer) warnOfRoute(resource *unstructured.Unstructured, values map[s
 	api := oda.Read(resource)
 	settings := p.Chart.APIs[api.Kind]
 	if _, exposure := settings.Route(api); exposure != oda.Routed {
-		fmt.Fprintf(p.Warnings, "%s gets no route, because its segment is internal or its implementation is external.\n",
+		fmt.Fprintf(p.Warnings,
+			"%s gets no route, because its segment is internal or its implementation is external.\n",
 			api.Key)
 	} else if conflict, found := values["conflict"]; found {
 		fmt.Fprintf(p.Warnings, "Warning: %s gets no route: %s.\n", api.Key, conflict)

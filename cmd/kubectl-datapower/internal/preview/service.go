@@ -63,7 +63,8 @@ func addLegacyMonitor(values map[string]any, service *unstructured.Unstructured)
 	spec, _, _ := conversion.MonitorSpec(service) // The sidecar also ignores invalid settings.
 	if monitor["external"] == false && spec.MonitorGatewayPeering != nil {
 		typed := &v1beta3.DataPowerService{}
-		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(service.Object, typed) // The check reports a bad spec.
+		// The check reports a bad spec.
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(service.Object, typed)
 		monitor["peering"] = config.IsPeeringMonitored(typed, spec.MonitorGatewayPeering)
 	}
 }

@@ -18,7 +18,8 @@ import (
 
 // CheckMistakes returns a [kind.BlockedError] if the mistakes of an assembled revision forbid its deployment.
 func (s *Stager) CheckMistakes(ctx context.Context, cr client.Object, assembled assembly.Result) error {
-	mistakes, gaps := assembled.Mistakes, assembled.Gaps
+	mistakes := assembled.Mistakes
+	gaps := assembled.Gaps
 	first, err := s.firstRefusal(ctx, cr, mistakes)
 	if err != nil {
 		return err
