@@ -29,9 +29,11 @@ func (p Plan) ReplacedBy() Replacer {
 }
 
 // NeedsRollout reports whether the sidecar keeps a DataPowerRollout for the plan. Even if the sidecar replaces no pods,
-// it may have to delete a former extra pod, or to offer a stopped revision that the user can accept.
+// it may have to delete a former extra pod, or to offer a stopped revision that the user can accept. A blocked change
+// that Kubernetes has never seen has no revision to offer.
 func (p Plan) NeedsRollout() bool {
-	return p.ReplacedBy() == BySidecar || p.FreesRoom || p.Verdict.Rejected()
+	isUnseen := p.State == Blocked && p.Withheld != ""
+	return p.ReplacedBy() == BySidecar || p.FreesRoom || (p.Verdict.Rejected() && !isUnseen)
 }
 
 // HasOpenRollingUpdate reports whether a StatefulSet has a rolling update that the plan does not hold. That equals

@@ -130,7 +130,7 @@ func TestAnInspectionThatFallsDueDuringAReconcileIsNotLost(t *testing.T) {
 	s.reconcile()
 	q := s.r.newRequest(s.monitor)
 	require.NoError(t, q.observeObjects(t.Context()))
-	q.observeGateways(t.Context())
+	require.NoError(t, q.observeGateways(t.Context()))
 	require.False(t, q.isInspected)
 	s.r.Clock.(*clocktesting.FakePassiveClock).SetTime(noon.Add(time.Hour))
 	assert.Positive(t, q.report(t.Context(), outcome{}).requeue)

@@ -17,7 +17,7 @@ type nested struct {
 	rule  map[string]any
 	// target is the Service and port of the rule, which a refusal lacks. For a shield, it is the one to protect.
 	target string
-	// isShield is true for a refusal that only a route to the same target needs. See hidden.go.
+	// isShield is true for a refusal that only a route to the same target needs. See shields.go.
 	isShield bool
 	// created is the age of the VirtualService that has the rule.
 	created int64

@@ -34,6 +34,7 @@ func TestWithoutTheGateAnAddedMistakeReachesNoGatewayUntilItIsAccepted(t *testin
 	s.Ready("gw")
 	assert.Contains(t, s.Plugin("undo gw --yes", 1), "nothing to undo")
 	assert.Equal(t, pods, s.UIDs("pod/gw-0", "pod/gw-1"))
+	assert.Contains(t, s.Plugin("history gw", 0), "No revisions")
 
 	assert.Equal(t, hash, addMistake(s))
 	s.Patch("dp/gw", `{"spec":{"replicas":0}}`)

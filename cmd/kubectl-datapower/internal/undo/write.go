@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -15,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/interrupt"
 )
 
-var errEditedMeanwhile = errors.New("the service was edited after the command had read it: repeat the command")
+var errEditedMeanwhile = errors.New("somebody has edited it after the command had read it: repeat the command")
 
 // check finds out whether the undo can succeed as a whole. It changes nothing.
 func (u *undo) check(ctx context.Context, c cli.Clients) error {
@@ -49,7 +50,11 @@ func (u *undo) carryOut(ctx context.Context, c cli.Clients) error {
 // under any manager. Under another manager, only the remaining fields would survive, and Git could never remove them.
 func (u *undo) write(ctx context.Context, objects client.Client) error {
 	for _, one := range u.restores {
-		if err := one.Write(ctx, objects); err != nil {
+		err := one.Write(ctx, objects)
+		if apierrors.IsConflict(err) {
+			err = errEditedMeanwhile
+		}
+		if err != nil {
 			return fmt.Errorf("restore ConfigMap %s: %w", one.Live.Name, err)
 		}
 	}
@@ -83,7 +88,7 @@ func (u *undo) unedited(ctx context.Context, objects client.Reader) (*v1beta3.Da
 		return nil, fmt.Errorf("read the service again: %w", err)
 	}
 	if live.UID != u.Service.UID || live.Generation != u.Service.Generation {
-		return nil, errEditedMeanwhile
+		return nil, fmt.Errorf("DataPowerService %s: %w", live.Name, errEditedMeanwhile)
 	}
 	return live, nil
 }

@@ -31,7 +31,7 @@ func (w revisionWriter) awaitPassphrases(ctx context.Context, missing []string) 
 	message := fmt.Sprintf("generated Secret %s not found, and PVC %s may have passwords that need the former "+
 		"passphrase. Restore the Secret from a backup. To start with a new passphrase instead, "+
 		"which cannot read those passwords, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
-			strings.Join(named, ", "), claims[named[0]],
+		strings.Join(named, ", "), claims[named[0]],
 		w.owner.Namespace, w.owner.Name, regenerateAnnotation, strings.Join(named, ","))
 	blocked := &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message, Waits: isRestoring}
 	return &kind.LostError{BlockedError: blocked, Names: missing}
