@@ -17,7 +17,8 @@ func TestTheStepSaysThatTheGateWaitsForTheAPIServer(t *testing.T) {
 	state.Pods[1].Status.Conditions = []corev1.PodCondition{
 		{Type: datapower.PodConditionRolloutGate, Status: corev1.ConditionFalse, Reason: datapower.ReasonClusterError},
 	}
+	state.Pods[1].Status.Conditions[0].Message = "denied by the policy frozen"
 	step := rollout.Decide(state)
-	assert.Equal(t, "waiting to check gw-1, because a request to the API server fails", step.Message)
+	assert.Equal(t, "waiting to check gw-1: denied by the policy frozen", step.Message)
 	assert.False(t, step.Stopped)
 }

@@ -132,7 +132,8 @@ func meet(w, l claim) (host string, ok bool) {
 	case w.Key == l.Key:
 		return "", false // its own VirtualService still routes a former path
 	case !w.foreign && w.Namespace == l.Namespace:
-		isAlike := w.target == l.target && w.isClosed == l.isClosed
+		hidesTarget := w.isClosed && (w.existing || l.existing) // A closed rule does not name its Service.
+		isAlike := w.isClosed == l.isClosed && (w.target == l.target || hidesTarget)
 		ok = w.Path == l.Path && (!isAlike || w.Name == l.Name) // APIs of one name would share a VirtualService
 	default:
 		ok = overlap(w.Matches, l.Matches)

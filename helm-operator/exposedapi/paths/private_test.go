@@ -252,3 +252,14 @@ func TestAnOpenAndAClosedAPIOnOnePathConflict(t *testing.T) {
 	assert.Contains(t, rivals([]oda.API{withKey(v4), v5}, defaults), "a/v5")
 	assert.Empty(t, rivals([]oda.API{withKey(v4), withKey(v5)}, defaults))
 }
+
+func TestAClosedAPIKeepsItsPathWhenItsTwinIsDeleted(t *testing.T) {
+	s := newSite(defaults)
+	twin := withKey(newAPI("n", "twin", "/a", 0))
+	closed := withKey(newAPI("n", "closed", "/a", 0))
+	closed.Implementation = twin.Implementation
+	s.apply(t, twin, closed)
+	s.apply(t, newAPI("m", "rival", "/a", 0))
+	s.remove(t, twin.Key)
+	assert.Equal(t, "503", s.answer("/a"))
+}
