@@ -109,7 +109,7 @@ func TestMaxSurgeZeroEndsTheWaitForRoom(t *testing.T) {
 func TestAConflictOfTheRunningServiceGivesAWarningAndNoExtraPod(t *testing.T) {
 	s := shared.Start(t, "surge-conflicts", surging, "replicas: 2")
 	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":true}}`)
-	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "monitorGatewayPeering")
+	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "peering is monitored")
 	s.Patch("dpm/gw", `{"spec":{"monitorGatewayPeering":false}}`)
 	s.Kubectl("annotate", "dp/gw", "helm.sdk.operatorframework.io/ignore-drift=StatefulSet:/spec/replicas")
 	s.Says("dp/gw", "Warning", "True", "maxSurge has no effect", "ignore-drift")

@@ -104,7 +104,9 @@ func takeOver(e *env.Env, r release) {
 		"dpm/gw":                "{.metadata.uid} {.spec.lifecycleDebounceMs} {.spec.monitorGatewayPeering}",
 		"pvc/storage-data-gw-0": content, "pvc/storage-data-gw-1": content,
 		"secret/gw-shop-passphrase": content, "secret/gw-shop-db-password": content,
-		"exposedapi/orders": uidAndSpec, virtualService: uidAndSpec,
+		"exposedapi/orders": uidAndSpec,
+		// The matches of the route become those of whole segments.
+		virtualService: "{.metadata.uid} {.spec.gateways} {.spec.hosts} {.spec.http[*].route}",
 	}
 	if r.HasRevisions {
 		maps.Copy(permanent, map[string]string{
