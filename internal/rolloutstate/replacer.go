@@ -33,7 +33,8 @@ func (p Plan) ReplacedBy() Replacer {
 // that Kubernetes has never seen has no revision to offer.
 func (p Plan) NeedsRollout() bool {
 	isUnseen := p.State == Blocked && p.Withheld != ""
-	return p.ReplacedBy() == BySidecar || p.FreesRoom || (p.Verdict.Rejected() && !isUnseen)
+	offersRevision := p.Verdict.Rejected() && !isUnseen
+	return p.ReplacedBy() == BySidecar || p.FreesRoom || offersRevision
 }
 
 // HasOpenRollingUpdate reports whether a StatefulSet has a rolling update that the plan does not hold. That equals
