@@ -112,7 +112,7 @@ func TestThePlanAccountsForEachInput(t *testing.T) {
 		{file("lib/a.cfg", web), "", `refused: .*data\[lib/a.cfg\]`},
 		{file("a.cfg", web+"crypto\n certificate a cert:///a.pem\nexit\n"), "", `blocked: .*a.pem.*ConfigMap shop`},
 		{moved, "", `(?s)gw +blocked .*no command opens that port`},
-		{documents(moved, service("updateStrategy: {mode: manual}")), "",
+		{documents(moved, service("updateStrategy: {mode: manual, partition: 0}")), "",
 			`(?s)gw +outage .*closes the listener behind port 8080.*finding: .*no command opens that port`},
 		{documents(moved, service("expose: {ports: [{name: web, port: 8080, targetPort: 8081}]}")), "", `gw +restart`},
 		{env.Monitor("gw", "misspelt: 1"), "", `refused: .*DataPowerMonitor.*spec.misspelt`},
