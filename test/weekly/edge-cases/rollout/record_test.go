@@ -93,7 +93,8 @@ func TestTheCorrectionFitsIntoAQuotaForThreeRevisions(t *testing.T) {
 	for attempt := range 3 {
 		commands := strings.ReplaceAll(rollouttest.MissingFile, "missing", fmt.Sprint("missing-", attempt))
 		s.Rejects(s.Edit("shop", "b.cfg", commands), good, "ObjectsDown")
-		assert.LessOrEqual(t, count("datapower.ibm.com/revision-object"), 2*perRevision, "the next change has room")
+		hasCopiesForUndo := count("datapower.ibm.com/revision-object") > 2*perRevision
+		assert.Equal(t, attempt == 0, hasCopiesForUndo, "the copies give way to the first correction")
 	}
 	s.Runs(s.Edit("shop", "b.cfg", "statistics\n"))
 	s.Eventually("the state is Stable", func() bool {
