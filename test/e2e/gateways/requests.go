@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
+	"github.com/datapower-operator/datapower-operator/test/internal/guide"
 )
 
 // REST sends a request such as "GET /mgmt/" to a gateway, and records the response. Without one, it returns 0 and the reason.
@@ -69,8 +70,7 @@ func (r *Run) send(pod string, port int, request *http.Request) (int, string) {
 	return response.StatusCode, string(body)
 }
 
-// password is that of admin in the guides.
-const password = "choose a good one"
+const password = guide.AdminPassword
 
 // must sends a request as admin, which has to succeed.
 func (r *Run) must(pod, request, body string) string {

@@ -3,6 +3,7 @@
 package guide
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -23,5 +24,12 @@ func HandWrittenService(t testing.TB) string {
 // HandWrittenInputs returns all Secrets and ConfigMaps that [HandWrittenService] needs.
 func HandWrittenInputs(e *env.Env) string {
 	e.Helper()
-	return Basics(e) + inputsIn(e, asShop.Replace(Page(e, handWrittenGuide)))
+	page := asShop.Replace(Page(e, handWrittenGuide))
+	page = randomPassword.ReplaceAllString(page, "$1 --from-literal=password='"+AdminPassword+"'")
+	return Basics(e) + inputsIn(e, page)
 }
+
+// AdminPassword takes the place of the guide's random password in [HandWrittenInputs], so that tests can log in.
+const AdminPassword = "choose a good one"
+
+var randomPassword = regexp.MustCompile(`(?m)^openssl rand .* \| (kubectl create secret generic shop-admin) .*$`)
