@@ -11,15 +11,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/util/workqueue"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
@@ -38,12 +34,7 @@ type closer struct {
 // first.
 func (c *Cluster) CloseRoutes(mgr manager.Manager) error {
 	c.closer = &closer{cluster: c, changed: make(chan event.GenericEvent, changeBuffer)}
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	later := handler.Funcs{GenericFunc: func(_ context.Context, e event.GenericEvent, q queue) {
-		q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: e.Object.GetNamespace()}}, guardDelay)
-	}}
-	return builder.ControllerManagedBy(mgr).Named("exposedapi-closer").
-		WatchesRawSource(source.Channel(c.closer.changed, later)).Complete(c.closer)
+	return addNamespaceController(mgr, "exposedapi-closer", c.closer.changed, c.closer)
 }
 
 // schedule checks the routes of a namespace soon. The closer may be nil, as in its other methods.

@@ -53,12 +53,19 @@ type guard struct {
 // GuardRoutes adds the controller that removes rules for ExternalName Services and for deleted or moved APIs.
 func (c *Cluster) GuardRoutes(mgr manager.Manager) error {
 	c.guard = &guard{cluster: c, changed: make(chan event.GenericEvent, changeBuffer)}
+	return addNamespaceController(mgr, "exposedapi-guard", c.guard.changed, c.guard)
+}
+
+// addNamespaceController adds a controller that reconciles the namespace of each changed object after [guardDelay].
+func addNamespaceController(
+	mgr manager.Manager, name string, changed <-chan event.GenericEvent, reconciler reconcile.Reconciler,
+) error {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	later := handler.Funcs{GenericFunc: func(_ context.Context, e event.GenericEvent, q queue) {
 		q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: e.Object.GetNamespace()}}, guardDelay)
 	}}
-	return builder.ControllerManagedBy(mgr).Named("exposedapi-guard").
-		WatchesRawSource(source.Channel(c.guard.changed, later)).Complete(c.guard)
+	return builder.ControllerManagedBy(mgr).Named(name).
+		WatchesRawSource(source.Channel(changed, later)).Complete(reconciler)
 }
 
 // routes returns the VirtualServices of a namespace from the cache.
