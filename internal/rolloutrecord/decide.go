@@ -67,7 +67,7 @@ func withWithheld(plan rolloutstate.Plan, hash string) rolloutstate.Plan {
 	return plan
 }
 
-// withAcceptance tells users without the plugin how to accept a blocked change. With the gate, the DataPowerRollout
+// withAcceptance adds the accepting annotation to the message of a blocked change. With the gate, the DataPowerRollout
 // normally has the name that accepts the change.
 func withAcceptance(plan rolloutstate.Plan) rolloutstate.Plan {
 	hasNamedRollout := plan.Policy.Gate != nil && plan.Withheld == ""

@@ -64,7 +64,7 @@ func (l *Linter) checkMarkersInFile(entry filetree.Entry, url string) {
 	}
 }
 
-// numbered tells equal markers apart, so that a further one is another mistake.
+// numbered gives equal markers different subjects, so that each further marker counts as a new mistake.
 func numbered(subject finding.Subject, counts map[finding.Subject]int) finding.Subject {
 	counts[subject]++
 	subject.Name += fmt.Sprint(" ", counts[subject])

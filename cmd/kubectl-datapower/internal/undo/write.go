@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/interrupt"
 )
 
-var errEditedMeanwhile = errors.New("somebody has edited it after the command had read it: repeat the command")
+var errEditedMeanwhile = errors.New("the object has changed since the command read it: repeat the command")
 
 // check finds out whether the undo can succeed as a whole. It changes nothing.
 func (u *undo) check(ctx context.Context, c cli.Clients) error {

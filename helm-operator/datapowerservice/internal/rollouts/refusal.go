@@ -36,7 +36,7 @@ func (s *Stager) CheckMistakes(ctx context.Context, cr client.Object, assembled 
 }
 
 // firstRefusal is [rolloutrecord.FirstRefusal], unless a running service has only lost its record. A stager without
-// readers cannot tell, and refuses nothing.
+// readers cannot check whether the service runs, and so refuses nothing.
 func (s *Stager) firstRefusal(ctx context.Context, cr client.Object, mistakes []rolloutrecord.Mistake) (string, error) {
 	cause := rolloutrecord.FirstRefusal(s.Record(), mistakes)
 	if cause == "" || s.Cached == nil {
