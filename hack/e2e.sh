@@ -5,8 +5,8 @@
 #   existing  uses the cluster of KUBECONFIG, which must be empty. LOAD_IMAGE is a command that loads an image archive
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
-#   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, sdk, sidecars, traefik, conformance
-#                            or release
+#   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, sdk, sidecars, traefik, migrate,
+#                            conformance or release
 #   E2E_FULL=1               also runs the slow steps, and the tests traefik and conformance
 #   E2E_UPGRADE_FROM=name    upgrades from another release: a version in test/releases.txt, older, or a commit
 #   E2E_KEEP=1               keeps the local cluster
@@ -210,6 +210,13 @@ test_sidecars() {
   run_tests weekly/sidecars
 }
 
+test_migrate() {
+  build_images
+  load_images
+  step "the move from IBM's operator"
+  run_tests weekly/migrate
+}
+
 prepare_journey() {
   build_images
   build_previous
@@ -275,9 +282,9 @@ test_release() {
 
 case ${E2E_ONLY:-} in
   '') tests="${E2E_FULL:+traefik conformance} manifests olm" ;;
-  ci | manifests | olm | sdk | sidecars | traefik | conformance | release) tests=$E2E_ONLY ;;
+  ci | manifests | olm | sdk | sidecars | traefik | migrate | conformance | release) tests=$E2E_ONLY ;;
   *) refuse "E2E_ONLY is '$E2E_ONLY'." \
-    "Set it to ci, manifests, olm, sdk, sidecars, traefik, conformance or release, or leave it out." ;;
+    "Set it to ci, manifests, olm, sdk, sidecars, traefik, migrate, conformance or release, or leave it out." ;;
 esac
 if [ -n "${E2E_UPGRADE_FROM:-}" ] && ! git cat-file -e "$(release_commit "$E2E_UPGRADE_FROM")^{commit}" 2>/dev/null; then
   refuse "E2E_UPGRADE_FROM is '$E2E_UPGRADE_FROM', which this checkout lacks. Set it to a version in test/releases.txt," \

@@ -60,6 +60,8 @@ const (
 	ReasonWaitingForRestore = "WaitingForRestore"
 	// ReasonWaitingForPeering says that a starting pod waits for a member or for the founder of its peering.
 	ReasonWaitingForPeering = "WaitingForPeering"
+	// ReasonForeignGateways says that the StatefulSet or the pods are still those of another operator.
+	ReasonForeignGateways = "ForeignGateways"
 	// ReasonNodeLost says that a pod's node does not report.
 	ReasonNodeLost = "NodeLost"
 	// ReasonCryptoModeNotInEffect says that the spec asks for FIPS mode, and a gateway reports another mode.

@@ -81,6 +81,7 @@ func (k *serviceKind) Begin(cr *unstructured.Unstructured, cluster kind.Cluster)
 
 func (k *serviceKind) Forget(name types.NamespacedName) {
 	k.caches.Forget(name)
+	k.reporter.Forget(name)
 	k.stager.Places.Forget(name)
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -16,17 +17,22 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/forecast"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/check"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
 // Forecast is the result of [Plan].
 type Forecast = forecast.Forecast
+
+// Obstacle is an element of [Forecast.Obstacles].
+type Obstacle = forecast.Obstacle
 
 // Effects are the values of [Forecast.Effect], from the harmless to the worst.
 var Effects = []string{
@@ -64,6 +70,9 @@ func Plan(ctx context.Context, in PlanInput) Forecast {
 	if err != nil {
 		return forecast.OfError(err, facts.Service)
 	}
+	if facts.Foreign, err = foreignGateways(ctx, in, facts.Staged); err != nil {
+		return forecast.OfError(err, facts.Service)
+	}
 	owned, err := in.Deleted(nil)
 	if err != nil {
 		return forecast.OfError(err, facts.Service)
@@ -75,6 +84,21 @@ func Plan(ctx context.Context, in PlanInput) Forecast {
 		return forecast.OfError(err, facts.Service)
 	}
 	return forecast.Of(facts)
+}
+
+// foreignGateways looks for the gateways of another operator, unless the service is new or our StatefulSet has pods.
+func foreignGateways(ctx context.Context, in PlanInput, staged rollouts.Staged) (foreign.Gateways, error) {
+	hasForeignSet := staged.Set != nil && !foreign.IsOurs(staged.Set)
+	hasOwnPods := staged.Set != nil && !hasForeignSet && staged.Set.Status.Replicas > 0
+	isNew := in.Resource.GetUID() == ""
+	if !hasForeignSet && (hasOwnPods || isNew) {
+		return foreign.Gateways{}, nil
+	}
+	found, err := foreign.Find(ctx, in.Cluster, client.ObjectKeyFromObject(in.Resource), staged.Observation.Replicas)
+	if apierrors.IsForbidden(err) && !hasForeignSet { // The role of a pipeline only lists pods.
+		return foreign.Gateways{}, nil
+	}
+	return found, err
 }
 
 // ContradictsRecord reports whether a live service does not yield the pod template and the policy that the operator
@@ -130,6 +154,7 @@ func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 		return f, &kind.BlockedError{Reason: datapower.ReasonRenderError, Message: err.Error()}
 	}
 	f.Warnings = r.revision.Warnings
+	f.DefinesPeering = r.revision.DefinesPeering
 	f.Staged, err = r.stager.Predict(ctx, staging, r.deployment(f.Rendered))
 	return f, err
 }

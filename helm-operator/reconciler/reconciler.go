@@ -122,6 +122,7 @@ func (q *request) takeAction(ctx context.Context, s state, o observation) (resul
 	case stateUnknown:
 		return result{outcome: unchanged}, o.failure
 	case statePaused:
+		q.known.failure = failure{} // The user may remove the cause of a refusal during the pause.
 		return result{outcome: unchanged, requeue: q.options.untilResumed(time.Now())}, nil
 	case stateHibernate:
 		return q.hibernate(ctx)

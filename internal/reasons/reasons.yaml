@@ -38,6 +38,7 @@ steps:
   installIstio: Install Istio, or let another operator serve the API.
   installKind: Install the CustomResourceDefinition that the message names.
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
+  migrate: "Move the gateways to this operator: kubectl datapower migrate NAME"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.
@@ -135,6 +136,9 @@ service:
   Forbidden:
     meaning: The operator may not replace an object of another operator.
     next: [repairCluster]
+  ForeignGateways:
+    meaning: The StatefulSet or the pods are still those of another operator.
+    next: [migrate]
   ForeignMember:
     meaning: A connected member of a peering is not a pod of the service.
     next: [correctPeering]

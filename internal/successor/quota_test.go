@@ -35,7 +35,7 @@ func TestGrowthCountsOnlyWhatTheUpdateChanges(t *testing.T) {
 		set := &appsv1.StatefulSet{Spec: appsv1.StatefulSetSpec{Replicas: new(int32(2))}}
 		require.NoError(t, yaml.Unmarshal([]byte(c.set), &set.Spec))
 		set.Name, set.Spec.Template.Spec = "gw", spec(c.running)
-		pods := []corev1.Pod{*podOf(set), *podOf(set)}
+		pods := []corev1.Pod{*PodOf(set, 0), *PodOf(set, 0)}
 		pods[1].Name, set.Spec.Template.Spec = "gw-1", spec(c.desired)
 		growth := growthOf(set, new(spec(c.previous)), pods, &corev1.ResourceQuota{})[corev1.ResourceLimitsMemory]
 		assert.Equal(t, c.want, growth.String(), name)

@@ -43,7 +43,7 @@ func TestAnOldPodMakesRoomOnlyInAQuotaThatCountsIt(t *testing.T) {
 			require.NoError(t, yaml.Unmarshal([]byte("{hard: {pods: 2}, used: {pods: 2}}"), &quota.Status))
 			set := &appsv1.StatefulSet{}
 			set.Name, set.Spec.Selector = "gw", &metav1.LabelSelector{}
-			replaced := podOf(set)
+			replaced := PodOf(set, 0)
 			require.NoError(t, yaml.Unmarshal([]byte(c.running), &replaced.Spec))
 			require.NoError(t, yaml.Unmarshal([]byte(c.desired), &set.Spec.Template.Spec))
 			scaledDown := replaced.DeepCopy()

@@ -26,7 +26,7 @@ var ErrRefused = errors.New("new pods would be refused")
 // template of the existing pods, as far as it is known. If previous is nil, only the next pod of an update must fit.
 // Without the permission to create pods, Check finds nothing.
 func Check(ctx context.Context, live client.Reader, writer client.Writer, set *appsv1.StatefulSet, previous *corev1.PodSpec) error {
-	err := writer.Create(ctx, podOf(set), client.DryRunAll)
+	err := writer.Create(ctx, PodOf(set, 0), client.DryRunAll)
 	var status apierrors.APIStatus
 	switch {
 	case err == nil, apierrors.IsAlreadyExists(err): // the API server checks the name after admission
@@ -55,7 +55,7 @@ func isInconclusive(err error) bool {
 
 // Objection returns why the namespace forbids one more pod of a StatefulSet, or "" if a dry run shows no reason.
 func Objection(ctx context.Context, writer client.Writer, set *appsv1.StatefulSet) string {
-	err := writer.Create(ctx, podOf(set), client.DryRunAll)
+	err := writer.Create(ctx, PodOf(set, 0), client.DryRunAll)
 	if !apierrors.IsForbidden(err) || isInconclusive(err) {
 		return ""
 	}
@@ -73,14 +73,14 @@ func NeedsAccount(err error) bool {
 		strings.Contains(err.Error(), "security context constraint"))
 }
 
-// podOf returns the first pod as the StatefulSet controller makes it, because policies may read any of its fields.
-func podOf(set *appsv1.StatefulSet) *corev1.Pod {
+// PodOf returns a pod as the StatefulSet controller makes it, because policies may read any of its fields.
+func PodOf(set *appsv1.StatefulSet, ordinal int32) *corev1.Pod {
 	template := set.Spec.Template.DeepCopy()
 	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
-	pod.Namespace, pod.Name, pod.GenerateName = set.Namespace, set.Name+"-0", set.Name+"-"
+	pod.Namespace, pod.Name, pod.GenerateName = set.Namespace, fmt.Sprint(set.Name, "-", ordinal), set.Name+"-"
 	pod.Spec.Hostname, pod.Spec.Subdomain = pod.Name, set.Spec.ServiceName
 	pod.Labels = labels.Merge(pod.Labels, labels.Set{
-		appsv1.StatefulSetPodNameLabel: pod.Name, appsv1.PodIndexLabel: "0",
+		appsv1.StatefulSetPodNameLabel: pod.Name, appsv1.PodIndexLabel: fmt.Sprint(ordinal),
 		appsv1.ControllerRevisionHashLabelKey: set.Status.UpdateRevision,
 	})
 	owner := metav1.NewControllerRef(set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))

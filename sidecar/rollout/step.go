@@ -110,7 +110,7 @@ func (r *Roller) observe(
 		state.Wait = wait
 	}
 	if state.Unknown != "" && lacksOnlyAccess {
-		state.MayMendAccess, err = r.changesAccess(ctx, set)
+		state.MayMendAccess, err = r.changesAccess(ctx, set, found)
 	}
 	if state.MayMendAccess {
 		waiveInaccessible(found)

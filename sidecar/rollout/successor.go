@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/internal/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/successor"
@@ -65,17 +66,28 @@ func Actionable(before, after *v1beta1.DataPowerRollout) bool {
 		before.UID != after.UID || successorRefused(before) != successorRefused(after)
 }
 
-// changesAccess reports whether the newest revision differs from an outdated pod in something that REST management depends on.
-func (r *Roller) changesAccess(ctx context.Context, cached *appsv1.StatefulSet) (bool, error) {
+// changesAccess reports whether the newest revision differs from an outdated pod in something that REST management
+// depends on. A pod of another operator differs in everything, which proves nothing. So the result is false while such
+// a pod cannot be inspected.
+func (r *Roller) changesAccess(
+	ctx context.Context, cached *appsv1.StatefulSet, found *inspection.Inspection,
+) (bool, error) {
 	set, err := owned.WithTemplate(ctx, r.Inspector.Live, cached)
 	if err != nil {
 		return false, err
 	}
 	pods, err := inspection.Pods(ctx, r.Inspector.Live, set)
 	desired := accessOf(set.Spec.Template.Annotations, set.Spec.Template.Spec)
-	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
-		return inspection.Outdated(set, pod) && !maps.Equal(accessOf(pod.Annotations, pod.Spec), desired)
-	}), err
+	differs := false
+	for _, pod := range pods {
+		if foreign.HasRevision(pod, set.Name) {
+			hasOtherAccess := !maps.Equal(accessOf(pod.Annotations, pod.Spec), desired)
+			differs = differs || (inspection.Outdated(set, pod) && hasOtherAccess)
+		} else if found.Problems[pod.UID].Reason != "" {
+			return false, err
+		}
+	}
+	return differs, err
 }
 
 // accessOf returns the hashes of the users and of the domain default, the image, and whether spec.peering turns REST

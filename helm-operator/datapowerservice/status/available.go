@@ -20,6 +20,8 @@ func gatewaysOf(in Input) (ready, desired int32) {
 	switch {
 	case isAsleep(in), isStopped(in):
 		return 0, 0
+	case in.Foreign.exists():
+		return in.Foreign.Serving, max(in.Foreign.Replicas, ptr.Deref(in.Service.Spec.Replicas, 1))
 	case in.StatefulSet != nil:
 		set := in.StatefulSet
 		return rolloutstate.GatewaysAmong(set, set.Status.ReadyReplicas), desiredReplicas(set)

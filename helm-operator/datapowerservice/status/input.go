@@ -29,6 +29,8 @@ type Input struct {
 	Orphaned bool
 	// Pods are the pods that the StatefulSet owns, in any order.
 	Pods []corev1.Pod
+	// Foreign is set only while the service has no pod of ours.
+	Foreign Foreign
 	// Rollouts are the DataPowerRollouts of the service, in any order.
 	Rollouts []v1beta1.DataPowerRollout
 	// MonitorError is the error that the sidecar reports on the monitor. It is empty if there is none.

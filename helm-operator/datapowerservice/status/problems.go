@@ -136,6 +136,7 @@ func problemsOf(in Input, r rollout) (found, mayPass problems) {
 		warn(datapower.WarningConfiguration,
 			slices.Concat(firmwareWarnings(in), ignoredFields(in), surgeWarnings(in), versionWarnings(in),
 				licenseWarnings(in), in.Warnings)...))
+	found = withForeignGateways(in, found)
 	isEarly := func(p problem) bool { return p.mayPass && in.Now.Before(p.waitUntil) }
 	mayPass = found.where(isEarly)
 	found = slices.DeleteFunc(found, isEarly)

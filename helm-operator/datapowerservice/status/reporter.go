@@ -23,6 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
+	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/delay"
@@ -53,6 +54,7 @@ type Reporter struct {
 
 	definitions crds.Detector
 	secretTypes secretTypes
+	looks       memory.Map[look]
 }
 
 // ConditionTypes are the types of the conditions that [Reporter.Report] computes.
@@ -102,9 +104,11 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	ofAddress, untilAddressChanges, addressErr := r.addressWarning(ctx, service)
 	ofPulls, untilNextLook, pullErr := r.pullSecretWarnings(ctx, in)
 	ofScaling, scalingErr := r.autoscalerWarnings(ctx, in, objects)
-	if err := errors.Join(monitorErr, ingressErr, routeErr, addressErr, pullErr, scalingErr); err != nil {
+	ofOthers, untilOthersChange, foreignErr := r.foreignGateways(ctx, in, objects)
+	if err := errors.Join(monitorErr, ingressErr, routeErr, addressErr, pullErr, scalingErr, foreignErr); err != nil {
 		return kind.Report{}, err
 	}
+	in.Foreign = ofOthers
 	in.MonitorError = MonitorError(monitor)
 	in.Warnings = slices.Concat(ofPulls, sizes.Warnings, r.Config.IgnoredValues(service.Spec.License.Use))
 	in.observed = slices.Concat(warn(datapower.WarningPeeringUnhealthy, PeeringFault(monitor)),
@@ -118,7 +122,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	}
 	report := kind.Report{
 		Fields: fields, Conditions: computed.Conditions,
-		RequeueAfter: delay.Soonest(computed.RequeueAfter, sizes.RequeueAfter),
+		RequeueAfter: delay.Soonest(computed.RequeueAfter, sizes.RequeueAfter, untilOthersChange),
 		Events:       transitions(service.Status.Conditions, computed.Conditions, lostPod(in)),
 	}
 	if len(in.ForeignDefinitions) == 0 { // A foreign CRD drops status.change, so the event would be repeated.

@@ -38,6 +38,10 @@ const applying = "applying the change"
 // pods.
 func rolloutOf(in Input) rollout {
 	set := in.StatefulSet
+	if in.Foreign.exists() {
+		ready, desired := gatewaysOf(in)
+		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: %d/%d", ready, desired)}
+	}
 	if set == nil {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
 	}

@@ -59,6 +59,8 @@ type Options struct {
 // domain. Then check the ports.
 type Linter struct {
 	Options
+	// DefinesPeering is true after an enabled gateway peering whose peer group is not off.
+	DefinesPeering bool
 	// listeners has the listeners of all domains.
 	listeners listener.Listeners
 	// packageBytes counts the XML of the packages that were inspected.
@@ -179,13 +181,24 @@ func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place
 	if p, executed := d.packages.Read(s.Command); executed {
 		d.checkPackage(placeOf(s.Line), p)
 	}
-	if s.Is("gateway-peering") && !disabled && !d.defined[objectName{"gateway-peering", s.Word(1)}] &&
-		s.Value("local-address") == "" && s.Value("peer-group") == "" && !d.incomplete {
-		d.Report.Warnf(placeOf(s.Line), finding.PeeringAddress,
+	if s.Is("gateway-peering") && !disabled {
+		d.checkPeering(placeOf(s.Line), s)
+	}
+	d.define(s)
+}
+
+// checkPeering checks an enabled gateway peering.
+func (d *Domain) checkPeering(at finding.Place, s command.Statement) {
+	if s.Value("enable-peer-group") != "off" {
+		d.DefinesPeering = true
+	}
+	isKnown := d.defined[objectName{"gateway-peering", s.Word(1)}]
+	hasAddress := s.Value("local-address") != "" || s.Value("peer-group") != ""
+	if !isKnown && !hasAddress && !d.incomplete {
+		d.Report.Warnf(at, finding.PeeringAddress,
 			"gateway-peering %q has no local-address: add one, or use spec.peering, which also sets the peers",
 			s.Word(1))
 	}
-	d.define(s)
 }
 
 // define records the object that s may define.

@@ -31,6 +31,9 @@ func (d *Domain) checkPackage(at finding.Place, p importpackage.Package) {
 		if object.Disabled() {
 			continue
 		}
+		if object.Tag == "GatewayPeering" && object.Value("EnablePeerGroup") != "off" {
+			d.DefinesPeering = true
+		}
 		if object.Tag == "ImportPackage" || object.Tag == "IncludeConfig" || object.Tag == listener.ClassAPIConnect {
 			d.incomplete, d.ports.hiddenCommands = true, true
 			d.noteHiddenCommands(at)

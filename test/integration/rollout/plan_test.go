@@ -94,10 +94,11 @@ func TestThePlanOfAMoveNamesWhatWouldBeLost(t *testing.T) {
     spec: {containers: [{name: datapower, image: old, livenessProbe: {httpGet: {path: /healthz, port: 7879}}}]}},
   volumeClaimTemplates: [{metadata: {name: data},
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}`)
+	e.Becomes("statefulset/gw", ".status.readyReplicas", "2")
 	assert.Equal(t, []rollouttest.PlanRow{{
 		Name: "gw", Effect: "restart", Cause: "the move from another operator", WaitsFor: []string{"pause"},
 		Notes: []string{
-			"the new pods would not find the PVCs data-gw-*",
+			"the PVCs of pod gw-0 differ: it has data-gw-0 as volume data, and the new pod would have none",
 			"the new pods would lose the metering annotations productID", "spec.livenessProbe would newly take effect",
 		},
 	}}, rollouttest.Plan(e, ""))

@@ -28,6 +28,7 @@ var examples = map[string][]string{
 		"logs shop -c shipper    # Read another container.",
 		"logs shop --rejected    # Why did the canary fail?",
 	},
+	"migrate":              {"migrate shop"},
 	"must-gather":          {"must-gather shop --file shop.tar.gz"},
 	"must-gather download": {"must-gather download incident"},
 	"peering":              {"peering shop"},

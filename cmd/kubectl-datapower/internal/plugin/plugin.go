@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/gateways"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/importer"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/lint"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/migrate"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/mustgather"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/preview"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/requests"
@@ -32,7 +33,7 @@ func New(o cli.Options) *cobra.Command {
 	root := cli.Group("kubectl-datapower", "Inspect and operate DataPower gateways",
 		status.NewCommand(o), status.NewPeering(o), resetpeering.NewCommand(o), rollout.NewCommand(o),
 		gateways.NewTop(o), gateways.NewCerts(o), lint.NewCommand(o), importer.NewCommand(o), importer.NewInit(o),
-		preview.NewPlan(o), versions.NewCommand(o), newVersion(o),
+		preview.NewPlan(o), migrate.NewCommand(o), versions.NewCommand(o), newVersion(o),
 		gateways.NewLogs(data), requests.NewCommand(data), mustgather.NewCommand(data), preview.NewCommand(data),
 		exportcmd.NewCommand(data))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"}

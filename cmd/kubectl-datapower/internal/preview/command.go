@@ -34,7 +34,12 @@ type renderFlags struct {
 func (f *renderFlags) bind(cmd *cobra.Command) {
 	f.Bind(cmd)
 	f.output.Bind(cmd)
-	cmd.Flags().StringVar(&f.operator, "operator-namespace", "",
+	BindOperatorNamespace(cmd, &f.operator)
+}
+
+// BindOperatorNamespace adds the flag --operator-namespace.
+func BindOperatorNamespace(cmd *cobra.Command, namespace *string) {
+	cmd.Flags().StringVar(namespace, "operator-namespace", "",
 		"namespace to read the operator's chart values from (default: where the operator is found)")
 }
 

@@ -83,6 +83,17 @@ func runPlan(ctx context.Context, o cli.Options, flags planFlags) error {
 	return r.check(flags.failOn)
 }
 
+// PlanOf returns the forecast for a live service, and what the plan had to assume or could not check.
+func PlanOf(
+	ctx context.Context, o cli.Options, name, operatorNamespace string,
+) (_ datapowerservice.Forecast, assumptions []string, _ error) {
+	r, err := makeReport(ctx, o, planFlags{name: name, renderFlags: renderFlags{operator: operatorNamespace}})
+	if err != nil {
+		return datapowerservice.Forecast{}, nil, err
+	}
+	return r.Services[0].Forecast, slices.Concat(r.Assumptions, r.Unchecked), nil
+}
+
 func makeReport(ctx context.Context, o cli.Options, flags planFlags) (report, error) {
 	p, err := newPlanner(ctx, o, flags)
 	if err != nil {

@@ -38,22 +38,7 @@ func newStatus(o cli.Options) *cobra.Command {
 			if timeout < 0 {
 				return fmt.Errorf("%w: --timeout must not be negative", cli.ErrUsage)
 			}
-			limited, cancel := watchtools.ContextWithOptionalTimeout(ctx, timeout)
-			defer cancel()
-			watch = watch || timeout > 0
-			p, err := followRollout(limited, o, c, name, watch, ignoreSiteChange)
-			if p.state == stateComplete {
-				for _, unchecked := range p.unchecked {
-					fmt.Fprintf(o.ErrOut, "Not checked: %s.\n", cli.OneLine(unchecked))
-				}
-			}
-			switch {
-			case p.state == stateStopped, p.state == statePaused && watch:
-				return stopError(ctx, c, p)
-			case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
-				return timeoutError(p, timeout, err)
-			}
-			return err
+			return statusFlags{watch || timeout > 0, ignoreSiteChange, timeout}.run(ctx, o, c, name)
 		})
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false,
 		"wait until the rollout is complete; fail when it is refused, paused or stopped")
@@ -61,6 +46,34 @@ func newStatus(o cli.Options) *cobra.Command {
 	cmd.Flags().BoolVar(&ignoreSiteChange, "ignore-site-change", false,
 		"succeed if all gateways are ready, and only a change of the chart values or of the operator waits")
 	return cmd
+}
+
+// Watch does what rollout status --watch does. A timeout of 0 means no limit.
+func Watch(ctx context.Context, o cli.Options, c cli.Clients, name string, timeout time.Duration) error {
+	return statusFlags{watch: true, timeout: timeout}.run(ctx, o, c, name)
+}
+
+type statusFlags struct {
+	watch, ignoreSiteChange bool
+	timeout                 time.Duration
+}
+
+func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name string) error {
+	limited, cancel := watchtools.ContextWithOptionalTimeout(ctx, f.timeout)
+	defer cancel()
+	p, err := followRollout(limited, o, c, name, f.watch, f.ignoreSiteChange)
+	if p.state == stateComplete {
+		for _, unchecked := range p.unchecked {
+			fmt.Fprintf(o.ErrOut, "Not checked: %s.\n", cli.OneLine(unchecked))
+		}
+	}
+	switch {
+	case p.state == stateStopped, p.state == statePaused && f.watch:
+		return stopError(ctx, c, p)
+	case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
+		return timeoutError(p, f.timeout, err)
+	}
+	return err
 }
 
 // timeoutError is short, because the line Reason already says what the rollout waits for. If the service was never

@@ -24,6 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
@@ -182,6 +183,12 @@ func readState(ctx context.Context, c cli.Clients, name string) (Screen, error) 
 	if err != nil {
 		return Screen{}, err
 	}
+	if len(pods) == 0 || awaitsMove(svc) { // The pods of another operator lack our label.
+		wanted := ptr.Deref(svc.Spec.Replicas, 1)
+		if old, err := foreign.Find(ctx, c.Objects, client.ObjectKeyFromObject(svc), wanted); err == nil && old.AwaitMove() {
+			pods = old.Pods
+		}
+	}
 	// The screen is useful without these two objects, so each one stays empty after an error.
 	set := &appsv1.StatefulSet{}
 	_ = c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), set)
@@ -230,8 +237,17 @@ func newScreen(
 		out.Pods = append(out.Pods, view)
 	}
 	out.Service.Ready = int(rolloutstate.GatewaysAmong(set, int32(out.Service.Ready))) //nolint:gosec // It counts pods.
+	if len(pods) == 0 && awaitsMove(svc) {                                             // A list of services does not read the pods of another operator.
+		out.Service.Ready = int(ptr.Deref(svc.Status.ReadyReplicas, 0))
+	}
 	out.Problems, out.shown = diagnose(out)
 	return out
+}
+
+// awaitsMove reports whether the operator has found the gateways of another operator.
+func awaitsMove(svc *v1beta3.DataPowerService) bool {
+	pending := meta.FindStatusCondition(svc.Status.Conditions, datapower.ConditionPending)
+	return pending != nil && pending.Reason == datapower.ReasonForeignGateways
 }
 
 func podView(pod corev1.Pod) PodView {

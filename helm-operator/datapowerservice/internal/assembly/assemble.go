@@ -58,6 +58,8 @@ type Result struct {
 	// Keys is [rolloutrecord.Revision.Keys].
 	Keys map[string]rolloutrecord.UsedKeys `json:"keys,omitzero"`
 
+	// DefinesPeering is only for a plan, which always assembles anew.
+	DefinesPeering bool `json:"-"`
 	// Refs are the objects of the revision.
 	Refs []revision.Ref `json:"-"`
 	// Versions is the [Inputs.VersionsDigest] of the inputs. It is empty if the inputs are unusable.
@@ -98,6 +100,7 @@ func assemble(
 	out := Result{Warnings: firstFindings(result.Findings.Warnings().Strings())}
 	out.Mistakes, out.Ports, out.Certificates = mistakesOf(result.Findings), result.Ports, result.Certificates
 	out.Gaps, out.CryptoHash = result.Gaps, keyed(string(packer.Key), result.CryptoDigest)
+	out.DefinesPeering = result.DefinesPeering
 	problems := unusableVariables(in)
 	if len(problems) == 0 && len(result.Findings.Errors()) == 0 {
 		problems = lackingKeys(in)

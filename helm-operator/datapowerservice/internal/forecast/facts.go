@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/check"
+	"github.com/datapower-operator/datapower-operator/internal/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/operating"
 	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
@@ -35,6 +36,10 @@ type Facts struct {
 	IsVersionBlocked bool
 	// IsMonitored is true if the monitor watches gateway peering.
 	IsMonitored bool
+	// DefinesPeering is true if the user's files have a gateway peering with peers.
+	DefinesPeering bool
+	// Foreign has the gateways of another operator, if the service has no pod of ours.
+	Foreign foreign.Gateways
 	// Warnings are the first findings of the assembly.
 	Warnings []string
 
@@ -49,7 +54,7 @@ type Facts struct {
 func (f *Facts) Check(
 	ctx context.Context, writer apply.Writer, existing check.Existing, keptKinds []schema.GroupKind,
 ) (err error) {
-	writer.HasFallback = f.Staged.Set != nil
+	writer.HasFallback = f.Staged.Set != nil && f.Foreign.Set == nil
 	batch := check.Batch{Writer: writer, Objects: f.Staged.Objects, Existing: existing}
 	switch {
 	case f.hibernates():
@@ -57,8 +62,11 @@ func (f *Facts) Check(
 		maps.DeleteFunc(existing, func(ref apply.Ref, _ *metav1.PartialObjectMetadata) bool {
 			return slices.Contains(keptKinds, ref.GroupKind)
 		})
-	case f.isForeign(): // The move deletes the StatefulSet first.
-		batch.Skipped = []apply.Ref{f.workload()}
+	case f.Foreign.Set != nil:
+		batch.Objects = f.trialObjects()
+		if err := f.checkNewPods(ctx, writer.Client); err != nil {
+			return err
+		}
 	case f.Staged.Record.HasCandidate(), f.restarts() > 0:
 		batch.Final = f.Rendered
 	}
@@ -87,6 +95,9 @@ func (f Facts) verdict() rolloutstate.Verdict {
 
 // gatewaysBefore returns the number of gateways before the change.
 func (f Facts) gatewaysBefore() int32 {
+	if f.isForeign() {
+		return f.Foreign.Replicas()
+	}
 	if f.Staged.Set == nil {
 		return 0
 	}
@@ -101,6 +112,11 @@ func (f Facts) hibernates() bool {
 func (f Facts) gateways() int32 {
 	if f.hibernates() {
 		return 0
+	}
+	if f.isForeign() { // A new StatefulSet keeps the scale of orphaned pods.
+		if set, err := f.adoptingSet(); err == nil {
+			return *set.Spec.Replicas
+		}
 	}
 	return f.Staged.Observation.Replicas
 }

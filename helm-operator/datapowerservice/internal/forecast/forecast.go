@@ -46,6 +46,8 @@ type Forecast struct {
 	Notes    []string `json:"notes,omitempty"`
 	// Findings are the mistakes and warnings in the files that new gateways start from.
 	Findings []string `json:"findings,omitempty"`
+	// Obstacles keep the gateways of another operator from moving. Notes has their causes too.
+	Obstacles []Obstacle `json:"-"`
 }
 
 // lacksPermission matches the refusal of Kubernetes' authorizer. A policy's refusal has the same status code.
@@ -93,7 +95,12 @@ func Of(f Facts) Forecast {
 		out.Notes = append(out.Notes, "the gate found this earlier, so if the cause was temporary, run "+retry)
 	}
 	if f.isForeign() {
-		out.Notes = append(out.Notes, f.lossesOfMove()...)
+		var notes []string
+		out.Obstacles, notes = f.compareMove()
+		for _, obstacle := range out.Obstacles {
+			out.Notes = append(out.Notes, obstacle.Cause)
+		}
+		out.Notes = append(out.Notes, notes...)
 	}
 	if f.HeldVersion != "" && out.Cause != f.HeldVersion {
 		out.Notes = append(out.Notes, f.HeldVersion)

@@ -3,58 +3,77 @@
 package forecast
 
 import (
-	"cmp"
-	"encoding/json"
+	"context"
+	"errors"
 	"fmt"
-	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/internal/successor"
 )
 
-// livenessOverride is the annotation without which IBM's operator overwrites spec.livenessProbe (IBM DataPower Operator
-// 1.11, "livenessProbe").
-const livenessOverride = datapower.Group + "/liveness-override"
+var errNoStatefulSet = errors.New("the chart renders no StatefulSet with the name of the service")
 
-// meteringKey matches the annotations that IBM's License Service reads.
-var meteringKey = regexp.MustCompile(`^(product|cloudpak)`)
+// isForeign reports whether the gateways are still those of another operator.
+func (f Facts) isForeign() bool { return f.Foreign.AwaitMove() }
 
-// isForeign reports whether another operator has created the StatefulSet.
-func (f Facts) isForeign() bool {
-	set := f.Staged.Set
-	return set != nil && set.Spec.Selector != nil && set.Spec.Selector.MatchLabels[datapower.ServiceLabel] == ""
+func (f Facts) isWorkload(u *unstructured.Unstructured) bool { return apply.RefOf(u) == f.workload() }
+
+// adoptingSet returns the StatefulSet that would adopt the pods of another operator. Its replicas are always set.
+func (f Facts) adoptingSet() (*appsv1.StatefulSet, error) {
+	at := slices.IndexFunc(f.Staged.Objects, f.isWorkload)
+	if at < 0 {
+		return nil, errNoStatefulSet
+	}
+	set := &appsv1.StatefulSet{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(f.Staged.Objects[at].Object, set); err != nil {
+		return nil, fmt.Errorf("decode the rendered StatefulSet: %w", err)
+	}
+	if set.Spec.Replicas == nil {
+		set.Spec.Replicas = &f.Staged.Observation.Replicas
+	}
+	return set, nil
 }
 
-// lossesOfMove compares the StatefulSet of another operator with the rendered one.
-func (f Facts) lossesOfMove() (notes []string) {
-	old, rendered := f.Staged.Set, appsv1.StatefulSet{}
-	template, err := f.Staged.Record.Desired.PodTemplate()
-	if err = cmp.Or(err, json.Unmarshal(f.Staged.Record.StatefulSet, &rendered)); err != nil {
-		return []string{"the StatefulSets were not compared: " + err.Error()}
+// trialObjects returns the staged objects for the dry runs of a move. The StatefulSet gets another name, because its
+// own name is taken until the move.
+func (f Facts) trialObjects() []*unstructured.Unstructured {
+	objects := slices.Clone(f.Staged.Objects)
+	if at := slices.IndexFunc(objects, f.isWorkload); at >= 0 {
+		objects[at] = objects[at].DeepCopy()
+		objects[at].SetName("move-" + datapower.ShortHash(f.Service.Name))
+		objects[at].SetUID("")
 	}
-	for _, claim := range old.Spec.VolumeClaimTemplates {
-		hasName := func(other corev1.PersistentVolumeClaim) bool { return other.Name == claim.Name }
-		if !slices.ContainsFunc(rendered.Spec.VolumeClaimTemplates, hasName) {
-			notes = append(notes, fmt.Sprintf("the new pods would not find the PVCs %s-%s-*", claim.Name, old.Name))
-		}
+	return objects
+}
+
+// checkNewPods asks whether the namespace admits the new pods. It treats the move as an update of the old StatefulSet,
+// so that a quota counts each old pod only until its replacement.
+func (f Facts) checkNewPods(ctx context.Context, cluster client.Client) error {
+	set, err := f.adoptingSet()
+	if err != nil {
+		return err
 	}
-	lost := slices.DeleteFunc(slices.Sorted(maps.Keys(old.Spec.Template.Annotations)), func(key string) bool {
-		return !meteringKey.MatchString(key) || template.Annotations[key] != ""
-	})
-	if len(lost) > 0 {
-		notes = append(notes, "the new pods would lose the metering annotations "+strings.Join(lost, ", "))
+	old := f.Foreign.Set
+	set.ObjectMeta, set.Spec.Selector = old.ObjectMeta, old.Spec.Selector
+	// No pod is admitted before its ServiceAccount exists, and the operator creates ours only during the move.
+	set.Spec.Template.Spec.ServiceAccountName = old.Spec.Template.Spec.ServiceAccountName
+	return successor.Check(ctx, cluster, cluster, set, &old.Spec.Template.Spec)
+}
+
+// compareMove returns the obstacles of a move, and the notes about its lesser effects.
+func (f Facts) compareMove() ([]Obstacle, []string) {
+	set, err := f.adoptingSet()
+	if err != nil {
+		return []Obstacle{{Cause: err.Error(), Remedy: "Correct the chart."}}, nil
 	}
-	probe := f.Service.Spec.LivenessProbe
-	hasProbe := func(c corev1.Container) bool { return equality.Semantic.DeepDerivative(probe, c.LivenessProbe) }
-	wasOverwritten := probe != nil && f.Service.Annotations[livenessOverride] != "true"
-	if wasOverwritten && !slices.ContainsFunc(old.Spec.Template.Spec.Containers, hasProbe) {
-		notes = append(notes, "spec.livenessProbe would newly take effect")
-	}
-	return notes
+	set.Spec.Replicas = new(f.gateways())
+	m := move{service: f.Service, old: f.Foreign, set: *set, lacksMonitoring: f.DefinesPeering && !f.IsMonitored}
+	return m.obstacles(), m.notes()
 }
