@@ -69,10 +69,10 @@ rules:
   resources: [persistentvolumeclaims]
   verbs: [delete, get, list, patch, watch]
 # Pods: monitors watch them, and rollouts delete them one by one; annotations hold metrics settings of APIs and the
-# state of a gateway.
+# state of a gateway. The pods of another operator are read by name.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [delete, list, patch, watch]
+  verbs: [delete, get, list, patch, watch]
 # Optional, and only for dry runs: no gateway is deleted for a successor that admission would refuse.
 - apiGroups: [""]
   resources: [pods]

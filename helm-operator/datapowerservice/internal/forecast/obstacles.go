@@ -209,6 +209,9 @@ func (m move) notes() (notes []string) {
 	if wasOverwritten && !slices.ContainsFunc(samples[0].Spec.Containers, hasProbe) {
 		notes = append(notes, "spec.livenessProbe would newly take effect")
 	}
+	if m.service.Spec.RolloutGate != nil {
+		notes = append(notes, "the rollout gate only sends its requests, and compares no objects")
+	}
 	if old := samples[0].Spec.Subdomain; old != "" && old != m.set.Spec.ServiceName {
 		notes = append(notes, fmt.Sprintf("the DNS names of the pods change from POD.%s to POD.%s",
 			old, m.set.Spec.ServiceName))
