@@ -1,7 +1,6 @@
 package mustgather
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -18,15 +17,11 @@ import (
 	"time"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 )
-
-// amazon is the default endpoint.
-const amazon = "s3.amazonaws.com"
 
 // Bucket is where to upload to.
 type Bucket struct {
@@ -96,15 +91,7 @@ func (u Uploader) Upload(ctx context.Context, to Bucket, name string, content io
 		ResponseHeaderTimeout: time.Minute,
 	}
 	defer transport.CloseIdleConnections()
-	endpoint := cmp.Or(strings.Trim(strings.TrimPrefix(to.Endpoint, "https://"), "/"), amazon)
-	lookup := minio.BucketLookupAuto
-	if to.ForcePathStyle {
-		lookup = minio.BucketLookupPath
-	}
-	store, err := minio.New(endpoint, &minio.Options{
-		Creds: credentials.NewStaticV4(to.AccessID, to.SecretKey, to.SessionToken), Secure: true, Region: to.Region,
-		BucketLookup: lookup, Transport: transport, MaxRetries: 2,
-	})
+	store, err := newS3Client(to, transport)
 	if err != nil {
 		return "", errors.New("the endpoint is not a valid host name")
 	}
