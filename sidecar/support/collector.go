@@ -118,27 +118,46 @@ func (c *Collector) objects(
 	}
 }
 
-// each calls use with each object of a kind, a few at a time.
+// each calls use with each object of a kind, up to maxObjects.
 func (c *Collector) each(
 	ctx context.Context, kind schema.GroupVersionKind, use func(*unstructured.Unstructured), options ...client.ListOption,
 ) error {
-	next, count := "", 0
+	count := 0
+	return c.list(ctx, kind, func(u *unstructured.Unstructured) error {
+		count++
+		if count > maxObjects {
+			return tooMany(kind)
+		}
+		use(u)
+		return nil
+	}, options...)
+}
+
+func tooMany(kind schema.GroupVersionKind) error {
+	return fmt.Errorf("there are more than %d objects of kind %s: the others were left out", maxObjects, kind.Kind)
+}
+
+// list reads the objects of a kind a few at a time. It calls use with each one, until use returns an error.
+func (c *Collector) list(
+	ctx context.Context, kind schema.GroupVersionKind, use func(*unstructured.Unstructured) error,
+	options ...client.ListOption,
+) error {
+	next := ""
 	for {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		err := c.Objects.List(ctx, list, slices.Concat(options, []client.ListOption{client.Limit(pageSize), client.Continue(next)})...)
-		if err != nil {
+		page := []client.ListOption{client.Limit(pageSize), client.Continue(next)}
+		if err := c.Objects.List(ctx, list, slices.Concat(options, page)...); err != nil {
 			return fmt.Errorf("list %s: %w", kind.Kind, err)
 		}
 		for i := range list.Items {
-			use(&list.Items[i])
+			if err := use(&list.Items[i]); err != nil {
+				return err
+			}
 		}
-		count += len(list.Items)
-		switch next = list.GetContinue(); {
-		case next == "":
+		next = list.GetContinue()
+		if next == "" {
 			return nil
-		case count >= maxObjects:
-			return fmt.Errorf("there are more than %d objects of kind %s: the others were left out", maxObjects, kind.Kind)
 		}
 	}
 }
@@ -195,37 +214,6 @@ func outline(pod *corev1.Pod) corev1.Pod {
 	}
 	small.Spec.InitContainers, small.Spec.Containers = names(pod.Spec.InitContainers), names(pod.Spec.Containers)
 	return small
-}
-
-// events adds the events of the service and of what belongs to it.
-func (c *Collector) events(ctx context.Context, archive *Archive, service *v1beta3.DataPowerService, pods []corev1.Pod) {
-	names := map[string]bool{service.Name: true}
-	for i := range pods {
-		names[pods[i].Name] = true
-	}
-	var found []map[string]any
-	archive.problem(c.each(ctx, corev1.SchemeGroupVersion.WithKind("Event"), func(u *unstructured.Unstructured) {
-		about, _, _ := unstructured.NestedString(u.Object, "involvedObject", "name")
-		if names[about] || strings.HasPrefix(about, service.Name+"-") {
-			c.Redactor.Object(u)
-			found = append(found, u.Object)
-		}
-	}, client.InNamespace(service.Namespace)))
-	slices.SortStableFunc(found, func(a, b map[string]any) int { return cmp.Compare(timeOf(a), timeOf(b)) })
-	data, err := yaml.Marshal(found)
-	archive.problem(err)
-	archive.add("events.yaml", string(data))
-}
-
-// timeOf returns when an event happened last, as text that can be sorted.
-func timeOf(event map[string]any) string {
-	for _, field := range []string{"lastTimestamp", "eventTime"} {
-		if text, _ := event[field].(string); text != "" {
-			return text
-		}
-	}
-	created, _, _ := unstructured.NestedString(event, "metadata", "creationTimestamp")
-	return created
 }
 
 // operator adds the operator's own objects and logs, and what it installed in the cluster.

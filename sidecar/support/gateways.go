@@ -103,10 +103,16 @@ func (i *interview) run(ctx context.Context, domains []string) error {
 // report adds the gateway's error report, or names its absence.
 func (i *interview) report(ctx context.Context) {
 	name := i.folder + "error-report.txt"
-	text, err := i.ErrorReport(ctx, maxFile)
+	text, err := i.ErrorReport(ctx, maxFile+1)
 	if err != nil {
 		i.archive.problem(fmt.Errorf("%s is missing: %w", name, err))
 		return
+	}
+	if len(text) > maxFile {
+		// The redactor could miss the secret in a cut line.
+		text = text[:bytes.LastIndexByte(text[:maxFile], '\n')+1]
+		i.archive.problem(fmt.Errorf("%s was cut after line %d, because a file has at most %d MiB: the gateway has "+
+			"the whole report in temporary:///", name, bytes.Count(text, []byte("\n")), maxFile>>20))
 	}
 	// The report has the whole configuration, in which any name can have a secret value.
 	i.AddText(i.archive, name, credentials.WithoutNamedValues(string(text), removed))

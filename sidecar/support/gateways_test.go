@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -130,6 +131,16 @@ func TestAnArchiveHasTheNewErrorReportOrNamesItsAbsence(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheArchiveSaysWhereAnErrorReportWasCut(t *testing.T) {
+	const start = "first\nsecond\n"
+	files := asked(t, map[string]string{
+		"GET /mgmt/domains/config/":      `{"domain":{"name":"default"}}`,
+		"POST /mgmt/actionqueue/default": `{"ErrorReport":"Operation completed."}`,
+	}, "", file(zipped(t, start+strings.Repeat("x", maxFile-len(start))+"\n")))
+	assert.Equal(t, start, files["datapower-must-gather/gateways/gw-0/error-report.txt"])
+	assert.Contains(t, files["datapower-must-gather/errors.txt"], "gateways/gw-0/error-report.txt was cut after line 2")
 }
 
 func TestTheConformanceRunAsksEachProvider(t *testing.T) {
