@@ -120,7 +120,9 @@ func TestEachEventLeadsToOneArchive(t *testing.T) {
 	manager := &v1beta1.DataPowerMustGatherManager{}
 	manager.Spec.OnEvents = []v1beta1.MustGatherEvent{v1beta1.PodRestart, v1beta1.PodOOMKilled}
 	events := func(pod corev1.Pod) []incident {
-		return pending(manager, podIncidents([]corev1.Pod{pod}, now.Add(-time.Hour)))
+		pod.Status.ContainerStatuses[0].Ready = true
+		observed, _ := podIncidents([]corev1.Pod{pod}, now.Add(-time.Hour), now)
+		return pending(manager, observed)
 	}
 	assert.Empty(t, events(restarted("Error", 1, 2*time.Hour)), "it happened before the manager was there")
 	first := events(restarted("OOMKilled", 1, time.Minute))
@@ -132,6 +134,42 @@ func TestEachEventLeadsToOneArchive(t *testing.T) {
 	assert.Len(t, events(restarted("Error", 2, 0)), 1)
 	remember(&manager.Status, "gw-2", nil, nil, nil)
 	assert.Empty(t, manager.Status.Created, "forgotten once nothing is left of it")
+}
+
+func TestTheArchiveOfARestartWaitsForTheGateway(t *testing.T) {
+	manager := &v1beta1.DataPowerMustGatherManager{}
+	manager.Spec.OnEvents = []v1beta1.MustGatherEvent{v1beta1.PodRestart, v1beta1.PodOOMKilled}
+	type pod = *corev1.Pod
+	container := func(p pod) *corev1.ContainerStatus { return &p.Status.ContainerStatuses[0] }
+	waiting := func(reason string) func(pod) {
+		return func(p pod) { container(p).State.Waiting = &corev1.ContainerStateWaiting{Reason: reason} }
+	}
+	for name, test := range map[string]struct {
+		change func(pod)
+		wait   time.Duration
+	}{
+		"it boots":                {func(pod) {}, 4 * time.Minute},
+		"it is being created":     {waiting("ContainerCreating"), 4 * time.Minute},
+		"it is ready":             {func(p pod) { container(p).Ready = true }, 0},
+		"it never becomes ready":  {func(p pod) { *p = restarted("OOMKilled", 1, bootTime) }, 0},
+		"it is in a crash loop":   {waiting(datapower.ReasonCrashLoopBackOff), 0},
+		"it has crashed again":    {func(p pod) { container(p).State = container(p).LastTerminationState }, 0},
+		"its pod terminates":      {func(p pod) { p.DeletionTimestamp = &metav1.Time{Time: now} }, 0},
+		"only a sidecar restarts": {func(p pod) { container(p).Name = "shipper" }, 0},
+		"it starts after a pause": {func(p pod) {
+			container(p).State.Running = &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(now)}
+		}, bootTime},
+		"a sidecar restarts, too": {func(p pod) {
+			p.Status.InitContainerStatuses = restarted("Error", 1, 0).Status.ContainerStatuses
+			p.Status.InitContainerStatuses[0].Name = "shipper"
+		}, 4 * time.Minute},
+	} {
+		pods := []corev1.Pod{restarted("OOMKilled", 1, time.Minute)}
+		test.change(&pods[0])
+		observed, wait := podIncidents(pods, now.Add(-time.Hour), now)
+		assert.Equal(t, test.wait, wait, name)
+		assert.Equal(t, test.wait > 0, len(pending(manager, observed)) == 0, name)
+	}
 }
 
 func TestAPeeringIsAnEventAfterFiveMinutes(t *testing.T) {

@@ -13,10 +13,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/internal/delay"
 )
 
 // unhealthyTime is how long a peering is unhealthy before that is an event.
 const unhealthyTime = 5 * time.Minute
+
+// bootTime is how long the archive of a restart waits for the gateway to become ready.
+const bootTime = 5 * time.Minute
 
 // Limits of one manager.
 const (
@@ -40,30 +44,64 @@ func newIncident(event v1beta1.MustGatherEvent, id, text string) incident {
 	return incident{event: event, hash: datapower.ShortHash(id), text: string(event) + ": " + text}
 }
 
-// podIncidents returns what happened to containers since a time. Of a restart for lack of memory it returns that first.
-func podIncidents(pods []corev1.Pod, since time.Time) []incident {
-	var found []incident
+// podIncidents returns what happened to containers since a time. It leaves out the restarts in a pod whose gateway is
+// booting, and returns when the first such wait ends.
+func podIncidents(pods []corev1.Pod, since, now time.Time) (found []incident, wait time.Duration) {
 	for i := range pods {
 		pod := &pods[i]
+		booting := untilBooted(pod, now)
+		wait = delay.Soonest(wait, booting)
 		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 			id, where := fmt.Sprintf("%s/%s/", pod.UID, c.Name), fmt.Sprintf("container %s of pod %s", c.Name, pod.Name)
-			if waiting := c.State.Waiting; waiting != nil && waiting.Reason == datapower.ReasonCrashLoopBackOff {
-				found = append(found, newIncident(v1beta1.PodCrashLoopBackOff, id+waiting.Reason,
+			if isCrashLooping(c) {
+				found = append(found, newIncident(v1beta1.PodCrashLoopBackOff, id+datapower.ReasonCrashLoopBackOff,
 					where+" is in a crash loop"))
 			}
-			last := c.LastTerminationState.Terminated
-			if c.RestartCount == 0 || last == nil || last.FinishedAt.Time.Before(since) {
-				continue
+			if booting == 0 {
+				found = append(found, restartIncidents(c, id, where, since)...)
 			}
-			id += fmt.Sprint(c.RestartCount)
-			if last.Reason == "OOMKilled" {
-				found = append(found, newIncident(v1beta1.PodOOMKilled, id, where+" ran out of memory"))
-			}
-			found = append(found, newIncident(v1beta1.PodRestart, id,
-				fmt.Sprintf("%s exited with code %d", where, last.ExitCode)))
 		}
 	}
-	return found
+	return found, wait
+}
+
+// restartIncidents returns the last restart of a container. Of a restart for lack of memory it returns that first.
+func restartIncidents(c corev1.ContainerStatus, id, where string, since time.Time) (found []incident) {
+	last := c.LastTerminationState.Terminated
+	if c.RestartCount == 0 || last == nil || last.FinishedAt.Time.Before(since) {
+		return nil
+	}
+	id += fmt.Sprint(c.RestartCount)
+	if last.Reason == "OOMKilled" {
+		found = append(found, newIncident(v1beta1.PodOOMKilled, id, where+" ran out of memory"))
+	}
+	return append(found, newIncident(v1beta1.PodRestart, id,
+		fmt.Sprintf("%s exited with code %d", where, last.ExitCode)))
+}
+
+// untilBooted returns how much longer an archive waits for the restarted gateway of a pod, or 0. A second crash or the
+// deletion of the pod ends the wait, because the logs of the first crash would be lost.
+func untilBooted(pod *corev1.Pod, now time.Time) time.Duration {
+	for _, c := range pod.Status.ContainerStatuses {
+		last := c.LastTerminationState.Terminated
+		if c.Name != datapower.ContainerName || last == nil {
+			continue
+		}
+		hasCrashedAgain := c.State.Terminated != nil || isCrashLooping(c)
+		if c.Ready || hasCrashedAgain || pod.DeletionTimestamp != nil {
+			return 0
+		}
+		started := last.FinishedAt
+		if c.State.Running != nil { // The kubelet may have paused before the restart.
+			started = c.State.Running.StartedAt
+		}
+		return max(0, started.Add(bootTime).Sub(now))
+	}
+	return 0
+}
+
+func isCrashLooping(c corev1.ContainerStatus) bool {
+	return c.State.Waiting != nil && c.State.Waiting.Reason == datapower.ReasonCrashLoopBackOff
 }
 
 func rolloutIncidents(rollouts []v1beta1.DataPowerRollout) []incident {

@@ -3,6 +3,7 @@ package mustgather
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,8 +21,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"cmp"
-
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
@@ -29,6 +28,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/repeated"
 	"github.com/datapower-operator/datapower-operator/internal/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
@@ -106,7 +106,7 @@ func (w *Watcher) attend(ctx context.Context, m *v1beta1.DataPowerMustGatherMana
 		return 0, client.IgnoreNotFound(err)
 	}
 	observed, wait, err := w.observe(ctx, m)
-	wait = cmp.Or(progress.UntilStalled(m, m.Status.Conditions, w.Clock.Now()), wait)
+	wait = delay.Soonest(progress.UntilStalled(m, m.Status.Conditions, w.Clock.Now()), wait)
 	if err != nil || len(pending(m, observed)) == 0 {
 		return wait, err
 	}
@@ -119,7 +119,7 @@ func (w *Watcher) attend(ctx context.Context, m *v1beta1.DataPowerMustGatherMana
 		return wait, nil
 	}
 	pause, err := w.create(ctx, m, events, observed)
-	return max(wait, pause), err
+	return delay.Soonest(wait, pause), err
 }
 
 // report writes status.observedGeneration and the conditions, if they have changed. A manager is up to date while its
@@ -169,8 +169,9 @@ func (w *Watcher) observe(ctx context.Context, m *v1beta1.DataPowerMustGatherMan
 	if client.IgnoreNotFound(err) != nil {
 		return nil, 0, fmt.Errorf("read the monitor of the service: %w", err)
 	}
-	peering, wait := peeringIncident(monitor, w.Clock.Now())
-	return append(append(podIncidents(pods.Items, m.CreationTimestamp.Time), rolloutIncidents(rollouts.Items)...), peering...), wait, nil
+	peering, peeringWait := peeringIncident(monitor, w.Clock.Now())
+	ofPods, bootWait := podIncidents(pods.Items, m.CreationTimestamp.Time, w.Clock.Now())
+	return slices.Concat(ofPods, rolloutIncidents(rollouts.Items), peering), delay.Soonest(peeringWait, bootWait), nil
 }
 
 // maxBase leaves room for a hash in a name.
