@@ -40,6 +40,7 @@ var labelsOf = map[string]string{
 	"object":      "component, pod",
 
 	"datapower_certificate_expiry_timestamp_seconds certificate": "the CryptoCertificate",
+	"datapower_certificate_notice_timestamp_seconds certificate": "the CryptoCertificate",
 	"datapower_version_info version":                             "the firmware's version",
 	"datapower_version_info build":                               "the firmware's build",
 	"datapower_object_down object":                               "the name of the object",

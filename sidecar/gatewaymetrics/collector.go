@@ -31,8 +31,11 @@ func describe() map[string]*prometheus.Desc {
 	}
 	add(metricUp, "1 when the gateway answered the last time that the operator asked it for its status, else 0.")
 	add(metricRead, "When the gateway's other metrics were read, in seconds since 1970.")
-	add(metricOmitted, "Series, domains and certificates of a gateway that were left out, because it has too many.")
+	add(metricOmitted, "Series, domains and certificates of a gateway that were left out, "+
+		"because it has too many or responds too slowly.")
 	add(metricExpiry, "Expiry of a certificate in the gateway's configuration, in seconds since 1970. It is read once an hour.", labelDomain, "certificate")
+	add(metricNotice, "When a certificate begins to count as expiring, in seconds since 1970: "+
+		"a seventh of its lifetime before the expiry, and at most 30 days.", labelDomain, "certificate")
 	for _, p := range ofGateway {
 		p.describe(add)
 	}

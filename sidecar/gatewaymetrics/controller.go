@@ -45,8 +45,10 @@ const ControllerName = "gatewaymetrics"
 const (
 	// workers is the number of gateways that are read at the same time.
 	workers = 32
-	// readTime and certificateTime limit how long a gateway can keep a worker.
-	readTime        = 10 * time.Second
+	// firstTime limits the login and the first request of a read, so that a gateway that hangs soon frees its worker.
+	firstTime = 10 * time.Second
+	// maxReadTime limits the read of the status if the interval is longer. The certificates have their own limit.
+	maxReadTime     = time.Minute
 	certificateTime = 30 * time.Second
 	// certificateInterval is the time between two reads of all certificates.
 	certificateInterval = time.Hour
@@ -90,6 +92,8 @@ type memory struct {
 	failures     int
 	// down describes the objects that were down at the last read.
 	down string
+	// isPartial is true if the last read may have missed objects that are down.
+	isPartial bool
 }
 
 // access is how the gateways of a service are reached, as its Secrets said at a time.
@@ -191,7 +195,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	case ctx.Err() != nil:
 		return reconcile.Result{}, ctx.Err()
 	}
-	if r.reschedule(s, m, err); err == nil {
+	r.reschedule(s, m, err)
+	// A partial read can raise the warning about objects, but only a complete read changes or clears it.
+	isWarned := gatewaypod.Condition(pod, datapower.PodConditionObjectsHealthy).Status == corev1.ConditionFalse
+	keepsWarning := isWarned && m.isPartial
+	if err == nil && !keepsWarning {
 		if err := r.markObjects(ctx, pod, m.down); err != nil && !apierrors.IsConflict(err) { // The next read retries.
 			return reconcile.Result{}, err
 		}
@@ -242,7 +250,7 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 		return err
 	}
 	defer m.client.Close()
-	limited, cancel := context.WithTimeout(ctx, readTime)
+	limited, cancel := context.WithTimeout(ctx, min(s.interval, maxReadTime))
 	defer cancel()
 	asked := reader{client: m.client, self: s.pod.Status.PodIP}
 	asked.ignore = ptr.Deref(s.service.Spec.RolloutGate, v1beta3.RolloutGate{}).Ignore
@@ -250,27 +258,43 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 	if err != nil {
 		return err
 	}
-	m.down, status.down = objectstatus.Describe(status.down), nil
 	now, pod := r.clock.Now(), client.ObjectKeyFromObject(s.pod)
+	if status.cut != nil && !m.isPartial {
+		r.log.Info("Read only a part of the metrics of a gateway",
+			"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", status.cut.Error())
+	}
+	m.isPartial = status.isPartial()
+	m.down = objectstatus.Describe(status.down)
+	status.down = nil
 	r.collector.update(pod, func(served *state) {
 		served.service, served.up = s.service.Name, true
 		served.status, served.read, served.expiry = status, now, now.Add(keptIntervals*s.interval)
 	})
-	if now.Before(m.certificates) {
-		return nil
+	if !now.Before(m.certificates) {
+		r.refreshCertificates(ctx, s, m, status.domains)
 	}
-	limited, cancel = context.WithTimeout(ctx, certificateTime)
-	defer cancel()
-	certificates, err := asked.certificates(limited, status.domains)
-	if err != nil {
-		r.log.V(1).Info("Failed to read the certificates of a gateway",
-			"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", err.Error())
-		m.certificates = now.Add(maxPause)
-		return nil
-	}
-	m.certificates = now.Add(certificateInterval)
-	r.collector.update(pod, func(served *state) { served.certificates = certificates })
 	return nil
+}
+
+// refreshCertificates reads the certificates of a gateway, and plans their next read.
+func (r *Reconciler) refreshCertificates(ctx context.Context, s *subject, m *memory, domains []string) {
+	ctx, cancel := context.WithTimeout(ctx, certificateTime)
+	defer cancel()
+	pod := client.ObjectKeyFromObject(s.pod)
+	started := r.clock.Now()
+	found := reader{client: m.client}.certificates(ctx, domains)
+	m.certificates = started.Add(certificateInterval)
+	if found.cut != nil {
+		r.log.V(1).Info("Read only a part of the certificates of a gateway",
+			"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", found.cut.Error())
+		m.certificates = started.Add(maxPause)
+	}
+	r.collector.update(pod, func(served *state) {
+		found.keepCertificates(served.certificates)
+		served.certificates = found
+		// This read has delayed the next one, so the status must last longer.
+		served.expiry = r.clock.Now().Add(keptIntervals * s.interval)
+	})
 }
 
 var errAccess = errors.New("the gateways of the service cannot be reached")
@@ -284,7 +308,7 @@ func (r *Reconciler) connect(ctx context.Context, s *subject, m *memory) error {
 	if known.problem.Reason != "" {
 		return fmt.Errorf("%w: %s", errAccess, known.problem.Message)
 	}
-	ctx, cancel := context.WithTimeout(ctx, readTime)
+	ctx, cancel := context.WithTimeout(ctx, firstTime)
 	defer cancel()
 	connection, err := r.inspector.Authenticate(ctx, s.pod, known.to)
 	if err != nil {

@@ -75,7 +75,8 @@ func TestWhatTheGatewaySaysIsServed(t *testing.T) {
 		row{"Address": "10.0.0.1", "Name": "sessions", "ReplicationOffset": 42, "LinkStatus": "ok", "Primary": "no"},
 		row{"Address": "10.0.0.9", "Name": "sessions", "ReplicationOffset": 43, "LinkStatus": "ok", "Primary": "yes"})
 	gw.SetStatus("shop", "AnalyticsEndpointStatus2", row{"AnalyticsEndpoint": reference("a7s"), "Success": 10, "Drop": 1, "Pending": 2})
-	gw.SetStatus("shop", "APIDocumentCachingSummary", row{"APIGateway": reference("apis"), "DocCount": 4, "ExpiredCount": 1, "CacheSizeKiB": 64})
+	gw.SetStatus("shop", "APIDocumentCachingSummary",
+		row{"APIGateway": reference("apis"), "DocCount": 4, "ExpiredCount": 1, "CacheSizeKiB": 64, "KiByteCount": 2})
 	gw.SetStatus("shop", "OpenTelemetryExporterStatus", row{"Exporter": reference("otel"), "SuccessSpans": 9, "FailedSpans": 2, "DroppedSpans": 1})
 	s.turn("gw-0")
 	served := s.served()
@@ -106,6 +107,7 @@ func TestWhatTheGatewaySaysIsServed(t *testing.T) {
 		"documentcache_document_total{api_gateway=apis,domain=shop,pod=gw-0}":                              4,
 		"documentcache_expired_total{api_gateway=apis,domain=shop,pod=gw-0}":                               1,
 		"documentcache_size{api_gateway=apis,domain=shop,pod=gw-0}":                                        64,
+		"documentcache_used_bytes{api_gateway=apis,domain=shop,pod=gw-0}":                                  2048,
 		"gateway_otel_exporter_success{domain=shop,exporter=otel,pod=gw-0}":                                9,
 		"gateway_otel_exporter_failed{domain=shop,exporter=otel,pod=gw-0}":                                 2,
 		"gateway_otel_exporter_dropped{domain=shop,exporter=otel,pod=gw-0}":                                1,
@@ -119,6 +121,20 @@ func TestConnectionsAreCountedByTheirState(t *testing.T) {
 		status[state], want["tcp_"+state+"_total{pod=gw-0}"] = at, float64(at)
 	}
 	s.gateway["gw-0"].SetStatus("default", "TCPSummary", status)
+	s.turn("gw-0")
+	assert.Subset(t, s.served(), want)
+}
+
+func TestALogTargetThatIsBusySendingIsUp(t *testing.T) {
+	s := newShop(t, on(), "", "gw-0")
+	var rows []row
+	want := map[string]float64{}
+	for state, up := range map[string]float64{"active": 1, "suspended": 1, "warning": 0, "failure": 0} {
+		rows = append(rows, row{"LogTarget": reference(state), "Status": state})
+		want["logtarget_status_up{domain=shop,logtarget="+state+",pod=gw-0}"] = up
+	}
+	s.gateway["gw-0"].SetStatus("shop", "ObjectStatus")
+	s.gateway["gw-0"].SetStatus("shop", "LogTargetStatus", rows...)
 	s.turn("gw-0")
 	assert.Subset(t, s.served(), want)
 }

@@ -2,6 +2,7 @@ package gatewaymetrics
 
 import (
 	"encoding/json"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -39,11 +40,11 @@ func number(field string, unit float64) func(gateway.Row) (float64, bool) {
 	}
 }
 
-// is returns 1 when a field has a text, and 0 when it has another one.
-func is(field, text string) func(gateway.Row) (float64, bool) {
+// is returns 1 when a field has one of the texts, and 0 when it has another one.
+func is(field string, texts ...string) func(gateway.Row) (float64, bool) {
 	return func(row gateway.Row) (float64, bool) {
 		value := row.Text(field)
-		if strings.EqualFold(value, text) {
+		if slices.ContainsFunc(texts, func(text string) bool { return strings.EqualFold(value, text) }) {
 			return 1, true
 		}
 		return 0, value != ""
@@ -101,13 +102,15 @@ var ofDomain = []provider{
 		{"object_down", "1 for each configuration object that is enabled, not up, and has an error; absent for others.", always},
 	}},
 	{name: "HTTPTransactions2", class: classStatistics, labels: services, metrics: []metric{
-		{"http_transactions", "HTTP transactions per second of a service, over the last minute.", number("oneMinute", 1)},
+		{"http_transactions", "HTTP transactions per second of a service, over the last minute. " +
+			"The gateway rounds to a whole number, so a quiet service has 0.", number("oneMinute", 1)},
 	}},
 	{name: "HTTPMeanTransactionTime2", class: classStatistics, labels: services, metrics: []metric{
 		{"http_mean_transaction_time_seconds", "Mean duration of the HTTP transactions of a service during the last minute.", number("oneMinute", milliseconds)},
 	}},
 	{name: "LogTargetStatus", class: "LogTarget", labels: []label{{"logtarget", "LogTarget"}}, metrics: []metric{
-		{"logtarget_status_up", "1 while a log target is active, else 0.", is("Status", "active")},
+		{"logtarget_status_up", "1 while a log target is active or busy sending (suspended), else 0.",
+			is("Status", "active", "suspended")},
 		{"logtarget_events_processed", "Events that a log target has processed.", number("EventsProcessed", 1)},
 		{"logtarget_events_dropped", "Events that a log target has lost.", number("EventsDropped", 1)},
 		{"logtarget_events_pending", "Events that a log target has yet to process.", number("EventsPending", 1)},
@@ -128,7 +131,10 @@ var ofDomain = []provider{
 	{name: "APIDocumentCachingSummary", class: "APIGateway", labels: []label{{"api_gateway", "APIGateway"}}, metrics: []metric{
 		{"documentcache_document_total", "Documents in the cache of an API gateway.", number("DocCount", 1)},
 		{"documentcache_expired_total", "Expired documents in the cache of an API gateway.", number("ExpiredCount", 1)},
-		{"documentcache_size", "Size of the document cache of an API gateway in KiB.", number("CacheSizeKiB", 1)},
+		{"documentcache_size", "Maximum size of the document cache of an API gateway in KiB.",
+			number("CacheSizeKiB", 1)},
+		{"documentcache_used_bytes", "Used size of the document cache of an API gateway.",
+			number("KiByteCount", kilobytes)},
 	}},
 	{name: "OpenTelemetryExporterStatus", class: "OpenTelemetryExporter", labels: []label{{"exporter", "Exporter"}}, metrics: []metric{
 		{"gateway_otel_exporter_success", "Spans that an OpenTelemetry exporter has sent.", number("SuccessSpans", 1)},

@@ -3,6 +3,7 @@ package gatewaymetrics
 import (
 	"context"
 	"errors"
+	"net/http"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -29,8 +30,13 @@ type series struct {
 type sample struct {
 	domains []string
 	series  []series
-	// omitted counts what did not fit: series, and domains and certificates that were not asked for.
+	// omitted counts the series that did not fit, and the domains and certificates that were not read.
 	omitted int
+	// cut is the error that ended the read early, and unread are the domains that the read did not finish.
+	cut    error
+	unread []string
+	// objectsFailed is true if a domain responded to the request for its objects with a server error.
+	objectsFailed bool
 	// down are the objects that are down with an error, unless the user ignores them.
 	down []objectstatus.Finding
 
@@ -52,6 +58,16 @@ func (s *sample) add(metric string, value float64, labels ...string) {
 		s.series = append(s.series, series{metric, labels, value})
 	}
 }
+
+// cutShort records the early end of a read.
+func (s *sample) cutShort(cause error, unread []string) {
+	s.cut = cause
+	s.unread = unread
+	s.omitted += len(unread)
+}
+
+// isPartial reports whether objects may be down that the sample does not name.
+func (s *sample) isPartial() bool { return s.cut != nil || s.objectsFailed }
 
 // rows adds the metrics of a provider's rows. first are the values of the labels before the provider's own.
 func (s *sample) rows(p provider, rows []gateway.Row, first ...string) {
@@ -82,28 +98,43 @@ type reader struct {
 	ignore []v1beta3.IgnoredObject
 }
 
-// read asks a gateway for all but its certificates. It fails when the gateway does not answer.
+// read asks a gateway for all but its certificates. It fails if the first request fails, or if the gateway refuses the
+// credentials. After any other failure, and when the context ends, it returns what has arrived.
 func (r reader) read(ctx context.Context) (*sample, error) {
-	found := &sample{}
-	for at, p := range ofGateway {
-		rows, err := r.client.Status(ctx, gateway.DefaultDomain, p.name)
-		if err != nil && (at == 0 || !partial(err)) {
-			return nil, err
-		}
-		if at == 0 {
-			found.domains = domainsOf(rows)
-		}
-		found.rows(p, r.choose(p, rows))
+	first, cancel := context.WithTimeout(ctx, firstTime)
+	defer cancel()
+	rows, err := r.client.Status(first, gateway.DefaultDomain, ofGateway[0].name)
+	if err != nil {
+		return nil, err
 	}
+	found := &sample{domains: domainsOf(rows)}
+	found.rows(ofGateway[0], rows)
 	if over := len(found.domains) - maxDomains; over > 0 {
 		found.omitted, found.domains = found.omitted+over, found.domains[:maxDomains]
 	}
-	for _, domain := range found.domains {
-		if err := r.readDomain(ctx, domain, found); err != nil {
-			return nil, err
-		}
+	r.readRest(ctx, found)
+	if errors.Is(found.cut, gateway.ErrUnauthorized) {
+		return nil, found.cut
 	}
 	return found, nil
+}
+
+// readRest asks the providers after the first one, until a request gets no response.
+func (r reader) readRest(ctx context.Context, found *sample) {
+	for _, p := range ofGateway[1:] {
+		rows, err := r.client.Status(ctx, gateway.DefaultDomain, p.name)
+		if err != nil && !partial(err) {
+			found.cutShort(err, found.domains)
+			return
+		}
+		found.rows(p, r.choose(p, rows))
+	}
+	for at, domain := range found.domains {
+		if err := r.readDomain(ctx, domain, found); err != nil {
+			found.cutShort(err, found.domains[at:])
+			return
+		}
+	}
 }
 
 func domainsOf(rows []gateway.Row) []string {
@@ -124,6 +155,9 @@ func (r reader) readDomain(ctx context.Context, domain string, found *sample) er
 		rows, err := r.client.Status(ctx, domain, p.name)
 		if err != nil && !partial(err) {
 			return err
+		}
+		if at == 0 && isServerError(err) {
+			found.objectsFailed = true
 		}
 		if at == 0 && len(rows) > 0 {
 			classes = enabledClasses(rows)
@@ -149,30 +183,7 @@ func partial(err error) bool {
 		errors.Is(err, gateway.ErrMalformed) || errors.Is(err, gateway.ErrAnswerTooLarge)
 }
 
-// metricExpiry is the only metric that no status provider has.
-const metricExpiry = "certificate_expiry_timestamp_seconds"
-
-// certificates asks for the expiry of the certificates of all domains: one request for each of them.
-func (r reader) certificates(ctx context.Context, domains []string) (*sample, error) {
-	found := &sample{}
-	for _, domain := range domains {
-		names, err := r.client.Certificates(ctx, domain)
-		if err != nil && !partial(err) {
-			return nil, err
-		}
-		for _, name := range names {
-			if len(found.series) == maxCertificates {
-				found.omitted++
-				continue
-			}
-			certificate, err := r.client.ViewCertificate(ctx, domain, name)
-			if err != nil && !partial(err) {
-				return nil, err
-			}
-			if err == nil {
-				found.add(metricExpiry, float64(certificate.NotAfter.Unix()), truncate(domain), truncate(name))
-			}
-		}
-	}
-	return found, nil
+func isServerError(err error) bool {
+	var answered *gateway.APIError
+	return errors.As(err, &answered) && answered.Status >= http.StatusInternalServerError
 }

@@ -780,11 +780,10 @@ spec:
         summary: A certificate of a gateway expires soon
       expr: |
         (
-          min by (namespace, service, domain, certificate, exported_namespace, exported_service) (datapower_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+          min by (namespace, service, domain, certificate, exported_namespace, exported_service) (datapower_certificate_notice_timestamp_seconds) <= time()
           unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_warning{kind="CertificateExpired"}
-        ) or (
+        ) or on (namespace, service, exported_namespace, exported_service) (
           max by (namespace, service, exported_namespace, exported_service) (datapower_operator_service_warning{kind="CertificateExpiring"})
-          unless on (namespace, service, exported_namespace, exported_service) datapower_certificate_expiry_timestamp_seconds
           unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
         )
       for: 1h

@@ -30,13 +30,14 @@ func (p Period) IsExpired(at time.Time) bool { return !at.Before(p.end()) }
 func (p Period) end() time.Time   { return time.Unix(p.NotAfter, 0) }
 func (p Period) start() time.Time { return time.Unix(p.NotBefore, 0).Add(-clockSkew) }
 
-func (p Period) notice() time.Time {
+// Notice returns the time from which the certificate counts as expiring.
+func (p Period) Notice() time.Time {
 	return p.end().Add(-min(longestNotice, p.end().Sub(p.start())/lifetimeShare))
 }
 
 // UntilChange returns the time until [Use.Problem] may give another result, or 0 if it never does.
 func (p Period) UntilChange(now time.Time) time.Duration {
-	for _, change := range []time.Time{p.start(), p.notice(), p.end()} {
+	for _, change := range []time.Time{p.start(), p.Notice(), p.end()} {
 		if change.After(now) {
 			return change.Sub(now)
 		}
@@ -68,7 +69,7 @@ func (u Use) Problem(now time.Time) string {
 	case now.Before(u.start()):
 		return describe("is not valid before %s, so a gateway that starts or restarts earlier "+effect+
 			": use a certificate that is valid now", u.NotBefore)
-	case !now.Before(u.notice()):
+	case !now.Before(u.Notice()):
 		return describe("expires at %s, and a gateway that starts or restarts later "+effect+": renew it", u.NotAfter)
 	}
 	return ""

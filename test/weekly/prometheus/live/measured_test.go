@@ -59,7 +59,8 @@ func trouble(gw *gateway.Instance) {
 	gw.SetStatus("apiconnect", "LogTargetStatus", row{"LogTarget": named("audit"), "Status": "active", "EventsProcessed": 164,
 		"EventsDropped": time.Now().Unix(), "EventsPending": 1, "EventsPendingHighest": 9, "RequestedMemory": 5})
 	gw.SetStatus("apiconnect", "AnalyticsEndpointStatus2", row{"AnalyticsEndpoint": named("a7s"), "Success": 10, "Drop": 1, "Pending": 2})
-	gw.SetStatus("apiconnect", "APIDocumentCachingSummary", row{"APIGateway": named("apis"), "DocCount": 4, "ExpiredCount": 1, "CacheSizeKiB": 64})
+	gw.SetStatus("apiconnect", "APIDocumentCachingSummary",
+		row{"APIGateway": named("apis"), "DocCount": 4, "ExpiredCount": 1, "CacheSizeKiB": 64, "KiByteCount": 2})
 	gw.SetStatus("apiconnect", "OpenTelemetryExporterStatus", row{"Exporter": named("otel"), "SuccessSpans": 9, "FailedSpans": 2, "DroppedSpans": 1})
 	for _, provider := range []string{"HTTPTransactions2", "HTTPMeanTransactionTime2"} {
 		gw.SetStatus("apiconnect", provider, row{"serviceClass": "MultiProtocolGateway", "proxy": "orders", "oneMinute": 120})

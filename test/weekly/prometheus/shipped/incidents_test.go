@@ -56,7 +56,7 @@ const (
 	failed      = release + `kind="DataPowerService",state="Failed"} 1`
 	pending     = release + `kind="DataPowerService",state="Pending"} 1`
 	peering     = "\ndatapower_operator_peering_unhealthy_gateways" + ofGateway
-	certificate = "datapower_certificate_expiry_timestamp_seconds" + ofGateway + `domain="shop",certificate="tls"} `
+	certificate = "datapower_certificate_notice_timestamp_seconds" + ofGateway + `domain="shop",certificate="tls"} `
 )
 
 // incidents have a status, further series, and the alerts that fire after an hour. These are the combinations of
@@ -74,9 +74,12 @@ var incidents = map[string]struct{ status, series, alerts string }{
 	"split brain": {
 		healthy, peering + `reason="SplitBrain"} 1` + peering + `reason="LinkDown"} 1`, "PeeringBroken critical",
 	},
-	"expiring": {
+	"expiring": {healthy + "Warning=CertificateExpiring", certificate + "0", "GatewayCertificateExpiring warning"},
+	"expiring in an unread domain": {
 		healthy + "Warning=CertificateExpiring", certificate + "86400", "GatewayCertificateExpiring warning",
 	},
+	"fresh short-lived certificate": {healthy, certificate + "86400", ""},
+
 	"expired":        {healthy + "Warning=CertificateExpired", certificate + "0", "GatewayCertificateExpired critical"},
 	"ignored expiry": {healthy, certificate + "0", "GatewayCertificateExpiring warning"},
 	"API with the name of a service": {

@@ -97,8 +97,8 @@ tests:
   - name: DataPowerGatewayCertificateExpiring fires
     interval: 1m
     input_series:
-      - series: 'datapower_certificate_expiry_timestamp_seconds{namespace="prod",service="gw",pod="gw-0",domain="shop",certificate="tls"}'
-        values: '1000000x90'
+      - series: 'datapower_certificate_notice_timestamp_seconds{namespace="prod",service="gw",pod="gw-0",domain="shop",certificate="tls"}'
+        values: '600x90'
     alert_rule_test:
       - alertname: DataPowerGatewayCertificateExpiring
         eval_time: 80m
@@ -111,8 +111,11 @@ tests:
   - name: DataPowerGatewayCertificateExpiring stays silent
     interval: 1m
     input_series:
+      - series: 'datapower_certificate_notice_timestamp_seconds{namespace="prod",service="gw",pod="gw-0",domain="shop",certificate="tls"}'
+        values: '518400x90'
+      # The certificate is new, and expires in seven days.
       - series: 'datapower_certificate_expiry_timestamp_seconds{namespace="prod",service="gw",pod="gw-0",domain="shop",certificate="tls"}'
-        values: '2000000x90'
+        values: '604800x90'
     alert_rule_test:
       - alertname: DataPowerGatewayCertificateExpiring
         eval_time: 80m
