@@ -68,7 +68,7 @@ func TestThePreviewOfEverySampleIsWhatTheOperatorApplies(t *testing.T) {
 
 func TestHelmTemplatePrintsWhatTheOperatorApplies(t *testing.T) {
 	command := regexp.MustCompile(`(?m)^sed .*helm template .*$`).
-		FindString(env.ReadFile(t, env.File(t, "docs/guides/review.md")))
+		FindString(env.ReadFile(t, env.File(t, "docs/guides/change-running-gateways.md")))
 	require.NotEmpty(t, command)
 	readme := env.Shown(t, "README.md", "gateway.yaml")
 	for name, manifests := range map[string]string{

@@ -74,7 +74,7 @@ func TestARenamedDomainKeepsItsPassphrase(t *testing.T) {
 	passphrase := f.Field(secret, ".data.passphrase")
 	require.NotEmpty(t, passphrase)
 
-	f.followSections("docs/guides/rename-a-domain.md", "Rename a domain")
+	f.followSections("docs/guides/domains-and-certificates.md", "Rename a domain")
 	assert.Equal(t, passphrase, f.Field(secret, ".data.passphrase"))
 	assert.NotContains(t, f.Field("dp/shop", ".status.generated"), "passphrase")
 	assert.NotNil(t, fleet.Instance(f.Namespace, "shop-0").Config().Domain("suppliers"))
