@@ -49,7 +49,8 @@ var (
 		{path: backendGuide, skipped: []string{"--backend-ca"}}, // The reader brings the CA.
 		{path: "docs/guides/domains-and-certificates.md"},
 		{path: "docs/guides/gitops.md", skipped: []string{"argocd", "application.yaml", "helm upgrade"}},
-		{path: "docs/guides/change-running-gateways.md", skipped: []string{"helm template"}}, // The preview's tests run it.
+		// The test of the preview runs the command with Helm.
+		{path: "docs/guides/change-running-gateways.md", skipped: []string{"helm template"}},
 		{path: "docs/observability.md", skipped: []string{"/log-level"}}, // The operator runs in no pod here.
 		{path: "docs/guides/backup-and-restore.md"},
 		{path: "docs/guides/route-client-traffic.md"},
