@@ -26,6 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
 )
 
 // Forecast is the result of [Plan].
@@ -86,12 +87,13 @@ func Plan(ctx context.Context, in PlanInput) Forecast {
 	return forecast.Of(facts)
 }
 
-// foreignGateways looks for the gateways of another operator, unless the service is new or our StatefulSet has pods.
+// foreignGateways looks for the gateways of another operator, unless the service is new or our StatefulSet has all its
+// pods.
 func foreignGateways(ctx context.Context, in PlanInput, staged rollouts.Staged) (foreign.Gateways, error) {
 	hasForeignSet := staged.Set != nil && !foreign.IsOurs(staged.Set)
-	hasOwnPods := staged.Set != nil && !hasForeignSet && staged.Set.Status.Replicas > 0
+	hasAllPods := staged.Set != nil && staged.Set.Status.Replicas >= rolloutstate.ReplicasOf(staged.Set)
 	isNew := in.Resource.GetUID() == ""
-	if !hasForeignSet && (hasOwnPods || isNew) {
+	if !hasForeignSet && (hasAllPods || isNew) {
 		return foreign.Gateways{}, nil
 	}
 	found, err := foreign.Find(ctx, in.Cluster, client.ObjectKeyFromObject(in.Resource), staged.Observation.Replicas)

@@ -69,7 +69,8 @@ type Result struct {
 	CryptoDigest string
 	// Gaps say where the service may have mistakes that are not among the certain findings.
 	Gaps []finding.Gap
-	// DefinesPeering is true if the user's files have an enabled gateway peering whose peer group is not off.
+	// DefinesPeering is true if the user's commands have an enabled gateway peering whose peer group is not off, or if
+	// the user's programs may write one.
 	DefinesPeering bool
 }
 
@@ -179,7 +180,7 @@ func (a *assembler) assemble() Result {
 		return Result{Findings: a.Findings}
 	}
 	result := Result{
-		Passwords: passwords, Ports: ports, DefinesPeering: a.linter.DefinesPeering,
+		Passwords: passwords, Ports: ports, DefinesPeering: a.linter.DefinesPeering || a.mayWritePeering(),
 		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
 	}
 	a.linter = nil // Its names keep the text of the commands in memory.

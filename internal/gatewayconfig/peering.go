@@ -3,6 +3,7 @@
 package gatewayconfig
 
 import (
+	"bytes"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
@@ -140,4 +141,17 @@ func (a *assembler) certificates(secret object, key string) []*x509.Certificate 
 
 func encodeCertificate(certificate *x509.Certificate) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate.Raw})
+}
+
+// mayWritePeering reports whether initCmds or a program of extraExe names the command that defines a peering.
+func (a *assembler) mayWritePeering() bool {
+	const word = "gateway-peering"
+	for _, name := range a.Spec.ExtraExe {
+		for _, program := range a.ConfigMaps[name] {
+			if bytes.Contains(program, []byte(word)) {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(a.Spec.InitCmds, func(line string) bool { return strings.Contains(line, word) })
 }

@@ -168,6 +168,7 @@ func (c *Conversion) manage(ctx context.Context, crd *apiextensionsv1.CustomReso
 	forbidden := false
 	if c.Deployment {
 		if forbidden, err = c.ensureObjects(ctx); err != nil {
+			c.mustWait(ctx, false, trusted) // A refused Deployment has no pods, and an event must say so.
 			return ctrl.Result{}, err
 		}
 	}

@@ -154,7 +154,7 @@ type S3Storage struct {
 	// +optional
 	DisableSSL bool `json:"disableSSL,omitempty"`
 
-	// ForcePathStyle puts the bucket into the path and not into the host name, which many compatible stores need.
+	// ForcePathStyle puts the bucket into the path also for Amazon, Google and Alibaba. Other stores always get it there.
 	// Default: false.
 	// +optional
 	ForcePathStyle bool `json:"forcePathStyle,omitempty"`

@@ -5,6 +5,7 @@
 package rollout_test
 
 import (
+	"bytes"
 	"context"
 	"net/http"
 	"net/http/httptest"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/datapower-operator/datapower-operator/test/env"
@@ -33,7 +35,10 @@ func migrateOneStep(e *env.Env) string {
 	defer kill()
 	writes := make(chan string, 1)
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodGet || r.URL.Query().Has("dryRun") || strings.Contains(r.URL.Path, "authorization") {
+		request, _ := httputil.DumpRequest(r, true) // A deletion has its options in the body.
+		isDryDeletion := r.Method == http.MethodDelete && bytes.Contains(request, []byte(metav1.DryRunAll))
+		isDryRun := r.URL.Query().Has("dryRun") || isDryDeletion
+		if r.Method == http.MethodGet || isDryRun || strings.Contains(r.URL.Path, "authorization") {
 			apiServer.ServeHTTP(w, r)
 			return
 		}

@@ -29,7 +29,7 @@ func (m migration) check(ctx context.Context, found state) (string, error) {
 	}
 	obstacles := obstaclesOf(found, plan)
 	if len(obstacles) == 0 {
-		return questionOf(found, plan, assumptions), nil
+		return questionOf(found, plan, assumptions), m.try(ctx, found)
 	}
 	var text strings.Builder
 	for _, obstacle := range obstacles {
@@ -72,7 +72,7 @@ func questionOf(found state, plan datapowerservice.Forecast, assumptions []strin
 		add("The service has a single gateway, so clients have an outage until the new gateway is ready.")
 	}
 	if !slices.Contains(plan.Protection, "peering") {
-		add("Gateway peering is not monitored, so no primary is moved before its pod is deleted.")
+		add("Without monitored peering, or in manual mode, no primary is moved before its pod is deleted.")
 	}
 	for _, note := range slices.Concat(plan.Notes, plan.Findings) {
 		add("Note: " + note)

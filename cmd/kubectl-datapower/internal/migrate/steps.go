@@ -4,7 +4,9 @@ package migrate
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -39,18 +41,28 @@ func (m migration) takeSteps(ctx context.Context, found state) error {
 	if err := m.orphan(ctx, found.old.Set); err != nil {
 		return err
 	}
+	if err := m.awaitDeletion(ctx, found.old.Set); err != nil {
+		return err
+	}
 	// The old StatefulSet may have replaced a pod until its deletion.
 	found, err := m.read(ctx)
 	if err != nil {
 		return err
 	}
-	if err := m.label(ctx, found.old); err != nil || !found.isPaused() {
+	if err := m.label(ctx, found.old); err != nil {
 		return err
 	}
-	if err := m.Annotate(ctx, found.service, datapower.PauseAnnotation, nil); err != nil {
-		return err
+	return m.endPause(ctx, found)
+}
+
+// try makes the writes as dry runs. So a missing permission, or a webhook of an operator that is down, cannot stop the
+// move after the old StatefulSet is gone.
+func (m migration) try(ctx context.Context, found state) error {
+	m.Objects, m.Out = client.NewDryRunClient(m.Objects), io.Discard
+	err := errors.Join(m.label(ctx, found.old), m.orphan(ctx, found.old.Set), m.endPause(ctx, found))
+	if err != nil {
+		return fmt.Errorf("%w: a dry run has failed: %w", ErrRefused, err)
 	}
-	fmt.Fprintln(m.Out, "Ended the pause.")
 	return nil
 }
 
@@ -58,7 +70,7 @@ func (m migration) takeSteps(ctx context.Context, found state) error {
 func (m migration) label(ctx context.Context, old foreign.Gateways) error {
 	patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q}}}`, datapower.ServiceLabel, m.name)
 	for _, pod := range old.Unlabelled() {
-		if err := m.Objects.Patch(ctx, &pod, client.RawPatch(types.MergePatchType, patch)); err != nil {
+		if err := m.Objects.Patch(ctx, pod.DeepCopy(), client.RawPatch(types.MergePatchType, patch)); err != nil {
 			return fmt.Errorf("label pod %s: %w", pod.Name, err)
 		}
 		fmt.Fprintf(m.Out, "Labelled pod %s.\n", pod.Name)
@@ -66,7 +78,7 @@ func (m migration) label(ctx context.Context, old foreign.Gateways) error {
 	return nil
 }
 
-// orphan deletes the old StatefulSet without its pods, and waits until it is gone. set may be nil.
+// orphan deletes the old StatefulSet without its pods. set may be nil.
 func (m migration) orphan(ctx context.Context, set *appsv1.StatefulSet) error {
 	if set == nil {
 		return nil
@@ -75,6 +87,14 @@ func (m migration) orphan(ctx context.Context, set *appsv1.StatefulSet) error {
 	err := m.Objects.Delete(ctx, set, keepPods, client.Preconditions{UID: &set.UID})
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("delete the old StatefulSet: %w", err)
+	}
+	return nil
+}
+
+// awaitDeletion waits until the garbage collector has released the pods of the old StatefulSet. set may be nil.
+func (m migration) awaitDeletion(ctx context.Context, set *appsv1.StatefulSet) error {
+	if set == nil {
+		return nil
 	}
 	isGone := func(ctx context.Context) (bool, error) {
 		live := &appsv1.StatefulSet{}
@@ -88,5 +108,16 @@ func (m migration) orphan(ctx context.Context, set *appsv1.StatefulSet) error {
 		return fmt.Errorf("wait until the old StatefulSet is gone, which needs IBM's operator to be stopped: %w", err)
 	}
 	fmt.Fprintln(m.Out, "Deleted the old StatefulSet, and kept its pods.")
+	return nil
+}
+
+func (m migration) endPause(ctx context.Context, found state) error {
+	if !found.isPaused() {
+		return nil
+	}
+	if err := m.Annotate(ctx, found.service.DeepCopy(), datapower.PauseAnnotation, nil); err != nil {
+		return err
+	}
+	fmt.Fprintln(m.Out, "Ended the pause.")
 	return nil
 }

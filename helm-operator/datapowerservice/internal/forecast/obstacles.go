@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf16"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -137,15 +138,27 @@ func (m move) lostMetering() *Obstacle {
 	if len(lost) == 0 {
 		return nil
 	}
-	encoded, _ := json.Marshal(lost) // A map of strings always has an encoding.
-	// Neither the shell's quotes nor the line can end inside a value.
-	annotations := strings.ReplaceAll(string(encoded), "'", `\u0027`)
+	annotations := pasteableJSON(lost)
 	return &Obstacle{
 		"the new pods would lose the metering annotations " + strings.Join(slices.Sorted(maps.Keys(lost)), ", "),
 		fmt.Sprintf("To keep them in this service, run: kubectl patch dp %s --type=merge -p "+
 			`'{"spec":{"annotations":%s}}'`+"\nTo keep them in all services of this edition, set the chart value: "+
 			`metering: {%q: %s}`, m.target(), annotations, m.service.Spec.License.Use, annotations),
 	}
+}
+
+// pasteableJSON encodes a tenant's texts so that a terminal shows them, and a shell's single quotes hold them.
+func pasteableJSON(texts map[string]string) string {
+	encoded, _ := json.Marshal(texts) // A map of strings always has an encoding.
+	var out strings.Builder
+	for _, unit := range utf16.Encode([]rune(string(encoded))) {
+		if isPlain := unit >= ' ' && unit <= '~' && unit != '\''; isPlain {
+			out.WriteRune(rune(unit))
+		} else {
+			fmt.Fprintf(&out, `\u%04x`, unit)
+		}
+	}
+	return out.String()
 }
 
 func (m move) unmonitoredPeering() *Obstacle {

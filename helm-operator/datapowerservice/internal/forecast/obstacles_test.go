@@ -3,6 +3,7 @@
 package forecast
 
 import (
+	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -91,4 +92,13 @@ func TestAMoveThatLosesNothingHasNoObstacle(t *testing.T) {
 		change(&m)
 		assert.Empty(t, m.obstacles(), name)
 	}
+}
+
+func TestThePrintedMeteringHasTheSameTextsInPlainASCII(t *testing.T) {
+	texts := map[string]string{"productName": "IBM's\n\u009b\u202e\x7f \U0001F600"}
+	printed := pasteableJSON(texts)
+	assert.Regexp(t, `^[ -&(-~]+$`, printed)
+	var decoded map[string]string
+	require.NoError(t, json.Unmarshal([]byte(printed), &decoded))
+	assert.Equal(t, texts, decoded)
 }

@@ -37,14 +37,17 @@ func (s *Stager) statefulSetFor(
 	return set, nil
 }
 
-// keepScale gives a new StatefulSet of an autoscaled service as many replicas as its predecessor has left pods behind.
+// keepScale gives a new StatefulSet of an autoscaled service enough replicas for the pods of its predecessor.
 // Kubernetes would otherwise scale it to one. The next write hands the field over to the autoscaler. The same number
 // applies if an ignore-drift rule leaves the replicas to others.
 func keepScale(set *unstructured.Unstructured, pods []rolloutstate.Pod, ignored apply.Ignored) error {
 	if len(pods) == 0 {
 		return nil
 	}
-	replicas := int64(len(pods))
+	var replicas int64
+	for _, pod := range pods { // A lost pod must not scale a running one away.
+		replicas = max(replicas, int64(pod.Ordinal())+1)
+	}
 	if _, isRendered, _ := unstructured.NestedFieldNoCopy(set.Object, "spec", "replicas"); isRendered {
 		predecessor := map[string]any{"spec": map[string]any{"replicas": replicas}}
 		replicas = ignored.ReplicasAfter(set, &unstructured.Unstructured{Object: predecessor})

@@ -73,3 +73,25 @@ func TestTheRequestsOfTheRolloutGateStopAMoveAfterItsFirstGateway(t *testing.T) 
 	e.Patch("configmap/script", fmt.Sprintf(`{"data":{"greeter.js":%q}}`, config.Script("hello")))
 	e.Ready("gw")
 }
+
+func TestAMoveByHandThatHasStoppedHalfwayStillRefusesOtherVolumes(t *testing.T) {
+	e := shared.StartForeign(t, "move-by-hand", true, rollouttest.Metering,
+		"storage: [{type: persistent, path: /other, size: 1Gi}]")
+	_, err := rollouttest.Migrate(e, "y\n")
+	require.ErrorContains(t, err, "the PVCs of pod gw-0 differ")
+
+	e.Kubectl("delete", "statefulset", "gw", "--cascade=orphan")
+	e.Kubectl("annotate", "dp", "gw", "datapower.ibm.com/pause-")
+	e.Says("dp/gw", "Deployed", "True")
+	replace := func(pod string) {
+		e.DeleteRecreated("pod/" + pod)
+		e.Kubectl("annotate", "statefulset", "gw", "--overwrite", "--field-manager=migration", "moved="+pod)
+		e.Kubectl("wait", "--for=create", "pod/"+pod, "--timeout=1m")
+		e.Kubectl("wait", "--for=condition=Ready", "pod/"+pod, "--timeout=1m")
+	}
+	replace("gw-0")
+	_, err = rollouttest.Migrate(e, "y\n")
+	require.ErrorContains(t, err, "the PVCs of pod gw-1 differ")
+	replace("gw-1")
+	e.Ready("gw")
+}
