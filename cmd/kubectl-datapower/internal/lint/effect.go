@@ -99,8 +99,10 @@ func (l *Linter) howToRunLater(s undoneSetting, domain v1beta3.Domain, in *input
 // notCommands matches the names of scripts, stylesheets and other files that only local: can use.
 var notCommands = regexp.MustCompile(`(?i)\.([cm]?js|xslt?|xq|xquery|json|jsv|xml|xsd|wsdl|ya?ml|pem|crt|cer)$`)
 
-// reportMisplaced warns of the files of a domain that are listed in a ConfigMap of the wrong kind.
+// reportMisplaced warns of the files of a domain that are listed in a ConfigMap of the wrong kind, or that are meant
+// for a missing domain.
 func (l *Linter) reportMisplaced(domain v1beta3.Domain, spec v1beta3.DataPowerServiceSpec, in *inputs) {
+	l.reportSwitches(domain, spec, in)
 	for at, data := range in.keysOf(domain.DPApp.Config) {
 		if notCommands.MatchString(at.Key) && !credentials.IsCommands(at.Key, data) {
 			l.warn(in.position(at), RuleMisplacedFile, fmt.Sprintf(

@@ -169,9 +169,14 @@ func TestAnObjectOfAnOverlayThatNothingUsesFails(t *testing.T) {
 		"a packed script has the name": {
 			Files{"prod/z.cfg": strings.Replace(action, "url", "var", 1)}, ""},
 		"only the new rule is unused": {Files{"prod/z.cfg": action + rule}, `prod/z.cfg:5: warning: rule "r" has no`},
-		"another class":               {Files{"prod/z.cfg": "acl a\n  allow 10.0.0.0/8\nexit"}, ""},
-		"an executed file":            {inShop("exec http://config/more.cfg"), ""},
-		"a custom image":              {Files{"shop/a.yaml": withImage}, ""},
+		"a script computes the name of the rule": {
+			script(`require('multistep').callRule(tenant);`).With(Files{"prod/z.cfg": action + rule}), ""},
+		"a variable has the name of the rule": {
+			inShop("action c\n  type call\n  rule var://context/a/b\nexit\n").With(Files{"prod/z.cfg": action + rule}), ""},
+		"no script can call an action": {script(`require('multistep');`), unused},
+		"another class":                {Files{"prod/z.cfg": "acl a\n  allow 10.0.0.0/8\nexit"}, ""},
+		"an executed file":             {inShop("exec http://config/more.cfg"), ""},
+		"a custom image":               {Files{"shop/a.yaml": withImage}, ""},
 		"a copy of the project's file": {Files{
 			"shop/kustomization.yaml": strings.Replace(base["shop/kustomization.yaml"], "last.cfg", "z.cfg", 1),
 			"shop/z.cfg":              action + "statistics",

@@ -125,7 +125,7 @@ func (m madeSettings) add(text []byte) {
 		m.settings[[2]string{s.object, s.name}] = true
 	}
 	for c := range command.All(string(text)) {
-		s := newSetting("", c, finding.Place{}).withHeaderName()
+		s := newSetting("", c, finding.Place{}).asEntry()
 		m.names[s.name] = true
 		if !c.Indented {
 			m.unindented[[2]string{s.name, s.value}] = true
@@ -137,8 +137,10 @@ func (m madeSettings) has(s setting) bool {
 	if s.object == "" {
 		return m.names[s.name]
 	}
+	list, _, _ := strings.Cut(s.name, " ") // "no" without an entry empties a list on purpose.
+	isMade := m.settings[[2]string{s.object, s.name}] || m.settings[[2]string{s.object, list}]
 	mayBeMade := m.settings[[2]string{"", s.name}] || m.unindented[[2]string{s.name, s.value}]
-	return m.settings[[2]string{s.object, s.name}] || mayBeMade
+	return isMade || mayBeMade
 }
 
 // noSettings are the commands that only choose a mode or a condition, or that leave the configuration as it is.
@@ -171,16 +173,39 @@ func settingsIn(data []byte) (settings []setting) {
 		}
 	}
 	for i, s := range settings {
-		settings[i] = s.withHeaderName()
+		settings[i] = s.asEntry()
 	}
 	return settings
 }
 
-// withHeaderName makes each header of the command inject a setting of its own, because the command adds an entry to a
-// list. The arguments are the direction, the header's name and its value.
-func (s setting) withHeaderName() setting {
-	if arguments := strings.SplitN(s.value, " ", 3); s.name == "inject" && len(arguments) == 3 {
-		s.name = strings.ToLower(s.name + " " + arguments[0] + " " + arguments[1])
+// listCommand describes a command that adds an entry to a list.
+type listCommand struct {
+	// identifying is the number of arguments that identify the entry. Any further arguments are its value.
+	identifying int
+	ignoresCase bool
+}
+
+// listCommands has only commands that set no single value in any common class.
+var listCommands = map[string]listCommand{
+	"allow": {1, true}, "deny": {1, true}, // an address range
+	"inject": {2, true}, "suppress": {2, true}, // a direction and the name of a header
+	"name-server": {1, true}, "search-domain": {1, true}, "static-host": {1, true},
+	"front-protocol": {1, false}, "visible-domain": {1, false},
+}
+
+// asEntry makes each entry of a list a setting of its own. "no" before the command names the same entry.
+func (s setting) asEntry() setting {
+	parts := strings.Fields(strings.TrimPrefix(s.name+" "+s.value, "no "))
+	if len(parts) == 0 || s.value == "off" {
+		return s
+	}
+	list, isList := listCommands[parts[0]]
+	if !isList || len(parts) <= list.identifying {
+		return s
+	}
+	s.name = strings.Join(parts[:1+list.identifying], " ")
+	if list.ignoresCase {
+		s.name = strings.ToLower(s.name)
 	}
 	return s
 }

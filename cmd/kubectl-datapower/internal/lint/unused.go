@@ -32,6 +32,21 @@ type newObject struct {
 	at          finding.Place
 }
 
+func (o newObject) isRule() bool { return o.class == "rule" || o.class == "wsm-rule" }
+
+// callsRules matches a script that can call rules, and an action that takes the name of its rule from a variable.
+var callsRules = regexp.MustCompile("[\"'`]multistep[\"'`]|callRule|rule[ \t]+\"?var://")
+
+// mayComputeRuleNames reports whether one of the texts can call a rule whose name is not written out.
+func mayComputeRuleNames(texts iter.Seq[[]byte]) bool {
+	for text := range texts {
+		if callsRules.Match(text) {
+			return true
+		}
+	}
+	return false
+}
+
 // reportUnusedObjects warns of the objects of overlays whose name occurs nowhere else in a domain. The caller must know
 // that the gateway gets no commands from outside of the inputs.
 func (l *Linter) reportUnusedObjects(domain v1beta3.Domain, replaced []replacedFile, in *inputs) {
@@ -51,6 +66,9 @@ func (l *Linter) reportUnusedObjects(domain v1beta3.Domain, replaced []replacedF
 	unused := withSingleName(objects, in.textsOf(domain, replaced))
 	if len(unused) == 0 || in.mayLoadObjects(domain) {
 		return
+	}
+	if mayComputeRuleNames(in.textsOf(domain, nil)) {
+		unused = slices.DeleteFunc(unused, newObject.isRule)
 	}
 	for _, object := range unused[:min(len(unused), finding.MaxListed)] {
 		l.warn(in.position(object.at), RuleDiscardedSetting, fmt.Sprintf(
