@@ -26,6 +26,8 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 var (
@@ -86,7 +88,9 @@ func (c *Chart) Render(r Request) (Result, error) {
 	if err := chartutil.ProcessDependenciesWithMerge(private, r.Values); err != nil {
 		return Result{}, fmt.Errorf("process chart dependencies: %w", err)
 	}
-	files, err := c.execute(private, r)
+	merged := *private
+	merged.Values = config.WithoutReplacedHandlers(private.Values, r.Values)
+	files, err := c.execute(&merged, r)
 	if err != nil {
 		return Result{}, err
 	}

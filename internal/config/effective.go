@@ -64,8 +64,9 @@ func (s *Service) EffectiveSpec(stored map[string]any) (map[string]any, error) {
 		}
 	}
 	effective := make(map[string]any, len(specFields))
+	defaults := WithoutReplacedHandlers(s.defaults(), given)
 	for _, name := range specFields {
-		if value := coalesce(given, s.defaults(), name); value != nil {
+		if value := coalesce(given, defaults, name); value != nil {
 			effective[name] = value
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 // atomicObject is the only default with x-kubernetes-map-type: atomic. managedFields contain the field itself, but no
@@ -117,20 +119,13 @@ func remove(object map[string]any, path []string, managers owners) {
 }
 
 // superseded reports whether a default must be removed because of another value that the user wrote. This applies to
-// the default handler of a probe with another handler, and to the rest of the default affinity when a user applies an
-// affinity, which replaces the default as a whole.
+// the default handler of a probe or a hook with another handler, and to the rest of the default affinity when a user
+// applies an affinity, which replaces the default as a whole.
 func superseded(spec map[string]any, path []string, managers owners) bool {
 	if path[0] == "affinity" {
 		return managers.apply(path[:1])
 	}
-	probe, isProbe := spec[path[0]].(map[string]any)
-	if !isProbe || len(path) < 2 || !handlers[path[1]] {
-		return false
-	}
-	for handler := range handlers {
-		if handler != path[1] && probe[handler] != nil {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(config.ReplacedHandlers(spec), func(handler []string) bool {
+		return len(path) >= len(handler) && slices.Equal(path[:len(handler)], handler)
+	})
 }

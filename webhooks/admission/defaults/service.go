@@ -3,6 +3,8 @@ package defaults
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 
 // alwaysFilled are the fields that [fillService] sets even without a chart value of their name.
@@ -10,7 +12,7 @@ var alwaysFilled = []string{"users", "affinity", "resources", "readinessProbe", 
 
 // fillService sets the defaults of a version in a spec.
 func fillService(version string, spec map[string]any, d Defaults, hidden hiddenFields) {
-	coalesce(spec, d.plain[version])
+	coalesce(spec, config.WithoutReplacedHandlers(d.plain[version], spec))
 	if users, _ := spec["users"].([]any); len(users) == 0 && len(d.typed.Users) > 0 {
 		spec["users"] = runtime.DeepCopyJSONValue(d.raw["users"])
 	}

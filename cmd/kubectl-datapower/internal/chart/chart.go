@@ -39,6 +39,8 @@ type Chart struct {
 	APIs map[string]config.APISettings
 	// Warnings are about the chart of --chart and the site's values.
 	Warnings []string
+	// SiteValues are the chart values that the site has set.
+	SiteValues config.ChartValues
 
 	watches map[schema.GroupKind]watch
 	// edited is the watch of --chart. It has kinds only if the user's watches.yaml was found.
@@ -65,7 +67,7 @@ func Load(path string, site Site) (*Chart, error) {
 	}
 	isService := func(w config.Watch) bool { return w.GroupVersionKind == Kind }
 	service := &loaded.Watches[slices.IndexFunc(loaded.Watches, isService)]
-	c := &Chart{APIs: loaded.APIs, watches: map[schema.GroupKind]watch{}}
+	c := &Chart{APIs: loaded.APIs, SiteValues: site.Values, watches: map[schema.GroupKind]watch{}}
 	if path != "" {
 		if err := c.replaceChart(service, path, site.Values, getenv); err != nil {
 			return nil, err

@@ -88,10 +88,24 @@ func (l *Linter) admit(object manifest.Object) (*unstructured.Unstructured, *v1b
 		problems, warnings = validation.OlderService(written, nil, l.chart.Catalogue)
 	}
 	l.report(object, problems, warnings)
+	l.reportIgnoredNulls(object, current)
 	if slices.ContainsFunc(l.findings[first:], func(f Finding) bool { return f.Severity == finding.Error }) {
 		return nil, service
 	}
 	return current, service
+}
+
+// reportIgnoredNulls warns of each null in the spec that leaves a chart value of the site in force.
+func (l *Linter) reportIgnoredNulls(object manifest.Object, stored *unstructured.Unstructured) {
+	written, _ := object.Object["spec"].(map[string]any)
+	storedSpec, _ := stored.Object["spec"].(map[string]any)
+	effective, _ := l.chart.EffectiveSpec(storedSpec) // The later checks report an error.
+	for _, path := range l.chart.SiteValues.IgnoredNulls(written, effective) {
+		key := strings.Join(path, ".")
+		l.warn(object.Field("spec."+key), RuleDiscardedSetting, fmt.Sprintf(
+			"the null in spec.%[1]s has no effect, so the chart value %[1]s applies: "+
+				"set another value, or ask your administrator to remove the chart value", key))
+	}
 }
 
 // dropNulls removes the fields without a value, as the API server does.
