@@ -49,6 +49,8 @@ type Input struct {
 	Now time.Time
 	// Trace, if set, gets the statements of each domain with several files of commands, in the order in which they run.
 	Trace func(domain string, s command.Statement, file lint.Source)
+	// Stored is nil if the names of the parts need not match those of a running service.
+	Stored Stored
 	// Share makes [AssembleContext] use only a part of every limit, and so of the time and the memory: 4 allows a
 	// quarter. 0 allows the whole.
 	Share int
@@ -184,7 +186,7 @@ func (a *assembler) assemble() Result {
 		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
 	}
 	a.linter = nil // Its names keep the text of the commands in memory.
-	parts, err := a.pack(a.scripts())
+	parts, err := a.pack(a.scripts(), a.Stored)
 	if err != nil {
 		a.refuse(a.service, err)
 		return Result{Findings: a.Findings}

@@ -5,6 +5,7 @@ package gatewayconfig
 import (
 	"crypto/sha256"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 
@@ -30,7 +31,7 @@ type Part struct {
 	// MountPath is RevisionPath, where all keys differ, or ExtraPath, where the later part wins.
 	MountPath string
 	Data      map[string][]byte
-	// Digest identifies the content. Unless an archive is split, it does not depend on the compressor's version.
+	// Digest identifies the content. For the piece of a split archive, it depends on the compressor: see [Stored].
 	// It allows guessing passwords: publish only a keyed hash of it.
 	Digest [sha256.Size]byte
 }
@@ -58,23 +59,104 @@ func (t *tree) archives() map[string][]archive.File {
 	return archives
 }
 
-// pack compresses and splits the tree. The first part also has the scripts.
-func (t *tree) pack(scripts scriptSet) ([]Part, error) {
-	var parts []Part
-	archives, total := t.archives(), 0
+// Stored yields the data of the parts of each revision in use. It may leave out the parts that follow after more than
+// maxBytes of one revision.
+//
+// Another version of Go compresses to other bytes, and to another number of pieces. That must restart no gateway, so an
+// archive that may be split keeps the pieces that such a revision has for the same content.
+type Stored func(maxBytes int) iter.Seq[map[string][]byte]
+
+// packedArchive is one archive of a revision.
+type packedArchive struct {
+	name   string
+	files  []archive.File
+	id     archive.Identity
+	pieces [][]byte
+}
+
+func (a *packedArchive) key(piece int) string {
+	return fmt.Sprintf("%s%s%03d", a.name, pieceInfix, piece)
+}
+
+// keep takes the pieces of a stored revision if they have the archive's content.
+func (a *packedArchive) keep(stored map[string][]byte) bool {
+	var pieces [][]byte
+	for stored[a.key(len(pieces))] != nil {
+		pieces = append(pieces, stored[a.key(len(pieces))])
+	}
+	if a.id.IsIn(pieces) {
+		a.pieces = pieces
+	}
+	return a.pieces != nil
+}
+
+// keepStored gives the unchanged archives their stored pieces. It reads only as many revisions as it needs.
+func (t *tree) keepStored(archives []*packedArchive, stored Stored) {
+	open := slices.DeleteFunc(slices.Clone(archives), func(a *packedArchive) bool { return !a.id.MayBeSplit() })
+	if len(open) == 0 || stored == nil {
+		return
+	}
+	maxBytes := 2 * archive.MaxPackedBytes / t.share
+	for data := range stored(maxBytes) {
+		size := 0
+		for _, content := range data {
+			size += len(content)
+		}
+		if size > maxBytes && t.share > 1 {
+			t.overLimit = true
+			return
+		}
+		if open = slices.DeleteFunc(open, func(a *packedArchive) bool { return a.keep(data) }); len(open) == 0 {
+			return
+		}
+	}
+}
+
+// compress returns the archives of the tree with their pieces, by name.
+func (t *tree) compress(stored Stored) (all []*packedArchive, err error) {
+	archives := t.archives()
 	for _, name := range slices.Sorted(maps.Keys(archives)) {
-		plain := sha256.New()
-		pieces, err := archive.WriteContext(t.ctx, archives[name], plain, archive.MaxPackedBytes-total)
-		if err != nil {
+		a := &packedArchive{name: name, files: archives[name]}
+		if a.id, err = archive.Identify(t.ctx, a.files); err != nil {
 			return nil, err
 		}
-		for i, piece := range pieces {
-			total += len(piece)
-			key := fmt.Sprintf("%s%s%03d", name, pieceInfix, i)
+		all = append(all, a)
+	}
+	t.keepStored(all, stored)
+	if err := t.err(); err != nil {
+		return nil, err
+	}
+	room := archive.MaxPackedBytes
+	for _, a := range all {
+		if a.pieces == nil {
+			if a.pieces, err = archive.WriteContext(t.ctx, a.files, room); err != nil {
+				return nil, err
+			}
+		}
+		for _, piece := range a.pieces {
+			room -= len(piece)
+		}
+		if room < 0 {
+			return nil, archive.ErrPackedSize
+		}
+	}
+	return all, nil
+}
+
+// pack compresses and splits the tree. The first part also has the scripts.
+func (t *tree) pack(scripts scriptSet, stored Stored) ([]Part, error) {
+	archives, err := t.compress(stored)
+	if err != nil {
+		return nil, err
+	}
+	var parts []Part
+	for _, a := range archives {
+		for i, piece := range a.pieces {
+			key := a.key(i)
 			data := map[string][]byte{key: piece}
 			identity := piece
-			if len(pieces) == 1 {
-				identity = plain.Sum(nil)
+			if len(a.pieces) == 1 {
+				identity = a.id.Sum[:]
 			}
 			sums := sumsOf(map[string][]byte{key: identity})
 			if len(parts) == 0 {
@@ -82,7 +164,7 @@ func (t *tree) pack(scripts scriptSet) ([]Part, error) {
 				maps.Copy(sums, scripts.sums)
 			}
 			parts = append(parts, Part{
-				Secret: name == secretArchive, MountPath: RevisionPath, Data: data, Digest: digestOfSums(sums),
+				Secret: a.name == secretArchive, MountPath: RevisionPath, Data: data, Digest: digestOfSums(sums),
 			})
 		}
 	}

@@ -22,17 +22,30 @@ const chunkBytes = 900 << 10
 
 // Write returns a tar.gz archive that depends only on paths and content. A path that ends in a slash is a folder.
 func Write(files []File) ([]byte, error) {
-	pieces, err := WriteContext(context.Background(), files, io.Discard, MaxPackedBytes)
+	pieces, err := WriteContext(context.Background(), files, MaxPackedBytes)
 	return slices.Concat(pieces...), err
 }
 
-// WriteContext returns the archive in pieces of [PieceBytes], and copies the uncompressed archive to plain. It fails if
-// the result would exceed room bytes.
-func WriteContext(ctx context.Context, files []File, plain io.Writer, room int) ([][]byte, error) {
+// WriteContext returns the archive in pieces of [PieceBytes]. It fails if the result would exceed room bytes.
+func WriteContext(ctx context.Context, files []File, room int) ([][]byte, error) {
 	var packed pieceWriter
 	zipped := gzippool.Get(&packed)
 	defer gzippool.Put(zipped)
-	writer := tar.NewWriter(io.MultiWriter(zipped, plain))
+	if err := writeTar(ctx, files, zipped, func() bool { return packed.size > room }); err != nil {
+		return nil, err
+	}
+	if err := zipped.Close(); err != nil {
+		return nil, fmt.Errorf("pack files: %w", err)
+	}
+	if packed.size > room {
+		return nil, ErrPackedSize
+	}
+	return packed.pieces, nil
+}
+
+// writeTar writes the uncompressed archive. It returns ErrPackedSize as soon as isFull is true.
+func writeTar(ctx context.Context, files []File, to io.Writer, isFull func() bool) error {
+	writer := tar.NewWriter(to)
 	byPath := func(a, b File) int { return strings.Compare(a.Path, b.Path) }
 	for _, file := range slices.SortedStableFunc(slices.Values(files), byPath) {
 		// Unlike PAX, the GNU format holds names as bytes, whatever the locale of tar.
@@ -41,25 +54,22 @@ func WriteContext(ctx context.Context, files []File, plain io.Writer, room int) 
 			header.Mode = 0o770
 		}
 		if err := writer.WriteHeader(header); err != nil {
-			return nil, fmt.Errorf("pack %q: %w", file.Path, err)
+			return fmt.Errorf("pack %q: %w", file.Path, err)
 		}
 		for chunk := range slices.Chunk(file.Data, chunkBytes) {
 			_, err := writer.Write(chunk)
 			if err := errors.Join(err, ctx.Err()); err != nil {
-				return nil, fmt.Errorf("pack %q: %w", file.Path, err)
+				return fmt.Errorf("pack %q: %w", file.Path, err)
 			}
-			if packed.size > room {
-				return nil, errPackedSize
+			if isFull() {
+				return ErrPackedSize
 			}
 		}
 	}
-	if err := errors.Join(writer.Close(), zipped.Close()); err != nil {
-		return nil, fmt.Errorf("pack files: %w", err)
+	if err := writer.Close(); err != nil {
+		return fmt.Errorf("pack files: %w", err)
 	}
-	if packed.size > room {
-		return nil, errPackedSize
-	}
-	return packed.pieces, nil
+	return nil
 }
 
 // pieceWriter collects bytes in pieces. One buffer would need up to three times their size while it grows.
@@ -80,5 +90,6 @@ func (w *pieceWriter) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-var errPackedSize = fmt.Errorf("%w of %d MiB of compressed files for one service: remove files, or put them into a "+
+// ErrPackedSize is returned for a service whose archives exceed [MaxPackedBytes].
+var ErrPackedSize = fmt.Errorf("%w of %d MiB of compressed files for one service: remove files, or put them into a "+
 	"custom image", ErrLimit, MaxPackedBytes>>20)

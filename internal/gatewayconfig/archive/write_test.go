@@ -3,7 +3,6 @@
 package archive
 
 import (
-	"io"
 	"math/rand/v2"
 	"runtime"
 	"slices"
@@ -35,7 +34,7 @@ func TestALargeArchiveIsAllocatedOnce(t *testing.T) {
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	_, err := WriteContext(t.Context(), []File{{Path: "noise", Data: data}}, io.Discard, MaxPackedBytes)
+	_, err := WriteContext(t.Context(), []File{{Path: "noise", Data: data}}, MaxPackedBytes)
 	runtime.ReadMemStats(&after)
 	require.NoError(t, err)
 	assert.Less(t, int(after.TotalAlloc-before.TotalAlloc), len(data)*3/2)

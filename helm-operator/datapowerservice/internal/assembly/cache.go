@@ -7,6 +7,7 @@ package assembly
 import (
 	"context"
 	"errors"
+	"reflect"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -19,7 +20,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/revision"
 )
 
-var errInputsChanged = errors.New("an input has changed during the reconcile")
+var (
+	errInputsChanged = errors.New("an input has changed during the reconcile")
+	errRepacked      = errors.New("a piece of an archive is lost, and this build of the operator compresses differently")
+)
 
 // Revision is the outcome of an assembly.
 type Revision struct {
@@ -100,7 +104,8 @@ func (c *Cache) update(ctx context.Context, in Inputs) ([]revision.Object, error
 	return objects, nil
 }
 
-// rebuild returns the objects of the last assembly.
+// rebuild returns the objects of the last assembly. If their names cannot be reproduced, the next reconcile gets the
+// new names.
 func (c *Cache) rebuild(ctx context.Context, in Inputs) ([]revision.Object, error) {
 	in, err := c.describeInputs(ctx, in)
 	if err != nil {
@@ -109,7 +114,11 @@ func (c *Cache) rebuild(ctx context.Context, in Inputs) ([]revision.Object, erro
 	if in.versionsDigest != c.Last.Versions {
 		return nil, apierrors.NewConflict(schema.GroupResource{Resource: "inputs"}, in.Service.Name, errInputsChanged)
 	}
-	_, objects, err := c.build(ctx, in)
+	result, objects, err := c.build(ctx, in)
+	if err == nil && !reflect.DeepEqual(result.Names.Sources, c.Last.Names.Sources) {
+		c.content, c.Last = in.contentDigest, result
+		return nil, apierrors.NewConflict(schema.GroupResource{Resource: "revisions"}, in.Service.Name, errRepacked)
+	}
 	return objects, err
 }
 
@@ -142,9 +151,14 @@ func (c *Cache) build(ctx context.Context, in Inputs) (Result, []revision.Object
 	if input.Settings, err = in.Settings(); err != nil {
 		return Result{}, nil, &kind.BlockedError{Reason: datapower.ReasonValuesError, Message: err.Error()}
 	}
+	stored := &storedParts{in: in, ctx: ctx}
+	input.Stored = stored.revisions
 	for {
 		input.Share = class.Share()
 		result, objects, err := assemble(ctx, in.packer(), input, secretHashes)
+		if stored.err != nil {
+			return Result{}, nil, stored.err
+		}
 		if !errors.Is(err, gatewayconfig.ErrShareExceeded) {
 			return result, objects, err
 		}
