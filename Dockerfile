@@ -1,5 +1,5 @@
 # The operator's image, which `make docker-build` builds. `make image` builds the same files without a container engine.
-ARG GO_IMAGE=docker.io/library/golang:1.26
+ARG GO_IMAGE=docker.io/library/golang:1.27
 # `make docker-buildx` adds --platform=$BUILDPLATFORM to this line. Docker's classic builder does not set that variable.
 FROM $GO_IMAGE AS build
 WORKDIR /source

@@ -1,16 +1,24 @@
 name: Set up
-description: The current patch release of the Go version in go.mod, and conda for downloads
+description: The current patch release of the Go version in the Dockerfile, and conda for downloads
 inputs:
   cache:
     description: The name of the job's cache. Each job compiles other packages, so jobs do not share a cache.
     default: ""
+  oldest:
+    description: If "true", the job gets the oldest supported Go version, which go.mod names.
+    default: "false"
 runs:
   using: composite
   steps:
     - id: go
       shell: bash
+      env:
+        OLDEST: ${{ inputs.oldest }}
       run: | # with go-version-file the action would install the .0 release that go.mod names
-        sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1/p' go.mod >>"$GITHUB_OUTPUT"
+        . hack/packaging.sh
+        version=$(release_go)
+        if [ "$OLDEST" = true ]; then version=$(sed -nE 's/^go ([0-9]+\.[0-9]+).*/\1/p' go.mod); fi
+        echo "version=$version" >>"$GITHUB_OUTPUT"
         if [ -n "${CONDA:-}" ]; then echo "$CONDA/condabin" >>"$GITHUB_PATH"; fi
     - id: setup
       uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
