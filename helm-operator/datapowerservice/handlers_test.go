@@ -26,7 +26,8 @@ func TestTheHandlerOfTheSpecReplacesThatOfTheChartValues(t *testing.T) {
 		s.specify([]string{"admin"}, nil, c.spec)
 		effective, err := s.config.EffectiveSpec(s.cr.Object["spec"].(map[string]any))
 		require.NoError(t, err)
-		containers, _, _ := unstructured.NestedSlice(specOfKind(s.deploy(), "StatefulSet"), "template", "spec", "containers")
+		set := specOfKind(s.deploy(), "StatefulSet")
+		containers, _, _ := unstructured.NestedSlice(set, "template", "spec", "containers")
 		for _, fields := range []map[string]any{effective, containers[0].(map[string]any)} {
 			for path := range strings.FieldsSeq("livenessProbe readinessProbe lifecycle.postStart lifecycle.preStop") {
 				found, _, _ := unstructured.NestedMap(fields, strings.Split(path, ".")...)

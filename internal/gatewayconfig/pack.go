@@ -106,7 +106,8 @@ func (t *tree) keepStored(archives []*packedArchive, stored Stored) {
 			t.overLimit = true
 			return
 		}
-		if open = slices.DeleteFunc(open, func(a *packedArchive) bool { return a.keep(data) }); len(open) == 0 {
+		open = slices.DeleteFunc(open, func(a *packedArchive) bool { return a.keep(data) })
+		if len(open) == 0 {
 			return
 		}
 	}

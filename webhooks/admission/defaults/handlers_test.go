@@ -36,7 +36,8 @@ func TestTheHandlerOfTheSpecReplacesThatOfTheChartValues(t *testing.T) {
 			require.NoError(t, err)
 			return admitted, filled
 		}
-		owned := `{"f:` + strings.Join(path, `":{"f:`) + `":{"f:tcpSocket":{"f:port":{}}}` + strings.Repeat("}", len(path))
+		owned := `{"f:` + strings.Join(path, `":{"f:`) + `":{"f:tcpSocket":{"f:port":{}}}`
+		owned += strings.Repeat("}", len(path))
 		plain, stored := admit(map[string]any{"spec": map[string]any{"debug": true}}, `{"f:debug":{}}`, nil)
 		require.Contains(t, at(plain, inSpec...), "exec", name)
 

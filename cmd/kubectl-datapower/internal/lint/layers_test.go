@@ -172,7 +172,7 @@ func TestAnObjectOfAnOverlayThatNothingUsesFails(t *testing.T) {
 		"a script computes the name of the rule": {
 			script(`require('multistep').callRule(tenant);`).With(Files{"prod/z.cfg": action + rule}), ""},
 		"a variable has the name of the rule": {
-			inShop("action c\n  type call\n  rule var://context/a/b\nexit\n").With(Files{"prod/z.cfg": action + rule}), ""},
+			inShop("action c\n  rule var://context/a/b\nexit\n").With(Files{"prod/z.cfg": action + rule}), ""},
 		"no script can call an action": {script(`require('multistep');`), unused},
 		"another class":                {Files{"prod/z.cfg": "acl a\n  allow 10.0.0.0/8\nexit"}, ""},
 		"an executed file":             {inShop("exec http://config/more.cfg"), ""},

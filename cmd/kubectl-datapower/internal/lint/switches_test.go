@@ -22,13 +22,14 @@ func TestASwitchToADomainThatTheServiceLacksFails(t *testing.T) {
 		}.With(toOrders)
 	}
 	withImage := strings.Replace(base["shop/a.yaml"], "  users:", "  image: a/b:1\n  users:", 1)
+	withOrders := base["shop/a.yaml"] + "    - {name: orders}\n"
 	cases := map[string]layerCase{
 		"the own domain":            {runs("switch domain shop"), ""},
 		"the default domain":        {runs("sw default"), ""},
 		"no name":                   {runs("switch domain"), ""},
 		"a comment":                 {runs("# switch domain orders"), ""},
 		"another command":           {runs("s orders; swagger-location orders"), ""},
-		"a domain of the spec":      {Files{"shop/a.yaml": base["shop/a.yaml"] + "    - {name: orders}\n"}.With(toOrders), ""},
+		"a domain of the spec":      {Files{"shop/a.yaml": withOrders}.With(toOrders), ""},
 		"commands create it":        {inDefault("domain orders\n  summary a\nexit\n"), ""},
 		"commands create another":   {inDefault("domain other\n  summary a\nexit\n"), missing},
 		"a hidden file may have it": {inDefault("exec http://config/more.cfg"), ""},

@@ -116,7 +116,8 @@ func (c *Cache) rebuild(ctx context.Context, in Inputs) ([]revision.Object, erro
 	}
 	result, objects, err := c.build(ctx, in)
 	if err == nil && !reflect.DeepEqual(result.Names.Sources, c.Last.Names.Sources) {
-		c.content, c.Last = in.contentDigest, result
+		c.content = in.contentDigest
+		c.Last = result
 		return nil, apierrors.NewConflict(schema.GroupResource{Resource: "revisions"}, in.Service.Name, errRepacked)
 	}
 	return objects, err

@@ -41,7 +41,8 @@ func (s *storedParts) partsOf(r rolloutrecord.Revision, maxBytes int) map[string
 	}
 	volumes := slices.DeleteFunc(template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name != revision.Volume })
 	refs := revision.NamedBy(nil, &corev1.PodSpec{Volumes: volumes})
-	parts, size := map[string][]byte{}, 0
+	parts := map[string][]byte{}
+	size := 0
 	for _, ref := range refs[:min(len(refs), revision.MaxInputObjects)] {
 		if ref.Kind != revision.Secret || !revision.IsName(s.in.Service.Name, ref.Name) || size > maxBytes {
 			continue
