@@ -3,12 +3,16 @@
 package datapowerservice_test
 
 import (
+	"bytes"
+	"compress/gzip"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
+	"io"
+	"maps"
 	"math/big"
 	"math/rand/v2"
 	"os"
@@ -61,11 +65,23 @@ func (n *namespace) digestOfRevision() string {
 	require.NoError(n, n.reconcile())
 	byName := map[string]any{}
 	for ref, data := range n.stored() {
-		byName[ref.Kind+"/"+ref.Name] = data
+		byName[ref.Kind+"/"+ref.Name] = uncompressed(n, data)
 	}
 	text, err := json.Marshal(byName)
 	require.NoError(n, err)
 	return fmt.Sprintf("%d objects %.16x", len(byName), sha256.Sum256(text))
+}
+
+// uncompressed unpacks the values that are gzip streams, because their bytes depend on the version of Go.
+func uncompressed(t testing.TB, data map[string][]byte) map[string][]byte {
+	plain := maps.Clone(data)
+	for key, value := range data {
+		if reader, err := gzip.NewReader(bytes.NewReader(value)); err == nil {
+			plain[key], err = io.ReadAll(reader)
+			require.NoError(t, err, key)
+		}
+	}
+	return plain
 }
 
 // releasedPasswords has the users' Secrets with which the digests of the samples were computed.
@@ -141,8 +157,8 @@ func (n *namespace) admit(hosts string) {
 	n.kind = n.newKind(n.api, settings)
 }
 
-// Another name would restart all gateways at an upgrade of the operator. The code of release 3ff185d has computed the
-// digests with this test, so change a digest only together with its sample.
+// Another name would restart all gateways at an upgrade of the operator. The digests are those of the objects that
+// release 3ff185d stores, so change a digest only together with its sample.
 func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
 	var digests strings.Builder
 	samples, err := filepath.Glob("../../config/samples/service-*.yaml")
