@@ -31,6 +31,7 @@ func fields(t testing.TB, text string) (parsed map[string]any) {
 func seenByChart(t require.TestingT, service *config.Service, defaults, stored map[string]any) string {
 	given, err := service.Overrides.Merge(stored, nil)
 	require.NoError(t, err)
+	defaults = config.WithoutReplacedHandlers(defaults, given) // as the package render does
 	seen, err := chartutil.CoalesceValues(&chart.Chart{Metadata: &chart.Metadata{}, Values: defaults}, given)
 	require.NoError(t, err)
 	if users, _ := seen["users"].([]any); len(users) == 0 { // as templates/_domains.tpl does
