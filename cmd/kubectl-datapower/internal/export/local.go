@@ -176,7 +176,10 @@ func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 	}
 	file := cleanedFile{data: data, lines: credentials.SecretLines(name, cleaned)}
 	if stub := stubFor(name, cleaned); stub != "" && len(file.lines) > 0 && !objectexport.IsExport(text) {
-		if lines := credentials.CredentialLines(name, cleaned); len(lines) > 0 {
+		switch lines := credentials.CredentialLines(name, cleaned); {
+		case len(lines) > 0 && isCompressed(data): // A compressor may store a short file as it is.
+			return cleanedFile{remedies: []string{cleanArchive}}
+		case len(lines) > 0:
 			return cleanedFile{data: []byte(stub), remedies: []string{replacedFile}, lines: lines}
 		}
 	}

@@ -33,10 +33,17 @@ func TestACopyOfAScriptIsJudgedAsAScript(t *testing.T) {
 }
 
 func TestAGzippedFileIsJudgedByItsContent(t *testing.T) {
+	for _, level := range []int{gzip.NoCompression, gzip.DefaultCompression} {
+		judgeGzippedFiles(t, level)
+	}
+}
+
+func judgeGzippedFiles(t *testing.T, level int) {
 	gzipped := func(data []byte) []byte {
 		var packed bytes.Buffer
-		writer := gzip.NewWriter(&packed)
-		_, err := writer.Write(data)
+		writer, err := gzip.NewWriterLevel(&packed, level)
+		require.NoError(t, err)
+		_, err = writer.Write(data)
 		require.NoError(t, err)
 		require.NoError(t, writer.Close())
 		return packed.Bytes()
