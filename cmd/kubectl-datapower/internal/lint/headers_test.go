@@ -29,7 +29,8 @@ func TestEachEntryOfAListInAReplacedFileIsASettingOfItsOwn(t *testing.T) {
 		entry := func(last string) string { return name + strings.Repeat(" a", list.identifying-1) + " " + last }
 		object := func(command string) []byte { return []byte("class x\n  " + command + "\nexit\n") }
 		for later, wantLost := range map[string]int{
-			entry("c"): 1, "no " + entry("c"): 1, entry("b"): 0, entry("b 2"): 0, "no " + entry("b"): 0, "no " + name: 0,
+			entry("c"): 1, "no " + entry("c"): 1,
+			entry("b"): 0, entry("b 2"): 0, "no " + entry("b"): 0, "no " + name: 0,
 		} {
 			assert.Len(t, lostSettings(object(entry("b")), [][]byte{object(later)}), wantLost, later)
 		}

@@ -22,7 +22,7 @@ import (
 
 var (
 	errInputsChanged = errors.New("an input has changed during the reconcile")
-	errRepacked      = errors.New("a piece of an archive is lost, and this build of the operator compresses differently")
+	errRepacked      = errors.New("a piece of an archive is lost, and this operator compresses differently")
 )
 
 // Revision is the outcome of an assembly.
