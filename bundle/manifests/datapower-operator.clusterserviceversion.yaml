@@ -337,8 +337,8 @@ spec:
         path: remoteStoragePolicy.s3.endpoint
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'ForcePathStyle puts the bucket into the path and not into the
-          host name, which many compatible stores need. Default: false.'
+      - description: 'ForcePathStyle puts the bucket into the path also for Amazon,
+          Google and Alibaba. Other stores always get it there. Default: false.'
         displayName: Force Path Style
         path: remoteStoragePolicy.s3.forcePathStyle
         x-descriptors:
@@ -458,8 +458,8 @@ spec:
         path: remoteStoragePolicy.s3.endpoint
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'ForcePathStyle puts the bucket into the path and not into the
-          host name, which many compatible stores need. Default: false.'
+      - description: 'ForcePathStyle puts the bucket into the path also for Amazon,
+          Google and Alibaba. Other stores always get it there. Default: false.'
         displayName: Force Path Style
         path: remoteStoragePolicy.s3.forcePathStyle
         x-descriptors:
@@ -3140,6 +3140,7 @@ spec:
           - pods
           verbs:
           - delete
+          - get
           - list
           - patch
           - watch

@@ -121,7 +121,7 @@ spec:
                         type: string
                       forcePathStyle:
                         description: |-
-                          ForcePathStyle puts the bucket into the path and not into the host name, which many compatible stores need.
+                          ForcePathStyle puts the bucket into the path also for Amazon, Google and Alibaba. Other stores always get it there.
                           Default: false.
                         type: boolean
                       key:

@@ -675,6 +675,7 @@ rules:
   - pods
   verbs:
   - delete
+  - get
   - list
   - patch
   - watch
