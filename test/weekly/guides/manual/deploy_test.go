@@ -148,6 +148,43 @@ func TestThePipelineNoticesAnotherPipeline(t *testing.T) {
 	assert.NotNil(t, r.Get("configmap/"+usedScripts), "A service has begun to name this ConfigMap.")
 }
 
+// The diff leaves out the ConfigMaps that the apply has confirmed, so each kind of a later change must still be found.
+func TestThePipelineDeletesNothingAfterAnyChangeOfItsObjects(t *testing.T) {
+	t.Parallel()
+	r := newReader(shared.In(t, "pipeline-changes"))
+	r.run(withOverlays + `shop/create-secrets.sh
+		sed -i.old 's/replicas: 1/replicas: 0/' shop/datapowerservice.yaml
+		cat >>overlays/prod/kustomization.yaml <<END
+generatorOptions: {labels: {datapower.ibm.com/import: shop}}
+configMapGenerator: [{name: fixed, literals: [a=b], options: {disableNameSuffixHash: true}}]
+secretGenerator: [{name: fixed, literals: [a=b], options: {disableNameSuffixHash: true}}]
+END
+		dash shop/deploy.sh overlays/prod`)
+	r.Apply(leftOver(oldScripts, "shop"))
+	scripts := "configmap " + r.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")
+	for _, change := range []string{
+		"patch " + scripts + ` -p '{"data": {"hello.js": "var edited;"}}'`,
+		"delete " + scripts,
+		`patch configmap fixed -p '{"data": {"a": "edited"}}'`,
+		`patch secret fixed -p '{"stringData": {"a": "edited"}}'`,
+	} {
+		assert.Contains(t, r.run(afterRollout(change)+"dash shop/deploy.sh overlays/prod 2>&1"), "old ConfigMaps stay")
+		require.NotNil(t, r.Get("configmap/"+oldScripts), change)
+		r.run("kubectl apply -k overlays/prod")
+	}
+
+	const failingBuild = `cat >bin/kubectl <<END
+#!/bin/sh
+case "\$*" in *{@}*) exit 1 ;; esac
+exec $(command -v kubectl) "\$@"
+END
+PATH=$PWD/bin:$PATH dash shop/deploy.sh overlays/prod 2>&1`
+	assert.Contains(t, r.run(failingBuild), "old ConfigMaps stay")
+
+	r.run(r.onlyBusyBox() + "shop/deploy.sh overlays/prod")
+	assert.Nil(t, r.Get("configmap/"+oldScripts))
+}
+
 func TestThePipelineTakesOnlyTheFolderOfItsService(t *testing.T) {
 	t.Parallel()
 	r := newReader(shared.In(t, "pipeline-folders"))
