@@ -147,8 +147,12 @@ func (l *Linter) check(
 
 // inputs checks the ConfigMaps and Secrets of a service.
 func (l *Linter) inputs(object manifest.Object, service *v1beta3.DataPowerService, all []manifest.Object) {
-	in := l.readInputs(object, service, all)
+	in, size := l.readInputs(object, service, all)
 	l.keysOfExtras(object, service, in.content)
+	if err := size.Check(); err != nil { // The operator does not assemble such inputs either.
+		l.Error(object.Field("spec.domains"), finding.Limit, err.Error())
+		return
+	}
 	for i := range service.Spec.Peering {
 		p := &service.Spec.Peering[i]
 		p.TLSSecret, p.PasswordSecret = p.Secrets(service.Name)
@@ -194,7 +198,9 @@ func (l *Linter) checkLayers(domain v1beta3.Domain, assembled gatewayconfig.Resu
 }
 
 // readInputs finds the objects that a service names. Secrets are rarely in Git, so an absent one is no finding.
-func (l *Linter) readInputs(object manifest.Object, service *v1beta3.DataPowerService, all []manifest.Object) *inputs {
+func (l *Linter) readInputs(
+	object manifest.Object, service *v1beta3.DataPowerService, all []manifest.Object,
+) (*inputs, revision.InputSize) {
 	in := newInputs()
 	budget := archive.NewBudget()
 	total := revision.InputSize{Objects: len(v1beta3.References(service)) + len(v1beta3.GeneratedSecrets(service))}
@@ -217,10 +223,7 @@ func (l *Linter) readInputs(object manifest.Object, service *v1beta3.DataPowerSe
 		in.sources[revision.Ref{Kind: ref.Kind, Name: ref.Name}] = source
 		total.Add(revision.InputSize{Keys: len(data), Bytes: l.object(in, ref, budget)})
 	}
-	if err := total.Check(); err != nil {
-		l.Error(object.Field("spec.domains"), finding.Limit, err.Error())
-	}
-	return in
+	return in, total
 }
 
 // located returns a finding of the assembly at its position in the user's files.

@@ -29,11 +29,12 @@ type objectKey struct {
 
 // candidates returns the definitions that may be the object's, and the patches that may change the object. The most
 // likely one comes first. The longest part of the object's name wins, because Kustomize adds prefixes and suffixes.
-func (o Object) candidates(fits func(definition) bool) (whole, patches []definition) {
-	o.origin.parse(o.origin.source)
-	for _, d := range slices.Backward(o.origin.definitions) {
-		switch {
-		case d.kind != o.GetKind(), !strings.Contains(o.GetName(), d.name), !fits(d):
+// The files of generators count only if they have the key, which may be empty.
+func (o Object) candidates(key string) (whole, patches []definition) {
+	kind, name := o.GetKind(), o.GetName()
+	for _, at := range slices.Backward(o.origin.definitionsFor(key)) {
+		switch d := o.origin.definitions[at]; {
+		case d.kind != kind, !strings.Contains(name, d.name):
 		case d.isPatch:
 			patches = append(patches, d)
 		default:
@@ -52,6 +53,24 @@ func (o Object) candidates(fits func(definition) bool) (whole, patches []definit
 	return whole, patches
 }
 
+// definitionsFor returns the indexes of all documents, and of the files that generators list for a key, in order.
+func (o *origin) definitionsFor(key string) []int {
+	if o.byKey == nil {
+		o.parse(o.source)
+		o.byKey = map[string][]int{}
+		for at, d := range o.definitions {
+			if d.node != nil {
+				o.documents = append(o.documents, at)
+			} else if d.key != "" {
+				o.byKey[d.key] = append(o.byKey[d.key], at)
+			}
+		}
+	}
+	indexes := slices.Concat(o.documents, o.byKey[key])
+	slices.Sort(indexes)
+	return indexes
+}
+
 // choose returns the first definition that has a value. Without patches, the most likely definition is good enough.
 func (o *origin) choose(candidates []definition, hasValue func(definition) bool) definition {
 	if at := slices.IndexFunc(candidates, hasValue); at >= 0 {
@@ -65,7 +84,7 @@ func (o *origin) choose(candidates []definition, hasValue func(definition) bool)
 
 // findField returns the document that gives a field its value, or that lacks the field as the object does.
 func (o Object) findField(steps []string) definition {
-	whole, patches := o.candidates(func(d definition) bool { return d.node != nil })
+	whole, patches := o.candidates("")
 	if len(steps) == 0 {
 		return o.origin.choose(whole, func(definition) bool { return true })
 	}
@@ -88,16 +107,15 @@ func (o Object) findKey(key string) definition {
 	if known, isKnown := o.origin.keys[id]; isKnown {
 		return known
 	}
-	whole, patches := o.candidates(func(d definition) bool { return d.node != nil || d.key == key })
-	data, _ := Data(o.Unstructured) // Invalid data matches no file.
-	_, hasKey := data[key]
+	whole, patches := o.candidates(key)
+	built, hasKey := o.contentOf(key)
 	found := o.origin.choose(slices.Concat(patches, whole), func(d definition) bool {
 		switch {
 		case !hasKey:
 			return !d.isPatch
 		case d.node == nil:
 			content, err := os.ReadFile(d.file)
-			return err == nil && bytes.Equal(content, data[key])
+			return err == nil && bytes.Equal(content, built)
 		}
 		return slices.ContainsFunc(keyFields, func(field string) bool {
 			_, written := descend(d.node, field, key)

@@ -4,6 +4,7 @@
 package manifest
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/base64"
 	"errors"
@@ -47,6 +48,7 @@ func Read(from Sources) ([]Object, error) {
 	var objects []Object
 	for _, file := range from.Files {
 		origins := map[string]*origin{}
+		var built build
 		builder := resource.NewLocalBuilder().Unstructured().Flatten()
 		switch {
 		case file == "-":
@@ -58,35 +60,44 @@ func Read(from Sources) ([]Object, error) {
 			builder.Stream(strings.NewReader(text), file)
 			origins[file] = &origin{source: file, stdin: data}
 		case IsKustomization(file):
-			if oversized := Oversized(file); len(oversized) > 0 {
-				return nil, oversized[0]
+			if err := checkLimits(file); err != nil {
+				return nil, err
 			}
-			builder.FilenameParam(false, &resource.FilenameOptions{Kustomize: file})
+			var err error
+			if built, err = buildKustomization(file); err != nil {
+				return nil, readError(origin{source: file}, from.Recursive, err)
+			}
+			builder.Stream(bytes.NewReader(built.yaml), file)
 		default:
 			builder.FilenameParam(false, &resource.FilenameOptions{Filenames: []string{file}, Recursive: from.Recursive})
 		}
 		infos, err := builder.Do().Infos()
 		if err != nil {
-			if before, _, found := strings.Cut(err.Error(), "document separator"); found {
-				return nil, errors.New(before + "document separator: put --- on a line of its own, and end lines with LF or CRLF")
-			}
-			if explained := explain(file, from.Recursive, err); explained != nil {
-				return nil, explained
-			}
-			hint := invalidOrigin(*cmp.Or(origins[file], &origin{source: file}), err).hint
-			cause := unknownAnchor.ReplaceAllString(err.Error(), "a value begins with * but names no anchor: quote it")
-			return nil, errors.New(quotedDocument.ReplaceAllString(cause, "") + hint)
+			return nil, readError(*cmp.Or(origins[file], &origin{source: file}), from.Recursive, err)
 		}
 		for _, info := range infos {
 			if origins[info.Source] == nil {
 				origins[info.Source] = &origin{source: info.Source}
 			}
 			if u, ok := info.Object.(*unstructured.Unstructured); ok {
+				built.restoreTexts(u)
 				objects = append(objects, Object{u, origins[info.Source]})
 			}
 		}
 	}
 	return objects, nil
+}
+
+// readError rewords an error of kubectl's reader or of Kustomize, and removes the values that the error quotes.
+func readError(read origin, recursive bool, err error) error {
+	if before, _, found := strings.Cut(err.Error(), "document separator"); found {
+		return errors.New(before + "document separator: put --- on a line of its own, and end lines with LF or CRLF")
+	}
+	if explained := explain(read.source, recursive, err); explained != nil {
+		return explained
+	}
+	cause := unknownAnchor.ReplaceAllString(err.Error(), "a value begins with * but names no anchor: quote it")
+	return errors.New(quotedDocument.ReplaceAllString(cause, "") + invalidOrigin(read, err).hint)
 }
 
 // IsKustomization reports whether a path is a folder with a kustomization.
@@ -104,21 +115,42 @@ func kustomizationIn(folder string) string {
 // Data returns the content of a ConfigMap or Secret by key.
 func Data(u *unstructured.Unstructured) (map[string][]byte, error) {
 	content := map[string][]byte{}
-	for _, field := range []string{"data", "binaryData", "stringData"} {
+	for _, field := range keyFields {
 		values, _ := u.Object[field].(map[string]any)
 		for key, value := range values {
-			text, isString := value.(string)
-			if !isString && value != nil {
-				return nil, fmt.Errorf("%s %s: %s.%s is not a string: put it in quotes", u.GetKind(), u.GetName(), field, key)
-			}
-			content[key] = []byte(text)
-			if field == "binaryData" || field == "data" && u.GetKind() == "Secret" {
-				var err error
-				if content[key], err = base64.StdEncoding.DecodeString(text); err != nil {
-					return nil, fmt.Errorf("%s %s: %s.%s is not valid base64: encode it", u.GetKind(), u.GetName(), field, key)
-				}
+			var err error
+			if content[key], err = decodeValue(u.GetKind(), field, value); err != nil {
+				return nil, fmt.Errorf("%s %s: %s.%s %w", u.GetKind(), u.GetName(), field, key, err)
 			}
 		}
+	}
+	return content, nil
+}
+
+// contentOf is [Data] for one key. An invalid value counts as absent.
+func (o Object) contentOf(key string) (content []byte, exists bool) {
+	for _, field := range slices.Backward(keyFields) {
+		values, _ := o.Object[field].(map[string]any)
+		if value, isInField := values[key]; isInField {
+			content, err := decodeValue(o.GetKind(), field, value)
+			return content, err == nil
+		}
+	}
+	return nil, false
+}
+
+func decodeValue(kind, field string, value any) ([]byte, error) {
+	text, isString := value.(string)
+	if !isString && value != nil {
+		return nil, errors.New("is not a string: put it in quotes")
+	}
+	isEncoded := field == "binaryData" || field == "data" && kind == "Secret"
+	if !isEncoded {
+		return []byte(text), nil
+	}
+	content, err := base64.StdEncoding.DecodeString(text)
+	if err != nil {
+		return nil, errors.New("is not valid base64: encode it")
 	}
 	return content, nil
 }

@@ -30,6 +30,9 @@ type origin struct {
 	stdin       []byte
 	definitions []definition
 	parsed      []string
+	// documents and byKey have the indexes for [origin.definitionsFor].
+	documents []int
+	byKey     map[string][]int
 	// patchedBy are the kustomizations that can change values.
 	patchedBy []string
 	// keys has the results of [Object.findKey], which reads files.
