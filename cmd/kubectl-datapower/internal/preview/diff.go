@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -17,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/diff"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
@@ -66,25 +68,31 @@ func (p Previewer) writeInputDiffs(ctx context.Context, c Change, out io.Writer)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(c.live.Object, before); err != nil {
 		return err
 	}
-	for _, ref := range v1beta3.References(service) {
+	texts, err := cli.ReadEach(v1beta3.References(service), func(ref v1beta3.Reference) (string, error) {
 		object, found := manifest.Find(p.Files, ref.Kind, service.Namespace, ref.Name)
 		if !found || ref.Kind != v1beta3.KindConfigMap {
-			continue
+			return "", nil
 		}
-		live := &corev1.ConfigMap{}
 		key := client.ObjectKey{Namespace: service.Namespace, Name: manifest.Predecessor(before, ref.Name)}
-		data, err := manifest.Data(object.Unstructured)
-		if err = errors.Join(err, client.IgnoreNotFound(p.Client.Get(ctx, key, live))); err == nil {
-			text, err = diff.Content("live/"+key.Namespace+"/ConfigMap/"+key.Name,
-				"file/"+key.Namespace+"/ConfigMap/"+ref.Name,
-				revision.DataOf(live), data)
-		}
+		text, err := p.configMapDiff(ctx, key, object)
 		if err != nil {
-			return fmt.Errorf("compare ConfigMap %s: %w", ref.Name, err)
+			return "", fmt.Errorf("compare ConfigMap %s: %w", ref.Name, err)
 		}
-		fmt.Fprint(out, text)
+		return text, nil
+	})
+	fmt.Fprint(out, strings.Join(texts, ""))
+	return err
+}
+
+// configMapDiff compares the content of a live ConfigMap, which may be absent, with that of a file.
+func (p Previewer) configMapDiff(ctx context.Context, key client.ObjectKey, file manifest.Object) (string, error) {
+	live := &corev1.ConfigMap{}
+	data, err := manifest.Data(file.Unstructured)
+	if err := errors.Join(err, client.IgnoreNotFound(p.Client.Get(ctx, key, live))); err != nil {
+		return "", err
 	}
-	return nil
+	return diff.Content("live/"+key.Namespace+"/ConfigMap/"+key.Name,
+		"file/"+key.Namespace+"/ConfigMap/"+file.GetName(), revision.DataOf(live), data)
 }
 
 // nameOf names an object in the heading of a diff.

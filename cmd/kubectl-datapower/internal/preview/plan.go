@@ -165,7 +165,7 @@ func forecastOf(ctx context.Context, failure error) datapowerservice.Forecast {
 }
 
 func (p planner) inputOf(ctx context.Context, c Change, objects overlay) (datapowerservice.PlanInput, error) {
-	objects, err := p.withDefaultMonitor(ctx, c, objects)
+	objects, err := p.withDefaultMonitor(ctx, c, p.withLiveInputs(ctx, c, objects))
 	return datapowerservice.PlanInput{
 		Resource: c.resource, Config: p.Chart.Service, Cluster: objects, Validate: p.guard.Validate,
 		Writer: p.writerOf(c.resource),

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
@@ -60,6 +61,9 @@ func (p planner) inputsOf(ctx context.Context, c Change) (inputs []input, _ erro
 		isListed := func(file *unstructured.Unstructured) bool { return slices.Contains(files, file) }
 		files = append(files, slices.DeleteFunc(p.filesUsedBy(c.live), isListed)...)
 	}
+	// The loop below finds the results of these dry runs, and reports their errors in the order of the files.
+	_, _ = cli.ReadEach(slices.DeleteFunc(slices.Clone(files), isEncrypted),
+		func(file *unstructured.Unstructured) (input, error) { return p.sharedInput(ctx, file, c.method) })
 	var failures, unreadable []error
 	for _, file := range files {
 		p.remarks.cover(file)

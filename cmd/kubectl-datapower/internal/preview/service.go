@@ -31,6 +31,7 @@ func (p Previewer) renderService(ctx context.Context, c Change, objects overlay)
 	if p.Client == nil {
 		valuesOf = source.WithoutInputs
 	}
+	objects = p.withLiveInputs(ctx, c, objects)
 	cluster := references.NewReader(objects, objects)
 	values, err := valuesOf(ctx, c.resource, cluster)
 	key, _ := datapowerservice.SealKey(ctx, c.resource, cluster) // The values have reported an error.

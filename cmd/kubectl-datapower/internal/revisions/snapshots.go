@@ -137,22 +137,31 @@ func RestoresOf(
 ) ([]Restore, error) {
 	var restores []Restore
 	used := revision.UsedKeys(service.Name, &service.Spec, nil)
-	for _, ref := range ConfigMapsOf(service) {
-		if _, kept := snapshot.ConfigMaps[ref.Name]; !kept {
-			continue
-		}
+	refs := slices.DeleteFunc(ConfigMapsOf(service), func(ref v1beta3.Reference) bool {
+		_, isKept := snapshot.ConfigMaps[ref.Name]
+		return !isKept
+	})
+	configMaps, err := cli.ReadEach(refs, func(ref v1beta3.Reference) (*corev1.ConfigMap, error) {
 		live := &corev1.ConfigMap{}
 		err := c.Objects.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: ref.Name}, live)
 		if client.IgnoreNotFound(err) != nil {
 			return nil, fmt.Errorf("read ConfigMap %s: %w", ref.Name, err)
 		}
+		return live, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	for i, ref := range refs {
+		live := configMaps[i]
 		keys, isInSpec := used[revision.Ref{Kind: ref.Kind, Name: ref.Name}]
 		if !isInSpec {
 			keys = snapshot.KeysOf(ref.Name)
 		}
 		present := revision.DataOf(live)
 		data := withKeysOf(snapshot, ref.Name, keys, present)
-		if isLost := err != nil && !ref.Optional; isLost || !maps.EqualFunc(present, data, bytes.Equal) {
+		isLost := live.ResourceVersion == "" && !ref.Optional
+		if isLost || !maps.EqualFunc(present, data, bytes.Equal) {
 			live.Namespace, live.Name = c.Namespace, ref.Name
 			restores = append(restores, Restore{live, data})
 		}

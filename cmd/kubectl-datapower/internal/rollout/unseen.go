@@ -29,6 +29,12 @@ type comparison struct {
 	unchecked []string
 }
 
+// liveVersion is the present resourceVersion of an input, unless the user may not read the input.
+type liveVersion struct {
+	version     string
+	isForbidden bool
+}
+
 // compareWithStatus looks for the changes that do not raise the generation of the service.
 func compareWithStatus(ctx context.Context, c cli.Clients, r revisions.Revisions) (comparison, error) {
 	versions := observed.Versions(r.Service.Status.ObservedVersions)
@@ -41,14 +47,21 @@ func compareWithStatus(ctx context.Context, c cli.Clients, r revisions.Revisions
 	var result comparison
 	var forbidden []string
 	inputs := versions.Inputs()
-	for _, input := range inputs {
+	live, err := cli.ReadEach(inputs, func(input observed.Input) (liveVersion, error) {
 		version, err := input.Version(ctx, c.Objects, c.Namespace)
+		if apierrors.IsForbidden(err) {
+			return liveVersion{isForbidden: true}, nil
+		}
+		return liveVersion{version: version}, err
+	})
+	if err != nil {
+		return comparison{}, err
+	}
+	for i, input := range inputs {
 		switch {
-		case apierrors.IsForbidden(err):
+		case live[i].isForbidden:
 			forbidden = append(forbidden, input.Kind+" "+input.Name)
-		case err != nil:
-			return comparison{}, err
-		case version != versions[input.Key()]:
+		case live[i].version != versions[input.Key()]:
 			return comparison{unseen: input.Kind + " " + input.Name}, nil
 		}
 	}

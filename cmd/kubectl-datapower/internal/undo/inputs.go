@@ -89,21 +89,25 @@ func (u *undo) addProjectLabels(ctx context.Context, c cli.Clients) error {
 
 // checkReferences returns an error if the operator would refuse the restored spec because an input is absent.
 func (u *undo) checkReferences(ctx context.Context, c cli.Clients) error {
-	var absent []string
-	for _, ref := range v1beta3.References(u.after) {
+	absent, err := cli.ReadEach(v1beta3.References(u.after), func(ref v1beta3.Reference) (string, error) {
 		isRestored := ref.Kind == v1beta3.KindConfigMap &&
 			slices.ContainsFunc(u.restores, func(r revisions.Restore) bool { return r.Live.Name == ref.Name })
 		if ref.Optional || isRestored {
-			continue
+			return "", nil
 		}
 		object := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: ref.Kind}}
 		switch err := c.Objects.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: ref.Name}, object); {
 		case apierrors.IsNotFound(err):
-			absent = append(absent, fmt.Sprintf("%s %s (%s)", ref.Kind, ref.Name, ref.Path))
+			return fmt.Sprintf("%s %s (%s)", ref.Kind, ref.Name, ref.Path), nil
 		case err != nil && !apierrors.IsForbidden(err): // An undo needs no permission to read the Secrets.
-			return fmt.Errorf("read %s %s: %w", ref.Kind, ref.Name, err)
+			return "", fmt.Errorf("read %s %s: %w", ref.Kind, ref.Name, err)
 		}
+		return "", nil
+	})
+	if err != nil {
+		return err
 	}
+	absent = slices.DeleteFunc(absent, func(name string) bool { return name == "" })
 	if len(absent) > 0 {
 		return fmt.Errorf("%w: %s: create these objects, and repeat the command",
 			errAbsentInput, cli.OneLine(strings.Join(absent, ", ")))
