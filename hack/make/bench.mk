@@ -18,8 +18,8 @@ bench-metrics: test-programs need-slow ## Measure the metrics of 300 gateways, o
 	$(call run_tests,$(LONG) -run=TestFleet,./test/bench/monitor)
 
 .PHONY: bench-inputs
-bench-inputs: test-programs ## Measure helm-operator while ten services have inputs at the limits
-	$(TEST_ENV) $(GO) test -tags=slow -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/bench/largeinputs
+bench-inputs: test-programs ## Measure helm-operator with inputs at the limits, and lint and deploy.sh beside kubectl; BENCH_FLAGS=-bench=Lint
+	$(TEST_ENV) $(GO) test -tags=slow -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/bench/largeinputs $(BENCH_FLAGS)
 
 .PHONY: bench-fleet
 bench-fleet: test-programs ## Time a change of 100 services with and without the rollout gate, and a site change; BENCH_FLAGS="-services 10 -boot 0s -stop 0s"
