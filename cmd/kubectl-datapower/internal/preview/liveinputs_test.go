@@ -59,7 +59,7 @@ func TestTheInputsInTheClusterAreReadSideBySideAndOnlyOnce(t *testing.T) {
 			ref := kind.Reference{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("ConfigMap"), Name: name}
 			content, err := reader.Content(t.Context(), ref, "prod")
 			require.NoError(t, err)
-			assert.Equal(t, len(name), content.Size)
+			assert.Equal(t, len("a"+name), content.Size)
 		}
 		assert.Equal(t, rounds*time.Second, time.Since(begin))
 	})
