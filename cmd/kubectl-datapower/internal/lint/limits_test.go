@@ -53,22 +53,23 @@ func TestAliasesAreLimitedWhereverAKustomizationHasYAML(t *testing.T) {
 func TestInputsAboveTheLimitAreNotAssembled(t *testing.T) {
 	var names []string
 	kustomization := "resources: [a.yaml]\ngeneratorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator:\n" +
-		"- {name: c, files: [broken.js]}\n"
+		"- {name: c, files: [shop.cfg]}\n"
 	for i := range 33 {
 		names = append(names, fmt.Sprint("l", i))
 		kustomization += fmt.Sprintf("- {name: l%d, files: [%[1]d.txt=large.txt]}\n", i)
 	}
 	lint := func(local ...string) string {
-		domain := "  domains: [{name: shop, dpApp: {local: [c, " + strings.Join(local, ", ") + "]}}]\n"
+		domain := "  domains: [{name: shop, dpApp: {config: [c], local: [" + strings.Join(local, ", ") + "]}}]\n"
 		u := offline(t, Files{
 			"shop/a.yaml": PlainService + domain, "shop/kustomization.yaml": kustomization,
-			"shop/broken.js": "(", "shop/large.txt": strings.Repeat("a", 1<<20),
+			"shop/shop.cfg":  "action a\n  gatewayscript-location local:///absent.js\nexit\n",
+			"shop/large.txt": strings.Repeat("a", 1<<20),
 		})
-		require.Error(t, u.Run("lint", "shop"))
+		require.Error(t, u.Run("lint", "--strict", "shop"), u.Out.String())
 		return u.Out.String()
 	}
-	assert.Contains(t, lint(names[0]), "broken.js")
+	assert.Contains(t, lint(names[0]), "absent.js")
 	findings := lint(names...)
 	assert.Contains(t, findings, "exceed 32 MiB")
-	assert.NotContains(t, findings, "broken.js")
+	assert.NotContains(t, findings, "absent.js")
 }
