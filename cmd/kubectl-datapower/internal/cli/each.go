@@ -25,7 +25,8 @@ func ReadEach[Item, Result any](items []Item, read func(Item) (Result, error)) (
 			break
 		}
 		readers.Go(func() error {
-			if results[i], failures[i] = read(item); failures[i] != nil {
+			results[i], failures[i] = read(item)
+			if failures[i] != nil {
 				hasFailed.Store(true)
 			}
 			return nil

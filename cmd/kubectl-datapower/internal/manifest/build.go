@@ -87,7 +87,7 @@ func isPlainText(value *yaml.Node) bool {
 	if !isString || !isText || value.Style&yaml.FoldedStyle != 0 {
 		return false
 	}
-	isUnusual := func(r rune) bool { return !unicode.IsGraphic(r) && r != '\n' && r != '\r' && r != '\t' }
+	isUnusual := func(r rune) bool { return !unicode.IsGraphic(r) && !strings.ContainsRune("\n\r\t", r) }
 	return value.Value[0] > ' ' && !strings.ContainsFunc(value.Value, isUnusual)
 }
 

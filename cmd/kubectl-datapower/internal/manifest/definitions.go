@@ -31,7 +31,8 @@ type objectKey struct {
 // likely one comes first. The longest part of the object's name wins, because Kustomize adds prefixes and suffixes.
 // The files of generators count only if they have the key, which may be empty.
 func (o Object) candidates(key string) (whole, patches []definition) {
-	kind, name := o.GetKind(), o.GetName()
+	kind := o.GetKind()
+	name := o.GetName()
 	for _, at := range slices.Backward(o.origin.definitionsFor(key)) {
 		switch d := o.origin.definitions[at]; {
 		case d.kind != kind, !strings.Contains(name, d.name):
