@@ -338,7 +338,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: 'ForcePathStyle puts the bucket into the path also for Amazon,
-          Google and Alibaba. Other stores always get it there. Default: false.'
+          Google and Alibaba, as for all other stores. Default: false.'
         displayName: Force Path Style
         path: remoteStoragePolicy.s3.forcePathStyle
         x-descriptors:
@@ -459,7 +459,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: 'ForcePathStyle puts the bucket into the path also for Amazon,
-          Google and Alibaba. Other stores always get it there. Default: false.'
+          Google and Alibaba, as for all other stores. Default: false.'
         displayName: Force Path Style
         path: remoteStoragePolicy.s3.forcePathStyle
         x-descriptors:

@@ -121,7 +121,7 @@ spec:
                         type: string
                       forcePathStyle:
                         description: |-
-                          ForcePathStyle puts the bucket into the path also for Amazon, Google and Alibaba. Other stores always get it there.
+                          ForcePathStyle puts the bucket into the path also for Amazon, Google and Alibaba, as for all other stores.
                           Default: false.
                         type: boolean
                       key:

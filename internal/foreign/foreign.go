@@ -78,7 +78,8 @@ func HasRevision(pod *corev1.Pod, service string) bool {
 
 // RunsGateway reports whether a pod has the container that both operators use for the gateway.
 func RunsGateway(pod corev1.PodSpec) bool {
-	return slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == datapower.ContainerName })
+	isGateway := func(c corev1.Container) bool { return c.Name == datapower.ContainerName }
+	return slices.ContainsFunc(pod.Containers, isGateway)
 }
 
 // Exist reports whether anything was found.

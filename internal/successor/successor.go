@@ -77,7 +77,9 @@ func NeedsAccount(err error) bool {
 func PodOf(set *appsv1.StatefulSet, ordinal int32) *corev1.Pod {
 	template := set.Spec.Template.DeepCopy()
 	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
-	pod.Namespace, pod.Name, pod.GenerateName = set.Namespace, fmt.Sprint(set.Name, "-", ordinal), set.Name+"-"
+	pod.Namespace = set.Namespace
+	pod.GenerateName = set.Name + "-"
+	pod.Name = fmt.Sprint(pod.GenerateName, ordinal)
 	pod.Spec.Hostname, pod.Spec.Subdomain = pod.Name, set.Spec.ServiceName
 	pod.Labels = labels.Merge(pod.Labels, labels.Set{
 		appsv1.StatefulSetPodNameLabel: pod.Name, appsv1.PodIndexLabel: fmt.Sprint(ordinal),

@@ -28,7 +28,8 @@ func uploadRequest(t *testing.T, storage v1beta1.S3Storage) *http.Request {
 	t.Helper()
 	storage.BucketName = "support"
 	var sent lastRequest
-	store, err := newS3Client(Bucket{S3Storage: storage, AccessID: "id", SecretKey: "key", SessionToken: "token"}, &sent)
+	bucket := Bucket{S3Storage: storage, AccessID: "id", SecretKey: "key", SessionToken: "token"}
+	store, err := newS3Client(bucket, &sent)
 	require.NoError(t, err)
 	_, err = store.PutObject(t.Context(), storage.BucketName, "a b.tar.gz", strings.NewReader("a"), 1,
 		minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true})

@@ -154,7 +154,7 @@ type S3Storage struct {
 	// +optional
 	DisableSSL bool `json:"disableSSL,omitempty"`
 
-	// ForcePathStyle puts the bucket into the path also for Amazon, Google and Alibaba. Other stores always get it there.
+	// ForcePathStyle puts the bucket into the path also for Amazon, Google and Alibaba, as for all other stores.
 	// Default: false.
 	// +optional
 	ForcePathStyle bool `json:"forcePathStyle,omitempty"`

@@ -33,7 +33,8 @@ func TestAliasesAreLimitedWhereverAKustomizationHasYAML(t *testing.T) {
 	resource := func(content string) Files {
 		return Files{"prod/kustomization.yaml": "resources: [../shop, v.yaml]", "prod/v.yaml": content}
 	}
-	const inFile, inList = `prod/v.yaml:\d+: error: the YAML aliases`, "prod/kustomization.yaml: error: the YAML aliases"
+	const inFile = `prod/v.yaml:\d+: error: the YAML aliases`
+	const inList = "prod/kustomization.yaml: error: the YAML aliases"
 	const plugin = "transformers: ['{apiVersion: builtin, kind: PatchTransformer, metadata: {name: a}, path: v.yaml}']"
 	lintEach(t, "prod", nil, map[string]layerCase{
 		"a few aliases":    {resource(emptyConfigMap + nestedAliases(2)), ""},

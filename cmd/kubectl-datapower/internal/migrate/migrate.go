@@ -56,7 +56,8 @@ func NewCommand(o cli.Options) *cobra.Command {
 	const short = "Move a running service from IBM's operator to this one"
 	m := migration{Options: o}
 	cmd := o.Command("migrate NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
-		m.Clients, m.name = c, name
+		m.Clients = c
+		m.name = name
 		return m.run(ctx)
 	})
 	cmd.Long = short + `.

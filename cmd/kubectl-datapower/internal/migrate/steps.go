@@ -58,7 +58,8 @@ func (m migration) takeSteps(ctx context.Context, found state) error {
 // try makes the writes as dry runs. So a missing permission, or a webhook of an operator that is down, cannot stop the
 // move after the old StatefulSet is gone.
 func (m migration) try(ctx context.Context, found state) error {
-	m.Objects, m.Out = client.NewDryRunClient(m.Objects), io.Discard
+	m.Objects = client.NewDryRunClient(m.Objects)
+	m.Out = io.Discard
 	err := errors.Join(m.label(ctx, found.old), m.orphan(ctx, found.old.Set), m.endPause(ctx, found))
 	if err != nil {
 		return fmt.Errorf("%w: a dry run has failed: %w", ErrRefused, err)

@@ -185,7 +185,8 @@ func readState(ctx context.Context, c cli.Clients, name string) (Screen, error) 
 	}
 	if len(pods) == 0 || awaitsMove(svc) { // The pods of another operator lack our label.
 		wanted := ptr.Deref(svc.Spec.Replicas, 1)
-		if old, err := foreign.Find(ctx, c.Objects, client.ObjectKeyFromObject(svc), wanted); err == nil && old.AwaitMove() {
+		old, err := foreign.Find(ctx, c.Objects, client.ObjectKeyFromObject(svc), wanted)
+		if err == nil && old.AwaitMove() {
 			pods = old.Pods
 		}
 	}
@@ -237,7 +238,8 @@ func newScreen(
 		out.Pods = append(out.Pods, view)
 	}
 	out.Service.Ready = int(rolloutstate.GatewaysAmong(set, int32(out.Service.Ready))) //nolint:gosec // It counts pods.
-	if len(pods) == 0 && awaitsMove(svc) {                                             // A list of services does not read the pods of another operator.
+	// A list of services does not read the pods of another operator.
+	if len(pods) == 0 && awaitsMove(svc) {
 		out.Service.Ready = int(ptr.Deref(svc.Status.ReadyReplicas, 0))
 	}
 	out.Problems, out.shown = diagnose(out)

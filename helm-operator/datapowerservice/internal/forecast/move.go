@@ -61,7 +61,8 @@ func (f Facts) checkNewPods(ctx context.Context, cluster client.Client) error {
 		return err
 	}
 	old := f.Foreign.Set
-	set.ObjectMeta, set.Spec.Selector = old.ObjectMeta, old.Spec.Selector
+	set.ObjectMeta = old.ObjectMeta
+	set.Spec.Selector = old.Spec.Selector
 	// No pod is admitted before its ServiceAccount exists, and the operator creates ours only during the move.
 	set.Spec.Template.Spec.ServiceAccountName = old.Spec.Template.Spec.ServiceAccountName
 	return successor.Check(ctx, cluster, cluster, set, &old.Spec.Template.Spec)

@@ -114,7 +114,8 @@ func (m move) otherVolumes() *Obstacle {
 	}
 	for _, pod := range m.samples() {
 		replacement := successor.PodOf(&m.set, gatewaypod.Ordinal(pod.Name))
-		old, next := claimsOf(pod), claimsOf(*replacement)
+		old := claimsOf(pod)
+		next := claimsOf(*replacement)
 		if !maps.Equal(old, next) {
 			return &Obstacle{
 				fmt.Sprintf("the PVCs of pod %s differ: it has %s, and the new pod would have %s",
