@@ -17,7 +17,7 @@ ARG TARGETARCH
 ARG VERSION=0.7.0
 ENV CGO_ENABLED=0 GOFLAGS="-trimpath -buildvcs=false -gcflags=all=-dwarf=false"
 RUN GOARCH=$TARGETARCH go build -o /out/ \
-      -ldflags "-s -w -buildid= -X github.com/datapower-operator/datapower-operator/internal/version.linked=$VERSION" \
+      -ldflags "-s -w -buildid= -X github.com/datapower-operator/datapower-operator/internal/program/version.linked=$VERSION" \
       ./cmd/helm-operator ./cmd/sidecar && \
     go run ./hack/internal/notices -arch="$TARGETARCH" ./cmd/helm-operator ./cmd/sidecar >/out/THIRD_PARTY_LICENSES
 # The charts come last, so that an edited chart compiles nothing. In the clone, only their owner may be able to read them.

@@ -30,7 +30,7 @@ GO          ?= go
 PACKAGES    := ./...
 # The compiler is faster when it collects less garbage.
 BUILD        = GOGC=1600 GOMEMLIMIT=1GiB $(GO) build -ldflags '-s -w'
-VERSION_FLAG = -X github.com/datapower-operator/datapower-operator/internal/version.linked=$(VERSION)
+VERSION_FLAG = -X github.com/datapower-operator/datapower-operator/internal/program/version.linked=$(VERSION)
 BUILD_OURS   = $(BUILD) -ldflags '-s -w $(VERSION_FLAG)'
 # Tools that share little with the operator and run briefly compile faster without inlining. The last pattern keeps the cached std.
 BUILD_TOOL   = $(BUILD) -gcflags='all=-dwarf=false -l' -gcflags=std=-dwarf=false

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 	"github.com/datapower-operator/datapower-operator/webhooks/server"
 )

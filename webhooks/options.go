@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 

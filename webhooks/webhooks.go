@@ -25,10 +25,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/certs"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/olm"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/olm"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"

@@ -8,7 +8,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/test/specrules"
+	"github.com/datapower-operator/datapower-operator/test/lib/specrules"
 )
 
 // accepted are specs at the limits of the rules.

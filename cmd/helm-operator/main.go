@@ -15,9 +15,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/helm-operator/internal/kinds"
 	"github.com/datapower-operator/datapower-operator/cmd/internal/chartcheck"
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/version"
+	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/version"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 )
 

@@ -16,8 +16,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/helm-operator/internal/kinds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/manager/leader"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager/leader"
 )
 
 // newManager returns the manager, with the controllers for the readable namespaces.

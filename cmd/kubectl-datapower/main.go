@@ -16,9 +16,9 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/interrupt"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/interrupt"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/plugin"
-	"github.com/datapower-operator/datapower-operator/internal/version"
+	"github.com/datapower-operator/datapower-operator/internal/program/version"
 )
 
 func main() { os.Exit(run()) }

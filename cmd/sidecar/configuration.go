@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/datapower-operator/datapower-operator/cmd/internal/chartcheck"
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/spf13/pflag"
 
-	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/selftest"
+	"github.com/datapower-operator/datapower-operator/cmd/sidecar/internal/selftest"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
 )
 
 // selfTestCommand is the first argument with which the sidecar only checks the webhooks, for helm test.

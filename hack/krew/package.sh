@@ -12,7 +12,7 @@ cd "$(dirname "$0")/../.."
 mkdir -p "$out"
 out=$(cd "$out" && pwd)
 url=${KREW_URL:-https://github.com/datapower-operator/datapower-operator/releases/download/v$version}
-ldflags="-s -w -X github.com/datapower-operator/datapower-operator/internal/version.linked=$version"
+ldflags="-s -w -X github.com/datapower-operator/datapower-operator/internal/program/version.linked=$version"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 sed "s/@VERSION@/$version/" hack/krew/datapower.yaml > "$out/datapower.yaml"

@@ -14,9 +14,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
 	helmmetrics "github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/manager/leader"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager/leader"
 	"github.com/datapower-operator/datapower-operator/sidecar/gatewaymetrics"
 	"github.com/datapower-operator/datapower-operator/sidecar/monitor"
 	"github.com/datapower-operator/datapower-operator/sidecar/resourcemetrics"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Reasondoc writes the manual's page of reasons from the catalogue in internal/reasons. Run it with make generate.
+// Reasondoc writes the manual's page of reasons from the catalogue in internal/service/reasons. Run it with make generate.
 package main
 
 import (
@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/reasons"
+	"github.com/datapower-operator/datapower-operator/internal/service/reasons"
 )
 
 const target = "docs/reference/reasons.md"

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/reasons"
+	"github.com/datapower-operator/datapower-operator/internal/service/reasons"
 )
 
 func TestEachReasonIsListedOnceBesideItsNextStep(t *testing.T) {

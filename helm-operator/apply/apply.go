@@ -27,8 +27,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/successor"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // Ref identifies an object in the owner's namespace.

@@ -5,7 +5,7 @@ package apply
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/driftrule"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply/driftrule"
 )
 
 // keepClaimMetadata gives the claim templates of a StatefulSet the labels and annotations that they were created with,

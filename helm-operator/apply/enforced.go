@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/driftrule"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply/driftrule"
 )
 
 // EnforcedFieldsAnnotation on a rendered object lists the fields that no rule of [Ignored] applies to, as JSON pointers

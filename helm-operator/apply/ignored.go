@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/driftrule"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply/driftrule"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 

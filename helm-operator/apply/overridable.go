@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/driftrule"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply/driftrule"
 )
 
 // overridableAnnotation on a rendered object lists the fields that are only defaults, as JSON pointers with commas

@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/successor"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
 )
 
 // checkSuccessors refuses a change of a StatefulSet that would replace pods by ones that the namespace does not admit.

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/test/shapes"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 func TestANewProcessKnowsTheDatesOfCertificatesWithoutReadingThem(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // deployedByAnotherCompressor returns a service with a split archive whose bytes this build does not produce, and the

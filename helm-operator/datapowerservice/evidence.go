@@ -15,8 +15,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/evidence"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/evidence"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // adoptEvidence gives the evidence of a rejection an owner again after a restore from a backup. The evidence is not

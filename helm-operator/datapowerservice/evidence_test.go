@@ -14,7 +14,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/internal/evidence"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/evidence"
 )
 
 func TestRestoredEvidenceGetsAnOwner(t *testing.T) {

@@ -13,11 +13,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/expose"
-	"github.com/datapower-operator/datapower-operator/internal/fieldclass"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/expose"
+	"github.com/datapower-operator/datapower-operator/internal/service/fieldclass"
 )
 
 // Fallbacks offers each recorded spec with the present operation fields, such as replicas. The same spec with

@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 )
 
 // site is a process of the operator with some chart values.

@@ -15,17 +15,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/lanes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // NewKind returns what DataPowerService adds to the reconciler: its values, revisions, rollouts, claims and status.

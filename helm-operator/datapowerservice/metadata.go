@@ -24,13 +24,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
-	"github.com/datapower-operator/datapower-operator/internal/evidence"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/evidence"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // maxRelabeled is the number of objects of one kind that a reconcile patches before it gives way to other services.

@@ -14,12 +14,12 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/tracking"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
+	"github.com/datapower-operator/datapower-operator/internal/service/tracking"
 )
 
 // MonitorKind must be cached whole, because users create DataPowerMonitors, too.

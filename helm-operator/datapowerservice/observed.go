@@ -10,10 +10,10 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/observed"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/service/observed"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // observedVersionsField is the name of [v1beta3.DataPowerServiceStatus.ObservedVersions] in JSON.

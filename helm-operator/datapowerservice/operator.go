@@ -12,16 +12,16 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/lanes"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/crds"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/lanes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/observed"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/traffic"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
+	"github.com/datapower-operator/datapower-operator/internal/service/observed"
 )
 
 // operatorRun is a [run] in the operator. It implements [kind.Run].

@@ -16,17 +16,17 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/forecast"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/store"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply/check"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/check"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/foreign"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // Forecast is the result of [Plan].

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/rollouts"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 )
 

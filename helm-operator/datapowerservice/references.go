@@ -11,11 +11,11 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/assembly"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 )
 
 // ReferencedKinds are the kinds of objects that a DataPowerService may refer to.

@@ -34,7 +34,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 var errCrashed = errors.New("the operator crashed")

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // inputsOf has a spec for each way to name a Secret or ConfigMap, and the keys that gateways use of that object.

@@ -29,7 +29,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // guardDelay lets the reconciles of the APIs remove a rule first, so that they do not report the removal as drift.

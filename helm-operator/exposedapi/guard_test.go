@@ -19,7 +19,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // guardedShop returns a source whose cluster has the route of the API shop. That route has a rule for /shop/admin,

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/internal/scrape"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/scrape"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/status"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/watch"
 )
 
 // offerStep makes the rollout ask for five replicas. Saving its record is the request "record".

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/internal/check"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply/check"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/watch"
 )
 
 // confirm is the action of the state UpToDate. It renders nothing, and only restores deleted objects of the store.

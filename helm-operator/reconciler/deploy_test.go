@@ -16,7 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
-	"github.com/datapower-operator/datapower-operator/internal/repeated"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
 )
 
 var (

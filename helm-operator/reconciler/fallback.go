@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // refusedFallback is a fallback that could not be deployed. partial is set if only some objects were left out.

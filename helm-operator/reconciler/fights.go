@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
 )
 
 func digest(inputs, objects string) inventory.Digest {

@@ -18,9 +18,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/helmrelease"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/secrets"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/helmrelease"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/secrets"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 

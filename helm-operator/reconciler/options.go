@@ -6,7 +6,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 const (

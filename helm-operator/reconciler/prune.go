@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
 )
 
 // prune deletes all objects for which keep returns false. It includes written objects that the cache does not show yet.

@@ -23,14 +23,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 // Reconciler reconciles the custom resources of one watch.

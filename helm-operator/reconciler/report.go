@@ -20,10 +20,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/shared"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/repeated"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
 )
 
 const (

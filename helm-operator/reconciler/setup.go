@@ -11,9 +11,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/metrics"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/status"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )

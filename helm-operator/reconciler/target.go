@@ -14,7 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/watch"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 )
 

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/inventory"
-	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/internal/watch"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/inventory"
+	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/watch"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
 )
 

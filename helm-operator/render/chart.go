@@ -15,7 +15,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chart/loader"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/render/internal/parsed"
+	"github.com/datapower-operator/datapower-operator/helm-operator/render/parsed"
 )
 
 // ErrUnsupported is returned for charts with hooks, CustomResourceDefinitions or other features that the operator does

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/shapes"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 const localSpec = "domains: [{name: shop, dpApp: {local: [c]}}]\n"

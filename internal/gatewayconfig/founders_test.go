@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 )
 
 const (

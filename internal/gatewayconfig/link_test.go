@@ -14,7 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
-	"github.com/datapower-operator/datapower-operator/test/shapes"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 const configSpec = "domains: [{name: shop, dpApp: {config: [c]}}]\n"

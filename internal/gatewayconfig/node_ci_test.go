@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
-	"github.com/datapower-operator/datapower-operator/test/shapes"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 // addNode puts this machine's Node.js where IBM's image has its own.

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 )
 
 // fakeClock makes each sleep of peers.sh take 15 seconds of its clock, and no real time. The file "clock" has the time

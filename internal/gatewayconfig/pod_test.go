@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
-	"github.com/datapower-operator/datapower-operator/test/shapes"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 func TestHashesEqualThoseOfOpenSSL(t *testing.T) {

@@ -10,12 +10,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 

@@ -24,9 +24,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	simulator "github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"

@@ -10,9 +10,9 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/internal/repeated"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	"github.com/datapower-operator/datapower-operator/sidecar/rollout"
 )

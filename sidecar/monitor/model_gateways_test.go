@@ -13,7 +13,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )

@@ -5,7 +5,7 @@ package monitor
 import (
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 )
 
 // This file judges each loss of the entry. "What can be lost" in docs/guides/peering.md lists the permitted losses.

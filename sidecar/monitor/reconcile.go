@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 // request is one reconcile of one monitor.

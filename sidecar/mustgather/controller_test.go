@@ -27,7 +27,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
-	"github.com/datapower-operator/datapower-operator/test/fakecore"
+	"github.com/datapower-operator/datapower-operator/test/lib/fakecore"
 )
 
 // collecting is a controller in whose namespaces there is a service gw without gateways.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 	"github.com/datapower-operator/datapower-operator/sidecar/support"
 )

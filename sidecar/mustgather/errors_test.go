@@ -18,7 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/repeated"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
 )
 
 func TestAnErrorThatRepeatsStallsAManagerUntilItEnds(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 // unhealthyTime is how long a peering is unhealthy before that is an event.

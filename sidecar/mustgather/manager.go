@@ -28,9 +28,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/repeated"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/progress"
 )
 

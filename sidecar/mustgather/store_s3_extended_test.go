@@ -16,9 +16,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/internal/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // TestARealStoreTakesAnArchive uploads to versitygw, which checks signatures and checksums as Amazon S3 does.

@@ -5,7 +5,7 @@ package peering
 import (
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // content is what a member's store has. The guards protect unknown content as they protect the data.

@@ -5,7 +5,7 @@ package peering
 import (
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // Succession is a change of a peering's primary.

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 // Wait identifies something that should happen soon without a change of a pod.

@@ -3,7 +3,7 @@
 // revisions of the pods, so neither a newer template nor a new process needs special care.
 //
 // The rollout gate keeps the first updated gateway from becoming ready until its objects are up. The package
-// internal/gate explains the gate, and [Roller.Gate] runs it.
+// sidecar/gate explains the gate, and [Roller.Gate] runs it.
 //
 // For all other services, Kubernetes updates the pods. Then this package only deletes broken pods that stop the update.
 //
@@ -20,10 +20,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/successor"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )

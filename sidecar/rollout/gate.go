@@ -13,13 +13,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/internal/gate"
-	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/evidencekeeper"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/requestsender"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/requestsender"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 )
 
 func (r *Roller) verifier() verifier.Verifier {

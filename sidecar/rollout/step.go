@@ -16,12 +16,12 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/successor"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
-	"github.com/datapower-operator/datapower-operator/sidecar/internal/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/credentials"
 )
 
 // secretWords are parts of names whose values are secret. An archive may lose a harmless value, so more words count

@@ -11,7 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/datapower-operator/datapower-operator/internal/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/credentials"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/logtail"
 )

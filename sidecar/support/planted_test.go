@@ -38,7 +38,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
-	"github.com/datapower-operator/datapower-operator/test/fakecore"
+	"github.com/datapower-operator/datapower-operator/test/lib/fakecore"
 )
 
 var update = flag.Bool("update", false, "update the golden file")

@@ -19,12 +19,12 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // publicKeys are the keys of Secrets whose values are not secret, and are needed in logs.

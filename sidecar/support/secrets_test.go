@@ -12,7 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 func TestTheCredentialsOfTheGatesRequestsAreRemovedFromLogs(t *testing.T) {

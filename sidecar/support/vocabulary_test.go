@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/credentials"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 )
 

@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
-	"github.com/datapower-operator/datapower-operator/test/specrules"
+	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
+	"github.com/datapower-operator/datapower-operator/test/lib/specrules"
 )
 
 const (

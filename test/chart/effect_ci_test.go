@@ -31,7 +31,7 @@ var operators = map[string]bool{
 	// sidecar/rollout
 	"rolloutGate.timeoutSeconds": true, "rolloutGate.ignore[].domain": true, "rolloutGate.ignore[].class": true,
 	"rolloutGate.ignore[].name": true, "updateStrategy.rolloutHistoryLimit": true,
-	"rolloutGate.requests": true, // internal/gaterequest
+	"rolloutGate.requests": true, // internal/rollout/gaterequest
 }
 
 // passedOn are fields of Kubernetes types, which reach the pod as they are. One effect stands for all fields within.

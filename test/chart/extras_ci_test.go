@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	appsv1 "k8s.io/api/apps/v1"
 
-	"github.com/datapower-operator/datapower-operator/test/specrules"
+	"github.com/datapower-operator/datapower-operator/test/lib/specrules"
 )
 
 func TestNoNameOrDirectoryOfTheOperatorCanBeTaken(t *testing.T) {

@@ -26,7 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // anyInputs is a cluster in which every Secret and ConfigMap exists, with content that depends only on its name.

@@ -18,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/specrules"
+	"github.com/datapower-operator/datapower-operator/test/lib/specrules"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
 
@@ -75,7 +75,7 @@ func TestEveryRefusalOfTheValidationTemplateHasASharedExample(t *testing.T) {
 	for _, format := range formats {
 		pattern := regexp.MustCompile(`%[sdq]`).ReplaceAllString(regexp.QuoteMeta(format[1]), ".+")
 		assert.True(t, regexp.MustCompile(pattern).MatchString(messages.String()),
-			"add an example for %q to test/specrules", format[1])
+			"add an example for %q to test/lib/specrules", format[1])
 	}
 }
 

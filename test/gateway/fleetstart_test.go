@@ -15,8 +15,8 @@ import (
 	"k8s.io/client-go/informers"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
-	"github.com/datapower-operator/datapower-operator/internal/revision"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )

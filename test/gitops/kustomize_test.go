@@ -16,7 +16,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
 )
 
 const root = "../.."

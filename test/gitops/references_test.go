@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	operator "github.com/datapower-operator/datapower-operator"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // renaming gives the Secret, the ConfigMap and the image of [nameIn] the prefix "new-".

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
 
 func read(t testing.TB, path string) string {

@@ -36,7 +36,7 @@ import (
 const user = "65532:65532"
 
 // versionVariable gets the version from the linker.
-const versionVariable = "github.com/datapower-operator/datapower-operator/internal/version.linked"
+const versionVariable = "github.com/datapower-operator/datapower-operator/internal/program/version.linked"
 
 // list is a flag with values that are separated by commas.
 type list []string

@@ -24,8 +24,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/datapower-operator/datapower-operator/internal/manager"
-	"github.com/datapower-operator/datapower-operator/internal/olm"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/olm"
 )
 
 // DefaultMigrationRate is the default number of objects to rewrite per second.

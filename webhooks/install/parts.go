@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/datapower-operator/datapower-operator/internal/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
 )
 
 // part is an object with its desired state. Fields that set does not change belong to other controllers, for example

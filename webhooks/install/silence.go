@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 )
 
 // silenceLimit is how long the conversion webhook may fail to respond before an event reports that.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/discovery"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
 )
 
 // optionalKinds are the kinds that a render without a cluster assumes to be installed. The charts have the same

@@ -15,7 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/internal/chartcheck"
 	"github.com/datapower-operator/datapower-operator/helm-operator/render"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // specsWithOptionalKinds has a spec for each chart. Together, the specs ask for each optional kind.

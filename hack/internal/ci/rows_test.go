@@ -29,7 +29,7 @@ var paths = []struct{ pattern, command string }{
 	{`_extended_test.go$`, "test-extended"},
 	{`_sentinel_test.go$`, "test-slow SLOW_ONLY=sentinel"},
 	{`^test/e2e/gateways/conformance_test.go$`, "e2e E2E_ONLY=conformance"},
-	{`^(hack|test/(cluster|env|gateway|e2e/gateways))/`, "test-slow SLOW_ONLY=harness"},
+	{`^(hack|test/(cluster|lib/env|gateway|e2e/gateways))/`, "test-slow SLOW_ONLY=harness"},
 	{`^test/integration/|_ci_test.go$`, "test-slow SLOW_ONLY=ci"},
 	{``, "test"},
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/traffic"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
 )
 
 func TestAStartBehindTheGateIsAnOutageOnlyAfterARejection(t *testing.T) {

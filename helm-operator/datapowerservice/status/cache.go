@@ -15,10 +15,10 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/shared"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // CacheOptions limits the cache to the pods of services, by a label that users cannot override.

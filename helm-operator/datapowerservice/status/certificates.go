@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 const (

@@ -14,9 +14,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // The only management interface that status.mgmtPorts lists: the REST

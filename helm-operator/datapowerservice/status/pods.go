@@ -12,10 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // byOrdinal sorts the pods by ordinal.

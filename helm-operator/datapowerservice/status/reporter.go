@@ -22,15 +22,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/crds"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/crds"
 	"github.com/datapower-operator/datapower-operator/helm-operator/internal/memory"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 // Reporter reads the inputs of [Compute].

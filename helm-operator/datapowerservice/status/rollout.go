@@ -10,9 +10,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/successor"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // rollout is the progress of a StatefulSet.

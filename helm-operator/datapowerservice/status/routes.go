@@ -17,9 +17,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/internal/routes"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/delay"
+	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
 // routeWatches are not required, because no gateway must wait for Gateway API.

@@ -14,7 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // These fields replace the status of a cached monitor. They hold the messages of the condition Error, and of the

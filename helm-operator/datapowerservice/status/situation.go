@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // situation answers the question whether the user's change has arrived.

@@ -4,7 +4,7 @@ package status
 
 import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // refusalProblem reports that Kubernetes cannot create a pod.

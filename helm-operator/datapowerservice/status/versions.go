@@ -10,7 +10,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // versionsOf reads the version in use from the StatefulSet's label, which the chart sets, and the available versions

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/internal/scrape"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/scrape"
 )
 
 // istioProxy is the name of the sidecar container in pods of the service mesh.

@@ -24,8 +24,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/internal/scrape"
-	"github.com/datapower-operator/datapower-operator/internal/repeated"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/scrape"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
 )
 
 // fieldManager owns the annotations that this package sets on pods.

@@ -12,7 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	odav1 "github.com/datapower-operator/datapower-operator/api/oda/v1"
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/internal/scrape"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/scrape"
 )
 
 // ConditionTypes are the conditions of this package, in the order in which they are written.

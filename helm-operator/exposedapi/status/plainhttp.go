@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/internal/scrape"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/scrape"
 )
 
 // A port that declares HTTPS changes only the messages, because the user may already have what they advise.

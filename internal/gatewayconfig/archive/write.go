@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/gzippool"
+	"github.com/datapower-operator/datapower-operator/internal/util/gzippool"
 )
 
 // PieceBytes is the size of the pieces of an archive. It leaves room for the scripts in an object of 1 MiB.

@@ -11,7 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // Area is a top folder of the tree that init.sh copies into the container.

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // Severity says whether a finding prevents a revision.

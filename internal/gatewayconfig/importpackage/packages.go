@@ -8,8 +8,8 @@ import (
 	"path"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
 )
 
 // Folder is the folder of local: for the exports of objects that kubectl datapower import has prepared.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // Reference names an object that another object of an export needs.

@@ -14,7 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
-	"github.com/datapower-operator/datapower-operator/test/shapes"
+	"github.com/datapower-operator/datapower-operator/test/lib/shapes"
 )
 
 const tlsSpec = "domains: [{name: shop, dpApp: {config: [c], local: [l]}, certs: [{certType: usrcerts, secret: tls}]}]"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // The commands that define the objects of [cryptoObjects].

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // maxGaps and maxCauseLength bound what a rollout record stores.

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
@@ -18,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/syntax"
+	"github.com/datapower-operator/datapower-operator/internal/service/expose"
 )
 
 // references has the settings that name another object, with the term for it in messages. Except for handlers, the

@@ -12,7 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // maxNames bounds the definitions and the uses that the linter keeps for one domain.

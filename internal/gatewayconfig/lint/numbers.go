@@ -10,7 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // placeholder matches what shells, template engines and build tools should have replaced.

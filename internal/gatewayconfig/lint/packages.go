@@ -8,7 +8,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // checkPackage checks the objects that import-execute loads, and records them for later checks.

@@ -8,12 +8,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/internal/expose"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
+	"github.com/datapower-operator/datapower-operator/internal/service/expose"
 )
 
 // managementPorts are the default ports of SSH, XML management, REST management and the web interface. Commands need

@@ -12,7 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/objectexport"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 )
 
 // AnyAddress stands for all addresses of a gateway.

@@ -11,7 +11,7 @@ import (
 	"os/exec"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/syntax"
-	"github.com/datapower-operator/datapower-operator/internal/headroom"
+	"github.com/datapower-operator/datapower-operator/internal/util/headroom"
 )
 
 // Reader checks the scripts of one service in a worker process, which it starts for the first script. The zero value is

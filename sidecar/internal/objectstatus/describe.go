@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // Errors of findings for which the gateway has no text.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
-	"github.com/datapower-operator/datapower-operator/internal/text"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 )
 

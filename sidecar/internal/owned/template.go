@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
+	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 )
 

@@ -19,15 +19,15 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/gateway/proxy"
-	"github.com/datapower-operator/datapower-operator/test/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/pki"
 )
 
 // fleet is a cluster with the operator, and with services whose gateways are ready.

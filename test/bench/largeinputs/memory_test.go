@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // watchMemory samples the memory of a program together with its workers for scripts, because they share one container.

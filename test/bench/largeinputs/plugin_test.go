@@ -15,9 +15,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
-	"github.com/datapower-operator/datapower-operator/test/internal/wholeoperator"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/wholeoperator"
 )
 
 // This file compares the CPU time of lint and deploy.sh with that of kubectl. The times include child processes.

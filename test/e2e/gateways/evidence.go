@@ -17,9 +17,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	canarylog "github.com/datapower-operator/datapower-operator/internal/evidence"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	canarylog "github.com/datapower-operator/datapower-operator/internal/rollout/evidence"
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // cleanUpTime limits the waits after a step.

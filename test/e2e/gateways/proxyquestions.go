@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
 
 // unprovenCommands have the forms that no saved file of current firmware shows. The project of init uses none of them.

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
 
 // REST sends a request such as "GET /mgmt/" to a gateway, and records the response. Without one, it returns 0 and the reason.

@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 const pullSecret = "ibm-entitlement-key"

@@ -13,8 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/recording"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 type step struct {

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
 
 // surge changes the project of kubectl datapower init under load. The project has one gateway and an extra pod.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/pki"
 )
 
 // meeting is a new member that asks a running member for the primary. Each member has the data of a TLS Secret.

@@ -7,7 +7,7 @@ package startscript
 import (
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/internal/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 )
 
 // Limits are the times for which the script waits.

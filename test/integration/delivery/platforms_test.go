@@ -11,7 +11,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/manifests"
+	"github.com/datapower-operator/datapower-operator/test/lib/manifests"
 )
 
 // The API server listens on 2040 in IBM Cloud and on 8443 in minikube, and OpenShift's DNS on 5353.

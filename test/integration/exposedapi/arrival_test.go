@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 func TestRoutedFollowsTheHostsOfGatewayAndOtherRoutes(t *testing.T) {

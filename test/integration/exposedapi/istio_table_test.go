@@ -5,7 +5,7 @@ package exposedapi_test
 import (
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/routing"
+	"github.com/datapower-operator/datapower-operator/test/lib/routing"
 )
 
 // make test-istio checks the expectations of this table against a real istiod.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // A role that leaves out what a cluster does not use, or a conversion webhook that does not answer, blocks no URL.

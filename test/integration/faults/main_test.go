@@ -24,7 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // shared has no controllers, which would make two undisturbed runs differ.

@@ -18,7 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/internal/histories"
+	"github.com/datapower-operator/datapower-operator/test/lib/histories"
 )
 
 // act carries out an event, and tells the checker what the user wants from now on.

@@ -3,7 +3,7 @@
 //go:build slow
 
 // Package histories_test runs random histories against the real programs and Kubernetes' own StatefulSet controller,
-// with simulated nodes and gateways. Package test/internal/histories draws and judges the histories. CONTRIBUTING.md
+// with simulated nodes and gateways. Package test/lib/histories draws and judges the histories. CONTRIBUTING.md
 // lists the variables that choose them.
 //
 // The test sees only what a user sees: pods, the objects around them, conditions, stored objects and the audit log.
@@ -25,7 +25,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/histories"
+	"github.com/datapower-operator/datapower-operator/test/lib/histories"
 )
 
 // plan says which histories run. Without variables it is the sample of make test-slow.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
+	"github.com/datapower-operator/datapower-operator/test/lib/webhooksidecar"
 )
 
 // label updates only the metadata of the service. The sidecar serves the webhooks for this one event, because they

@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
 	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // fleet has the gateways of the running cluster.

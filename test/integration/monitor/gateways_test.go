@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 func TestAServiceReportsWhatItsGatewaysSayWithoutMonitoredPeering(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/monitortest"
 )
 
 // shared is where the tests run, each in a namespace of its own.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
+	"github.com/datapower-operator/datapower-operator/test/lib/monitortest"
 )
 
 // The gateway falls silent as its node does, then the node's eviction deletes the pod.

@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 func TestANewSidecarQuiescesTheGatewaysThatAlreadyTerminate(t *testing.T) {

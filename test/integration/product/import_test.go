@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // This follows docs/guides/from-an-appliance.md in an empty folder, and then changes the result.
@@ -25,7 +25,7 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	path := strings.Join([]string{env.NeedPrograms(t), filepath.Dir(s.KubectlPath()), os.Getenv("PATH")}, ":")
 	try := func(script string) (string, error) {
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", script, "sh",
-			env.File(t, "cmd/kubectl-datapower/internal/importer/testdata/backup"))
+			env.File(t, "cmd/kubectl-datapower/internal/commands/importer/testdata/backup"))
 		cmd.Dir = folder
 		cmd.Env = []string{"PATH=" + path, "HOME=" + folder, "KUBECONFIG=" + s.Kubeconfig, env.CoverageVariable()}
 		out, err := cmd.CombinedOutput()

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // shared is where the tests run, each in a namespace of its own.

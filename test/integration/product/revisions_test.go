@@ -15,8 +15,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 func gatewayPod(s *env.Env, name string) *corev1.Pod {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 func TestAMistakeGetsNoTrafficAndItsCorrectionRollsOut(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 // shared is where the tests run, each in a namespace of its own.

@@ -13,10 +13,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 // sitePolicy requires a label and an annotation on everything that the operator writes into a namespace, and on the

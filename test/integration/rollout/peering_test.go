@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
-	"github.com/datapower-operator/datapower-operator/test/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 func TestAChangeThatCouldNotJoinThePeeringWaitsUntilItIsTakenBack(t *testing.T) {

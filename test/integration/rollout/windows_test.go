@@ -14,10 +14,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/unicode"
 
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/gateway/crypt"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // The password ends with a Windows line break, and the configuration file is UTF-16 with a byte order mark.

@@ -15,9 +15,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/webhooksidecar"
 )
 
 func TestWhatUsersLeaveOutIsFilledIn(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
+	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/webhooksidecar"
 )
 
 func TestChartValuesChangeBothProgramsAndATypoChangesNothing(t *testing.T) {

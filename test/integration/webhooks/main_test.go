@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // shared is for tests of admission, each with a namespace of its own.

@@ -1,7 +1,7 @@
 //go:build slow
 
 // Package istio_test compares the condition Routed of ExposedAPIs with a real istiod. The cases are the table of
-// test/internal/routing and random changes. Run it with make test-istio.
+// test/lib/routing and random changes. Run it with make test-istio.
 package istio_test
 
 import (
@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/routing"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/routing"
 )
 
 var (

@@ -23,7 +23,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/cluster/binaries"
 	"github.com/datapower-operator/datapower-operator/test/cluster/node"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 const (

@@ -18,10 +18,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/internal/revision"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutrecord"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 // injection adds an object if a template prints the text without quotes.

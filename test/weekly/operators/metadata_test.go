@@ -11,9 +11,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/internal/chartvalues"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 func TestCommonMetadataFromTheChartValuesIsMergedAndARestartWritesNothing(t *testing.T) {

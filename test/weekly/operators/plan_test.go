@@ -7,7 +7,7 @@ package operators_test
 import (
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/plantruth"
+	"github.com/datapower-operator/datapower-operator/test/lib/plantruth"
 )
 
 // This test is a sample of the test in test/weekly/extended/plan.

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// question is the input. The package test/internal/routing of the main module writes it.
+// question is the input. The package test/lib/routing of the main module writes it.
 type question struct {
 	// Istiod is the address of istiod's plain xDS port.
 	Istiod string

@@ -4,7 +4,7 @@ package validation
 
 import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/commonmeta"
+	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
 )
 
 // commonMetadata uses the rules of [commonmeta], because the operator needs them before it validates the whole spec.

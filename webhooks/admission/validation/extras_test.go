@@ -12,7 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
 
-// The rules that the chart repeats have their examples in test/specrules.
+// The rules that the chart repeats have their examples in test/lib/specrules.
 func TestMistakesInExtrasAreRefusedByField(t *testing.T) {
 	sidecar := func(fields string) string {
 		return "extraInitContainers: [{name: a, image: a, restartPolicy: Always, " + fields + "}]"

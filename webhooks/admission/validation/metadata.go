@@ -8,7 +8,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/operating"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 	"github.com/datapower-operator/datapower-operator/webhooks/conversion"
 )
 

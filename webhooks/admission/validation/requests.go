@@ -4,8 +4,8 @@ package validation
 
 import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/credentials"
-	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
 )
 
 // gateRequests validates the requests of the rollout gate. Every port is allowed, including that of REST management,

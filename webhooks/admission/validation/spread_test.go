@@ -11,7 +11,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/validation"
 )
 
-// The rules that the chart repeats have their examples in test/specrules.
+// The rules that the chart repeats have their examples in test/lib/specrules.
 func TestAnInvalidPartOfASpreadConstraintIsNamedWithoutItsValue(t *testing.T) {
 	const selector = "labelSelector: {matchExpressions: [{key: a, operator: "
 	for fields, want := range map[string]string{

@@ -16,8 +16,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/pods"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/manager"
+	"github.com/datapower-operator/datapower-operator/internal/program/manager"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // ConfigureCache limits the manager's cache to the objects and the fields that the kinds read.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/chart"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/manifest"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/webhooks/admission/defaults"
 )

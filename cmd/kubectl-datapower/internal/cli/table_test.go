@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
-	"github.com/datapower-operator/datapower-operator/test/plugintest"
+	"github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 func TestNoCellBreaksTheColumnsOrControlsATerminal(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
-	"github.com/datapower-operator/datapower-operator/internal/reasons"
+	"github.com/datapower-operator/datapower-operator/internal/service/reasons"
 )
 
 func TestEachPrintedCommandNamesTheCluster(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 func allCommands(cmd *cobra.Command) []*cobra.Command {

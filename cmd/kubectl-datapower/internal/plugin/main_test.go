@@ -10,8 +10,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/tunnel"
-	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/tunnel"
+	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 var newTerminal = WithCluster(cli.Scheme, root)

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 func TestEachScreenReadsAsItShould(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 // refusing is the client of a user who may not read one kind.

@@ -13,10 +13,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/evidence"
-	"github.com/datapower-operator/datapower-operator/internal/gaterequest"
-	"github.com/datapower-operator/datapower-operator/internal/rolloutstate"
-	. "github.com/datapower-operator/datapower-operator/test/plugintest"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/evidence"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 // rejectedService returns a user whose revision gw-2 is rejected, and who has the evidence of some revision.

@@ -21,7 +21,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/datapower-operator/datapower-operator/test/cluster/binaries"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 const (

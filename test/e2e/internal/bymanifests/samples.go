@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // Pausing makes the simulator's primary pause writes during a switchover. Redis Sentinel alone may lose some,

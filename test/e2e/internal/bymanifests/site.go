@@ -18,7 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // Shop is the namespace of the gateways.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/gateways"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // InstallAndUpgrade starts gateways with the previous version, and upgrades the operator under load.
@@ -77,7 +77,9 @@ func (w *Site) Upgrade(to Tree, services ...string) {
 func (t Tree) hasRevisions() bool { return t.has("internal/gatewayconfig") }
 
 // namesFounders reports whether the sidecar names the founder of a peering, as it does from release 0.1.0 on.
-func (t Tree) namesFounders() bool { return t.has("internal/peeringstart") }
+func (t Tree) namesFounders() bool {
+	return t.has("internal/peeringstart") || t.has("internal/rollout")
+}
 
 func (t Tree) has(folder string) bool {
 	_, err := os.Stat(filepath.Join(t.Root, folder))

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // Serve makes a DataPowerService of two gateways and waits until they run.

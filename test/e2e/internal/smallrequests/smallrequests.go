@@ -7,7 +7,7 @@ package smallrequests
 import (
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 const policy = `

@@ -20,7 +20,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // fakeKind hands out the test's cluster. The operator's image is loaded already.

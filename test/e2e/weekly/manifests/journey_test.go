@@ -17,7 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/e2e/gateways"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/bymanifests"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // system is the operator's namespace.

@@ -25,7 +25,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // journey is that of the operator through the Operator Lifecycle Manager.

@@ -19,8 +19,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/cluster/node"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
 
 // registry is the address of tools/image/registry, on the loopback interface of the node's own network.

@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/byolm"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/smallrequests"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 const templateGuide = "docs/guides/change-a-template.md"

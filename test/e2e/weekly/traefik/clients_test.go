@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway/load"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // route is one way through Traefik to the gateways.

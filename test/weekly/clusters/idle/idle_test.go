@@ -15,7 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // idleVariable is how long nothing is to happen, "10m". Without it there are some renewals of the Leases.

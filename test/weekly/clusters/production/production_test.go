@@ -25,10 +25,10 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/test/cluster/process"
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
-	"github.com/datapower-operator/datapower-operator/test/internal/productionsite"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/productionsite"
 )
 
 const podUID = ".metadata.uid"

@@ -23,10 +23,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/internal/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/webhooksidecar"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 

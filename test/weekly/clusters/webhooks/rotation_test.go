@@ -21,10 +21,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/certs"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/webhooksidecar"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/webhooksidecar"
 	"github.com/datapower-operator/datapower-operator/webhooks/install"
 )
 

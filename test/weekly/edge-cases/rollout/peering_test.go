@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
-	"github.com/datapower-operator/datapower-operator/test/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 func TestAnAcceptedChangeOfThePeeringEndsWithOneGroup(t *testing.T) {

@@ -5,7 +5,7 @@ package rollout_test
 import (
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 func TestAPodThatDoesNotTerminateIsNamed(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 	"os"
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/plantruth"
-	"github.com/datapower-operator/datapower-operator/test/internal/rollouttest"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/plantruth"
+	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
 // withoutOperator is where the histories run, each with its own namespace and operator.

@@ -8,8 +8,8 @@ package takeover_test
 import (
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/takeover"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/takeover"
 )
 
 func TestWhatOlderReleasesStoredIsTakenOverWhole(t *testing.T) {

@@ -16,10 +16,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/internal/faultcases"
-	"github.com/datapower-operator/datapower-operator/test/internal/monitortest"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/faultcases"
+	"github.com/datapower-operator/datapower-operator/test/lib/monitortest"
 )
 
 var shared = monitortest.Share()

@@ -19,10 +19,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
-	"github.com/datapower-operator/datapower-operator/test/pki"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/pki"
 )
 
 const backendGuide = "docs/guides/backend.md"

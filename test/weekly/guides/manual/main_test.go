@@ -10,9 +10,9 @@ import (
 	"os"
 	"testing"
 
-	"github.com/datapower-operator/datapower-operator/test/env"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/internal/wholeoperator"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/wholeoperator"
 )
 
 // fleet has the simulated gateways of the shared cluster.

@@ -18,10 +18,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/test/env"
-	"github.com/datapower-operator/datapower-operator/test/internal/guide"
-	"github.com/datapower-operator/datapower-operator/test/internal/productionsite"
-	"github.com/datapower-operator/datapower-operator/test/internal/wholeoperator"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/guide"
+	"github.com/datapower-operator/datapower-operator/test/lib/productionsite"
+	"github.com/datapower-operator/datapower-operator/test/lib/wholeoperator"
 )
 
 const (

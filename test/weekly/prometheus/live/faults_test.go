@@ -21,9 +21,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // issue makes a certificate that began so long ago, of a new CA.

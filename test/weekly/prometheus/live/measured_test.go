@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // measured is the namespace of gateways whose status is read.

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/datapower-operator/datapower-operator/test/observability/shipped"
+	"github.com/datapower-operator/datapower-operator/test/lib/shipped"
 )
 
 // The rules are used as they are shipped, but for times, which would make a test of hours:

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/internal/certs"
-	"github.com/datapower-operator/datapower-operator/test/env"
+	"github.com/datapower-operator/datapower-operator/internal/program/certs"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
 // These are the namespaces of the stories in this file.

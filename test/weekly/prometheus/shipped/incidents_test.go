@@ -18,7 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/resourcemetrics"
-	"github.com/datapower-operator/datapower-operator/test/observability/shipped"
+	"github.com/datapower-operator/datapower-operator/test/lib/shipped"
 )
 
 // metricsOfStatus returns the metrics of the service prod/gw. The status lists conditions as Type or Type=Reason. The

@@ -17,7 +17,7 @@ import (
 	_ "sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/datapower-operator/datapower-operator/test/observability/shipped"
+	"github.com/datapower-operator/datapower-operator/test/lib/shipped"
 )
 
 // prometheusOwn are metrics that Prometheus itself or its blackbox exporter makes.

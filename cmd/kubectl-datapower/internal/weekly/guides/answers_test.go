@@ -21,11 +21,11 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/rollout"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/status"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/rollout"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/status"
 	"github.com/datapower-operator/datapower-operator/sidecar/resourcemetrics"
-	"github.com/datapower-operator/datapower-operator/test/observability/shipped"
-	"github.com/datapower-operator/datapower-operator/test/plugintest"
+	"github.com/datapower-operator/datapower-operator/test/lib/plugintest"
+	"github.com/datapower-operator/datapower-operator/test/lib/shipped"
 )
 
 func TestTheRowTheConditionsThePluginAndTheAlertsAgree(t *testing.T) {

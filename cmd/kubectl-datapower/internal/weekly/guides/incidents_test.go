@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/datapower-operator/datapower-operator/test/plugintest"
+	"github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
 
 // incident is a cause, and what a person on call must learn about it.

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package migrate implements the command that moves a running service from IBM's operator.
+//
+// A StatefulSet cannot change its selector, but it adopts pods without an owner that have its labels and names. So the
+// command labels the old pods, orphans them, and lets the operator create its own StatefulSet. The ordinary rollout
+// then replaces the pods. The command stores nothing: each run reads from the cluster which steps are left.
+package migrate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/rollout"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+)
+
+// ErrRefused is returned if the check finds an obstacle.
+var ErrRefused = errors.New("the service cannot move yet, and nothing was changed")
+
+// migration is one run of the command.
+type migration struct {
+	cli.Options
+	cli.Clients
+	name, operatorNamespace string
+	yes                     bool
+	timeout                 time.Duration
+}
+
+// state is what the cluster has for the service.
+type state struct {
+	service *v1beta3.DataPowerService
+	old     foreign.Gateways
+}
+
+func (s state) isPaused() bool { return operating.Of(s.service.Annotations).Pause.Active() }
+
+// isHandedOver reports whether only the rollout is left. Once our StatefulSet exists, a pause is no part of the move.
+func (s state) isHandedOver() bool {
+	isAdoptable := s.old.Set == nil && len(s.old.Unlabelled()) == 0
+	return isAdoptable && (s.old.HasOwnSet || !s.isPaused())
+}
+
+// NewCommand returns the command migrate.
+func NewCommand(o cli.Options) *cobra.Command {
+	const short = "Move a running service from IBM's operator to this one"
+	m := migration{Options: o}
+	cmd := o.Command("migrate NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
+		m.Clients = c
+		m.name = name
+		return m.run(ctx)
+	})
+	cmd.Long = short + `.
+
+The command checks the service and asks. It then hands the running pods to this operator's StatefulSet, ends the pause,
+and follows the rollout that replaces one pod at a time. After a failure, run the same command again.`
+	cmd.Flags().BoolVarP(&m.yes, "yes", "y", false, "skip the confirmation")
+	cmd.Flags().DurationVar(&m.timeout, "timeout", 0, "stop following the rollout after this time, for example 15m")
+	preview.BindOperatorNamespace(cmd, &m.operatorNamespace)
+	return cmd
+}
+
+func (m migration) run(ctx context.Context) error {
+	if m.timeout < 0 {
+		return fmt.Errorf("%w: --timeout must not be negative", cli.ErrUsage)
+	}
+	found, err := m.read(ctx)
+	if err != nil {
+		return err
+	}
+	if found.isHandedOver() {
+		fmt.Fprintf(m.Out, "No gateway of %s/%s is left with another operator.\n", m.Namespace, m.name)
+	} else if err := m.move(ctx, found); err != nil {
+		return err
+	}
+	return rollout.Watch(ctx, m.Options, m.Clients, m.name, m.timeout)
+}
+
+// move checks, asks, and hands the gateways over.
+func (m migration) move(ctx context.Context, found state) error {
+	question, err := m.check(ctx, found)
+	if err != nil {
+		return err
+	}
+	if m.yes {
+		fmt.Fprintln(m.ErrOut, question)
+		return m.handOver(ctx, found)
+	}
+	if !m.Confirmed(question + "\n") {
+		return cli.ErrNotConfirmed
+	}
+	// The answer may have taken long, and a gateway may have failed meanwhile.
+	if found, err = m.read(ctx); err != nil || found.isHandedOver() {
+		return err
+	}
+	if _, err := m.check(ctx, found); err != nil {
+		return err
+	}
+	return m.handOver(ctx, found)
+}
+
+func (m migration) read(ctx context.Context) (found state, err error) {
+	if found.service, err = m.ReadService(ctx, m.name); err != nil {
+		return found, err
+	}
+	wanted := ptr.Deref(found.service.Spec.Replicas, 1)
+	found.old, err = foreign.Find(ctx, m.Objects, client.ObjectKeyFromObject(found.service), wanted)
+	return found, err
+}

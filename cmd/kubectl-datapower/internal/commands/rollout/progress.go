@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+)
+
+const (
+	notApplied = "the operator has not applied the latest change yet"
+	notRetried = "the operator has not begun to repeat the check yet"
+	hibernates = "to continue, remove the annotation " + datapower.HibernateAnnotation
+)
+
+type state int
+
+// States of a rollout.
+const (
+	stateInProgress state = iota
+	statePaused
+	stateStopped
+	stateComplete
+)
+
+// String calls a paused rollout stopped too. Only the reason and the exit code differ.
+func (s state) String() string {
+	return [...]string{"in progress", "stopped", "stopped", "complete"}[s]
+}
+
+// progress says how far a rollout is.
+type progress struct {
+	state state
+	// reason is the whole text of the line Reason.
+	reason string
+	// stopName names the reason of a stopped or paused rollout in one word, such as RequestFailed.
+	stopName string
+	gateways []v1beta1.RolloutGateway // none unless the sidecar is replacing them
+	// awaitsOnlySite is true if all gateways are ready with the stable revision, and only a site change waits.
+	awaitsOnlySite bool
+	// unchecked names the inputs whose changes the command cannot notice.
+	unchecked []string
+}
+
+// stoppedBy returns the progress of a stopped or paused rollout.
+func stoppedBy(s state, name, message string) progress {
+	return progress{state: s, stopName: name, reason: cli.Explain(name, message)}
+}
+
+// progressOf returns the progress of the user's latest change, which may not have reached the StatefulSet.
+func progressOf(r revisions.Revisions) progress {
+	switch refusal := r.Failure(); {
+	case refusal != nil:
+		return stoppedBy(stateStopped, refusal.Reason, refusal.Message)
+	case operating.Of(r.Service.Annotations).Hibernate:
+		return stoppedBy(statePaused, datapower.ReasonHibernated, hibernates)
+	case !r.Applied() && meta.IsStatusConditionTrue(r.Service.Status.Conditions, datapower.ConditionError):
+		problem := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionError)
+		return progress{state: stateInProgress, reason: notApplied + ": " + problem.Message}
+	case r.AwaitsKubernetes() && r.Service.Status.Step != nil:
+		step := r.Service.Status.Step
+		return progress{state: stateInProgress, reason: cli.Explain(step.Reason, step.Message)}
+	case !r.Applied():
+		return progress{state: stateInProgress, reason: whyNotApplied(r)}
+	case r.AwaitsRetry():
+		return progress{state: stateInProgress, reason: notRetried}
+	}
+	return appliedProgress(r)
+}
+
+// whyNotApplied names what the operator waits for, such as a PVC, if the operator has already seen the present spec.
+func whyNotApplied(r revisions.Revisions) string {
+	deployed := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionDeployed)
+	isCurrent := deployed != nil && deployed.ObservedGeneration >= r.Service.Generation
+	if isCurrent && deployed.Status == metav1.ConditionFalse {
+		return notApplied + ": " + deployed.Message
+	}
+	return notApplied
+}
+
+// appliedProgress shows what the operator reports about a change that has reached the StatefulSet.
+func appliedProgress(r revisions.Revisions) progress {
+	ready := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionReady)
+	p, desired := progress{state: stateInProgress, reason: ready.Message}, ptr.Deref(r.Set.Spec.Replicas, 1)
+	var step metav1.Condition // The step is empty unless the sidecar is replacing gateways.
+	if current := r.Current(); current != nil && !r.ByKubernetes() && !current.Status.WorkComplete {
+		step = ptr.Deref(progressing(current), metav1.Condition{Reason: datapower.ReasonRolloutStarting})
+		p.reason = cli.Explain(step.Reason, step.Message)
+		if listed := current.Status.Gateways; len(listed) >= int(desired) { // After a scale-up, the list is outdated.
+			p.gateways = listed[:desired]
+		}
+	}
+	if shown := r.Service.Status.Step; shown != nil { // An earlier operator has no step in the service's status.
+		p.reason = cli.Explain(shown.Reason, shown.Message)
+	}
+	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
+	outdated := r.Set.Status.UpdatedReplicas < r.Set.Status.Replicas && !r.Manual()
+	waits := rolloutstate.PlanOf(r.Set).State == rolloutstate.Waiting
+	allServe := ready.Status == metav1.ConditionTrue && !outdated && r.Set.Status.ReadyReplicas >= desired
+	stall := stallOf(r, step)
+	isAtRest := stall == nil && step.Reason == ""
+	p.awaitsOnlySite = waits && allServe && isAtRest
+	switch {
+	case stall != nil && stall.Reason == datapower.ReasonLicenseNotAccepted: // No gateway has the user's version.
+		remedy := ": accept the licence with kubectl edit dp " + r.Service.Name + " -n " + r.Service.Namespace
+		return stoppedBy(stateStopped, stall.Reason, stall.Message+remedy)
+	case stall != nil:
+		p.stopName = stall.Reason
+		p.state, p.reason = stateStopped, cli.Explain(stall.Reason, stall.Message)
+	case step.Reason == datapower.ReasonRolloutPausedByUser:
+		p.stopName = step.Reason
+		p.state = statePaused
+	case step.Reason != "":
+	case (outdated || waits) && rolloutstate.PauseRequested(r.Service):
+		p.stopName = datapower.ReasonRolloutPausedByUser
+		p.state, p.reason = statePaused, "Paused: to continue, run "+rolloutstate.Command("resume", r.Service)
+	case waits:
+		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
+	case allServe:
+		return completed(r)
+	}
+	return p
+}
+
+// completed returns the result once all gateways are ready, and none waits for its replacement.
+func completed(r revisions.Revisions) progress {
+	for _, warning := range r.Service.Status.Warnings {
+		if warning.Kind == datapower.WarningFilesHeldBack {
+			return stoppedBy(stateStopped, warning.Kind, warning.Message)
+		}
+	}
+	ready := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionReady)
+	return progress{state: stateComplete, reason: ready.Message} // The service may still show the last step.
+}
+
+// stallOf returns the condition that says why the rollout needs the user, or nil.
+func stallOf(r revisions.Revisions, step metav1.Condition) *metav1.Condition {
+	isStop := step.Status == metav1.ConditionFalse && step.Reason != datapower.ReasonRolloutPausedByUser
+	switch {
+	case awaitsNode(r) && (!isStop || step.Reason == datapower.ReasonGatewayFailed):
+		return nil
+	case isStop:
+		return &step
+	}
+	return r.Holds(datapower.ConditionStalled)
+}
+
+// awaitsNode reports whether the only problem is a pod without a node. An autoscaler may add one.
+func awaitsNode(r revisions.Revisions) bool {
+	problem := cmp.Or(r.Holds(datapower.ConditionError), r.Holds(datapower.ConditionPending))
+	return problem != nil && problem.Reason == datapower.ReasonUnschedulable && !r.Rejected()
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/wait"
+	watchtools "k8s.io/client-go/tools/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/rejection"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+)
+
+// ErrTimeout is returned when a rollout takes longer than --timeout.
+var ErrTimeout = errors.New("the rollout is not complete")
+
+const (
+	// watchInterval is the time between two requests of rollout status --watch.
+	watchInterval = 2 * time.Second
+	// stoppedReadings in a row end a watch. Just after a correction, the status still shows the failure.
+	stoppedReadings = 8
+)
+
+func newStatus(o cli.Options) *cobra.Command {
+	var watch, ignoreSiteChange bool
+	var timeout time.Duration
+	cmd := o.Command("status NAME", "Show which gateways are replaced, and what the rollout waits for",
+		func(ctx context.Context, c cli.Clients, name string) error {
+			if timeout < 0 {
+				return fmt.Errorf("%w: --timeout must not be negative", cli.ErrUsage)
+			}
+			return statusFlags{watch || timeout > 0, ignoreSiteChange, timeout}.run(ctx, o, c, name)
+		})
+	cmd.Flags().BoolVarP(&watch, "watch", "w", false,
+		"wait until the rollout is complete; fail when it is refused, paused or stopped")
+	cmd.Flags().DurationVar(&timeout, "timeout", 0, "watch, and fail after this time, for example 15m")
+	cmd.Flags().BoolVar(&ignoreSiteChange, "ignore-site-change", false,
+		"succeed if all gateways are ready, and only a change of the chart values or of the operator waits")
+	return cmd
+}
+
+// Watch does what rollout status --watch does. A timeout of 0 means no limit.
+func Watch(ctx context.Context, o cli.Options, c cli.Clients, name string, timeout time.Duration) error {
+	return statusFlags{watch: true, timeout: timeout}.run(ctx, o, c, name)
+}
+
+type statusFlags struct {
+	watch, ignoreSiteChange bool
+	timeout                 time.Duration
+}
+
+func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name string) error {
+	limited, cancel := watchtools.ContextWithOptionalTimeout(ctx, f.timeout)
+	defer cancel()
+	p, err := followRollout(limited, o, c, name, f.watch, f.ignoreSiteChange)
+	if p.state == stateComplete {
+		for _, unchecked := range p.unchecked {
+			fmt.Fprintf(o.ErrOut, "Not checked: %s.\n", cli.OneLine(unchecked))
+		}
+	}
+	switch {
+	case p.state == stateStopped, p.state == statePaused && f.watch:
+		return stopError(ctx, c, p)
+	case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
+		return timeoutError(p, f.timeout, err)
+	}
+	return err
+}
+
+// timeoutError is short, because the line Reason already says what the rollout waits for. If the service was never
+// read, that line is missing, and the error has the cause.
+func timeoutError(r reading, timeout time.Duration, cause error) error {
+	if r.Service == nil {
+		return fmt.Errorf("%w after %s: %w", ErrTimeout, timeout, cause)
+	}
+	return fmt.Errorf("%w after %s", ErrTimeout, timeout)
+}
+
+// stopError ends with the way to the evidence, because people read the last line of a failed pipeline first.
+func stopError(ctx context.Context, c cli.Clients, r reading) error {
+	err := fmt.Errorf("%w: %s", ErrStopped, cli.OneLine(r.stopName))
+	advice := rejection.Advice(ctx, c.Objects, client.ObjectKeyFromObject(r.Service), rolloutstate.PlanOf(r.Set))
+	if advice == "" {
+		return err
+	}
+	return fmt.Errorf("%w\n\n%s", err, advice)
+}
+
+// followRollout prints one line for each step while it waits. It then prints the last progress in full, and returns
+// that progress.
+func followRollout(
+	ctx context.Context, o cli.Options, c cli.Clients, name string, watch, ignoreSiteChange bool,
+) (reading, error) {
+	var last reading
+	steps := stepPrinter{out: o.Out}
+	stopped := 0
+	var watched check
+	err := wait.PollUntilContextCancel(ctx, watchInterval, true, func(ctx context.Context) (bool, error) {
+		next, err := readProgress(ctx, c, name, ignoreSiteChange)
+		if err != nil {
+			return false, err
+		}
+		last = next
+		stopped++
+		if last.state == stateInProgress {
+			stopped = 0
+		}
+		plan := rolloutstate.PlanOf(last.Set)
+		if plan.State == rolloutstate.Verifying {
+			watched = checkOf(plan)
+		}
+		isFinal := last.state == stateComplete || last.rejects(watched)
+		isDone := !watch || isFinal || stopped == stoppedReadings
+		if !isDone {
+			steps.observe(last)
+		}
+		return isDone, nil
+	})
+	if last.Service == nil {
+		return last, err
+	}
+	steps.finish()
+	writeProgress(o.Out, last.Revisions, last.progress)
+	return last, err
+}
+
+// reading is the progress of a rollout, and the objects from which the progress follows.
+type reading struct {
+	revisions.Revisions
+	progress
+}
+
+// check identifies one check of a revision by the rollout gate.
+type check struct{ revision, retry string }
+
+func checkOf(plan rolloutstate.Plan) check { return check{plan.Desired, plan.Policy.Retry} }
+
+// rejects reports whether the rollout is stopped by the result of a check. If the command has watched that check, the
+// rejection cannot be left over from an earlier change.
+func (r reading) rejects(watched check) bool {
+	plan := rolloutstate.PlanOf(r.Set)
+	isRejected := r.state == stateStopped && plan.State == rolloutstate.Rejected && r.stopName == plan.Verdict.Reason
+	return isRejected && watched.revision != "" && watched == checkOf(plan)
+}
+
+func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteChange bool) (reading, error) {
+	r, err := revisions.Read(ctx, c, name)
+	if err != nil {
+		return reading{}, err
+	}
+	p := progressOf(r)
+	if ignoreSiteChange && p.awaitsOnlySite {
+		p = completed(r)
+	}
+	p, err = withUnseenChanges(ctx, c, r, p)
+	return reading{r, p}, err
+}
+
+func writeProgress(w io.Writer, r revisions.Revisions, p progress) {
+	cli.Field(w, "Rollout", fmt.Sprintf("%s/%s: %s", r.Service.Namespace, r.Service.Name, p.state))
+	cli.Field(w, "Reason", cli.OneLine(p.reason))
+	revision := cli.Dash(r.Set.Status.UpdateRevision)
+	if current := r.Current(); current != nil {
+		revision = fmt.Sprintf("%d (%s)", rolloutstate.Number(current), current.Name)
+	}
+	cli.Field(w, "Revision", revision)
+	if r.ByKubernetes() {
+		cli.Field(w, "Gateways", byKubernetes(r))
+	}
+	if len(p.gateways) > 0 {
+		cli.Table(w, "GATEWAY\tSTATE", func(row func(...any)) {
+			for _, g := range p.gateways {
+				row(g.Name, g.State)
+			}
+		})
+	}
+}

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package forecast names the effect of a change, given what the operator's own steps have decided about that change.
+package forecast
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+)
+
+// The effects of a change.
+const (
+	Nothing = "nothing" // No object changes.
+	Update  = "update"  // Objects change, but no gateway restarts.
+	Restart = "restart" // Gateways restart, and at least one serves meanwhile.
+	Outage  = "outage"  // No gateway serves for some time, or clients lose a port or a host.
+	Blocked = "blocked" // The operator records the change, but lets it reach no gateway.
+	Refused = "refused" // The API server or the operator does not take the change.
+	Unknown = "unknown" // Something could not be read or tried.
+)
+
+// Forecast is the predicted effect of a change on one service.
+type Forecast struct {
+	// Effect is nothing, update, restart, outage, blocked, refused or unknown.
+	Effect string `json:"effect"`
+	// Restarts is the number of gateways that restart, and Gateways is the number of gateways after the change.
+	Restarts int32 `json:"restarts"`
+	Gateways int32 `json:"gateways"`
+	// Protection lists what guards the rollout: gate, extra pod, peering or manual.
+	Protection []string `json:"protection,omitempty"`
+	Cause      string   `json:"cause,omitempty"`
+	// WaitsFor lists what must come first: place, licence or pause.
+	WaitsFor []string `json:"waitsFor,omitempty"`
+	Notes    []string `json:"notes,omitempty"`
+	// Findings are the mistakes and warnings in the files that new gateways start from.
+	Findings []string `json:"findings,omitempty"`
+	// Obstacles keep the gateways of another operator from moving. Notes has their causes too.
+	Obstacles []Obstacle `json:"-"`
+}
+
+// lacksPermission matches the refusal of Kubernetes' authorizer. A policy's refusal has the same status code.
+var lacksPermission = regexp.MustCompile(`User ".*" cannot \w+ resource "`)
+
+// OfError returns the forecast for a step that has failed. service is nil unless the API server takes the service.
+func OfError(err error, service *v1beta3.DataPowerService) Forecast {
+	out := Forecast{Effect: Unknown, Cause: err.Error()}
+	_, isUnusable := errors.AsType[*kind.BlockedError](err)
+	isRefused := isUnusable || apply.Refused(err)
+	if isRefused && !lacksPermission.MatchString(err.Error()) {
+		out.Effect = Refused
+	}
+	if service != nil && asksForNoGateway(service) { // The operator then deploys the stable revision.
+		out.Notes = []string{"the service stops nevertheless"}
+	}
+	return out
+}
+
+func asksForNoGateway(service *v1beta3.DataPowerService) bool {
+	return ptr.Deref(service.Spec.Replicas, 1) == 0 || operating.Of(service.Annotations).Stop ||
+		operating.Of(service.Annotations).Hibernate
+}
+
+// Of returns the forecast for a change that the operator can deploy.
+func Of(f Facts) Forecast {
+	out := Forecast{Gateways: f.gateways(), Restarts: f.restarts(), Protection: f.protection(), WaitsFor: f.waits()}
+	out.Effect, out.Cause = f.effect()
+	if out.Restarts > 0 || out.Gateways > f.gatewaysBefore() {
+		out.Findings = f.findings()
+	}
+	if out.Effect == Blocked {
+		out.Restarts = 0
+	}
+	out.Notes = f.sideEffects()
+	_, whyInterrupted := f.interruption()
+	if out.Effect == Outage && out.Gateways > 0 && whyInterrupted != "" {
+		out.Notes = append(out.Notes, whyInterrupted)
+	}
+	if kept := f.lastGateway(); kept != "" {
+		out.Notes = append(out.Notes, kept+" is the only ready gateway, and restarts only after another one is ready")
+	}
+	if verdict := f.verdict(); out.Effect == Blocked && verdict.Rejected() && verdict.MayPassLater() {
+		retry := rolloutstate.Command("retry", f.Service)
+		out.Notes = append(out.Notes, "the gate found this earlier, so if the cause was temporary, run "+retry)
+	}
+	if f.isForeign() {
+		var notes []string
+		out.Obstacles, notes = f.compareMove()
+		for _, obstacle := range out.Obstacles {
+			out.Notes = append(out.Notes, obstacle.Cause)
+		}
+		out.Notes = append(out.Notes, notes...)
+	}
+	if f.HeldVersion != "" && out.Cause != f.HeldVersion {
+		out.Notes = append(out.Notes, f.HeldVersion)
+	}
+	return out
+}
+
+func (f Facts) effect() (effect, cause string) {
+	verdict := f.verdict()
+	hadGateways := f.gatewaysBefore() > 0
+	isInterrupted, _ := f.interruption()
+	switch {
+	case hadGateways && f.gateways() == 0:
+		return Outage, "the service stops"
+	case f.IsVersionBlocked && f.restarts() == 0: // Another change goes on with the old version.
+		return Blocked, f.HeldVersion
+	case verdict.Rejected():
+		return Blocked, strings.TrimPrefix(rolloutstate.CleanCause(f.Staged.Record.Cause)+": "+verdict.Message, ": ")
+	case isInterrupted, hadGateways && len(f.withdrawn()) > 0:
+		return Outage, f.cause()
+	case f.restarts() > 0:
+		return Restart, f.cause()
+	case len(f.written()) > 0, len(f.deleted()) > 0:
+		return Update, f.cause()
+	}
+	return Nothing, ""
+}
+
+// cause says why gateways restart, or else which objects are written.
+func (f Facts) cause() string {
+	switch {
+	case f.isForeign():
+		return "the move from another operator"
+	case f.restarts() > 0:
+		return rolloutstate.CleanCause(f.Staged.Record.Cause)
+	case f.Staged.Set == nil && len(f.written()) > 0:
+		return "creates the gateways"
+	}
+	return strings.Join(f.written(), ", ")
+}
+
+// sideEffects names what the number of restarts does not show.
+func (f Facts) sideEffects() (notes []string) {
+	if f.Staged.Set != nil && f.gatewaysBefore() != f.gateways() {
+		notes = append(notes, fmt.Sprintf("%d to %d gateways", f.gatewaysBefore(), f.gateways()))
+	}
+	if withdrawn := f.withdrawn(); len(withdrawn) > 0 {
+		notes = append(notes, "closes "+strings.Join(withdrawn, ", "))
+	}
+	if deleted := f.deleted(); len(deleted) > 0 {
+		notes = append(notes, "deletes "+strings.Join(deleted, ", "))
+	}
+	return notes
+}
+
+func (f Facts) written() (names []string) {
+	for _, d := range f.differences {
+		if d.IsWritten {
+			names = append(names, d.Ref.String())
+		}
+	}
+	return names
+}
+
+func (f Facts) deleted() (names []string) {
+	for _, d := range f.differences {
+		if d.After == nil {
+			names = append(names, d.Ref.String())
+		}
+	}
+	return names
+}
+
+// findings returns all certain mistakes, and then the other warnings.
+func (f Facts) findings() (all []string) {
+	for _, mistake := range f.Staged.Record.Desired.Mistakes {
+		all = append(all, mistake.Place+": "+mistake.Message)
+	}
+	for _, warning := range f.Warnings {
+		if !slices.Contains(all, warning) {
+			all = append(all, warning)
+		}
+	}
+	return all
+}
+
+func (f Facts) protection() []string {
+	policy := f.Staged.Record.Policy
+	return holding(map[string]bool{
+		"gate": policy.Gate != nil, "extra pod": policy.Surge, "manual": policy.Manual,
+		"peering": policy.Operated && f.IsMonitored,
+	})
+}
+
+func (f Facts) waits() []string {
+	isPaused := operating.Of(f.Service.Annotations).Pause.Active()
+	holdsRollout := rolloutstate.PauseRequested(f.Service) && f.restarts() > 0
+	return holding(map[string]bool{
+		"place":   f.Staged.Record.Place == rolloutstate.PlaceAwaited && !f.isForeign(),
+		"licence": f.HeldVersion != "", "pause": isPaused || holdsRollout,
+	})
+}
+
+// holding returns the sorted names whose condition is true.
+func holding(conditions map[string]bool) []string {
+	maps.DeleteFunc(conditions, func(_ string, holds bool) bool { return !holds })
+	return slices.Sorted(maps.Keys(conditions))
+}

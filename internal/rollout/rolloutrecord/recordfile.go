@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutrecord
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/util/gzippool"
+)
+
+const (
+	// RecordKey is the key of the record in its ConfigMap.
+	RecordKey = "record.json.gz"
+	// maxRecordSize limits a record after decompression, in bytes. The API server stores no service above 1.5 MiB,
+	// and a record holds up to three specs and three pod templates.
+	maxRecordSize = 16 << 20
+)
+
+var errRecordTooLarge = errors.New("the record exceeds 16 MiB")
+
+// RecordName returns the name of the ConfigMap that holds the record of a service.
+func RecordName(service string) string { return service + "-rollout-record" }
+
+// Encode returns the record as it is stored under [RecordKey].
+func (r Record) Encode() ([]byte, error) {
+	var zipped bytes.Buffer
+	zipper := gzippool.Get(&zipped)
+	defer gzippool.Put(zipper)
+	if err := errors.Join(json.NewEncoder(zipper).Encode(r), zipper.Close()); err != nil {
+		return nil, fmt.Errorf("encode the rollout record: %w", err)
+	}
+	return zipped.Bytes(), nil
+}
+
+// DecodeRecord is the inverse of [Record.Encode].
+func DecodeRecord(data []byte) (Record, error) {
+	unzipped, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return Record{}, fmt.Errorf("decompress the rollout record: %w", err)
+	}
+	var record Record
+	limited := &io.LimitedReader{R: unzipped, N: maxRecordSize}
+	if err = json.NewDecoder(limited).Decode(&record); limited.N <= 0 {
+		err = errRecordTooLarge
+	}
+	if err != nil {
+		return Record{}, fmt.Errorf("decode the rollout record: %w", err)
+	}
+	return record, nil
+}
+
+// ErrNotSealed is returned for a record that the operator did not write.
+var ErrNotSealed = errors.New("the rollout record has no valid seal")
+
+// ReadRecord reads the record of a service. It checks the seal unless sealKey is empty. The error wraps the API
+// server's NotFound if the operator has not written a record.
+func ReadRecord(ctx context.Context, reader client.Reader, service client.ObjectKey, sealKey string) (Record, error) {
+	stored := &corev1.ConfigMap{}
+	key := client.ObjectKey{Namespace: service.Namespace, Name: RecordName(service.Name)}
+	if err := reader.Get(ctx, key, stored); err != nil {
+		return Record{}, fmt.Errorf("read ConfigMap %s: %w", key, err)
+	}
+	if sealKey != "" && !IsSealed(stored, service.Name, sealKey) {
+		return Record{}, ErrNotSealed
+	}
+	return DecodeRecord(stored.BinaryData[RecordKey])
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutrecord
+
+import (
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+)
+
+// retry returns the record after the retry that the service's annotation asks for.
+//
+// The policy remembers the last value of the annotation, and each rejection names the value under which it was made.
+// So a new value ends a rejection once, and removing the annotation changes nothing.
+func retry(r Record, o Observation) Record {
+	isRequested := o.Retry != "" && o.Retry != r.Policy.Retry
+	if r.Policy.Gate == nil || !isRequested || hasRejectedCanary(r, o) {
+		return r
+	}
+	r.Policy.Retry = o.Retry
+	if r.Rejection.IsRetried(r.Policy) {
+		r.Rejection = rolloutstate.Verdict{}
+	}
+	return observe(r, o)
+}
+
+// hasRejectedCanary reports whether the canary of a rejection has yet to be discarded. A retry needs a new canary,
+// because the old one has used up its timeout, and may keep a fault that a new pod would not have.
+func hasRejectedCanary(r Record, o Observation) bool {
+	isCanary := func(pod rolloutstate.Pod) bool { return pod.Runs(r.Desired.Name) && pod.GateClosed }
+	return r.Stable != nil && r.Rejection.Under(r.Policy).Rejected() && slices.ContainsFunc(o.Pods, isCanary)
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gate
+
+import (
+	"encoding/json"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
+)
+
+// RequestsAnnotation on a DataPowerRollout has the [RequestCheck] of the canary as JSON. The package
+// sidecar/gate/requestsender writes the annotation.
+const RequestsAnnotation = datapower.Group + "/gate-requests"
+
+// RequestState says how far the canary has come with spec.rolloutGate.requests.
+type RequestState string
+
+const (
+	// RequestsPending means that no result is known for this run of the container.
+	RequestsPending RequestState = "Pending"
+	// RequestsPrevented means that an error of the API server keeps the requests from being sent.
+	RequestsPrevented RequestState = "Prevented"
+	// RequestsFailing means that a request has not passed, and is sent again.
+	RequestsFailing RequestState = "Failing"
+	// RequestsFailed means that a request has still not passed at the end of the gate's timeout.
+	RequestsFailed RequestState = "Failed"
+	// RequestsPassed means that every request has passed on this run of the container.
+	RequestsPassed RequestState = "Passed"
+)
+
+// RequestCheck is the result of the requests on one canary.
+type RequestCheck struct {
+	// Subject identifies the canary's pod and the policy. So a retry or an edit of the gate begins a new check.
+	Subject string `json:"subject"`
+	// Run identifies the run of the container that the requests were sent to.
+	Run   string       `json:"run"`
+	State RequestState `json:"state"`
+	// Since is the time of the first failure. Neither a later success nor a restart of the container changes it.
+	Since time.Time `json:"since,omitzero"`
+	// Message names a request that has not passed, and Comparison says how an old gateway responds to that request.
+	// In the state Prevented, Message is the error of the API server.
+	Message    string `json:"message,omitempty"`
+	Comparison string `json:"comparison,omitempty"`
+	// Problems says for each request that has not passed what is wrong.
+	Problems map[string]string `json:"problems,omitempty"`
+}
+
+// RequestCheckOf returns the check that the rollout has stored, as far as the check applies to the canary now. A gate
+// without requests has passed.
+func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
+	if o.Plan.Policy.Requests == "" {
+		return RequestCheck{State: RequestsPassed}
+	}
+	subject := string(canary.UID) + subjectSuffix(o.Plan.Policy)
+	check := o.lastRequestCheck()
+	if check.Subject != subject {
+		check = RequestCheck{Subject: subject}
+	}
+	run := gatewaypod.Run(canary)
+	if check.Run != run && check.State != RequestsFailed {
+		return RequestCheck{Subject: subject, Run: run, State: RequestsPending, Since: check.Since}
+	}
+	return check
+}
+
+// lastRequestCheck returns the check that the rollout has stored under the policy, whichever pod was the canary.
+func (o Observation) lastRequestCheck() RequestCheck {
+	var check RequestCheck
+	err := json.Unmarshal([]byte(o.Rollout.Annotations[RequestsAnnotation]), &check)
+	if err != nil || !strings.HasSuffix(check.Subject, subjectSuffix(o.Plan.Policy)) {
+		return RequestCheck{}
+	}
+	return check
+}
+
+// subjectSuffix returns the part of [RequestCheck.Subject] that identifies the policy.
+func subjectSuffix(policy rolloutstate.Policy) string {
+	settings, _ := json.Marshal(policy) //nolint:errchkjson // The policy was decoded from JSON.
+	return "/" + policy.Requests + "/" + datapower.ShortHash(string(settings))
+}
+
+// IsDecided reports whether no further request is needed.
+func (c RequestCheck) IsDecided() bool { return c.State == RequestsPassed || c.State == RequestsFailed }
+
+// Prevented returns the check after an error of the API server has kept the requests from being sent.
+func (c RequestCheck) Prevented(err error) RequestCheck {
+	message := text.OneLine(err.Error(), text.MaxNote)
+	return RequestCheck{Subject: c.Subject, Run: c.Run, State: RequestsPrevented, Since: c.Since, Message: message}
+}
+
+// StateAfterFailure returns the state that a check gets if a request fails now.
+func (o Observation) StateAfterFailure(c RequestCheck) RequestState {
+	if !c.Since.IsZero() && o.Now.Sub(c.Since) >= o.timeout() {
+		return RequestsFailed
+	}
+	return RequestsFailing
+}

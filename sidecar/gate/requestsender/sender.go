@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package requestsender sends spec.rolloutGate.requests to canaries. It stores each result as a [gate.RequestCheck],
+// and leaves the verdict to the package sidecar/gate.
+package requestsender
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
+	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
+)
+
+const (
+	// controllerName is the name of the [Sender] in metrics and logs.
+	controllerName = "gaterequests"
+	// roundTimeout limits a round, which waits for the canary twice and for an old gateway once.
+	roundTimeout = (requiredPasses+1)*gaterequest.MaxTimeout + 30*time.Second
+)
+
+// Sender is a controller with its own workers, so a gateway that hangs delays no monitor, not even the failover of its
+// own service.
+type Sender struct {
+	Client client.Client
+	// Live reads from the API server.
+	Live  client.Reader
+	Clock clock.PassiveClock
+	// Config has the chart values, and may be nil.
+	Config   *config.Service
+	Dial     gaterequest.Dial
+	Evidence *evidencekeeper.Keeper
+
+	turns turns
+}
+
+// job is a canary that has yet to pass its requests. The observation has the stored spec of the service.
+type job struct {
+	gate.Observation
+	canary *corev1.Pod
+	check  gate.RequestCheck
+}
+
+// SetupWithManager adds the controller. The predicates select the updates of StatefulSets and DataPowerRollouts that
+// concern the rollout gate.
+func (s *Sender) SetupWithManager(mgr ctrl.Manager, sets, rollouts predicate.Predicate) error {
+	ownerOf := func(owner client.Object) handler.EventHandler {
+		return handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), owner)
+	}
+	err := ctrl.NewControllerManagedBy(mgr).
+		Named(controllerName).
+		Watches(&v1beta3.DataPowerService{}, &handler.EnqueueRequestForObject{},
+			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&appsv1.StatefulSet{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(sets)).
+		Watches(&v1beta1.DataPowerRollout{}, ownerOf(&v1beta3.DataPowerService{}), builder.WithPredicates(rollouts)).
+		Watches(&corev1.Pod{}, ownerOf(&appsv1.StatefulSet{})).
+		WithOptions(controller.Options{
+			MaxConcurrentReconciles: MaxRounds, ReconciliationTimeout: roundTimeout,
+			RateLimiter: repeated.RateLimiter(),
+		}).
+		Complete(s)
+	if err != nil {
+		return fmt.Errorf("add controller %s: %w", controllerName, err)
+	}
+	return nil
+}
+
+// Reconcile runs one round of requests for a service, if its canary needs one.
+func (s *Sender) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	j, err := s.find(ctx, req.NamespacedName)
+	if j == nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	wait := s.turns.begin(req.NamespacedName, j.Now)
+	if wait > 0 {
+		return ctrl.Result{RequeueAfter: wait}, nil
+	}
+	defer func() { s.turns.end(req.NamespacedName, s.Clock.Now()) }()
+	check, err := s.round(ctx, *j)
+	if err == nil && !reflect.DeepEqual(check, j.check) {
+		// The write needs no lock, because a check names its pod and its policy, and counts for no others.
+		_, err = owned.Annotate(ctx, s.Client, j.Rollout, gate.RequestsAnnotation, check)
+		err = client.IgnoreNotFound(err)
+	}
+	if err != nil && !errors.Is(err, gatewaypod.ErrGone) {
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: RoundPause}, nil
+}
+
+// find returns the job of a service, or nil. It reads only from caches. It forgets the responses of a service that
+// awaits no verdict.
+func (s *Sender) find(ctx context.Context, key types.NamespacedName) (*job, error) {
+	found, err := owned.Read(ctx, s.Client, nil, key)
+	if err != nil || found.Set == nil {
+		s.Evidence.Forget(key)
+		return nil, err
+	}
+	plan := rolloutstate.PlanOf(found.Set)
+	hasRequests := plan.Policy.Gate != nil && plan.Policy.Requests != ""
+	if !hasRequests || !plan.AwaitsVerdict() {
+		s.Evidence.Forget(key)
+		return nil, nil
+	}
+	if !gatewaypod.IsObserved(found.Set) {
+		return nil, nil
+	}
+	o := gate.Observation{Now: s.Clock.Now(), Service: found.Service, Set: found.Set, Plan: plan, Pods: found.Pods}
+	o.Rollout, err = owned.CurrentRollout(ctx, s.Client, found.Service, found.Set)
+	if err != nil {
+		return nil, err
+	}
+	canary := o.Canary()
+	if !o.IsOnTrial() || canary == nil || !gatewaypod.ContainersReady(canary) {
+		return nil, nil
+	}
+	check := o.RequestCheckOf(canary)
+	if check.IsDecided() {
+		return nil, nil
+	}
+	return &job{Observation: o, canary: canary, check: check}, nil
+}

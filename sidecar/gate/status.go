@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package gate
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
+)
+
+// maxCheckMessage is the CRD's limit of the message of a check.
+const maxCheckMessage = 300
+
+// objectsCheckName is the name of the check that reads the objects of the canary.
+const objectsCheckName = "objects"
+
+// Status returns the results of the gate for the status of the observed rollout. It is nil unless the gate checks a
+// pod, or has given its verdict.
+func Status(o Observation) *v1beta3.Canary {
+	t := newTrial(o, Memory{})
+	verdict := o.verdict()
+	switch {
+	case o.Plan.Policy.Gate == nil:
+		return nil
+	case verdict != rolloutstate.Verdict{}: // The canary of a rejected revision is gone.
+		var requests RequestCheck // It stays empty without requests.
+		_ = json.Unmarshal([]byte(o.Rollout.Annotations[RequestsAnnotation]), &requests)
+		objects := objectsCheck(verdict.Reason, verdict.Message, verdict.ObjectsUp)
+		return &v1beta3.Canary{Checks: concluded(checksOf(o.Service, o.Plan, objects, requests))}
+	case t.canary == nil || !o.Plan.AwaitsVerdict():
+		return nil
+	}
+	// The gate shows RequestFailed only after a reading without a fault.
+	areUp := t.shown.Reason == datapower.ReasonRequestFailed && o.wasManageable()
+	objects := objectsCheck(t.shown.Reason, t.shown.Message, areUp)
+	return &v1beta3.Canary{
+		Pod: t.canary.Name, Deadline: t.deadline(), Checks: checksOf(o.Service, o.Plan, objects, t.requests),
+	}
+}
+
+// deadline returns when the canary is rejected if nothing changes, or nil.
+func (t *trial) deadline() *metav1.Time {
+	var ends []time.Time
+	reason := t.shown.Reason
+	isClean := reason == datapower.ReasonGatewayStarting && t.isStarted
+	hasOwnTimeout := !slices.Contains([]string{
+		datapower.ReasonWaitingForRestore, datapower.ReasonRequestFailed, datapower.ReasonClusterError,
+	}, reason)
+	if t.shown.Status == corev1.ConditionFalse && hasOwnTimeout && !isClean {
+		ends = append(ends, t.shown.LastTransitionTime.Add(t.limit(reason)))
+	}
+	if t.requests.State == RequestsFailing {
+		ends = append(ends, t.requests.Since.Add(t.timeout()))
+	}
+	if len(ends) == 0 {
+		return nil
+	}
+	return new(metav1.NewTime(slices.MinFunc(ends, time.Time.Compare).Truncate(time.Second)))
+}
+
+// objectsCheck returns the result of the check of the objects, given the gate's last reason.
+func objectsCheck(reason, message string, areUp bool) v1beta3.Check {
+	check := v1beta3.Check{Name: objectsCheckName, Result: v1beta3.CheckPending}
+	switch {
+	case slices.Contains(readingFaults, reason):
+		check.Result = v1beta3.CheckRetrying
+		check.Message = text.OneLine(message, maxCheckMessage)
+	case reason == datapower.ReasonClusterError:
+		check.Message = text.OneLine(message, maxCheckMessage)
+	case areUp:
+		check.Result = v1beta3.CheckPassed
+	}
+	return check
+}
+
+// checksOf returns the checks that the plan has. A first installation has no check of the objects.
+func checksOf(
+	service *v1beta3.DataPowerService, plan rolloutstate.Plan, objects v1beta3.Check, requests RequestCheck,
+) (checks []v1beta3.Check) {
+	if !plan.FirstInstallation {
+		checks = append(checks, objects)
+	}
+	specs := ptr.Deref(service.Spec.RolloutGate, v1beta3.RolloutGate{}).Requests
+	if rolloutstate.RequestsDigest(specs) != plan.Policy.Requests {
+		return checks // The spec is not deployed.
+	}
+	for _, spec := range specs {
+		check := v1beta3.Check{Name: "request " + spec.Name, Result: v1beta3.CheckPending}
+		problem := requests.Problems[spec.Name]
+		switch {
+		case problem != "":
+			check.Result = v1beta3.CheckRetrying
+			check.Message = text.OneLine(problem, maxCheckMessage)
+		case requests.State == RequestsPassed, len(requests.Problems) > 0:
+			check.Result = v1beta3.CheckPassed
+		}
+		checks = append(checks, check)
+	}
+	return checks
+}
+
+// concluded returns the checks after the verdict, when no check is open any more.
+func concluded(checks []v1beta3.Check) []v1beta3.Check {
+	finalResults := map[v1beta3.CheckResult]v1beta3.CheckResult{
+		v1beta3.CheckPending: v1beta3.CheckSkipped, v1beta3.CheckRetrying: v1beta3.CheckFailed,
+	}
+	for i := range checks {
+		checks[i].Result = cmp.Or(finalResults[checks[i].Result], checks[i].Result)
+	}
+	return checks
+}
