@@ -1,10 +1,11 @@
-# make lint runs these linters only on the lines that are new or changed since the release ef18fa1. They have a file of
+# make lint runs these linters only on the lines that are new or changed since the commit below. They have a file of
 # their own because new-from-rev applies to all linters of a file, and those of .golangci.yml check all code.
 version: "2"
 run:
   build-tags: [integration, slow, sentinel, extended, e2e, manual]
 issues:
-  new-from-rev: ef18fa1
+  # This commit has moved the packages. Git would show a moved file as new if the comparison began earlier.
+  new-from-rev: 4bf7d283
   max-issues-per-linter: 0
   max-same-issues: 0
 linters:
