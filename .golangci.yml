@@ -33,16 +33,47 @@ linters:
           list-mode: lax
           deny: &module [{pkg: github.com/datapower-operator/datapower-operator, desc: see docs/maintainers/architecture.md}]
           allow: [&api github.com/datapower-operator/datapower-operator/api]
-        internal:
-          files: ["${config-path}/internal/**", "!$test"]
+        # The layers of internal/, from the bottom. The subjects of one layer do not import each other.
+        internal-util:
+          files: ["${config-path}/internal/util/**", "!$test"]
           list-mode: lax
           deny: *module
-          allow: [*api, &internal github.com/datapower-operator/datapower-operator/internal]
+          allow: [*api, &util github.com/datapower-operator/datapower-operator/internal/util]
+        internal-service:
+          files: ["${config-path}/internal/service/**", "!$test"]
+          list-mode: lax
+          deny: *module
+          allow: [*api, *util, &service github.com/datapower-operator/datapower-operator/internal/service]
+        internal-config:
+          files: ["${config-path}/internal/config/**", "!$test"]
+          list-mode: lax
+          deny: *module
+          allow: [*api, *util, *service, &config github.com/datapower-operator/datapower-operator/internal/config]
+        internal-gatewayconfig:
+          files: ["${config-path}/internal/gatewayconfig/**", "!$test"]
+          list-mode: lax
+          deny: *module
+          allow: [*api, *util, *service, &gatewayconfig github.com/datapower-operator/datapower-operator/internal/gatewayconfig]
+        internal-rollout:
+          files: ["${config-path}/internal/rollout/**", "!$test"]
+          list-mode: lax
+          deny: *module
+          allow: [*api, *util, *service, *config, *gatewayconfig, github.com/datapower-operator/datapower-operator/internal/rollout]
+        internal-program:
+          files: ["${config-path}/internal/program/**", "!$test"]
+          list-mode: lax
+          deny: *module
+          allow: [*api, *util, *service, *config, *gatewayconfig, github.com/datapower-operator/datapower-operator/internal/program]
+        plugin-libraries:
+          files: ["${config-path}/cmd/kubectl-datapower/internal/{cli,cluster,project}/**", "!$test"]
+          deny:
+            - pkg: github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands
+              desc: a library of the plugin imports no command
         helm-operator:
           files: ["${config-path}/helm-operator/**", "!$test"]
           list-mode: lax
           deny: *module
-          allow: [*api, *internal, github.com/datapower-operator/datapower-operator/helm-operator]
+          allow: [*api, &internal github.com/datapower-operator/datapower-operator/internal, github.com/datapower-operator/datapower-operator/helm-operator]
         sidecar:
           files: ["${config-path}/sidecar/**", "!$test"]
           list-mode: lax

@@ -28,8 +28,14 @@ TIMED_PACKAGES = $(SLOW_sentinel) ./test/weekly/prometheus/live ./test/weekly/cl
 # A selection with -run needs a single call, because a call without a matching test fails.
 TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
 
-EXTENDED_PACKAGES = ./test/weekly/extended/... ./helm-operator/datapowerservice ./sidecar/mustgather \
-	./test/cluster/binaries ./test/cluster/cmd/cluster
+# EXTENDED_ONLY selects one of these rows. Their tests are too long for test-slow, or need a further program.
+EXTENDED_ROWS         = takeover plan volumes uploads kubescore cluster-tool
+EXTENDED_takeover     = ./test/weekly/extended/takeover
+EXTENDED_plan         = ./test/weekly/extended/plan
+EXTENDED_volumes      = ./helm-operator/datapowerservice
+EXTENDED_uploads      = ./sidecar/mustgather
+EXTENDED_kubescore    = ./test/weekly/extended/kubescore
+EXTENDED_cluster-tool = ./test/weekly/extended/cluster-tool ./test/cluster/binaries ./test/cluster/cmd/cluster
 
 # The race detector tests each package that starts goroutines or synchronises with them.
 CONCURRENT_PACKAGES = $(call folders_of,$(shell grep -rlE --include='*.go' --exclude='*_test.go' \
@@ -69,8 +75,9 @@ test-slow: slow-programs ## Run the slow tests; installs Debian packages as root
 	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
 
 .PHONY: test-extended
-test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## Upgrades from older releases, 200 edits against plan, the cluster tool, kube-score, uploads to S3
-	$(call run_tests,-tags=extended -p=2,$(call expanded_if_narrowed,$(EXTENDED_PACKAGES),extended))
+test-extended: ROW = $(foreach row,$(call one_of,EXTENDED_ONLY,$(EXTENDED_ROWS)),$(EXTENDED_$(row)))
+test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## The longest tests; EXTENDED_ONLY=takeover|plan|volumes|uploads|kubescore|cluster-tool
+	$(call run_tests,-tags=extended -p=2,$(call expanded_if_narrowed,$(ROW),extended))
 
 .PHONY: test-tools
 test-tools: override TEST_FLAGS =
@@ -153,15 +160,15 @@ update-golden: ## Rewrite the golden files; read the diff before committing it
 ##@ Long runs
 
 # FAULTS_ONLY selects one of these rows. Each row repeats tests of test-slow with all their cases.
-FAULT_PARTS    = crashes kills writes sidecar
-FAULTS_crashes = ./test/integration/faults -skip=TestAProgramThatEnds
-FAULTS_kills   = ./test/integration/faults -run=TestAProgramThatEnds
-FAULTS_writes  = ./test/weekly/fault-samples/writes
-FAULTS_sidecar = ./test/weekly/fault-samples/sidecar
+FAULT_PARTS          = crashes kills writes sidecar-kills
+FAULTS_crashes       = ./test/integration/faults -skip=TestAProgramThatEnds
+FAULTS_kills         = ./test/integration/faults -run=TestAProgramThatEnds
+FAULTS_writes        = ./test/weekly/fault-samples/writes
+FAULTS_sidecar-kills = ./test/weekly/fault-samples/sidecar
 
 .PHONY: test-faults
 test-faults: override TEST_FLAGS =
-test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar, FAULTS_SEED=n
+test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar-kills, FAULTS_SEED=n
 	$(foreach part,$(call one_of,FAULTS_ONLY,$(FAULT_PARTS)),FAULTS=full $(call run_tests,$(LONG),$(FAULTS_$(part))) &&) true
 
 .PHONY: test-fuzz

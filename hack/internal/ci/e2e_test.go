@@ -41,7 +41,7 @@ func TestEndToEndTestsRefuseAnUnfitClusterBeforeTheyChangeIt(t *testing.T) {
 		"KINDS=validatingadmissionpolicies":           "does not serve MutatingAdmissionPolicy",
 		"CLASSES=standard":                            "no default StorageClass",
 		"E2E_UPGRADE_FROM=oldr":                       "Set it to a version in test/releases.txt",
-		"E2E_ONLY=helm":                               "Set it to ci, manifests, olm, sdk, sidecars, traefik",
+		"E2E_ONLY=helm":                               "Set it to ci, manifests, olm, sdk, extra-containers",
 	} {
 		t.Run(variable, func(t *testing.T) {
 			stubs, wrote := folderWith(t, "kubectl", readOnlyKubectl), filepath.Join(t.TempDir(), "wrote")

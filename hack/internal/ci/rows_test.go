@@ -24,9 +24,12 @@ var paths = []struct{ pattern, command string }{
 	{`^tools/`, "test-tools"},
 	{`^test/bench/`, "bench-storm bench-metrics bench-inputs bench-fleet"},
 	{`^test/e2e/(?:weekly/([^/]+)|(ci))/`, "e2e E2E_ONLY=$1$2"},
-	{`(?:^|/)weekly/(extended|istio|argocd|node)/`, "test-$1"},
+	{`^test/weekly/extended/([^/]+)/`, "test-extended EXTENDED_ONLY=$1"},
+	{`(?:^|/)weekly/(istio|argocd|node)/`, "test-$1"},
 	{`(?:^|/)weekly/([^/]+)/`, "test-slow SLOW_ONLY=$1"},
-	{`_extended_test.go$`, "test-extended"},
+	{`^helm-operator/.*_extended_test.go$`, "test-extended EXTENDED_ONLY=volumes"},
+	{`^sidecar/.*_extended_test.go$`, "test-extended EXTENDED_ONLY=uploads"},
+	{`_extended_test.go$`, "test-extended EXTENDED_ONLY=cluster-tool"},
 	{`_sentinel_test.go$`, "test-slow SLOW_ONLY=sentinel"},
 	{`^test/e2e/gateways/conformance_test.go$`, "e2e E2E_ONLY=conformance"},
 	{`^(hack|test/(cluster|lib/env|gateway|e2e/gateways))/`, "test-slow SLOW_ONLY=harness"},
@@ -167,7 +170,8 @@ func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 		}
 	}
 	require.NotEmpty(t, needed)
-	for variable, list := range map[string]string{"SLOW_ONLY": "SLOW_ROWS", "FAULTS_ONLY": "FAULT_PARTS"} {
+	lists := map[string]string{"SLOW_ONLY": "SLOW_ROWS", "FAULTS_ONLY": "FAULT_PARTS", "EXTENDED_ONLY": "EXTENDED_ROWS"}
+	for variable, list := range lists {
 		values := printed(t, "sed", "-n", "s/^"+list+" *=//p", "hack/make/tests.mk")
 		require.NotEmpty(t, values, list)
 		for value := range strings.FieldsSeq(values) {
