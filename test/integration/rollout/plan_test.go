@@ -32,7 +32,7 @@ func TestThePlanHasARowForEachServiceThatUsesTheFiles(t *testing.T) {
 	assert.Contains(t, out, "DataPowerService plan-rows/broken:\n  refused: Secret \"absent\" not found")
 	assert.Regexp(t, `gw +restart +2 of 2 +gate +shop/a.cfg; waits for the end of the pause\n`, out)
 	assert.Regexp(t, `single +outage +1 of 1 +- +shop/a.cfg\n`, out)
-	assert.Contains(t, out, "has no operator")
+	assert.Contains(t, out, "has no chart values")
 	assert.True(t, strings.HasSuffix(out, "Services: 4, nothing: 1, restart: 1, outage: 1, refused: 1"), out)
 	assert.Len(t, rollouttest.Plan(s.Env, edit), 3, "without chart values, only the users of the files are planned")
 	_, err = rollouttest.TryPlan(s.Env, edit, "--fail-on=outage")

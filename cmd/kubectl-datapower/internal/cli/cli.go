@@ -180,7 +180,10 @@ func completeNames(o Options) cobra.CompletionFunc {
 
 // Confirmed asks the user. No answer is no.
 func (o Options) Confirmed(question string) bool {
-	fmt.Fprint(o.ErrOut, question+" Continue? [y/N] ")
+	if !strings.HasSuffix(question, "\n") {
+		question += " "
+	}
+	fmt.Fprint(o.ErrOut, question+"Continue? [y/N] ")
 	line, _ := bufio.NewReader(o.In).ReadString('\n')
 	answer := strings.ToLower(strings.TrimSpace(line))
 	return answer == "y" || answer == "yes"

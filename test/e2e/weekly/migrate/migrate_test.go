@@ -77,6 +77,7 @@ func TestThreePeeredGatewaysWithVolumesMoveUnderLoad(t *testing.T) {
 func legacy(replicas int) string {
 	return env.Service("legacy", fmt.Sprint("replicas: ", replicas), fmt.Sprintf("initCmds: [%q]", addPeers),
 		"image: "+bymanifests.GatewayImage, "annotations: {productID: imitated}",
+		"env: ["+bymanifests.Pausing+"]", // The other kinds of switchover lose the latest writes.
 		"resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {cpu: 1, memory: 2Gi}}",
 		"storage: [{type: persistent, size: 1Gi, path: /opt/ibm/datapower/drouter/local}]",
 		"domains: [{name: default, dpApp: {config: [management]}}, {name: shop, dpApp: {config: [shop]}}]")

@@ -124,7 +124,8 @@ func (p planner) noteSite(rows []row) {
 	case p.siteErr != nil:
 		p.remarks.assume(assumed + p.siteErr.Error())
 	case !p.site.IsInstalled:
-		p.remarks.assume(assumed + "namespace " + p.site.Namespace() + " has no operator: see --operator-namespace")
+		p.remarks.assume(assumed + "namespace " + p.site.Namespace() +
+			" has no chart values: if the operator runs elsewhere, set --operator-namespace")
 	}
 	for _, r := range rows {
 		if p.isOtherChart(r.chart) {
