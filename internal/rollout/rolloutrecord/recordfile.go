@@ -23,9 +23,14 @@ const (
 	// maxRecordSize limits a record after decompression, in bytes. The API server stores no service above 1.5 MiB,
 	// and a record holds up to three specs and three pod templates.
 	maxRecordSize = 16 << 20
+	// maxListEntries limits the entries of all lists together. In memory, an empty container takes 400 bytes.
+	maxListEntries = 300_000
 )
 
-var errRecordTooLarge = errors.New("the record exceeds 16 MiB")
+var (
+	errRecordTooLarge = errors.New("the record exceeds 16 MiB")
+	errTooManyEntries = fmt.Errorf("the record's lists exceed %d entries", maxListEntries)
+)
 
 // RecordName returns the name of the ConfigMap that holds the record of a service.
 func RecordName(service string) string { return service + "-rollout-record" }
@@ -47,15 +52,46 @@ func DecodeRecord(data []byte) (Record, error) {
 	if err != nil {
 		return Record{}, fmt.Errorf("decompress the rollout record: %w", err)
 	}
+	var text json.RawMessage
 	var record Record
 	limited := &io.LimitedReader{R: unzipped, N: maxRecordSize}
-	if err = json.NewDecoder(limited).Decode(&record); limited.N <= 0 {
+	switch err = json.NewDecoder(limited).Decode(&text); {
+	case limited.N <= 0:
 		err = errRecordTooLarge
+	case listEntriesIn(text) > maxListEntries:
+		err = errTooManyEntries
+	case err == nil:
+		err = json.Unmarshal(text, &record)
 	}
 	if err != nil {
 		return Record{}, fmt.Errorf("decode the rollout record: %w", err)
 	}
 	return record, nil
+}
+
+// listEntriesIn counts the entries of all lists in valid JSON. An empty list counts as one entry.
+func listEntriesIn(text []byte) (entries int) {
+	var open []byte
+	isInString := false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '\\':
+			i++
+		case c == '"':
+			isInString = !isInString
+		case isInString:
+		case c == '{':
+			open = append(open, c)
+		case c == '[':
+			open = append(open, c)
+			entries++
+		case c == '}', c == ']':
+			open = open[:len(open)-1]
+		case c == ',' && open[len(open)-1] == '[':
+			entries++
+		}
+	}
+	return entries
 }
 
 // ErrNotSealed is returned for a record that the operator did not write.
