@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
@@ -33,7 +34,12 @@ func deployedByAnotherCompressor(t *testing.T) (s site, firstPiece string) {
 	for _, piece := range data {
 		piece[4]++ // This is the time in the header of gzip.
 	}
-	s.put(&corev1.Secret{ObjectMeta: named(original), Data: data})
+	key, err := assembly.SealKey(t.Context(), s.cr, s.staging().Cluster)
+	require.NoError(t, err)
+	object := revision.Object{Ref: revision.Ref{Kind: revision.Secret, Name: original}, Data: data}
+	secret := &corev1.Secret{ObjectMeta: named(original), Data: data}
+	secret.Annotations = map[string]string{revision.SealAnnotation: revision.Packer{Key: []byte(key)}.Seal(object)}
+	s.put(secret)
 	s = s.upgrade()
 	s.deploy()
 	s.remove(&corev1.Secret{ObjectMeta: named(original)})

@@ -71,6 +71,8 @@ type Content struct {
 	Version string
 	// Hash changes with the data.
 	Hash string
+	// Seal is the seal that an object of a revision or a rollout record claims, or empty.
+	Seal string
 	// Size of the keys and values, in bytes.
 	Size int
 	// Keys is the number of keys.

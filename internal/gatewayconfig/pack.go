@@ -60,11 +60,20 @@ func (t *tree) archives() map[string][]archive.File {
 }
 
 // Stored yields the data of the parts of each revision in use. It may leave out the parts that follow after more than
-// maxBytes of one revision.
+// maxBytes of one revision, as [StoredBytes] counts them.
 //
 // Another version of Go compresses to other bytes, and to another number of pieces. That must restart no gateway, so an
 // archive that may be split keeps the pieces that such a revision has for the same content.
 type Stored func(maxBytes int) iter.Seq[map[string][]byte]
+
+// StoredBytes estimates the memory that the data of stored parts take.
+func StoredBytes(data map[string][]byte) (size int) {
+	const bytesPerEntry = 100
+	for key, content := range data {
+		size += bytesPerEntry + len(key) + len(content)
+	}
+	return size
+}
 
 // packedArchive is one archive of a revision.
 type packedArchive struct {
@@ -98,11 +107,7 @@ func (t *tree) keepStored(archives []*packedArchive, stored Stored) {
 	}
 	maxBytes := 2 * archive.MaxPackedBytes / t.share
 	for data := range stored(maxBytes) {
-		size := 0
-		for _, content := range data {
-			size += len(content)
-		}
-		if size > maxBytes && t.share > 1 {
+		if StoredBytes(data) > maxBytes && t.share > 1 {
 			t.overLimit = true
 			return
 		}

@@ -74,10 +74,15 @@ func TestPiecesWithAnyOtherContentAreNotKept(t *testing.T) {
 	fresh := Assemble(in)
 	first, last := shopArchive.key(0), shopArchive.key(2)
 	for name, damage := range map[string]func(files map[string][]byte){
-		"a lost piece":       func(files map[string][]byte) { delete(files, shopArchive.key(1)) },
-		"a changed byte":     func(files map[string][]byte) { files[first][5000]++ },
-		"a missing checksum": func(files map[string][]byte) { files[last] = files[last][:len(files[last])-8] },
-		"a further piece":    func(files map[string][]byte) { files[shopArchive.key(3)] = files["secret.tgz.000"] },
+		"a lost piece":        func(files map[string][]byte) { delete(files, shopArchive.key(1)) },
+		"a changed byte":      func(files map[string][]byte) { files[first][5000]++ },
+		"a missing checksum":  func(files map[string][]byte) { files[last] = files[last][:len(files[last])-8] },
+		"a further piece":     func(files map[string][]byte) { files[shopArchive.key(3)] = files["secret.tgz.000"] },
+		"an empty last piece": func(files map[string][]byte) { files[shopArchive.key(3)] = []byte{} },
+		"a short piece": func(files map[string][]byte) {
+			files[shopArchive.key(3)] = files[last][1:]
+			files[last] = files[last][:1]
+		},
 		"a piece that is too large": func(files map[string][]byte) {
 			files[shopArchive.key(1)] = slices.Concat(files[shopArchive.key(1)], files[last])
 			delete(files, last)

@@ -4,18 +4,21 @@ package assembly
 
 import (
 	"context"
+	"crypto/hmac"
+	"encoding/json"
 	"iter"
 	"maps"
-	"slices"
 
-	corev1 "k8s.io/api/core/v1"
-
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
-// storedParts reads the parts of the desired and the stable revision. It checks no seal, because the assembly compares
-// the content of each archive that it keeps.
+// maxStoredParts is how many Secrets of one revision are read. The limits of an assembly allow fewer parts.
+const maxStoredParts = 2000
+
+// storedParts reads the parts of the desired and the stable revision. A user who may read Secrets can compute seals, so
+// the reads have bounds, and the assembly compares the content of each archive that it keeps.
 type storedParts struct {
 	in  Inputs
 	ctx context.Context
@@ -35,37 +38,54 @@ func (s *storedParts) revisions(maxBytes int) iter.Seq[map[string][]byte] {
 }
 
 func (s *storedParts) partsOf(r rolloutrecord.Revision, maxBytes int) map[string][]byte {
-	template, err := r.PodTemplate()
-	if err != nil {
-		return nil
-	}
-	volumes := slices.DeleteFunc(template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name != revision.Volume })
-	refs := revision.NamedBy(nil, &corev1.PodSpec{Volumes: volumes})
+	names := partNames(r)
 	parts := map[string][]byte{}
 	size := 0
-	for _, ref := range refs[:min(len(refs), revision.MaxInputObjects)] {
-		if ref.Kind != revision.Secret || !revision.IsName(s.in.Service.Name, ref.Name) || size > maxBytes {
+	for _, name := range names[:min(len(names), maxStoredParts)] {
+		if !revision.IsName(s.in.Service.Name, name) || size > maxBytes {
 			continue
 		}
-		data := s.read(ref.Kind, ref.Name)
+		data := s.read(revision.Secret, name)
 		maps.Copy(parts, data)
-		for _, content := range data {
-			size += len(content)
-		}
+		size += gatewayconfig.StoredBytes(data)
 	}
 	return parts
 }
 
-// read returns nil for an object that is missing or cannot be read.
-func (s *storedParts) read(kindName, name string) (data map[string][]byte) {
+// partNames returns the Secrets in [revision.Volume]. It decodes nothing else of the template.
+func partNames(r rolloutrecord.Revision) (names []string) {
+	type source struct{ Secret struct{ Name string } }
+	type volume struct {
+		Name      string
+		Projected struct{ Sources []source }
+	}
+	var template struct{ Spec struct{ Volumes []volume } }
+	_ = json.Unmarshal(r.Template, &template) // A revision without a template has no parts.
+	for _, v := range template.Spec.Volumes {
+		for _, source := range v.Projected.Sources {
+			if v.Name == revision.Volume && source.Secret.Name != "" {
+				names = append(names, source.Secret.Name)
+			}
+		}
+	}
+	return names
+}
+
+// read returns nil for an object that is missing, lacks its seal or cannot be read.
+func (s *storedParts) read(kindName, name string) map[string][]byte {
 	if s.err != nil {
 		return nil
 	}
 	ref := Reference(kindName, name)
 	content, err := s.in.Cluster.Content(s.ctx, ref, s.in.Service.Namespace)
-	if content != nil {
-		data, err = s.in.Cluster.Data(s.ctx, ref, s.in.Service.Namespace)
+	if content == nil {
+		s.err = err
+		return nil
 	}
-	s.err = err
-	return data
+	object := revision.Object{Ref: revision.Ref{Kind: kindName, Name: name}}
+	object.Data, s.err = s.in.Cluster.Data(s.ctx, ref, s.in.Service.Namespace)
+	if !hmac.Equal([]byte(s.in.packer().Seal(object)), []byte(content.Seal)) {
+		return nil
+	}
+	return object.Data
 }

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // Reader reads the objects that one custom resource refers to. It remembers the content of each version.
@@ -97,6 +98,9 @@ func (r *Reader) remember(ref kind.Reference, u *unstructured.Unstructured) (*ki
 	}
 	r.hold(ref, data, size)
 	fresh := &kind.Content{Version: VersionOf(u), Hash: hash, Size: size, Keys: len(data)}
+	if seal := u.GetAnnotations()[revision.SealAnnotation]; len(seal) == hex.EncodedLen(sha256.Size) {
+		fresh.Seal = seal
+	}
 	r.forget(ref)
 	if r.rememberedKeys+fresh.Keys <= maxRememberedKeys {
 		fresh.KeyNames = sets.KeySet(data)

@@ -9,7 +9,6 @@ import (
 	"crypto/sha256"
 	"hash"
 	"io"
-	"slices"
 )
 
 // Identity identifies an archive by its uncompressed bytes, so it does not depend on the compressor.
@@ -31,13 +30,24 @@ func (id Identity) MayBeSplit() bool { return id.size > PieceBytes*9/10 }
 // IsIn reports whether the pieces are this archive, from any compressor. It unpacks no more than the archive's size.
 func (id Identity) IsIn(pieces [][]byte) bool {
 	unzipped, err := gzip.NewReader(concatenated(pieces))
-	isTooLarge := func(piece []byte) bool { return len(piece) > PieceBytes }
-	if err != nil || slices.ContainsFunc(pieces, isTooLarge) {
+	if err != nil || !areRegular(pieces) {
 		return false
 	}
 	w := &identityWriter{sum: sha256.New()}
 	_, err = io.Copy(w, io.LimitReader(unzipped, id.size+1))
 	return err == nil && w.identity() == id
+}
+
+// areRegular reports whether the pieces have the lengths that [WriteContext] gives them. The limit of their size then
+// keeps their number below 1,000, from where a pod would join them in another order.
+func areRegular(pieces [][]byte) bool {
+	for i, piece := range pieces {
+		isRest := i == len(pieces)-1 && len(piece) > 0 && len(piece) < PieceBytes
+		if len(piece) != PieceBytes && !isRest {
+			return false
+		}
+	}
+	return true
 }
 
 func concatenated(pieces [][]byte) io.Reader {
