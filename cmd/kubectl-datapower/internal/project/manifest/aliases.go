@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v3"
+	"sigs.k8s.io/kustomize/api/konfig"
 )
 
 // This file limits YAML aliases. Kustomize copies the value of each alias, so nested aliases in a file of 1 KiB can
@@ -51,35 +52,56 @@ func aliasError(at Position) error {
 
 // lineOfExcessiveAlias returns the line of the alias that exceeds [maxAliasedValues], or 0.
 func lineOfExcessiveAlias(data []byte) int {
-	if !bytes.ContainsRune(data, '&') || !bytes.ContainsRune(data, '*') {
-		return 0
-	}
 	budget := aliasBudget(maxAliasedValues)
-	for decoder := yaml.NewDecoder(bytes.NewReader(data)); ; {
-		var document yaml.Node
-		if decoder.Decode(&document) != nil { // Kustomize reports a syntax error.
-			return 0
-		}
-		if alias := budget.firstExcessive(&document); alias != nil {
-			return alias.Line
-		}
-	}
+	return budget.lineOfExcess(data)
 }
 
 // aliasBudget is how many values further aliases may stand for.
 type aliasBudget int
 
-// firstExcessive returns the alias below a node that exhausts the budget, or nil.
-func (b *aliasBudget) firstExcessive(node *yaml.Node) *yaml.Node {
+// lineOfExcess returns the line of a text at which the budget is exhausted, or 0.
+func (b *aliasBudget) lineOfExcess(data []byte) int {
+	mayHaveAlias := bytes.ContainsRune(data, '&') && bytes.ContainsRune(data, '*')
+	if !mayHaveAlias && !bytes.Contains(data, []byte(konfig.BuiltinPluginApiVersion)) {
+		return 0
+	}
+	for decoder := yaml.NewDecoder(bytes.NewReader(data)); ; {
+		var document yaml.Node
+		if decoder.Decode(&document) != nil { // Kustomize reports a syntax error.
+			return 0
+		}
+		if alias := b.firstExcessive(&document, false); alias != nil {
+			return alias.Line
+		}
+	}
+}
+
+// firstExcessive returns the alias below a node that exhausts the budget, or nil. In the configuration of a plugin, a
+// text can be YAML too, such as an inline patch.
+func (b *aliasBudget) firstExcessive(node *yaml.Node, isInPlugin bool) *yaml.Node {
 	if node.Alias != nil && !b.spend(node.Alias) {
 		return node
 	}
+	if isInPlugin && b.lineOfExcess([]byte(node.Value)) > 0 {
+		return node
+	}
+	isInPlugin = isInPlugin || isPlugin(node)
 	for _, child := range node.Content {
-		if alias := b.firstExcessive(child); alias != nil {
+		if alias := b.firstExcessive(child, isInPlugin); alias != nil {
 			return alias
 		}
 	}
 	return nil
+}
+
+// isPlugin reports whether a node configures a plugin of Kustomize.
+func isPlugin(node *yaml.Node) bool {
+	for i := 1; i < len(node.Content); i += 2 {
+		if node.Content[i-1].Value == "apiVersion" {
+			return node.Content[i].Value == konfig.BuiltinPluginApiVersion
+		}
+	}
+	return false
 }
 
 // spend pays for a copy of a node, and reports whether the budget was enough. It also ends for a cycle.

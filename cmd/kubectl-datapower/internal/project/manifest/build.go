@@ -36,7 +36,7 @@ func checkLimits(folder string) error {
 	if oversized := Oversized(folder); len(oversized) > 0 {
 		return oversized[0]
 	}
-	for _, layer := range Layers(folder) {
+	for _, layer := range layersWithPlugins(folder) {
 		if err := layer.checkAliases(); err != nil {
 			return err
 		}

@@ -98,3 +98,30 @@ func TestAnOverlayFindsTheFileOfAKeyWithoutCopyingTheOtherKeys(t *testing.T) {
 	}
 	assert.Less(t, allocationsWith(300), 2*allocationsWith(10))
 }
+
+func TestAliasesAreLimitedInEachFormOfAPlugin(t *testing.T) {
+	const cycle = "a: &a [*a]"
+	const plugin = "apiVersion: builtin\nkind: PatchTransformer\nmetadata: {name: a}\n"
+	for name, want := range map[string]struct {
+		list, content string
+		isRefused     bool
+	}{
+		"an inline patch":      {"transformers: [sub/a.yaml]", plugin + "patch: '" + cycle + "'", true},
+		"a few aliases":        {"transformers: [sub/a.yaml]", plugin + "patch: '[&a b, *a]'", false},
+		"transformers' folder": {"transformers: [sub]", cycle, true},
+		"generators' folder":   {"generators: [sub]", cycle, true},
+		"a folder's patch":     {"transformers: [sub]", plugin + "path: patch.yaml", true},
+		"a validator":          {"validators: [sub/a.yaml]", cycle, true},
+		"a ConfigMap's text":   {"resources: [sub]", "apiVersion: v1\ndata: {a: '" + cycle + "'}", false},
+	} {
+		err := checkLimits(folderWith(t, map[string]string{
+			"kustomization.yaml": want.list, "patch.yaml": cycle,
+			"sub/kustomization.yaml": "resources: [a.yaml]", "sub/a.yaml": want.content,
+		}))
+		if want.isRefused {
+			assert.ErrorContains(t, err, "the YAML aliases", name)
+		} else {
+			assert.NoError(t, err, name)
+		}
+	}
+}

@@ -50,7 +50,16 @@ func ReadLayer(folder string) (layer Layer, exists bool) {
 
 // Layers returns the local kustomizations that a folder builds on, and then the folder's own kustomization. It reads no
 // other file.
-func Layers(folder string) (layers []Layer) {
+func Layers(folder string) []Layer {
+	return layersOf(folder, func(l Layer) []string { return l.paths(l.Resources, l.Components) })
+}
+
+// layersWithPlugins is like [Layers], and also has the kustomizations that configure plugins.
+func layersWithPlugins(folder string) []Layer {
+	return layersOf(folder, func(l Layer) []string { return l.paths(l.Resources, l.Components, l.plugins()) })
+}
+
+func layersOf(folder string, listed func(Layer) []string) (layers []Layer) {
 	seen := map[string]bool{}
 	var visit func(folder string)
 	visit = func(folder string) {
@@ -59,7 +68,7 @@ func Layers(folder string) (layers []Layer) {
 			return
 		}
 		seen[RealPath(folder)] = true
-		for _, resource := range layer.paths(layer.Resources, layer.Components) {
+		for _, resource := range listed(layer) {
 			visit(resource)
 		}
 		layers = append(layers, layer)
@@ -159,7 +168,7 @@ func (l Layer) Files() []string {
 
 // entries returns what the kustomization lists outside of its generators. An entry can also be a URL or inline YAML.
 func (l Layer) entries() []string {
-	entries := slices.Concat(l.Resources, l.Components, l.Configurations, l.Crds, l.Generators, l.Transformers)
+	entries := slices.Concat(l.Resources, l.Components, l.Configurations, l.Crds, l.plugins())
 	for _, patch := range l.patches() {
 		entries = append(entries, patch.Path)
 	}
@@ -169,15 +178,24 @@ func (l Layer) entries() []string {
 	return entries
 }
 
-// FilesOfPlugins returns the paths that the configurations in generators and transformers may name, such as the patch
-// of a PatchTransformer.
-func (l Layer) FilesOfPlugins() (files []string) {
-	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"'=,[]{}`, r) }
-	for _, entry := range slices.Concat(l.Generators, l.Transformers) {
-		data, _ := os.ReadFile(l.path(entry)) // Otherwise the entry itself is the configuration.
-		files = append(files, l.paths(strings.FieldsFunc(entry+" "+string(data), isSeparator))...)
+// plugins returns the entries that configure plugins. Each is a file, a folder or inline YAML.
+func (l Layer) plugins() []string { return slices.Concat(l.Generators, l.Transformers, l.Validators) }
+
+// FilesOfPlugins returns the paths that the configurations of plugins may name, such as a PatchTransformer's patch.
+func (l Layer) FilesOfPlugins() []string {
+	texts := l.plugins() // An entry can itself be the configuration.
+	for _, entry := range l.paths(l.plugins()) {
+		sources := []string{entry}
+		for _, layer := range Layers(entry) {
+			sources = append(sources, layer.paths(layer.Resources)...)
+		}
+		for _, source := range sources {
+			data, _ := os.ReadFile(source) // A folder has no content.
+			texts = append(texts, string(data))
+		}
 	}
-	return files
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"'=,[]{}`, r) }
+	return l.paths(strings.FieldsFunc(strings.Join(texts, " "), isSeparator))
 }
 
 func (l Layer) filesOf(generator Generator) []string {
@@ -211,7 +229,7 @@ func (e SizeError) Error() string { return e.File + ": " + e.Problem }
 // Oversized returns the files of a kustomization that cannot be applied because of their size. It does not read these
 // files. Call it before a build, because Kustomize needs many times the size of its files in memory.
 func Oversized(folder string) (found []SizeError) {
-	layers := Layers(folder)
+	layers := layersWithPlugins(folder)
 	for i, layer := range layers {
 		for _, generator := range layer.DataGenerators() {
 			if !isOverridden(generator, layers[i+1:]) {
