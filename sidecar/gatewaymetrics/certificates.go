@@ -20,10 +20,10 @@ const (
 // certificates asks for the dates of the certificates of all domains, with one request for each certificate. If a
 // request gets no response, it returns what has arrived.
 func (r reader) certificates(ctx context.Context, domains []string) *sample {
-	found := &sample{}
-	for at, domain := range domains {
+	found := &sample{domains: beginningWith(r.first, domains)}
+	for at, domain := range found.domains {
 		if err := r.readCertificates(ctx, domain, found); err != nil {
-			found.cutShort(err, domains[at:])
+			found.cutShort(err, found.domains[at:])
 			break
 		}
 	}

@@ -44,7 +44,9 @@ const ControllerName = "gatewaymetrics"
 
 const (
 	// workers is the number of gateways that are read at the same time.
-	workers = 32
+	workers = 40
+	// workersOfNamespace leaves some workers to other tenants while the gateways of one namespace hang.
+	workersOfNamespace = 32
 	// firstTime limits the login and the first request of a read, so that a gateway that hangs soon frees its worker.
 	firstTime = 10 * time.Second
 	// maxReadTime limits the read of the status if the interval is longer. The certificates have their own limit.
@@ -75,6 +77,7 @@ type Reconciler struct {
 
 	// gateways has the *memory of each by the name of its pod.
 	gateways sync.Map
+	reads    reads
 
 	accessing sync.Mutex
 	accesses  map[types.NamespacedName]access
@@ -94,6 +97,8 @@ type memory struct {
 	down string
 	// isPartial is true if the last read may have missed objects that are down.
 	isPartial bool
+	// statusFrom and certificatesFrom are the domains with which the next reads begin.
+	statusFrom, certificatesFrom string
 }
 
 // access is how the gateways of a service are reached, as its Secrets said at a time.
@@ -186,6 +191,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if wait := m.next.Sub(now); wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
+	if !r.reads.begin(pod.Namespace) {
+		return reconcile.Result{RequeueAfter: time.Second}, nil
+	}
+	defer r.reads.end(pod.Namespace)
 	err = r.read(ctx, s, m)
 	switch {
 	case apierrors.IsConflict(err): // the monitor has annotated the pod, too, and the cache will have that soon
@@ -252,7 +261,7 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 	defer m.client.Close()
 	limited, cancel := context.WithTimeout(ctx, min(s.interval, maxReadTime))
 	defer cancel()
-	asked := reader{client: m.client, self: s.pod.Status.PodIP}
+	asked := reader{client: m.client, self: s.pod.Status.PodIP, first: m.statusFrom}
 	asked.ignore = ptr.Deref(s.service.Spec.RolloutGate, v1beta3.RolloutGate{}).Ignore
 	status, err := asked.read(limited)
 	if err != nil {
@@ -264,9 +273,11 @@ func (r *Reconciler) read(ctx context.Context, s *subject, m *memory) error {
 			"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "Message", status.cut.Error())
 	}
 	m.isPartial = status.isPartial()
+	m.statusFrom = status.resumeAt()
 	m.down = objectstatus.Describe(status.down)
 	status.down = nil
 	r.collector.update(pod, func(served *state) {
+		status.keepObjectsDown(served.status)
 		served.service, served.up = s.service.Name, true
 		served.status, served.read, served.expiry = status, now, now.Add(keptIntervals*s.interval)
 	})
@@ -282,7 +293,8 @@ func (r *Reconciler) refreshCertificates(ctx context.Context, s *subject, m *mem
 	defer cancel()
 	pod := client.ObjectKeyFromObject(s.pod)
 	started := r.clock.Now()
-	found := reader{client: m.client}.certificates(ctx, domains)
+	found := reader{client: m.client, first: m.certificatesFrom}.certificates(ctx, domains)
+	m.certificatesFrom = found.resumeAt()
 	m.certificates = started.Add(certificateInterval)
 	if found.cut != nil {
 		r.log.V(1).Info("Read only a part of the certificates of a gateway",

@@ -71,6 +71,7 @@ func TestAPartialReadClearsNoWarningAboutObjects(t *testing.T) {
 	for name, faults := range map[string]standin.Faults{
 		"no response":  {Only: shopStatus, HalfWritten: true},
 		"server error": {Only: shopStatus + "ObjectStatus", ServerErrors: -1},
+		"malformed":    {Only: shopStatus + "ObjectStatus", Malformed: true},
 	} {
 		s := newShop(t, on(), missingKey, "gw-0")
 		s.makeReady()
@@ -80,14 +81,17 @@ func TestAPartialReadClearsNoWarningAboutObjects(t *testing.T) {
 		warning := condition()
 		require.Equal(t, corev1.ConditionFalse, warning.Status)
 
+		const down = "object_down{class=CryptoKey,domain=shop,object=lost,pod=gw-0}"
 		s.gateway["gw-0"].SetFaults(faults)
 		assert.Equal(t, warning, condition(), name)
+		assert.Contains(t, s.served(), down, name)
 		s.gateways.Clear() // The operator restarts.
 		assert.Equal(t, warning, condition(), name)
 
 		s.gateway["gw-0"].SetFaults(standin.Faults{})
 		s.gateway["gw-0"].SetStatus("shop", "ObjectStatus")
 		assert.Equal(t, corev1.ConditionTrue, condition().Status, name)
+		assert.NotContains(t, s.served(), down, name)
 	}
 }
 
@@ -118,4 +122,36 @@ func TestAPartialReadKeepsTheDatesOfCertificates(t *testing.T) {
 	s.pass(maxPause)
 	s.turn("gw-0")
 	assert.NotContains(t, s.served(), omittedSeries)
+}
+
+func TestADomainThatDoesNotRespondHidesNoLaterDomain(t *testing.T) {
+	s := newShop(t, on(), missingKey, "gw-0")
+	s.breakAt("GET /mgmt/status/default/ObjectStatus")
+	s.turn("gw-0")
+	s.turn("gw-0")
+	assert.Contains(t, s.served(), "object_down{class=CryptoKey,domain=shop,object=lost,pod=gw-0}")
+
+	s = newShop(t, on(), "crypto\n  certificate \"gw\" \"cert:///gw.pem\"\nexit\n", "gw-0")
+	s.breakAt("GET /mgmt/config/default/")
+	const expiry = metricExpiry + "{certificate=gw,domain=shop,pod=gw-0}"
+	s.turn("gw-0")
+	require.NotContains(t, s.served(), expiry)
+	s.pass(maxPause)
+	s.turn("gw-0")
+	assert.Contains(t, s.served(), expiry)
+}
+
+func TestANamespaceLeavesWorkersToOthers(t *testing.T) {
+	s := newShop(t, on(), "", "gw-0")
+	for range workersOfNamespace {
+		require.True(t, s.reads.begin("shop"))
+	}
+	assert.Equal(t, time.Second, s.turn("gw-0"))
+	assert.Empty(t, s.served())
+	assert.True(t, s.reads.begin("other"))
+
+	s.reads.end("shop")
+	s.reconcile("gw-0")
+	assert.Equal(t, 1.0, s.served()[upSeries])
+	assert.True(t, s.reads.begin("shop"), "The read has returned its worker.")
 }

@@ -67,6 +67,8 @@ const (
 	classStatistics = "Statistics"
 )
 
+const metricObjectDown = "object_down"
+
 // Names and values of the metrics below are those of IBM's trawler for API Connect, where it has them. Its queries also work with
 // the labels that it lacks.
 
@@ -99,7 +101,8 @@ var ofGateway = []provider{
 // ofDomain are asked in each domain. The first one says which classes of objects the domain has.
 var ofDomain = []provider{
 	{name: "ObjectStatus", choose: downObjects, labels: []label{{"class", "Class"}, {"object", "Name"}}, metrics: []metric{
-		{"object_down", "1 for each configuration object that is enabled, not up, and has an error; absent for others.", always},
+		{metricObjectDown, "1 for each configuration object that is enabled, not up, and has an error; " +
+			"absent for others.", always},
 	}},
 	{name: "HTTPTransactions2", class: classStatistics, labels: services, metrics: []metric{
 		{"http_transactions", "HTTP transactions per second of a service, over the last minute. " +

@@ -3,7 +3,7 @@ package gatewaymetrics
 import (
 	"context"
 	"errors"
-	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -35,8 +35,8 @@ type sample struct {
 	// cut is the error that ended the read early, and unread are the domains that the read did not finish.
 	cut    error
 	unread []string
-	// objectsFailed is true if a domain responded to the request for its objects with a server error.
-	objectsFailed bool
+	// inspected are the domains that have listed their objects, or that have none to list.
+	inspected []string
 	// down are the objects that are down with an error, unless the user ignores them.
 	down []objectstatus.Finding
 
@@ -67,7 +67,41 @@ func (s *sample) cutShort(cause error, unread []string) {
 }
 
 // isPartial reports whether objects may be down that the sample does not name.
-func (s *sample) isPartial() bool { return s.cut != nil || s.objectsFailed }
+func (s *sample) isPartial() bool { return s.cut != nil || len(s.inspected) < len(s.domains) }
+
+// resumeAt returns the domain with which the next read begins, or "" after a complete read. That is the first unread
+// domain, unless this read began with it: a domain that hangs must not hide the others.
+func (s *sample) resumeAt() string {
+	switch {
+	case len(s.unread) == 0:
+		return ""
+	case len(s.unread) == len(s.domains):
+		return s.unread[1%len(s.unread)]
+	}
+	return s.unread[0]
+}
+
+// beginningWith returns the domains from first on, and then those before first.
+func beginningWith(first string, domains []string) []string {
+	at := max(0, slices.Index(domains, first))
+	return slices.Concat(domains[at:], domains[:at])
+}
+
+// keepObjectsDown adds the objects that an earlier read has found down in the domains that this read did not inspect.
+// So a partial read does not resolve an alert.
+func (s *sample) keepObjectsDown(earlier *sample) {
+	if earlier == nil {
+		return
+	}
+	isMissed := func(domain string) bool {
+		return slices.Contains(s.domains, domain) && !slices.Contains(s.inspected, domain)
+	}
+	for _, old := range earlier.series {
+		if old.metric == metricObjectDown && isMissed(old.labels[0]) {
+			s.add(old.metric, old.value, old.labels...)
+		}
+	}
+}
 
 // rows adds the metrics of a provider's rows. first are the values of the labels before the provider's own.
 func (s *sample) rows(p provider, rows []gateway.Row, first ...string) {
@@ -96,6 +130,8 @@ type reader struct {
 	// self is the gateway's address.
 	self   string
 	ignore []v1beta3.IgnoredObject
+	// first is the domain with which the read begins. It may be empty.
+	first string
 }
 
 // read asks a gateway for all but its certificates. It fails if the first request fails, or if the gateway refuses the
@@ -112,6 +148,7 @@ func (r reader) read(ctx context.Context) (*sample, error) {
 	if over := len(found.domains) - maxDomains; over > 0 {
 		found.omitted, found.domains = found.omitted+over, found.domains[:maxDomains]
 	}
+	found.domains = beginningWith(r.first, found.domains)
 	r.readRest(ctx, found)
 	if errors.Is(found.cut, gateway.ErrUnauthorized) {
 		return nil, found.cut
@@ -156,8 +193,9 @@ func (r reader) readDomain(ctx context.Context, domain string, found *sample) er
 		if err != nil && !partial(err) {
 			return err
 		}
-		if at == 0 && isServerError(err) {
-			found.objectsFailed = true
+		isAnswered := err == nil || errors.Is(err, gateway.ErrNotFound)
+		if at == 0 && isAnswered {
+			found.inspected = append(found.inspected, domain)
 		}
 		if at == 0 && len(rows) > 0 {
 			classes = enabledClasses(rows)
@@ -181,9 +219,4 @@ func partial(err error) bool {
 	var answered *gateway.APIError
 	return errors.As(err, &answered) && !errors.Is(err, gateway.ErrUnauthorized) ||
 		errors.Is(err, gateway.ErrMalformed) || errors.Is(err, gateway.ErrAnswerTooLarge)
-}
-
-func isServerError(err error) bool {
-	var answered *gateway.APIError
-	return errors.As(err, &answered) && answered.Status >= http.StatusInternalServerError
 }

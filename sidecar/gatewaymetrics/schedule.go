@@ -2,6 +2,7 @@ package gatewaymetrics
 
 import (
 	"hash/fnv"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -26,4 +27,33 @@ func pause(interval time.Duration, failures int) time.Duration {
 		wait *= 2
 	}
 	return min(wait, max(maxPause, interval)) - interval
+}
+
+// reads counts the running reads of each namespace. The zero value is ready.
+type reads struct {
+	mutex   sync.Mutex
+	running map[string]int
+}
+
+// begin reports whether a namespace may have another worker. If so, the caller must call end.
+func (r *reads) begin(namespace string) bool {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	if r.running[namespace] >= workersOfNamespace {
+		return false
+	}
+	if r.running == nil {
+		r.running = map[string]int{}
+	}
+	r.running[namespace]++
+	return true
+}
+
+func (r *reads) end(namespace string) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	r.running[namespace]--
+	if r.running[namespace] == 0 {
+		delete(r.running, namespace)
+	}
 }
