@@ -107,7 +107,7 @@ func (s Screen) canBeTested() bool {
 
 // isServing reports whether a gateway gets traffic.
 func (s Screen) isServing() bool {
-	if len(s.Pods) == 0 && awaitsMove(s.Object) {
+	if len(s.Pods) == 0 && awaitsMove(s.Service.Conditions) {
 		return s.Service.Ready > 0
 	}
 	return slices.ContainsFunc(s.Pods, func(pod PodView) bool { return pod.Traffic })

@@ -183,7 +183,7 @@ func readState(ctx context.Context, c cli.Clients, name string) (Screen, error) 
 	if err != nil {
 		return Screen{}, err
 	}
-	if len(pods) == 0 || awaitsMove(svc) { // The pods of another operator lack our label.
+	if len(pods) == 0 || awaitsMove(svc.Status.Conditions) { // The pods of another operator lack our label.
 		wanted := ptr.Deref(svc.Spec.Replicas, 1)
 		old, err := foreign.Find(ctx, c.Objects, client.ObjectKeyFromObject(svc), wanted)
 		if err == nil && old.AwaitMove() {
@@ -239,7 +239,7 @@ func newScreen(
 	}
 	out.Service.Ready = int(rolloutstate.GatewaysAmong(set, int32(out.Service.Ready))) //nolint:gosec // It counts pods.
 	// A list of services does not read the pods of another operator.
-	if len(pods) == 0 && awaitsMove(svc) {
+	if len(pods) == 0 && awaitsMove(svc.Status.Conditions) {
 		out.Service.Ready = int(ptr.Deref(svc.Status.ReadyReplicas, 0))
 	}
 	out.Problems, out.shown = diagnose(out)
@@ -247,8 +247,8 @@ func newScreen(
 }
 
 // awaitsMove reports whether the operator has found the gateways of another operator.
-func awaitsMove(svc *v1beta3.DataPowerService) bool {
-	pending := meta.FindStatusCondition(svc.Status.Conditions, datapower.ConditionPending)
+func awaitsMove(conditions []metav1.Condition) bool {
+	pending := meta.FindStatusCondition(conditions, datapower.ConditionPending)
 	return pending != nil && pending.Reason == datapower.ReasonForeignGateways
 }
 
