@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package forecast names the effect of a change, given what the operator's own steps have decided about that change.
+// For the gateways of another operator, it also finds the obstacles to their move.
 package forecast
 
 import (
@@ -98,7 +99,7 @@ func Of(f Facts) Forecast {
 		var notes []string
 		out.Obstacles, notes = f.compareMove()
 		for _, obstacle := range out.Obstacles {
-			out.Notes = append(out.Notes, obstacle.Cause)
+			out.Notes = append(out.Notes, "cannot move yet: "+obstacle.Cause)
 		}
 		out.Notes = append(out.Notes, notes...)
 	}

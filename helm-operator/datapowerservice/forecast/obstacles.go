@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
@@ -166,10 +167,13 @@ func (m move) unmonitoredPeering() *Obstacle {
 	if !m.lacksMonitoring || *m.set.Spec.Replicas < 2 {
 		return nil
 	}
+	// A patch would fail without a monitor, and the operator creates none during the pause.
+	monitor := fmt.Sprintf(`{"apiVersion":%q,"kind":"DataPowerMonitor","metadata":{"name":%q},`+
+		`"spec":{"monitorGatewayPeering":true}}`, v1beta2.GroupVersion, m.service.Name)
 	return &Obstacle{
 		"the files define a gateway peering that is not monitored, so the move could lose its data",
-		"To monitor the peering, run: kubectl patch dpm " + m.target() +
-			` --type=merge -p '{"spec":{"monitorGatewayPeering":true}}'`,
+		fmt.Sprintf("To monitor the peering, run: echo '%s' | kubectl apply -n %s "+
+			"--server-side --force-conflicts --field-manager=migration -f -", monitor, m.service.Namespace),
 	}
 }
 
@@ -179,9 +183,15 @@ func (m move) unreadyGateway() *Obstacle {
 	if !hasOldSet || m.old.Serving() >= m.old.Replicas() {
 		return nil
 	}
+	object := "statefulset/" + m.service.Name // Its events say why a pod is missing.
+	isUnready := func(pod corev1.Pod) bool { return !gatewaypod.Serves(&pod) }
+	if at := slices.IndexFunc(m.old.Pods, isUnready); at >= 0 {
+		object = "pod/" + m.old.Pods[at].Name
+	}
 	return &Obstacle{
 		fmt.Sprintf("only %d of %d gateways are ready", m.old.Serving(), m.old.Replicas()),
-		"Wait for the gateways, or repair them. To see their state, run: kubectl datapower status " + m.target(),
+		"Wait for the gateways, or repair them. To see the cause, run: kubectl describe " + object +
+			" -n " + m.service.Namespace,
 	}
 }
 

@@ -14,7 +14,8 @@ import (
 // not explain that, the note does.
 func (f Facts) interruption() (isInterrupted bool, note string) {
 	if f.isForeign() { // The pods of another operator lack our labels, so they are not observed.
-		return f.restarts() > 0 && f.gateways() == 1, ""
+		isAlone := f.gateways() == 1 && !f.Staged.Record.Policy.Surge
+		return isAlone && f.restarts() > 0, ""
 	}
 	isDown := func(pod rolloutstate.Pod) bool { return !pod.Ready || pod.Terminating }
 	serving := slices.DeleteFunc(slices.Clone(f.Staged.Observation.Pods), isDown)

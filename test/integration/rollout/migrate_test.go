@@ -66,6 +66,9 @@ func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
 	require.NoError(t, err)
 	assert.Regexp(t, `(?s)Serving +yes.*Next step +.*kubectl datapower migrate gw.*gw-1 +true`, screen)
 	assert.NotContains(t, screen, "pause")
+	progress := s.Plugin("status gw", 0)
+	assert.Regexp(t, `ForeignGateways.*kubectl datapower .*migrate gw`, progress)
+	assert.NotContains(t, progress, "Kubernetes")
 
 	for _, step := range []string{"PATCH pods/gw-0", "PATCH pods/gw-1", "DELETE statefulsets/gw"} {
 		require.Equal(t, step, migrateOneStep(e))
@@ -79,4 +82,29 @@ func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
 	assert.NotContains(t, pods, s.UIDs("pod/gw-0")[0])
 	assert.Equal(t, claims, s.UIDs("pvc/storage-data-gw-0", "pvc/storage-data-gw-1"))
 	assert.Empty(t, e.Kubectl("get", "events", "--field-selector=reason=Outage", "--output=name"))
+}
+
+func TestASingleGatewayMovesWithoutAnOutageOnlyWithTheExtraPod(t *testing.T) {
+	t.Parallel()
+	e := shared.In(t, "move-single")
+	e.Apply(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: gw}, spec: {selector: {matchLabels: {app: gw}},
+  template: {metadata: {labels: {app: gw}}, spec: {containers: [{name: datapower, image: old}]}}}}`)
+	e.Becomes("statefulset/gw", ".status.readyReplicas", "1")
+	const paused = "metadata:\n  annotations: {datapower.ibm.com/pause: 'true'}\n"
+	e.Apply(strings.Replace(env.Service("gw", "replicas: 1"), "metadata:\n", paused, 1))
+	e.Says("dp/gw", "Pending", "True ForeignGateways")
+	_, err := rollouttest.Migrate(e, "n\n")
+	require.ErrorContains(t, err, "clients have an outage")
+
+	e.Patch("dp/gw", `{"spec":{"updateStrategy":{"mode":"automatic","maxSurge":1}}}`)
+	_, err = rollouttest.Migrate(e, "n\n")
+	require.ErrorContains(t, err, "not confirmed")
+	assert.NotContains(t, err.Error(), "outage")
+	s := &rollouttest.Service{Env: e}
+	old := s.UIDs("pod/gw-0")
+	wasDown := watchOutage(s)
+	_, err = rollouttest.Migrate(e, "y\n")
+	require.NoError(t, err)
+	assert.NotEqual(t, old, s.UIDs("pod/gw-0"))
+	assert.False(t, wasDown.Load())
 }

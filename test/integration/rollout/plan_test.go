@@ -98,8 +98,10 @@ func TestThePlanOfAMoveNamesWhatWouldBeLost(t *testing.T) {
 	assert.Equal(t, []rollouttest.PlanRow{{
 		Name: "gw", Effect: "restart", Cause: "the move from another operator", WaitsFor: []string{"pause"},
 		Notes: []string{
-			"the PVCs of pod gw-0 differ: it has data-gw-0 as volume data, and the new pod would have none",
-			"the new pods would lose the metering annotations productID", "spec.livenessProbe would newly take effect",
+			"cannot move yet: the PVCs of pod gw-0 differ: it has data-gw-0 as volume data, " +
+				"and the new pod would have none",
+			"cannot move yet: the new pods would lose the metering annotations productID",
+			"spec.livenessProbe would newly take effect",
 		},
 	}}, rollouttest.Plan(e, ""))
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os/exec"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -22,9 +23,10 @@ import (
 func follow(e *env.Env, refusal error, begin string) {
 	e.Helper()
 	require.Error(e, refusal)
-	commands := regexp.MustCompile(`kubectl (`+begin+`.*)`).FindAllStringSubmatch(refusal.Error(), -1)
+	commands := regexp.MustCompile(`(?i)run: (`+begin+`.*)`).FindAllStringSubmatch(refusal.Error(), -1)
 	require.Len(e, commands, 1, "%v", refusal)
-	_, err := e.Exec(exec.CommandContext(e.Context(), "sh", "-c", e.KubectlPath()+" "+commands[0][1]), "")
+	command := strings.Replace(commands[0][1], "kubectl", e.KubectlPath(), 1)
+	_, err := e.Exec(exec.CommandContext(e.Context(), "sh", "-c", command), "")
 	require.NoError(e, err)
 }
 
@@ -32,13 +34,12 @@ func TestTheCommandsOfARefusedMoveLeadToARolloutThatKeepsUninspectedGateways(t *
 	const peering = "gateway-peering sessions\n local-address eth0_ipv4_1\n enable-ssl off\nexit\n"
 	e := shared.StartForeign(t, "move-refused", false, "domains: [{name: shop, dpApp: {config: [shop]}}]")
 	e.Apply(rollouttest.ConfigMap("shop", peering))
-	e.Apply(env.Monitor("gw", "lifecycleDebounceMs: 1000"))
 	s := &rollouttest.Service{Env: e}
 	before := s.UIDs("statefulset/gw", "pod/gw-0", "pod/gw-1")
 	e.Says("dp/gw", "ReleaseFailed", "True")
 
 	_, refusal := rollouttest.Migrate(e, "y\n")
-	for _, command := range []string{"annotate", "patch dp ", "patch dpm "} {
+	for _, command := range []string{"kubectl annotate", "kubectl patch dp ", "echo "} {
 		follow(e, refusal, command)
 	}
 	assert.Equal(t, "IBM's $(gateway)", e.Field("dp/gw", ".spec.annotations.productName"))
@@ -51,6 +52,10 @@ func TestTheCommandsOfARefusedMoveLeadToARolloutThatKeepsUninspectedGateways(t *
 	_, err = rollouttest.Migrate(e, "y\n")
 	require.ErrorContains(t, err, "GatewaysNotInspected")
 	assert.Equal(t, before[1:], s.UIDs("pod/gw-0", "pod/gw-1"))
+	out, _ := rollouttest.PluginCommand(t.Context(), e, "migrate", "gw", "--timeout=1s", "--kubeconfig="+e.Kubeconfig).
+		Output()
+	assert.Contains(t, string(out), "Old pods that it has not replaced: gw-0, gw-1.")
+	assert.Contains(t, s.Plugin("pause gw", 0), "returns with the new revision")
 }
 
 func TestTheRequestsOfTheRolloutGateStopAMoveAfterItsFirstGateway(t *testing.T) {

@@ -64,6 +64,10 @@ func obstaclesOf(found state, plan datapowerservice.Forecast) (obstacles []datap
 }
 
 func questionOf(found state, plan datapowerservice.Forecast, assumptions []string) string {
+	if !found.old.Exist() {
+		return fmt.Sprintf("%s/%s has no old gateway. This ends its pause, so the operator starts new gateways.",
+			found.service.Namespace, found.service.Name)
+	}
 	lines := []string{fmt.Sprintf("This replaces the gateways of %s/%s (%d), one at a time.",
 		found.service.Namespace, found.service.Name, len(found.old.Pods))}
 	add := func(text string) { lines = append(lines, "  "+cli.OneLine(text)) }

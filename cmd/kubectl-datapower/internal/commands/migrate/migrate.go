@@ -8,9 +8,11 @@
 package migrate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -79,7 +81,9 @@ func (m migration) run(ctx context.Context) error {
 		return err
 	}
 	if found.isHandedOver() {
-		fmt.Fprintf(m.Out, "No gateway of %s/%s is left with another operator.\n", m.Namespace, m.name)
+		remaining := cmp.Or(strings.Join(found.old.Names(), ", "), "none")
+		fmt.Fprintf(m.Out, "This operator already manages %s/%s. Old pods that it has not replaced: %s.\n",
+			m.Namespace, m.name, remaining)
 	} else if err := m.move(ctx, found); err != nil {
 		return err
 	}

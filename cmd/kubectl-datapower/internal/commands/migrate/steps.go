@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/interrupt"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 )
 
@@ -25,9 +26,13 @@ const orphanInterval, orphanTimeout = 200 * time.Millisecond, 2 * time.Minute
 
 // handOver takes the steps that are left, and says how to continue after a failure.
 func (m migration) handOver(ctx context.Context, found state) error {
+	advice := fmt.Errorf("the gateways keep running: to continue, run kubectl datapower migrate %s -n %s",
+		m.name, m.Namespace)
+	guard := interrupt.GuardOf(ctx)
+	guard.OnSignal(func() error { return advice })
+	defer guard.OnSignal(nil)
 	if err := m.takeSteps(ctx, found); err != nil {
-		return fmt.Errorf("%w; the gateways keep running: to continue, run kubectl datapower migrate %s -n %s",
-			err, m.name, m.Namespace)
+		return fmt.Errorf("%w; %w", err, advice)
 	}
 	fmt.Fprintf(m.Out, "The operator replaces the gateways, also if this command ends. "+
 		"To stop the move, run kubectl datapower rollout pause %s -n %s\n", m.name, m.Namespace)

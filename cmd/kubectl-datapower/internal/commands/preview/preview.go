@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package preview computes what the operator would apply if some files were applied. It uses the operator's own
-// charts and values, and changes nothing in the cluster.
+// Package preview implements the commands plan and render. It computes what the operator would apply if some files were
+// applied, with the operator's own charts and values, and changes nothing in the cluster.
 package preview
 
 import (

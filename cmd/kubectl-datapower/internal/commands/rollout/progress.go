@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
@@ -59,6 +60,9 @@ func stoppedBy(s state, name, message string) progress {
 
 // progressOf returns the progress of the user's latest change, which may not have reached the StatefulSet.
 func progressOf(r revisions.Revisions) progress {
+	if pending := awaitedMove(r); pending != nil {
+		return stoppedBy(statePaused, pending.Reason, pending.Message)
+	}
 	switch refusal := r.Failure(); {
 	case refusal != nil:
 		return stoppedBy(stateStopped, refusal.Reason, refusal.Message)
@@ -76,6 +80,20 @@ func progressOf(r revisions.Revisions) progress {
 		return progress{state: stateInProgress, reason: notRetried}
 	}
 	return appliedProgress(r)
+}
+
+// awaitedMove returns the condition of a service that waits for the command migrate, or nil. The condition remains for
+// a moment after that command, so the pause and the StatefulSet have the last word.
+func awaitedMove(r revisions.Revisions) *metav1.Condition {
+	pending := r.Holds(datapower.ConditionPending)
+	if pending == nil || pending.Reason != datapower.ReasonForeignGateways {
+		return nil
+	}
+	hasForeignSet := r.Set.UID != "" && !foreign.IsOurs(r.Set)
+	if !hasForeignSet && !operating.Of(r.Service.Annotations).Pause.Active() {
+		return nil
+	}
+	return pending
 }
 
 // whyNotApplied names what the operator waits for, such as a PVC, if the operator has already seen the present spec.

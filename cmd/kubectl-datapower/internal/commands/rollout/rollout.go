@@ -61,9 +61,13 @@ func NewCommand(o cli.Options) *cobra.Command {
 			if err := c.Annotate(ctx, r.Service, datapower.PauseRolloutAnnotation, "true"); err != nil {
 				return err
 			}
-			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. "+
-				"A deleted pod returns with the stable revision.\n"+
-				"To continue, run kubectl datapower rollout resume %s -n %s\n", c.Namespace, name, name, c.Namespace)
+			returnsWith := "the stable revision"
+			if rolloutstate.PlanOf(r.Set).FirstInstallation {
+				returnsWith = "the new revision, because no revision is stable yet"
+			}
+			fmt.Fprintf(o.Out, "The operator replaces no further gateway of %s/%s. A deleted pod returns with %s.\n",
+				c.Namespace, name, returnsWith)
+			fmt.Fprintf(o.Out, "To continue, run kubectl datapower rollout resume %s -n %s\n", name, c.Namespace)
 			return nil
 		}),
 		o.Command("resume NAME", resume, func(ctx context.Context, c cli.Clients, name string) error {

@@ -173,7 +173,7 @@ func writeProgress(w io.Writer, r revisions.Revisions, p progress) {
 		revision = fmt.Sprintf("%d (%s)", rolloutstate.Number(current), current.Name)
 	}
 	cli.Field(w, "Revision", revision)
-	if r.ByKubernetes() {
+	if r.ByKubernetes() && awaitedMove(r) == nil {
 		cli.Field(w, "Gateways", byKubernetes(r))
 	}
 	if len(p.gateways) > 0 {
