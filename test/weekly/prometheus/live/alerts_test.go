@@ -182,7 +182,8 @@ func (p *prometheus) together(reader string, conversion *conversionWebhook) []st
 		{{until: func() bool { return waiting == 0 }}, p.hang()},
 		needsWorkers(slices.Concat(
 			p.peering(), story{{until: func() bool { return refused }}, p.split()}, p.stopRollout())...),
-		needsWorkers(slices.Concat(story{{until: func() bool { return refused }}, p.strand()}, p.neglect())...),
+		needsWorkers(slices.Concat(
+			story{{until: func() bool { return refused }}, p.strand(), p.expire()}, p.neglect())...),
 		p.certificates(reader),
 		p.mistake(),
 		p.orphan(reader),

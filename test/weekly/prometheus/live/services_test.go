@@ -76,20 +76,25 @@ func (p *prometheus) neglect() story {
 		how:   "a service has a route, without Gateway API",
 		make:  expose(`"route":{"parentRefs":[{"name":"public"}]}`),
 		fires: alert("DataPowerReleasePending"),
-	}, {
-		how: "a service without spec.metrics gets an expired certificate",
+	}}
+}
+
+// expire creates a service with an expired certificate. As a change of a running service, that would be blocked.
+func (p *prometheus) expire() step {
+	const domains = "domains: [{name: shop, dpApp: {config: [crypto]}, certs: [{certType: usrcerts, secret: old}]}]"
+	return step{
+		how: "a service without spec.metrics starts with an expired certificate",
 		make: func() {
 			_, leaf := p.issue(400*24*time.Hour, certs.Names{DNS: []string{"shop.example.com"}})
-			p.apply(neglected, fmt.Sprintf(`
+			p.apply(gated, fmt.Sprintf(`
 {apiVersion: v1, kind: Secret, metadata: {name: old}, stringData: {gw.pem: %q}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: crypto}, data: {crypto.cfg: %q}}`,
 				leaf.Cert, "crypto\n  certificate gw cert:///gw.pem\nexit\n"))
-			p.At(neglected).Patch("dp/gw", `{"spec":{"domains":[{"name":"shop","dpApp":{"config":["crypto"]},`+
-				`"certs":[{"certType":"usrcerts","secret":"old"}]}]}}`)
+			p.apply(gated, env.Service("expired", domains))
 		},
-		fires: alert("DataPowerGatewayCertificateExpired"),
-	}}
+		fires: []firing{fires("DataPowerGatewayCertificateExpired", "namespace="+gated, "service=expired")},
+	}
 }
 
 // strand creates a service whose pod waits for a node. That is no failure during the first two minutes.
