@@ -77,7 +77,7 @@ test-slow: slow-programs ## Run the slow tests; installs Debian packages as root
 .PHONY: test-extended
 test-extended: ROW = $(foreach row,$(call one_of,EXTENDED_ONLY,$(EXTENDED_ROWS)),$(EXTENDED_$(row)))
 test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## The longest tests; EXTENDED_ONLY=takeover|plan|volumes|uploads|kubescore|cluster-tool
-	$(call run_tests,-tags=extended -p=2,$(call expanded_if_narrowed,$(ROW),extended))
+	$(call run_tests,-tags=extended -p=2 -timeout=120m,$(call expanded_if_narrowed,$(ROW),extended))
 
 .PHONY: test-tools
 test-tools: override TEST_FLAGS =
