@@ -29,7 +29,7 @@ func TestCutOffMembersAgainstRealSentinels(t *testing.T) {
 		child.Env = append(os.Environ(), inOwnNetwork+"=true", "PATH="+os.Getenv("PATH")+":/usr/sbin:/sbin")
 		output, err := child.CombinedOutput()
 		t.Logf("%s", output)
-		require.NoError(t, err, "the test needs user namespaces, and the packages iproute2 and iptables")
+		require.NoError(t, err, "see the output above; the test needs user namespaces, iproute2 and iptables")
 		return
 	}
 	var cases sync.WaitGroup

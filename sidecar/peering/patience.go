@@ -38,7 +38,6 @@ type waitKind struct {
 // The kinds of waits. Members need 10 s to detect a failure, and refresh their lists in periods of 10 s.
 var (
 	forElection    = waitKind{"election", 5 * time.Second}
-	forFirstReset  = waitKind{"first reset", 5 * time.Second}
 	forMerge       = waitKind{"merge", 5 * time.Second}
 	forResponse    = waitKind{"response", 30 * time.Second}
 	forOwnRow      = waitKind{"own row", 30 * time.Second}
@@ -50,6 +49,9 @@ var (
 	forDomain      = waitKind{"domain", 30 * time.Second}
 	forRejoin      = waitKind{"rejoin", 30 * time.Second}
 	forReplacement = waitKind{"replacement", 30 * time.Second}
+	// A primary keeps naming a replica that has vanished without closing its connection. Until Redis's repl-timeout of
+	// a minute has passed, a member that is reset learns the stale address again.
+	forFirstReset = waitKind{"first reset", 65 * time.Second}
 	// After a switchover, members need three periods to list each other.
 	forConnection = waitKind{"connection", time.Minute}
 	// A pod that neither runs in the group nor starts counts as lost.

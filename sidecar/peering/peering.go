@@ -125,7 +125,8 @@ type Reset struct {
 	Strategy string `json:"strategy"`
 	// Stale is one of the addresses to remove. It tells a reset without effect from a peer that became stale later.
 	Stale string `json:"stale,omitempty"`
-	// Repeated means that this is the second attempt with the action. The first may never have reached the gateway.
+	// Repeated means that this is the second attempt with the action. The first may never have reached the gateway,
+	// or the primary may still have named the stale peer.
 	Repeated bool `json:"repeated,omitempty"`
 	// Refused means that the gateway did not do it.
 	Refused bool `json:"refused,omitempty"`
