@@ -208,9 +208,10 @@ $(BIN)/istio/follow: tools/istio/go.sum $(wildcard tools/istio/follow/*.go)
 	cd tools/istio && $(BUILD) -tags disable_pgv -gcflags='all=-dwarf=false -N -l' -gcflags=std=-dwarf=false \
 		-o $(@D)/ istio.io/istio/pilot/cmd/pilot-discovery ./follow
 
-$(BIN)/golangci-lint: tools/lint/go.sum hack/download.sh
+# golangci-lint refuses code for a newer Go than the one that compiled it, so a download would not do.
+$(BIN)/golangci-lint: tools/lint/go.sum
 	@rm -f $@
-	@hack/download.sh golangci-lint $@ || (cd tools/lint && $(BUILD) -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint)
+	cd tools/lint && $(BUILD) -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 
 # Go cannot compile it: without a download, the one on the PATH is used.
 $(BIN)/shellcheck: hack/download.sh

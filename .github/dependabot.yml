@@ -12,6 +12,9 @@ updates:
       # Version 0.32 has another module path than the one that Kubernetes imports.
       - dependency-name: github.com/google/cel-go
         versions: [">= 0.32.0"]
+      # Version 0.21.3 needs the kube-openapi of Kubernetes 1.38.
+      - dependency-name: sigs.k8s.io/kustomize/*
+        versions: [">= 0.21.3"]
       # A new minor version of Kubernetes needs matching versions of controller-runtime and Helm. See CONTRIBUTING.md.
       - dependency-name: k8s.io/*
         update-types: ["version-update:semver-minor"]

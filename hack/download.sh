@@ -13,7 +13,6 @@ case $name in
   kubernetes-node-1.30) packages=kubernetes-node=1.30.3 ;;
   helm-3) packages=kubernetes-helm=3.19.0 ;;
   helm-4) packages=kubernetes-helm=4.2.0 ;;
-  golangci-lint) packages=golangci-lint=2.12.2 ;;
   shellcheck) packages=shellcheck=0.11.0 options= ;;
   argocd) packages=argocd-cli=3.4.3 ;;
   kustomize) packages=kustomize=5.8.1 ;;

@@ -7,9 +7,6 @@ checksums() {
   if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
 }
 
-# release_go prints the Go version that builds the images and the releases, without its patch number.
-release_go() { sed -nE 's/^ARG GO_IMAGE=.*golang:([0-9]+\.[0-9]+).*/\1/p' Dockerfile; }
-
 # bundled_image and bundled_version print what bundle/ installs.
 bundled_image() { sed -n 's/^    containerImage: //p' bundle/manifests/*.clusterserviceversion.yaml; }
 bundled_version() { sed -n 's/^  version: //p' bundle/manifests/*.clusterserviceversion.yaml; }

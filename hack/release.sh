@@ -6,11 +6,6 @@ set -euo pipefail
 version=${1:?the version, such as 0.1.0} registry=${REGISTRY:-ghcr.io/datapower-operator}
 cd "$(dirname "$0")/.."
 . hack/packaging.sh
-# If another Go version is installed, Go downloads the newest patch release of the right one.
-if [[ $(go env GOVERSION) != "go$(release_go)."* ]]; then
-  GOTOOLCHAIN=go$(go list -m -f '{{.Version}}' "go@$(release_go)")
-  export GOTOOLCHAIN
-fi
 out=dist/release work=dist/release.work
 rm -rf "$out" "$work"
 mkdir -p "$out" "$work"

@@ -41,8 +41,6 @@ jobs:
       - uses: ./.github/actions/setup
         with: # The caches of all rows would exceed GitHub's quota, and evict the caches of pull requests.
           cache: ${{ inputs.places == 'ci' && matrix.row || '' }}
-          # Pull requests test the oldest supported Go. The other runs test the Go of releases, except for the linter.
-          oldest: ${{ inputs.places == 'ci' || matrix.row == 'check' || matrix.row == 'lint' }}
       - if: startsWith(matrix.row, 'test-') || startsWith(matrix.row, 'e2e')
         run: sudo make need-slow
       - name: Allow the network namespace of the test

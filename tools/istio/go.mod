@@ -1,6 +1,6 @@
 module github.com/datapower-operator/datapower-operator/tools/istio
 
-go 1.26.8
+go 1.27.0
 
 tool istio.io/istio/pilot/cmd/pilot-discovery
 

@@ -1,6 +1,6 @@
 module github.com/datapower-operator/datapower-operator/tools/kubescore
 
-go 1.26
+go 1.27.0
 
 require github.com/zegl/kube-score v1.20.0
 

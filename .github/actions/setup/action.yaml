@@ -1,23 +1,16 @@
 name: Set up
-description: The current patch release of the Go version in the Dockerfile, and conda for downloads
+description: The current patch release of the Go version in go.mod, and conda for downloads
 inputs:
   cache:
     description: The name of the job's cache. Each job compiles other packages, so jobs do not share a cache.
     default: ""
-  oldest:
-    description: If "true", the job gets the oldest supported Go version, which go.mod names.
-    default: "false"
 runs:
   using: composite
   steps:
     - id: go
       shell: bash
-      env:
-        OLDEST: ${{ inputs.oldest }}
       run: | # with go-version-file the action would install the .0 release that go.mod names
-        . hack/packaging.sh
-        version=$(release_go)
-        if [ "$OLDEST" = true ]; then version=$(sed -nE 's/^go ([0-9]+\.[0-9]+).*/\1/p' go.mod); fi
+        version=$(sed -nE 's/^go ([0-9]+\.[0-9]+).*/\1/p' go.mod)
         echo "version=$version" >>"$GITHUB_OUTPUT"
         if [ -n "${CONDA:-}" ]; then echo "$CONDA/condabin" >>"$GITHUB_PATH"; fi
     - id: setup

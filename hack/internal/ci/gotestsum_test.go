@@ -31,7 +31,7 @@ func moduleWith(t *testing.T, testFile string) string {
 		require.NoError(t, os.Symlink(filepath.Join(repository, name), filepath.Join(module, name)))
 	}
 	require.NoError(t, os.Mkdir(filepath.Join(module, "api"), 0o700))
-	require.NoError(t, os.WriteFile(filepath.Join(module, "go.mod"), []byte("module example\ngo 1.26\n"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(module, "go.mod"), []byte("module example\ngo 1.27\n"), 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(module, "api/a_test.go"), []byte(testFile), 0o600))
 	return module
 }

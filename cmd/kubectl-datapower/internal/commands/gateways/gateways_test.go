@@ -122,7 +122,7 @@ func TestCertsWithinSucceedsWhileNothingEnds(t *testing.T) {
 	GatewaysOf(t, u, Serve(t, Answers{
 		"GET /mgmt/domains/config/":               `{"domain":{"name":"shop"}}`,
 		"GET /mgmt/config/shop/CryptoCertificate": `{"CryptoCertificate":{"name":"later"}}`,
-		view("later"): certificate(t, "later", 300),
+		view("later"):                             certificate(t, "later", 300),
 	}))
 	require.NoError(t, u.Run("certs", "gw", "--within", "30d"))
 	assert.Equal(t, "No certificate ends within 30d.\n", u.Out.String())

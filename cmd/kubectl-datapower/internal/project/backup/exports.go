@@ -74,7 +74,6 @@ func (b *Backup) addBackup(in input) (found bool, err error) {
 		if err != nil {
 			return false, fmt.Errorf("%s: %w", path.Dir(name), err)
 		}
-		//nolint:unparam // The functions for archives have the same type, and can fail.
 		trees[cmp.Or(x.domain, path.Dir(name))] = func() (Tree, error) { return inner, nil }
 	}
 	if in.domain != "" && len(trees) > 1 {
