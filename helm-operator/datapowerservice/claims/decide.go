@@ -73,7 +73,7 @@ func templatesOf(storage any) map[string]bool {
 // templateOf returns the template of a claim that the service's StatefulSet uses, or would use with more replicas. The
 // name is <template>-<service>-<ordinal>. Kubernetes also finds claims by name.
 func (s service) templateOf(claim string) (string, bool) {
-	rest, ordinal, _ := cutLast(claim, "-")
+	rest, ordinal, _ := strings.CutLast(claim, "-")
 	n, err := strconv.ParseUint(ordinal, 10, 31)
 	if err != nil || strconv.FormatUint(n, 10) != ordinal {
 		return "", false
@@ -81,14 +81,6 @@ func (s service) templateOf(claim string) (string, bool) {
 	template, found := strings.CutSuffix(rest, "-"+s.name)
 	_, known := s.deletes[template]
 	return template, found && known
-}
-
-func cutLast(text, separator string) (before, after string, found bool) {
-	i := strings.LastIndex(text, separator)
-	if i < 0 {
-		return text, "", false
-	}
-	return text[:i], text[i+len(separator):], true
 }
 
 // keepsAny reports whether a claim of the service may have to outlive the StatefulSet.

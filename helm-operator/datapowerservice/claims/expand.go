@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -93,7 +94,7 @@ func (r *Reconciler) Compare(ctx context.Context, cr *unstructured.Unstructured,
 
 // inUse reports whether a claim's ordinal is that of a replica. The others are expanded when they are used again.
 func inUse(claim string, replicas int32) bool {
-	_, suffix, found := cutLast(claim, "-")
+	_, suffix, found := strings.CutLast(claim, "-")
 	ordinal, err := strconv.Atoi(suffix)
 	return found && err == nil && ordinal < int(replicas)
 }

@@ -112,8 +112,8 @@ func inXML(text string, limit int) (found []Marker) {
 		text = rest
 		m.Line += strings.Count(before, "\n")
 		m.What, _, _ = strings.Cut(shortened(rest), xmlSuffix)
-		if at := strings.LastIndex(before, nameAttribute); at >= 0 {
-			m.Object, _, _ = strings.Cut(shortened(before[at+len(nameAttribute):]), `"`)
+		if _, name, isNamed := strings.CutLast(before, nameAttribute); isNamed {
+			m.Object, _, _ = strings.Cut(shortened(name), `"`)
 		}
 		if m.What != KeyInMarkup {
 			found = append(found, m)

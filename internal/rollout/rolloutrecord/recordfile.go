@@ -7,6 +7,7 @@ import (
 	"compress/gzip"
 	"context"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
@@ -69,29 +70,20 @@ func DecodeRecord(data []byte) (Record, error) {
 	return record, nil
 }
 
-// listEntriesIn counts the entries of all lists in valid JSON. An empty list counts as one entry.
-func listEntriesIn(text []byte) (entries int) {
-	var open []byte
-	isInString := false
-	for i := 0; i < len(text); i++ {
-		switch c := text[i]; {
-		case c == '\\':
-			i++
-		case c == '"':
-			isInString = !isInString
-		case isInString:
-		case c == '{':
-			open = append(open, c)
-		case c == '[':
-			open = append(open, c)
-			entries++
-		case c == '}', c == ']':
-			open = open[:len(open)-1]
-		case c == ',' && open[len(open)-1] == '[':
-			entries++
+// listEntriesIn counts the entries of all lists in a JSON text. The options accept what [json.Unmarshal] accepts.
+func listEntriesIn(text []byte) (entries int64) {
+	decoder := jsontext.NewDecoder(bytes.NewBuffer(text),
+		jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+	for {
+		_, length := decoder.StackIndex(decoder.StackDepth())
+		token, err := decoder.ReadToken()
+		if err != nil {
+			return entries
+		}
+		if token.Kind() == jsontext.KindEndArray {
+			entries += length
 		}
 	}
-	return entries
 }
 
 // ErrNotSealed is returned for a record that the operator did not write.

@@ -15,6 +15,7 @@ func TestARecordWithTooManyListEntriesIsNotDecoded(t *testing.T) {
 	many := "[" + strings.Repeat("{},", maxListEntries) + "{}]"
 	for template, want := range map[string]error{
 		`{"spec":{"containers":` + many + `}}`:                    errTooManyEntries,
+		`{"a":1,"a":"` + "\xff" + `","b":` + many + `}`:           errTooManyEntries,
 		`{"args":[` + strconv.Quote(`"`+many) + `]}`:              nil,
 		`{` + strings.Repeat(`"a":1,`, maxListEntries) + `"a":1}`: nil,
 	} {
