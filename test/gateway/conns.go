@@ -107,7 +107,6 @@ func (i *Instance) acceptREST(conn net.Conn) {
 	}
 	i.host.incoming.push(tls.Server(t, &tls.Config{
 		MinVersion:             tls.VersionTLS12,
-		CurvePreferences:       []tls.CurveID{tls.X25519, tls.CurveP256}, // the post-quantum default costs fleets more
 		SessionTicketsDisabled: true,
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 			made, err := certificate()

@@ -32,8 +32,7 @@ func (c *Config) TLS(domain string, handler *Object) (*tls.Config, error) {
 	trusted.AppendCertsFromPEM(files.CA)
 	return &tls.Config{
 		MinVersion: tls.VersionTLS12, SessionTicketsDisabled: true,
-		CurvePreferences: []tls.CurveID{tls.X25519, tls.CurveP256},
-		Certificates:     []tls.Certificate{identity}, ClientAuth: clientAuth(profile), ClientCAs: trusted,
+		Certificates: []tls.Certificate{identity}, ClientAuth: clientAuth(profile), ClientCAs: trusted,
 	}, nil
 }
 
