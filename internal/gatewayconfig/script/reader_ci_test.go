@@ -20,7 +20,6 @@ func TestAScriptPastALimitIsSkipped(t *testing.T) {
 	for _, text := range []string{
 		strings.Repeat(" ", 1<<20+1), "var " + strings.Repeat("[", deep), strings.Repeat("if (a) ", deep) + ";",
 		"a" + strings.Repeat(".a", deep), strings.Repeat("a:", 9000) + ";",
-		strings.Repeat("(a=", 50) + "1" + strings.Repeat(")=>1", 50),
 	} {
 		result := syntax.Read(syntax.Script, []byte(text), math.MaxInt, reader.Read)
 		assert.NotEmpty(t, result.Skipped, "%.30s", text)

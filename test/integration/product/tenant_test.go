@@ -67,7 +67,8 @@ func (t tenant) rewrite(change func(record map[string]any, w *gzip.Writer)) {
 		require.NoError(t, json.NewDecoder(unzipped).Decode(&record))
 	}
 	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
+	w, err := gzip.NewWriterLevel(&out, 7) // At the default level, the largest record exceeds a Secret.
+	require.NoError(t, err)
 	change(record, w)
 	require.NoError(t, w.Close())
 	secret.Data["release"] = []byte(base64.StdEncoding.EncodeToString(out.Bytes()))
