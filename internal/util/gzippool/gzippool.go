@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// Level compresses text almost as well as the default level, which is many times slower for some data.
-const Level = 4
+// Level is the lowest level at which large texts are no larger than in earlier releases. Higher levels are slower.
+const Level = 6
 
 var pool = sync.Pool{New: func() any {
 	w, _ := gzip.NewWriterLevel(nil, Level) // It fails only for an invalid level.
