@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	clocktesting "k8s.io/utils/clock/testing"
 
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )
@@ -258,5 +259,21 @@ func TestWhichMembersOutsideTheRunningGroupAreReplaced(t *testing.T) {
 func TestAFounderIsReplacedEvenIfTheGroupStillListsItsAddress(t *testing.T) {
 	for _, rows := range []string{"1* 2", "1* (2)"} {
 		assert.Len(t, peering.Decide(gateways{listing(1, rows), listing(2, "2*", neverReady)}, always).Replace, 1, rows)
+	}
+}
+
+// The group makes a replica of the store at an address that it still lists. The founder then names itself as down.
+func TestAFounderThatTheGroupHasMadeAReplicaIsReplaced(t *testing.T) {
+	rightful := marked(gatewaypod.Primary, 1)
+	for name, test := range map[string]struct {
+		primary, founder *peering.Gateway
+		replaced         int
+	}{
+		"a copy of the primary":        {listing(1, "1* 2", rightful), listing(2, "(2*)", neverReady), 1},
+		"a founder with traffic":       {listing(1, "1* 2", rightful), listing(2, "(2*)"), 0},
+		"a store that copies no store": {listing(1, "1* (2)", rightful), listing(2, "(2*)", neverReady), 0},
+		"a primary without a mark":     {listing(1, "1* 2"), listing(2, "(2*)", neverReady), 0},
+	} {
+		assert.Len(t, peering.Decide(gateways{test.primary, test.founder}, always).Replace, test.replaced, name)
 	}
 }

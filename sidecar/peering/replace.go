@@ -73,14 +73,29 @@ func (g *group) failedToJoin(gw *Gateway) bool {
 	followed, _ := gw.Peerings[g.key].followed()
 	namesPrimary := g.primary != nil && g.owners[followed.Address] == g.primary
 	if gw.NeverReady {
-		return g.isEmpty(gw) || namesPrimary
+		return g.isEmpty(gw) || namesPrimary || g.isDemotedFounder(gw)
 	}
 	return g.isEmpty(gw) && g.lostPrimary(gw)
 }
 
+// isDemotedFounder reports whether a member without traffic has founded a group at an address that the running group
+// still listed. That group has made the store a replica, and the member names itself as a dead primary for good.
+func (g *group) isDemotedFounder(gw *Gateway) bool {
+	if !gw.NeverReady || g.primary == nil {
+		return false
+	}
+	own, _ := g.rowOf(gw, gw)
+	seen, _ := g.rowOf(g.primary, gw)
+	isReplica := seen.Up && !seen.Primary
+	return isReplica && own.Primary && !g.mayLead(gw)
+}
+
 // isExpendable reports whether a gateway's pod may be deleted, and no peering needs a switchover before that.
 func (p *planner) isExpendable(gw *Gateway) bool {
-	isNeeded := func(g *group) bool { return g.unknown != "" || (g.claimed[gw.UID] && !g.inUnusedGroup(gw)) }
+	isNeeded := func(g *group) bool {
+		leadsNobody := g.inUnusedGroup(gw) || g.isDemotedFounder(gw)
+		return g.unknown != "" || (g.claimed[gw.UID] && !leadsNobody)
+	}
 	return !slices.ContainsFunc(p.groups, isNeeded) && MayDelete(p.gateways, gw.UID) == ""
 }
 

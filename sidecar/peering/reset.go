@@ -101,7 +101,7 @@ func (p *planner) schedule() {
 					due[gw.UID] = &candidate{gw: gw}
 				}
 				reset, _ := p.nextReset(g, gw)
-				reset.Stale = finding.Stale[0].String()
+				reset.Stale = cmp.Or(reset.Stale, finding.Stale[0].String())
 				due[gw.UID].resets = append(due[gw.UID].resets, reset)
 				due[gw.UID].primary = due[gw.UID].primary || g.claimed[gw.UID]
 			}
@@ -133,7 +133,7 @@ func (p *planner) nextReset(g *group, gw *Gateway) (next Reset, found bool) {
 	switch before, tried := gw.reset(g.key); {
 	case !tried || slices.Contains(p.Ended[gw.UID], before):
 	case before.repeatable():
-		next.Repeated = true
+		next.Repeated, next.Stale = true, before.Stale // A peer that was lost later gets its own attempts.
 	case before.Strategy == StrategyAction && before.Refused && g.mayDisable(gw):
 		next.Strategy = StrategyAdminState
 	default:

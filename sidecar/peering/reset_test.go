@@ -37,3 +37,21 @@ func TestTheLastResetWaitsUntilThePrimaryHasDroppedASilentReplica(t *testing.T) 
 	require.Len(t, last, 1)
 	assert.True(t, last[0].Repeated)
 }
+
+func TestAPeerThatIsLostBetweenTwoResetsGetsItsOwnAttempts(t *testing.T) {
+	const first, second = 9, 8
+	replica := running(2, []byte{1}, []byte{second, first})
+	replica.Resets = []peering.Reset{
+		{Domain: gwd.Domain, Peering: gwd.Name, Strategy: peering.StrategyAction, Stale: address(first).String()},
+	}
+	repeated := peering.Decide(gateways{running(1, []byte{2}, nil), replica}, always).Begin
+	require.Len(t, repeated, 1)
+	require.True(t, repeated[0].Repeated)
+
+	replica = running(2, []byte{1}, []byte{second})
+	replica.Resets = repeated
+	next := peering.Decide(gateways{running(1, []byte{2}, nil), replica}, never)
+	assert.Equal(t, repeated, next.Ended[replica.UID])
+	require.Len(t, next.Begin, 1)
+	assert.False(t, next.Begin[0].Repeated)
+}

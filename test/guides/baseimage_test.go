@@ -24,3 +24,10 @@ func TestTheDockerfileHasTheBaseImageThatDependabotFollows(t *testing.T) {
 	assert.Equal(t, imageAfter("FROM ", followed), imageAfter("ARG GO_IMAGE=", "Dockerfile"),
 		"Give GO_IMAGE in the Dockerfile and FROM in %s the same image.", followed)
 }
+
+// The workflows take their Go from go.mod, so a release and a user's own image would otherwise differ.
+func TestTheDockerfileHasTheGoThatTheModuleRequires(t *testing.T) {
+	required := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(read(t, filepath.Join(root, "go.mod")))
+	require.NotNil(t, required)
+	assert.Contains(t, read(t, filepath.Join(root, "Dockerfile")), "/golang:"+required[1])
+}

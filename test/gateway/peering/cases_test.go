@@ -201,6 +201,16 @@ var behaviours = []behaviour{
 		g.keepsShowing("4*", 4)
 		g.shows("1* 2 3", 1)
 	}},
+	{"a founder at a listed address becomes a replica that names itself", Variant{WaitShort: true}, func(g *group) {
+		g.kill(3)
+		g.members[2].Slow(true)
+		g.start(3, 2)
+		g.members[2].Slow(false)
+		g.has("old", 3)
+		g.shows("(3*)", 3)
+		g.keepsShowing("(3*)", 3)
+		g.shows("1* 2 3", 1)
+	}},
 	{"a primary that returns at once erases the replicas", Variant{}, func(g *group) {
 		g.kill(1)
 		g.start(1, 2)
