@@ -128,6 +128,9 @@ func TestTheNodesSocketConnectsOrReportsABadGateway(t *testing.T) {
 		reader := bufio.NewReader(conn)
 		status, err := reader.ReadString('\n')
 		require.NoError(t, err)
+		if data == "" { // The server closes the connection after a refusal.
+			return status
+		}
 		_, err = io.WriteString(conn, data)
 		require.NoError(t, err)
 		require.NoError(t, conn.(*net.UnixConn).CloseWrite())
