@@ -133,7 +133,8 @@ func (p *planner) nextReset(g *group, gw *Gateway) (next Reset, found bool) {
 	switch before, tried := gw.reset(g.key); {
 	case !tried || slices.Contains(p.Ended[gw.UID], before):
 	case before.repeatable():
-		next.Repeated, next.Stale = true, before.Stale // A peer that was lost later gets its own attempts.
+		next.Repeated = true
+		next.Stale = before.Stale // A peer that was lost later gets its own attempts.
 	case before.Strategy == StrategyAction && before.Refused && g.mayDisable(gw):
 		next.Strategy = StrategyAdminState
 	default:
