@@ -128,12 +128,11 @@ func TestTheNodesSocketConnectsOrReportsABadGateway(t *testing.T) {
 		reader := bufio.NewReader(conn)
 		status, err := reader.ReadString('\n')
 		require.NoError(t, err)
-		if data == "" { // The server closes the connection after a refusal.
-			return status
+		if data != "" { // After a refusal, the server has closed the connection, so even an empty write could fail.
+			_, err = io.WriteString(conn, data)
+			require.NoError(t, err)
+			require.NoError(t, conn.(*net.UnixConn).CloseWrite())
 		}
-		_, err = io.WriteString(conn, data)
-		require.NoError(t, err)
-		require.NoError(t, conn.(*net.UnixConn).CloseWrite())
 		rest, err := io.ReadAll(reader)
 		require.NoError(t, err)
 		return status + string(rest)
