@@ -78,8 +78,9 @@ func (g *group) failedToJoin(gw *Gateway) bool {
 	return g.isEmpty(gw) && g.lostPrimary(gw)
 }
 
-// isDemotedFounder reports whether a member without traffic has founded a group at an address that the running group
-// still listed. That group has made the store a replica, and the member names itself as a dead primary for good.
+// isDemotedFounder reports whether a member that never had traffic names itself as the primary, although its store is a
+// replica of the running group. This happens if a new pod gets the address of a deleted member, and founds a second
+// group. The running group still lists that address, and makes the store a replica. Nothing corrects the member's view.
 func (g *group) isDemotedFounder(gw *Gateway) bool {
 	if !gw.NeverReady || g.primary == nil {
 		return false

@@ -134,7 +134,7 @@ func (p *planner) nextReset(g *group, gw *Gateway) (next Reset, found bool) {
 	case !tried || slices.Contains(p.Ended[gw.UID], before):
 	case before.repeatable():
 		next.Repeated = true
-		next.Stale = before.Stale // A peer that was lost later gets its own attempts.
+		next.Stale = before.Stale // A peer that was lost after the first attempt gets two attempts of its own.
 	case before.Strategy == StrategyAction && before.Refused && g.mayDisable(gw):
 		next.Strategy = StrategyAdminState
 	default:

@@ -29,5 +29,6 @@ func TestTheDockerfileHasTheBaseImageThatDependabotFollows(t *testing.T) {
 func TestTheDockerfileHasTheGoThatTheModuleRequires(t *testing.T) {
 	required := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(read(t, filepath.Join(root, "go.mod")))
 	require.NotNil(t, required)
-	assert.Contains(t, read(t, filepath.Join(root, "Dockerfile")), "/golang:"+required[1])
+	assert.Contains(t, read(t, filepath.Join(root, "Dockerfile")), "/golang:"+required[1],
+		"Give GO_IMAGE in the Dockerfile and the go line of go.mod the same Go version.")
 }

@@ -3,7 +3,7 @@
 // Package script finds the first syntax error and the imports of a GatewayScript, with the parser and the compiler of
 // goja. It runs no script. Only the programs that check files import this package, because goja is large.
 //
-// The parser cannot be interrupted, and a deeply nested script can exhaust the time or the memory. So a
+// The parser cannot be interrupted, and a deeply nested script can take too much time or memory. So a
 // [Reader] runs the parser in a worker process, which measures its own CPU time and memory, and is ended at a limit.
 package script
 
