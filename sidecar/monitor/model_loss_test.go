@@ -3,6 +3,7 @@
 package monitor
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
@@ -24,6 +25,8 @@ type entryLife struct {
 	wasRestartedInside bool
 	// troubledAt is the last second at which one of these excuses arose, or a member lacked the entry.
 	troubledAt int
+	// leaderlessSince is the second since which no primary has the entry, or 0.
+	leaderlessSince int
 }
 
 func newEntryLife() entryLife {
@@ -40,6 +43,10 @@ func (g *groupTruth) followEntry(before []*container) {
 	isSplit := slices.ContainsFunc(g.primaries, g.holds) && slices.ContainsFunc(g.primaries, lacksEntry)
 	g.life.hadSplitBrain = g.life.hadSplitBrain || isSplit
 	g.life.hadStranger = g.life.hadStranger || g.stranger != nil
+	g.life.leaderlessSince = cmp.Or(g.life.leaderlessSince, g.now)
+	if slices.ContainsFunc(g.primaries, g.holds) {
+		g.life.leaderlessSince = 0
+	}
 	g.expireExcuses()
 	if len(g.holders) > 0 {
 		return
@@ -75,10 +82,12 @@ func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {
 	if life.isGivenUp || life.hadStranger || life.hadSplitBrain || life.wasRestartedInside {
 		return true
 	}
+	holdTime := int(peeringstart.HoldTime.Seconds())
 	return slices.ContainsFunc(g.members, func(other *modelPod) bool {
 		c := other.container
 		hasReturnedEmpty := life.addresses[other.address] && !life.held[c]
-		hasWaited := c.booted-c.started >= int(peeringstart.HoldTime.Seconds())
+		// A slow gateway may have begun to boot before the group lost its primary.
+		hasWaited := c.booted-c.started >= holdTime || c.loaded-life.leaderlessSince >= holdTime
 		return hasReturnedEmpty && (!g.has(generated) || hasWaited || !g.joinedBefore(pod, c.booted))
 	})
 }

@@ -194,6 +194,24 @@ var pastViolations = []struct{ name, history string }{
 		"3; partition 2 1800 12; crash 3 20 30; hidden-domain 0 400 30; evict 1 400 0; reuse-address 1 400 0; " +
 			"rollout 4 400 12",
 	},
+	{"no gateway shows the election", "3 generated; mute 2 90 0; dead-node 0 90 20; backoff 1 400 45"},
+	{
+		"no quorum shows that a silent primary is replaced",
+		"3 generated; mute 2 90 0; dead-node 0 1800 0; restart-sidecar 0 0 20; backoff 1 400 45",
+	},
+	{
+		"a cut-off member still follows the restarted primary",
+		"4 generated; partition 3 400 32; crash 0 0 20; evict 2 400 20; dead-node 1 20 0",
+	},
+	{
+		"a member misses the failover, and a further member dies",
+		"5 generated two-peerings early-rest link=eager join=alive unknown=all; crash 0 5 3; partition 1 90 12; " +
+			"dead-node 2 5 120",
+	},
+	{
+		"unknown roles prevent a promotion while the former primary boots",
+		"4 generated early-rest slow own=always join=alive unknown=all; evict 0 90 57; backoff 1 90 12; crash 2 5 3",
+	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

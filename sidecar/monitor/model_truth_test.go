@@ -34,6 +34,8 @@ type groupTruth struct {
 	life   entryLife
 	// mayHaveWon is true for each container that the operator has asked to become the primary.
 	mayHaveWon map[*container]bool
+	// seenLeading has the primaries that inspections have shown, since and including the last one with a quorum.
+	seenLeading map[*container]bool
 	// lastAsked is the pod that the operator has last asked to become the primary.
 	lastAsked *modelPod
 	// lastReset is the pod whose member the operator has reset last.
@@ -125,6 +127,16 @@ func (g *groupTruth) followers(primary *modelPod) (count int) {
 	return count
 }
 
+// seesLeading notes a primary that an inspection shows. Only a quorum of its followers proves that the former
+// primaries are replaced.
+func (g *groupTruth) seesLeading(primary *modelPod) {
+	isNoWitness := func(pod *modelPod) bool { return g.isOpaque(pod) || !g.follows(pod, primary) }
+	if witnesses := slices.DeleteFunc(g.livePods(), isNoWitness); len(witnesses) > len(g.livePods())/2 {
+		clear(g.seenLeading)
+	}
+	g.seenLeading[primary.container] = true
+}
+
 // isOneGroup reports whether there is one primary, which all running members follow.
 func (g *groupTruth) isOneGroup() bool {
 	return len(g.primaries) == 1 && g.followers(g.primaries[0]) == len(g.members)
@@ -207,8 +219,12 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 	}
 	opaque := slices.DeleteFunc(g.livePods(), func(pod *modelPod) bool { return !g.isOpaque(pod) })
 	mayStillLead := func(pod *modelPod) bool {
-		hasLed := lastSeenLeading != nil && lastSeenLeading.address == pod.address
-		return g.mayHaveWon[pod.container] || (hasLed && lastSeenLeading.started == pod.reported.started)
+		for leader := range g.seenLeading {
+			if leader.address == pod.address && leader.started == pod.reported.started {
+				return true
+			}
+		}
+		return g.mayHaveWon[pod.container]
 	}
 	// If all survivors have joined after the last inspection, nothing is known about a silent gateway's role or data.
 	isKnown := func(pod *modelPod) bool { return g.joinedBefore(pod, g.now+1) }

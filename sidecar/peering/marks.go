@@ -65,17 +65,13 @@ func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
 	return next
 }
 
-// roleOfFormerPrimary returns the role of a member that is marked as the primary. If it is silent and the others name
-// another primary, it may still lead, but no starting gateway must rely on that.
+// roleOfFormerPrimary returns the role of a member that is marked as the primary. If it is silent and no member names
+// it, it may still lead, but no starting gateway must rely on that.
 func (g *group) roleOfFormerPrimary(gw *Gateway) gatewaypod.Role {
-	isDeserted := !g.claimed[gw.UID] && slices.ContainsFunc(g.running(), func(other *Gateway) bool {
-		_, follows := other.Peerings[g.key].followed()
-		return follows && g.isMarked(other)
-	})
 	switch {
 	case g.followsAnother(gw):
 		return gatewaypod.Replica
-	case gw.isUninspected(g.key) && isDeserted:
+	case gw.isUninspected(g.key) && !g.claimed[gw.UID]:
 		return gatewaypod.Asked
 	}
 	return gatewaypod.Primary

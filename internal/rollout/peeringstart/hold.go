@@ -13,15 +13,16 @@ import (
 // HoldTime is how long after its start a container waits for a primary of the running group.
 const HoldTime = 2 * time.Minute
 
-// IsHeld reports whether a queued pod must wait, because a running group of its peerings may have no primary. Its
-// gateway could start as an empty primary at the old address, and the replicas would copy the empty store.
+// IsHeld reports whether a queued pod must wait, because a running group of its peerings may have no primary, or a
+// member still follows the pod's address. Its gateway could start as an empty primary at the old address, and the
+// replicas would copy the empty store.
 func (p *Pod) IsHeld(pods []Pod, plan rolloutstate.Plan, now time.Time) bool {
 	mayHaveStarted := p.Sign.Word == Join || len(p.Marks) > 0
 	if mayHaveStarted || now.Sub(time.Unix(p.Container, 0)) >= HoldTime {
 		return false
 	}
 	return slices.ContainsFunc(p.Peerings, func(peering string) bool {
-		var hasCopy, hasPrimary bool
+		var hasCopy, hasPrimary, isFollowed bool
 		for i := range pods {
 			other := &pods[i]
 			mark, isMarked := other.Marks[peering]
@@ -30,9 +31,10 @@ func (p *Pod) IsHeld(pods []Pod, plan rolloutstate.Plan, now time.Time) bool {
 			}
 			hasCopy = true
 			hasPrimary = hasPrimary || (mark.Role == gatewaypod.Primary && other.stays())
+			isFollowed = isFollowed || mark.Primary == p.Address
 		}
 		// The former container may have been elected since the other marks were written.
-		return hasCopy && (!hasPrimary || p.WasMarked)
+		return hasCopy && (!hasPrimary || isFollowed || p.WasMarked)
 	})
 }
 
