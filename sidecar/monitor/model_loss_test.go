@@ -86,8 +86,9 @@ func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {
 	return slices.ContainsFunc(g.members, func(other *modelPod) bool {
 		c := other.container
 		hasReturnedEmpty := life.addresses[other.address] && !life.held[c]
-		// A slow gateway may have begun to boot before the group lost its primary.
-		hasWaited := c.booted-c.started >= holdTime || c.loaded-life.leaderlessSince >= holdTime
+		// A slow gateway that already boots when the group loses its primary leaves the group the same time.
+		hasBootedMeanwhile := c.booted <= life.leaderlessSince && c.loaded-life.leaderlessSince >= holdTime
+		hasWaited := c.booted-c.started >= holdTime || hasBootedMeanwhile
 		return hasReturnedEmpty && (!g.has(generated) || hasWaited || !g.joinedBefore(pod, c.booted))
 	})
 }

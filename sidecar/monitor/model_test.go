@@ -200,6 +200,10 @@ var pastViolations = []struct{ name, history string }{
 		"3 generated; mute 2 90 0; dead-node 0 1800 0; restart-sidecar 0 0 20; backoff 1 400 45",
 	},
 	{
+		"a silent member has followed the restarted primary unseen",
+		"3 generated; mute 2 1800 0; evict 0 0 120; partition 2 60 0; crash 1 0 30; crash 0 0 0",
+	},
+	{
 		"a cut-off member still follows the restarted primary",
 		"4 generated; partition 3 400 32; crash 0 0 20; evict 2 400 20; dead-node 1 20 0",
 	},

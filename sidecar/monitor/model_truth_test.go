@@ -127,9 +127,10 @@ func (g *groupTruth) followers(primary *modelPod) (count int) {
 	return count
 }
 
-// seesLeading notes a primary that an inspection shows. Only a quorum of its followers proves that the former
-// primaries are replaced.
+// seesLeading notes a primary that an inspection shows. The judge takes the former primaries for replaced once a
+// majority of all pods shows that it follows the new one.
 func (g *groupTruth) seesLeading(primary *modelPod) {
+	g.read()
 	isNoWitness := func(pod *modelPod) bool { return g.isOpaque(pod) || !g.follows(pod, primary) }
 	if witnesses := slices.DeleteFunc(g.livePods(), isNoWitness); len(witnesses) > len(g.livePods())/2 {
 		clear(g.seenLeading)

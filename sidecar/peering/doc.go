@@ -106,7 +106,8 @@
 // # New members
 //
 // A new member has joined when it follows the live primary that the ready members follow. A member that fails to join
-// is replaced only if it cannot have data of its own: it is a replica that never reached its primary, or no pod of its
-// group has ever been ready. If all members are empty and follow a dead primary, none can be promoted. planner.refound
-// then disables the peering everywhere. One member is enabled first and founds an empty group, which the others join.
+// is replaced only if it cannot have data of its own: it is a replica that never reached its primary, no pod of its
+// group has ever been ready, or it is a founder without traffic that the running group has made a replica. If all
+// members are empty and follow a dead primary, none can be promoted. planner.refound then disables the peering
+// everywhere. One member is enabled first and founds an empty group, which the others join.
 package peering

@@ -30,7 +30,7 @@ func peeringWait(pod *corev1.Pod, in Input) []problem {
 	}
 	switch {
 	case start.Sign.Word == peeringstart.Wait && start.IsHeld(all, rolloutstate.PlanOf(in.StatefulSet), in.Now):
-		found.cause = "a pod waits up to two minutes for a primary of the peering, so that the peering keeps its data"
+		found.cause = "a pod waits up to two minutes until all members follow one primary, to keep the peering's data"
 	case in.Now.Sub(time.Unix(start.Sign.Issued, 0)) < peeringstart.Timeout/2:
 		found.cause = "a pod waits until another gateway has started, so that the peering has one group"
 		for _, other := range all {

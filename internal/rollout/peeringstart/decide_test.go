@@ -23,13 +23,13 @@ func podsOf(traits ...string) []Pod {
 	for ordinal, list := range traits {
 		p := Pod{
 			UID: types.UID(fmt.Sprint(ordinal)), Ordinal: ordinal, Revision: "new", Peerings: []string{"a", "b"},
-			Container: epoch.Unix(), Address: fmt.Sprint("10.0.0.", ordinal),
+			Container: epoch.Unix(),
 		}
 		changes := map[string]func(){
 			"member":      func() { p.Started, p.Sign.Word = true, Next },
 			"primary":     func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Primary}} },
 			"replica":     func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Replica}} },
-			"follows-0":   func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Replica, Primary: "10.0.0.0"}} },
+			"behind":      func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Replica, Primary: "10.0.0.9"}} },
 			"restarted":   func() { p.WasMarked = true },
 			"joining":     func() { p.Sign.Word = Join },
 			"turn":        func() { p.Sign.Word = Found },
@@ -100,7 +100,7 @@ func TestWhichPodStarts(t *testing.T) {
 		"another group has no primary":   {[]string{"member replica rekeyed", ""}, "- found"},
 		"a pod already joins":            {[]string{"member replica", "turn", "joining"}, "- - join"},
 		"no inspection since a restart":  {[]string{"member primary", "restarted"}, "- wait"},
-		"a member missed the failover":   {[]string{"", "member primary", "member follows-0", ""}, "wait - - next"},
+		"a member missed the failover":   {[]string{"", "member primary", "member behind"}, "wait - -"},
 		"the only gateway has restarted": {[]string{"restarted"}, "found"},
 	} {
 		assert.Equal(t, c.words, decideAll(podsOf(c.pods...), epoch), name)

@@ -16,8 +16,8 @@
 // # A group without a primary
 //
 // A primary that returns empty at its old address erases its replicas. So a pod is held while a running container of
-// its group is marked as having the data, and no marked primary stays. A pod is also held while a mark still names its
-// address as the primary, because that member has missed the failover. A restarted container is also held until the
+// its group is marked as having the data, and no marked primary stays. A pod is also held while the marks name
+// different primaries, because a member may have missed a failover. A restarted container is also held until the
 // monitor has inspected the group again. A held pod waits, and gets no turn. The hold ends after [HoldTime].
 //
 // # One turn at a time

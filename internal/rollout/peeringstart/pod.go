@@ -26,7 +26,6 @@ type Pod struct {
 	UID      types.UID
 	Ordinal  int
 	Revision string
-	Address  string
 	// Peerings has the pod's peerings as "domain/name". It is empty if the pod reads no signs.
 	Peerings []string
 	// Legacy is true for a pod of an earlier release that has peerings. Such a pod starts without a sign.
@@ -51,7 +50,6 @@ func PodOf(pod *corev1.Pod) Pod {
 		Name: pod.Name, UID: pod.UID, Revision: pod.Labels[appsv1.ControllerRevisionHashLabelKey],
 		Peerings: strings.Fields(pod.Annotations[revision.PeeringsAnnotation]),
 		Started:  ptr.Deref(status.Started, false) || status.Ready, Lost: gatewaypod.Lost(pod),
-		Address: pod.Status.PodIP,
 	}
 	p.Ordinal = int(gatewaypod.Ordinal(pod.Name))
 	p.Legacy = len(p.Peerings) == 0 && slices.ContainsFunc(pod.Spec.Containers, discoversPeers)

@@ -16,7 +16,8 @@ type Role string
 // The roles.
 const (
 	Replica Role = "replica"
-	// Asked means that the operator has asked the member to become the primary, and does not know the result.
+	// Asked means that the member may be the primary. Either the operator has asked it to become the primary and does
+	// not know the result, or it was the primary, is silent, and no member names it.
 	Asked   Role = "asked"
 	Primary Role = "primary"
 )
