@@ -93,9 +93,27 @@ func (c *clone) useBuildah() {
 func (c *clone) install() (removal string) {
 	c.Helper()
 	_, commands, _ := strings.Cut(c.blocks("docs/install.md", "sh")[0], "\n") // The first line sets REGISTRY.
-	_, removal, _ = strings.Cut(c.shell(commands), "To remove the operator and its namespace, run: ")
-	removal, _, _ = strings.Cut(removal, "\n")
-	return removal
+	return c.commandAfter("To remove the operator, run: ", c.shell(commands))
+}
+
+// remove runs the printed removal, which keeps the namespace, and then the printed command that deletes the namespace.
+func (c *clone) remove(removal string) {
+	c.Helper()
+	deletion := c.commandAfter("To delete all of that too, run: ", c.shell(removal))
+	system := c.At(byolm.Everywhere)
+	system.Gone("deployment/" + byolm.Operator)
+	require.Equal(c, "Active", c.Field("namespace/"+byolm.Everywhere, ".status.phase"))
+	c.shell(deletion)
+	c.Gone("namespace/" + byolm.Everywhere)
+}
+
+// commandAfter returns the rest of the line in which an output has a given text.
+func (c *clone) commandAfter(text, output string) string {
+	c.Helper()
+	require.Contains(c, output, text)
+	_, rest, _ := strings.Cut(output, text)
+	command, _, _ := strings.Cut(rest, "\n")
+	return command
 }
 
 func (c *clone) tryShell(script string) (string, error) {

@@ -54,8 +54,8 @@ func TestTheInstallPageWithBothBuildersOfDebiansDocker(t *testing.T) {
 			assert.Contains(w, c.shell("docker run --rm --network=none "+image+" --version"), w.Version+" (go")
 
 			w.Kubectl("delete", "namespace", byolm.Gateways)
-			c.shell("make uninstall CLUSTER=existing\n" + removal)
-			w.Gone("namespace/" + byolm.Everywhere)
+			c.shell("make uninstall CLUSTER=existing")
+			c.remove(removal)
 		})
 	}
 	w.Phase("docker load takes the archive of make image", func() {

@@ -36,8 +36,7 @@ func TestTheCommandsOfOperatorSDK(t *testing.T) {
 	w.Phase("Change a template", c.changeTemplate)
 	w.Phase("Add a kind", c.addKind)
 	w.Phase("the printed command removes the operator", func() {
-		c.shell(removal)
-		w.Gone("namespace/" + byolm.Everywhere)
+		c.remove(removal)
 		w.There(byolm.Definitions[0])
 		c.shell("make uninstall CLUSTER=existing")
 		w.Eventually("the gateways are gone", func() bool { return len(w.Identities()) == 0 })
