@@ -3,6 +3,7 @@
 package monitor
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -62,7 +63,7 @@ func newJudge(w *world) *judge {
 		j.groups[name] = &groupTruth{
 			world: w, name: name, disabledByOperator: map[*container]int{}, superseded: map[*container]bool{},
 			seenJoined: map[*container]int{}, mayHaveWon: map[*container]bool{}, life: newEntryLife(),
-			seenLeading: map[*container]bool{},
+			seenLeading: map[*container]int{}, seenFirst: map[*container]int{},
 		}
 	}
 	return j
@@ -162,6 +163,9 @@ func (j *judge) reportsBrokenPeering() bool {
 func (j *judge) checkPromotion(g *groupTruth) {
 	waited := j.lasted("promotion of "+g.name, g.needsPromotion(j.lastSeenLeading[g.name]))
 	since := j.now - waited
+	if waited >= 0 {
+		g.life.promotionDueSince = cmp.Or(g.life.promotionDueSince, since)
+	}
 	hadPodEvent := waited >= 0 && !g.wasPrimaryDisabled() && !j.hasFaultEnded(since)
 	isKnown := hadPodEvent || (waited >= 0 && j.inspected >= since+sentinelPeriod)
 	waited = j.lasted("known promotion of "+g.name, isKnown)

@@ -3,6 +3,7 @@
 package monitor
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -34,8 +35,10 @@ type groupTruth struct {
 	life   entryLife
 	// mayHaveWon is true for each container that the operator has asked to become the primary.
 	mayHaveWon map[*container]bool
-	// seenLeading has the primaries that inspections have shown, since and including the last one with a quorum.
-	seenLeading map[*container]bool
+	// seenLeading is when an inspection first saw each container as a primary, unless that primary is replaced.
+	seenLeading map[*container]int
+	// seenFirst is when an inspection first saw a member in each container.
+	seenFirst map[*container]int
 	// lastAsked is the pod that the operator has last asked to become the primary.
 	lastAsked *modelPod
 	// lastReset is the pod whose member the operator has reset last.
@@ -128,14 +131,16 @@ func (g *groupTruth) followers(primary *modelPod) (count int) {
 }
 
 // seesLeading notes a primary that an inspection shows. The judge takes the former primaries for replaced once a
-// majority of all pods shows that it follows the new one.
+// majority of all pods shows that it follows the new one, which an earlier inspection must have seen in the group.
 func (g *groupTruth) seesLeading(primary *modelPod) {
 	g.read()
 	isNoWitness := func(pod *modelPod) bool { return g.isOpaque(pod) || !g.follows(pod, primary) }
-	if witnesses := slices.DeleteFunc(g.livePods(), isNoWitness); len(witnesses) > len(g.livePods())/2 {
+	hasMajority := len(slices.DeleteFunc(g.livePods(), isNoWitness)) > len(g.livePods())/2
+	since := cmp.Or(g.seenLeading[primary.container], g.now)
+	if hasMajority && g.joinedBefore(primary, since) {
 		clear(g.seenLeading)
 	}
-	g.seenLeading[primary.container] = true
+	g.seenLeading[primary.container] = since
 }
 
 // isOneGroup reports whether there is one primary, which all running members follow.
@@ -294,7 +299,9 @@ func (g *groupTruth) lacksMajority() bool {
 	}
 	for _, pod := range g.livePods() {
 		isOnNode := pod.address != "" && pod.deleted == 0 && !pod.reported.isNodeLost
-		isStarting := isOnNode && !pod.reported.isReady && g.now-pod.readyChanged < startTime
+		// The operator cannot time the start of a member before it has seen the member.
+		unreadySince := max(pod.readyChanged, g.seenFirst[pod.container])
+		isStarting := isOnNode && !pod.reported.isReady && g.now-unreadySince < startTime
 		if isStarting || g.suffers(restless, pod.ordinal) || g.mayBeMeantToBeOff(pod) {
 			return false // Under OrderedReady, the pods that follow a starting pod are not lost either.
 		}
