@@ -41,9 +41,8 @@ type container struct {
 	isolatedSince int
 	// disabledByPerson is true while a person keeps the first peering disabled.
 	disabledByPerson bool
-	// sign is the last sign for this container. released is when the first sign permitted the start, or 0.
-	sign     peeringstart.Sign
-	released int
+	// sign is the last sign for this container.
+	sign peeringstart.Sign
 }
 
 // member returns the running member of a peering in a pod, or nil.

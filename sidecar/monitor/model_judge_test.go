@@ -3,7 +3,6 @@
 package monitor
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -63,7 +62,6 @@ func newJudge(w *world) *judge {
 		j.groups[name] = &groupTruth{
 			world: w, name: name, disabledByOperator: map[*container]int{}, superseded: map[*container]bool{},
 			seenJoined: map[*container]int{}, mayHaveWon: map[*container]bool{}, life: newEntryLife(),
-			seenLeading: map[*container]int{}, seenFirst: map[*container]int{},
 		}
 	}
 	return j
@@ -107,7 +105,6 @@ func (j *judge) inspects(pod *modelPod) {
 		g.inspects(pod)
 		if member := pod.member(name); member != nil && member.IsPrimary() && pod.deleted == 0 {
 			j.lastSeenLeading[name] = pod.container
-			g.seesLeading(pod)
 		}
 	}
 }
@@ -163,9 +160,6 @@ func (j *judge) reportsBrokenPeering() bool {
 func (j *judge) checkPromotion(g *groupTruth) {
 	waited := j.lasted("promotion of "+g.name, g.needsPromotion(j.lastSeenLeading[g.name]))
 	since := j.now - waited
-	if waited >= 0 {
-		g.life.promotionDueSince = cmp.Or(g.life.promotionDueSince, since)
-	}
 	hadPodEvent := waited >= 0 && !g.wasPrimaryDisabled() && !j.hasFaultEnded(since)
 	isKnown := hadPodEvent || (waited >= 0 && j.inspected >= since+sentinelPeriod)
 	waited = j.lasted("known promotion of "+g.name, isKnown)

@@ -3,7 +3,6 @@
 package monitor
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
@@ -25,10 +24,6 @@ type entryLife struct {
 	wasRestartedInside bool
 	// troubledAt is the last second at which one of these excuses arose, or a member lacked the entry.
 	troubledAt int
-	// leaderlessSince is the second since which no primary has the entry, or 0.
-	leaderlessSince int
-	// promotionDueSince is the first of those seconds in which the operator had to promote a survivor, or 0.
-	promotionDueSince int
 }
 
 func newEntryLife() entryLife {
@@ -45,10 +40,6 @@ func (g *groupTruth) followEntry(before []*container) {
 	isSplit := slices.ContainsFunc(g.primaries, g.holds) && slices.ContainsFunc(g.primaries, lacksEntry)
 	g.life.hadSplitBrain = g.life.hadSplitBrain || isSplit
 	g.life.hadStranger = g.life.hadStranger || g.stranger != nil
-	g.life.leaderlessSince = cmp.Or(g.life.leaderlessSince, g.now)
-	if slices.ContainsFunc(g.primaries, g.holds) {
-		g.life.leaderlessSince, g.life.promotionDueSince = 0, 0
-	}
 	g.expireExcuses()
 	if len(g.holders) > 0 {
 		return
@@ -84,21 +75,12 @@ func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {
 	if life.isGivenUp || life.hadStranger || life.hadSplitBrain || life.wasRestartedInside {
 		return true
 	}
-	holdTime := int(peeringstart.HoldTime.Seconds())
 	return slices.ContainsFunc(g.members, func(other *modelPod) bool {
 		c := other.container
 		hasReturnedEmpty := life.addresses[other.address] && !life.held[c]
-		hasWaited := c.booted-c.started >= holdTime
-		couldNotBeHeld := !g.has(generated) || hasWaited || life.couldNotStop(c)
-		return hasReturnedEmpty && (couldNotBeHeld || !g.joinedBefore(pod, c.booted))
+		hasWaited := c.booted-c.started >= int(peeringstart.HoldTime.Seconds())
+		return hasReturnedEmpty && (!g.has(generated) || hasWaited || !g.joinedBefore(pod, c.booted))
 	})
-}
-
-// couldNotStop reports whether a gateway had its sign before the group lost its primary, and no promotion was due
-// until the gateway had loaded. A sign cannot be taken back.
-func (life entryLife) couldNotStop(c *container) bool {
-	wasPromotionDue := life.promotionDueSince > 0 && life.promotionDueSince < c.loaded
-	return c.released <= life.leaderlessSince && !wasPromotionDue
 }
 
 // joinedBefore reports whether an inspection has seen a member in the group before a given second.
@@ -109,9 +91,6 @@ func (g *groupTruth) joinedBefore(pod *modelPod, second int) bool {
 
 // inspects notes a member that shows itself in the group of a primary which the operator can know.
 func (g *groupTruth) inspects(pod *modelPod) {
-	if pod.member(g.name) != nil {
-		g.seenFirst[pod.container] = cmp.Or(g.seenFirst[pod.container], g.now)
-	}
 	if _, wasSeen := g.seenJoined[pod.container]; wasSeen {
 		return
 	}
@@ -136,10 +115,7 @@ func (g *groupTruth) mayErase(pod *modelPod) bool {
 	}
 	isAskedFor := g.replicas() == 1 || g.life.isGivenUp
 	doListsLag := g.now-g.lostHolder <= lagTime
-	// A member that has served and cannot be inspected is not taken for a newcomer, unless another gateway hides that
-	// a person has disabled its peering.
-	misleads := func(p *modelPod) bool { return p != pod && g.isOpaque(p) && g.suffers(disabledMember, p.ordinal) }
-	mayBeNew := !pod.hasBeenReady || !g.isOpaque(pod) || slices.ContainsFunc(g.livePods(), misleads)
-	isNewcomer := !g.joinedBefore(pod, g.now+1) && mayBeNew
+	// A member that has served and cannot be inspected is never taken for a newcomer.
+	isNewcomer := !g.joinedBefore(pod, g.now+1) && (!pod.hasBeenReady || !g.isOpaque(pod))
 	return isAskedFor || doListsLag || isNewcomer || g.superseded[pod.container]
 }

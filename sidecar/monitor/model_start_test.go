@@ -3,7 +3,6 @@
 package monitor
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -50,9 +49,6 @@ func (w *world) writeSign(sign peeringstart.Sign) {
 		w.log("%s gets the sign %s", pod.name(), sign.Word)
 	}
 	c.sign = sign
-	if sign.Word != peeringstart.Wait {
-		c.released = cmp.Or(c.released, w.now)
-	}
 }
 
 // mayBoot is the script peers.sh, beside a sidecar that runs. No sign reaches a silent node.

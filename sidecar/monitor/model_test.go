@@ -196,10 +196,6 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{"no gateway shows the election", "3 generated; mute 2 90 0; dead-node 0 90 20; backoff 1 400 45"},
 	{
-		"no quorum shows that a silent primary is replaced",
-		"3 generated; mute 2 90 0; dead-node 0 1800 0; restart-sidecar 0 0 20; backoff 1 400 45",
-	},
-	{
 		"a silent member has followed the restarted primary unseen",
 		"3 generated; mute 2 1800 0; evict 0 0 120; partition 2 60 0; crash 1 0 30; crash 0 0 0",
 	},
@@ -211,10 +207,6 @@ var pastViolations = []struct{ name, history string }{
 		"a member misses the failover, and a further member dies",
 		"5 generated two-peerings early-rest link=eager join=alive unknown=all; crash 0 5 3; partition 1 90 12; " +
 			"dead-node 2 5 120",
-	},
-	{
-		"unknown roles prevent a promotion while the former primary boots",
-		"4 generated early-rest slow own=always join=alive unknown=all; evict 0 90 57; backoff 1 90 12; crash 2 5 3",
 	},
 }
 

@@ -3,7 +3,6 @@
 package monitor
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -35,10 +34,6 @@ type groupTruth struct {
 	life   entryLife
 	// mayHaveWon is true for each container that the operator has asked to become the primary.
 	mayHaveWon map[*container]bool
-	// seenLeading is when an inspection first saw each container as a primary, unless that primary is replaced.
-	seenLeading map[*container]int
-	// seenFirst is when an inspection first saw a member in each container.
-	seenFirst map[*container]int
 	// lastAsked is the pod that the operator has last asked to become the primary.
 	lastAsked *modelPod
 	// lastReset is the pod whose member the operator has reset last.
@@ -130,19 +125,6 @@ func (g *groupTruth) followers(primary *modelPod) (count int) {
 	return count
 }
 
-// seesLeading notes a primary that an inspection shows. The judge takes the former primaries for replaced once a
-// majority of all pods shows that it follows the new one, which an earlier inspection must have seen in the group.
-func (g *groupTruth) seesLeading(primary *modelPod) {
-	g.read()
-	isNoWitness := func(pod *modelPod) bool { return g.isOpaque(pod) || !g.follows(pod, primary) }
-	hasMajority := len(slices.DeleteFunc(g.livePods(), isNoWitness)) > len(g.livePods())/2
-	since := cmp.Or(g.seenLeading[primary.container], g.now)
-	if hasMajority && g.joinedBefore(primary, since) {
-		clear(g.seenLeading)
-	}
-	g.seenLeading[primary.container] = since
-}
-
 // isOneGroup reports whether there is one primary, which all running members follow.
 func (g *groupTruth) isOneGroup() bool {
 	return len(g.primaries) == 1 && g.followers(g.primaries[0]) == len(g.members)
@@ -225,12 +207,8 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 	}
 	opaque := slices.DeleteFunc(g.livePods(), func(pod *modelPod) bool { return !g.isOpaque(pod) })
 	mayStillLead := func(pod *modelPod) bool {
-		for leader := range g.seenLeading {
-			if leader.address == pod.address && leader.started == pod.reported.started {
-				return true
-			}
-		}
-		return g.mayHaveWon[pod.container]
+		hasLed := lastSeenLeading != nil && lastSeenLeading.address == pod.address
+		return g.mayHaveWon[pod.container] || (hasLed && lastSeenLeading.started == pod.reported.started)
 	}
 	// If all survivors have joined after the last inspection, nothing is known about a silent gateway's role or data.
 	isKnown := func(pod *modelPod) bool { return g.joinedBefore(pod, g.now+1) }
@@ -299,9 +277,7 @@ func (g *groupTruth) lacksMajority() bool {
 	}
 	for _, pod := range g.livePods() {
 		isOnNode := pod.address != "" && pod.deleted == 0 && !pod.reported.isNodeLost
-		// The operator cannot time the start of a member before it has seen the member.
-		unreadySince := max(pod.readyChanged, g.seenFirst[pod.container])
-		isStarting := isOnNode && !pod.reported.isReady && g.now-unreadySince < startTime
+		isStarting := isOnNode && !pod.reported.isReady && g.now-pod.readyChanged < startTime
 		if isStarting || g.suffers(restless, pod.ordinal) || g.mayBeMeantToBeOff(pod) {
 			return false // Under OrderedReady, the pods that follow a starting pod are not lost either.
 		}

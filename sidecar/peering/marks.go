@@ -65,8 +65,8 @@ func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
 	return next
 }
 
-// roleOfFormerPrimary returns the role of a member that is marked as the primary. If it is silent and no member names
-// it, it may still lead, but no starting gateway must rely on that.
+// roleOfFormerPrimary returns the role of a member that is marked as the primary. If that member is silent and nobody
+// names it as the primary, the member may still lead, but no starting gateway must rely on that.
 func (g *group) roleOfFormerPrimary(gw *Gateway) gatewaypod.Role {
 	switch {
 	case g.followsAnother(gw):
