@@ -196,6 +196,10 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{"no gateway shows the election", "3 generated; mute 2 90 0; dead-node 0 90 20; backoff 1 400 45"},
 	{
+		"a silent replica has helped to replace a silent primary",
+		"3 generated; mute 2 90 0; dead-node 0 1800 20; backoff 1 400 45",
+	},
+	{
 		"a silent member has followed the restarted primary unseen",
 		"3 generated; mute 2 1800 0; evict 0 0 120; partition 2 60 0; crash 1 0 30; crash 0 0 0",
 	},

@@ -38,6 +38,14 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "(1) 2* 3", asReplica)},
 			"replica primary replica", "gw-0 to gw-1",
 		},
+		"a silent replica completes that quorum": {
+			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "", asReplica)},
+			"replica primary replica", "gw-0 to gw-1",
+		},
+		"a silent replica that is cut off does not": {
+			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* (3)", asReplica), listing(3, "", asReplica)},
+			"asked primary replica", "gw-0 to gw-1",
+		},
 		"a minority has not": {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "asked primary", "gw-0 to gw-1",
 		},
