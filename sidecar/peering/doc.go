@@ -31,8 +31,8 @@
 //   - A rightful primary is marked, and so is each member whose own reading shows that it follows that primary.
 //   - A member loses its mark if it follows another primary, or if its peering is off.
 //   - A candidate is marked as asked before its promotion, and so is a silent primary without a follower. Both may
-//     lead. A silent member is marked as a replica once another primary has a quorum. That quorum includes the silent
-//     members that the primary lists as connected.
+//     lead. A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary,
+//     and the silent members that the primary lists as connected.
 //
 // A member is empty if its container is stopped or its peering is off. Without a mark, a member is also empty if it
 // boots, waits for its sign, has never reached its primary, or is in a new group that no client has reached. Any other

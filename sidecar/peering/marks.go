@@ -102,23 +102,24 @@ func (g *group) isRightful(primary *Gateway, side []*Gateway) bool {
 		return true
 	}
 	hasHadTraffic := slices.ContainsFunc(side, func(gw *Gateway) bool { return !gw.NeverReady })
-	connected := slices.Concat(side, g.silentReplicasOf(primary))
+	connected := slices.Concat(side, g.silentSideOf(primary))
 	return hasHadTraffic && !slices.ContainsFunc(g.running(), func(gw *Gateway) bool {
 		return !slices.Contains(connected, gw) && g.mayHaveData(gw)
 	})
 }
 
-// silentReplicasOf returns the uninspected members that a primary lists as connected.
-func (g *group) silentReplicasOf(primary *Gateway) []*Gateway {
+// silentSideOf returns the uninspected members that are a given primary, or that the primary lists as connected.
+func (g *group) silentSideOf(primary *Gateway) []*Gateway {
 	return slices.DeleteFunc(g.running(), func(gw *Gateway) bool {
 		seen, _ := g.rowOf(primary, gw)
-		return !gw.isUninspected(g.key) || !seen.Up
+		isConnected := gw == primary || seen.Up
+		return !gw.isUninspected(g.key) || !isConnected
 	})
 }
 
 // markSide marks a rightful primary and its side. With a quorum, that primary has replaced any silent primary.
 func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, side []*Gateway) {
-	connected := len(side) + len(g.silentReplicasOf(primary))
+	connected := len(side) + len(g.silentSideOf(primary))
 	hasQuorum := connected >= quorumOf(len(g.running()))
 	for gw, mark := range next {
 		if hasQuorum && gw.isUninspected(g.key) && !g.claimed[gw.UID] {

@@ -38,7 +38,10 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "(1) 2* 3", asReplica)},
 			"replica primary replica", "gw-0 to gw-1",
 		},
-		"a silent replica completes that quorum": {
+		"a minority has not": {
+			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "asked primary", "gw-0 to gw-1",
+		},
+		"a silent replica completes a quorum": {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "", asReplica)},
 			"replica primary replica", "gw-0 to gw-1",
 		},
@@ -46,8 +49,9 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* (3)", asReplica), listing(3, "", asReplica)},
 			"asked primary replica", "gw-0 to gw-1",
 		},
-		"a minority has not": {
-			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "asked primary", "gw-0 to gw-1",
+		"a silent primary belongs to its own quorum": {
+			gateways{listing(1, "", asPrimary), listing(2, "", asReplica), listing(3, "(1) 2* 3", asReplica)},
+			"replica primary replica", "gw-0 to gw-1",
 		},
 		"a newcomer was elected": {
 			gateways{listing(2, "2 3*", asReplica), listing(3, "2 3*")}, "replica primary", "gw-0 to gw-2",
