@@ -20,8 +20,7 @@ func TestTheShortJourneyOfCI(t *testing.T) {
 	w.Phase("the rollout gate rejects a wrong change and passes its correction, and no request fails", func() {
 		gateways.Test(w.Context(), w.TB.(*testing.T), w.Env, gateways.Options{
 			Image: bymanifests.GatewayImage, Memory: "2Gi", Report: filepath.Join(w.Current.Root, "dist/e2e/report"),
-			Only:       recording.Step, // This is the step "short", with the project of init.
-			SharesNode: true,
+			Only: recording.Step, // This is the step "short", with the project of init.
 		})
 	})
 	w.Phase("the uninstallation leaves the gateways' data and nothing else", func() {

@@ -43,18 +43,6 @@ func (t loadTotals) since(before loadTotals) loadTotals {
 	}
 }
 
-// drain returns the field of the spec that sets the pre-stop wait, or "" for the default wait. A step that runs alone
-// saves time with a short wait.
-//
-// Steps that share a node keep the default wait, because a busy disk can stall the control plane for several seconds.
-// The node would then send requests to a gateway that is already quiesced.
-func (r *Run) drain() string {
-	if r.options.Parallel > 1 || r.options.SharesNode {
-		return ""
-	}
-	return shortDrain
-}
-
 // startLoad starts [loadScript], and waits until its requests arrive.
 func (r *Run) startLoad() {
 	r.script("load", 1000, "bash", loadScript)

@@ -14,7 +14,7 @@ import (
 func mistakes(r *Run) {
 	const revision = ".status.updateRevision"
 	r.Apply(env.Manifest("v1", "LimitRange", "sizes", "limits: [{type: Container, max: {memory: 64Gi}, default: {memory: 128Mi}}]"))
-	r.createShop("replicas: 3", "rolloutGate: {timeoutSeconds: 2}", exposed, r.drain())
+	r.createShop("replicas: 3", "rolloutGate: {timeoutSeconds: 2}", exposed)
 	r.Ready("shop")
 	r.startLoad()
 	good, kept := r.Field("statefulset/shop", revision), r.Field("pod/shop-1", ".metadata.uid")

@@ -12,7 +12,7 @@ import (
 // ports moves the listener and its targetPort under load. The first attempt also has a mistake.
 func ports(r *Run) {
 	const target = "{.spec.ports[0].targetPort} {.spec.selector.controller-revision-hash}"
-	r.createShop("replicas: 2", "rolloutGate: {timeoutSeconds: 2}", exposed, r.drain())
+	r.createShop("replicas: 2", "rolloutGate: {timeoutSeconds: 2}", exposed)
 	r.Ready("shop")
 	r.startLoad()
 	good := r.Field("statefulset/shop", ".status.updateRevision")

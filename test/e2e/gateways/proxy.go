@@ -46,7 +46,7 @@ type echoed struct {
 func proxy(r *Run) {
 	ca := r.startBackend()
 	plain := r.newProxy("--backend=" + plainBackend)
-	r.Create(plain.Manifests(), r.drain())
+	r.Create(plain.Manifests())
 	r.settles(rolloutstate.Stable)
 	r.checkCommands("shop-0")
 	r.Check("each method reaches an HTTP backend with its path, query and body", r.backendGetsRequests)
@@ -56,7 +56,7 @@ func proxy(r *Run) {
 	})
 	secure := r.newProxy("--backend="+secureBackend, "--backend-ca="+ca)
 	r.checkUnderLoad("a change to HTTPS", func() {
-		r.rollsOut(func() { r.Create(secure.Manifests(), r.drain()) })
+		r.rollsOut(func() { r.Create(secure.Manifests()) })
 		r.Gone("pod/shop-1")
 	})
 	r.checkCommands("shop-0")
@@ -131,9 +131,9 @@ func (r *Run) backendIsRejected(running guide.Project, flags ...string) {
 	first := r.Field("pod/shop-0", ".metadata.uid")
 	wrong := r.newProject(flags...)
 	wrong.Edit(guide.ServiceFile, projectTimeout, shortTimeout)
-	r.Create(wrong.Manifests(), r.drain())
+	r.Create(wrong.Manifests())
 	r.stopped(rolloutstate.Rejected, datapower.ReasonRequestFailed, "backend")
 	r.Gone("pod/shop-1")
-	r.Create(running.Manifests(), r.drain())
+	r.Create(running.Manifests())
 	assert.Equal(r, first, r.Field("pod/shop-0", ".metadata.uid"))
 }

@@ -39,7 +39,7 @@ func responses(r *Run) {
 	r.Create(secret("shop-ca", map[string]string{"ca.crt": root.certificatePEM()}))
 	r.setShopCertificate(leaf)
 	r.setShopResponse(shopResponse)
-	r.createShopService("replicas: 2", requestingGate, r.drain())
+	r.createShopService("replicas: 2", requestingGate)
 	r.Ready("shop")
 	r.startLoad()
 	r.checkRejected("a wrong response", "greeting",

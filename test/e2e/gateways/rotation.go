@@ -20,7 +20,7 @@ func rotation(r *Run) {
 	r.createShopInputs()
 	r.editShop("+GET", "+GET+POST")
 	setPassword("the-first-password")
-	r.createShopService("replicas: 3", exposed, r.drain(), losslessSwitchover,
+	r.createShopService("replicas: 3", exposed, losslessSwitchover,
 		"peering: [{name: sessions, domain: shop, passwordSecret: peers-password}]")
 	r.Ready("shop")
 	r.oneGroup()

@@ -57,7 +57,7 @@ func short(r *Run) {
 	const pod = recording.Healthy
 	project := r.newProject()
 	r.addTLS(project)
-	r.Create(project.Manifests(), r.drain())
+	r.Create(project.Manifests())
 	// The checks do not wait for the gate, because a report needs the REST responses most when the gate fails.
 	r.Becomes("pod/"+pod, containersReady, "True")
 	r.detectSimulator() // A run that is killed does not reach the check at the end of the step.
@@ -83,7 +83,7 @@ func short(r *Run) {
 		project.Edit(guide.ServiceFile, shortTimeout, longTimeout)
 		project.Edit(guide.DomainFile, missingFile, "")
 		project.SetResponse(`{"hello": "shop", "version": 2}`)
-		r.Create(project.Manifests(), r.drain())
+		r.Create(project.Manifests())
 		r.Eventually("the gate tries the change", func() bool { return r.state() != rolloutstate.Rejected })
 		r.settles(rolloutstate.Stable)
 		assert.NotEqual(r, first, r.Field("pod/"+pod, ".metadata.uid"), "The gateway must be replaced.")
@@ -174,7 +174,7 @@ func (r *Run) missingFileIsRejected(project guide.Project) {
 	// The gate waits this long for the object to come up. Meanwhile, the test records the objects of the canary.
 	project.Edit(guide.ServiceFile, projectTimeout, shortTimeout)
 	project.Append(guide.DomainFile, missingFile)
-	r.Create(project.Manifests(), r.drain())
+	r.Create(project.Manifests())
 	r.Eventually("the extra pod has started", func() bool {
 		canary := r.Get("pod/" + recording.Canary)
 		hasStarted := canary != nil && env.Field(canary, containersReady) == "True"

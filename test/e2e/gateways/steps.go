@@ -80,8 +80,6 @@ type Options struct {
 	Short bool
 	// Only, unless empty, names the only step that runs.
 	Only string
-	// SharesNode is true if other gateways run on the node, so that the node may be busy even during a single step.
-	SharesNode bool
 }
 
 func (o Options) selects(s step) bool {
