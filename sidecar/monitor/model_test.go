@@ -200,6 +200,10 @@ var pastViolations = []struct{ name, history string }{
 		"3 generated; mute 2 90 0; dead-node 0 1800 20; backoff 1 400 45",
 	},
 	{
+		"the successor of a cut-off primary restarts before an inspection has seen it",
+		"3 generated; partition 0 90 20; crash 1 5 12; dead-node 0 90 3",
+	},
+	{
 		"a silent member has followed the restarted primary unseen",
 		"3 generated; mute 2 1800 0; evict 0 0 120; partition 2 60 0; crash 1 0 30; crash 0 0 0",
 	},

@@ -30,9 +30,10 @@
 //   - A primary is rightful if it is marked, or if its side has had traffic and all other members are empty.
 //   - A rightful primary is marked, and so is each member whose own reading shows that it follows that primary.
 //   - A member loses its mark if it follows another primary, or if its peering is off.
-//   - A candidate is marked as asked before its promotion, and so is a silent primary without a follower. Both may
-//     lead. A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary,
-//     and the silent members that the primary lists as connected.
+//   - A candidate is marked as asked before its promotion. So is a silent primary without a follower, and a primary
+//     whose replica now follows an address without a mark. All of them may lead, but none ends the hold of a start.
+//   - A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary, and
+//     the silent members that the primary lists as connected.
 //
 // A member is empty if its container is stopped or its peering is off. Without a mark, a member is also empty if it
 // boots, waits for its sign, has never reached its primary, or is in a new group that no client has reached. Any other

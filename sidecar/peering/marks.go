@@ -132,7 +132,24 @@ func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, si
 		next[gw] = mark
 	}
 	mark.Role = gatewaypod.Primary
+	if g.hasUnmarkedSuccessor(primary) {
+		mark.Role = gatewaypod.Asked
+	}
 	next[primary] = mark
+}
+
+// hasUnmarkedSuccessor reports whether a marked replica of a primary now follows an address without a mark. The marks
+// still agree on the primary, but an empty gateway that starts at that address would erase the replica.
+func (g *group) hasUnmarkedSuccessor(primary *Gateway) bool {
+	return slices.ContainsFunc(g.running(), func(gw *Gateway) bool {
+		mark, _ := g.markOf(gw)
+		row, follows := gw.Peerings[g.key].followed()
+		successor := g.owners[row.Address]
+		wasReplica := mark.Primary == primary.Address.String()
+		hasLeft := follows && successor != primary
+		isSuccessorMarked := successor != nil && g.isMarked(successor)
+		return wasReplica && hasLeft && !isSuccessorMarked
+	})
 }
 
 // successionOf returns the change of the primary that a member's next mark records.

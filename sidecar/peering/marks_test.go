@@ -53,6 +53,10 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			gateways{listing(1, "", asPrimary), listing(2, "", asReplica), listing(3, "(1) 2* 3", asReplica)},
 			"replica primary replica", "gw-0 to gw-1",
 		},
+		"a replica follows a successor that has restarted": {
+			gateways{listing(1, "1* (2) (3)", asPrimary), listing(2, "", restarted), listing(3, "2* 3", asReplica)},
+			"asked - replica", "",
+		},
 		"a newcomer was elected": {
 			gateways{listing(2, "2 3*", asReplica), listing(3, "2 3*")}, "replica primary", "gw-0 to gw-2",
 		},

@@ -17,7 +17,7 @@ type Role string
 const (
 	Replica Role = "replica"
 	// Asked means that the member may be the primary. Either the operator has asked it to become the primary and does
-	// not know the result, or it was the primary, is silent, and no member names it.
+	// not know the result, or it was the primary, and the other members may have replaced it.
 	Asked   Role = "asked"
 	Primary Role = "primary"
 )
