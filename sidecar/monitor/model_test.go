@@ -204,6 +204,14 @@ var pastViolations = []struct{ name, history string }{
 		"3 generated; partition 0 90 20; crash 1 5 12; dead-node 0 90 3",
 	},
 	{
+		"the replica of an unseen successor is silent",
+		"3 generated; partition 0 90 20; mute 2 90 0; crash 1 5 12; dead-node 0 90 3",
+	},
+	{
+		"a cut-off replica still names the dead primary",
+		"5 generated; partition 4 400 30; dead-node 0 400 20; crash 1 5 12",
+	},
+	{
 		"a silent member has followed the restarted primary unseen",
 		"3 generated; mute 2 1800 0; evict 0 0 120; partition 2 60 0; crash 1 0 30; crash 0 0 0",
 	},

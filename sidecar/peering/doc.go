@@ -31,7 +31,8 @@
 //   - A rightful primary is marked, and so is each member whose own reading shows that it follows that primary.
 //   - A member loses its mark if it follows another primary, or if its peering is off.
 //   - A candidate is marked as asked before its promotion. So is a silent primary without a follower, and a primary
-//     whose replica now follows an address without a mark. All of them may lead, but none ends the hold of a start.
+//     whose replica follows an address without a mark, or is silent while the primary has no quorum. All of them may
+//     lead, but none ends the hold of a start.
 //   - A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary, and
 //     the silent members that the primary lists as connected.
 //

@@ -62,6 +62,14 @@ func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
 			}
 		}
 	}
+	for gw, mark := range next {
+		before, _ := g.markOf(gw)
+		staysPrimary := mark.Role == gatewaypod.Primary && before.PrimaryPod == gw.Name
+		if staysPrimary && g.mayHaveSuccessor(gw) {
+			mark.Role = gatewaypod.Asked
+			next[gw] = mark
+		}
+	}
 	return next
 }
 
@@ -119,8 +127,7 @@ func (g *group) silentSideOf(primary *Gateway) []*Gateway {
 
 // markSide marks a rightful primary and its side. With a quorum, that primary has replaced any silent primary.
 func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, side []*Gateway) {
-	connected := len(side) + len(g.silentSideOf(primary))
-	hasQuorum := connected >= quorumOf(len(g.running()))
+	hasQuorum := g.leadsQuorum(primary)
 	for gw, mark := range next {
 		if hasQuorum && gw.isUninspected(g.key) && !g.claimed[gw.UID] {
 			mark.Role = gatewaypod.Replica
@@ -132,23 +139,30 @@ func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, si
 		next[gw] = mark
 	}
 	mark.Role = gatewaypod.Primary
-	if g.hasUnmarkedSuccessor(primary) {
-		mark.Role = gatewaypod.Asked
-	}
 	next[primary] = mark
 }
 
-// hasUnmarkedSuccessor reports whether a marked replica of a primary now follows an address without a mark. The marks
+// leadsQuorum reports whether a quorum of the running members, silent ones included, is connected to a primary.
+func (g *group) leadsQuorum(primary *Gateway) bool {
+	connected := len(g.sideOf(primary)) + len(g.silentSideOf(primary))
+	return connected >= quorumOf(len(g.running()))
+}
+
+// mayHaveSuccessor reports whether a marked replica of a primary may now follow an address without a mark. The marks
 // still agree on the primary, but an empty gateway that starts at that address would erase the replica.
-func (g *group) hasUnmarkedSuccessor(primary *Gateway) bool {
+func (g *group) mayHaveSuccessor(primary *Gateway) bool {
 	return slices.ContainsFunc(g.running(), func(gw *Gateway) bool {
 		mark, _ := g.markOf(gw)
+		if gw == primary || mark.Primary != primary.Address.String() {
+			return false
+		}
+		if gw.isUninspected(g.key) {
+			return !g.leadsQuorum(primary)
+		}
 		row, follows := gw.Peerings[g.key].followed()
-		successor := g.owners[row.Address]
-		wasReplica := mark.Primary == primary.Address.String()
-		hasLeft := follows && successor != primary
-		isSuccessorMarked := successor != nil && g.isMarked(successor)
-		return wasReplica && hasLeft && !isSuccessorMarked
+		followed := g.owners[row.Address]
+		followsMarked := followed != nil && g.isMarked(followed)
+		return follows && !followsMarked
 	})
 }
 
