@@ -196,6 +196,10 @@ var pastViolations = []struct{ name, history string }{
 	},
 	{"no gateway shows the election", "3 generated; mute 2 90 0; dead-node 0 90 20; backoff 1 400 45"},
 	{
+		"a new sidecar finds that a silent primary is replaced",
+		"3 generated; mute 2 90 0; dead-node 0 1800 0; restart-sidecar 0 0 20; backoff 1 400 45",
+	},
+	{
 		"a silent replica has helped to replace a silent primary",
 		"3 generated; mute 2 90 0; dead-node 0 1800 20; backoff 1 400 45",
 	},

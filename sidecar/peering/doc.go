@@ -30,9 +30,10 @@
 //   - A primary is rightful if it is marked, or if its side has had traffic and all other members are empty.
 //   - A rightful primary is marked, and so is each member whose own reading shows that it follows that primary.
 //   - A member loses its mark if it follows another primary, or if its peering is off.
-//   - A candidate is marked as asked before its promotion. So is a silent primary without a follower, and a primary
-//     whose replica follows an address without a mark, or is silent while the primary has no quorum. All of them may
-//     lead, but none ends the hold of a start.
+//   - A candidate is marked as asked before its promotion. A member with that mark may lead, but a starting gateway
+//     still waits for a primary.
+//   - A primary is also marked as asked if it may have been replaced. There are three such cases. The primary is silent
+//     and has no follower. A replica follows an address without a mark. A replica is silent, and there is no quorum.
 //   - A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary, and
 //     the silent members that the primary lists as connected.
 //

@@ -73,8 +73,8 @@ func (g *group) nextMarks() map[*Gateway]gatewaypod.Mark {
 	return next
 }
 
-// roleOfFormerPrimary returns the role of a member that is marked as the primary. If that member is silent and nobody
-// names it as the primary, the member may still lead, but no starting gateway must rely on that.
+// roleOfFormerPrimary returns the role of a member that is marked as the primary. If that member is silent and no other
+// member names it as the primary, the member may still lead, but no starting gateway must rely on that.
 func (g *group) roleOfFormerPrimary(gw *Gateway) gatewaypod.Role {
 	switch {
 	case g.followsAnother(gw):

@@ -45,7 +45,7 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "", asReplica)},
 			"replica primary replica", "gw-0 to gw-1",
 		},
-		"a silent replica that is cut off does not": {
+		"a silent replica that is cut off completes no quorum": {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* (3)", asReplica), listing(3, "", asReplica)},
 			"asked primary replica", "gw-0 to gw-1",
 		},
@@ -56,6 +56,13 @@ func TestWhichMembersGetAMark(t *testing.T) {
 		"a replica follows a successor that has restarted": {
 			gateways{listing(1, "1* (2) (3)", asPrimary), listing(2, "", restarted), listing(3, "2* 3", asReplica)},
 			"asked - replica", "",
+		},
+		"a primary without a quorum has a silent replica": {
+			gateways{listing(1, "1* (2)", asPrimary), listing(2, "", asReplica)}, "asked replica", "",
+		},
+		"a primary with a quorum has a silent replica": {
+			gateways{listing(1, "1* 2 (3)", asPrimary), listing(2, "1* 2 (3)", asReplica), listing(3, "", asReplica)},
+			"primary replica replica", "",
 		},
 		"a newcomer was elected": {
 			gateways{listing(2, "2 3*", asReplica), listing(3, "2 3*")}, "replica primary", "gw-0 to gw-2",
