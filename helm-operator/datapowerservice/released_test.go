@@ -24,9 +24,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // fixedKeyPair returns the same bytes in each run, because Ed25519 signs without randomness.
@@ -65,7 +68,9 @@ func (n *namespace) digestOfRevision() string {
 	require.NoError(n, n.reconcile())
 	byName := map[string]any{}
 	for ref, data := range n.stored() {
-		byName[ref.Kind+"/"+ref.Name] = uncompressed(n, data)
+		plain := uncompressed(n, data)
+		delete(plain, "peers.sh") // A new object gets the present script, and a stored object keeps its own.
+		byName[ref.Kind+"/"+ref.Name] = plain
 	}
 	text, err := json.Marshal(byName)
 	require.NoError(n, err)
@@ -179,6 +184,41 @@ func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
 	released, err := os.ReadFile("testdata/revisions-3ff185d.txt")
 	require.NoError(t, err, digests.String())
 	assert.Equal(t, string(released), digests.String())
+}
+
+// The upgrade guide names the edit of initCmds.
+func TestAStoredPeersScriptStaysUntilInitCmdsChange(t *testing.T) {
+	const peered, ranked = "peering: [{name: sessions, domain: shop}]", "echo priority"
+	s := newNamespace(t).startWith("")
+	s.specify([]string{"admin"}, []string{"shop"}, peered)
+	s.digestOfRevision()
+	before := s.template()
+	key, err := assembly.SealKey(t.Context(), s.cr, s.staging().Cluster)
+	require.NoError(t, err)
+	for ref, data := range s.stored() {
+		if data["peers.sh"] == nil {
+			continue
+		}
+		secret := &corev1.Secret{ObjectMeta: named(ref.Name)}
+		require.NoError(t, s.api.Get(t.Context(), client.ObjectKeyFromObject(secret), secret))
+		secret.Data["peers.sh"] = []byte(ranked)
+		object := revision.Object{Ref: ref, Data: secret.Data}
+		secret.Annotations[revision.SealAnnotation] = revision.Packer{Key: []byte(key)}.Seal(object)
+		s.put(secret)
+	}
+	scriptOf := func(template string) (script string) {
+		for _, data := range s.mounted(template) {
+			script += string(data["peers.sh"])
+		}
+		return script
+	}
+
+	s.restart()
+	assert.Equal(t, before, s.template())
+	assert.Equal(t, ranked, scriptOf(before))
+
+	s.specify([]string{"admin"}, []string{"shop"}, peered, `initCmds: ["true"]`)
+	assert.Contains(t, scriptOf(s.template()), "All members keep the default priority")
 }
 
 func TestOnlyTheExporterClosesTheSNMPCommunity(t *testing.T) {

@@ -42,7 +42,7 @@ func TestInitInstallsTheRevision(t *testing.T) {
 
 		simulated, err := config.Assemble(mounted(t, r))
 		require.NoError(t, err)
-		simulated, _ = simulated.WithPeers(0, []string{"127.0.0.1"})
+		simulated, _ = simulated.WithPeers(config.Unranked, []string{"127.0.0.1"})
 		first := p.files()
 		assert.Empty(t, config.Load(first).Errors)
 		assert.Equal(t, config.Load(simulated).Domains, config.Load(first).Domains, "simulated pods get the same")

@@ -61,16 +61,15 @@ func proxiedClosedPort(t *testing.T, sniffed int64) string {
 func TestOnlyAResponseShowsThatAPeerListens(t *testing.T) {
 	closed, member := closedPort(t), monitorPort(t, tls.VersionTLS12)
 	for name, c := range map[string]struct {
-		monitors                  string
-		ordinal, waited, priority int
+		monitors        string
+		ordinal, waited int
 	}{
-		"a member listens":                  {member, 2, 0, 3},
-		"a member demands TLS 1.3":          {monitorPort(t, tls.VersionTLS13), 2, 0, 3},
-		"priority is bounded":               {member, 300, 0, 255},
-		"a gateway lacks one peering":       {member + " " + closed, 2, 30, 3},
-		"the peer never starts":             {closed, 0, 30, 1},
-		"a proxy closes at once":            {proxiedClosedPort(t, 0), 1, 30, 2},
-		"a proxy waits for the first bytes": {proxiedClosedPort(t, 5), 1, 30, 2},
+		"a member listens":                  {member, 2, 0},
+		"a member demands TLS 1.3":          {monitorPort(t, tls.VersionTLS13), 2, 0},
+		"a gateway lacks one peering":       {member + " " + closed, 2, 30},
+		"the peer never starts":             {closed, 0, 30},
+		"a proxy closes at once":            {proxiedClosedPort(t, 0), 1, 30},
+		"a proxy waits for the first bytes": {proxiedClosedPort(t, 5), 1, 30},
 	} {
 		p := newPod(t, "bash", peeredRevision(t))
 		p.mountSign(signFor(peeringstart.Next, 0))
@@ -78,7 +77,7 @@ func TestOnlyAResponseShowsThatAPeerListens(t *testing.T) {
 		p.env = append(p.env, fmt.Sprint("DATAPOWER_OPERATOR_POD_NAME=my-gw-", c.ordinal))
 		output, err := p.command("peers.sh", "1", c.monitors).Output()
 		require.NoError(t, err, name)
-		assert.Equal(t, fmt.Sprintf("  priority %d\n  peer 127.0.0.1\n", c.priority), string(output), name)
+		assert.Equal(t, "  peer 127.0.0.1\n", string(output), name)
 		assert.Equal(t, fmt.Sprintln(c.waited), p.read("clock"), name)
 	}
 }
@@ -100,7 +99,7 @@ func TestPeersAreResolvedAgainWhileWaiting(t *testing.T) {
 	p.env = append(p.env, "DATAPOWER_OPERATOR_POD_NAME=gw-1")
 	output, err := p.command("peers.sh", "1", monitorPort(t, tls.VersionTLS12)).Output()
 	require.NoError(t, err)
-	assert.Equal(t, "  priority 2\n  peer 127.0.0.1\n", string(output))
+	assert.Equal(t, "  peer 127.0.0.1\n", string(output))
 	assert.Equal(t, "45\n", p.read("clock"))
 }
 

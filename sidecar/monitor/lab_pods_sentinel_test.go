@@ -104,7 +104,9 @@ func (l *lab) start(ordinal int) {
 	if !l.sleep(l.boot) {
 		return
 	}
+	rank := ordinal
 	if l.readsSigns {
+		rank = config.Unranked
 		l.await(3*time.Minute, func() error { return l.sign(ordinal) })
 	}
 	pods := l.snapshot()
@@ -114,7 +116,7 @@ func (l *lab) start(ordinal int) {
 			peers = append(peers, pod.address)
 		}
 	}
-	files, _ := config.Files{"drouter/config/auto-startup.cfg": []byte(labConfig)}.WithPeers(ordinal, peers)
+	files, _ := config.Files{"drouter/config/auto-startup.cfg": []byte(labConfig)}.WithPeers(rank, peers)
 	instance := l.host.NewInstance(simulator.InstanceOptions{
 		Address: pods[ordinal].address, Files: files, Peering: backend.Redis{}, Settings: simulator.Settings{Variant: l.variant},
 		BeforeReset: func(string, string) { l.note("reset of gw-%d", ordinal) },

@@ -91,13 +91,22 @@ func (w *world) runGateway(pod *modelPod) {
 	}
 	if c.members == nil && c.booted > 0 && w.now >= c.booted+c.loadTime {
 		w.log("%s starts its peerings", pod.name())
-		w.load(c, pod.ordinal+1)
+		w.load(c, w.priorityOf(pod))
 	}
 	if isDisabled := w.suffers(disabledMember, pod.ordinal); c.members != nil && isDisabled != c.disabledByPerson {
 		c.disabledByPerson = isDisabled
 		w.judge.groups[w.peerings()[0]].personSwitches()
 		w.setAdminState(c, w.peerings()[0], !isDisabled)
 	}
+}
+
+// priorityOf is the default for spec.peering. A hand-written peering ranks its pods, as API Connect does.
+func (w *world) priorityOf(pod *modelPod) int {
+	const defaultPriority = 100
+	if w.has(generated) {
+		return defaultPriority
+	}
+	return pod.ordinal + 1
 }
 
 func (w *world) load(c *container, priority int) {

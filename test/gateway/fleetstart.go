@@ -127,7 +127,11 @@ func (f *Fleet) launch(p *pod, limits startscript.Limits) (instance *Instance, d
 	if err != nil {
 		return nil, false // an object that the pod mounts is missing
 	}
-	files, discovers = files.WithPeers(p.ordinal(), f.peersOf(p))
+	rank := p.ordinal()
+	if isGenerated := len(peeringstart.PodOf(p.object).Peerings) > 0; isGenerated {
+		rank = config.Unranked
+	}
+	files, discovers = files.WithPeers(rank, f.peersOf(p))
 	if discovers && f.waits(p, monitorPorts(config.Load(files)), limits) {
 		return nil, true
 	}

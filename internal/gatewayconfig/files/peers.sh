@@ -1,10 +1,13 @@
 #!/bin/bash
-# Prints this pod's settings of a gateway-peering object: its priority, and all other pods as peers.
+# Prints this pod's settings of a gateway-peering object: all other pods as peers.
 #
 #   peers.sh HEALTH-PORT "MONITOR-PORT..." [NODE-PROGRAM]
 #
 # A gateway that reaches no peer founds a group, so pods that start together would found one each. Therefore the script
-# ends only when the sidecar's sign permits the start. The Go package internal/peeringstart explains the signs.
+# ends only when the sidecar's sign permits the start. The Go package peeringstart explains the signs.
+#
+# All members keep the default priority. An election then prefers the member with the most data. With different
+# priorities, a member that has just restarted could win, and the other members would copy its empty store.
 set -eu
 
 monitor_ports=$2
@@ -108,7 +111,6 @@ until read_sign && may_start; do
 done
 say "$reason"
 
-echo "  priority $((ordinal < 255 ? ordinal + 1 : 255))"
 for peer in $peers; do
   echo "  peer $peer"
 done

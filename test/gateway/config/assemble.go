@@ -85,9 +85,17 @@ func (f Files) unpack(folder string, packed []byte) error {
 	}
 }
 
-// WithPeers returns the files with a pod's priority and peers in place of each line "# @PEERS@", and whether there was one.
-func (f Files) WithPeers(ordinal int, others []string) (files Files, found bool) {
-	marker, lines := []byte("# @PEERS@\n"), fmt.Appendf(nil, "  priority %d\n", min(ordinal+1, priority.Max))
+// Unranked is the rank of a pod with spec.peering, which keeps the default priority.
+const Unranked = -1
+
+// WithPeers returns the files with a pod's peers in place of each line "# @PEERS@", and whether there was one. A pod
+// with a rank, such as its ordinal, also gets the priority rank+1, as in API Connect.
+func (f Files) WithPeers(rank int, others []string) (files Files, found bool) {
+	marker := []byte("# @PEERS@\n")
+	var lines []byte
+	if rank != Unranked {
+		lines = fmt.Appendf(nil, "  priority %d\n", min(rank+1, priority.Max))
+	}
 	for _, other := range others {
 		lines = fmt.Appendf(lines, "  peer %s\n", other)
 	}

@@ -125,6 +125,18 @@ func switchover(g *group) {
 	g.has("old new", 1, 2, 3)
 }
 
+// restartDuringElection lets the member 2 return empty, with a given priority, just after the primary has died.
+func restartDuringElection(g *group, priority int) {
+	g.start(4, 1)
+	g.shows("1* 2 3 4", 2, 3, 4)
+	g.kill(2)
+	g.shows("1* (2) 3 4", 3, 4)
+	restarted := g.add(2, 3)
+	restarted.options.Priority = priority
+	g.kill(1)
+	require.NoError(g, restarted.Enable())
+}
+
 var behaviours = []behaviour{
 	{"a member without peers founds a group", Variant{}, func(g *group) {
 		g.start(4)
@@ -216,6 +228,14 @@ var behaviours = []behaviour{
 		g.start(1, 2)
 		g.has("", 2, 3)
 		g.shows("1* 2 3", 1, 2, 3)
+	}},
+	{"an empty replica with the lowest priority is elected, and erases the others", Variant{}, func(g *group) {
+		restartDuringElection(g, 2)
+		g.has("", 3, 4)
+	}},
+	{"among equal priorities, a replica with the data is elected", Variant{}, func(g *group) {
+		restartDuringElection(g, 3)
+		g.has("old", 2, 3, 4)
 	}},
 	{"a primary that was cut off returns as a replica", Variant{}, func(g *group) {
 		g.members[1].Isolate(true)

@@ -64,9 +64,10 @@ func TestParallelColdStartsFormOneGroupEach(t *testing.T) {
 	services.Wait()
 }
 
-// discover returns the options of a pod's member, with the priority and the peers that the script prints.
+// discover returns the options of a pod's member, with the peers that the script prints.
 func (g *group) discover(path string, ordinal int) (Options, error) {
 	options := Options{Name: "sessions", Address: g.subnet + strconv.Itoa(ordinal+1), Port: 17000, MonitorPort: 27000, Password: "secret"}
+	options.Priority = 100 // The script keeps the default.
 	volume, sign := g.TempDir(), "join u 1"
 	if ordinal == 0 {
 		sign = "found u 1"
@@ -87,12 +88,7 @@ func (g *group) discover(path string, ordinal int) (Options, error) {
 	}
 	output, err := script.Output()
 	for line := range strings.Lines(string(output)) {
-		switch command, value, _ := strings.Cut(strings.TrimSpace(line), " "); command {
-		case "priority":
-			options.Priority = number(value)
-		case "peer":
-			options.Peers = append(options.Peers, value)
-		}
+		options.Peers = append(options.Peers, strings.TrimPrefix(strings.TrimSpace(line), "peer "))
 	}
 	return options, err
 }

@@ -222,27 +222,35 @@ func (n *modelNode) ping() {
 	}
 }
 
-// elect fails over with a quorum and a majority of all known Sentinels, dead ones included.
+// elect fails over with a quorum and a majority of all known Sentinels, dead ones included. A voter begins no
+// election of its own: Redis's manual of Sentinel says that it waits twice the failover timeout.
 func (n *modelNode) elect() {
 	if !n.down(n.primary) {
 		return
 	}
-	votes := 1
+	voters := []*modelNode{n}
 	for address := range n.voters {
 		if other := n.reach(address); other != nil && other.primary == n.primary && other.down(n.primary) {
-			votes++
+			voters = append(voters, other)
 		}
 	}
-	if best := n.bestReplica(); best != nil && votes >= max(quorum, (len(n.voters)+1)/2+1) {
+	if best := n.bestReplica(); best != nil && len(voters) >= max(quorum, (len(n.voters)+1)/2+1) {
 		n.promote(best)
+		for _, voter := range voters {
+			voter.follow(n.primary, n.primaryEpoch)
+		}
 	}
 }
 
+// bestReplica prefers the lowest priority, and then the highest offset. So an empty replica can win.
 func (n *modelNode) bestReplica() (best *modelNode) {
+	precedes := func(a, b *modelNode) bool {
+		return cmp.Or(a.options.Priority-b.options.Priority, b.offset-a.offset) < 0
+	}
 	for _, other := range n.nodes {
 		_, known := n.known[other.options.Address]
-		eligible := known && n.reaches(other) && !other.writable() && other.options.Priority > 0 && other.offset > 0
-		if eligible && (best == nil || other.options.Priority < best.options.Priority) {
+		eligible := known && n.reaches(other) && !other.writable() && other.options.Priority > 0
+		if eligible && (best == nil || precedes(other, best)) {
 			best = other
 		}
 	}
