@@ -209,6 +209,8 @@ func (j *judge) beforeAdminState(pod *modelPod, name string, isEnabled bool) {
 		g.refounded = j.now
 	}
 	j.require(g.mayErase(pod), "keeping: the operator disabled the last copy of %s, in %s", name, pod.name())
+	j.require(!g.isCutOffFromCopies(pod), "keeping: the operator disabled %s in %s, which cannot get the data again",
+		name, pod.name())
 	j.require(!g.follows(pod, pod), "keeping: the operator disabled the primary of %s", name)
 	j.require(!g.isWhole(), "quiet: the operator disabled the healthy peering %s in %s", name, pod.name())
 }

@@ -106,6 +106,16 @@ func (g *groupTruth) inspects(pod *modelPod) {
 	}
 }
 
+// isCutOffFromCopies reports whether a member has the data, and all other members with the data have long been cut off.
+func (g *groupTruth) isCutOffFromCopies(pod *modelPod) bool {
+	mayBeReachable := func(other *modelPod) bool {
+		since := other.container.isolatedSince
+		return other != pod && (since == 0 || g.now-since <= lagTime)
+	}
+	hasOtherCopy := len(g.holders) > 1
+	return g.holds(pod) && hasOtherCopy && !slices.ContainsFunc(g.holders, mayBeReachable)
+}
+
 // mayErase lists the cases in which the operator, or a command without a warning, may erase a member.
 func (g *groupTruth) mayErase(pod *modelPod) bool {
 	g.read()

@@ -228,6 +228,28 @@ var pastViolations = []struct{ name, history string }{
 		"5 generated two-peerings early-rest link=eager join=alive unknown=all; crash 0 5 3; partition 1 90 12; " +
 			"dead-node 2 5 120",
 	},
+	{"a restarted replica starts empty during an election", "4 generated; crash 1 5 24; crash 0 5 0"},
+	{
+		"a restarted member founds a group during an election",
+		"5 generated early-rest link=eager join=alive unknown=all; crash 0 5 3; mute 4 20 30; partition 1 90 12; " +
+			"dead-node 2 5 120",
+	},
+	{
+		"a restarted member joins an empty founder, and no survivor can be promoted",
+		"4 generated early-rest slow own=always join=alive unknown=all; evict 0 90 57; backoff 1 90 12; crash 2 5 3",
+	},
+	{
+		"the replica of a dead successor cannot reach the former primary",
+		"3 generated; partition 0 90 20; crash 1 5 35; dead-node 0 90 3",
+	},
+	{
+		"a member without a mark cannot reach the promoted survivor",
+		"4 slow; partition 1 1800 0; crash 2 0 20; disable 0 90 12; evict 0 0 120; disable 3 90 0",
+	},
+	{
+		"the first inspection of a peering comes long after its founder's start",
+		"1 ordered early-rest; unready 0 1800 0; mute 0 400 45; scale 1 90 12; pause 0 1800 30; evict 0 20 0",
+	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

@@ -104,6 +104,7 @@
 //   - No member is reset without a live primary, except to start an empty group. See "New members".
 //   - Members are reset one at a time, the primary last. The next waits until the previous lists all active members.
 //   - Disabling a peering erases the member's data. It replaces the action only if the gateway refuses the action.
+//     A member that may have the data is only disabled while the primary has a quorum.
 //   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
 //     unless the unknown value is the own role of a member that is disconnected from a primary with a quorum.
 //

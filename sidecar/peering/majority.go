@@ -58,7 +58,7 @@ func (p *planner) censusOf(g *group) (count census) {
 
 // hasStartingMember reports whether a new gateway is already in the group, and is still within its start time.
 func (p *planner) hasStartingMember(g *group) bool {
-	return g.anyActive(func(gw *Gateway) bool { return gw.NeverReady && !p.overdue(forBoot.of(gw.Name, g.key)) })
+	return g.anyActive(func(gw *Gateway) bool { return gw.NeverReady && !p.overdue(forBoot.of(gw.Name)) })
 }
 
 // mayBeDisabledByRevision reports whether a rollout may be about to enable or disable the peering in all gateways.
@@ -69,7 +69,7 @@ func (g *group) mayBeDisabledByRevision(gw *Gateway) bool {
 // isLost reports whether a gateway has been outside the group for too long. The waits carry the pod's name, so that
 // a successor of the pod does not begin them again.
 func (p *planner) isLost(g *group, gw *Gateway) bool {
-	hasExceededStartTime := p.overdue(forBoot.of(gw.Name, g.key))
+	hasExceededStartTime := p.overdue(forBoot.of(gw.Name))
 	return hasExceededStartTime || (!gw.isStarting() && p.overdue(forLoss.of(gw.Name, g.key)))
 }
 

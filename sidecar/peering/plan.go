@@ -158,6 +158,9 @@ func Decide(gateways []*Gateway, overdue func(Wait) bool) Plan {
 		if gw.Unanswered && gw.Ready && gw.serving() {
 			p.wait(forResponse, gw.UID)
 		}
+		if gw.NeverReady && gw.isStarting() { // The start time also runs while no gateway reports a peering yet.
+			p.Waits = append(p.Waits, forBoot.of(gw.Name))
+		}
 		for key, member := range gw.Peerings {
 			if member.Cluster && !member.Disabled {
 				p.Findings[Target{gw.UID, key}] = Finding{Unmanaged: true, Problem: Problem{Message: "not managed: cluster mode"}}
@@ -244,7 +247,7 @@ func (p *planner) inspect(g *group, gw *Gateway) Finding {
 	case !g.hasQuorum():
 		finding.Problem = p.lost(g, gw)
 	case g.disconnected[gw.UID]:
-		isStarting := !gw.Ready && !p.overdue(forBoot.of(gw.Name, g.key))
+		isStarting := !gw.Ready && !p.overdue(forBoot.of(gw.Name))
 		isExcused := isStarting || (isOtherStarting && g.active[gw.UID])
 		brief := p.missing(g, gw, finding)
 		finding.Problem = Problem{

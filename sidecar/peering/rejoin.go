@@ -63,6 +63,9 @@ func (g *group) mayDisable(gw *Gateway) bool {
 	if g.primary == nil || g.primary.isUninspected(g.key) || !g.primary.serving() {
 		return false
 	}
+	if g.mayHaveData(gw) && !g.hasQuorum() { // The primary may be cut off, and could then not send the data again.
+		return false
+	}
 	return g.namesPeer(gw, func(peer *Gateway) bool { return g.active[peer.UID] })
 }
 
