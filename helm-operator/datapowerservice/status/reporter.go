@@ -83,6 +83,9 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if err != nil {
 		return kind.Report{}, err
 	}
+	if in.Orphans, err = r.countOrphans(ctx, in); err != nil {
+		return kind.Report{}, err
+	}
 	if in.ForeignDefinitions, err = r.ForeignCRDs(ctx); err != nil {
 		return kind.Report{}, err
 	}
@@ -268,7 +271,7 @@ func (r *Reporter) Watches() []kind.Watch {
 	return append([]kind.Watch{
 		{Object: &appsv1.StatefulSet{}, Requests: requests("DataPowerService")},
 		{Object: serviceMetadata(), Requests: requests("DataPowerService")},
-		{Object: &corev1.Pod{}, Requests: requests("StatefulSet")}, // which has the name of its service
+		{Object: &corev1.Pod{}, Requests: podChanged},
 		{Object: &v1beta1.DataPowerRollout{}, Requests: requests("DataPowerService"), Required: true},
 		{Object: newAutoscaler(), Requests: autoscalerChanged},
 	}, routeWatches()...)

@@ -49,6 +49,23 @@ func TestARejectionOutlastsTheStatefulSetAndTheRecordsConfigMap(t *testing.T) {
 	assert.Equal(t, good, s.LosePod("gw-0"))
 }
 
+// The status advises a deletion with orphaning for a field that cannot change.
+func TestGatewaysThatOutliveTheirStatefulSetAreNoOutage(t *testing.T) {
+	s := shared.Start(t, "orphans", "replicas: 2")
+	s.Says("dp/gw", "Available", "True")
+	s.OrphanStatefulSet()
+	s.Says("dp/gw", "Ready", "True")
+
+	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause=true")
+	s.Says("dp/gw", "Warning", "True")
+	s.Kubectl("delete", "statefulset/gw", "--cascade=orphan")
+	s.Delete("pod/gw-1")
+	s.Says("dp/gw", "Available", "True", "1 of 2 gateways are ready")
+	assert.Empty(t, s.Kubectl("get", "events", "--field-selector=reason=Outage", "--output=name"))
+	s.Delete("pod/gw-0")
+	s.Says("dp/gw", "Available", "False Outage")
+}
+
 func TestAKnownMistakeDoesNotCostTheOnlyGateway(t *testing.T) {
 	s := shared.Start(t, "known-mistake", rollouttest.QuickGate, "replicas: 1")
 	good, pod := s.Desired(), s.UIDs("pod/gw-0")
