@@ -24,9 +24,9 @@ func gatewaysOf(in Input) (ready, desired int32) {
 		return in.Foreign.Serving, max(in.Foreign.Replicas, ptr.Deref(in.Service.Spec.Replicas, 1))
 	case in.StatefulSet != nil:
 		set := in.StatefulSet
-		return rolloutstate.GatewaysAmong(set, max(set.Status.ReadyReplicas, in.Orphans)), desiredReplicas(set)
+		return rolloutstate.GatewaysAmong(set, max(set.Status.ReadyReplicas, in.orphans())), desiredReplicas(set)
 	}
-	return in.Orphans, ptr.Deref(in.Service.Spec.Replicas, 1)
+	return in.orphans(), ptr.Deref(in.Service.Spec.Replicas, 1)
 }
 
 // isAsleep reports whether the service hibernates, and the user has not woken it.
@@ -69,7 +69,7 @@ func selectsNoGateway(in Input) bool {
 	if deployed == nil || deployed.Selected == "" {
 		return false
 	}
-	return !slices.ContainsFunc(in.Pods, func(pod corev1.Pod) bool {
+	return !slices.ContainsFunc(slices.Concat(in.Pods, in.Orphans), func(pod corev1.Pod) bool {
 		isReady, _ := gatewaypod.Ready(&pod)
 		return isReady && gatewaypod.Revision(&pod) == deployed.Selected
 	})

@@ -51,7 +51,7 @@ func lostPod(in Input) bool {
 	if in.StatefulSet != nil {
 		ready = readyPods(in)
 	}
-	return !hibernated(in) && max(ready, in.Orphans, in.Foreign.Serving) < ptr.Deref(in.Service.Status.Replicas, 0)
+	return !hibernated(in) && max(ready, in.orphans(), in.Foreign.Serving) < ptr.Deref(in.Service.Status.Replicas, 0)
 }
 
 // find returns the condition of a type, or the zero condition.

@@ -29,8 +29,8 @@ type Input struct {
 	Orphaned bool
 	// Pods are the pods that the StatefulSet owns, in any order.
 	Pods []corev1.Pod
-	// Orphans is the number of serving gateways that have outlived their StatefulSet, and that no successor counts yet.
-	Orphans int32
+	// Orphans are the serving gateways that have outlived their StatefulSet, and that no successor counts yet.
+	Orphans []corev1.Pod
 	// Foreign is set only while the service has no pod of ours.
 	Foreign Foreign
 	// Rollouts are the DataPowerRollouts of the service, in any order.

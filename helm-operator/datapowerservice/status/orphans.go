@@ -3,10 +3,10 @@
 package status
 
 import (
-	"cmp"
 	"context"
+	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -14,26 +14,36 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
-// countOrphans returns [Input.Orphans]. Orphans only keep a service available. The pods of a deleted service with the
-// same name are about to terminate, so they must not make a new service available.
-func (r *Reporter) countOrphans(ctx context.Context, in Input) (count int32, _ error) {
+// findOrphans returns [Input.Orphans]. A service that has not served yet has none, because the pods of a deleted
+// service with the same name are about to terminate.
+func (r *Reporter) findOrphans(ctx context.Context, in Input) (orphans []corev1.Pod, _ error) {
 	set := in.StatefulSet
 	countsItsPods := set != nil && set.DeletionTimestamp == nil && set.Status.ObservedGeneration > 0
-	if countsItsPods || !meta.IsStatusConditionTrue(in.Service.Status.Conditions, datapower.ConditionAvailable) {
-		return 0, nil
+	before := find(in.Service.Status.Conditions, datapower.ConditionAvailable).Reason
+	mayHaveServed := before == datapower.ReasonGatewaysReady || before == datapower.ReasonOutage
+	if countsItsPods || !mayHaveServed {
+		return nil, nil
 	}
 	pods, err := gatewaypod.List(ctx, r.Cached, in.Service.Namespace, in.Service.Name)
 	for _, pod := range pods {
 		if gatewaypod.Serves(pod) {
-			count++
+			orphans = append(orphans, *pod)
 		}
 	}
-	return count, err
+	return orphans, err
+}
+
+func (in Input) orphans() int32 {
+	return int32(len(in.Orphans)) //nolint:gosec // A cluster has fewer pods.
 }
 
 // podChanged finds the service of a pod by its label, because an orphan has no owner.
-func podChanged(before, after client.Object) []reconcile.Request {
-	pod := cmp.Or(after, before)
-	service := client.ObjectKey{Namespace: pod.GetNamespace(), Name: pod.GetLabels()[datapower.ServiceLabel]}
-	return []reconcile.Request{{NamespacedName: service}}
+func podChanged(before, after client.Object) (changed []reconcile.Request) {
+	for _, pod := range []client.Object{before, after} {
+		if pod != nil && pod.GetLabels()[datapower.ServiceLabel] != "" {
+			service := client.ObjectKey{Namespace: pod.GetNamespace(), Name: pod.GetLabels()[datapower.ServiceLabel]}
+			changed = append(changed, reconcile.Request{NamespacedName: service})
+		}
+	}
+	return slices.Compact(changed)
 }

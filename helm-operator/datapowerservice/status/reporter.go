@@ -83,7 +83,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if err != nil {
 		return kind.Report{}, err
 	}
-	if in.Orphans, err = r.countOrphans(ctx, in); err != nil {
+	if in.Orphans, err = r.findOrphans(ctx, in); err != nil {
 		return kind.Report{}, err
 	}
 	if in.ForeignDefinitions, err = r.ForeignCRDs(ctx); err != nil {

@@ -107,7 +107,7 @@ const (
 // isStopped reports whether the user has stopped the service, and no pod runs or is about to.
 func isStopped(in Input) bool {
 	set := in.StatefulSet
-	hasPods := len(in.Pods) > 0 || (set != nil && desiredReplicas(set)+set.Status.Replicas > 0)
+	hasPods := len(in.Pods)+len(in.Orphans) > 0 || (set != nil && desiredReplicas(set)+set.Status.Replicas > 0)
 	return operating.Of(in.Service.Annotations).Stop && !hasPods
 }
 
