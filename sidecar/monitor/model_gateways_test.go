@@ -53,6 +53,10 @@ func (p *modelPod) member(name string) *backend.Member {
 	return p.container.members[name]
 }
 
+func (p *modelPod) isBooting() bool {
+	return p.container != nil && p.container.booted > 0 && p.container.members == nil
+}
+
 func (w *world) startContainer(pod *modelPod) {
 	w.log("%s starts a container at %s", pod.name(), pod.address)
 	pod.runs++

@@ -23,6 +23,7 @@ const (
 	earlyREST   = "early-rest"   // A gateway opens REST management before it has started its peerings.
 	manual      = "manual"       // The update strategy is manual, so Kubernetes replaces the pods.
 	slow        = "slow"         // A gateway needs minutes to start.
+	lossless    = "lossless"     // The judge permits no overwriting of the last copy. This trait is never drawn.
 )
 
 var modelTraits = []string{

@@ -71,6 +71,9 @@ func (g *groupTruth) personSwitches() {
 
 // mayBeOverwritten lists the permitted causes for which the last running copy is replaced by another store.
 func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {
+	if g.has(lossless) {
+		return false
+	}
 	life := g.life
 	if life.isGivenUp || life.hadStranger || life.hadSplitBrain || life.wasRestartedInside {
 		return true
@@ -107,10 +110,14 @@ func (g *groupTruth) inspects(pod *modelPod) {
 }
 
 // isCutOffFromCopies reports whether a member has the data, and all other members with the data have long been cut off.
+// A member does not count if an empty gateway boots at the address that it follows, because its copy is lost anyway.
 func (g *groupTruth) isCutOffFromCopies(pod *modelPod) bool {
 	mayBeReachable := func(other *modelPod) bool {
 		since := other.container.isolatedSince
 		return other != pod && (since == 0 || g.now-since <= lagTime)
+	}
+	if former := g.podAt(g.primaryOf(pod).Address); former != nil && former.isBooting() {
+		return false
 	}
 	hasOtherCopy := len(g.holders) > 1
 	return g.holds(pod) && hasOtherCopy && !slices.ContainsFunc(g.holders, mayBeReachable)

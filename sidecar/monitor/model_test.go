@@ -264,6 +264,14 @@ func TestPastViolationsStayMended(t *testing.T) {
 	}
 }
 
+// The hold of the restarted successor ends during the partition. Only a replica that leaves the successor's address
+// before that keeps the empty gateway from outranking the cut-off primary.
+func TestACutOffPrimaryKeepsTheDataIfItsSuccessorReturnsEmpty(t *testing.T) {
+	h, err := parseHistory("3 generated " + lossless + "; partition 0 200 20; crash 1 5 90")
+	require.NoError(t, err)
+	assert.Empty(t, play(h, modelMetrics(t), nil))
+}
+
 // TestPastViolationsWithOneMoreEvent tries one neighbour of each history, and one more for every 250 RAPID_CHECKS.
 func TestPastViolationsWithOneMoreEvent(t *testing.T) {
 	checks, err := strconv.Atoi(flag.Lookup("rapid.checks").Value.String())

@@ -56,7 +56,8 @@
 //	cannot be inspected             the user has accepted the revision, or the revision changes management access
 //	cannot be inspected             the peering is newer than the member, or is disabled in the other gateways
 //
-// While no gateway reports a peering or has a mark, mayEraseUnseen decides.
+// A primary without a quorum proves nothing about a member that has lost another primary, until an empty gateway starts
+// at that primary's address. While no gateway reports a peering or has a mark, mayEraseUnseen decides.
 //
 // # Proofs for promoting a member
 //
@@ -104,7 +105,6 @@
 //   - No member is reset without a live primary, except to start an empty group. See "New members".
 //   - Members are reset one at a time, the primary last. The next waits until the previous lists all active members.
 //   - Disabling a peering erases the member's data. It replaces the action only if the gateway refuses the action.
-//     A member that may have the data is only disabled while the primary has a quorum.
 //   - While a member reports an unknown role or link status, the peering is not repaired. No member may end either,
 //     unless the unknown value is the own role of a member that is disconnected from a primary with a quorum.
 //

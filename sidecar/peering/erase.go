@@ -40,13 +40,28 @@ func (g *group) leavesConnectedCopy(gw *Gateway, leaving []types.UID) bool {
 
 // isBehindMarkedPrimary proves that a disconnected replica has nothing that the primary lacks.
 func (g *group) isBehindMarkedPrimary(gw *Gateway, leaving []types.UID) bool {
-	if !g.hasStayingPrimary(gw, leaving) || g.mayLead(gw) {
+	if !g.hasStayingPrimary(gw, leaving) || g.mayLead(gw) || g.mayBeAheadOfPrimary(gw) {
 		return false
 	}
 	_, isListed := g.rowOf(g.primary, gw)
 	isNewer := !g.isMarked(gw) && g.primary.Started.Before(gw.Started)
 	isRightful := g.isMarked(g.primary) && g.leads(g.primary)
 	return isRightful && (isListed || isNewer)
+}
+
+// mayBeAheadOfPrimary reports whether a member has lost a primary that may have replaced the present one. A primary
+// without a quorum may be cut off, and could not send the data again. The member's copy stops counting once an empty
+// gateway starts at the lost primary's address. That gateway would erase the member, and later the present primary.
+func (g *group) mayBeAheadOfPrimary(gw *Gateway) bool {
+	former := g.followedBy(gw)
+	returnsEmpty := former != nil && former.Alive && !former.Held && !former.Peerings[g.key].Disabled
+	return g.lostPrimary(gw) && !g.hasQuorum() && !returnsEmpty
+}
+
+// followedBy returns the gateway at the address that a member takes for the primary, or nil.
+func (g *group) followedBy(gw *Gateway) *Gateway {
+	followed, _ := gw.Peerings[g.key].followed()
+	return g.owners[followed.Address]
 }
 
 // isSilentNewcomer proves that a gateway which hides its role has had no traffic, and came after the primary.

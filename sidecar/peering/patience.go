@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
@@ -56,6 +57,8 @@ var (
 	forConnection = waitKind{"connection", time.Minute}
 	// A pod that neither runs in the group nor starts counts as lost.
 	forLoss = waitKind{"loss", time.Minute}
+	// No pod event shows the end of a hold. A member may then have to leave the gateway's address during the boot.
+	forHold = waitKind{"hold", peeringstart.HoldTime + peeringstart.Renewal}
 	// A gateway starts, may be lost with its node, or copies data.
 	forRecovery = waitKind{"recovery", 2 * time.Minute}
 	forBoot     = waitKind{"boot", 0}

@@ -17,10 +17,14 @@ func (p *planner) rejoin(g *group) {
 	for _, gw := range g.members {
 		_, foreign := p.foreignAddresses(g, gw)
 		mayFollowForeignPrimary := len(foreign) > 0 && g.mayHaveData(gw)
-		if !g.stray(gw) || !g.mayDisable(gw) || mayFollowForeignPrimary {
+		if !g.stray(gw) || mayFollowForeignPrimary {
 			continue
 		}
-		if hopeless := g.isEmpty(gw) && g.lostPrimary(gw); !hopeless && p.wait(forRejoin, gw.UID, g.key) {
+		if former := g.followedBy(gw); former != nil && former.Held && g.mayBeAheadOfPrimary(gw) {
+			p.wait(forHold, former.UID)
+		}
+		hopeless := g.isEmpty(gw) && g.lostPrimary(gw)
+		if isDue := hopeless || !p.wait(forRejoin, gw.UID, g.key); !isDue || !g.mayDisable(gw) {
 			continue
 		}
 		before, _ := gw.reset(g.key)
@@ -61,9 +65,6 @@ func (g *group) mayDisable(gw *Gateway) bool {
 		return false
 	}
 	if g.primary == nil || g.primary.isUninspected(g.key) || !g.primary.serving() {
-		return false
-	}
-	if g.mayHaveData(gw) && !g.hasQuorum() { // The primary may be cut off, and could then not send the data again.
 		return false
 	}
 	return g.namesPeer(gw, func(peer *Gateway) bool { return g.active[peer.UID] })
