@@ -80,7 +80,7 @@ func autoscalerChanged(before, after client.Object) []reconcile.Request {
 	if scalingFaultOf(before) == scalingFaultOf(after) {
 		return nil
 	}
-	return requests("DataPowerService")(before, after)
+	return ownedChanged(before, after)
 }
 
 // autoscalerWarnings reports an autoscaler that cannot work. It sends no request.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -14,19 +15,17 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
-// findOrphans returns [Input.Orphans]. A service that has not served yet has none, because the pods of a deleted
-// service with the same name are about to terminate.
+// findOrphans returns [Input.Orphans]. A pod that still names a deleted StatefulSet is about to terminate, and does not
+// count.
 func (r *Reporter) findOrphans(ctx context.Context, in Input) (orphans []corev1.Pod, _ error) {
 	set := in.StatefulSet
-	countsItsPods := set != nil && set.DeletionTimestamp == nil && set.Status.ObservedGeneration > 0
-	before := find(in.Service.Status.Conditions, datapower.ConditionAvailable).Reason
-	mayHaveServed := before == datapower.ReasonGatewaysReady || before == datapower.ReasonOutage
-	if countsItsPods || !mayHaveServed {
+	if countsItsPods := set != nil && set.DeletionTimestamp == nil && set.Status.ObservedGeneration > 0; countsItsPods {
 		return nil, nil
 	}
 	pods, err := gatewaypod.List(ctx, r.Cached, in.Service.Namespace, in.Service.Name)
 	for _, pod := range pods {
-		if gatewaypod.Serves(pod) {
+		stays := metav1.GetControllerOf(pod) == nil || (set != nil && metav1.IsControlledBy(pod, set))
+		if stays && gatewaypod.Serves(pod) {
 			orphans = append(orphans, *pod)
 		}
 	}

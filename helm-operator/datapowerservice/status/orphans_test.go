@@ -6,8 +6,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -28,6 +31,22 @@ func TestOrphansKeepAServiceAvailable(t *testing.T) {
 		in.StatefulSet, in.Pods, in.Orphans = nil, nil, in.Pods[:1]
 		assert.Equal(t, "True GatewaysReady: 1 of 3 gateways are ready", computed(Compute(in), "Available"), name)
 	}
+}
+
+func TestAPodOfADeletedStatefulSetIsNoOrphan(t *testing.T) {
+	in := healthy(t, serves(0, "gw-new"))
+	orphan := in.Pods[0].DeepCopy()
+	orphan.Namespace, orphan.Labels = in.Service.Namespace, map[string]string{datapower.ServiceLabel: "gw"}
+	orphan.OwnerReferences = nil
+	doomed := orphan.DeepCopy()
+	doomed.Name = "gw-1"
+	doomed.OwnerReferences = []metav1.OwnerReference{{Kind: "StatefulSet", UID: "deleted", Controller: new(true)}}
+	in.StatefulSet, in.Pods = nil, nil
+
+	reporter := &Reporter{Cached: fake.NewClientBuilder().WithObjects(orphan, doomed).Build()}
+	orphans, err := reporter.findOrphans(t.Context(), in)
+	require.NoError(t, err)
+	assert.Equal(t, []string{"gw-0"}, podNames(orphans))
 }
 
 // A request without a name would stand for all services of the namespace.

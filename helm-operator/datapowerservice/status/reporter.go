@@ -269,25 +269,22 @@ func newestRefusal(events []corev1.Event, pods []corev1.Pod) string {
 // Watches lists the objects that the status depends on.
 func (r *Reporter) Watches() []kind.Watch {
 	return append([]kind.Watch{
-		{Object: &appsv1.StatefulSet{}, Requests: requests("DataPowerService")},
-		{Object: serviceMetadata(), Requests: requests("DataPowerService")},
+		{Object: &appsv1.StatefulSet{}, Requests: ownedChanged},
+		{Object: serviceMetadata(), Requests: ownedChanged},
 		{Object: &corev1.Pod{}, Requests: podChanged},
-		{Object: &v1beta1.DataPowerRollout{}, Requests: requests("DataPowerService"), Required: true},
+		{Object: &v1beta1.DataPowerRollout{}, Requests: ownedChanged, Required: true},
 		{Object: newAutoscaler(), Requests: autoscalerChanged},
 	}, routeWatches()...)
 }
 
-// requests returns an event handler for objects that are controlled by an object of the given kind with the service's
-// name.
-func requests(ownerKind string) func(before, after client.Object) []reconcile.Request {
-	return func(before, after client.Object) []reconcile.Request {
-		if after == nil {
-			after = before
-		}
-		owner := metav1.GetControllerOf(after)
-		if owner == nil || owner.Kind != ownerKind {
-			return nil
-		}
-		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: after.GetNamespace(), Name: owner.Name}}}
+// ownedChanged returns the service that controls an object.
+func ownedChanged(before, after client.Object) []reconcile.Request {
+	if after == nil {
+		after = before
 	}
+	owner := metav1.GetControllerOf(after)
+	if owner == nil || owner.Kind != "DataPowerService" {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: after.GetNamespace(), Name: owner.Name}}}
 }

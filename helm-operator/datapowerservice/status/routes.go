@@ -27,7 +27,7 @@ func routeWatches() (watches []kind.Watch) {
 	for _, gvk := range routes.Kinds() {
 		route := &unstructured.Unstructured{}
 		route.SetGroupVersionKind(gvk)
-		watches = append(watches, kind.Watch{Object: route, Requests: requests("DataPowerService")})
+		watches = append(watches, kind.Watch{Object: route, Requests: ownedChanged})
 	}
 	return watches
 }
