@@ -186,9 +186,10 @@ func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
 	assert.Equal(t, string(released), digests.String())
 }
 
-// The upgrade guide names the edit of initCmds.
-func TestAStoredPeersScriptStaysUntilInitCmdsChange(t *testing.T) {
-	const peered, ranked = "peering: [{name: sessions, domain: shop}]", "echo priority"
+// The upgrade guide names both edits.
+func TestAStoredPeersScriptStaysUntilAnEdit(t *testing.T) {
+	const peered = "peering: [{name: sessions, domain: shop}]"
+	const ranked, unranked = "echo priority", "All members keep the default priority"
 	s := newNamespace(t).startWith("")
 	s.specify([]string{"admin"}, []string{"shop"}, peered)
 	s.digestOfRevision()
@@ -218,7 +219,11 @@ func TestAStoredPeersScriptStaysUntilInitCmdsChange(t *testing.T) {
 	assert.Equal(t, ranked, scriptOf(before))
 
 	s.specify([]string{"admin"}, []string{"shop"}, peered, `initCmds: ["true"]`)
-	assert.Contains(t, scriptOf(s.template()), "All members keep the default priority")
+	assert.Contains(t, scriptOf(s.template()), unranked)
+
+	s.specify([]string{"admin"}, []string{"shop"}, peered)
+	s.write("ConfigMap shop", map[string][]byte{"a.cfg": []byte("# A new comment.")})
+	assert.Contains(t, scriptOf(s.template()), unranked)
 }
 
 func TestOnlyTheExporterClosesTheSNMPCommunity(t *testing.T) {

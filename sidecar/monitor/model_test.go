@@ -267,9 +267,16 @@ func TestPastViolationsStayMended(t *testing.T) {
 // The hold of the restarted successor ends during the partition. Only a replica that leaves the successor's address
 // before that keeps the empty gateway from outranking the cut-off primary.
 func TestACutOffPrimaryKeepsTheDataIfItsSuccessorReturnsEmpty(t *testing.T) {
-	h, err := parseHistory("3 generated " + lossless + "; partition 0 200 20; crash 1 5 90")
-	require.NoError(t, err)
-	assert.Empty(t, play(h, modelMetrics(t), nil))
+	for _, text := range []string{
+		"3 generated lossless; partition 0 200 20; crash 1 5 90",
+		"3 generated lossless two-peerings; partition 0 200 20; crash 1 5 90",
+		"3 generated lossless; partition 0 200 20; crash 1 5 122; restart-sidecar 0 0 0",
+		"3 generated lossless unknown=all; partition 0 90 20; crash 1 5 90",
+	} {
+		h, err := parseHistory(text)
+		require.NoError(t, err)
+		assert.Empty(t, play(h, modelMetrics(t), nil), "HISTORY='%s'", h)
+	}
 }
 
 // TestPastViolationsWithOneMoreEvent tries one neighbour of each history, and one more for every 250 RAPID_CHECKS.

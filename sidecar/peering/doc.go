@@ -33,7 +33,8 @@
 //   - A candidate is marked as asked before its promotion. A member with that mark may lead, but a starting gateway
 //     still waits for a primary.
 //   - A primary is also marked as asked if it may have been replaced. There are three such cases. The primary is silent
-//     and has no follower. A replica follows an address without a mark. A replica is silent, and there is no quorum.
+//     and has no follower. A replica follows an address without a mark. A replica names no primary, and there is no
+//     quorum.
 //   - A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary, and
 //     the silent members that the primary lists as connected.
 //

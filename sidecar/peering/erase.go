@@ -40,7 +40,8 @@ func (g *group) leavesConnectedCopy(gw *Gateway, leaving []types.UID) bool {
 
 // isBehindMarkedPrimary proves that a disconnected replica has nothing that the primary lacks.
 func (g *group) isBehindMarkedPrimary(gw *Gateway, leaving []types.UID) bool {
-	if !g.hasStayingPrimary(gw, leaving) || g.mayLead(gw) || g.mayBeAheadOfPrimary(gw) {
+	isWorthKeeping := g.mayBeAheadOfPrimary(gw) && !g.facesEmptyPrimary(gw)
+	if !g.hasStayingPrimary(gw, leaving) || g.mayLead(gw) || isWorthKeeping {
 		return false
 	}
 	_, isListed := g.rowOf(g.primary, gw)
@@ -50,12 +51,14 @@ func (g *group) isBehindMarkedPrimary(gw *Gateway, leaving []types.UID) bool {
 }
 
 // mayBeAheadOfPrimary reports whether a member has lost a primary that may have replaced the present one. A primary
-// without a quorum may be cut off, and could not send the data again. The member's copy stops counting once an empty
-// gateway starts at the lost primary's address. That gateway would erase the member, and later the present primary.
-func (g *group) mayBeAheadOfPrimary(gw *Gateway) bool {
+// without a quorum may be cut off, and would then be unable to send the data again.
+func (g *group) mayBeAheadOfPrimary(gw *Gateway) bool { return g.lostPrimary(gw) && !g.hasQuorum() }
+
+// facesEmptyPrimary reports whether an empty gateway boots at the address of a member's lost primary. That gateway will
+// erase the member. Through the member, it can later also replace a cut-off primary, and erase that copy.
+func (g *group) facesEmptyPrimary(gw *Gateway) bool {
 	former := g.followedBy(gw)
-	returnsEmpty := former != nil && former.Alive && !former.Held && !former.Peerings[g.key].Disabled
-	return g.lostPrimary(gw) && !g.hasQuorum() && !returnsEmpty
+	return former != nil && former.Alive && !former.Held && !former.Peerings[g.key].Disabled
 }
 
 // followedBy returns the gateway at the address that a member takes for the primary, or nil.

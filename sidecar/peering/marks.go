@@ -156,13 +156,12 @@ func (g *group) mayHaveSuccessor(primary *Gateway) bool {
 		if gw == primary || mark.Primary != primary.Address.String() {
 			return false
 		}
-		if gw.isUninspected(g.key) {
+		row, namesPrimary := gw.Peerings[g.key].followed()
+		if !namesPrimary {
 			return !g.leadsQuorum(primary)
 		}
-		row, follows := gw.Peerings[g.key].followed()
 		followed := g.owners[row.Address]
-		followsMarked := followed != nil && g.isMarked(followed)
-		return follows && !followsMarked
+		return followed == nil || !g.isMarked(followed)
 	})
 }
 

@@ -17,14 +17,15 @@ func (p *planner) rejoin(g *group) {
 	for _, gw := range g.members {
 		_, foreign := p.foreignAddresses(g, gw)
 		mayFollowForeignPrimary := len(foreign) > 0 && g.mayHaveData(gw)
-		if !g.stray(gw) || mayFollowForeignPrimary {
-			continue
-		}
 		if former := g.followedBy(gw); former != nil && former.Held && g.mayBeAheadOfPrimary(gw) {
 			p.wait(forHold, former.UID)
 		}
+		if !g.stray(gw) || !g.mayDisable(gw) || mayFollowForeignPrimary {
+			continue
+		}
 		hopeless := g.isEmpty(gw) && g.lostPrimary(gw)
-		if isDue := hopeless || !p.wait(forRejoin, gw.UID, g.key); !isDue || !g.mayDisable(gw) {
+		isUrgent := g.mayBeAheadOfPrimary(gw) && g.facesEmptyPrimary(gw)
+		if !hopeless && !isUrgent && p.wait(forRejoin, gw.UID, g.key) {
 			continue
 		}
 		before, _ := gw.reset(g.key)
@@ -37,7 +38,7 @@ func (p *planner) rejoin(g *group) {
 
 // stray reports whether a member follows a dead primary, or reaches a live one that does not list it, as when the
 // member copies from another replica. A member behind a network fault is no stray, because it would found a second
-// group.
+// group. The exception is a member that follows a dead primary, because no list shows its network fault.
 func (g *group) stray(gw *Gateway) bool {
 	followed, follows := gw.Peerings[g.key].followed()
 	if !follows || gw == g.primary {
