@@ -53,8 +53,9 @@ func (p *modelPod) member(name string) *backend.Member {
 	return p.container.members[name]
 }
 
-func (p *modelPod) isBooting() bool {
-	return p.container != nil && p.container.booted > 0 && p.container.members == nil
+// isReleased reports whether a gateway will start its peerings, and no sign holds it any longer.
+func (p *modelPod) isReleased() bool {
+	return p.container != nil && p.container.members == nil && p.container.sign.Word != peeringstart.Wait
 }
 
 func (w *world) startContainer(pod *modelPod) {
@@ -99,7 +100,7 @@ func (w *world) runGateway(pod *modelPod) {
 	}
 	if isDisabled := w.suffers(disabledMember, pod.ordinal); c.members != nil && isDisabled != c.disabledByPerson {
 		c.disabledByPerson = isDisabled
-		w.judge.groups[w.peerings()[0]].personSwitches()
+		w.judge.groups[w.peerings()[0]].personSwitches(c)
 		w.setAdminState(c, w.peerings()[0], !isDisabled)
 	}
 }

@@ -64,7 +64,9 @@ func (g *groupTruth) expireExcuses() {
 
 func (g *groupTruth) holds(pod *modelPod) bool { return slices.Contains(g.holders, pod) }
 
-func (g *groupTruth) personSwitches() {
+// personSwitches notes that a person disables or enables a member. What an inspection has seen of it no longer holds.
+func (g *groupTruth) personSwitches(c *container) {
+	delete(g.seenJoined, c)
 	g.life.wasRestartedInside = true
 	g.life.troubledAt = g.now
 }
@@ -110,13 +112,13 @@ func (g *groupTruth) inspects(pod *modelPod) {
 }
 
 // isCutOffFromCopies reports whether a member has the data, and all other members with the data have long been cut off.
-// A member does not count if an empty gateway boots at the address that it follows, because its copy is lost anyway.
+// A member does not count if an empty gateway starts at the address that it follows, because its copy is lost anyway.
 func (g *groupTruth) isCutOffFromCopies(pod *modelPod) bool {
 	mayBeReachable := func(other *modelPod) bool {
 		since := other.container.isolatedSince
 		return other != pod && (since == 0 || g.now-since <= lagTime)
 	}
-	if former := g.podAt(g.primaryOf(pod).Address); former != nil && former.isBooting() {
+	if former := g.podAt(g.primaryOf(pod).Address); former != nil && former.isReleased() {
 		return false
 	}
 	hasOtherCopy := len(g.holders) > 1
