@@ -80,12 +80,22 @@ func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {
 	if life.isGivenUp || life.hadStranger || life.hadSplitBrain || life.wasRestartedInside {
 		return true
 	}
+	// After the wait of two minutes, an empty gateway boots at a former holder's address, and nothing can stop it.
+	endsItsWait := func(other *modelPod) bool {
+		return other.isReleased() && life.addresses[other.address] && other.container.hasWaited()
+	}
+	if slices.ContainsFunc(g.livePods(), endsItsWait) {
+		return true
+	}
 	return slices.ContainsFunc(g.members, func(other *modelPod) bool {
 		c := other.container
 		hasReturnedEmpty := life.addresses[other.address] && !life.held[c]
-		hasWaited := c.booted-c.started >= int(peeringstart.HoldTime.Seconds())
-		return hasReturnedEmpty && (!g.has(generated) || hasWaited || !g.joinedBefore(pod, c.booted))
+		return hasReturnedEmpty && (!g.has(generated) || c.hasWaited() || !g.joinedBefore(pod, c.booted))
 	})
+}
+
+func (c *container) hasWaited() bool {
+	return c.booted-c.started >= int(peeringstart.HoldTime.Seconds())
 }
 
 // joinedBefore reports whether an inspection has seen a member in the group before a given second.

@@ -33,6 +33,8 @@ type modelPod struct {
 	uid              types.UID
 	// address is empty while the pod has no node.
 	address, revision string
+	// scheduled is when the pod got its node.
+	scheduled int
 	// container is nil while no container runs. The kubelet starts the next one at restartAt.
 	container       *container
 	runs, restartAt int
@@ -179,6 +181,7 @@ func (w *world) schedule(pod *modelPod) {
 		return
 	}
 	w.made++
+	pod.scheduled = w.now
 	pod.address = fmt.Sprintf("10.0.%d.%d", w.made/200, w.made%200+1)
 	if w.suffers(reusedAddress, 0) && w.freed != "" {
 		pod.address, w.freed = w.freed, ""

@@ -277,7 +277,7 @@ func (g *groupTruth) lacksMajority() bool {
 	}
 	for _, pod := range g.livePods() {
 		isOnNode := pod.address != "" && pod.deleted == 0 && !pod.reported.isNodeLost
-		isStarting := isOnNode && !pod.reported.isReady && g.now-pod.readyChanged < startTime
+		isStarting := isOnNode && !pod.reported.isReady && g.now-max(pod.readyChanged, pod.scheduled) < startTime
 		if isStarting || g.suffers(restless, pod.ordinal) || g.mayBeMeantToBeOff(pod) {
 			return false // Under OrderedReady, the pods that follow a starting pod are not lost either.
 		}
