@@ -62,6 +62,7 @@ func newJudge(w *world) *judge {
 		j.groups[name] = &groupTruth{
 			world: w, name: name, disabledByOperator: map[*container]int{}, superseded: map[*container]bool{},
 			seenJoined: map[*container]int{}, mayHaveWon: map[*container]bool{}, life: newEntryLife(),
+			seenLeading: map[string]int{},
 		}
 	}
 	return j
@@ -105,6 +106,7 @@ func (j *judge) inspects(pod *modelPod) {
 		g.inspects(pod)
 		if member := pod.member(name); member != nil && member.IsPrimary() && pod.deleted == 0 {
 			j.lastSeenLeading[name] = pod.container
+			g.seenLeading[pod.address] = j.now
 		}
 	}
 }

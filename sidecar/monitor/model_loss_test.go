@@ -121,8 +121,8 @@ func (g *groupTruth) inspects(pod *modelPod) {
 	}
 }
 
-// isCutOffFromCopies reports whether a member has the data, and all other members with the data have long been cut off.
-// A member does not count if an empty gateway starts at the address that it follows, because its copy is lost anyway.
+// isCutOffFromCopies reports whether a member has the data, and all other copies have long been cut off. A member does
+// not count if an empty gateway starts at the address that it follows, because its copy is lost anyway.
 func (g *groupTruth) isCutOffFromCopies(pod *modelPod) bool {
 	mayBeReachable := func(other *modelPod) bool {
 		since := other.container.isolatedSince

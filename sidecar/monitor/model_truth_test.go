@@ -29,6 +29,8 @@ type groupTruth struct {
 	superseded map[*container]bool
 	// seenJoined is when an inspection first saw each container with the entry, in the group.
 	seenJoined map[*container]int
+	// seenLeading is when an inspection last saw a primary at each address.
+	seenLeading map[string]int
 	// copies are the containers of the holders.
 	copies []*container
 	life   entryLife
@@ -208,7 +210,9 @@ func (g *groupTruth) needsPromotion(lastSeenLeading *container) bool {
 	opaque := slices.DeleteFunc(g.livePods(), func(pod *modelPod) bool { return !g.isOpaque(pod) })
 	mayStillLead := func(pod *modelPod) bool {
 		hasLed := lastSeenLeading != nil && lastSeenLeading.address == pod.address
-		return g.mayHaveWon[pod.container] || (hasLed && lastSeenLeading.started == pod.reported.started)
+		wasRival := lastSeenLeading != nil && !hasLed &&
+			g.seenLeading[pod.address] == g.seenLeading[lastSeenLeading.address]
+		return g.mayHaveWon[pod.container] || wasRival || (hasLed && lastSeenLeading.started == pod.reported.started)
 	}
 	// If all survivors have joined after the last inspection, nothing is known about a silent gateway's role or data.
 	isKnown := func(pod *modelPod) bool { return g.joinedBefore(pod, g.now+1) }
