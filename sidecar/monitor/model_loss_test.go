@@ -90,6 +90,10 @@ func (g *groupTruth) mayBeOverwritten(pod *modelPod) bool {
 	return slices.ContainsFunc(g.members, func(other *modelPod) bool {
 		c := other.container
 		hasReturnedEmpty := life.addresses[other.address] && !life.held[c]
+		isElected := slices.Contains(g.primaries, other) && !g.mayHaveWon[c]
+		if isElected && !life.held[c] && c.priority < pod.container.priority {
+			return true // Only a hand-written peering has different priorities.
+		}
 		return hasReturnedEmpty && (!g.has(generated) || c.hasWaited() || !g.joinedBefore(pod, c.booted))
 	})
 }

@@ -247,6 +247,10 @@ var pastViolations = []struct{ name, history string }{
 		"4 slow; partition 1 1800 0; crash 2 0 20; disable 0 90 12; evict 0 0 120; disable 3 90 0",
 	},
 	{
+		"a new gateway boots while a silent primary is replaced",
+		"3 generated; scale 3 90 0; dead-node 0 90 20; backoff 1 400 45",
+	},
+	{
 		"the first inspection of a peering comes long after its founder's start",
 		"1 ordered early-rest; unready 0 1800 0; mute 0 400 45; scale 1 90 12; pause 0 1800 30; evict 0 20 0",
 	},

@@ -143,9 +143,13 @@ func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, si
 }
 
 // leadsQuorum reports whether a quorum of the running members, silent ones included, is connected to a primary.
+// A gateway that still boots is no member yet.
 func (g *group) leadsQuorum(primary *Gateway) bool {
 	connected := len(g.sideOf(primary)) + len(g.silentSideOf(primary))
-	return connected >= quorumOf(len(g.running()))
+	members := slices.DeleteFunc(g.running(), func(gw *Gateway) bool {
+		return gw.isUninspected(g.key) && g.isEmpty(gw)
+	})
+	return connected >= quorumOf(len(members))
 }
 
 // mayHaveSuccessor reports whether a marked replica of a primary may now follow an address without a mark. The marks
