@@ -57,8 +57,10 @@
 //	cannot be inspected             the user has accepted the revision, or the revision changes management access
 //	cannot be inspected             the peering is newer than the member, or is disabled in the other gateways
 //
-// A primary without a quorum proves nothing about a member that has lost another primary, until an empty gateway starts
-// at that primary's address. While no gateway reports a peering or has a mark, mayEraseUnseen decides.
+// A primary without a quorum is no proof for erasing a member that has lost another primary. That exception ends when
+// an empty gateway starts at the lost primary's address.
+//
+// While no gateway reports a peering or has a mark, mayEraseUnseen decides.
 //
 // # Proofs for promoting a member
 //

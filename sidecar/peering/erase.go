@@ -54,17 +54,16 @@ func (g *group) isBehindMarkedPrimary(gw *Gateway, leaving []types.UID) bool {
 // without a quorum may be cut off, and would then be unable to send the data again.
 func (g *group) mayBeAheadOfPrimary(gw *Gateway) bool { return g.lostPrimary(gw) && !g.hasQuorum() }
 
-// facesEmptyPrimary reports whether an empty gateway boots at the address of a member's lost primary. That gateway will
-// erase the member. Through the member, it can later also replace a cut-off primary, and erase that copy.
+// facesEmptyPrimary reports whether an empty gateway boots at the address of a member's lost primary. The member would
+// copy that gateway's empty store. When a cut-off primary returns, it would learn the empty primary from the member,
+// and would lose its copy too.
 func (g *group) facesEmptyPrimary(gw *Gateway) bool {
 	former := g.followedBy(gw)
-	return former != nil && former.Alive && !former.Held && !former.Peerings[g.key].Disabled
-}
-
-// followedBy returns the gateway at the address that a member takes for the primary, or nil.
-func (g *group) followedBy(gw *Gateway) *Gateway {
-	followed, _ := gw.Peerings[g.key].followed()
-	return g.owners[followed.Address]
+	if former == nil {
+		return false
+	}
+	isReleased := former.Alive && !former.Held
+	return isReleased && !former.Peerings[g.key].Disabled
 }
 
 // isSilentNewcomer proves that a gateway which hides its role has had no traffic, and came after the primary.

@@ -137,6 +137,12 @@ func (g *group) rowOf(reporter, gw *Gateway) (Row, bool) {
 	return Row{}, false
 }
 
+// followedBy returns the gateway at the address that a member takes for the primary, or nil.
+func (g *group) followedBy(gw *Gateway) *Gateway {
+	followed, _ := gw.Peerings[g.key].followed()
+	return g.owners[followed.Address]
+}
+
 // primaries returns the members that are the primary by their own report, the longest-running first.
 func (g *group) primaries() []*Gateway {
 	primaries := slices.DeleteFunc(slices.Clone(g.members), func(gw *Gateway) bool { return !g.leads(gw) })

@@ -57,7 +57,7 @@ var (
 	forConnection = waitKind{"connection", time.Minute}
 	// A pod that neither runs in the group nor starts counts as lost.
 	forLoss = waitKind{"loss", time.Minute}
-	// No pod event shows the end of a hold. A member may then have to leave the gateway's address during the boot.
+	// The operator keeps inspecting while a gateway is held, because no pod event shows when its boot begins.
 	forHold = waitKind{"hold", peeringstart.HoldTime + peeringstart.Renewal}
 	// A gateway starts, may be lost with its node, or copies data.
 	forRecovery = waitKind{"recovery", 2 * time.Minute}

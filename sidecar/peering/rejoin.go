@@ -59,8 +59,8 @@ func (p *planner) isStillUnlisted(gw *Gateway, reset Reset) bool {
 	})
 }
 
-// mayDisable reports whether a member gets its data back after it was disabled. It must name an active peer: a member that
-// finds none founds a second group.
+// mayDisable reports whether a member can get its data back after it was disabled. The member must name an active peer,
+// because a member that finds no peer founds a second group. Behind a network fault, that can still happen.
 func (g *group) mayDisable(gw *Gateway) bool {
 	if g.mayLead(gw) || g.claimed[gw.UID] || !g.mayErase(gw) {
 		return false

@@ -24,9 +24,9 @@ func gatewaysOf(in Input) (ready, desired int32) {
 		return in.Foreign.Serving, max(in.Foreign.Replicas, ptr.Deref(in.Service.Spec.Replicas, 1))
 	case in.StatefulSet != nil:
 		set := in.StatefulSet
-		return rolloutstate.GatewaysAmong(set, max(set.Status.ReadyReplicas, in.orphans())), desiredReplicas(set)
+		return rolloutstate.GatewaysAmong(set, max(set.Status.ReadyReplicas, in.orphanCount())), desiredReplicas(set)
 	}
-	return in.orphans(), ptr.Deref(in.Service.Spec.Replicas, 1)
+	return in.orphanCount(), ptr.Deref(in.Service.Spec.Replicas, 1)
 }
 
 // isAsleep reports whether the service hibernates, and the user has not woken it.

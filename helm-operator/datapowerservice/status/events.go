@@ -51,7 +51,8 @@ func lostPod(in Input) bool {
 	if in.StatefulSet != nil {
 		ready = readyPods(in)
 	}
-	return !hibernated(in) && max(ready, in.orphans(), in.Foreign.Serving) < ptr.Deref(in.Service.Status.Replicas, 0)
+	serving := max(ready, in.orphanCount(), in.Foreign.Serving)
+	return !hibernated(in) && serving < ptr.Deref(in.Service.Status.Replicas, 0)
 }
 
 // find returns the condition of a type, or the zero condition.

@@ -29,7 +29,8 @@ type Input struct {
 	Orphaned bool
 	// Pods are the pods that the StatefulSet owns, in any order.
 	Pods []corev1.Pod
-	// Orphans are the serving gateways that have outlived their StatefulSet, and that no successor counts yet.
+	// Orphans are the serving gateways whose StatefulSet was deleted with --cascade=orphan. The list is empty again
+	// once a new StatefulSet reports its pods.
 	Orphans []corev1.Pod
 	// Foreign is set only while the service has no pod of ours.
 	Foreign Foreign

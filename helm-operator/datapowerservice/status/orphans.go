@@ -19,7 +19,8 @@ import (
 // count.
 func (r *Reporter) findOrphans(ctx context.Context, in Input) (orphans []corev1.Pod, _ error) {
 	set := in.StatefulSet
-	if countsItsPods := set != nil && set.DeletionTimestamp == nil && set.Status.ObservedGeneration > 0; countsItsPods {
+	setCountsItsPods := set != nil && set.DeletionTimestamp == nil && set.Status.ObservedGeneration > 0
+	if setCountsItsPods {
 		return nil, nil
 	}
 	pods, err := gatewaypod.List(ctx, r.Cached, in.Service.Namespace, in.Service.Name)
@@ -32,7 +33,7 @@ func (r *Reporter) findOrphans(ctx context.Context, in Input) (orphans []corev1.
 	return orphans, err
 }
 
-func (in Input) orphans() int32 {
+func (in Input) orphanCount() int32 {
 	return int32(len(in.Orphans)) //nolint:gosec // A cluster has fewer pods.
 }
 
