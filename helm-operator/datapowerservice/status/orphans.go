@@ -4,6 +4,7 @@ package status
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -26,7 +27,8 @@ func (r *Reporter) findOrphans(ctx context.Context, in Input) (orphans []corev1.
 	pods, err := gatewaypod.List(ctx, r.Cached, in.Service.Namespace, in.Service.Name)
 	for _, pod := range pods {
 		stays := metav1.GetControllerOf(pod) == nil || (set != nil && metav1.IsControlledBy(pod, set))
-		if stays && gatewaypod.Serves(pod) {
+		isGateway := pod.Name == fmt.Sprintf("%s-%d", in.Service.Name, gatewaypod.Ordinal(pod.Name))
+		if isGateway && stays && gatewaypod.Serves(pod) {
 			orphans = append(orphans, *pod)
 		}
 	}

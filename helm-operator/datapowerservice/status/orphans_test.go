@@ -33,7 +33,7 @@ func TestOrphansKeepAServiceAvailable(t *testing.T) {
 	}
 }
 
-func TestAPodOfADeletedStatefulSetIsNoOrphan(t *testing.T) {
+func TestNeitherAStrangerNorThePodOfADeletedStatefulSetIsAnOrphan(t *testing.T) {
 	in := healthy(t, serves(0, "gw-new"))
 	orphan := in.Pods[0].DeepCopy()
 	orphan.Namespace, orphan.Labels = in.Service.Namespace, map[string]string{datapower.ServiceLabel: "gw"}
@@ -41,9 +41,11 @@ func TestAPodOfADeletedStatefulSetIsNoOrphan(t *testing.T) {
 	doomed := orphan.DeepCopy()
 	doomed.Name = "gw-1"
 	doomed.OwnerReferences = []metav1.OwnerReference{{Kind: "StatefulSet", UID: "deleted", Controller: new(true)}}
+	stranger := orphan.DeepCopy()
+	stranger.Name = "stranger-0"
 	in.StatefulSet, in.Pods = nil, nil
 
-	reporter := &Reporter{Cached: fake.NewClientBuilder().WithObjects(orphan, doomed).Build()}
+	reporter := &Reporter{Cached: fake.NewClientBuilder().WithObjects(orphan, doomed, stranger).Build()}
 	orphans, err := reporter.findOrphans(t.Context(), in)
 	require.NoError(t, err)
 	assert.Equal(t, []string{"gw-0"}, podNames(orphans))
