@@ -129,7 +129,7 @@ func (g *group) silentSideOf(primary *Gateway) []*Gateway {
 func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, side []*Gateway) {
 	hasQuorum := g.leadsQuorum(primary)
 	for gw, mark := range next {
-		if hasQuorum && gw.isUninspected(g.key) && !g.claimed[gw.UID] {
+		if hasQuorum && gw.isUninspected(g.key) {
 			mark.Role = gatewaypod.Replica
 			next[gw] = mark
 		}

@@ -38,6 +38,14 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "(1) 2* 3", asReplica)},
 			"replica primary replica", "gw-0 to gw-1",
 		},
+		"a cut-off replica still names the replaced primary": {
+			gateways{
+				listing(1, "", asPrimary), listing(2, "(1) 2* 3 4 (5)", asReplica),
+				listing(3, "(1) 2* 3 4 (5)", asReplica), listing(4, "(1) 2* 3 4 (5)", asReplica),
+				listing(5, "(1*) (5)", asReplica),
+			},
+			"replica primary replica replica replica", "gw-0 to gw-1",
+		},
 		"a minority has not": {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "asked primary", "gw-0 to gw-1",
 		},
