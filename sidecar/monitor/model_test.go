@@ -254,6 +254,14 @@ var pastViolations = []struct{ name, history string }{
 		"the first inspection of a peering comes long after its founder's start",
 		"1 ordered early-rest; unready 0 1800 0; mute 0 400 45; scale 1 90 12; pause 0 1800 30; evict 0 20 0",
 	},
+	{
+		"a cut-off replica names the dead primary until the successor dies",
+		"5 generated; partition 4 400 30; dead-node 0 400 20; evict 4 400 12; crash 1 5 12",
+	},
+	{
+		"the only member hangs beside an older gateway that hides its domain",
+		"2; disable 1 400 45; mute 0 1800 0; crash 0 0 60; unready 0 400 30; rollout 0 0 0; hidden-domain 1 90 45",
+	},
 }
 
 func TestPastViolationsStayMended(t *testing.T) {

@@ -114,16 +114,14 @@ func (g *group) isSwitchedOff(gw *Gateway) bool {
 }
 
 // mayEraseUnseen is the guard while no gateway reports a peering or has a mark. A gateway that was not inspected may
-// have a peering all the same.
+// have a peering all the same, unless a ready gateway shows that the service has none.
 func mayEraseUnseen(gateways []*Gateway, gw *Gateway) bool {
 	isNew := gw.Booting || gw.Held || gw.NeverReady
 	isEmpty := isNew || !gw.isUninspected(Key{})
 	isGivenUp := gw.Replicas < 2 || gw.Waived
 	return isEmpty || isGivenUp || slices.ContainsFunc(gateways, func(other *Gateway) bool {
-		// A younger gateway that cannot be inspected may have founded an empty group.
-		isWitness := !other.isUninspected(Key{}) || !other.Started.After(gw.Started)
 		serves := other.Ready && !other.Terminating
-		return other != gw && serves && isWitness
+		return serves && !other.isUninspected(Key{})
 	})
 }
 

@@ -55,6 +55,21 @@ func TestAnAcceptedRevisionThatBreaksManagementAccessReplacesTheLastOldGateway(t
 	assert.Empty(t, peering.MayDelete(all, "gw-0"))
 }
 
+func TestOnlyAnInspectedGatewayShowsThatAServiceHasNoPeering(t *testing.T) {
+	other, silent := listing(1, ""), listing(2, "")
+	other.Ready = true
+	silent.Replicas = 2
+	all := gateways{other, silent}
+	assert.Contains(t, peering.MayDelete(all, silent.UID), "last copy", "the other gateway is silent")
+
+	other.Peerings = map[peering.Key]peering.Member{}
+	other.Partial = true
+	assert.Contains(t, peering.MayDelete(all, silent.UID), "last copy", "the other gateway hides a domain")
+
+	other.Partial = false
+	assert.Empty(t, peering.MayDelete(all, silent.UID))
+}
+
 func TestMembersThatLeaveTogetherAreNoProofForEachOther(t *testing.T) {
 	all := gateways{listing(1, "1* 2", asPrimary), listing(2, "1* 2", asReplica)}
 	all[0].Replicas = 2
