@@ -125,11 +125,13 @@ func (g *group) silentSideOf(primary *Gateway) []*Gateway {
 	})
 }
 
-// markSide marks a rightful primary and its side. With a quorum, that primary has replaced any silent primary.
+// markSide marks a rightful primary and its side. With a quorum, that primary has replaced any silent primary that has
+// no connected replica. A cut-off replica may name a dead primary for a long time, so its claim does not count.
 func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, side []*Gateway) {
 	hasQuorum := g.leadsQuorum(primary)
 	for gw, mark := range next {
-		if hasQuorum && gw.isUninspected(g.key) {
+		isSilentAndAlone := gw.isUninspected(g.key) && len(g.sideOf(gw)) == 0
+		if hasQuorum && isSilentAndAlone {
 			mark.Role = gatewaypod.Replica
 			next[gw] = mark
 		}
@@ -145,11 +147,10 @@ func (g *group) markSide(next map[*Gateway]gatewaypod.Mark, primary *Gateway, si
 // leadsQuorum reports whether a quorum of the running members, silent ones included, is connected to a primary.
 // A gateway that still boots is no member yet.
 func (g *group) leadsQuorum(primary *Gateway) bool {
-	connected := len(g.sideOf(primary)) + len(g.silentSideOf(primary))
-	members := slices.DeleteFunc(g.running(), func(gw *Gateway) bool {
-		return gw.isUninspected(g.key) && g.isEmpty(gw)
-	})
-	return connected >= quorumOf(len(members))
+	boots := func(gw *Gateway) bool { return gw.isUninspected(g.key) && g.isEmpty(gw) }
+	members := slices.DeleteFunc(g.running(), boots)
+	silentSide := slices.DeleteFunc(g.silentSideOf(primary), boots)
+	return len(g.sideOf(primary))+len(silentSide) >= quorumOf(len(members))
 }
 
 // mayHaveSuccessor reports whether a marked replica of a primary may now follow an address without a mark. The marks

@@ -46,7 +46,19 @@ func TestWhichMembersGetAMark(t *testing.T) {
 			},
 			"replica primary replica replica replica", "gw-0 to gw-1",
 		},
-		"a minority has not": {
+		"a silent primary with a connected replica is not replaced": {
+			gateways{
+				listing(1, "", asPrimary), listing(2, "(1) 2* 3 4 (5)", asReplica),
+				listing(3, "(1) 2* 3 4 (5)", asReplica), listing(4, "(1) 2* 3 4 (5)", asReplica),
+				listing(5, "1* 5", asReplica),
+			},
+			"primary primary replica replica replica", "gw-0 to gw-1",
+		},
+		"a booting gateway in a lagging list completes no quorum": {
+			gateways{listing(1, "", asPrimary), listing(2, "(1) 2* 3", asReplica), listing(3, "", restarted)},
+			"asked primary -", "gw-0 to gw-1",
+		},
+		"a minority has not replaced a silent primary": {
 			gateways{listing(1, "", asPrimary), listing(2, "(1) 2*", asReplica)}, "asked primary", "gw-0 to gw-1",
 		},
 		"a silent replica completes a quorum": {
