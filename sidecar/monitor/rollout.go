@@ -67,7 +67,7 @@ func (q *request) addKept(found *inspection.Inspection) {
 		}
 		if why := peering.MayDelete(found.Gateways, gw.UID); why != "" {
 			found.Problems[gw.UID] = peering.Problem{Reason: datapower.ReasonGatewayKept, Message: fmt.Sprintf(
-				"the gateway %s, but is not restarted (%s): bring the other gateways up; "+
+				"the gateway %s, but is not restarted (%s): bring the other gateways up, and check management access; "+
 					"to give up the pod's data instead, run %s", cause, why, peering.DeleteCommand(gw))}
 		}
 	}

@@ -188,6 +188,19 @@ func TestAPeeringThatDoesNotHealStopsTheRollout(t *testing.T) {
 	assert.Contains(t, step.Message, "kubectl delete pod gw-2")
 }
 
+func TestAnExtraPodThatCannotBeInspectedIsKeptWithACommand(t *testing.T) {
+	state := stateOf(old, podState{revision: "new"}, latest)
+	state.Set.Spec.Replicas = new(int32(2))
+	state.Plan.FreesRoom = true
+	state.Overdue = func(peering.Wait) bool { return true }
+	for _, gw := range state.Gateways {
+		gw.Replicas = 2
+	}
+	step := rollout.Decide(state)
+	assert.Nil(t, step.Delete)
+	assert.Contains(t, step.Message, "to give up the pod's data instead, run kubectl delete pod gw-2")
+}
+
 func TestTheStepNamesTheOrdinalOfTheMissingPod(t *testing.T) {
 	state := stateOf(old, latest, latest)
 	state.Pods, state.Gateways = slices.Delete(state.Pods, 1, 2), slices.Delete(state.Gateways, 1, 2)

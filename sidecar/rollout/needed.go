@@ -39,7 +39,7 @@ func awaitPeering(state State, next *corev1.Pod, needed string) Step {
 	return step
 }
 
-// isApart reports whether a pod is not ready, or is the only one that runs one of its peerings.
+// isApart reports whether a pod is not ready, cannot be inspected, or is the only one that runs one of its peerings.
 func isApart(state State, pod *corev1.Pod) bool {
 	gw := state.Gateways[slices.Index(state.Pods, pod)]
 	for key := range gw.Peerings {
@@ -52,5 +52,5 @@ func isApart(state State, pod *corev1.Pod) bool {
 			return true
 		}
 	}
-	return !gw.Ready
+	return !gw.Ready || gw.Peerings == nil
 }
