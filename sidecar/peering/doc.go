@@ -35,8 +35,8 @@
 //   - A primary is also marked as asked if it may have been replaced. There are three such cases. The primary is silent
 //     and has no follower. A replica follows an address without a mark. A replica names no primary, and there is no
 //     quorum.
-//   - A silent member is marked as a replica once another primary has a quorum. That quorum includes the primary, and
-//     the silent members that the primary lists as connected.
+//   - A silent member without a connected replica is marked as a replica once another primary has a quorum. That quorum
+//     includes the primary, and the silent members that the primary lists as connected.
 //
 // A member is empty if its container is stopped or its peering is off. Without a mark, a member is also empty if it
 // boots, waits for its sign, has never reached its primary, or is in a new group that no client has reached. Any other
@@ -60,7 +60,8 @@
 // A primary without a quorum is no proof for erasing a member that has lost another primary. That exception ends when
 // an empty gateway starts at the lost primary's address.
 //
-// While no gateway reports a peering or has a mark, mayEraseUnseen decides.
+// While no gateway reports a peering or has a mark, an uninspected gateway that has served may still have one. That
+// gateway stays, unless the user gives it up or a ready gateway was fully inspected (mayEraseUnseen).
 //
 // # Proofs for promoting a member
 //

@@ -114,14 +114,14 @@ func (g *group) isSwitchedOff(gw *Gateway) bool {
 }
 
 // mayEraseUnseen is the guard while no gateway reports a peering or has a mark. A gateway that was not inspected may
-// have a peering all the same, unless a ready gateway shows that the service has none.
+// have a peering all the same. Only the full inspection of a ready gateway shows that the service has none.
 func mayEraseUnseen(gateways []*Gateway, gw *Gateway) bool {
 	isNew := gw.Booting || gw.Held || gw.NeverReady
-	isEmpty := isNew || !gw.isUninspected(Key{})
+	isEmpty := isNew || gw.isFullyInspected()
 	isGivenUp := gw.Replicas < 2 || gw.Waived
 	return isEmpty || isGivenUp || slices.ContainsFunc(gateways, func(other *Gateway) bool {
 		serves := other.Ready && !other.Terminating
-		return serves && !other.isUninspected(Key{})
+		return serves && other.isFullyInspected()
 	})
 }
 

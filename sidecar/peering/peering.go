@@ -93,6 +93,9 @@ func (g *Gateway) isUninspected(key Key) bool {
 	return g.Peerings == nil || (g.Partial && !has)
 }
 
+// isFullyInspected reports whether the gateway has shown all of its domains.
+func (g *Gateway) isFullyInspected() bool { return g.Peerings != nil && !g.Partial }
+
 // isDisabledByReset reports whether the operator has disabled a peering. Otherwise a person may have done so.
 func (g *Gateway) isDisabledByReset(key Key) bool {
 	reset, _ := g.reset(key)
