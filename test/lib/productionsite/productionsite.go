@@ -12,8 +12,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/fleettest"
 )
 
 // Page is the page of the manual that describes a service for production.

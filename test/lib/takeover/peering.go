@@ -16,8 +16,8 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/fleettest"
 )
 
 // restartsOnlyPeeredGateways upgrades a service with spec.peering, and one without.

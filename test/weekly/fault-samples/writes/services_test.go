@@ -26,9 +26,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/test/cluster"
 	"github.com/datapower-operator/datapower-operator/test/gateway"
-	"github.com/datapower-operator/datapower-operator/test/gateway/fleettest"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 	"github.com/datapower-operator/datapower-operator/test/lib/faultcases"
+	"github.com/datapower-operator/datapower-operator/test/lib/fleettest"
 )
 
 // serviceName is the name of all services. Each service has a namespace of its own.
