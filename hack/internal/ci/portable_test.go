@@ -34,7 +34,8 @@ func TestTheCommandsThatUsersRunNeedNeitherGNUToolsNorBash4(t *testing.T) {
 			require.NoError(t, err)
 			for line := range strings.Lines(string(text)) {
 				hasFallback := strings.Contains(line, "shasum")
-				assert.False(t, unportable.MatchString(line) && !hasFallback, "%s: %s", path, line)
+				shell := strings.ReplaceAll(line, "kubectl wait", "kubectl") // Its -n is not that of the shell's wait.
+				assert.False(t, unportable.MatchString(shell) && !hasFallback, "%s: %s", path, line)
 			}
 		}
 	}
