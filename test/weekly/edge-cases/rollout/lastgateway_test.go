@@ -25,7 +25,8 @@ func TestThePrintedCommandEndsTheWaitForAGatewayOnALostNode(t *testing.T) {
 	s.Says("dp/gw", "Stalled", "True", command)
 	assert.Equal(t, kept, s.UIDs("pod/gw-1"))
 
-	s.Kubectl(strings.Fields(command)[1:]...)
+	// The wait of kubectl 1.34 can mistake the new pod for the deleted one.
+	s.Kubectl(strings.Fields(command + " --wait=false")[1:]...)
 	s.Becomes("statefulset/gw", "{.spec.updateStrategy.type} {.status.updatedReplicas}", "RollingUpdate 1")
 	s.Kubectl("annotate", "pod/gw-0", "example.test/keep-terminating-")
 	s.Runs(revision)
