@@ -77,7 +77,7 @@ metadata:
       ]
     capabilities: Seamless Upgrades
     categories: Networking, Integration & Delivery, Security
-    containerImage: datapower-operator:0.7.0
+    containerImage: datapower-operator:0.8.0
     createdAt: "2026-11-21T00:00:00Z"
     description: Runs IBM DataPower Gateways on Kubernetes and keeps their peering
       healthy.
@@ -2815,7 +2815,7 @@ spec:
                 - configMapRef:
                     name: datapower-operator-settings
                     optional: true
-                image: datapower-operator:0.7.0
+                image: datapower-operator:0.8.0
                 imagePullPolicy: IfNotPresent
                 livenessProbe:
                   httpGet:
@@ -2887,7 +2887,7 @@ spec:
                 - configMapRef:
                     name: datapower-operator-settings
                     optional: true
-                image: datapower-operator:0.7.0
+                image: datapower-operator:0.8.0
                 imagePullPolicy: IfNotPresent
                 livenessProbe:
                   httpGet:
@@ -3428,4 +3428,4 @@ spec:
   provider:
     name: DataPower operator project
     url: https://github.com/datapower-operator/datapower-operator
-  version: 0.7.0
+  version: 0.8.0
