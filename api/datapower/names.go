@@ -5,6 +5,7 @@ package datapower
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"path"
 	"regexp"
 	"strings"
 )
@@ -40,6 +41,15 @@ const (
 	VersionLabel = "app.kubernetes.io/version"
 )
 
+// StorageLabel on a PVC says which service mounts the PVC at which path. Its value is a [StorageMark]. Only the PVCs
+// that another operator has named need this label.
+const StorageLabel = "datapower.ibm.com/storage"
+
+// StorageMark returns the service's name, a dot and a hash of a path of spec.storage.
+func StorageMark(service, mountPath string) string {
+	return service + "." + ShortHash(path.Clean(mountPath))
+}
+
 // OperatorName is the value of ManagedByLabel, and the name of the operator's objects.
 const OperatorName = "datapower-operator"
 
@@ -58,6 +68,8 @@ const (
 	HibernateAnnotation = "datapower.ibm.com/hibernate"
 	// PauseRolloutAnnotation, when "true", keeps further gateways on the stable revision.
 	PauseRolloutAnnotation = "datapower.ibm.com/pause-rollout"
+	// RegenerateSecretsAnnotation lists generated Secrets. If one of them is missing, it gets new content.
+	RegenerateSecretsAnnotation = "datapower.ibm.com/regenerate-secrets"
 	// MonitorSettingsAnnotation preserves the datapowerMonitor settings of a v1beta1 object, as JSON, while the object is
 	// stored in a version without this field.
 	MonitorSettingsAnnotation = "datapower.ibm.com/v1beta1-datapower-monitor"
@@ -131,7 +143,7 @@ func Labels(namespace, service string) map[string]string {
 // plainPath matches paths that a volume name can represent without loss.
 var plainPath = regexp.MustCompile(`^(/[a-z0-9]+)+$`)
 
-// VolumeName returns the name of the volume, and of the claim template, for a path of spec.storage:
+// VolumeName returns the default name of the volume, and of the claim template, for a path of spec.storage:
 // storage-opt-ibm-config for /opt/ibm/config. For other or too long paths the name contains a hash, so that no two
 // paths have the same name.
 func VolumeName(path string) string {

@@ -88,7 +88,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: <0.7.0
+    olm.skipRange: <0.8.0
     operatorframework.io/suggested-namespace: datapower-system
     operatorframework.io/suggested-namespace-template: '{"apiVersion":"v1","kind":"Namespace","metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"},"name":"datapower-system"}}'
     operators.operatorframework.io/internal-objects: '["datapowerrollouts.datapower.ibm.com"]'
@@ -99,7 +99,7 @@ metadata:
     operatorframework.io/arch.amd64: supported
     operatorframework.io/arch.arm64: supported
     operatorframework.io/os.linux: supported
-  name: datapower-operator.v0.7.0
+  name: datapower-operator.v0.8.0
   namespace: placeholder
 spec:
   customresourcedefinitions:
@@ -1825,6 +1825,13 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:md5
         - urn:alm:descriptor:com.tectonic.ui:select:sha256
+      - description: ReadOnlyRootFilesystem makes the root file system of the gateway
+          read-only under IBM's operator. This operator accepts only false, because
+          IBM does not document which folders a gateway writes. Since 1.18.4.
+        displayName: Read Only Root Filesystem
+        path: readOnlyRootFilesystem
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: 'ReadinessProbe of the DataPower container. Default: as for livenessProbe.'
         displayName: Readiness Probe
         path: readinessProbe

@@ -6520,6 +6520,12 @@ spec:
                     - sha256
                     type: string
                 type: object
+              readOnlyRootFilesystem:
+                description: |-
+                  ReadOnlyRootFilesystem makes the root file system of the gateway read-only under IBM's operator.
+                  This operator accepts only false, because IBM does not document which folders a gateway writes.
+                  Since 1.18.4.
+                type: boolean
               readinessProbe:
                 description: |-
                   ReadinessProbe of the DataPower container.

@@ -186,6 +186,9 @@ expose: null
 # -- (string) Ignored: this operator creates no DataPowerServiceBinding.
 createServiceBinding: null
 
+# -- (bool) Ignored: the root file system is always writable. The webhook refuses `true`.
+readOnlyRootFilesystem: null
+
 # -- (object) Deprecated and ignored: DataPower no longer has this feature.
 odTracing: null
 
@@ -663,5 +666,7 @@ operator:
   # -- True if a PVC of the service has the label `datapower.ibm.com/volume-user: "101"`. The pods then run as user 101
   # instead of 1000. Any other `securityContext.runAsUser` applies as it is.
   legacyVolumes: false
+  # -- (object) Name of the claim template by path of `storage`, for the volumes that another operator has named.
+  claimTemplates: {}
   # -- (string) Version that the gateways keep until `license.license` names the licence of the next one.
   heldVersion: null

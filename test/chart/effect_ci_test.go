@@ -17,10 +17,11 @@ import (
 
 // ignored are the fields of the spec that are accepted and have no effect on the objects. NOTES.txt warns of them.
 var ignored = map[string]bool{
-	"createServiceBinding": true,
-	"odTracing":            true,
-	"jaegerTracing":        true,
-	"storage[].volumeMode": true,
+	"createServiceBinding":   true,
+	"readOnlyRootFilesystem": true,
+	"odTracing":              true,
+	"jaegerTracing":          true,
+	"storage[].volumeMode":   true,
 }
 
 // operators are the fields whose effect is not in what the chart renders but in what the operator does beside it;

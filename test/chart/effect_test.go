@@ -25,7 +25,8 @@ func TestALicenceMustBeAccepted(t *testing.T) {
 
 func TestIgnoredFieldsChangeNothingAndAreNamedInTheNotes(t *testing.T) {
 	for field, text := range map[string]string{
-		"spec.createServiceBinding": `createServiceBinding: always`,
+		"spec.createServiceBinding":   `createServiceBinding: always`,
+		"spec.readOnlyRootFilesystem": `readOnlyRootFilesystem: true`,
 		"spec.odTracing": `odTracing: {enabled: true, imageAgent: a, imageCollector: c, imagePullPolicy: Always,
   odTracingDataHostname: d, odTracingRegistrationHostname: r}`,
 		"spec.jaegerTracing":         `jaegerTracing: {jaegerCollectorEndpoint: e}`,

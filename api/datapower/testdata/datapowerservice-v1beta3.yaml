@@ -150,6 +150,7 @@ spec:
     hpa: {maxReplicas: 4, minReplicas: 3, targetCPUUtilizationPercentage: 0, targetMemoryUtilizationPercentage: 80}
     vpa: {maxAllowedCPU: "8", maxAllowedMemory: 16Gi}
   runAsRoot: false
+  readOnlyRootFilesystem: false
   hostAliases:
     - {ip: 192.0.2.10, hostnames: [ldap.example.com, ldap]}
     - {ip: "2001:db8::1"}

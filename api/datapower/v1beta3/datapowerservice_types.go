@@ -317,6 +317,12 @@ type DataPowerServiceSpec struct {
 	// +optional
 	RunAsRoot *bool `json:"runAsRoot,omitempty"`
 
+	// ReadOnlyRootFilesystem makes the root file system of the gateway read-only under IBM's operator.
+	// This operator accepts only false, because IBM does not document which folders a gateway writes.
+	// Since 1.18.4.
+	// +optional
+	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
+
 	// HostAliases become entries of the pods' hosts files, which DataPower reads.
 	// Each IP address must be unique.
 	// Since 1.6.5.

@@ -434,6 +434,11 @@ func (in *DataPowerServiceSpec) DeepCopyInto(out *DataPowerServiceSpec) {
 		*out = new(bool)
 		**out = **in
 	}
+	if in.ReadOnlyRootFilesystem != nil {
+		in, out := &in.ReadOnlyRootFilesystem, &out.ReadOnlyRootFilesystem
+		*out = new(bool)
+		**out = **in
+	}
 	if in.HostAliases != nil {
 		in, out := &in.HostAliases, &out.HostAliases
 		*out = make([]v1.HostAlias, len(*in))

@@ -6,6 +6,9 @@
 {{- $paths = append $paths (printf "spec.%s" $name) -}}
 {{- end -}}
 {{- end -}}
+{{- if .Values.readOnlyRootFilesystem -}}
+{{- $paths = append $paths "spec.readOnlyRootFilesystem" -}}
+{{- end -}}
 {{- range $i, $storage := .Values.storage -}}
 {{- if $storage.volumeMode -}}
 {{- $paths = append $paths (printf "spec.storage[%d].volumeMode" $i) -}}

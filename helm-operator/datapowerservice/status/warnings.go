@@ -194,6 +194,9 @@ func ignoredFields(in Input) []string {
 	if spec.JaegerTracing != nil {
 		warnings = append(warnings, "spec.jaegerTracing is deprecated and ignored")
 	}
+	if ptr.Deref(spec.ReadOnlyRootFilesystem, false) {
+		warnings = append(warnings, "spec.readOnlyRootFilesystem is ignored, the root file system is writable")
+	}
 	if spec.CreateServiceBinding == "always" {
 		// The other values match what this operator does.
 		warnings = append(warnings, `spec.createServiceBinding "always" is ignored, this operator makes no DataPowerServiceBinding`)

@@ -48,6 +48,7 @@ var Spec = map[string]Class{
 	"terminationGracePeriodSeconds": Revision, "tolerations": Revision, "users": Revision, "version": Revision,
 	"priorityClassName": Revision, "topologySpreadConstraints": Revision, "automountServiceAccountToken": Revision,
 	"extraInitContainers": Revision, "extraVolumes": Revision, "extraVolumeMounts": Revision,
+	"readOnlyRootFilesystem": Revision,
 }
 
 // ChartValues has the class of each chart value that is not a field of the spec.
@@ -74,14 +75,14 @@ var Annotations = map[string]Class{
 	"helm.sdk.operatorframework.io/ignore-drift":     Operation,
 	"helm.sdk.operatorframework.io/reconcile-period": Operation,
 
-	"datapower.ibm.com/regenerate-secrets": Revision,
-	datapower.RetryRolloutAnnotation:       Operation,
+	datapower.RegenerateSecretsAnnotation: Revision,
+	datapower.RetryRolloutAnnotation:      Operation,
 }
 
 // withoutPodEffect are the settings outside of the class [Operation] that never change the pod template.
 var withoutPodEffect = []string{
 	"createServiceBinding", "expose", "jaegerTracing", "odTracing", "podManagementPolicy", "readinessTimeoutSeconds",
-	"rolloutGate", "service", "updateStrategy",
+	"readOnlyRootFilesystem", "rolloutGate", "service", "updateStrategy",
 }
 
 // PodFields returns the fields of a spec, or the chart values, that can change the pod template. The result lacks the

@@ -106,6 +106,8 @@ var Examples = map[string]Example{
 	"rolloutGate": {KeepsPods: true, Value: "{timeoutSeconds: 7, requests: " +
 		"[{name: example, port: 9000, method: POST, body: hi, headers: [{name: Accept, value: text/plain}]}]}"},
 	"runAsRoot": {Value: "true"},
+
+	"readOnlyRootFilesystem": {Value: "false", KeepsPods: true},
 	"serviceAccountName": {
 		Value: "gateways",
 		Needs: "{apiVersion: v1, kind: ServiceAccount, metadata: {name: gateways}, " +

@@ -22,6 +22,20 @@ func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 	}
 }
 
+// readOnlyRoot refuses a request that newly asks for a read-only root file system. old is nil for a creation.
+func (f *findings) readOnlyRoot(svc, old *v1beta3.DataPowerService) {
+	const cause = "this operator cannot make the root file system read-only, because IBM does not document which " +
+		"folders a gateway writes: set the field to false, or remove it"
+	path := specPath.Child("readOnlyRootFilesystem")
+	switch {
+	case !isTrue(svc.Spec.ReadOnlyRootFilesystem):
+	case old != nil && isTrue(old.Spec.ReadOnlyRootFilesystem):
+		f.warn(path, "has no effect: "+cause)
+	default:
+		f.forbidden(path, cause)
+	}
+}
+
 func (f *findings) snmp(snmp *v1beta3.SNMP, path *field.Path) {
 	if snmp == nil {
 		return

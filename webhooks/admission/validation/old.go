@@ -53,6 +53,7 @@ func (f *findings) olderService(svc, old *unstructured.Unstructured, catalogue C
 	f.schema(current, stored)
 	f.resize(current, stored)
 	f.peeringPassword(current, stored, catalogue)
+	f.readOnlyRoot(current, stored)
 	f.license(&current.Spec, catalogue, accepted)
 	f.spec(&current.Spec, catalogue)
 	f.oldMemory(svc)

@@ -39,6 +39,7 @@ func Service(svc, old *v1beta3.DataPowerService, catalogue Catalogue) (field.Err
 	}
 	f.resize(svc, old)
 	f.peeringPassword(svc, old, catalogue)
+	f.readOnlyRoot(svc, old)
 	missing := refused
 	if old != nil && old.Spec.License == svc.Spec.License {
 		missing = warned
@@ -49,9 +50,9 @@ func Service(svc, old *v1beta3.DataPowerService, catalogue Catalogue) (field.Err
 }
 
 // Stored validates a stored DataPowerService for the controller, with the rules for new services. There are three
-// exceptions. A licence without ID is only a warning, because older API versions have none. So is a peering on firmware
-// that cannot set its password, because the peering may be running. Annotations are not validated, because the operator
-// ignores invalid ones.
+// exceptions. A licence without ID is only a warning, because older API versions have none. So are a peering on
+// firmware that cannot set its password and a read-only root, because the gateways may be running. Annotations are not
+// validated, because the operator ignores invalid ones.
 func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList, []string) {
 	if svc.DeletionTimestamp != nil {
 		return nil, nil
@@ -61,6 +62,7 @@ func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList
 	f.name(svc.Name)
 	f.schema(svc, nil)
 	f.peeringPassword(svc, svc, catalogue)
+	f.readOnlyRoot(svc, svc)
 	f.license(&svc.Spec, catalogue, warned)
 	f.spec(&svc.Spec, catalogue)
 	return f.errors, f.warnings

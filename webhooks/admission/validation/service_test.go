@@ -266,3 +266,27 @@ func TestAShortGracePeriodAndAVulnerableVersionGetWarnings(t *testing.T) {
 	require.NotEmpty(t, warnings)
 	assert.Regexp(t, `^spec.version 10.6.0.1 has CVE-2026-14269 .*: update to 10.6.0.11$`, warnings[len(warnings)-1])
 }
+
+func TestOnlyARequestThatNewlyAsksForAReadOnlyRootIsRefused(t *testing.T) {
+	t.Parallel()
+	catalogue := loadCatalogue(t)
+	writable, readOnly := service(t, "readOnlyRootFilesystem: false"), service(t, "readOnlyRootFilesystem: true")
+	scaled := service(t, "{readOnlyRootFilesystem: true, replicas: 3}")
+	for name, test := range map[string]struct {
+		old, changed       *v1beta3.DataPowerService
+		refusals, warnings int
+	}{
+		"false":          {nil, writable, 0, 0},
+		"a creation":     {nil, readOnly, 1, 0},
+		"a change":       {writable, readOnly, 1, 0},
+		"another field":  {readOnly, scaled, 0, 1},
+		"the correction": {readOnly, writable, 0, 0},
+	} {
+		refusals, warnings := validation.Service(test.changed, test.old, catalogue)
+		assert.Len(t, refusals, test.refusals, name)
+		assert.Len(t, warnings, test.warnings, name)
+	}
+	refusals, warnings := validation.Stored(readOnly, catalogue)
+	assert.Empty(t, refusals)
+	assert.Contains(t, warnings[0], "spec.readOnlyRootFilesystem has no effect")
+}

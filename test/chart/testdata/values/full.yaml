@@ -179,6 +179,7 @@ lifecycle:
       command: [sleep, "20"]
 terminationGracePeriodSeconds: 120
 runAsRoot: true
+readOnlyRootFilesystem: false
 hostAliases:
   - ip: 192.0.2.10
     hostnames: [backend.example.com, backend]
