@@ -11,9 +11,11 @@ import (
 	"os/signal"
 	"syscall"
 
+	"github.com/go-logr/logr"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/interrupt"
@@ -25,6 +27,7 @@ func main() { os.Exit(run()) }
 
 // run returns the exit code: 0 for success, 2 for an invalid command line, 1 for other errors and interruptions.
 func run() int {
+	log.SetLogger(logr.Discard()) // Without a logger, controller-runtime prints a stack trace after 30 seconds.
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
 	if !signal.Ignored(syscall.SIGHUP) { // Under nohup, the command outlives its terminal.

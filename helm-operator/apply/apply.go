@@ -157,7 +157,7 @@ func (w Writer) Check(ctx context.Context, object *unstructured.Unstructured, ca
 	case err != nil:
 		return plan, fmt.Errorf("read %s: %w", plan.Ref, err)
 	}
-	if err := w.Owner.MayWrite(live); err != nil {
+	if err := cmp.Or(w.Owner.MayWrite(live), w.Owner.mayTakeOver(object, live)); err != nil {
 		return plan, err
 	}
 	if w.IsForeign != nil && w.IsForeign(live) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -108,6 +109,20 @@ func (o Owner) MayWrite(live client.Object) error {
 		return nil
 	}
 	return fmt.Errorf("%w: %s (delete or rename it, or rename the resource)", ErrForeign, ref)
+}
+
+// mayTakeOver refuses a clients' Service that another program has created for the owner. An apply leaves that program's
+// fields in place, so clients could get no address, or pods that are not ready. The Service of the owner's own Helm
+// release came from the same chart.
+func (o Owner) mayTakeOver(rendered, live *unstructured.Unstructured) error {
+	address, _, _ := unstructured.NestedString(rendered.Object, "spec", "clusterIP")
+	isForClients := RefOf(rendered).GroupKind == schema.GroupKind{Kind: "Service"} && address != corev1.ClusterIPNone
+	isOfRelease := live.GetAnnotations()["meta.helm.sh/release-name"] == o.Name
+	if !isForClients || isOfRelease || IsRendered(live) || slices.ContainsFunc(live.GetManagedFields(), applied) {
+		return nil
+	}
+	return fmt.Errorf("%w: %s (another operator has created it: if nothing uses it, run kubectl delete service %s -n %s)",
+		ErrForeign, RefOf(live), live.GetName(), o.Namespace)
 }
 
 // applied reports whether this package applied the managed fields.

@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 func init() { utilruntime.Must(v1beta1.AddToScheme(scheme.Scheme)) }
@@ -67,7 +68,7 @@ func TestACheckpointWithoutTheSealIsNotUsed(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(record.Checkpoint), "gw-rev-")
 	record.Checkpoint = []byte(strings.ReplaceAll(string(record.Checkpoint), "gw-rev-", "forged-"))
-	stored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutrecord.RecordName("gw")}}
+	stored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: revision.RecordName("gw")}}
 	require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
 	stored.BinaryData[rolloutrecord.RecordKey], err = record.Encode()
 	require.NoError(t, err)
@@ -80,7 +81,7 @@ func TestALabelOnAnInputDoesNotRewriteTheRecord(t *testing.T) {
 	n := newNamespace(t)
 	version := func() string {
 		n.startAndStore(true)
-		stored := &corev1.ConfigMap{ObjectMeta: named(rolloutrecord.RecordName("gw"))}
+		stored := &corev1.ConfigMap{ObjectMeta: named(revision.RecordName("gw"))}
 		require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
 		return stored.ResourceVersion
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/service/expose"
 	"github.com/datapower-operator/datapower-operator/internal/service/fieldclass"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // Fallbacks offers each recorded spec with the present operation fields, such as replicas. The same spec with
@@ -86,7 +87,7 @@ func (r fallbackRun) Values(ctx context.Context) (_ map[string]any, err error) {
 	if r.values, err = r.clusterValues(ctx, found); err != nil {
 		return nil, err
 	}
-	hashes := map[string]any{rolloutrecord.RecordName(r.service.Name): r.recorded.Hash}
+	hashes := map[string]any{revision.RecordName(r.service.Name): r.recorded.Hash}
 	r.values["references"] = map[string]any{"configMaps": hashes}
 	names := struct {
 		Leftovers []string `json:"leftovers,omitempty"`

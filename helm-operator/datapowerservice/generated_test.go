@@ -125,7 +125,7 @@ func TestWithoutPodsOnlyVolumesHoldAService(t *testing.T) {
 		record, err := rolloutrecord.Record{Stable: new(rolloutrecord.NewRevision(template))}.Encode()
 		require.NoError(t, err)
 		n.put(&corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutrecord.RecordName("gw")},
+			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: revision.RecordName("gw")},
 			BinaryData: map[string][]byte{rolloutrecord.RecordKey: record},
 		})
 		n.replace(0, "")
@@ -174,7 +174,7 @@ func TestTheAdviceForManyLostSecretsMakesProgress(t *testing.T) {
 
 func TestTheHashKeyReturnsFirstIfTheRecordNeedsIt(t *testing.T) {
 	n, generated := withGenerated(t, "")
-	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: rolloutrecord.RecordName("gw")}})
+	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: revision.RecordName("gw")}})
 	restored, err := n.lose("gw-a-b-password", "gw-hash-key")
 	require.ErrorIs(t, err, kind.ErrBusy)
 	assert.Equal(t, secrets{"gw-hash-key": generated["gw-hash-key"]}, restored)

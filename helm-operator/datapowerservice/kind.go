@@ -39,10 +39,10 @@ func NewKind(
 		lanes:  lanes.New(clock.RealClock{}), stager: newStager(site, cached, live),
 	}
 	k.stager.Writer = writer
+	k.claims.Record = func(cr metav1.Object) rolloutrecord.Record { return k.caches.Get(cr).rollout.Record() }
 	k.reporter = &status.Reporter{
 		Cached: cached, Live: live, Catalogue: site.Catalogue, Config: site,
-		Clock: clock.RealClock{}, Claims: k.claims, Place: k.stager.Places.Of,
-		Record: func(cr metav1.Object) rolloutrecord.Record { return k.caches.Get(cr).rollout.Record() },
+		Clock: clock.RealClock{}, Claims: k.claims, Place: k.stager.Places.Of, Record: k.claims.Record,
 		Warnings: func(svc *v1beta3.DataPowerService) []v1beta3.Warning {
 			return k.caches.Get(svc).rollout.HeldBack(svc)
 		},
@@ -92,6 +92,13 @@ func (k *serviceKind) ValidateRecorded(chartValues map[string]any) error {
 }
 
 func (k *serviceKind) BeforeApply(ctx context.Context, cr *unstructured.Unstructured) error {
+	r := newRun(k.source, k.stager, k.caches.Get(cr), cr, nil)
+	if err := r.checkStart(ctx, k.claims); err != nil {
+		return err
+	}
+	if err := r.awaitMove(ctx); err != nil {
+		return err
+	}
 	return k.claims.BeforeApply(ctx, cr)
 }
 

@@ -54,6 +54,7 @@ func TestAFirstInstallationWithARemovedValueIsRefused(t *testing.T) {
 func TestAServiceThatHasLostItsRecordKeepsItsMarker(t *testing.T) {
 	s := newNamespace(t).startWith("")
 	set := &appsv1.StatefulSet{ObjectMeta: named("gw")}
+	set.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{datapower.ServiceLabel: "gw"}}
 	s.put(set)
 	require.Empty(t, s.refusalOf(withRemovedKey))
 	run := s.begin()

@@ -28,7 +28,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/evidence"
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
@@ -164,7 +163,7 @@ func isUnrendered(cr metav1.Object, kind string, object metav1.Object, generated
 	case claimKind.Kind:
 		return objectLabels[datapower.ServiceLabel] == cr.GetName()
 	case revision.ConfigMap:
-		isRecord := name == rolloutrecord.RecordName(cr.GetName())
+		isRecord := name == revision.RecordName(cr.GetName())
 		return relation == apply.Ours &&
 			(isRecord || store.Keeps(cr.GetName(), revision.Ref{Kind: kind, Name: name}))
 	case revision.Secret:

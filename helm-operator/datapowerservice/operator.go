@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -40,7 +41,6 @@ func (k *serviceKind) newOperatorRun(cr *unstructured.Unstructured, cluster kind
 	r := &operatorRun{run: newRun(k.source, k.stager, cache, cr, cluster), kind: k}
 	r.store = &store.Store{
 		Cached: k.cached, Live: k.live, Writer: k.writer, AddMetadata: r.AddMetadata, Cache: &cache.store,
-		FormerPassphrases: k.claims.FormerPassphrases,
 	}
 	return r
 }
@@ -108,10 +108,19 @@ func (r *operatorRun) readFacts(ctx context.Context) (found facts, err error) {
 		}
 		found.monitor["foreignCRD"] = slices.Contains(foreign, crds.Monitors)
 	}
-	if r.mayHaveLegacyVolumes() {
-		users := claims.Users{Cached: r.kind.cached, Live: r.kind.live, Writer: r.kind.writer}
-		found.hasLegacyVolumes, err = users.RecordLegacy(ctx, r.service)
+	paths := claims.PersistentPaths(&r.service.Spec)
+	if len(paths) == 0 {
+		return found, nil
 	}
+	// The name of a claim template is final, and the cache may lack a PVC that was just marked or restored.
+	live := func() ([]metav1.PartialObjectMetadata, error) {
+		return claims.List(ctx, r.kind.live, r.service.Namespace)
+	}
+	if found.claimNames, err = claims.NamesOf(r.service.Name, paths, r.stager.Record(), live); err != nil {
+		return found, err
+	}
+	users := claims.Users{Cached: r.kind.cached, Live: r.kind.live, Writer: r.kind.writer}
+	found.hasLegacyVolumes, err = users.RecordLegacy(ctx, r.service, found.claimNames)
 	return found, err
 }
 

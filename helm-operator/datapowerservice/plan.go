@@ -4,6 +4,7 @@ package datapowerservice
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -17,23 +18,19 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply/check"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/status"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // Forecast is the result of [Plan].
 type Forecast = forecast.Forecast
-
-// Obstacle is an element of [Forecast.Obstacles].
-type Obstacle = forecast.Obstacle
 
 // Effects are the values of [Forecast.Effect], from the harmless to the worst.
 var Effects = []string{
@@ -71,9 +68,6 @@ func Plan(ctx context.Context, in PlanInput) Forecast {
 	if err != nil {
 		return forecast.OfError(err, facts.Service)
 	}
-	if facts.Foreign, err = foreignGateways(ctx, in, facts.Staged); err != nil {
-		return forecast.OfError(err, facts.Service)
-	}
 	owned, err := in.Deleted(nil)
 	if err != nil {
 		return forecast.OfError(err, facts.Service)
@@ -85,22 +79,6 @@ func Plan(ctx context.Context, in PlanInput) Forecast {
 		return forecast.OfError(err, facts.Service)
 	}
 	return forecast.Of(facts)
-}
-
-// foreignGateways looks for the gateways of another operator, unless the service is new or our StatefulSet has all its
-// pods.
-func foreignGateways(ctx context.Context, in PlanInput, staged rollouts.Staged) (foreign.Gateways, error) {
-	hasForeignSet := staged.Set != nil && !foreign.IsOurs(staged.Set)
-	hasAllPods := staged.Set != nil && staged.Set.Status.Replicas >= rolloutstate.ReplicasOf(staged.Set)
-	isNew := in.Resource.GetUID() == ""
-	if !hasForeignSet && (hasAllPods || isNew) {
-		return foreign.Gateways{}, nil
-	}
-	found, err := foreign.Find(ctx, in.Cluster, client.ObjectKeyFromObject(in.Resource), staged.Observation.Replicas)
-	if apierrors.IsForbidden(err) && !hasForeignSet { // The role of a pipeline only lists pods.
-		return foreign.Gateways{}, nil
-	}
-	return found, err
 }
 
 // ContradictsRecord reports whether a live service does not yield the pod template and the policy that the operator
@@ -117,7 +95,8 @@ func ContradictsRecord(ctx context.Context, in PlanInput) bool {
 	return err != nil || predicted.Desired.Hash != facts.Recorded.Desired.Hash || !hasSamePolicy
 }
 
-// factsOf follows the order of a reconcile: load the record, validate, assemble, render and stage.
+// factsOf follows the order of a reconcile: load the record, check the start, validate, assemble, render and stage. A
+// service that awaits its move is treated as after the writes of that move.
 func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 	cluster := references.NewReader(in.Cluster, in.Cluster)
 	r := NewValues(in.Config).newPreviewRun(newStager(in.Config, in.Cluster, in.Cluster), in.Resource, cluster)
@@ -142,6 +121,13 @@ func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 	if err := in.Validate(in.Resource); err != nil {
 		return f, err
 	}
+	moving, err := r.prepareMove(ctx, &f)
+	if err != nil {
+		return f, err
+	}
+	if f.Unchecked, err = r.checkStartAsUser(ctx, moving != nil); err != nil {
+		return f, err
+	}
 	if _, err := r.Values(ctx); err != nil {
 		return f, err
 	}
@@ -157,8 +143,27 @@ func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 	}
 	f.Warnings = r.revision.Warnings
 	f.DefinesPeering = r.revision.DefinesPeering
-	f.Staged, err = r.stager.Predict(ctx, staging, r.deployment(f.Rendered))
+	if f.Staged, err = r.stager.Predict(ctx, staging, r.deployment(f.Rendered)); err != nil || moving == nil {
+		return f, err
+	}
+	f.Move, err = r.compareMove(ctx, moving, f)
 	return f, err
+}
+
+// checkStartAsUser is [run.checkStart] for a user who may lack the operator's permissions. It returns what it could not
+// check. A move is checked whole.
+func (r previewRun) checkStartAsUser(ctx context.Context, isMoving bool) (unchecked []string, _ error) {
+	site := r.source.config
+	volumes := claims.New(r.stager.Cached, r.stager.Live, nil, site.Values, site.Overrides)
+	volumes.Record = func(metav1.Object) rolloutrecord.Record { return r.stager.Record() }
+	switch err := r.checkStart(ctx, volumes); {
+	case !apierrors.IsForbidden(err) || isMoving:
+		return nil, err
+	case r.stager.Record().HasDesired(): // These refusals stop only a start.
+		return nil, nil
+	}
+	return []string{fmt.Sprintf("whether existing PVCs keep %s from starting, because you may not list PVCs and Secrets",
+		client.ObjectKeyFromObject(r.cr))}, nil
 }
 
 // noObjects is the [kind.View] of a process that has written nothing.

@@ -6,11 +6,15 @@ import (
 	"context"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // previewRun is a [run] of `kubectl datapower render` or `plan`. It writes nothing.
@@ -67,13 +71,37 @@ func (r previewRun) readFacts(ctx context.Context) (facts, error) {
 		return facts{}, err
 	}
 	found := facts{monitor: r.monitorValues(monitor)}
-	if !r.mayHaveLegacyVolumes() {
+	paths := claims.PersistentPaths(&r.service.Spec)
+	if len(paths) == 0 {
 		return found, nil
 	}
-	all, err := r.cluster.List(ctx, claimKind, r.service.Namespace)
-	if apierrors.IsForbidden(err) {
-		return found, nil // A preview needs no permission for claims.
+	record := r.stager.Record()
+	listed, err := r.cluster.List(ctx, claimKind, r.service.Namespace)
+	if apierrors.IsForbidden(err) { // A preview needs no permission for claims.
+		record, err = r.unsealedRecord(ctx), nil
 	}
-	found.hasLegacyVolumes = claims.HasLegacyLabel(r.service, all)
+	if err != nil {
+		return found, err
+	}
+	all := make([]metav1.PartialObjectMetadata, len(listed))
+	for i, claim := range listed {
+		all[i].ObjectMeta = metav1.ObjectMeta{
+			Namespace: claim.GetNamespace(), Name: claim.GetName(), Labels: claim.GetLabels(),
+		}
+	}
+	list := func() ([]metav1.PartialObjectMetadata, error) { return all, nil }
+	found.claimNames, err = claims.NamesOf(r.service.Name, paths, record, list)
+	found.hasLegacyVolumes = claims.HasLegacyLabel(r.service, found.claimNames, all)
 	return found, err
+}
+
+// unsealedRecord returns the rollout record without checking its seal. The result is empty if that fails.
+func (r previewRun) unsealedRecord(ctx context.Context) rolloutrecord.Record {
+	ref := assembly.Reference(revision.ConfigMap, revision.RecordName(r.service.Name))
+	if content, _ := r.cluster.Content(ctx, ref, r.service.Namespace); content == nil {
+		return rolloutrecord.Record{}
+	}
+	data, _ := r.cluster.Data(ctx, ref, r.service.Namespace)
+	record, _ := rolloutrecord.DecodeRecord(data[rolloutrecord.RecordKey])
+	return record
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/routes"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // ReferencedKinds are the kinds of objects that a DataPowerService may refer to.
@@ -50,7 +50,7 @@ func References(site *config.Service, cr *unstructured.Unstructured) ([]kind.Ref
 	for _, name := range svc.Spec.ImagePullSecrets { // The status also warns while a pull Secret is missing.
 		refs = append(refs, assembly.Reference("Secret", name))
 	}
-	refs = append(refs, assembly.Reference("ConfigMap", rolloutrecord.RecordName(cr.GetName())))
+	refs = append(refs, assembly.Reference("ConfigMap", revision.RecordName(cr.GetName())))
 	return append(refs, assembly.Reference("Secret", assembly.HashKeyOf(cr.GetName()).Name)), nil
 }
 

@@ -5,16 +5,17 @@ package datapowerservice
 import (
 	"context"
 	"maps"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
@@ -32,6 +33,8 @@ type run struct {
 
 	// dropped names the fields of the spec that [run.restoreFields] has taken from the record.
 	dropped []string
+	// origin is nil until [run.readOrigin] has read it.
+	origin *foreign.Origin
 	// service has the effective spec, and key seals the stored objects. [run.readSpec] sets both.
 	service *v1beta3.DataPowerService
 	key     string
@@ -55,12 +58,8 @@ type facts struct {
 	leftovers []string
 	// hasLegacyVolumes is true if the gateways must keep user 101.
 	hasLegacyVolumes bool
-}
-
-// mayHaveLegacyVolumes reports whether the chart needs to know which user has written the volumes.
-func (r *run) mayHaveLegacyVolumes() bool {
-	isPersistent := func(s v1beta3.Storage) bool { return s.Type == "persistent" }
-	return slices.ContainsFunc(r.service.Spec.Storage, isPersistent)
+	// claimNames is the value operator.claimTemplates.
+	claimNames claims.Names
 }
 
 // readSpec reads the effective spec and the key. The key is empty until the operator has generated it.
@@ -88,7 +87,7 @@ func (r *run) assemble(ctx context.Context, in assembly.Inputs, versions string)
 	if err != nil {
 		return assembled, err
 	}
-	return assembled, r.stager.CheckMistakes(ctx, r.cr, assembled.Result)
+	return assembled, r.stager.CheckMistakes(assembled.Result, r.standing(ctx))
 }
 
 // accept computes the chart's values for a revision, and keeps both for the later steps.
@@ -136,6 +135,13 @@ func (r *run) clusterValues(ctx context.Context, found facts) (map[string]any, e
 		"budgeted":      isBudgeted,
 		"surge":         rolloutstate.UsesSurge(&svc.Spec) && found.monitor["peering"] != true,
 		"legacyVolumes": found.hasLegacyVolumes,
+	}
+	if len(found.claimNames) > 0 {
+		templates := map[string]any{}
+		for path, name := range found.claimNames {
+			templates[path] = name
+		}
+		out["claimTemplates"] = templates
 	}
 	if gate := svc.Spec.RolloutGate; gate != nil && len(gate.Requests) > 0 && v.config.OperatorNamespace != "" {
 		out["namespace"] = v.config.OperatorNamespace

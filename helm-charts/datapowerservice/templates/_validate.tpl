@@ -25,6 +25,9 @@ no check that compares a chart value with the spec may fail.
 {{- include "datapowerservice.validate.scaling" . -}}
 {{- end -}}
 {{- include "datapowerservice.validate.extra" . -}}
+{{- if and (.Values.operator).claimTemplates (not (include "datapowerservice.isFallback" .)) -}}
+{{- include "datapowerservice.validate.claimTemplates" . -}}
+{{- end -}}
 {{- with .Values.expose -}}
 {{- include "datapowerservice.validate.expose" $ -}}
 {{- end -}}
@@ -106,6 +109,24 @@ no check that compares a chart value with the spec may fail.
 {{- range $i, $storage := .Values.storage -}}
 {{- if and (eq $storage.type "persistent") (not $storage.size) -}}
 {{- fail (printf "spec.storage[%d].size: required for persistent storage" $i) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A claim template silently replaces a volume of the same name, and another operator may have chosen any name. */}}
+{{- define "datapowerservice.validate.claimTemplates" -}}
+{{- $taken := list -}}
+{{- range include "datapowerservice.volumes" . | fromYamlArray -}}
+{{- $taken = append $taken (toString .name) -}}
+{{- end -}}
+{{- range $i, $storage := .Values.storage -}}
+{{- if eq .type "persistent" -}}
+{{- $name := include "datapowerservice.storageName" (dict "root" $ "path" .path) -}}
+{{- if has $name $taken -}}
+{{- $remedy := "rename that volume in spec.extraVolumes, or see \"If a service cannot move\" in docs/guides/from-ibm-operator.md" -}}
+{{- fail (printf "spec.storage[%d]: its PVCs need the volume name %q, which another volume of the pod has: %s" $i $name $remedy) -}}
+{{- end -}}
+{{- $taken = append $taken $name -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

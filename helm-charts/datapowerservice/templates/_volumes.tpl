@@ -22,6 +22,11 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
 {{- if has .kind (((.root.Values.operator).revision).leftovers | default list) -}}true{{- end -}}
 {{- end -}}
 
+{{/* Name of the volume of an entry of spec.storage. Arguments (dict): root, path. */}}
+{{- define "datapowerservice.storageName" -}}
+{{- get ((.root.Values.operator).claimTemplates | default dict) .path | default (include "datapowerservice.volumeName" .path) -}}
+{{- end -}}
+
 {{/* All volumes of a pod except the volume claims, as a YAML list. Without the operator, placeholders name the revision. */}}
 {{- define "datapowerservice.volumes" -}}
 {{- $revision := (.Values.operator).revision | default dict -}}
@@ -98,7 +103,7 @@ Volumes of the pods: the revision, the executables of spec.extraExe, the user's 
   readOnly: true
 {{- end }}
 {{- range .Values.storage }}
-- name: {{ include "datapowerservice.volumeName" .path }}
+- name: {{ include "datapowerservice.storageName" (dict "root" $ "path" .path) | quote }}
   mountPath: {{ include "datapowerservice.json" .path }}
 {{- end }}
 {{- range .Values.extraVolumeMounts }}
@@ -116,7 +121,7 @@ include the version. For the same reason, the operator gives them spec.commonMet
 - apiVersion: v1
   kind: PersistentVolumeClaim
   metadata:
-    name: {{ include "datapowerservice.volumeName" .path }}
+    name: {{ include "datapowerservice.storageName" (dict "root" $ "path" .path) | quote }}
     {{- include "datapowerservice.labelsAndAnnotations" (dict "root" $) | indent 4 }}
   spec:
     accessModes:

@@ -10,6 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 )
 
 // The markers are spelled out, because users have stored them.
@@ -25,7 +26,7 @@ func refusalOfChange(t *testing.T, from, to checkedService, stableChecks int) st
 		stable.Checks, stable.Mistakes = stableChecks, nil
 	}
 	record := rolloutrecord.Record{Stable: &stable, Desired: stable}
-	return rolloutrecord.FirstRefusal(record, desired.Mistakes) +
+	return rolloutrecord.FirstRefusal(record, foreign.New, desired.Mistakes) +
 		rolloutrecord.MarkerRefusal(record, desired.Mistakes, desired.ConfigMaps, desired.Gaps...)
 }
 
@@ -95,7 +96,7 @@ func TestACandidateShowsWhichMarkersAreNewToAStableRevisionOfAnEarlierEdition(t 
 func TestAMarkerThatAnEarlierReleaseDeployedStopsNoRenewalBeforeTheFirstStableRevision(t *testing.T) {
 	marked := checkedService{commands: markedCommand}.revision(t, "a", "key").Mistakes
 	isRefused := func(desired rolloutrecord.Revision) bool {
-		return rolloutrecord.FirstRefusal(rolloutrecord.Record{Desired: desired}, marked) != ""
+		return rolloutrecord.FirstRefusal(rolloutrecord.Record{Desired: desired}, foreign.New, marked) != ""
 	}
 	assert.False(t, isRefused(rolloutrecord.Revision{Hash: "a", Checks: 4}))
 	assert.True(t, isRefused(rolloutrecord.Revision{Hash: "a", Checks: finding.Edition}))

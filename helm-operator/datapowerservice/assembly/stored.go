@@ -29,7 +29,7 @@ type storedParts struct {
 // revisions is a [gatewayconfig.Stored].
 func (s *storedParts) revisions(maxBytes int) iter.Seq[map[string][]byte] {
 	return func(yield func(map[string][]byte) bool) {
-		stored := s.read(revision.ConfigMap, rolloutrecord.RecordName(s.in.Service.Name))
+		stored := s.read(revision.ConfigMap, revision.RecordName(s.in.Service.Name))
 		record, _ := rolloutrecord.DecodeRecord(stored[rolloutrecord.RecordKey]) // A new service has no record.
 		if yield(s.partsOf(record.Desired, maxBytes)) && record.HasCandidate() {
 			yield(s.partsOf(*record.Stable, maxBytes))

@@ -5,12 +5,12 @@
 // Data on a claim can be read only with the generated Secrets that encrypted them. So these Secrets are deleted with
 // the service only if all its claims are.
 //
-// The package also expands the claims when spec.storage asks for more, and records which user wrote their files.
+// The package also names the claim templates, expands the claims when spec.storage asks for more, and records which
+// user wrote their files.
 package claims
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,6 +35,8 @@ type service struct {
 	deletes map[string]bool
 	// storage has the entry of spec.storage for each claim template.
 	storage map[string]v1beta3.Storage
+	// names has the claim templates that another operator has named.
+	names Names
 	// deleted says that the service is being deleted. It is then never added as an owner: `kubectl delete
 	// --cascade=orphan` removes these owner references at the same time.
 	deleted bool
@@ -53,9 +55,9 @@ func (s service) reference() metav1.OwnerReference {
 	}
 }
 
-// templatesOf reads the claim templates from the chart value storage. It skips invalid entries, and their claims are
-// kept: users must be able to delete a service with an old mistake.
-func templatesOf(storage any) map[string]bool {
+// deletionsOf reads the chart value storage, and says for each persistent path whether it has deleteClaim. It skips
+// invalid entries, and their claims are kept: users must be able to delete a service with an old mistake.
+func deletionsOf(storage any) map[string]bool {
 	entries, _ := storage.([]any)
 	out := map[string]bool{}
 	for _, entry := range entries {
@@ -64,23 +66,30 @@ func templatesOf(storage any) map[string]bool {
 		if fields["type"] != string(v1beta3.StorageTypePersistent) || path == "" {
 			continue
 		}
-		deletes, _ := fields["deleteClaim"].(bool)
-		out[datapower.VolumeName(path)] = deletes
+		out[path], _ = fields["deleteClaim"].(bool)
 	}
 	return out
 }
 
-// templateOf returns the template of a claim that the service's StatefulSet uses, or would use with more replicas. The
-// name is <template>-<service>-<ordinal>. Kubernetes also finds claims by name.
+// templateOf returns the template of a claim that the service's StatefulSet uses, or would use with more replicas.
 func (s service) templateOf(claim string) (string, bool) {
-	rest, ordinal, _ := strings.CutLast(claim, "-")
-	n, err := strconv.ParseUint(ordinal, 10, 31)
-	if err != nil || strconv.FormatUint(n, 10) != ordinal {
-		return "", false
-	}
-	template, found := strings.CutSuffix(rest, "-"+s.name)
+	template := TemplateOf(claim, s.name)
 	_, known := s.deletes[template]
-	return template, found && known
+	return template, known
+}
+
+// missingMark returns the label that a claim needs so that its name outlasts the service, or nil.
+func (s service) missingMark(claim metav1.Object) map[string]string {
+	_, isMarked := claim.GetLabels()[datapower.StorageLabel]
+	if isMarked || s.otherService(claim) != "" {
+		return nil
+	}
+	for path, template := range s.names {
+		if TemplateOf(claim.GetName(), s.name) == template {
+			return map[string]string{datapower.StorageLabel: datapower.StorageMark(s.name, path)}
+		}
+	}
+	return nil
 }
 
 // keepsAny reports whether a claim of the service may have to outlive the StatefulSet.
@@ -119,7 +128,7 @@ func (s service) adopts(claim metav1.Object, o owners) bool {
 	return mayAdd && isFree && isRequested
 }
 
-// change is a change to the owner references of a claim or a Secret.
+// change is a change to the owner references and the labels of a claim or a Secret.
 type change struct {
 	object *metav1.PartialObjectMetadata
 	add    []metav1.OwnerReference
@@ -160,7 +169,7 @@ func decide(s service, claims []metav1.PartialObjectMetadata, released bool) dec
 		if isUsed && claim.Labels[datapower.ServiceLabel] == s.name {
 			d.labelled = append(d.labelled, template)
 		}
-		if c := s.changeOf(claim, o, isUsed && released); c.changesOwners() {
+		if c := s.changeOf(claim, o, isUsed && released); c.changesOwners() || c.labels != nil {
 			d.changes = append(d.changes, c)
 		}
 	}
@@ -176,6 +185,7 @@ func (s service) changeOf(claim *metav1.PartialObjectMetadata, o owners, release
 	if !claim.DeletionTimestamp.IsZero() || s.deleted && deletes {
 		return c
 	}
+	c.labels = s.missingMark(claim)
 	switch {
 	case s.adopts(claim, o):
 		c.add = []metav1.OwnerReference{s.reference()}

@@ -146,9 +146,9 @@ func TestOnlyPersistentStorageHasClaimTemplates(t *testing.T) {
 		map[string]any{"type": "persistent"},
 		"nonsense",
 	}
-	assert.Equal(t, map[string]bool{"storage-a": true, "storage-b": false, "storage-c": false}, templatesOf(storage))
-	assert.Empty(t, templatesOf(nil))
-	assert.Empty(t, templatesOf("nonsense"))
+	assert.Equal(t, map[string]bool{"/a": true, "/b": false, "/c": false}, deletionsOf(storage))
+	assert.Empty(t, deletionsOf(nil))
+	assert.Empty(t, deletionsOf("nonsense"))
 }
 
 func TestEventsThatChangeTheOwnersOfAClaimReconcileItsService(t *testing.T) {

@@ -54,7 +54,7 @@ type sizePatch struct {
 // PVC of a later replica starts with the original size, and is expanded as soon as it is bound.
 func (r *Reconciler) Compare(ctx context.Context, cr *unstructured.Unstructured, replicas int32) (Sizes, error) {
 	var sizes Sizes
-	s, err := r.service(cr)
+	s, err := r.service(ctx, cr)
 	if err != nil || len(s.storage) == 0 || !r.isListed(ctx, cr.GetNamespace()) {
 		return sizes, err
 	}
@@ -123,7 +123,7 @@ func (r *Reconciler) Expand(ctx context.Context, sizes Sizes) error {
 }
 
 // storageOf reads the valid persistent entries of the chart value storage, by the names of their templates.
-func storageOf(value any) map[string]v1beta3.Storage {
+func storageOf(value any, names Names) map[string]v1beta3.Storage {
 	entries, _ := value.([]any)
 	found := map[string]v1beta3.Storage{}
 	for _, entry := range entries {
@@ -131,7 +131,7 @@ func storageOf(value any) map[string]v1beta3.Storage {
 		fields, _ := entry.(map[string]any)
 		err := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &storage)
 		if err == nil && storage.Type == v1beta3.StorageTypePersistent && storage.Size != nil {
-			found[datapower.VolumeName(storage.Path)] = storage
+			found[names.Of(storage.Path)] = storage
 		}
 	}
 	return found

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 )
@@ -42,7 +41,7 @@ func (r *Reconciler) FormerPassphrases(
 	passphrases := slices.DeleteFunc(v1beta3.GeneratedSecrets(svc), func(g v1beta3.GeneratedSecret) bool {
 		return g.Key != v1beta3.PassphraseKey
 	})
-	isOnVolume := func(g v1beta3.GeneratedSecret) bool { return configTemplate(svc, g.Domain) != "" }
+	isOnVolume := func(g v1beta3.GeneratedSecret) bool { return configPath(svc, g.Domain) != "" }
 	if !slices.ContainsFunc(passphrases, isOnVolume) {
 		return nil, false, nil
 	}
@@ -54,11 +53,14 @@ func (r *Reconciler) FormerPassphrases(
 	if survives {
 		return nil, false, nil
 	}
-	claims, err := list(ctx, r.live, svc.Namespace) // The cache may lack a claim that is applied with the service.
+	claims, err := List(ctx, r.live, svc.Namespace) // The cache may lack a claim that is applied with the service.
 	if err != nil {
 		return nil, false, err
 	}
-	s := serviceOf(svc)
+	s, err := r.serviceWith(cr, r.recordOf(cr), func() ([]metav1.PartialObjectMetadata, error) { return claims, nil })
+	if err != nil {
+		return nil, false, err
+	}
 	existing := map[string]string{} // This map has the first claim of each template.
 	for _, claim := range slices.Backward(claims) {
 		if template, isUsed := s.templateOf(claim.Name); isUsed && claim.DeletionTimestamp == nil {
@@ -67,15 +69,15 @@ func (r *Reconciler) FormerPassphrases(
 	}
 	former = map[string]string{}
 	for _, passphrase := range passphrases {
-		if claim := existing[configTemplate(svc, passphrase.Domain)]; claim != "" {
+		if claim := existing[s.names.Of(configPath(svc, passphrase.Domain))]; isOnVolume(passphrase) && claim != "" {
 			former[passphrase.Name] = claim
 		}
 	}
 	return former, isRestoring, nil
 }
 
-// configTemplate returns the claim template of the innermost persistent volume that has config: of a domain, or "".
-func configTemplate(svc *v1beta3.DataPowerService, domain string) (template string) {
+// configPath returns the path of the innermost persistent volume that has config: of a domain, or "".
+func configPath(svc *v1beta3.DataPowerService, domain string) (found string) {
 	folder := path.Join(filetree.Config.Parent, filetree.Config.Path(domain, "")) + "/"
 	innermost := ""
 	for _, volume := range svc.Spec.Storage {
@@ -83,10 +85,10 @@ func configTemplate(svc *v1beta3.DataPowerService, domain string) (template stri
 		hasFolder := volume.Type == v1beta3.StorageTypePersistent && strings.HasPrefix(folder, mount)
 		if hasFolder && len(mount) > len(innermost) {
 			innermost = mount
-			template = datapower.VolumeName(volume.Path)
+			found = volume.Path
 		}
 	}
-	return template
+	return found
 }
 
 // survival reports whether one of the existing passphrases has survived. A passphrase that is younger than the service

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 
@@ -26,6 +27,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/config"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 )
 
 var claimGVK = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
@@ -33,7 +35,10 @@ var claimGVK = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 // Reconciler sets the owner references of claims and generated Secrets as their services ask for. It reads both from a
 // cache, and sends no requests while the references are correct.
 type Reconciler struct {
-	cache  cache.Cache
+	// Record, unless nil, returns the rollout record of the service that is being reconciled. It sends no request.
+	Record func(metav1.Object) rolloutrecord.Record
+
+	cache  client.Reader
 	live   client.Reader
 	writer client.Writer
 	config *config.Service
@@ -45,9 +50,9 @@ type Reconciler struct {
 }
 
 // New returns a Reconciler. It reads the storage of a service from the effective spec.
-func New(c cache.Cache, live client.Reader, writer client.Writer, chartValues map[string]any, overrides *config.Overrides) *Reconciler {
+func New(c, live client.Reader, writer client.Writer, values map[string]any, overrides *config.Overrides) *Reconciler {
 	return &Reconciler{
-		cache: c, live: live, writer: writer, config: &config.Service{Values: chartValues, Overrides: overrides},
+		cache: c, live: live, writer: writer, config: &config.Service{Values: values, Overrides: overrides},
 		attempts: expiring.NewExpiring(), refusals: expiring.NewExpiring(), admitted: expiring.NewExpiring(),
 	}
 }
@@ -60,19 +65,13 @@ func (r *Reconciler) Watches() []kind.Watch {
 // isListed reports whether the cache has the claims of a namespace. A read would otherwise block. The watch is not
 // required, because services without volumes must also run if the operator lacks the permission for claims.
 func (r *Reconciler) isListed(ctx context.Context, namespace string) bool {
+	if _, isCache := r.cache.(cache.Cache); !isCache { // A plan reads from the API server.
+		return true
+	}
 	expired, cancel := context.WithTimeout(ctx, 0) // The cache uses the context only to wait for its first list.
 	defer cancel()
 	_, err := r.claims(expired, namespace)
 	return !apierrors.IsTimeout(err)
-}
-
-// waitForList stops a service with volumes while the claims are not listed.
-func (s service) waitForList() error {
-	if len(s.deletes) == 0 {
-		return nil
-	}
-	return &kind.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
-		"the API server does not list %s: check the operator's list and watch permissions", claimGVK.Kind)}
 }
 
 // requests returns the service of a claim that was created or deleted, or whose owners, labels or size changed. It finds the service by
@@ -90,6 +89,8 @@ func (r *Reconciler) requests(before, after client.Object) []reconcile.Request {
 	switch {
 	case before != nil && before.GetLabels()[datapower.ServiceLabel] != name:
 		name = ""
+	case name == "" && markedService(claim) != "":
+		name = markedService(claim)
 	case name == "" && !claimName.MatchString(claim.GetName()):
 		return nil
 	}
@@ -104,14 +105,11 @@ func resized(before, after client.Object) bool {
 		!reflect.DeepEqual(was.Spec, is.Spec) || !reflect.DeepEqual(was.Status, is.Status))
 }
 
-// BeforeApply implements [kind.Kind.BeforeApply].
+// BeforeApply corrects the owners of the claims and of the generated Secrets. [Reconciler.Check] must have passed.
 func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructured) error {
-	s, err := r.service(cr)
-	if err != nil {
+	s, err := r.service(ctx, cr)
+	if err != nil || !r.isListed(ctx, cr.GetNamespace()) {
 		return err
-	}
-	if !r.isListed(ctx, cr.GetNamespace()) {
-		return s.waitForList()
 	}
 	claims, err := r.cached(ctx, cr.GetNamespace())
 	if err != nil {
@@ -134,20 +132,13 @@ func (r *Reconciler) BeforeApply(ctx context.Context, cr *unstructured.Unstructu
 	if err := r.write(ctx, claimGVK, d.changes); err != nil {
 		return err
 	}
-	if len(d.inherited) > 0 {
-		return &kind.BlockedError{Reason: datapower.ReasonClaimsOfDeletedService, Waits: true, Message: fmt.Sprintf(
-			"waiting until the claims of a deleted DataPowerService of the same name are gone: %s", strings.Join(d.inherited, ", "))}
-	}
-	if err := r.waitForShared(ctx, cr, s, d); err != nil {
-		return err
-	}
 	return r.updateUnnamedSecrets(ctx, cr, s, claims)
 }
 
 // Retain removes the service's owner reference from the claims and the generated Secrets that must outlive the service.
 // It adds no reference, so it can only keep data, and may run during a pause.
 func (r *Reconciler) Retain(ctx context.Context, cr *unstructured.Unstructured) error {
-	s, err := r.service(cr)
+	s, err := r.service(ctx, cr)
 	if err != nil || !r.isListed(ctx, cr.GetNamespace()) {
 		return err // Once the claims are listed, their events start another reconcile.
 	}
@@ -165,7 +156,7 @@ func (r *Reconciler) Retain(ctx context.Context, cr *unstructured.Unstructured) 
 		return nil
 	}
 	// The cache may lack a reference that was added a moment ago, and nothing would give the Secrets their owner back.
-	if claims, err = list(ctx, r.live, cr.GetNamespace()); err != nil {
+	if claims, err = List(ctx, r.live, cr.GetNamespace()); err != nil {
 		return err
 	}
 	secretsErr := r.write(ctx, secretGVK, decideSecrets(s, secrets, claims))
@@ -188,7 +179,7 @@ func (r *Reconciler) isDeleted(ctx context.Context, cr *unstructured.Unstructure
 // It reads claims from the API server while the StatefulSet exists or when
 // the service is being deleted: the cache could lack a new owner reference that would delete a claim.
 func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstructured) (bool, error) {
-	s, err := r.service(cr)
+	s, err := r.service(ctx, cr)
 	if err != nil || !s.keepsAny() {
 		return err == nil, err
 	}
@@ -206,7 +197,7 @@ func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstruct
 	if set == nil && !s.deleted {
 		claims, err = r.cached(ctx, cr.GetNamespace())
 	} else {
-		claims, err = list(ctx, r.live, cr.GetNamespace())
+		claims, err = List(ctx, r.live, cr.GetNamespace())
 	}
 	if err != nil {
 		return false, err
@@ -231,17 +222,51 @@ func (r *Reconciler) BeforeDelete(ctx context.Context, cr *unstructured.Unstruct
 	return released, nil
 }
 
-// service reads the storage of a custom resource.
-func (r *Reconciler) service(cr *unstructured.Unstructured) (service, error) {
+// service reads the storage of the custom resource that is being reconciled.
+func (r *Reconciler) service(ctx context.Context, cr *unstructured.Unstructured) (service, error) {
+	return r.serviceWith(cr, r.recordOf(cr), r.listed(ctx, cr.GetNamespace()))
+}
+
+func (r *Reconciler) recordOf(cr metav1.Object) rolloutrecord.Record {
+	if r.Record == nil {
+		return rolloutrecord.Record{}
+	}
+	return r.Record(cr)
+}
+
+// listed returns the claims that the cache has now. It does not wait for the first list.
+func (r *Reconciler) listed(ctx context.Context, namespace string) Lister {
+	return func() ([]metav1.PartialObjectMetadata, error) {
+		if r.cache == nil || !r.isListed(ctx, namespace) {
+			return nil, nil
+		}
+		return r.cached(ctx, namespace)
+	}
+}
+
+// serviceWith reads the storage of a custom resource. It ignores a contradiction among marked PVCs, because the
+// chart's values report that.
+func (r *Reconciler) serviceWith(
+	cr *unstructured.Unstructured, record rolloutrecord.Record, list Lister,
+) (service, error) {
 	stored, _ := cr.Object["spec"].(map[string]any)
 	merged, err := r.config.EffectiveSpec(stored)
 	if err != nil {
 		return service{}, fmt.Errorf("read storage: %w", err)
 	}
-	return service{
-		name: cr.GetName(), uid: cr.GetUID(), deletes: templatesOf(merged["storage"]), deleted: !cr.GetDeletionTimestamp().IsZero(),
-		storage: storageOf(merged["storage"]),
-	}, nil
+	deletions := deletionsOf(merged["storage"])
+	names, err := NamesOf(cr.GetName(), slices.Sorted(maps.Keys(deletions)), record, list)
+	if _, isContradiction := errors.AsType[*kind.BlockedError](err); err != nil && !isContradiction {
+		return service{}, err
+	}
+	s := service{
+		name: cr.GetName(), uid: cr.GetUID(), deleted: !cr.GetDeletionTimestamp().IsZero(),
+		names: names, deletes: map[string]bool{}, storage: storageOf(merged["storage"], names),
+	}
+	for path, deletes := range deletions {
+		s.deletes[names.Of(path)] = deletes
+	}
+	return s, nil
 }
 
 // claims lists the cached claims of a namespace. They are shared and must not be changed.
@@ -263,7 +288,8 @@ func (r *Reconciler) cached(ctx context.Context, namespace string) ([]metav1.Par
 	return found, err
 }
 
-func list(ctx context.Context, from client.Reader, namespace string) ([]metav1.PartialObjectMetadata, error) {
+// List returns the metadata of all claims of a namespace.
+func List(ctx context.Context, from client.Reader, namespace string) ([]metav1.PartialObjectMetadata, error) {
 	found := &metav1.PartialObjectMetadataList{}
 	found.SetGroupVersionKind(claimGVK.GroupVersion().WithKind(claimGVK.Kind + "List"))
 	if err := from.List(ctx, found, client.InNamespace(namespace)); err != nil {
@@ -332,7 +358,7 @@ func (r *Reconciler) write(ctx context.Context, kind schema.GroupVersionKind, ch
 		if client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("change the owners of %s %s: %w", noun, name, err)
 		}
-		log.FromContext(ctx).Info("changed the owners of a "+noun,
+		log.FromContext(ctx).Info("changed the owners or labels of a "+noun,
 			strings.ToLower(noun), name, "added", len(c.add), "removed", len(c.remove))
 	}
 	return nil

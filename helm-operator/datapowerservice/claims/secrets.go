@@ -26,7 +26,7 @@ import (
 
 var (
 	secretGVK = corev1.SchemeGroupVersion.WithKind("Secret")
-	// claimName matches <template>-<service>-<ordinal> for any path and service. Its group lacks the ordinal.
+	// claimName matches <template>-<service>-<ordinal> for any default template and service. Its group lacks the ordinal.
 	claimName = regexp.MustCompile(`^(storage-.+-.+)-(?:0|[1-9][0-9]*)$`)
 	// secretSuffix matches what follows "<service>-" in the names of [v1beta3.GeneratedSecrets]. The hash key is not
 	// among these Secrets, because no data on a claim depend on it.
@@ -116,11 +116,11 @@ func decideSecrets(s service, g generated, claims []metav1.PartialObjectMetadata
 // Outlives reports whether the generated Secrets of the service must be kept after the service is deleted: the spec
 // keeps a volume, or one of the service's claims will stay. It sends no request.
 func (r *Reconciler) Outlives(cr *unstructured.Unstructured) (bool, error) {
-	s, err := r.service(cr)
+	ctx := context.Background() // The reads do not wait, because BeforeApply has read from the same cache.
+	s, err := r.service(ctx, cr)
 	if err != nil || r.cache == nil {
 		return s.secretsOutlive(nil), err
 	}
-	ctx := context.Background() // The reads do not wait, because BeforeApply has read from the same cache.
 	if !r.isListed(ctx, cr.GetNamespace()) {
 		// An unknown claim may need the Secrets that are already kept.
 		g, err := r.secrets(ctx, cr, s)

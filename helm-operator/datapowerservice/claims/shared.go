@@ -7,23 +7,55 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 )
 
 // admissionLifetime is how long the admission of a service counts. By then the cache has the service's rollout record,
 // or the service has not been deployed, and must be admitted again.
 const admissionLifetime = 10 * time.Minute
+
+// Check returns a *kind.BlockedError if a service must not use its claims yet. It writes nothing. standing may send
+// requests, so it is called only for a service with claims and without a record.
+func (r *Reconciler) Check(
+	ctx context.Context, cr *unstructured.Unstructured, standing func() (foreign.Standing, error),
+) error {
+	s, err := r.service(ctx, cr)
+	if err != nil || len(s.deletes) == 0 {
+		return err
+	}
+	if !r.isListed(ctx, cr.GetNamespace()) {
+		return &kind.BlockedError{Reason: datapower.ReasonKindNotListed, Waits: true, Message: fmt.Sprintf(
+			"the API server does not list %s: check the operator's list and watch permissions", claimGVK.Kind)}
+	}
+	claims, err := r.cached(ctx, cr.GetNamespace())
+	if err != nil {
+		return err
+	}
+	d := decide(s, claims, true)
+	if len(d.inherited) > 0 {
+		return &kind.BlockedError{Reason: datapower.ReasonClaimsOfDeletedService, Waits: true, Message: "waiting " +
+			"until the claims of a deleted DataPowerService of the same name are gone: " + strings.Join(d.inherited, ", ")}
+	}
+	if r.recordOf(cr).HasDesired() {
+		return nil
+	}
+	if found, err := standing(); err != nil || found != foreign.New {
+		return err
+	}
+	return r.waitForShared(ctx, cr, s, d)
+}
 
 // waitForShared stops a new service that would use a claim of another service. The path /data/logs of "gw" and the path
 // /data of "logs-gw" lead to the same claim. A service that has run before may have its data on that claim, so it only
@@ -31,12 +63,6 @@ const admissionLifetime = 10 * time.Minute
 func (r *Reconciler) waitForShared(
 	ctx context.Context, cr *unstructured.Unstructured, s service, d decision,
 ) error {
-	if len(s.deletes) == 0 {
-		return nil
-	}
-	if hasRun, err := r.hasRun(ctx, cr); err != nil || hasRun {
-		return err
-	}
 	if len(d.shared) > 0 {
 		return sharingError(s.describeShared(d.shared[0])) // The next message names the next claim.
 	}
@@ -99,14 +125,16 @@ func (r *Reconciler) holderOf(ctx context.Context, cr *unstructured.Unstructured
 
 // holds reports whether a service has a claim template, and has run or was admitted.
 func (r *Reconciler) holds(ctx context.Context, cr *unstructured.Unstructured, template string) (bool, error) {
-	s, err := r.service(cr)
+	s, err := r.serviceWith(cr, rolloutrecord.Record{}, r.listed(ctx, cr.GetNamespace()))
 	if _, hasTemplate := s.deletes[template]; err != nil || !hasTemplate {
 		return false, err
 	}
 	if _, isAdmitted := r.admitted.Get(s.uid); isAdmitted {
 		return true, nil
 	}
-	return r.hasRun(ctx, cr)
+	other := &v1beta3.DataPowerService{Name: cr.GetName(), Namespace: cr.GetNamespace(), UID: cr.GetUID()}
+	origin, err := foreign.CachedOrigin(ctx, r.cache, other)
+	return origin.Standing() != foreign.New, err
 }
 
 // describeShared offers no deletion of the claim, because the claim has the data of the other service.
@@ -117,27 +145,4 @@ func (s service) describeShared(claim metav1.Object) string {
 	return fmt.Sprintf("PVC %[1]s belongs to the service %[2]s. Create %[3]s again with another path in spec.storage, "+
 		"as %[4]s shows. If the PVC has the data of %[3]s, run instead: %[5]s",
 		name, s.otherService(claim), s.name, guide, relabel)
-}
-
-// hasRun reports whether the cache has a StatefulSet or a rollout record of the service. An orphaned or restored object
-// counts, but an object of a deleted service of the same name does not.
-func (r *Reconciler) hasRun(ctx context.Context, cr metav1.Object) (bool, error) {
-	record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}}
-	traces := map[string]client.Object{
-		cr.GetName(): &appsv1.StatefulSet{}, rolloutrecord.RecordName(cr.GetName()): record,
-	}
-	for name, object := range traces {
-		err := r.cache.Get(ctx, client.ObjectKey{Namespace: cr.GetNamespace(), Name: name}, object)
-		if client.IgnoreNotFound(err) != nil {
-			return false, fmt.Errorf("find out whether the service has run: %w", err)
-		}
-		relation := apply.RelationOf(object, cr.GetUID())
-		// A record lacks the label by which the package apply knows an orphan.
-		isLabelled := object.GetLabels()[datapower.ServiceLabel] == cr.GetName()
-		isOrphanedRecord := object == record && isLabelled && metav1.GetControllerOfNoCopy(record) == nil
-		if relation == apply.Ours || relation == apply.Orphan || isOrphanedRecord {
-			return true, nil
-		}
-	}
-	return false, nil
 }

@@ -11,7 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 )
+
+func isNew() (foreign.Standing, error) { return foreign.New, nil }
 
 // storing returns a service with one persistent volume.
 func storing(name, path string) *unstructured.Unstructured {
@@ -31,8 +35,8 @@ func TestOfNewServicesWithTheSameClaimsExactlyOneGoesOn(t *testing.T) {
 		var workers sync.WaitGroup
 		for _, cr := range rivals {
 			workers.Go(func() {
-				first := e.BeforeApply(t.Context(), cr)
-				assert.Equal(t, first, e.BeforeApply(t.Context(), cr), "the decision lasts")
+				first := e.Check(t.Context(), cr, isNew)
+				assert.Equal(t, first, e.Check(t.Context(), cr, isNew), "the decision lasts")
 				if first == nil {
 					admitted.Add(1)
 				}
@@ -47,6 +51,6 @@ func TestOnlyEqualNamesOfClaimsHoldAService(t *testing.T) {
 	services := []*unstructured.Unstructured{storing("a", "/data"), storing("logs-a", "/data"), storing("b", "/data")}
 	e := newEnv(t, nil, services[0], services[1], services[2])
 	for _, cr := range services {
-		assert.NoError(t, e.BeforeApply(t.Context(), cr), cr.GetName())
+		assert.NoError(t, e.Check(t.Context(), cr, isNew), cr.GetName())
 	}
 }

@@ -8,7 +8,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
@@ -33,24 +32,24 @@ type Users struct {
 }
 
 // RecordLegacy reports whether user 101 writes the volumes of a service. If so, it labels each PVC with that user.
-func (u Users) RecordLegacy(ctx context.Context, svc *v1beta3.DataPowerService) (bool, error) {
-	return u.record(ctx, svc.Namespace, serviceOf(svc))
+func (u Users) RecordLegacy(ctx context.Context, svc *v1beta3.DataPowerService, names Names) (bool, error) {
+	return u.record(ctx, svc.Namespace, serviceOf(svc, names))
 }
 
 // HasLegacyLabel reports whether one of these PVCs belongs to the service and is labelled with user 101.
-func HasLegacyLabel(svc *v1beta3.DataPowerService, claims []unstructured.Unstructured) bool {
-	s := serviceOf(svc)
-	return slices.ContainsFunc(claims, func(claim unstructured.Unstructured) bool {
+func HasLegacyLabel(svc *v1beta3.DataPowerService, names Names, claims []metav1.PartialObjectMetadata) bool {
+	s := serviceOf(svc, names)
+	return slices.ContainsFunc(claims, func(claim metav1.PartialObjectMetadata) bool {
 		return s.uses(&claim) && claim.GetLabels()[userLabel] == legacyUser
 	})
 }
 
 // serviceOf returns the name and the claim templates of a service.
-func serviceOf(svc *v1beta3.DataPowerService) service {
+func serviceOf(svc *v1beta3.DataPowerService, names Names) service {
 	s := service{name: svc.Name, deletes: map[string]bool{}}
 	for _, storage := range svc.Spec.Storage {
 		if storage.Type == v1beta3.StorageTypePersistent {
-			s.deletes[datapower.VolumeName(storage.Path)] = ptr.Deref(storage.DeleteClaim, false)
+			s.deletes[names.Of(storage.Path)] = ptr.Deref(storage.DeleteClaim, false)
 		}
 	}
 	return s
@@ -60,7 +59,7 @@ func serviceOf(svc *v1beta3.DataPowerService) service {
 // PVCs that it creates, so a PVC that a user has created is found by its name.
 func (s service) uses(claim metav1.Object) bool {
 	_, named := s.templateOf(claim.GetName())
-	return named || claim.GetLabels()[datapower.ServiceLabel] == s.name
+	return named || claim.GetLabels()[datapower.ServiceLabel] == s.name || markedService(claim) == s.name
 }
 
 func (u Users) record(ctx context.Context, namespace string, s service) (bool, error) {

@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply/check"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/rollouts"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
@@ -40,6 +41,10 @@ type Facts struct {
 	DefinesPeering bool
 	// Foreign has the gateways of another operator, if the service has no pod of ours.
 	Foreign foreign.Gateways
+	// Move is the comparison with what another operator has deployed, or nil.
+	Move *move.Result
+	// Unchecked names the refusals that could not be checked.
+	Unchecked []string
 	// Warnings are the first findings of the assembly.
 	Warnings []string
 

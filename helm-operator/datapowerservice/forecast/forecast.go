@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package forecast names the effect of a change, given what the operator's own steps have decided about that change.
-// For the gateways of another operator, it also finds the obstacles to their move.
 package forecast
 
 import (
@@ -16,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
@@ -47,8 +47,10 @@ type Forecast struct {
 	Notes    []string `json:"notes,omitempty"`
 	// Findings are the mistakes and warnings in the files that new gateways start from.
 	Findings []string `json:"findings,omitempty"`
-	// Obstacles keep the gateways of another operator from moving. Notes has their causes too.
-	Obstacles []Obstacle `json:"-"`
+	// Move is nil unless the service awaits its move from another operator. Notes has its notes and obstacles too.
+	Move *move.Result `json:"-"`
+	// Unchecked names what the user may not read.
+	Unchecked []string `json:"-"`
 }
 
 // lacksPermission matches the refusal of Kubernetes' authorizer. A policy's refusal has the same status code.
@@ -77,6 +79,7 @@ func asksForNoGateway(service *v1beta3.DataPowerService) bool {
 func Of(f Facts) Forecast {
 	out := Forecast{Gateways: f.gateways(), Restarts: f.restarts(), Protection: f.protection(), WaitsFor: f.waits()}
 	out.Effect, out.Cause = f.effect()
+	out.Unchecked = f.Unchecked
 	if out.Restarts > 0 || out.Gateways > f.gatewaysBefore() {
 		out.Findings = f.findings()
 	}
@@ -95,13 +98,11 @@ func Of(f Facts) Forecast {
 		retry := rolloutstate.Command("retry", f.Service)
 		out.Notes = append(out.Notes, "the gate found this earlier, so if the cause was temporary, run "+retry)
 	}
-	if f.isForeign() {
-		var notes []string
-		out.Obstacles, notes = f.compareMove()
-		for _, obstacle := range out.Obstacles {
+	if out.Move = f.Move; f.Move != nil {
+		for _, obstacle := range f.Move.Obstacles {
 			out.Notes = append(out.Notes, "cannot move yet: "+obstacle.Cause)
 		}
-		out.Notes = append(out.Notes, notes...)
+		out.Notes = append(out.Notes, f.Move.Notes...)
 	}
 	if f.HeldVersion != "" && out.Cause != f.HeldVersion {
 		out.Notes = append(out.Notes, f.HeldVersion)

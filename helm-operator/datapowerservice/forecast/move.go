@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
 )
 
@@ -35,10 +36,20 @@ func (f Facts) adoptingSet() (*appsv1.StatefulSet, error) {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(f.Staged.Objects[at].Object, set); err != nil {
 		return nil, fmt.Errorf("decode the rendered StatefulSet: %w", err)
 	}
-	if set.Spec.Replicas == nil {
-		set.Spec.Replicas = &f.Staged.Observation.Replicas
+	if set.Spec.Replicas == nil || f.isAutoscaled() { // The operator sees the old pods only once they have its label.
+		set.Spec.Replicas = new(max(f.Staged.Observation.Replicas, f.Foreign.NeededReplicas()))
 	}
 	return set, nil
+}
+
+// isAutoscaled reports whether the chart leaves the number of gateways to an autoscaler.
+func (f Facts) isAutoscaled() bool {
+	at := slices.IndexFunc(f.Rendered, f.isWorkload)
+	if at < 0 {
+		return false
+	}
+	_, hasReplicas, _ := unstructured.NestedFieldNoCopy(f.Rendered[at].Object, "spec", "replicas")
+	return !hasReplicas
 }
 
 // trialObjects returns the staged objects for the dry runs of a move. The StatefulSet gets another name, because its
@@ -68,13 +79,15 @@ func (f Facts) checkNewPods(ctx context.Context, cluster client.Client) error {
 	return successor.Check(ctx, cluster, cluster, set, &old.Spec.Template.Spec)
 }
 
-// compareMove returns the obstacles of a move, and the notes about its lesser effects.
-func (f Facts) compareMove() ([]Obstacle, []string) {
+// Successor returns the gateways that would replace those of another operator. The caller adds what the facts lack.
+func (f Facts) Successor() (move.Successor, error) {
 	set, err := f.adoptingSet()
 	if err != nil {
-		return []Obstacle{{Cause: err.Error(), Remedy: "Correct the chart."}}, nil
+		return move.Successor{}, err
 	}
 	set.Spec.Replicas = new(f.gateways())
-	m := move{service: f.Service, old: f.Foreign, set: *set, lacksMonitoring: f.DefinesPeering && !f.IsMonitored}
-	return m.obstacles(), m.notes()
+	return move.Successor{
+		Set: *set, Rendered: f.Rendered, Revision: f.Staged.Record.Desired,
+		LacksMonitoring: f.DefinesPeering && !f.IsMonitored,
+	}, nil
 }

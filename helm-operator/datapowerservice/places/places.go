@@ -21,7 +21,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
@@ -74,7 +73,7 @@ func (p *Places) Of(ctx context.Context, service metav1.Object) (rolloutstate.Pl
 		return place, nil
 	}
 	record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
-	key := client.ObjectKey{Namespace: service.GetNamespace(), Name: rolloutrecord.RecordName(service.GetName())}
+	key := client.ObjectKey{Namespace: service.GetNamespace(), Name: revision.RecordName(service.GetName())}
 	if err := p.cached.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
 		return rolloutstate.NoPlace, fmt.Errorf("read the rollout record of a service: %w", err)
 	}

@@ -48,7 +48,7 @@ type Extras struct {
 }
 
 func recordKey(cr metav1.Object) client.ObjectKey {
-	return client.ObjectKey{Namespace: cr.GetNamespace(), Name: rolloutrecord.RecordName(cr.GetName())}
+	return client.ObjectKey{Namespace: cr.GetNamespace(), Name: revision.RecordName(cr.GetName())}
 }
 
 // cachedVersion returns the resourceVersion of the record's ConfigMap in the cache. It is empty if there is none.

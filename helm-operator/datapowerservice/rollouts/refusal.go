@@ -4,23 +4,21 @@ package rollouts
 
 import (
 	"cmp"
-	"context"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
-// CheckMistakes returns a [kind.BlockedError] if the mistakes of an assembled revision forbid its deployment.
-func (s *Stager) CheckMistakes(ctx context.Context, cr client.Object, assembled assembly.Result) error {
+// CheckMistakes returns a [kind.BlockedError] if the mistakes of an assembled revision forbid its deployment. standing
+// may send requests, so it is called only if its result matters.
+func (s *Stager) CheckMistakes(assembled assembly.Result, standing func() (foreign.Standing, error)) error {
 	mistakes := assembled.Mistakes
 	gaps := assembled.Gaps
-	first, err := s.firstRefusal(ctx, cr, mistakes)
+	first, err := s.firstRefusal(assembled, standing)
 	if err != nil {
 		return err
 	}
@@ -35,24 +33,15 @@ func (s *Stager) CheckMistakes(ctx context.Context, cr client.Object, assembled 
 	return nil
 }
 
-// firstRefusal is [rolloutrecord.FirstRefusal], unless a running service has only lost its record. A stager without
-// readers cannot check whether the service runs, and so refuses nothing.
-func (s *Stager) firstRefusal(ctx context.Context, cr client.Object, mistakes []rolloutrecord.Mistake) (string, error) {
-	cause := rolloutrecord.FirstRefusal(s.Record(), mistakes)
-	if cause == "" || s.Cached == nil {
+// firstRefusal is [rolloutrecord.FirstRefusal]. A stager without readers cannot check whether the service runs, and so
+// refuses nothing.
+func (s *Stager) firstRefusal(assembled assembly.Result, standing func() (foreign.Standing, error)) (string, error) {
+	refusalAs := func(standing foreign.Standing) string {
+		return rolloutrecord.FirstRefusal(s.Record(), standing, assembled.Mistakes, assembled.Gaps...)
+	}
+	if s.Cached == nil || refusalAs(foreign.New)+refusalAs(foreign.Moving) == "" {
 		return "", nil
 	}
-	if s.Record().HasDesired() {
-		return cause, nil
-	}
-	set, err := setOf(ctx, s.Cached, cr)
-	if err != nil {
-		return "", err
-	}
-	// A StatefulSet with another controller is left over from a deleted service of the same name.
-	isRunning := set != nil && (metav1.GetControllerOf(set) == nil || metav1.IsControlledBy(set, cr))
-	if isRunning {
-		return "", nil
-	}
-	return cause, nil
+	found, err := standing()
+	return refusalAs(found), err
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
@@ -18,10 +19,12 @@ import (
 // gatewaysOf returns the numbers of ready and desired gateways.
 func gatewaysOf(in Input) (ready, desired int32) {
 	switch {
-	case isAsleep(in), isStopped(in):
-		return 0, 0
+	case in.Foreign.exists() && !foreign.WantsGateways(in.Service): // Nothing stops these gateways.
+		return in.Foreign.Serving, in.Foreign.Replicas
 	case in.Foreign.exists():
 		return in.Foreign.Serving, max(in.Foreign.Replicas, ptr.Deref(in.Service.Spec.Replicas, 1))
+	case isAsleep(in), isStopped(in):
+		return 0, 0
 	case in.StatefulSet != nil:
 		set := in.StatefulSet
 		return rolloutstate.GatewaysAmong(set, max(set.Status.ReadyReplicas, in.orphanCount())), desiredReplicas(set)

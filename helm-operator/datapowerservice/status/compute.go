@@ -219,9 +219,13 @@ func podNames(pods []corev1.Pod) []string {
 	return names
 }
 
-// generated lists the generated Secrets that exist.
+// generated lists the generated Secrets that exist. The list of another operator stays until the move, because nothing
+// else names its Secrets.
 func generated(in Input) []v1beta3.Generated {
 	found := []v1beta3.Generated{}
+	if in.Foreign.AwaitsMove {
+		return append(found, in.Service.Status.Generated...)
+	}
 	for _, secret := range v1beta3.GeneratedSecrets(in.Service) {
 		if in.Generated.Has(secret.Name) {
 			found = append(found, v1beta3.Generated{Kind: v1beta3.KindSecret, Name: secret.Name, Context: secret.Context})

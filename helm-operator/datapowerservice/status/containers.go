@@ -10,6 +10,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
@@ -48,7 +49,7 @@ func startProblem(o gatewaypod.Obstacle, service *v1beta3.DataPowerService) prob
 			found.remedy = "check the StorageClass of spec.storage, and see kubectl describe pvc"
 		}
 		claim := missingClaim.FindStringSubmatch(o.Message)
-		if claim != nil && !strings.HasPrefix(claim[1], "storage-") { // Kubernetes creates the claims of spec.storage.
+		if claim != nil && claims.TemplateOf(claim[1], service.Name) == "" { // Kubernetes creates the other claims.
 			found.remedy = "create the claim, or correct its name in spec.extraVolumes"
 		}
 		return found

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,6 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
@@ -29,6 +31,8 @@ type Foreign struct {
 	// Pods are the names of their pods.
 	Pods              []string
 	Serving, Replicas int32
+	// AwaitsMove is also true for a service that has no gateways, because the other operator has hibernated it.
+	AwaitsMove bool
 }
 
 func (f Foreign) exists() bool { return f.HasSet || len(f.Pods) > 0 }
@@ -40,43 +44,51 @@ type look struct {
 }
 
 // Forget drops what the reporter remembers about a deleted service.
-func (r *Reporter) Forget(name types.NamespacedName) { r.looks.Forget(name) }
+func (r *Reporter) Forget(name types.NamespacedName) {
+	r.looks.Forget(name)
+	r.clientServices.Forget(name)
+}
 
 // foreignGateways returns the gateways of another operator, and the time until the next look, or 0.
 func (r *Reporter) foreignGateways(ctx context.Context, in Input, objects kind.View) (Foreign, time.Duration, error) {
+	origin, err := foreign.CachedOrigin(ctx, r.Cached, in.Service)
+	if err != nil {
+		return Foreign{}, 0, err
+	}
 	setKind := appsv1.SchemeGroupVersion.WithKind("StatefulSet").GroupKind()
-	isDeployed := in.StatefulSet != nil || objects.UID(setKind, in.Service.Name) != ""
-	_, wanted := gatewaysOf(in)
-	if !mayHaveForeignGateways(in, wanted, isDeployed) {
-		r.Forget(client.ObjectKeyFromObject(in.Service))
+	isJustCreated := !origin.HasOwnSet && objects.UID(setKind, in.Service.Name) != ""
+	hasServed := meta.IsStatusConditionTrue(in.Service.Status.Conditions, datapower.ConditionAvailable)
+	if !origin.MayHaveGateways || (isJustCreated && !hasServed) {
+		r.looks.Forget(client.ObjectKeyFromObject(in.Service))
 		return Foreign{}, 0, nil
 	}
 	last := r.looks.Get(in.Service)
 	if in.Now.Sub(last.at) >= foreignDelay {
-		found, err := foreign.Find(ctx, r.Live, client.ObjectKeyFromObject(in.Service), wanted)
-		if err != nil {
+		_, wanted := gatewaysOf(in)
+		if origin.Gateways, err = foreign.Find(ctx, r.Live, client.ObjectKeyFromObject(in.Service), wanted); err != nil {
 			return Foreign{}, 0, err
 		}
 		last.at = in.Now
 		last.found = Foreign{
-			HasSet: found.Set != nil, Pods: found.Names(), Serving: found.Serving(), Replicas: found.Replicas(),
+			HasSet: origin.Set != nil, Pods: origin.Names(), Serving: origin.Serving(), Replicas: origin.Replicas(),
 		}
 	}
-	if !last.found.exists() && !operating.Of(in.Service.Annotations).Pause.Active() {
-		return Foreign{}, 0, nil // A service that waits for an input stays idle.
+	found := last.found
+	found.AwaitsMove = found.exists() || origin.NeedsMigrate()
+	if !found.exists() && !operating.Of(in.Service.Annotations).Pause.Active() {
+		return found, 0, nil // A service that waits for an input stays idle.
 	}
-	return last.found, last.at.Add(foreignDelay).Sub(in.Now), nil
+	return found, last.at.Add(foreignDelay).Sub(in.Now), nil
 }
 
-// mayHaveForeignGateways reports whether a service wants gateways, and has no pod of ours. An ordinary installation
-// needs no look, because Kubernetes is about to create its pods.
-func mayHaveForeignGateways(in Input, wanted int32, isDeployed bool) bool {
-	hasPods := in.StatefulSet != nil && in.StatefulSet.Status.Replicas > 0
-	if wanted == 0 || hasPods {
-		return false
+// oldPods returns the pods that our StatefulSet has adopted from another operator, and has not replaced yet.
+func oldPods(set *appsv1.StatefulSet, pods []corev1.Pod) (names []string) {
+	for _, pod := range byOrdinal(pods) {
+		if gatewaypod.Revision(&pod) != set.Status.UpdateRevision && foreign.IsAdopted(&pod, set) {
+			names = append(names, pod.Name)
+		}
 	}
-	hasServed := meta.IsStatusConditionTrue(in.Service.Status.Conditions, datapower.ConditionAvailable)
-	return !isDeployed || hasServed || lacksPods(in.StatefulSet)
+	return names
 }
 
 // foreignProblems reports the gateways of another operator. That never becomes an error, because they serve, and the
@@ -98,13 +110,15 @@ func foreignProblems(in Input) problems {
 }
 
 // withForeignGateways puts the gateways of another operator in front of the other problems. It drops the problems
-// whose remedy would begin the move without its checks: the pause, and the refusal of our StatefulSet.
+// whose remedy would begin the move without its checks: the pause, and the refusal of our StatefulSet. It also drops
+// the operator's wait for the move, which has the same remedy.
 func withForeignGateways(in Input, found problems) problems {
 	if !in.Foreign.exists() {
 		return found
 	}
 	return append(foreignProblems(in), found.where(func(p problem) bool {
 		isRefusedSet := in.Foreign.HasSet && p.reason == datapower.ConditionReleaseFailed
-		return !isRefusedSet && p.kind != datapower.WarningReconciliationPaused
+		isRepeated := p.reason == datapower.ReasonForeignGateways
+		return !isRefusedSet && !isRepeated && p.kind != datapower.WarningReconciliationPaused
 	})...)
 }

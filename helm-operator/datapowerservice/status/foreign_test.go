@@ -46,14 +46,21 @@ func TestTheLossOfAllGatewaysOfAnotherOperatorIsAnOutage(t *testing.T) {
 	assert.Equal(t, "False Outage: 0 of 3 gateways are ready", computed(Compute(in), "Available"))
 }
 
-func TestOnlyAServiceThatLacksAllItsPodsLooksForOtherGateways(t *testing.T) {
-	const empty = "status: {replicas: 0, observedGeneration: 1}"
-	const unprocessed = "status: {replicas: 0, observedGeneration: 0}"
-	served := reports("Available", metav1.ConditionTrue, "GatewaysReady", "")
-	assert.True(t, mayHaveForeignGateways(healthy(t, withoutSet), 3, false))
-	assert.True(t, mayHaveForeignGateways(healthy(t, set(empty)), 3, true))
-	assert.True(t, mayHaveForeignGateways(healthy(t, set(unprocessed), served), 3, true), "during the adoption")
-	assert.False(t, mayHaveForeignGateways(healthy(t, set(unprocessed)), 3, true), "during an installation")
-	assert.False(t, mayHaveForeignGateways(healthy(t, withoutSet), 0, false), "without a wanted gateway")
-	assert.False(t, mayHaveForeignGateways(healthy(t, served), 3, true), "with pods")
+func TestAStopOrAHibernationHidesNoGatewayOfAnotherOperator(t *testing.T) {
+	asleep := reports("Deployed", metav1.ConditionFalse, "Hibernated", "")
+	for annotation, changes := range map[string][]func(*Input){"stop": {withoutSet}, "hibernate": {withoutSet, asleep}} {
+		asked := service(`metadata: {annotations: {datapower.ibm.com/` + annotation + `: "true"}}`)
+		in := healthy(t, append(changes, asked)...)
+		in.Foreign = Foreign{HasSet: true, Pods: []string{"gw-0", "gw-1"}, Serving: 2, Replicas: 2}
+		s := Compute(in)
+		assert.Equal(t, "True GatewaysReady: 2 of 2 gateways are ready", computed(s, "Available"), annotation)
+		assert.Contains(t, computed(s, "Reconciling"), "True ForeignGateways", annotation)
+	}
+}
+
+func TestTheGeneratedSecretsOfAnotherOperatorStayListedUntilTheMove(t *testing.T) {
+	in := healthy(t, withoutSet, service(`status: {generated: [{kind: Secret, name: made, context: {path: spec.domains}}]}`))
+	assert.Empty(t, Compute(in).Generated)
+	in.Foreign.AwaitsMove = true
+	assert.Equal(t, in.Service.Status.Generated, Compute(in).Generated)
 }

@@ -55,6 +55,8 @@ type Reporter struct {
 	definitions crds.Detector
 	secretTypes secretTypes
 	looks       memory.Map[look]
+
+	clientServices memory.Map[clientService]
 }
 
 // ConditionTypes are the types of the conditions that [Reporter.Report] computes.
@@ -105,17 +107,19 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	ingress, ingressErr := r.ingressWarnings(ctx, service)
 	ofRoutes, untilRoutesChange, routeErr := r.routeWarnings(ctx, service, objects)
 	ofAddress, untilAddressChanges, addressErr := r.addressWarning(ctx, service)
+	ofHeadless, headlessErr := r.headlessWarning(ctx, service)
 	ofPulls, untilNextLook, pullErr := r.pullSecretWarnings(ctx, in)
 	ofScaling, scalingErr := r.autoscalerWarnings(ctx, in, objects)
 	ofOthers, untilOthersChange, foreignErr := r.foreignGateways(ctx, in, objects)
-	if err := errors.Join(monitorErr, ingressErr, routeErr, addressErr, pullErr, scalingErr, foreignErr); err != nil {
+	err = errors.Join(monitorErr, ingressErr, routeErr, addressErr, headlessErr, pullErr, scalingErr, foreignErr)
+	if err != nil {
 		return kind.Report{}, err
 	}
 	in.Foreign = ofOthers
 	in.MonitorError = MonitorError(monitor)
 	in.Warnings = slices.Concat(ofPulls, sizes.Warnings, r.Config.IgnoredValues(service.Spec.License.Use))
 	in.observed = slices.Concat(warn(datapower.WarningPeeringUnhealthy, PeeringFault(monitor)),
-		warn(datapower.WarningNotExposed, slices.Concat(ofRoutes, ingress, []string{ofAddress})...),
+		warn(datapower.WarningNotExposed, slices.Concat(ofRoutes, ingress, []string{ofAddress, ofHeadless})...),
 		r.furtherWarnings(in), ofScaling)
 	computed := Compute(withProblems(in, objects))
 	computed.RequeueAfter = delay.Soonest(computed.RequeueAfter, untilRoutesChange, untilAddressChanges, untilNextLook)

@@ -3,6 +3,7 @@ package status
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // rollout is the progress of a StatefulSet.
@@ -86,6 +88,9 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target)}
 	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set, in.Pods):
 		message += fmt.Sprintf(", updated: %d/%d, partition: %d", set.Status.UpdatedReplicas, desired, desired-target)
+		if old := oldPods(set, in.Pods); len(old) > 0 {
+			message += ", pods of another operator: " + text.Cut(strings.Join(old, ", "), maxPlaceBytes)
+		}
 		return rollout{complete: true, partitioned: true, message: message}
 	default:
 		return rollout{complete: true, message: message}
@@ -114,7 +119,8 @@ func unprocessed(in Input) bool {
 
 // hibernated reports whether the operator has deleted the objects of the service because the user asked for it.
 func hibernated(in Input) bool {
-	return find(in.Service.Status.Conditions, datapower.ConditionDeployed).Reason == datapower.ReasonHibernated
+	isDeleted := find(in.Service.Status.Conditions, datapower.ConditionDeployed).Reason == datapower.ReasonHibernated
+	return isDeleted && !in.Foreign.exists()
 }
 
 func desiredReplicas(set *appsv1.StatefulSet) int32 {
@@ -136,7 +142,8 @@ func hasOutdated(set *appsv1.StatefulSet, pods []corev1.Pod) bool {
 		isOld := func(pod corev1.Pod) bool { return rolloutstate.PodOf(&pod).Revision != set.Status.UpdateRevision }
 		return set.Status.UpdatedReplicas < set.Status.Replicas && slices.ContainsFunc(pods, isOld)
 	}
-	return set.Status.CurrentRevision != set.Status.UpdateRevision
+	// A StatefulSet that has adopted pods knows only one revision.
+	return set.Status.CurrentRevision != set.Status.UpdateRevision || len(oldPods(set, pods)) > 0
 }
 
 // replacedByOperator reports whether the operator decides when pods are replaced, and not Kubernetes.

@@ -108,7 +108,7 @@ const (
 func isStopped(in Input) bool {
 	set := in.StatefulSet
 	hasPods := len(in.Pods)+len(in.Orphans) > 0 || (set != nil && desiredReplicas(set)+set.Status.Replicas > 0)
-	return operating.Of(in.Service.Annotations).Stop && !hasPods
+	return operating.Of(in.Service.Annotations).Stop && !hasPods && in.Foreign.Serving == 0
 }
 
 // controlWarnings lists annotations that stop the service from matching its spec. The messages about a pause are those

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -20,24 +19,17 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
-// regenerateAnnotation on a service lists generated Secrets. If one of them is missing, it gets new content.
-const regenerateAnnotation = "datapower.ibm.com/regenerate-secrets"
-
-func toRegenerate(cr metav1.Object) []string {
-	isSeparator := func(r rune) bool { return r == ',' || unicode.IsSpace(r) }
-	return strings.FieldsFunc(cr.GetAnnotations()[regenerateAnnotation], isSeparator)
-}
-
 // regenerationWarnings reminds the user of the annotation, because a Secret that it lists is not protected.
 func regenerationWarnings(cr metav1.Object) []string {
-	if len(toRegenerate(cr)) == 0 {
+	if len(operating.SecretsToRegenerate(cr.GetAnnotations())) == 0 {
 		return nil
 	}
-	return []string{"the Secrets in the annotation " + regenerateAnnotation + " get new content whenever they are " +
-		"deleted: remove the annotation when they have been replaced"}
+	return []string{"the Secrets in the annotation " + datapower.RegenerateSecretsAnnotation + " get new content " +
+		"whenever they are deleted: remove the annotation when they have been replaced"}
 }
 
 // Restore returns the former data of missing generated Secrets. Most new services cost no request.
@@ -54,10 +46,8 @@ func (s *Store) Restore(ctx context.Context, in Service, missing []string) (map[
 		return nil, err
 	}
 	hasRecord := w.hasOwnRecord(ctx)
-	if isNew := len(holders) == 0 && !hasRecord; isNew {
-		if err := w.awaitPassphrases(ctx, missing); err != nil || len(cached.pods) == 0 {
-			return nil, err
-		}
+	if hasNoUser := len(holders) == 0 && !hasRecord && len(cached.pods) == 0; hasNoUser {
+		return nil, nil
 	}
 	if missing, err = w.unintended(ctx, missing, cached.blockingSecrets()); err != nil || len(missing) == 0 {
 		return nil, err
@@ -92,7 +82,8 @@ func lostError(cr metav1.Object, lost []string) error {
 	message := fmt.Sprintf("generated Secret %s not found. Gateways or their volumes still depend on its content, and "+
 		"the operator has no copy. Restore the Secret from a backup. To get new content instead, which replaces the "+
 		"gateways, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
-		strings.Join(named, ", "), cr.GetNamespace(), cr.GetName(), regenerateAnnotation, strings.Join(named, ","))
+		strings.Join(named, ", "), cr.GetNamespace(), cr.GetName(),
+		datapower.RegenerateSecretsAnnotation, strings.Join(named, ","))
 	return &kind.LostError{
 		BlockedError: &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message}, Names: lost,
 	}
@@ -107,7 +98,7 @@ func (w revisionWriter) unintended(ctx context.Context, missing, blocking []stri
 	if err := w.Live.Get(ctx, w.key(w.owner.Name), service); err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read the service again: %w", err)
 	}
-	intended := sets.New(toRegenerate(service)...).Delete(blocking...)
+	intended := sets.New(operating.SecretsToRegenerate(service.GetAnnotations())...).Delete(blocking...)
 	var names []string
 	for _, name := range missing {
 		if intended.Has(name) {
@@ -174,7 +165,7 @@ func (w revisionWriter) copiesOf(ctx context.Context, missing, holders []string)
 // hasOwnRecord reports whether the cache has a rollout record that does not belong to a deleted service.
 func (w revisionWriter) hasOwnRecord(ctx context.Context) bool {
 	record := metadataOf(revision.ConfigMap)
-	if w.Cached.Get(ctx, w.key(rolloutrecord.RecordName(w.owner.Name)), record) != nil {
+	if w.Cached.Get(ctx, w.key(revision.RecordName(w.owner.Name)), record) != nil {
 		return false
 	}
 	controller := metav1.GetControllerOf(record)
@@ -219,7 +210,7 @@ func (w revisionWriter) secretsInUse(ctx context.Context, pods []corev1.Pod, has
 // not check the seal of the record, because the hash key may be lost too.
 func (w revisionWriter) stableWithVolumes(ctx context.Context) (*corev1.PodSpec, error) {
 	stored := &corev1.ConfigMap{}
-	err := w.Live.Get(ctx, w.key(rolloutrecord.RecordName(w.owner.Name)), stored)
+	err := w.Live.Get(ctx, w.key(revision.RecordName(w.owner.Name)), stored)
 	if err != nil && !apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("read the rollout record: %w", err)
 	}

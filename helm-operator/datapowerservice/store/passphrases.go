@@ -11,13 +11,20 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
-// awaitPassphrases stops a new service that would start on an old volume with a new passphrase. The error also holds
-// back the other missing Secrets, because the restore of a backup skips the Secrets that exist.
-func (w revisionWriter) awaitPassphrases(ctx context.Context, missing []string) error {
-	claims, isRestoring, err := w.FormerPassphrases(ctx, w.Resource, toRegenerate(w.Resource))
+// CheckPassphrases stops a service that would start on an old volume with a new passphrase, because no copy of the
+// former one exists. missing are its missing generated Secrets. The caller must then create none of them, because the
+// restore of a backup skips the Secrets that exist.
+func (s *Store) CheckPassphrases(ctx context.Context, in Service, missing []string) error {
+	w := s.writerFor(in)
+	regenerated := operating.SecretsToRegenerate(w.Resource.GetAnnotations())
+	claims, isRestoring, err := w.FormerPassphrases(ctx, w.Resource, regenerated)
 	if err != nil || len(claims) == 0 {
+		return err
+	}
+	if holders, err := w.copyHolders(ctx); err != nil || len(holders) > 0 || w.hasOwnRecord(ctx) {
 		return err
 	}
 	if missing, err = w.unintended(ctx, missing, nil); err != nil {
@@ -32,7 +39,6 @@ func (w revisionWriter) awaitPassphrases(ctx context.Context, missing []string) 
 		"passphrase. Restore the Secret from a backup. To start with a new passphrase instead, "+
 		"which cannot read those passwords, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
 		strings.Join(named, ", "), claims[named[0]],
-		w.owner.Namespace, w.owner.Name, regenerateAnnotation, strings.Join(named, ","))
-	blocked := &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message, Waits: isRestoring}
-	return &kind.LostError{BlockedError: blocked, Names: missing}
+		w.owner.Namespace, w.owner.Name, datapower.RegenerateSecretsAnnotation, strings.Join(named, ","))
+	return &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message, Waits: isRestoring}
 }

@@ -30,13 +30,18 @@ func expiryObstacle(r Record, o Observation) string {
 			return use.Problem(o.Now) + " (" + use.Place + "); the change adds this certificate"
 		}
 		stillWorks := slices.ContainsFunc(o.Pods, func(pod rolloutstate.Pod) bool {
-			return pod.Runs(r.Stable.Name) && !pod.Started.IsZero() && !use.IsExpired(pod.Started)
+			return pod.Runs(r.Stable.Name) && StartedBeforeExpiry(pod, use)
 		})
 		if stillWorks && !mayRenew {
 			return use.Problem(o.Now) + " (" + use.Place + "); the change would restart the gateways"
 		}
 	}
 	return ""
+}
+
+// StartedBeforeExpiry reports whether a running gateway has loaded a certificate while that certificate was valid.
+func StartedBeforeExpiry(pod rolloutstate.Pod, use certificate.Use) bool {
+	return !pod.Started.IsZero() && !use.IsExpired(pod.Started)
 }
 
 // adds reports whether the stable revision certainly lacks a certificate of the desired one.

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/internal/util/gzippool"
 )
 
@@ -32,9 +33,6 @@ var (
 	errRecordTooLarge = errors.New("the record exceeds 16 MiB")
 	errTooManyEntries = fmt.Errorf("the record's lists exceed %d entries", maxListEntries)
 )
-
-// RecordName returns the name of the ConfigMap that holds the record of a service.
-func RecordName(service string) string { return service + "-rollout-record" }
 
 // Encode returns the record as it is stored under [RecordKey].
 func (r Record) Encode() ([]byte, error) {
@@ -93,7 +91,7 @@ var ErrNotSealed = errors.New("the rollout record has no valid seal")
 // server's NotFound if the operator has not written a record.
 func ReadRecord(ctx context.Context, reader client.Reader, service client.ObjectKey, sealKey string) (Record, error) {
 	stored := &corev1.ConfigMap{}
-	key := client.ObjectKey{Namespace: service.Namespace, Name: RecordName(service.Name)}
+	key := client.ObjectKey{Namespace: service.Namespace, Name: revision.RecordName(service.Name)}
 	if err := reader.Get(ctx, key, stored); err != nil {
 		return Record{}, fmt.Errorf("read ConfigMap %s: %w", key, err)
 	}

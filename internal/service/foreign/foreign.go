@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package foreign finds the gateways that another operator has left to a service. The status reports them, `kubectl
-// datapower plan` compares them with the spec, and `kubectl datapower migrate` hands them to our StatefulSet.
+// Package foreign finds what another operator has left to a service, and says whether the service is new, is moving or
+// is ours. The status reports the gateways of the other operator, `kubectl datapower plan` compares them with the spec,
+// and `kubectl datapower migrate` hands them to our StatefulSet.
 package foreign
 
 import (
@@ -70,10 +71,15 @@ func IsOurs(set *appsv1.StatefulSet) bool {
 	return set.Spec.Selector != nil && set.Spec.Selector.MatchLabels[datapower.ServiceLabel] != ""
 }
 
-// HasRevision reports whether a pod has started from one of the service's revisions.
+// HasRevision reports whether a pod has started from one of the service's revisions. The pod may be a cached one.
 func HasRevision(pod *corev1.Pod, service string) bool {
 	isOfRevision := func(ref revision.Ref) bool { return revision.IsName(service, ref.Name) }
-	return slices.ContainsFunc(revision.NamedBy(nil, &pod.Spec), isOfRevision)
+	return slices.ContainsFunc(revision.NamedBy(pod.Annotations, &pod.Spec), isOfRevision)
+}
+
+// IsAdopted reports whether our StatefulSet has taken a pod over from another operator.
+func IsAdopted(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
+	return pod.CreationTimestamp.Before(&set.CreationTimestamp) && !HasRevision(pod, set.Name)
 }
 
 // RunsGateway reports whether a pod has the container that both operators use for the gateway.
@@ -89,6 +95,9 @@ func (g Gateways) Exist() bool { return g.Set != nil || len(g.Pods) > 0 }
 func (g Gateways) AwaitMove() bool {
 	return g.Exist() && (!g.HasOwnSet || len(g.Unlabelled()) > 0)
 }
+
+// IsAdoptable reports whether nothing keeps our StatefulSet from being created, and from selecting all pods.
+func (g Gateways) IsAdoptable() bool { return g.Set == nil && len(g.Unlabelled()) == 0 }
 
 // Unlabelled returns the pods that our StatefulSet does not select.
 func (g Gateways) Unlabelled() []corev1.Pod {
@@ -113,6 +122,14 @@ func (g Gateways) Replicas() int32 {
 		return ptr.Deref(g.Set.Spec.Replicas, 1)
 	}
 	return int32(len(g.Pods)) //nolint:gosec // Find reads at most maxPods pods.
+}
+
+// NeededReplicas returns the smallest number of replicas that scales no pod away.
+func (g Gateways) NeededReplicas() int32 {
+	if len(g.Pods) == 0 {
+		return 0
+	}
+	return gatewaypod.Ordinal(g.Pods[len(g.Pods)-1].Name) + 1
 }
 
 // Names returns the names of the pods.

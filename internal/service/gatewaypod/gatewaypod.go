@@ -117,7 +117,7 @@ func Run(pod *corev1.Pod) string {
 func Annotations(pod *corev1.Pod) map[string]string {
 	var kept map[string]string
 	for _, key := range []string{
-		datapower.GatewayAnnotation, revision.LoginAnnotation,
+		datapower.GatewayAnnotation, revision.LoginAnnotation, revision.GeneratedAnnotation,
 		datapower.PeeringStartAnnotation, revision.PeeringsAnnotation,
 	} {
 		if text, found := pod.Annotations[key]; found && len(text) <= maxAnnotation {

@@ -6,6 +6,8 @@ package operating
 
 import (
 	"strconv"
+	"strings"
+	"unicode"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 )
@@ -68,6 +70,12 @@ func Of(annotations map[string]string) Annotations {
 	}
 	asked.Misspelled = misspelled
 	return asked
+}
+
+// SecretsToRegenerate returns the generated Secrets for which the user has asked for new content.
+func SecretsToRegenerate(annotations map[string]string) []string {
+	isSeparator := func(r rune) bool { return r == ',' || unicode.IsSpace(r) }
+	return strings.FieldsFunc(annotations[datapower.RegenerateSecretsAnnotation], isSeparator)
 }
 
 func parseStrictBool(value string) (bool, error) {

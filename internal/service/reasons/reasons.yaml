@@ -137,7 +137,7 @@ service:
     meaning: The operator may not replace an object of another operator.
     next: [repairCluster]
   ForeignGateways:
-    meaning: The StatefulSet or the pods are still those of another operator.
+    meaning: The StatefulSet, the pods or the generated Secrets are still those of another operator.
     next: [migrate]
   ForeignMember:
     meaning: A connected member of a peering is not a pod of the service.

@@ -109,6 +109,9 @@ func (p Packer) hash(purpose string, data map[string][]byte) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
+// RecordName returns the name of the ConfigMap that holds the rollout record of a service.
+func RecordName(service string) string { return service + "-rollout-record" }
+
 // IsName reports whether a name has the form that the objects of a service's revisions have.
 func IsName(service, name string) bool {
 	hash, found := strings.CutPrefix(name, service+nameInfix)

@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/requestsender"
 )
@@ -194,7 +195,7 @@ func TestTheDeployedRequestsAreSentWhileTheSpecIsRefused(t *testing.T) {
 		encoded, err := record.Encode()
 		require.NoError(t, err)
 		stored := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutrecord.RecordKey: encoded}}
-		stored.Namespace, stored.Name = "shop", rolloutrecord.RecordName("gw")
+		stored.Namespace, stored.Name = "shop", revision.RecordName("gw")
 		require.NoError(t, b.Create(t.Context(), stored))
 		verdict, _ := b.decide(key)
 		assert.True(t, verdict.Passed)

@@ -3,17 +3,12 @@
 package product_test
 
 import (
-	"cmp"
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
@@ -31,7 +26,7 @@ func TestPublishedResourcesWorkAsTheyAreOrAreRefusedWithAReason(t *testing.T) {
 			t.Parallel()
 			s := shared.In(t, "published-"+file[:2])
 			object.SetNamespace("")
-			provide(s, object)
+			s.Provide(object)
 			text, err := object.MarshalJSON()
 			require.NoError(t, err)
 			_, err = s.TryApply(string(text))
@@ -43,28 +38,6 @@ func TestPublishedResourcesWorkAsTheyAreOrAreRefusedWithAReason(t *testing.T) {
 			s.Ready(object.GetName())
 			s.Becomes("dp/"+object.GetName(), ".status.phase", "Running")
 		})
-	}
-}
-
-// provide creates what a service names: Secrets, ConfigMaps and storage classes.
-func provide(s *env.Env, object *unstructured.Unstructured) {
-	s.Helper()
-	service := &v1beta3.DataPowerService{}
-	require.NoError(s, runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, service))
-	for _, ref := range v1beta3.References(service) {
-		data := cmp.Or(ref.Key, ref.Name+".cfg") + ": '# content'"
-		if ref.Kind == "Secret" {
-			data = cmp.Or(ref.Key, ref.Name+".pem") + ": Y29udGVudA=="
-		}
-		if ref.Name == service.Spec.Users[0].PasswordSecret {
-			data = "password: Y29udGVudA=="
-		}
-		s.Apply(fmt.Sprintf("{apiVersion: v1, kind: %s, metadata: {name: %s}, data: {%s}}", ref.Kind, ref.Name, data))
-	}
-	for _, storage := range service.Spec.Storage {
-		if storage.Class != "" {
-			s.Apply(fmt.Sprintf("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: %s}, provisioner: cluster.datapower.test/simulated}", storage.Class))
-		}
 	}
 }
 

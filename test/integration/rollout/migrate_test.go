@@ -19,7 +19,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/ibm"
 	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
@@ -56,12 +58,14 @@ func migrateOneStep(e *env.Env) string {
 }
 
 func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
-	e := shared.StartForeign(t, "move-killed", true, rollouttest.Metering, "resources: {requests: {cpu: 1}}")
+	old := shared.StartForeign(t, "move-killed", true, rollouttest.Metering, "resources: {requests: {cpu: 1}}",
+		"domains: [{name: shop, passwordMap: [{alias: db, generate: true}]}]")
+	e := old.Env
 	// The quota has no room for a third pod.
 	e.Kubectl("create", "quota", "cpu", "--hard=requests.cpu=2")
 	e.Becomes("resourcequota/cpu", `.status.used.requests\.cpu`, "2")
 	s := &rollouttest.Service{Env: e}
-	pods, claims := s.UIDs("pod/gw-0", "pod/gw-1"), s.UIDs("pvc/storage-data-gw-0", "pvc/storage-data-gw-1")
+	pods, volumes := s.UIDs("pod/gw-0", "pod/gw-1"), old.Volumes()
 	screen, err := e.Exec(rollouttest.PluginCommand(e.Context(), e, "status", "gw"), "")
 	require.NoError(t, err)
 	assert.Regexp(t, `(?s)Serving +yes.*Next step +.*kubectl datapower migrate gw.*gw-1 +true`, screen)
@@ -70,7 +74,10 @@ func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
 	assert.Regexp(t, `ForeignGateways.*kubectl datapower .*migrate gw`, progress)
 	assert.NotContains(t, progress, "Kubernetes")
 
-	for _, step := range []string{"PATCH pods/gw-0", "PATCH pods/gw-1", "DELETE statefulsets/gw"} {
+	mark := "PATCH persistentvolumeclaims/" + ibm.VolumeName("/data")
+	for _, step := range []string{
+		mark + "-gw-0", mark + "-gw-1", "POST secrets", "PATCH pods/gw-0", "PATCH pods/gw-1", "DELETE statefulsets/gw",
+	} {
 		require.Equal(t, step, migrateOneStep(e))
 		assert.Equal(t, pods, s.UIDs("pod/gw-0", "pod/gw-1"))
 	}
@@ -80,19 +87,16 @@ func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, out, "gw: complete")
 	assert.NotContains(t, pods, s.UIDs("pod/gw-0")[0])
-	assert.Equal(t, claims, s.UIDs("pvc/storage-data-gw-0", "pvc/storage-data-gw-1"))
+	assert.Equal(t, volumes, old.Volumes())
+	old.HasItsPasswords()
 	assert.Empty(t, e.Kubectl("get", "events", "--field-selector=reason=Outage", "--output=name"))
 }
 
 func TestASingleGatewayMovesWithoutAnOutageOnlyWithTheExtraPod(t *testing.T) {
 	t.Parallel()
 	e := shared.In(t, "move-single")
-	e.Apply(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: gw}, spec: {selector: {matchLabels: {app: gw}},
-  template: {metadata: {labels: {app: gw}}, spec: {containers: [{name: datapower, image: old}]}}}}`)
-	e.Becomes("statefulset/gw", ".status.readyReplicas", "1")
-	const paused = "metadata:\n  annotations: {datapower.ibm.com/pause: 'true'}\n"
-	e.Apply(strings.Replace(env.Service("gw", "replicas: 1"), "metadata:\n", paused, 1))
-	e.Says("dp/gw", "Pending", "True ForeignGateways")
+	rollouttest.DeployForeign(e, ibm.Traits{})
+
 	_, err := rollouttest.Migrate(e, "n\n")
 	require.ErrorContains(t, err, "clients have an outage")
 
@@ -107,4 +111,54 @@ func TestASingleGatewayMovesWithoutAnOutageOnlyWithTheExtraPod(t *testing.T) {
 	require.NoError(t, err)
 	assert.NotEqual(t, old, s.UIDs("pod/gw-0"))
 	assert.False(t, wasDown.Load())
+}
+
+func TestAMovedServiceKeepsItsFirmwarePasswordsAndVolumesForGood(t *testing.T) {
+	t.Parallel()
+	spec := []string{
+		"replicas: 2", "storage: [{type: persistent, path: /opt/ibm/datapower/drouter/config, size: 1Gi}]",
+		"domains: [{name: shop, settings: {passphrase: {generate: true}}, passwordMap: [{alias: db, generate: true}]}]",
+		"updateStrategy: {mode: manual, partition: 1}",
+	}
+	old := rollouttest.DeployForeign(shared.In(t, "move-kept"), ibm.Traits{Version: "10.6.0.3", IsNotPaused: true}, spec...)
+	volumes := old.Volumes()
+	require.Len(t, volumes, 2)
+	old.Says("dp/gw", "Deployed", "False ForeignGateways")
+	assert.NotContains(t, old.Kubectl("get", "secrets", "--output=name"), "gw-shop-")
+
+	transcript := old.Migrate()
+	assert.Contains(t, transcript, "from 10.6.0.3 (")
+	assert.Contains(t, transcript, "NetworkPolicy gw-allow-all stays")
+	assert.NotContains(t, transcript, "complete")
+	assert.NotContains(t, transcript, "of-ibm")
+	old.Becomes("dp/gw", ".status.rolloutState", "Paused")
+	_, next, _ := strings.Cut(transcript, "keeps the old pods gw-0. To replace them, run: ")
+	next, _, _ = strings.Cut(next, "\n")
+	_, err := old.Paste(next)
+	require.NoError(t, err, transcript)
+	assert.Contains(t, old.Migrate(), "gw: complete")
+	for _, pod := range old.Pods() {
+		assert.Equal(t, old.Image, pod.Spec.Containers[0].Image)
+	}
+	isKept := func() {
+		t.Helper()
+		assert.Equal(t, volumes, old.Volumes())
+		old.HasItsPasswords()
+	}
+	isKept()
+
+	// Only the record has the name now, as after the user has replaced the PVCs without their labels.
+	old.Kubectl("annotate", "dp/gw", datapower.HibernateAnnotation+"=true")
+	old.Gone("statefulset/gw", "pod/gw-0", "pod/gw-1")
+	old.Kubectl("label", "pvc", "--all", datapower.StorageLabel+"-", datapower.ServiceLabel+"-")
+	old.Kubectl("annotate", "dp/gw", datapower.HibernateAnnotation+"-")
+	old.Becomes("dp/gw", ".status.gateways", "2/2")
+	isKept()
+
+	manifest := env.Service("gw", spec...)
+	old.Apply(manifest)
+	old.Ready("gw")
+	isKept()
+	old.Recreate(env.Objects(t, manifest)[1])
+	isKept()
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/ibm"
 	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
@@ -98,10 +99,13 @@ func TestThePlanOfAMoveNamesWhatWouldBeLost(t *testing.T) {
 	assert.Equal(t, []rollouttest.PlanRow{{
 		Name: "gw", Effect: "restart", Cause: "the move from another operator", WaitsFor: []string{"pause"},
 		Notes: []string{
-			"cannot move yet: the PVCs of pod gw-0 differ: it has data-gw-0 as volume data, " +
+			"cannot move yet: the move would change the firmware from an unknown version (old) to " +
+				ibm.Version + " (" + ibm.Repository + ":" + ibm.Version + ")",
+			"cannot move yet: the PVCs of pod gw-0 differ: it has data-gw-0 as volume data at no path, " +
 				"and the new pod would have none",
 			"cannot move yet: the new pods would lose the metering annotations productID",
 			"spec.livenessProbe would newly take effect",
+			"without spec.rolloutGate.requests, nothing checks the responses of a new gateway",
 		},
 	}}, rollouttest.Plan(e, ""))
 }

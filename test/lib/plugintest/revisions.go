@@ -174,7 +174,7 @@ func (s *RecordedShop) Terminal(newTerminal Factory, more ...client.Object) *Ter
 	set := StatefulSet("gw-1", appsv1.OnDeleteStatefulSetStrategyType)
 	require.NoError(s.t, json.Unmarshal(s.Record.Stable.Template, &set.Spec.Template))
 	record := &corev1.ConfigMap{
-		ObjectMeta: OwnedByService(rolloutrecord.RecordName("gw")),
+		ObjectMeta: OwnedByService(revision.RecordName("gw")),
 		BinaryData: map[string][]byte{rolloutrecord.RecordKey: data},
 	}
 	shop := &corev1.ConfigMap{

@@ -4,42 +4,32 @@ package rollouttest
 
 import (
 	"context"
-	"fmt"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/ibm"
 )
 
-// oldSet imitates the StatefulSet of IBM's operator. Its gateways have no management interface.
-const oldSet = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: gw}, spec: {replicas: 2, serviceName: gw,
-  selector: {matchLabels: {app: gw}},
-  template: {metadata: {labels: {app: gw}, annotations: {productName: "IBM's $(gateway)"}},
-    spec: {containers: [{name: datapower, image: old, resources: {requests: {cpu: 1}}}]}},
-  volumeClaimTemplates: [{metadata: {name: storage-data},
-    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}`
+// Metering is the field of the spec that keeps the metering annotations of [Cluster.StartForeign].
+const Metering = "annotations: {productName: gateway}"
 
-const (
-	oldVolume = "storage: [{type: persistent, path: /data, size: 1Gi}]"
-	// Metering is the field of the spec that keeps the metering annotations of [Cluster.StartForeign].
-	Metering = "annotations: {productName: gateway}"
-)
-
-// StartForeign runs a test in parallel, and returns a service that has the ready gateways of another operator.
-func (c *Cluster) StartForeign(t *testing.T, namespace string, isPaused bool, spec ...string) *env.Env {
+// StartForeign runs a test in parallel, and returns a service that has two ready gateways of IBM's operator.
+func (c *Cluster) StartForeign(t *testing.T, namespace string, isPaused bool, spec ...string) *ibm.Deployment {
 	t.Helper()
 	t.Parallel()
-	e := c.In(t, namespace)
-	e.Apply(oldSet)
-	e.Becomes("statefulset/gw", ".status.readyReplicas", "2")
-	service := env.Service("gw", append([]string{"replicas: 2", oldVolume}, spec...)...)
-	pause := fmt.Sprintf("metadata:\n  annotations: {datapower.ibm.com/pause: '%t'}\n", isPaused)
-	e.Apply(strings.Replace(service, "metadata:\n", pause, 1))
-	e.Says("dp/gw", "Pending", "True ForeignGateways", "gw-0", "kubectl datapower migrate gw -n "+namespace)
-	e.Says("dp/gw", "Available", "True GatewaysReady")
-	return e
+	return DeployForeign(c.In(t, namespace), ibm.Traits{IsMetered: true, IsNotPaused: !isPaused},
+		append([]string{"replicas: 2", WithVolume}, spec...)...)
+}
+
+// DeployForeign creates the service gw under IBM's operator.
+func DeployForeign(e *env.Env, traits ibm.Traits, spec ...string) *ibm.Deployment {
+	e.Helper()
+	secret, service, _ := strings.Cut(env.Service("gw", spec...), "---\n")
+	e.Apply(secret)
+	return ibm.Deploy(e, env.Objects(e, service)[0], traits)
 }
 
 // PluginCommand returns a call of kubectl datapower in the namespace of a test.

@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/watch"
 
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
@@ -18,7 +18,7 @@ import (
 func watchRecords(e *env.Env) func() {
 	recorded := recordEvents(e, &corev1.ConfigMapList{}, func(event watch.Event) string {
 		object, isConfigMap := event.Object.(*corev1.ConfigMap)
-		if isConfigMap && strings.HasSuffix(object.Name, rolloutrecord.RecordName("")) {
+		if isConfigMap && strings.HasSuffix(object.Name, revision.RecordName("")) {
 			return object.Name
 		}
 		return ""

@@ -76,7 +76,7 @@ func (f forgery) plant(e *env.Env, name string) {
 	key, err := json.Marshal([]any{e.There("secret/" + name + "-hash-key").Object["data"], nil})
 	require.NoError(e, err)
 	stored := &corev1.ConfigMap{BinaryData: map[string][]byte{rolloutrecord.RecordKey: data}}
-	stored.Namespace, stored.Name = e.Namespace, rolloutrecord.RecordName(name)
+	stored.Namespace, stored.Name = e.Namespace, revision.RecordName(name)
 	seal := rolloutrecord.Seal(data, name, fmt.Sprintf("%x", sha256.Sum256(key)))
 	stored.Annotations = map[string]string{revision.SealAnnotation: seal}
 	require.NoError(e, e.Kube.Patch(e.Context(), stored, client.Merge))

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,6 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/e2e/internal/installation"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/ibm"
 	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
@@ -45,7 +47,7 @@ const peering = `gateway-peering %q
 exit
 `
 
-// addPeers is the user's command that writes the addresses of the ready pods into the peerings.
+// addPeers is the start script of the guide, which writes the addresses of the ready pods into the peerings.
 const addPeers = `getent ahostsv4 members | sed -n 's/^\([0-9.]*\) .*STREAM.*/  peer \1/p' >/tmp/peers; ` +
 	`sed -i '/^# OTHER-MEMBERS/r /tmp/peers' /opt/ibm/datapower/drouter/config/shop/shop.cfg`
 
@@ -96,6 +98,7 @@ func (j journey) imitate() {
 	set := &appsv1.StatefulSet{}
 	require.NoError(j, j.Kube.Get(j.Context(), client.ObjectKey{Namespace: j.Namespace, Name: "legacy"}, set))
 	j.disguise(&set.Spec.Template)
+	renameVolume(set)
 	j.Kubectl("delete", "dp/legacy", "--cascade=foreground")
 
 	const pause = "metadata:\n  annotations: {datapower.ibm.com/pause: 'true'}\n"
@@ -107,7 +110,7 @@ func (j journey) imitate() {
 			Namespace: j.Namespace, Name: "legacy", OwnerReferences: []metav1.OwnerReference{*owner},
 		},
 		Spec: appsv1.StatefulSetSpec{
-			Replicas: new(int32(3)), ServiceName: "legacy", Template: set.Spec.Template,
+			Replicas: new(int32(3)), ServiceName: ibm.Subdomain("legacy"), Template: set.Spec.Template,
 			Selector:             &metav1.LabelSelector{MatchLabels: set.Spec.Template.Labels},
 			VolumeClaimTemplates: set.Spec.VolumeClaimTemplates,
 		},
@@ -137,6 +140,15 @@ func (j journey) disguise(template *corev1.PodTemplateSpec) {
 			}
 		}
 	}
+}
+
+// renameVolume gives the only claim template a name that this operator would not choose.
+func renameVolume(set *appsv1.StatefulSet) {
+	claim := &set.Spec.VolumeClaimTemplates[0]
+	mounts := set.Spec.Template.Spec.Containers[0].VolumeMounts
+	at := slices.IndexFunc(mounts, func(mount corev1.VolumeMount) bool { return mount.Name == claim.Name })
+	claim.Name = ibm.VolumeName(mounts[at].MountPath)
+	mounts[at].Name = claim.Name
 }
 
 func (j journey) move() {

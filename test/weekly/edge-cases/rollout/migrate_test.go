@@ -10,12 +10,15 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
+	"github.com/datapower-operator/datapower-operator/test/lib/ibm"
 	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
 
@@ -32,11 +35,11 @@ func follow(e *env.Env, refusal error, begin string) {
 
 func TestTheCommandsOfARefusedMoveLeadToARolloutThatKeepsUninspectedGateways(t *testing.T) {
 	const peering = "gateway-peering sessions\n local-address eth0_ipv4_1\n enable-ssl off\nexit\n"
-	e := shared.StartForeign(t, "move-refused", false, "domains: [{name: shop, dpApp: {config: [shop]}}]")
+	e := shared.StartForeign(t, "move-refused", false, "domains: [{name: shop, dpApp: {config: [shop]}}]").Env
 	e.Apply(rollouttest.ConfigMap("shop", peering))
 	s := &rollouttest.Service{Env: e}
 	before := s.UIDs("statefulset/gw", "pod/gw-0", "pod/gw-1")
-	e.Says("dp/gw", "ReleaseFailed", "True")
+	e.Says("dp/gw", "Deployed", "False ForeignGateways")
 
 	_, refusal := rollouttest.Migrate(e, "y\n")
 	for _, command := range []string{"kubectl annotate", "kubectl patch dp ", "echo "} {
@@ -61,7 +64,7 @@ func TestTheCommandsOfARefusedMoveLeadToARolloutThatKeepsUninspectedGateways(t *
 func TestTheRequestsOfTheRolloutGateStopAMoveAfterItsFirstGateway(t *testing.T) {
 	e := shared.StartForeign(t, "move-gated", true, rollouttest.Metering, "rolloutGate: "+rollouttest.Greeting("hello"),
 		"domains: [{name: default, dpApp: {config: [management]}}, "+
-			"{name: shop, dpApp: {config: [greeter], local: [script]}}]")
+			"{name: shop, dpApp: {config: [greeter], local: [script]}}]").Env
 	e.Apply(rollouttest.ConfigMap("management", rollouttest.Management))
 	e.Apply(rollouttest.ConfigMap("greeter",
 		config.HTTPHandler("web", 8081, "GET")+config.ScriptedService("greeter", "web")))
@@ -79,24 +82,96 @@ func TestTheRequestsOfTheRolloutGateStopAMoveAfterItsFirstGateway(t *testing.T) 
 	e.Ready("gw")
 }
 
-func TestAMoveByHandThatHasStoppedHalfwayStillRefusesOtherVolumes(t *testing.T) {
-	e := shared.StartForeign(t, "move-by-hand", true, rollouttest.Metering,
-		"storage: [{type: persistent, path: /other, size: 1Gi}]")
-	_, err := rollouttest.Migrate(e, "y\n")
-	require.ErrorContains(t, err, "the PVCs of pod gw-0 differ")
+func TestAHibernatedServiceMovesWithItsPasswordsAndThePVCsThatTheUserNames(t *testing.T) {
+	old := shared.StartForeign(t, "move-hibernated", true, rollouttest.Metering,
+		"domains: [{name: shop, passwordMap: [{alias: db, generate: true}]}]")
+	volumes := old.Volumes()
+	old.Kubectl("delete", "statefulset/gw", "--cascade=foreground")
+	old.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
+	old.Says("dp/gw", "Deployed", "False ForeignGateways", "kubectl datapower migrate gw")
+	assert.Equal(t, "gw-made-0", old.Field("dp/gw", ".status.generated[*].name"))
 
-	e.Kubectl("delete", "statefulset", "gw", "--cascade=orphan")
-	e.Kubectl("annotate", "dp", "gw", "datapower.ibm.com/pause-")
-	e.Says("dp/gw", "Deployed", "True")
-	replace := func(pod string) {
-		e.DeleteRecreated("pod/" + pod)
-		e.Kubectl("annotate", "statefulset", "gw", "--overwrite", "--field-manager=migration", "moved="+pod)
-		e.Kubectl("wait", "--for=create", "pod/"+pod, "--timeout=1m")
-		e.Kubectl("wait", "--for=condition=Ready", "pod/"+pod, "--timeout=1m")
+	assert.Contains(t, old.Migrate(), `the path "/data" would get empty volumes`)
+	assert.Equal(t, volumes, old.Volumes())
+	old.HasItsPasswords()
+}
+
+func TestAStopOrAHibernationHidesNoGatewayOfAnotherOperator(t *testing.T) {
+	old := shared.StartForeign(t, "move-stopped", false)
+	for _, annotation := range []string{"datapower.ibm.com/stop", "datapower.ibm.com/hibernate"} {
+		old.Kubectl("annotate", "dp/gw", annotation+"=true")
+		old.Says("dp/gw", "Warning", "True")
+		old.Says("dp/gw", "Pending", "True ForeignGateways")
+		old.Says("dp/gw", "Available", "True")
+		assert.Equal(t, "2/2", old.Field("dp/gw", ".status.gateways"))
+		old.Kubectl("annotate", "dp/gw", annotation+"-")
+		old.Says("dp/gw", "Warning", "False")
 	}
-	replace("gw-0")
-	_, err = rollouttest.Migrate(e, "y\n")
-	require.ErrorContains(t, err, "the PVCs of pod gw-1 differ")
-	replace("gw-1")
-	e.Ready("gw")
+}
+
+func TestNoEditAddsAMistakeToAMoveOrTakesTheNameOfAKeptVolume(t *testing.T) {
+	old := shared.StartForeign(t, "move-edited", true, rollouttest.Metering,
+		"updateStrategy: {mode: automatic}", "domains: [{name: shop, dpApp: {config: [shop]}}]",
+		"nodeSelector: {example.com/pool: missing}")
+	old.Apply(rollouttest.ConfigMap("shop", "statistics\n"))
+	_, err := old.Exec(rollouttest.PluginCommand(t.Context(), old.Env, "migrate", "gw", "--yes", "--timeout=5s",
+		"--operator-namespace="+old.Namespace), "")
+	require.ErrorContains(t, err, "Ended the pause")
+	old.Says("dp/gw", "Deployed", "True")
+
+	old.Patch("configmap/shop", `{"data":{"a.cfg":"action check\n# VALUE REMOVED: parameter\n  parameter a b\nexit\n"}}`)
+	old.Says("dp/gw", "Irreconcilable", "True", "adds this mistake to the move")
+	old.Patch("configmap/shop", `{"data":{"a.cfg":"statistics\n"}}`)
+	old.Patch("dp/gw", fmt.Sprintf(`{"spec":{"extraVolumes":[{"name":%q,"emptyDir":{}}]}}`, ibm.VolumeName("/data")))
+	old.Says("dp/gw", "Irreconcilable", "True", "which another volume of the pod has")
+	old.Patch("dp/gw", `{"spec":{"extraVolumes":null,"nodeSelector":null}}`)
+	old.Ready("gw")
+}
+
+func TestExposeTakesOverNoServiceOfAnotherOperator(t *testing.T) {
+	old := shared.StartForeign(t, "move-exposed", true, rollouttest.Metering)
+	leftover := fmt.Sprintf(`{apiVersion: v1, kind: Service, spec: {clusterIP: None, selector: {app: gw}},
+  metadata: {name: gw, ownerReferences: [{apiVersion: datapower.ibm.com/v1beta3, kind: DataPowerService, name: gw,
+    uid: %s, controller: true}]}}`, old.Service.UID)
+	old.Apply(leftover)
+	created := old.Get("service/gw").GetCreationTimestamp()
+	old.Eventually("the hash key will be younger", func() bool { return time.Since(created.Time) > time.Second })
+	old.Migrate()
+	old.Patch("dp/gw", `{"spec":{"expose":{"ports":[{"name":"web","port":8080}]}}}`)
+	const deletion = "kubectl delete service gw -n move-exposed"
+	old.Says("dp/gw", "ReleaseFailed", "True", "Service gw", deletion)
+
+	// Release 0.7.0 has taken such a Service over.
+	old.Kubectl("label", "service/gw", "helm.sdk.operatorframework.io/owner-uid="+string(old.Service.UID))
+	old.Becomes("service/gw", ".spec.ports[0].name", "web")
+	old.Says("dp/gw", "Warning", "True", "Service gw has no address", deletion)
+	_, err := old.Paste(deletion + " --wait=false")
+	require.NoError(t, err)
+	old.Changes("service/gw", ".spec.clusterIP", "None")
+	old.Eventually("the warning ends", func() bool {
+		return !strings.Contains(env.Condition(old.Get("dp/gw"), "Warning"), "no address")
+	})
+}
+
+func TestPlanForeseesTheRefusalsOfANewServiceOnExistingPVCs(t *testing.T) {
+	t.Parallel()
+	e := shared.In(t, "plan-new")
+	const claim = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s, labels: {%s}},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`
+	e.Apply(fmt.Sprintf(claim, "storage-data-logs-gw-0", "datapower.ibm.com/service: logs-gw"))
+	e.Apply(fmt.Sprintf(claim, "old-gw-0", "datapower.ibm.com/storage: "+
+		datapower.StorageMark("gw", "/opt/ibm/datapower/drouter/config")))
+	for path, cause := range map[string]string{
+		"/data/logs":                        "belongs to the service logs-gw",
+		"/opt/ibm/datapower/drouter/config": "PVC old-gw-0 may have passwords",
+	} {
+		manifest := env.Service("gw", "storage: [{type: persistent, size: 1Gi, path: "+path+"}]",
+			"domains: [{name: shop, settings: {passphrase: {generate: true}}}]")
+		row := rollouttest.Plan(e, manifest)[0]
+		assert.Equal(t, "refused", row.Effect)
+		assert.Contains(t, row.Cause, cause)
+		e.Apply(manifest)
+		e.Says("dp/gw", "Deployed", "False", cause)
+		e.Kubectl("delete", "dp/gw")
+	}
 }

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/test/lib/faultcases"
 )
 
@@ -33,7 +33,7 @@ var serviceKinds = []serviceKind{{"plain", "replicas: 1"}, {"gated", "{replicas:
 
 // rolloutWrites begin a rollout. Between these two writes, the record and the StatefulSet disagree.
 var rolloutWrites = []write{
-	{"write configmaps/" + rolloutrecord.RecordName(serviceName), 1}, {"write statefulsets/" + serviceName, 1},
+	{"write configmaps/" + revision.RecordName(serviceName), 1}, {"write statefulsets/" + serviceName, 1},
 }
 
 // operation is an install or an update of one kind of service. Both lead to the changed spec.
@@ -281,7 +281,7 @@ type outdatedRecord struct {
 
 func recordOf(s *service) outdatedRecord {
 	saved := &corev1.ConfigMap{}
-	key := client.ObjectKey{Namespace: s.Namespace, Name: rolloutrecord.RecordName(serviceName)}
+	key := client.ObjectKey{Namespace: s.Namespace, Name: revision.RecordName(serviceName)}
 	require.NoError(s, s.Kube.Get(s.Context(), key, saved))
 	return outdatedRecord{service: s, saved: saved}
 }

@@ -41,7 +41,7 @@ func ReadHistory(ctx context.Context, c cli.Clients, r Revisions, sealKey string
 	switch record, err := rolloutrecord.ReadRecord(ctx, c.Objects, client.ObjectKeyFromObject(r.Service), sealKey); {
 	case errors.Is(err, rolloutrecord.ErrNotSealed):
 		return h, fmt.Errorf("ConfigMap %s: %w: wait until the operator has restored it, or edit the DataPowerService",
-			rolloutrecord.RecordName(r.Service.Name), err)
+			revision.RecordName(r.Service.Name), err)
 	case err == nil:
 		h.Record = &record
 	case !Unavailable(err):

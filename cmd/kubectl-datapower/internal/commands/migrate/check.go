@@ -9,11 +9,13 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 )
 
 const effectOutage = "outage"
@@ -21,37 +23,71 @@ const effectOutage = "outage"
 // deployable are the effects of a plan with which the operator deploys a service.
 var deployable = []string{"nothing", "update", "restart", effectOutage}
 
-// check changes nothing. It returns the question for the user, or [ErrRefused] with all obstacles.
-func (m migration) check(ctx context.Context, found state) (string, error) {
+// approval is the result of a check that has passed.
+type approval struct {
+	question string
+	// writes must precede the hand-over.
+	writes []move.Write
+}
+
+// check changes nothing. It returns [ErrRefused] with all obstacles that the user has not accepted.
+func (m migration) check(ctx context.Context, found state) (approval, error) {
 	plan, assumptions, err := preview.PlanOf(ctx, m.Options, m.name, m.operatorNamespace)
 	if err != nil {
-		return "", err
+		return approval{}, err
 	}
-	obstacles := obstaclesOf(found, plan)
-	if len(obstacles) == 0 {
-		return questionOf(found, plan, assumptions), m.try(ctx, found)
+	compared := ptr.Deref(plan.Move, move.Result{})
+	obstacles := slices.Concat(obstaclesOf(found, plan), compared.Obstacles)
+	if !slices.ContainsFunc(obstacles, m.stands) {
+		approved := approval{questionOf(found, plan, assumptions), compared.Writes}
+		return approved, m.try(ctx, found, approved.writes)
 	}
+	return approval{}, fmt.Errorf("%w%s", ErrRefused, m.describe(obstacles))
+}
+
+// stands reports whether the user has not accepted an obstacle.
+func (m migration) stands(obstacle move.Obstacle) bool {
+	return obstacle.ID == "" || !slices.Contains(m.accepted, obstacle.ID)
+}
+
+// describe lists the obstacles that stand, and ends with the command that accepts those which have an ID.
+func (m migration) describe(obstacles []move.Obstacle) string {
 	var text strings.Builder
+	var ids []string
+	isAcceptable := false
 	for _, obstacle := range obstacles {
-		fmt.Fprintf(&text, "\n\nProblem: %s", cli.OneLine(obstacle.Cause))
+		title := "Problem"
+		if obstacle.ID != "" {
+			ids = append(ids, obstacle.ID)
+			title += " " + obstacle.ID
+		}
+		if !m.stands(obstacle) {
+			continue
+		}
+		isAcceptable = isAcceptable || obstacle.ID != ""
+		fmt.Fprintf(&text, "\n\n%s: %s", title, cli.OneLine(obstacle.Cause))
 		for step := range strings.Lines(obstacle.Remedy) {
 			fmt.Fprintf(&text, "\n  %s", strings.TrimSpace(step))
 		}
 	}
-	return "", fmt.Errorf("%w%s", ErrRefused, text.String())
+	if isAcceptable {
+		slices.Sort(ids)
+		fmt.Fprintf(&text, "\n\nTo accept the problems that have an ID, run: %s", m.command(slices.Compact(ids)))
+	}
+	return text.String()
 }
 
-func obstaclesOf(found state, plan datapowerservice.Forecast) (obstacles []datapowerservice.Obstacle) {
+func obstaclesOf(found state, plan datapowerservice.Forecast) (obstacles []move.Obstacle) {
 	target := found.service.Name + " -n " + found.service.Namespace
 	add := func(cause, remedy string) {
-		obstacles = append(obstacles, datapowerservice.Obstacle{Cause: cause, Remedy: remedy})
+		obstacles = append(obstacles, move.Obstacle{Cause: cause, Remedy: remedy})
 	}
 	// Only this operator writes that condition. Without an operator, no StatefulSet would follow the old one.
 	if meta.FindStatusCondition(found.service.Status.Conditions, datapower.ConditionAvailable) == nil {
 		add("this operator has not seen the service yet",
 			`Install the operator: see "Change operators" in docs/guides/from-ibm-operator.md.`)
 	}
-	// Without the pause, the operator has been refused its StatefulSet, and tries again only after minutes.
+	// Without the pause, the operator could act between two steps of the move.
 	if !found.isPaused() && !found.old.HasOwnSet {
 		add("the service is not paused", "Run: kubectl annotate --overwrite dp "+target+" "+
 			datapower.PauseAnnotation+"=true")
@@ -60,25 +96,30 @@ func obstaclesOf(found state, plan datapowerservice.Forecast) (obstacles []datap
 		add("the plan of the service has the effect "+plan.Effect+": "+plan.Cause,
 			"Correct that cause, and check the result with: kubectl datapower plan "+target)
 	}
-	return append(obstacles, plan.Obstacles...)
+	return obstacles
 }
 
+// questionOf describes a move whose obstacles are all accepted.
 func questionOf(found state, plan datapowerservice.Forecast, assumptions []string) string {
-	if !found.old.Exist() {
-		return fmt.Sprintf("%s/%s has no old gateway. This ends its pause, so the operator starts new gateways.",
-			found.service.Namespace, found.service.Name)
-	}
-	lines := []string{fmt.Sprintf("This replaces the gateways of %s/%s (%d), one at a time.",
-		found.service.Namespace, found.service.Name, len(found.old.Pods))}
+	name := found.service.Namespace + "/" + found.service.Name
+	lines := []string{name + " has no old gateway. This ends its pause, so the operator starts new gateways."}
 	add := func(text string) { lines = append(lines, "  "+cli.OneLine(text)) }
-	add("An old pod that is lost meanwhile cannot return. A new pod takes its place.")
-	if plan.Effect == effectOutage {
-		add("The service has a single gateway, so clients have an outage until the new gateway is ready.")
+	if found.old.Exist() {
+		lines[0] = fmt.Sprintf("This replaces the gateways of %s (%d), one at a time.", name, len(found.old.Pods))
+		add("An old pod that is lost meanwhile cannot return. A new pod takes its place.")
+		if plan.Effect == effectOutage {
+			add("The service has a single gateway, so clients have an outage until the new gateway is ready.")
+		}
+		if !slices.Contains(plan.Protection, "peering") {
+			add("Without monitored peering, or in manual mode, no primary is moved before its pod is deleted.")
+		}
 	}
-	if !slices.Contains(plan.Protection, "peering") {
-		add("Without monitored peering, or in manual mode, no primary is moved before its pod is deleted.")
+	notes := slices.Concat(plan.Notes, plan.Findings)
+	for _, obstacle := range ptr.Deref(plan.Move, move.Result{}).Obstacles {
+		add("Accepted: " + obstacle.Cause)
+		notes = slices.DeleteFunc(notes, func(note string) bool { return strings.HasSuffix(note, obstacle.Cause) })
 	}
-	for _, note := range slices.Concat(plan.Notes, plan.Findings) {
+	for _, note := range notes {
 		add("Note: " + note)
 	}
 	for _, assumption := range assumptions {

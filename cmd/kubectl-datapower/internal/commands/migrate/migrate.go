@@ -4,7 +4,8 @@
 //
 // A StatefulSet cannot change its selector, but it adopts pods without an owner that have its labels and names. So the
 // command labels the old pods, orphans them, and lets the operator create its own StatefulSet. The ordinary rollout
-// then replaces the pods. The command stores nothing: each run reads from the cluster which steps are left.
+// then replaces the pods. Before that, the command copies the generated Secrets and marks the PVCs. It keeps no state
+// of its own: each run reads from the cluster which steps are left.
 package migrate
 
 import (
@@ -16,9 +17,11 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
@@ -37,6 +40,8 @@ type migration struct {
 	name, operatorNamespace string
 	yes                     bool
 	timeout                 time.Duration
+	// accepted has the IDs of obstacles.
+	accepted []string
 }
 
 // state is what the cluster has for the service.
@@ -49,8 +54,9 @@ func (s state) isPaused() bool { return operating.Of(s.service.Annotations).Paus
 
 // isHandedOver reports whether only the rollout is left. Once our StatefulSet exists, a pause is no part of the move.
 func (s state) isHandedOver() bool {
-	isAdoptable := s.old.Set == nil && len(s.old.Unlabelled()) == 0
-	return isAdoptable && (s.old.HasOwnSet || !s.isPaused())
+	deployed := meta.FindStatusCondition(s.service.Status.Conditions, datapower.ConditionDeployed)
+	isAwaited := s.isPaused() || (deployed != nil && deployed.Reason == datapower.ReasonForeignGateways)
+	return s.old.IsAdoptable() && (s.old.HasOwnSet || !isAwaited)
 }
 
 // NewCommand returns the command migrate.
@@ -64,9 +70,11 @@ func NewCommand(o cli.Options) *cobra.Command {
 	})
 	cmd.Long = short + `.
 
-The command checks the service and asks. It then hands the running pods to this operator's StatefulSet, ends the pause,
-and follows the rollout that replaces one pod at a time. After a failure, run the same command again.`
-	cmd.Flags().BoolVarP(&m.yes, "yes", "y", false, "skip the confirmation")
+The command checks the service and asks. It then keeps the generated Secrets and the PVCs, hands the running pods to this
+operator's StatefulSet, ends the pause, and follows the rollout that replaces one pod at a time. After a failure, run the
+same command again.`
+	cmd.Flags().BoolVarP(&m.yes, "yes", "y", false, "skip the confirmation; this accepts no problem")
+	cmd.Flags().StringSliceVar(&m.accepted, "accept", nil, "move in spite of the problems with these IDs")
 	cmd.Flags().DurationVar(&m.timeout, "timeout", 0, "stop following the rollout after this time, for example 15m")
 	preview.BindOperatorNamespace(cmd, &m.operatorNamespace)
 	return cmd
@@ -87,30 +95,53 @@ func (m migration) run(ctx context.Context) error {
 	} else if err := m.move(ctx, found); err != nil {
 		return err
 	}
-	return rollout.Watch(ctx, m.Options, m.Clients, m.name, m.timeout)
+	return rollout.Watch(ctx, m.Options, m.Clients, m.name, m.timeout, m.heldByPartition)
+}
+
+// command returns the command that repeats this run, and accepts some obstacles.
+func (m migration) command(accepted []string) string {
+	command := fmt.Sprintf("kubectl datapower migrate %s -n %s", m.name, m.Namespace)
+	if m.operatorNamespace != "" {
+		command += " --operator-namespace=" + m.operatorNamespace
+	}
+	if len(accepted) > 0 {
+		command += " --accept=" + strings.Join(accepted, ",")
+	}
+	return command
+}
+
+// heldByPartition says which old pods a finished rollout has left, or returns "".
+func (m migration) heldByPartition(ctx context.Context) (string, error) {
+	found, err := m.read(ctx)
+	if err != nil || len(found.old.Pods) == 0 {
+		return "", err
+	}
+	return fmt.Sprintf("spec.updateStrategy.partition keeps the old pods %s. To replace them, run: "+
+		`kubectl patch dp %s -n %s --type=merge -p '{"spec":{"updateStrategy":{"mode":"manual","partition":0}}}'`,
+		strings.Join(found.old.Names(), ", "), m.name, m.Namespace), nil
 }
 
 // move checks, asks, and hands the gateways over.
 func (m migration) move(ctx context.Context, found state) error {
-	question, err := m.check(ctx, found)
+	approved, err := m.check(ctx, found)
 	if err != nil {
 		return err
 	}
 	if m.yes {
-		fmt.Fprintln(m.ErrOut, question)
-		return m.handOver(ctx, found)
+		fmt.Fprintln(m.ErrOut, approved.question)
+		return m.handOver(ctx, found, approved.writes)
 	}
-	if !m.Confirmed(question + "\n") {
+	if !m.Confirmed(approved.question + "\n") {
 		return cli.ErrNotConfirmed
 	}
 	// The answer may have taken long, and a gateway may have failed meanwhile.
 	if found, err = m.read(ctx); err != nil || found.isHandedOver() {
 		return err
 	}
-	if _, err := m.check(ctx, found); err != nil {
+	if approved, err = m.check(ctx, found); err != nil {
 		return err
 	}
-	return m.handOver(ctx, found)
+	return m.handOver(ctx, found, approved.writes)
 }
 
 func (m migration) read(ctx context.Context) (found state, err error) {

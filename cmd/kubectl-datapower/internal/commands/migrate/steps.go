@@ -18,6 +18,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/interrupt"
+	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 )
 
@@ -25,13 +26,12 @@ import (
 const orphanInterval, orphanTimeout = 200 * time.Millisecond, 2 * time.Minute
 
 // handOver takes the steps that are left, and says how to continue after a failure.
-func (m migration) handOver(ctx context.Context, found state) error {
-	advice := fmt.Errorf("the gateways keep running: to continue, run kubectl datapower migrate %s -n %s",
-		m.name, m.Namespace)
+func (m migration) handOver(ctx context.Context, found state, writes []move.Write) error {
+	advice := fmt.Errorf("the gateways keep running: to continue, run %s", m.command(m.accepted))
 	guard := interrupt.GuardOf(ctx)
 	guard.OnSignal(func() error { return advice })
 	defer guard.OnSignal(nil)
-	if err := m.takeSteps(ctx, found); err != nil {
+	if err := m.takeSteps(ctx, found, writes); err != nil {
 		return fmt.Errorf("%w; %w", err, advice)
 	}
 	fmt.Fprintf(m.Out, "The operator replaces the gateways, also if this command ends. "+
@@ -39,7 +39,10 @@ func (m migration) handOver(ctx context.Context, found state) error {
 	return nil
 }
 
-func (m migration) takeSteps(ctx context.Context, found state) error {
+func (m migration) takeSteps(ctx context.Context, found state, writes []move.Write) error {
+	if err := m.write(ctx, writes); err != nil {
+		return err
+	}
 	if err := m.label(ctx, found.old); err != nil {
 		return err
 	}
@@ -62,12 +65,30 @@ func (m migration) takeSteps(ctx context.Context, found state) error {
 
 // try makes the writes as dry runs. So a missing permission, or a webhook of an operator that is down, cannot stop the
 // move after the old StatefulSet is gone.
-func (m migration) try(ctx context.Context, found state) error {
+func (m migration) try(ctx context.Context, found state, writes []move.Write) error {
 	m.Objects = client.NewDryRunClient(m.Objects)
 	m.Out = io.Discard
-	err := errors.Join(m.label(ctx, found.old), m.orphan(ctx, found.old.Set), m.endPause(ctx, found))
+	err := errors.Join(m.write(ctx, writes), m.label(ctx, found.old), m.orphan(ctx, found.old.Set),
+		m.endPause(ctx, found))
 	if err != nil {
 		return fmt.Errorf("%w: a dry run has failed: %w", ErrRefused, err)
+	}
+	return nil
+}
+
+// write copies the generated Secrets, and marks the PVCs.
+func (m migration) write(ctx context.Context, writes []move.Write) (err error) {
+	for _, write := range writes {
+		object, _ := write.After.DeepCopyObject().(client.Object) // The response must not change the plan.
+		if write.Before == nil {
+			err = m.Objects.Create(ctx, object)
+		} else {
+			err = m.Objects.Patch(ctx, object, client.StrategicMergeFrom(write.Before))
+		}
+		if err != nil {
+			return fmt.Errorf("write %s %s: %w", write.After.GetObjectKind().GroupVersionKind().Kind, object.GetName(), err)
+		}
+		fmt.Fprintln(m.Out, write.Done)
 	}
 	return nil
 }

@@ -157,7 +157,11 @@ func (p planner) forecast(ctx context.Context, c Change, objects overlay) datapo
 	if err != nil {
 		return forecastOf(ctx, err)
 	}
-	return datapowerservice.Plan(ctx, in)
+	result := datapowerservice.Plan(ctx, in)
+	for _, unchecked := range result.Unchecked {
+		p.remarks.skip("%s", unchecked)
+	}
+	return result
 }
 
 func forecastOf(ctx context.Context, failure error) datapowerservice.Forecast {

@@ -33,7 +33,7 @@ func changing(t *testing.T, earlier string, revisions ...string) *Terminal {
 	}.Encode()
 	require.NoError(t, err)
 	objects := []client.Object{&corev1.ConfigMap{
-		ObjectMeta: OwnedByService(rolloutrecord.RecordName("gw")),
+		ObjectMeta: OwnedByService(revision.RecordName("gw")),
 		BinaryData: map[string][]byte{rolloutrecord.RecordKey: data},
 	}}
 	for i, revision := range revisions {
@@ -115,7 +115,7 @@ func TestARecordWithoutTheSealChoosesNoRequest(t *testing.T) {
 
 	sealKey, err := datapowerservice.SealKey(t.Context(), ServiceOf(t, u), references.NewReader(u.Objects, u.Objects))
 	require.NoError(t, err)
-	record := &corev1.ConfigMap{ObjectMeta: OwnedByService(rolloutrecord.RecordName("gw"))}
+	record := &corev1.ConfigMap{ObjectMeta: OwnedByService(revision.RecordName("gw"))}
 	require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKeyFromObject(record), record))
 	seal := rolloutrecord.Seal(record.BinaryData[rolloutrecord.RecordKey], "gw", sealKey)
 	record.Annotations = map[string]string{revision.SealAnnotation: seal}

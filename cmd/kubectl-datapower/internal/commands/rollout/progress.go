@@ -32,11 +32,12 @@ const (
 	statePaused
 	stateStopped
 	stateComplete
+	statePartial // The rollout has done what the spec permits, and has a [Remainder].
 )
 
 // String calls a paused rollout stopped too. Only the reason and the exit code differ.
 func (s state) String() string {
-	return [...]string{"in progress", "stopped", "stopped", "complete"}[s]
+	return [...]string{"in progress", "stopped", "stopped", "complete", "paused"}[s]
 }
 
 // progress says how far a rollout is.

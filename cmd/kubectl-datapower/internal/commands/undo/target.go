@@ -16,6 +16,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // undoTarget is the revision that rollout undo goes back to. Its Template is empty if only a DataPowerRollout is known.
@@ -81,7 +82,7 @@ func (u *undo) stableTarget() (undoTarget, error) {
 	if name == "" {
 		return undoTarget{}, fmt.Errorf("%w: no revision is complete, and ConfigMap %s is missing or you may not "+
 			"read it. Edit the DataPowerService, or choose a revision for --to-revision from %s",
-			ErrNoRevision, rolloutrecord.RecordName(u.Service.Name), rolloutstate.Command("history", u.Service))
+			ErrNoRevision, revision.RecordName(u.Service.Name), rolloutstate.Command("history", u.Service))
 	}
 	return u.targetOf(rolloutrecord.Revision{Name: name}), nil
 }
