@@ -29,6 +29,7 @@ const (
 	WarningScaledToZero           = "ScaledToZero"
 	WarningRolloutStopped         = "RolloutStopped"
 	WarningRolloutPaused          = "RolloutPaused"
+	WarningMovePaused             = "MovePaused"
 	WarningFilesHeldBack          = "FilesHeldBack"
 	WarningImageHeldBack          = "ImageHeldBack"
 	WarningGateClosed             = "GateClosed"

@@ -118,11 +118,12 @@ func (o Owner) mayTakeOver(rendered, live *unstructured.Unstructured) error {
 	address, _, _ := unstructured.NestedString(rendered.Object, "spec", "clusterIP")
 	isForClients := RefOf(rendered).GroupKind == schema.GroupKind{Kind: "Service"} && address != corev1.ClusterIPNone
 	isOfRelease := live.GetAnnotations()["meta.helm.sh/release-name"] == o.Name
-	if !isForClients || isOfRelease || IsRendered(live) || slices.ContainsFunc(live.GetManagedFields(), applied) {
+	isOurs := isOfRelease || IsRendered(live) || slices.ContainsFunc(live.GetManagedFields(), applied)
+	if !isForClients || isOurs {
 		return nil
 	}
-	return fmt.Errorf("%w: %s (another operator has created it: if nothing uses it, run kubectl delete service %s -n %s)",
-		ErrForeign, RefOf(live), live.GetName(), o.Namespace)
+	const advice = "another operator has created it; if nothing uses it, run: kubectl delete service"
+	return fmt.Errorf("%w: %s: "+advice+" %s -n %s", ErrForeign, RefOf(live), live.GetName(), o.Namespace)
 }
 
 // applied reports whether this package applied the managed fields.

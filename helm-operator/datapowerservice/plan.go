@@ -45,6 +45,8 @@ type PlanInput struct {
 	// Resource is the service as the API server would store it. A new service has no UID.
 	Resource *unstructured.Unstructured
 	Config   *config.Service
+	// IsMove is true if the user says that the service comes from another operator. A restore loses that fact.
+	IsMove bool
 	// Cluster reads the objects as they would be after the change.
 	Cluster client.Reader
 	// Writer makes the dry runs. Its owner is Resource.
@@ -121,7 +123,7 @@ func factsOf(ctx context.Context, in PlanInput) (f forecast.Facts, err error) {
 	if err := in.Validate(in.Resource); err != nil {
 		return f, err
 	}
-	moving, err := r.prepareMove(ctx, &f)
+	moving, err := r.prepareMove(ctx, &f, in.IsMove)
 	if err != nil {
 		return f, err
 	}
@@ -162,8 +164,8 @@ func (r previewRun) checkStartAsUser(ctx context.Context, isMoving bool) (unchec
 	case r.stager.Record().HasDesired(): // These refusals stop only a start.
 		return nil, nil
 	}
-	return []string{fmt.Sprintf("whether existing PVCs keep %s from starting, because you may not list PVCs and Secrets",
-		client.ObjectKeyFromObject(r.cr))}, nil
+	const skipped = "whether existing PVCs keep %s from starting, because you may not list PVCs and Secrets"
+	return []string{fmt.Sprintf(skipped, client.ObjectKeyFromObject(r.cr))}, nil
 }
 
 // noObjects is the [kind.View] of a process that has written nothing.

@@ -21,7 +21,7 @@ import (
 
 // prepareMove returns nil unless the service awaits its move. It sets f.Foreign, and lets the run see the origin and
 // the objects that the operator will see after the hand-over.
-func (r previewRun) prepareMove(ctx context.Context, f *forecast.Facts) (*move.Move, error) {
+func (r previewRun) prepareMove(ctx context.Context, f *forecast.Facts, isMove bool) (*move.Move, error) {
 	cluster := r.stager.Live
 	key := client.ObjectKeyFromObject(r.cr)
 	set := &appsv1.StatefulSet{}
@@ -41,12 +41,12 @@ func (r previewRun) prepareMove(ctx context.Context, f *forecast.Facts) (*move.M
 		return nil, err
 	}
 	origin.Gateways = old
-	needsMigrate := origin.NeedsMigrate()
-	origin.Set = nil
 	r.origin = &origin
-	if !needsMigrate {
+	isClaimed := isMove && origin.Standing() != foreign.Ours && !origin.HasOwnSet
+	if !origin.NeedsMigrate() && !isClaimed {
 		return nil, nil
 	}
+	origin.IsHandedOver = true
 	f.Foreign = old
 	moving, err := move.Prepare(ctx, cluster, f.Service, old)
 	if err != nil {

@@ -78,9 +78,8 @@ func (r previewRun) readFacts(ctx context.Context) (facts, error) {
 	record := r.stager.Record()
 	listed, err := r.cluster.List(ctx, claimKind, r.service.Namespace)
 	if apierrors.IsForbidden(err) { // A preview needs no permission for claims.
-		record, err = r.unsealedRecord(ctx), nil
-	}
-	if err != nil {
+		record = r.unsealedRecord(ctx)
+	} else if err != nil {
 		return found, err
 	}
 	all := make([]metav1.PartialObjectMetadata, len(listed))

@@ -10,7 +10,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/store"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
@@ -43,30 +42,37 @@ func (r *run) checkStart(ctx context.Context, volumes *claims.Reconciler) error 
 	return stored.CheckPassphrases(ctx, store.Service{Resource: r.cr}, missing)
 }
 
-// awaitMove keeps the operator from choosing passwords, names of volumes or a number of gateways that the old gateways
-// do not have. The steps of `kubectl datapower migrate` end this wait, so [Plan] leaves it out.
+// awaitMove keeps the operator from deploying a moving service that `kubectl datapower migrate` has not checked. The
+// steps of that command end this wait, so [Plan] leaves it out.
 func (r *run) awaitMove(ctx context.Context) error {
 	svc := r.undeployedService()
 	if svc == nil {
 		return nil
 	}
 	missing, err := r.missingSecrets(ctx, svc)
-	hasVolumes := len(claims.PersistentPaths(&svc.Spec)) > 0
-	hasAutoscaler := svc.Spec.PodAutoScaling != nil && svc.Spec.PodAutoScaling.Method == "HPA"
-	if hasChoice := len(missing) > 0 || hasVolumes || hasAutoscaler; err != nil || !hasChoice {
+	if err != nil {
+		return err
+	}
+	cached, err := foreign.CachedOrigin(ctx, r.stager.Cached, svc)
+	mayLose := len(missing) > 0 || len(claims.PersistentPaths(&svc.Spec)) > 0 || svc.Spec.PodAutoScaling != nil
+	if err != nil || (cached.Standing() != foreign.Moving && !mayLose) { // Most new services cost no request.
 		return err
 	}
 	origin, err := r.readOrigin(ctx)
 	if err != nil || origin.Standing() != foreign.Moving || origin.HasOwnSet {
 		return err
 	}
-	cached, err := gatewaypod.List(ctx, r.stager.Cached, svc.Namespace, svc.Name)
-	isHandedOver := len(missing) == 0 && origin.IsAdoptable() && len(cached) >= len(origin.Pods)
-	if err != nil || isHandedOver {
+	// A new StatefulSet keeps the number of the pods that the cache has.
+	cachedPods, err := gatewaypod.List(ctx, r.stager.Cached, svc.Namespace, svc.Name)
+	arePodsKnown := origin.IsAdoptable() && len(cachedPods) >= len(origin.Pods)
+	// Release 0.7.0 has labelled the pods, but has written no annotation.
+	isChecked := origin.IsHandedOver || len(origin.Pods) > 0
+	mayStart := isChecked && arePodsKnown && len(missing) == 0
+	if err != nil || mayStart {
 		return err
 	}
 	return &kind.BlockedError{Reason: datapower.ReasonForeignGateways, Waits: true, Message: fmt.Sprintf(
-		"another operator has deployed the service, and only a move keeps its passwords, volumes and gateways: "+
+		"another operator has deployed the service, and only a move keeps its firmware, passwords and volumes: "+
 			"run kubectl datapower migrate %s -n %s", svc.Name, svc.Namespace)}
 }
 
@@ -86,7 +92,7 @@ func (r *run) undeployedService() *v1beta3.DataPowerService {
 // missingSecrets returns the missing generated Secrets of the domains, unless the user has asked for new content.
 func (r *run) missingSecrets(ctx context.Context, svc *v1beta3.DataPowerService) (missing []string, _ error) {
 	regenerated := operating.SecretsToRegenerate(svc.Annotations)
-	for _, secret := range move.SecretsOfDomains(svc) {
+	for _, secret := range foreign.GeneratedSecrets(svc) {
 		input := observed.Input{Kind: v1beta3.KindSecret, Name: secret.Name}
 		version, err := input.Version(ctx, r.stager.Cached, svc.Namespace)
 		if err != nil {
@@ -117,8 +123,9 @@ func (r *run) readOrigin(ctx context.Context) (foreign.Origin, error) {
 		return foreign.Origin{}, err
 	}
 	origin, err := foreign.OriginOf(ctx, r.stager.Cached, r.stager.Live, svc)
-	if err == nil {
-		r.origin = &origin
+	if err != nil {
+		return origin, err
 	}
-	return origin, err
+	r.origin = &origin
+	return origin, nil
 }

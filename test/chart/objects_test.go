@@ -146,3 +146,14 @@ func TestClaimTemplatesDoNotChangeWithTheVersion(t *testing.T) {
 	assert.NotNil(t, before)
 	assert.Equal(t, before, after)
 }
+
+func TestAKeptClaimTemplateTakesNoNameOfAnotherVolume(t *testing.T) {
+	const storage = "storage: [{type: persistent, path: /a.b, size: 1Gi}, {type: persistent, path: /c, size: 1Gi}]"
+	kept := func(name string) string { return "operator: {claimTemplates: {/a.b: '" + name + "'}}" }
+	m := render(t, values(t, minimal, storage, kept("1")))
+	assert.Equal(t, "/a.b", m.at(gateway+"volumeMounts|name=1|mountPath"))
+	for _, name := range []string{"revision", "storage-c", "mine"} {
+		refusal := renderError(t, values(t, minimal, storage, "extraVolumes: [{name: mine, emptyDir: {}}]", kept(name)))
+		assert.Contains(t, refusal, `the volume name "`+name+`", which another volume of the pod has`)
+	}
+}

@@ -113,24 +113,6 @@ no check that compares a chart value with the spec may fail.
 {{- end -}}
 {{- end -}}
 
-{{/* A claim template silently replaces a volume of the same name, and another operator may have chosen any name. */}}
-{{- define "datapowerservice.validate.claimTemplates" -}}
-{{- $taken := list -}}
-{{- range include "datapowerservice.volumes" . | fromYamlArray -}}
-{{- $taken = append $taken (toString .name) -}}
-{{- end -}}
-{{- range $i, $storage := .Values.storage -}}
-{{- if eq .type "persistent" -}}
-{{- $name := include "datapowerservice.storageName" (dict "root" $ "path" .path) -}}
-{{- if has $name $taken -}}
-{{- $remedy := "rename that volume in spec.extraVolumes, or see \"If a service cannot move\" in docs/guides/from-ibm-operator.md" -}}
-{{- fail (printf "spec.storage[%d]: its PVCs need the volume name %q, which another volume of the pod has: %s" $i $name $remedy) -}}
-{{- end -}}
-{{- $taken = append $taken $name -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-
 {{- define "datapowerservice.validate.scaling" -}}
 {{- if and (eq (.Values.updateStrategy).mode "manual") (kindIs "invalid" .Values.updateStrategy.partition) -}}
 {{- fail "spec.updateStrategy.partition: required with mode manual" -}}

@@ -140,3 +140,21 @@ include the version. For the same reason, the operator gives them spec.commonMet
 {{- end }}
 {{- end }}
 {{- end -}}
+
+{{/* A claim template silently replaces a volume of the same name, and another operator may have chosen any name. */}}
+{{- define "datapowerservice.validate.claimTemplates" -}}
+{{- $taken := list -}}
+{{- range (include "datapowerservice.volumes" . | print "volumes:" | fromYaml).volumes -}}
+{{- $taken = append $taken (toString .name) -}}
+{{- end -}}
+{{- range $i, $storage := .Values.storage -}}
+{{- if eq .type "persistent" -}}
+{{- $name := include "datapowerservice.storageName" (dict "root" $ "path" .path) -}}
+{{- if has $name $taken -}}
+{{- $remedy := "if spec.extraVolumes has that volume, rename it, and otherwise see \"If a service cannot move\" in docs/guides/from-ibm-operator.md" -}}
+{{- fail (printf "spec.storage[%d]: its PVCs need the volume name %q, which another volume of the pod has: %s" $i $name $remedy) -}}
+{{- end -}}
+{{- $taken = append $taken $name -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}

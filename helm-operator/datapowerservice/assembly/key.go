@@ -12,12 +12,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // HashKeyOf returns the generated Secret with the key for the hashes of a service. It belongs to the service: with a
 // key of the operator's own, a new installation of the operator would restart all gateways.
 func HashKeyOf(service string) kind.GeneratedSecret {
-	return kind.GeneratedSecret{Name: service + "-hash-key", Key: "key"}
+	return kind.GeneratedSecret{Name: revision.HashKeyName(service), Key: "key"}
 }
 
 // SealKey returns the key with which the operator seals the objects of a service. It is empty until the operator has

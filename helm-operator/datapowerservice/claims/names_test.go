@@ -15,7 +15,8 @@ import (
 
 // recordWith returns a record whose gateway mounts a claim template at /kept.
 func recordWith(template string) rolloutrecord.Record {
-	pod := `{"spec":{"containers":[{"name":"datapower","volumeMounts":[{"mountPath":"/kept","name":"` + template + `"}]}]}}`
+	pod := `{"spec":{"containers":[{"name":"datapower","volumeMounts":[` +
+		`{"mountPath":"/kept","name":"` + template + `"}]}]}}`
 	return rolloutrecord.Record{
 		Desired:     rolloutrecord.NewRevision([]byte(pod)),
 		StatefulSet: []byte(`{"spec":{"volumeClaimTemplates":[{"metadata":{"name":"` + template + `"}}]}}`),
@@ -35,7 +36,9 @@ func TestAClaimTemplateIsNamedByTheRecordElseByAMarkElseByDefault(t *testing.T) 
 		"a recorded default":       {recordWith("storage-kept"), map[string]string{"old-gw-0": mark}, "storage-kept"},
 		"a forged record":          {record: recordWith("a: b"), want: "storage-kept"},
 		"no name of a volume":      {marks: map[string]string{"a.b-gw-0": mark, "copy": mark}, want: "storage-kept"},
-		"another path":             {marks: map[string]string{"old-gw-0": datapower.StorageMark("gw", "/")}, want: "storage-kept"},
+		"another path": {
+			marks: map[string]string{"old-gw-0": datapower.StorageMark("gw", "/")}, want: "storage-kept",
+		},
 		"another service": {
 			marks: map[string]string{"old-a-gw-0": datapower.StorageMark("a-gw", "/kept")}, want: "storage-kept",
 		},

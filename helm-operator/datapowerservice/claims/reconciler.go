@@ -89,12 +89,22 @@ func (r *Reconciler) requests(before, after client.Object) []reconcile.Request {
 	switch {
 	case before != nil && before.GetLabels()[datapower.ServiceLabel] != name:
 		name = ""
-	case name == "" && markedService(claim) != "":
-		name = markedService(claim)
 	case name == "" && !claimName.MatchString(claim.GetName()):
-		return nil
+		return possibleUsers(claim)
 	}
 	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: claim.GetNamespace(), Name: name}}}
+}
+
+// possibleUsers returns the services that could use a claim of a template that another operator has named. The name of
+// such a service follows one of the dashes.
+func possibleUsers(claim client.Object) (users []reconcile.Request) {
+	rest, _, _ := strings.CutLast(claim.GetName(), "-")
+	for at, character := range rest {
+		if name := rest[at+1:]; character == '-' && name != "" && TemplateOf(claim.GetName(), name) != "" {
+			users = append(users, reconcile.Request{Namespace: claim.GetNamespace(), Name: name})
+		}
+	}
+	return users
 }
 
 // resized reports whether the update of a claim matters to [Reconciler.Compare].
@@ -281,11 +291,16 @@ func (r *Reconciler) claims(ctx context.Context, namespace string) ([]corev1.Per
 // cached returns the metadata of [Reconciler.claims].
 func (r *Reconciler) cached(ctx context.Context, namespace string) ([]metav1.PartialObjectMetadata, error) {
 	claims, err := r.claims(ctx, namespace)
+	return MetadataOf(claims), err
+}
+
+// MetadataOf returns the metadata of some claims. The result shares their maps.
+func MetadataOf(claims []corev1.PersistentVolumeClaim) []metav1.PartialObjectMetadata {
 	found := make([]metav1.PartialObjectMetadata, len(claims))
 	for i := range claims {
 		found[i].ObjectMeta = claims[i].ObjectMeta
 	}
-	return found, err
+	return found
 }
 
 // List returns the metadata of all claims of a namespace.

@@ -26,7 +26,7 @@ import (
 
 var (
 	secretGVK = corev1.SchemeGroupVersion.WithKind("Secret")
-	// claimName matches <template>-<service>-<ordinal> for any default template and service. Its group lacks the ordinal.
+	// claimName matches <template>-<service>-<ordinal> for any default template. Its group lacks the ordinal.
 	claimName = regexp.MustCompile(`^(storage-.+-.+)-(?:0|[1-9][0-9]*)$`)
 	// secretSuffix matches what follows "<service>-" in the names of [v1beta3.GeneratedSecrets]. The hash key is not
 	// among these Secrets, because no data on a claim depend on it.

@@ -45,8 +45,9 @@ func (r *Reconciler) Check(
 	}
 	d := decide(s, claims, true)
 	if len(d.inherited) > 0 {
-		return &kind.BlockedError{Reason: datapower.ReasonClaimsOfDeletedService, Waits: true, Message: "waiting " +
-			"until the claims of a deleted DataPowerService of the same name are gone: " + strings.Join(d.inherited, ", ")}
+		const waiting = "waiting until the claims of a deleted DataPowerService of the same name are gone: "
+		message := waiting + strings.Join(d.inherited, ", ")
+		return &kind.BlockedError{Reason: datapower.ReasonClaimsOfDeletedService, Waits: true, Message: message}
 	}
 	if r.recordOf(cr).HasDesired() {
 		return nil

@@ -53,5 +53,7 @@ func TestAnotherUserOnAHandMadePVCReconcilesTheServicesOfItsNamespace(t *testing
 	assert.Equal(t, all, (&Reconciler{}).requests(nil, after))
 	assert.Equal(t, all, (&Reconciler{}).requests(nil, before), "a PVC without a label keeps the generated Secrets")
 	assert.Equal(t, all, (&Reconciler{}).requests(pvc(before.Name), before), "the service's label is removed")
-	assert.Empty(t, (&Reconciler{}).requests(nil, handMade("data-postgres-0")))
+	assert.Equal(t, []reconcile.Request{{Namespace: "prod", Name: "a-gw"}, {Namespace: "prod", Name: "gw"}},
+		(&Reconciler{}).requests(nil, handMade("data-a-gw-0")), "a replaced PVC may need its mark")
+	assert.Empty(t, (&Reconciler{}).requests(nil, handMade("data-postgres")))
 }

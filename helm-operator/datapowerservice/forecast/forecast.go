@@ -98,7 +98,8 @@ func Of(f Facts) Forecast {
 		retry := rolloutstate.Command("retry", f.Service)
 		out.Notes = append(out.Notes, "the gate found this earlier, so if the cause was temporary, run "+retry)
 	}
-	if out.Move = f.Move; f.Move != nil {
+	if f.Move != nil {
+		out.Move = f.Move
 		for _, obstacle := range f.Move.Obstacles {
 			out.Notes = append(out.Notes, "cannot move yet: "+obstacle.Cause)
 		}

@@ -15,10 +15,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 )
-
-const belongsInGit = "Make the same change in Git, or the next apply takes it back."
 
 var (
 	// imageParts has the groups repository, tag and digest.
@@ -51,7 +49,8 @@ func (f firmware) hasImageOf(other firmware) bool {
 // isKeptBy reports whether the next pods run the same firmware. An unknown repository differs from none.
 func (f firmware) isKeptBy(next firmware) bool {
 	hasSameRepository := f.repository == "" || f.repository == next.repository
-	return f.hasImageOf(next) || (hasSameRepository && f.version != "" && f.version == next.version)
+	hasSameVersion := f.version != "" && f.version == next.version
+	return f.hasImageOf(next) || (hasSameRepository && hasSameVersion)
 }
 
 // oldFirmware returns the firmware of each old pod. Without any, only the status has a version.
@@ -66,23 +65,13 @@ func (c comparison) oldFirmware() (found []firmware) {
 	return found
 }
 
-// firmwareOfPod prefers the old StatefulSet's template, because a policy may rewrite the images of pods. Once the move
-// has deleted that StatefulSet, the repository has been checked, and can no longer be told.
+// firmwareOfPod takes the repository from the old StatefulSet, because a policy may rewrite the images of pods.
 func (c comparison) firmwareOfPod(pod corev1.Pod, reconciled string) firmware {
-	label := pod.Labels[datapower.VersionLabel]
-	running := firmwareOf(gatewayOf(pod.Spec).Image, label, reconciled)
-	if c.old.IsAdoptable() {
-		running.repository = ""
+	found := firmwareOf(c.old.ImageOf(&pod), pod.Labels[datapower.VersionLabel], reconciled)
+	if c.old.Set != nil {
+		found.repository = firmwareOf(foreign.GatewayOf(c.old.Set.Spec.Template.Spec).Image, "", "").repository
 	}
-	if c.old.Set == nil {
-		return running
-	}
-	template := firmwareOf(gatewayOf(c.old.Set.Spec.Template.Spec).Image, label, reconciled)
-	if gatewaypod.Revision(&pod) == c.old.Set.Status.UpdateRevision {
-		return template
-	}
-	running.repository = template.repository
-	return running
+	return found
 }
 
 // newFirmware follows the rendered pod, because a missing licence can hold a version back.
@@ -91,7 +80,7 @@ func (c comparison) newFirmware() firmware {
 	if c.service.Spec.Image != "" {
 		label = ""
 	}
-	return firmwareOf(gatewayOf(c.Set.Spec.Template.Spec).Image, label, "")
+	return firmwareOf(foreign.GatewayOf(c.Set.Spec.Template.Spec).Image, label, "")
 }
 
 // otherFirmware reports a change of the firmware. One old pod with the new firmware shows that the user wants it.
@@ -103,21 +92,31 @@ func (c comparison) otherFirmware() []Obstacle {
 	}
 	old := all[0]
 	cause := fmt.Sprintf("the move would change the firmware from %s to %s", old, next)
+	if old.version != "" && old.version == next.version {
+		cause = fmt.Sprintf("the move would change the repository from %s to %s", old.repository, next.repository)
+	}
+	return []Obstacle{{Cause: cause, Remedy: c.pinning(old, next)}}
+}
+
+// pinning says how to keep the old firmware. It offers spec.image last, because that field weakens the operator.
+func (c comparison) pinning(old, next firmware) string {
 	if c.canPinVersion(old, next) {
-		patch := map[string]any{"version": old.version}
-		remedy := "To keep the firmware, run: " + c.patchCommand(patch) + "\n" + belongsInGit
-		return []Obstacle{{Cause: cause, Remedy: remedy}}
+		patch := c.patchCommand(map[string]any{"version": old.version})
+		return "To keep the firmware, run: " + patch + "\n" + belongsInGit
 	}
 	if old.image == "" {
-		return []Obstacle{{Cause: cause, Remedy: "Set spec.image to an image of the old firmware: kubectl edit dp " +
-			c.target() + "\n" + belongsInGit}}
+		return "Set spec.image to an image of the old firmware: kubectl edit dp " + c.target() + "\n" + belongsInGit
+	}
+	var lines []string
+	if old.repository != next.repository && c.service.Spec.Image == "" {
+		lines = append(lines, "If all services use that repository, set the chart values registries and images.")
 	}
 	patch := map[string]any{"image": old.image}
 	if config.ExactVersion.MatchString(old.version) && c.isLicensed(old.version) {
 		patch["version"] = old.version
 	}
-	return []Obstacle{{Cause: cause, Remedy: "To keep the image, run: " + c.patchCommand(patch) + "\n" + belongsInGit +
-		"\nWith spec.image, spec.version selects no image, and the operator finds fewer mistakes in your files."}}
+	return strings.Join(append(lines, "To keep the image, run: "+c.patchCommand(patch), belongsInGit,
+		"With spec.image, spec.version selects no image, and the operator finds fewer mistakes in your files."), "\n")
 }
 
 // canPinVersion reports whether spec.version alone selects the old firmware. No public record shows which tag a
@@ -126,7 +125,8 @@ func (c comparison) canPinVersion(old, next firmware) bool {
 	_, isInCatalogue := c.Catalogue.Resolve(old.version)
 	hasImage := config.ExactVersion.MatchString(old.version) && (isInCatalogue || !strings.Contains(old.version, "sr"))
 	hasSameRepository := old.repository == "" || old.repository == next.repository
-	return c.service.Spec.Image == "" && hasImage && hasSameRepository && c.isLicensed(old.version)
+	selectsOldImage := c.service.Spec.Image == "" && hasImage && hasSameRepository
+	return selectsOldImage && c.isLicensed(old.version)
 }
 
 // isLicensed reports whether a version needs no other licence than the service has now.

@@ -66,7 +66,8 @@ func (c comparison) policyNotes(ctx context.Context) (notes []string, _ error) {
 		case slices.ContainsFunc(c.Rendered, isSame):
 			notes = append(notes, "NetworkPolicy "+policy.Name+" gets the rules of the chart value networkPolicy")
 		default:
-			notes = append(notes, "NetworkPolicy "+policy.Name+" stays, and admits its traffic whatever other policies say")
+			const stays = " stays, and admits its traffic whatever other policies say"
+			notes = append(notes, "NetworkPolicy "+policy.Name+stays)
 		}
 	}
 	return notes, nil

@@ -10,17 +10,10 @@ package move
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
@@ -59,9 +52,10 @@ type Move struct {
 	cluster client.Reader
 	// claims are the PVCs of the namespace.
 	claims []corev1.PersistentVolumeClaim
-	// secrets has the obstacles that the generated Secrets have.
-	secrets []Obstacle
-	writes  []Write
+	// secretObstacles and secretNotes are about the generated Secrets.
+	secretObstacles []Obstacle
+	secretNotes     []string
+	writes          []Write
 }
 
 // Prepare reads the Secrets and the PVCs that the other operator has left. service has the effective spec.
@@ -75,83 +69,10 @@ func Prepare(
 	return m, m.keepSecrets(ctx)
 }
 
-// target returns the name and the namespace flag for a command.
-func (m *Move) target() string { return m.service.Name + " -n " + m.service.Namespace }
-
-// patchCommand returns the command that merges fields into the spec.
-func (m *Move) patchCommand(fields any) string {
-	return fmt.Sprintf(`kubectl patch dp %s --type=merge -p '{"spec":%s}'`, m.target(), pasteableJSON(fields))
-}
-
 // samples returns the old pods. Without any, it returns the first pod that the old StatefulSet would create.
 func (m *Move) samples() []corev1.Pod {
 	if len(m.old.Pods) > 0 || m.old.Set == nil {
 		return m.old.Pods
 	}
 	return []corev1.Pod{*successor.PodOf(m.old.Set, 0)}
-}
-
-// gatewayOf returns the gateway's container. It is empty for a pod without one.
-func gatewayOf(pod corev1.PodSpec) corev1.Container {
-	isGateway := func(c corev1.Container) bool { return c.Name == datapower.ContainerName }
-	if at := slices.IndexFunc(pod.Containers, isGateway); at >= 0 {
-		return pod.Containers[at]
-	}
-	return corev1.Container{}
-}
-
-// After returns a reader that shows the cluster with the new Secrets and the marks of the PVCs.
-func (m *Move) After() client.Reader { return afterWrites{m.cluster, m.writes} }
-
-type afterWrites struct {
-	client.Reader
-	writes []Write
-}
-
-// Get implements [client.Reader].
-func (a afterWrites) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
-	written := a.written(into.GetObjectKind().GroupVersionKind().Kind, key.Name)
-	if written == nil {
-		return a.Reader.Get(ctx, key, into, opts...)
-	}
-	encoded, err := json.Marshal(written)
-	if err != nil {
-		return fmt.Errorf("encode %s: %w", key, err)
-	}
-	return json.Unmarshal(encoded, into)
-}
-
-// List implements [client.Reader]. Only labels differ from the live list.
-func (a afterWrites) List(ctx context.Context, into client.ObjectList, opts ...client.ListOption) error {
-	_, isTyped := into.(*corev1.PersistentVolumeClaimList)
-	hasClaims := isTyped || into.GetObjectKind().GroupVersionKind().Kind == claimKind+"List"
-	isUnstructured := into.GetObjectKind().GroupVersionKind().Kind == claimKind
-	if err := a.Reader.List(ctx, into, opts...); err != nil || (!hasClaims && !isUnstructured) {
-		return err
-	}
-	items, err := meta.ExtractList(into.DeepCopyObject()) // The live items may be shared.
-	if err != nil {
-		return fmt.Errorf("list the PVCs: %w", err)
-	}
-	for _, item := range items {
-		a.relabel(item)
-	}
-	return meta.SetList(into, items)
-}
-
-func (a afterWrites) relabel(item runtime.Object) {
-	if claim, isObject := item.(metav1.Object); isObject {
-		if written := a.written(claimKind, claim.GetName()); written != nil {
-			claim.SetLabels(written.GetLabels())
-		}
-	}
-}
-
-func (a afterWrites) written(kind, name string) client.Object {
-	for _, write := range a.writes {
-		if write.After.GetObjectKind().GroupVersionKind().Kind == kind && write.After.GetName() == name {
-			return write.After
-		}
-	}
-	return nil
 }

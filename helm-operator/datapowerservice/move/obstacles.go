@@ -4,7 +4,6 @@ package move
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf16"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -71,11 +69,11 @@ func (m *Move) Compare(ctx context.Context, next Successor) (Result, error) {
 	policies, policiesErr := c.policyNotes(ctx)
 	return Result{
 		Obstacles: slices.Concat(
-			c.otherFirmware(), c.secrets, c.otherVolumes(), c.unknownVolumes(), c.lostClass(), c.lostMetering(),
+			c.otherFirmware(), c.secretObstacles, c.otherVolumes(), c.unknownVolumes(), c.lostClass(), c.lostMetering(),
 			c.unmonitoredPeering(), c.unreadyGateway(), c.scaleDown(), autoscalers, c.lostFIPS(), c.lostReadOnlyRoot(),
 			c.mistakes(), c.expiredCertificates(), names,
 		),
-		Notes:  slices.Concat(c.notes(), c.volumeNotes(), policies),
+		Notes:  slices.Concat(c.notes(), c.secretNotes, c.volumeNotes(), policies),
 		Writes: c.writes,
 	}, errors.Join(namesErr, autoscalersErr, policiesErr)
 }
@@ -89,8 +87,9 @@ func (c comparison) stranger() []Obstacle {
 		isStateful := pod.Labels[appsv1.StatefulSetPodNameLabel] == pod.Name
 		if isOfOther || !isStateful || !foreign.RunsGateway(pod.Spec) {
 			return []Obstacle{{
-				Cause:  "pod " + pod.Name + " has the name of a gateway, but no StatefulSet of this service has created it",
-				Remedy: "If you do not need the pod, run: kubectl delete pod " + pod.Name + " -n " + c.service.Namespace,
+				Cause: "pod " + pod.Name + " has the name of a gateway, " +
+					"but no StatefulSet of this service has created it",
+				Remedy: "If you do not need the pod, run: kubectl delete pod " + pod.Name + " -n " + pod.Namespace,
 			}}
 		}
 	}
@@ -116,20 +115,6 @@ func (c comparison) lostMetering() []Obstacle {
 			c.patchCommand(map[string]any{"annotations": lost}), belongsInGit,
 			c.service.Spec.License.Use, pasteableJSON(lost)),
 	}}
-}
-
-// pasteableJSON encodes a tenant's texts so that a terminal shows them, and a shell's single quotes hold them.
-func pasteableJSON(texts any) string {
-	encoded, _ := json.Marshal(texts) // Maps and strings always have an encoding.
-	var out strings.Builder
-	for _, unit := range utf16.Encode([]rune(string(encoded))) {
-		if isPlain := unit >= ' ' && unit <= '~' && unit != '\''; isPlain {
-			out.WriteRune(rune(unit))
-		} else {
-			fmt.Fprintf(&out, `\u%04x`, unit)
-		}
-	}
-	return out.String()
 }
 
 func (c comparison) unmonitoredPeering() []Obstacle {
@@ -233,7 +218,7 @@ func (c comparison) notes() (notes []string) {
 	if len(samples) == 0 {
 		return nil
 	}
-	gateway := gatewayOf(samples[0].Spec)
+	gateway := foreign.GatewayOf(samples[0].Spec)
 	probe := c.service.Spec.LivenessProbe
 	wasOverwritten := probe != nil && c.service.Annotations[livenessOverride] != "true"
 	if wasOverwritten && !equality.Semantic.DeepDerivative(probe, gateway.LivenessProbe) {

@@ -71,7 +71,8 @@ status: {updateRevision: first}`), s.old.Set))
 
 func (s *scene) startPods() {
 	s.old.Pods = nil
-	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(now.Add(-time.Hour))}}
+	started := metav1.NewTime(now.Add(-time.Hour))
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: started}}
 	for ordinal := range *s.old.Set.Spec.Replicas {
 		pod := successor.PodOf(s.old.Set, ordinal)
 		pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
@@ -102,7 +103,8 @@ func (s *scene) runs(image, label string) {
 
 func (s *scene) hasFile(key string, data []byte) {
 	s.edit("spec: {domains: [{name: shop, dpApp: {local: [files]}}]}")
-	s.objects = append(s.objects, &corev1.ConfigMap{Namespace: "shop", Name: "files", BinaryData: map[string][]byte{key: data}})
+	files := &corev1.ConfigMap{Namespace: "shop", Name: "files", BinaryData: map[string][]byte{key: data}}
+	s.objects = append(s.objects, files)
 }
 
 func (s *scene) hasAutoscaler(kind, version, field, name string) {
@@ -116,10 +118,11 @@ func (s *scene) hasCertificate(expiry time.Duration) {
 }
 
 func (s *scene) hasEphemeralClass(old string) {
-	s.service.Spec.Storage = append(s.service.Spec.Storage, v1beta3.Storage{Type: "ephemeral", Path: "/tmp", Class: "fast"})
+	s.edit("spec: {storage: [{type: persistent, path: /data}, {type: ephemeral, path: /tmp, class: fast}]}")
 	template := &corev1.PersistentVolumeClaimTemplate{Spec: corev1.PersistentVolumeClaimSpec{StorageClassName: &old}}
 	pod := &s.old.Pods[0].Spec
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Ephemeral: &corev1.EphemeralVolumeSource{VolumeClaimTemplate: template}})
+	source := &corev1.EphemeralVolumeSource{VolumeClaimTemplate: template}
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Ephemeral: source})
 }
 
 func (s *scene) compare() Result {
@@ -173,15 +176,27 @@ func assertObstacles(t *testing.T, losses map[string]loss) {
 
 func TestEachLossOfAMoveIsAnObstacle(t *testing.T) {
 	assertObstacles(t, map[string]loss{
-		"metering":          {func(s *scene) { s.next.Set.Spec.Template.Annotations = nil }, "annotations productID", false},
-		"a peering":         {func(s *scene) { s.next.LacksMonitoring = true }, "peering that is not monitored", false},
-		"an unready pod":    {func(s *scene) { s.old.Pods[0].Status.Conditions = nil }, "only 1 of 2", false},
-		"a missing pod":     {func(s *scene) { s.old.Pods = s.old.Pods[1:] }, "only 1 of 2", false},
-		"a terminating pod": {func(s *scene) { s.old.Pods[0].DeletionTimestamp = &metav1.Time{} }, "only 1 of 2", false},
-		"fewer replicas":    {func(s *scene) { s.next.Set.Spec.Replicas = new(int32(1)) }, "gw-1 would be scaled away", false},
-		"FIPS":              {func(s *scene) { s.service.Spec.CryptoMode = v1beta3.CryptoModeFIPS }, "FIPS mode", false},
-		"a user's pod":      {func(s *scene) { s.old.Pods[0].Labels = nil }, "pod gw-0 has the name of a gateway", false},
-		"a read-only root":  {func(s *scene) { s.edit("spec: {readOnlyRootFilesystem: true}") }, `Filesystem":false`, false},
+		"metering": {
+			func(s *scene) { s.next.Set.Spec.Template.Annotations = nil }, "annotations productID", false,
+		},
+		"a peering":      {func(s *scene) { s.next.LacksMonitoring = true }, "peering that is not monitored", false},
+		"an unready pod": {func(s *scene) { s.old.Pods[0].Status.Conditions = nil }, "only 1 of 2", false},
+		"a missing pod":  {func(s *scene) { s.old.Pods = s.old.Pods[1:] }, "only 1 of 2", false},
+		"a terminating pod": {
+			func(s *scene) { s.old.Pods[0].DeletionTimestamp = &metav1.Time{} }, "only 1 of 2", false,
+		},
+		"fewer replicas": {
+			func(s *scene) { s.next.Set.Spec.Replicas = new(int32(1)) }, "gw-1 would be scaled away", false,
+		},
+		"FIPS": {
+			func(s *scene) { s.service.Spec.CryptoMode = v1beta3.CryptoModeFIPS }, "FIPS mode", false,
+		},
+		"a user's pod": {
+			func(s *scene) { s.old.Pods[0].Labels = nil }, "pod gw-0 has the name of a gateway", false,
+		},
+		"a read-only root": {
+			func(s *scene) { s.edit("spec: {readOnlyRootFilesystem: true}") }, `Filesystem":false`, false,
+		},
 		"a second HPA": {func(s *scene) {
 			s.hasAutoscaler("HorizontalPodAutoscaler", "autoscaling/v2", "scaleTargetRef", "old")
 		}, "kubectl delete horizontalpodautoscaler old -n shop", false},
@@ -191,7 +206,9 @@ func TestEachLossOfAMoveIsAnObstacle(t *testing.T) {
 		"a mistake": {func(s *scene) {
 			s.next.Revision.Mistakes = []rolloutrecord.Mistake{{ID: "a", Place: "here", Message: "wrong"}}
 		}, "here: wrong", true},
-		"a certificate that has expired since": {func(s *scene) { s.hasCertificate(-time.Minute) }, "cert:///a.pem", true},
+		"a certificate that has expired since": {
+			func(s *scene) { s.hasCertificate(-time.Minute) }, "cert:///a.pem", true,
+		},
 	})
 }
 
@@ -208,9 +225,12 @@ func TestEachVolumeThatCannotBeKeptIsAnObstacle(t *testing.T) {
 			s.old.Pods, s.old.Set.Spec.Replicas, s.next.Set.Spec.VolumeClaimTemplates = nil, new(int32(0)), nil
 		}, "pod gw-0 differ", false},
 		"a PVC of a hibernated service": {func(s *scene) {
-			s.old, s.objects = foreign.Gateways{}, []client.Object{&corev1.PersistentVolumeClaim{Namespace: "shop", Name: "a-gw-0"}}
+			s.old = foreign.Gateways{}
+			s.objects = []client.Object{&corev1.PersistentVolumeClaim{Namespace: "shop", Name: "a-gw-0"}}
 		}, "kubectl label pvc a-gw-0 -n shop datapower.ibm.com/storage=gw.", true},
-		"a class of ephemeral storage": {func(s *scene) { s.hasEphemeralClass("fast") }, "/spec/storage/1/class", false},
+		"a class of ephemeral storage": {
+			func(s *scene) { s.hasEphemeralClass("fast") }, "/spec/storage/1/class", false,
+		},
 	})
 }
 
@@ -221,11 +241,17 @@ func TestOtherFirmwareIsAnObstacleWhoseRemedyPinsAsLittleAsPossible(t *testing.T
 		"an older version":       {runs("ibm/dp:10.6.0.3", ""), `{"spec":{"version":"10.6.0.3"}}`, false},
 		"a newer one, by digest": {runs(digest, "10.6.0.12"), `{"spec":{"version":"10.6.0.12"}}`, false},
 		"a known refresh":        {runs(digest, "10.6.0.9sr1"), `{"spec":{"version":"10.6.0.9sr1"}}`, false},
-		"an unknown refresh":     {runs(digest, "10.6.0.3sr1"), `{"image":"` + digest + `","version":"10.6.0.3sr1"}`, false},
-		"another licence":        {runs(digest, "10.6.0.0"), `{"image":"` + digest + `"}`, false},
-		"an unknown version":     {runs(digest, ""), `{"image":"` + digest + `"}`, false},
-		"a special build":        {runs("ibm/dp:10.6.0.11em5", "10.6.0.11"), `{"image":"ibm/dp:10.6.0.11em5"}`, false},
-		"another repository":     {runs("mirror:5000/dp", "10.6.0.11"), `{"image":"mirror:5000/dp","version"`, false},
+		"an unknown refresh": {
+			runs(digest, "10.6.0.3sr1"), `{"image":"` + digest + `","version":"10.6.0.3sr1"}`, false,
+		},
+		"another licence":    {runs(digest, "10.6.0.0"), `{"image":"` + digest + `"}`, false},
+		"an unknown version": {runs(digest, ""), `{"image":"` + digest + `"}`, false},
+		"a special build":    {runs("ibm/dp:10.6.0.11em5", "10.6.0.11"), `{"image":"ibm/dp:10.6.0.11em5"}`, false},
+		"another repository": {runs("mirror:5000/dp", "10.6.0.11"), `{"image":"mirror:5000/dp","version"`, false},
+		"a mirror, after the old StatefulSet is gone": {func(s *scene) {
+			s.runs("mirror/dp:10.6.0.11", "10.6.0.11")
+			s.old.Set = nil
+		}, "the repository from mirror/dp to ibm/dp", false},
 		"the version in the status": {func(s *scene) {
 			s.old = foreign.Gateways{}
 			s.edit("status: {versions: {reconciled: 10.6.0.3}}")
@@ -255,7 +281,8 @@ func TestEachUseOfAnEndingDNSNameIsAnObstacleWithItsPlace(t *testing.T) {
 	})
 	for subdomain, texts := range map[string]map[string]bool{
 		"gw-all": {
-			"GW-0.GW-ALL.shop.svc": true, "$(hostname).gw-all": true, `"gw-" + i + ".gw-all"`: true, "gw-${i}.$DOMAIN": true,
+			"GW-0.GW-ALL.shop.svc": true, "$(hostname).gw-all": true, `"gw-" + i + ".gw-all"`: true,
+			"gw-${i}.$DOMAIN":        true,
 			"getent ahostsv4 gw-all": false, "https://gw-all.shop.svc": false, "a.gw-allowed": false, "gw-0.log": false,
 		},
 		"gw": {
@@ -278,10 +305,17 @@ func TestAMoveThatLosesNothingHasNoObstacle(t *testing.T) {
 			s.next.LacksMonitoring, s.old.Pods = true, s.old.Pods[:1]
 			s.old.Set.Spec.Replicas, s.next.Set.Spec.Replicas = new(int32(1)), new(int32(1))
 		},
-		"FIPS with the same image":   func(s *scene) { s.edit(`spec: {cryptoMode: fips-140-3-l1, image: "ibm/dp:10.6.0.11"}`) },
+		"FIPS with the same image": func(s *scene) {
+			s.edit(`spec: {cryptoMode: fips-140-3-l1, image: "ibm/dp:10.6.0.11"}`)
+		},
 		"the same version by digest": func(s *scene) { s.runs("ibm/dp@sha256:1", "10.6.0.11") },
 		"a policy rewrites the pods' images": func(s *scene) {
 			s.old.Pods[0].Spec.Containers[0].Image, s.old.Pods[1].Spec.Containers[0].Image = "cache/dp:1", "cache/dp:1"
+		},
+		"such pods after the old StatefulSet is gone": func(s *scene) {
+			s.runs("cache/dp:1", "10.6.0.11")
+			s.old.Set = nil
+			s.old.Pods[0].Annotations[foreign.ImageAnnotation] = "ibm/dp:10.6.0.11"
 		},
 		"one pod has the new version": func(s *scene) {
 			s.old.Pods[0].Labels[datapower.VersionLabel] = "10.6.0.3"

@@ -20,24 +20,18 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/internal/service/commonmeta"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 var secretType = metav1.TypeMeta{APIVersion: "v1", Kind: v1beta3.KindSecret}
 
-// SecretsOfDomains returns the generated passwords and passphrases. IBM's operator has no spec.peering, so the Secrets
-// of that field are always new.
-func SecretsOfDomains(service *v1beta3.DataPowerService) []v1beta3.GeneratedSecret {
-	withoutPeering := *service
-	withoutPeering.Spec.Peering = nil
-	return v1beta3.GeneratedSecrets(&withoutPeering)
-}
-
 // keepSecrets finds a write or an obstacle for each generated Secret that does not have the old value yet.
 func (m *Move) keepSecrets(ctx context.Context) error {
 	regenerated := operating.SecretsToRegenerate(m.service.Annotations)
-	for _, wanted := range SecretsOfDomains(m.service) {
+	for _, wanted := range foreign.GeneratedSecrets(m.service) {
 		if slices.Contains(regenerated, wanted.Name) {
+			m.secretNotes = append(m.secretNotes, "Secret "+wanted.Name+" does not get the value of the old gateways")
 			continue
 		}
 		ours, err := m.readSecret(ctx, wanted.Name)
@@ -58,7 +52,8 @@ func (m *Move) sourceOf(wanted v1beta3.GeneratedSecret) string {
 	for _, entry := range m.service.Status.Generated {
 		isSame := entry.Context.Domain == wanted.Domain && entry.Context.Alias == wanted.Alias
 		isOfPeering := strings.HasPrefix(entry.Context.Path, "spec.peering")
-		if isSame && !isOfPeering && entry.Kind == v1beta3.KindSecret && entry.Name != wanted.Name {
+		isOtherSecret := entry.Kind == v1beta3.KindSecret && entry.Name != wanted.Name
+		if isSame && isOtherSecret && !isOfPeering {
 			return entry.Name
 		}
 	}
@@ -125,7 +120,7 @@ func valueIn(secret *corev1.Secret, key string) []byte {
 func (m *Move) whyNoValue(wanted v1beta3.GeneratedSecret, source *corev1.Secret) string {
 	switch name := m.sourceOf(wanted); {
 	case name == "":
-		return "status.generated names no Secret of the other operator, but the backup of your resources may"
+		return "status.generated does not name the other operator's Secret: look for that name in your backup"
 	case source == nil:
 		return fmt.Sprintf("Secret %q, which status.generated names, does not exist", name)
 	default:
@@ -136,7 +131,7 @@ func (m *Move) whyNoValue(wanted v1beta3.GeneratedSecret, source *corev1.Secret)
 func (m *Move) refuseSecret(wanted v1beta3.GeneratedSecret, cause, remedy string) {
 	isInvalid := func(name string) bool { return len(validation.IsDNS1123Subdomain(name)) > 0 }
 	regenerated := slices.DeleteFunc(operating.SecretsToRegenerate(m.service.Annotations), isInvalid)
-	m.secrets = append(m.secrets, Obstacle{
+	m.secretObstacles = append(m.secretObstacles, Obstacle{
 		Cause: fmt.Sprintf("the move would change the generated %s of %s: %s", wanted.Key, wanted.Path, cause),
 		Remedy: fmt.Sprintf("%s\nTo accept a new value, run: kubectl annotate --overwrite dp %s %s=%s", remedy,
 			m.target(), datapower.RegenerateSecretsAnnotation, strings.Join(append(regenerated, wanted.Name), ",")),

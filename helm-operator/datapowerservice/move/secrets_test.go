@@ -35,7 +35,8 @@ status:
 		for key := range strings.FieldsSeq(keys) {
 			data = append(data, key+": "+base64.StdEncoding.EncodeToString([]byte(strings.ToUpper(key))))
 		}
-		s.put("{apiVersion: v1, kind: Secret, metadata: {name: " + metadata + "}, data: {" + strings.Join(data, ", ") + "}}")
+		s.put("{apiVersion: v1, kind: Secret, metadata: {name: " + metadata + "}, " +
+			"data: {" + strings.Join(data, ", ") + "}}")
 	}
 	return s
 }

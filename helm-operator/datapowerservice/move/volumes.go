@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,7 +20,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/claims"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
+	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
@@ -45,11 +48,18 @@ func (m *Move) keepVolumes(ctx context.Context) error {
 	return nil
 }
 
-// templateAt returns the claim template that an old gateway mounts at a path, or "".
+// templateAt returns the claim template that an old gateway mounts at a path, or "". After a hibernation, only the
+// user's label on one of the PVCs can name that template.
 func (m *Move) templateAt(mountPath string) string {
+	if len(m.samples()) == 0 {
+		list := func() ([]metav1.PartialObjectMetadata, error) { return claims.MetadataOf(m.claims), nil }
+		// The chart's values report a contradiction.
+		names, _ := claims.NamesOf(m.service.Name, []string{mountPath}, rolloutrecord.Record{}, list)
+		return names.Of(mountPath)
+	}
 	for _, pod := range m.samples() {
 		for volume, use := range usesOf(pod) {
-			if use.claim == volume+"-"+pod.Name && slices.Contains(use.paths, path.Clean(mountPath)) {
+			if use.claim == volume+"-"+pod.Name && slices.Contains(use.mounts, mount{path: path.Clean(mountPath)}) {
 				return volume
 			}
 		}
@@ -84,49 +94,52 @@ func (m *Move) mark(claim *corev1.PersistentVolumeClaim, mountPath string) {
 
 // use says which PVC a volume has, and where the gateway mounts the volume.
 type use struct {
-	claim string
-	// paths has an entry for each mount. The entry of a mount with a subPath says so.
-	paths []string
+	claim  string
+	mounts []mount
 }
+
+type mount struct{ path, subPath string }
 
 // usesOf returns the PVCs of a pod by the names of their volumes.
 func usesOf(pod corev1.Pod) map[string]use {
 	uses := map[string]use{}
 	for _, volume := range pod.Spec.Volumes {
 		if source := volume.PersistentVolumeClaim; source != nil {
-			uses[volume.Name] = use{source.ClaimName, pathsOf(gatewayOf(pod.Spec), volume.Name)}
+			uses[volume.Name] = use{source.ClaimName, mountsOf(foreign.GatewayOf(pod.Spec), volume.Name)}
 		}
 	}
 	return uses
 }
 
-func pathsOf(container corev1.Container, volume string) (paths []string) {
-	for _, mount := range container.VolumeMounts {
-		switch subPath := mount.SubPath + mount.SubPathExpr; {
-		case mount.Name != volume:
-		case subPath != "":
-			paths = append(paths, fmt.Sprintf("%s with the subPath %s", mount.MountPath, subPath))
-		default:
-			paths = append(paths, path.Clean(mount.MountPath))
+func mountsOf(container corev1.Container, volume string) (found []mount) {
+	for _, one := range container.VolumeMounts {
+		if one.Name == volume {
+			found = append(found, mount{path.Clean(one.MountPath), one.SubPath + one.SubPathExpr})
 		}
 	}
-	return paths
+	return found
 }
 
 func describe(uses map[string]use) string {
 	var texts []string
 	for _, volume := range slices.Sorted(maps.Keys(uses)) {
-		place := cmp.Or(strings.Join(uses[volume].paths, " and "), "no path")
-		texts = append(texts, fmt.Sprintf("%s as volume %s at %s", uses[volume].claim, volume, place))
+		text := uses[volume].claim + " as volume " + volume
+		for _, one := range uses[volume].mounts {
+			text += " at " + one.path
+			if one.subPath != "" {
+				text += " with the subPath " + one.subPath
+			}
+		}
+		texts = append(texts, text)
 	}
-	return cmp.Or(strings.Join(texts, ", "), "none")
+	return cmp.Or(strings.Join(texts, " and "), "none")
 }
 
 // otherVolumes reports the first pod whose PVCs differ. A StatefulSet that adopts such a pod creates empty PVCs, and
 // then stops, because it cannot change the volumes of a pod.
 func (c comparison) otherVolumes() []Obstacle {
 	isKept := func(old, next use) bool {
-		return old.claim == next.claim && (len(old.paths) == 0 || slices.Equal(old.paths, next.paths))
+		return old.claim == next.claim && (len(old.mounts) == 0 || slices.Equal(old.mounts, next.mounts))
 	}
 	for _, pod := range c.samples() {
 		old := usesOf(pod)
@@ -166,13 +179,14 @@ func (c comparison) unknownVolumes() (found []Obstacle) {
 		template := claims.TemplateOf(claim.Name, c.service.Name)
 		_, isUsed := uses[template]
 		isTaken := claim.Labels[datapower.ServiceLabel]+claim.Labels[datapower.StorageLabel] != ""
-		if template != "" && !isUsed && !isTaken && strings.HasSuffix(claim.Name, "-0") {
+		isOfFirstPod := template != "" && strings.HasSuffix(claim.Name, "-0")
+		if isOfFirstPod && !isUsed && !isTaken {
 			unused = append(unused, claim.Name)
 		}
 	}
 	for _, volume := range slices.Sorted(maps.Keys(uses)) {
-		if paths := uses[volume].paths; len(unused) > 0 && len(paths) > 0 && len(c.claimsOf(volume)) == 0 {
-			found = append(found, c.unknownVolume(paths[0], unused))
+		if mounts := uses[volume].mounts; len(unused) > 0 && len(mounts) > 0 && len(c.claimsOf(volume)) == 0 {
+			found = append(found, c.unknownVolume(mounts[0].path, unused))
 		}
 	}
 	return found

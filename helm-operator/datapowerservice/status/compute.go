@@ -223,7 +223,7 @@ func podNames(pods []corev1.Pod) []string {
 // else names its Secrets.
 func generated(in Input) []v1beta3.Generated {
 	found := []v1beta3.Generated{}
-	if in.Foreign.AwaitsMove {
+	if in.Foreign.needsMigrate() {
 		return append(found, in.Service.Status.Generated...)
 	}
 	for _, secret := range v1beta3.GeneratedSecrets(in.Service) {

@@ -5,6 +5,7 @@ package status
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -31,11 +32,14 @@ type Foreign struct {
 	// Pods are the names of their pods.
 	Pods              []string
 	Serving, Replicas int32
-	// AwaitsMove is also true for a service that has no gateways, because the other operator has hibernated it.
-	AwaitsMove bool
+	// HasOnlyStatus is true if the service needs its move, although the other operator has left no gateways. That
+	// operator has then hibernated the service.
+	HasOnlyStatus bool
 }
 
 func (f Foreign) exists() bool { return f.HasSet || len(f.Pods) > 0 }
+
+func (f Foreign) needsMigrate() bool { return f.exists() || f.HasOnlyStatus }
 
 // look is the last result of [foreign.Find] for a service.
 type look struct {
@@ -65,7 +69,8 @@ func (r *Reporter) foreignGateways(ctx context.Context, in Input, objects kind.V
 	last := r.looks.Get(in.Service)
 	if in.Now.Sub(last.at) >= foreignDelay {
 		_, wanted := gatewaysOf(in)
-		if origin.Gateways, err = foreign.Find(ctx, r.Live, client.ObjectKeyFromObject(in.Service), wanted); err != nil {
+		origin.Gateways, err = foreign.Find(ctx, r.Live, client.ObjectKeyFromObject(in.Service), wanted)
+		if err != nil {
 			return Foreign{}, 0, err
 		}
 		last.at = in.Now
@@ -74,7 +79,7 @@ func (r *Reporter) foreignGateways(ctx context.Context, in Input, objects kind.V
 		}
 	}
 	found := last.found
-	found.AwaitsMove = found.exists() || origin.NeedsMigrate()
+	found.HasOnlyStatus = !found.exists() && origin.NeedsMigrate()
 	if !found.exists() && !operating.Of(in.Service.Annotations).Pause.Active() {
 		return found, 0, nil // A service that waits for an input stays idle.
 	}
@@ -91,10 +96,25 @@ func oldPods(set *appsv1.StatefulSet, pods []corev1.Pod) (names []string) {
 	return names
 }
 
+// moveWarnings reports the pods of another operator that the user's partition keeps.
+func moveWarnings(in Input, r rollout) problems {
+	if !r.partitioned {
+		return nil
+	}
+	old := oldPods(in.StatefulSet, in.Pods)
+	if len(old) == 0 {
+		return nil
+	}
+	const patch = `{"spec":{"updateStrategy":{"mode":"manual","partition":0}}}`
+	return warn(datapower.WarningMovePaused, fmt.Sprintf("spec.updateStrategy.partition keeps the old pods %s. "+
+		"To replace them, lower the partition in Git, or run: kubectl patch dp %s -n %s --type=merge -p '%s'",
+		text.Cut(strings.Join(old, ", "), maxPlaceBytes), in.Service.Name, in.Service.Namespace, patch))
+}
+
 // foreignProblems reports the gateways of another operator. That never becomes an error, because they serve, and the
 // move of a site can take days.
 func foreignProblems(in Input) problems {
-	if !in.Foreign.exists() {
+	if !in.Foreign.needsMigrate() {
 		return nil
 	}
 	p := problem{
@@ -102,6 +122,10 @@ func foreignProblems(in Input) problems {
 		place:     "StatefulSet " + in.Service.Name,
 		remedy:    fmt.Sprintf("run kubectl datapower migrate %s -n %s", in.Service.Name, in.Service.Namespace),
 		waitUntil: in.Now.Add(gracePeriod),
+	}
+	if in.Foreign.HasOnlyStatus {
+		p.cause = "the service has not moved from another operator yet"
+		p.place = ""
 	}
 	if pods := in.Foreign.Pods; len(pods) > 0 {
 		p.place = "pods " + text.Cut(quoted(pods), maxPlaceBytes)
@@ -113,7 +137,7 @@ func foreignProblems(in Input) problems {
 // whose remedy would begin the move without its checks: the pause, and the refusal of our StatefulSet. It also drops
 // the operator's wait for the move, which has the same remedy.
 func withForeignGateways(in Input, found problems) problems {
-	if !in.Foreign.exists() {
+	if !in.Foreign.needsMigrate() {
 		return found
 	}
 	return append(foreignProblems(in), found.where(func(p problem) bool {

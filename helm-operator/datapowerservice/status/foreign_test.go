@@ -48,9 +48,9 @@ func TestTheLossOfAllGatewaysOfAnotherOperatorIsAnOutage(t *testing.T) {
 
 func TestAStopOrAHibernationHidesNoGatewayOfAnotherOperator(t *testing.T) {
 	asleep := reports("Deployed", metav1.ConditionFalse, "Hibernated", "")
-	for annotation, changes := range map[string][]func(*Input){"stop": {withoutSet}, "hibernate": {withoutSet, asleep}} {
+	for annotation, changes := range map[string][]func(*Input){"stop": {}, "hibernate": {asleep}} {
 		asked := service(`metadata: {annotations: {datapower.ibm.com/` + annotation + `: "true"}}`)
-		in := healthy(t, append(changes, asked)...)
+		in := healthy(t, append(changes, withoutSet, asked)...)
 		in.Foreign = Foreign{HasSet: true, Pods: []string{"gw-0", "gw-1"}, Serving: 2, Replicas: 2}
 		s := Compute(in)
 		assert.Equal(t, "True GatewaysReady: 2 of 2 gateways are ready", computed(s, "Available"), annotation)
@@ -59,8 +59,15 @@ func TestAStopOrAHibernationHidesNoGatewayOfAnotherOperator(t *testing.T) {
 }
 
 func TestTheGeneratedSecretsOfAnotherOperatorStayListedUntilTheMove(t *testing.T) {
-	in := healthy(t, withoutSet, service(`status: {generated: [{kind: Secret, name: made, context: {path: spec.domains}}]}`))
+	listed := service(`status: {generated: [{kind: Secret, name: made, context: {path: spec.domains}}]}`)
+	in := healthy(t, withoutSet, listed)
 	assert.Empty(t, Compute(in).Generated)
-	in.Foreign.AwaitsMove = true
+	in.Foreign.HasOnlyStatus = true
 	assert.Equal(t, in.Service.Status.Generated, Compute(in).Generated)
+}
+
+func TestAStoredReadOnlyRootIsReportedAsIgnored(t *testing.T) {
+	assert.Empty(t, ignoredFields(healthy(t, service("spec: {readOnlyRootFilesystem: false}"))))
+	assert.Equal(t, []string{"spec.readOnlyRootFilesystem is ignored, the root file system is writable"},
+		ignoredFields(healthy(t, service("spec: {readOnlyRootFilesystem: true}"))))
 }

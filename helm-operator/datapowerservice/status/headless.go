@@ -13,7 +13,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // clientService remembers whether a Service is headless. That never changes, and the cache has only metadata.
@@ -34,7 +34,7 @@ func (r *Reporter) headlessWarning(ctx context.Context, svc *v1beta3.DataPowerSe
 		return "", client.IgnoreNotFound(err)
 	}
 	key := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: v1beta3.KindSecret}}
-	err := r.Cached.Get(ctx, client.ObjectKey{Namespace: svc.Namespace, Name: assembly.HashKeyOf(svc.Name).Name}, key)
+	err := r.Cached.Get(ctx, client.ObjectKey{Namespace: svc.Namespace, Name: revision.HashKeyName(svc.Name)}, key)
 	if err != nil || !cached.CreationTimestamp.Before(&key.CreationTimestamp) {
 		return "", client.IgnoreNotFound(err)
 	}

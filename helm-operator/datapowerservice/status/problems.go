@@ -128,7 +128,8 @@ func problemsOf(in Input, r rollout) (found, mayPass problems) {
 	}
 	halts, held := haltsOf(in, r), heldVersion(in)
 	found = slices.Concat(found, podProblems(in, r, len(found)), halts, held.with(severityStopped), cryptoErrors(in),
-		controlWarnings(in), objectWarnings(in), in.observed, certificateWarnings(in), sidecarWarnings(in, halts),
+		moveWarnings(in, r), controlWarnings(in), objectWarnings(in), in.observed, certificateWarnings(in),
+		sidecarWarnings(in, halts),
 		warn(datapower.WarningCRD, slices.Concat(foreignDefinitions(in), missingKinds(in))...),
 		held.with(severityWarning), pauseWarnings(in, halts),
 		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...),

@@ -3,7 +3,6 @@ package status
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -14,7 +13,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/successor"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
-	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // rollout is the progress of a StatefulSet.
@@ -88,9 +86,6 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: fmt.Sprintf("%s, updated: %d/%d", message, set.Status.UpdatedReplicas, target)}
 	case target < desired && set.Status.UpdatedReplicas < desired && hasOutdated(set, in.Pods):
 		message += fmt.Sprintf(", updated: %d/%d, partition: %d", set.Status.UpdatedReplicas, desired, desired-target)
-		if old := oldPods(set, in.Pods); len(old) > 0 {
-			message += ", pods of another operator: " + text.Cut(strings.Join(old, ", "), maxPlaceBytes)
-		}
 		return rollout{complete: true, partitioned: true, message: message}
 	default:
 		return rollout{complete: true, message: message}
@@ -120,7 +115,7 @@ func unprocessed(in Input) bool {
 // hibernated reports whether the operator has deleted the objects of the service because the user asked for it.
 func hibernated(in Input) bool {
 	isDeleted := find(in.Service.Status.Conditions, datapower.ConditionDeployed).Reason == datapower.ReasonHibernated
-	return isDeleted && !in.Foreign.exists()
+	return isDeleted && !in.Foreign.needsMigrate()
 }
 
 func desiredReplicas(set *appsv1.StatefulSet) int32 {

@@ -8,25 +8,23 @@ import (
 
 func TestWarning(t *testing.T) {
 	for fields, want := range map[string]string{
-		"{}":                                                             "",
-		"spec: {odTracing: {}}":                                          "spec.odTracing is deprecated and ignored",
-		"spec: {jaegerTracing: {}}":                                      "spec.jaegerTracing is deprecated and ignored",
-		"spec: {readOnlyRootFilesystem: false}":                          "",
-		"spec: {readOnlyRootFilesystem: true}":                           "spec.readOnlyRootFilesystem is ignored, the root file system is writable",
-		"spec: {createServiceBinding: automatic}":                        "",
-		"spec: {createServiceBinding: always}":                           `spec.createServiceBinding "always" is ignored, this operator makes no DataPowerServiceBinding`,
-		"spec: {podAutoScaling: {method: HPA}}":                          "spec.replicas has no effect while spec.podAutoScaling.method is HPA",
-		"spec: {podAutoScaling: {method: VPA, vpa: {maxAllowedCPU: 0}}}": "spec.podAutoScaling.vpa scales nothing without maxAllowedCPU or maxAllowedMemory",
+		"{}":                        "",
+		"spec: {odTracing: {}}":     "spec.odTracing is deprecated and ignored",
+		"spec: {jaegerTracing: {}}": "spec.jaegerTracing is deprecated and ignored",
+		"spec: {createServiceBinding: automatic}":                                              "",
+		"spec: {createServiceBinding: always}":                                                 `spec.createServiceBinding "always" is ignored, this operator makes no DataPowerServiceBinding`,
+		"spec: {podAutoScaling: {method: HPA}}":                                                "spec.replicas has no effect while spec.podAutoScaling.method is HPA",
+		"spec: {podAutoScaling: {method: VPA, vpa: {maxAllowedCPU: 0}}}":                       "spec.podAutoScaling.vpa scales nothing without maxAllowedCPU or maxAllowedMemory",
 		"spec: {storage: [{path: /a, volumeMode: Filesystem}, {path: /b, volumeMode: Block}]}": `spec.storage[1].volumeMode "Block" is ignored, the mode is always Filesystem`,
-		"spec: {version: 10.6.9.9sr1}":                                 `spec.version "10.6.9.9sr1" is not in the catalogue`,
-		"spec: {version: 99.0-cd}":                                     "", // an error of the release
-		"spec: {version: 10.6-eus}":                                    "", // an old name of a channel
-		"spec: {version: 10.0.1.0}":                                    "", // the catalogue knows no licence of it
-		"spec: {version: 10.5.0.0, image: mine}":                       `spec.license.license "L-ABCD-EFGHIJ" is not for spec.version "10.5.0.0"`,
-		"spec: {license: {license: L-NEWX-ABCDEF}}":                    `spec.license.license "L-NEWX-ABCDEF" is not in the catalogue`,
-		"spec: {license: {license: L-OTHR-ABCDEF}}":                    `spec.license.license "L-OTHR-ABCDEF" is not for spec.license.use "production"`,
-		"spec: {version: 10.0.1.0, license: {license: L-VAGU-EEEEEE}}": "", // the catalogue knows no use of it
-		"spec: {version: 10.6.9.9, odTracing: {}}":                     `spec.odTracing is deprecated and ignored; spec.version "10.6.9.9" is not in the catalogue`,
+		"spec: {version: 10.6.9.9sr1}":                                                         `spec.version "10.6.9.9sr1" is not in the catalogue`,
+		"spec: {version: 99.0-cd}":                                                             "", // an error of the release
+		"spec: {version: 10.6-eus}":                                                            "", // an old name of a channel
+		"spec: {version: 10.0.1.0}":                                                            "", // the catalogue knows no licence of it
+		"spec: {version: 10.5.0.0, image: mine}":                                               `spec.license.license "L-ABCD-EFGHIJ" is not for spec.version "10.5.0.0"`,
+		"spec: {license: {license: L-NEWX-ABCDEF}}":                                            `spec.license.license "L-NEWX-ABCDEF" is not in the catalogue`,
+		"spec: {license: {license: L-OTHR-ABCDEF}}":                                            `spec.license.license "L-OTHR-ABCDEF" is not for spec.license.use "production"`,
+		"spec: {version: 10.0.1.0, license: {license: L-VAGU-EEEEEE}}":                         "", // the catalogue knows no use of it
+		"spec: {version: 10.6.9.9, odTracing: {}}":                                             `spec.odTracing is deprecated and ignored; spec.version "10.6.9.9" is not in the catalogue`,
 
 		`metadata: {annotations: {datapower.ibm.com/pause: "true"}}`:                                                         "Reconciliation is paused indefinitely",
 		`metadata: {annotations: {datapower.ibm.com/pause: 1h, datapower.ibm.com/pause-expiration: "2026-01-02T03:04:05Z"}}`: "Reconciliation is paused until 2026-01-02T03:04:05Z",

@@ -6,6 +6,7 @@
 package foreign
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -19,6 +20,15 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
+)
+
+// `kubectl datapower migrate` writes these annotations.
+const (
+	// HandedOverAnnotation on a service has the service's UID once the move has passed its check. A copy of the service
+	// has another UID.
+	HandedOverAnnotation = "datapower.ibm.com/handed-over"
+	// ImageAnnotation on an old pod keeps the result of [Gateways.ImageOf] beyond the old StatefulSet.
+	ImageAnnotation = "datapower.ibm.com/template-image"
 )
 
 // maxPods bounds the requests of [Find].
@@ -39,7 +49,14 @@ type Gateways struct {
 func Find(ctx context.Context, live client.Reader, service client.ObjectKey, wanted int32) (found Gateways, _ error) {
 	set := &appsv1.StatefulSet{}
 	switch err := live.Get(ctx, service, set); {
-	case apierrors.IsNotFound(err):
+	case apierrors.IsNotFound(err): // An interrupted move may have labelled a pod behind a gap.
+		labelled, err := gatewaypod.List(ctx, live, service.Namespace, service.Name)
+		if err != nil {
+			return found, err
+		}
+		for _, pod := range labelled {
+			wanted = max(wanted, gatewaypod.Ordinal(pod.Name))
+		}
 	case err != nil:
 		return found, fmt.Errorf("read StatefulSet %s: %w", service, err)
 	case IsOurs(set):
@@ -83,9 +100,23 @@ func IsAdopted(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
 }
 
 // RunsGateway reports whether a pod has the container that both operators use for the gateway.
-func RunsGateway(pod corev1.PodSpec) bool {
+func RunsGateway(pod corev1.PodSpec) bool { return GatewayOf(pod).Name != "" }
+
+// GatewayOf returns the gateway's container. It is empty for a pod without one.
+func GatewayOf(pod corev1.PodSpec) corev1.Container {
 	isGateway := func(c corev1.Container) bool { return c.Name == datapower.ContainerName }
-	return slices.ContainsFunc(pod.Containers, isGateway)
+	if at := slices.IndexFunc(pod.Containers, isGateway); at >= 0 {
+		return pod.Containers[at]
+	}
+	return corev1.Container{}
+}
+
+// ImageOf returns the image that the other operator has asked for. A policy may have rewritten that of the pod.
+func (g Gateways) ImageOf(pod *corev1.Pod) string {
+	if g.Set != nil && gatewaypod.Revision(pod) == g.Set.Status.UpdateRevision {
+		return GatewayOf(g.Set.Spec.Template.Spec).Image
+	}
+	return cmp.Or(pod.Annotations[ImageAnnotation], GatewayOf(pod.Spec).Image)
 }
 
 // Exist reports whether anything was found.

@@ -38,10 +38,12 @@ const (
 
 // Origin is what the cluster shows about the past of a service.
 type Origin struct {
-	// Gateways has only HasOwnSet until [Find] has looked for the rest.
+	// Gateways is the result of [Find]. [CachedOrigin] sets only its field HasOwnSet.
 	Gateways
 	// MayHaveGateways is true if the standing depends on the result of [Find].
 	MayHaveGateways bool
+	// IsHandedOver is true once the service has the [HandedOverAnnotation].
+	IsHandedOver bool
 
 	hasRecord bool
 	// hasAdoptedPods is true if our StatefulSet controls a pod of another operator.
@@ -58,14 +60,22 @@ func (o Origin) Standing() Standing {
 		return Moving
 	case o.HasOwnSet, o.hasRecord:
 		return Ours
-	case o.hasForeignStatus:
+	case o.hasForeignStatus, o.IsHandedOver:
 		return Moving
 	}
 	return New
 }
 
 // NeedsMigrate reports whether `kubectl datapower migrate` has yet to hand the service over.
-func (o Origin) NeedsMigrate() bool { return o.AwaitMove() || (o.Standing() == Moving && !o.HasOwnSet) }
+func (o Origin) NeedsMigrate() bool {
+	hasOnlyStatus := o.Standing() == Moving && !o.HasOwnSet && !o.Exist()
+	return o.AwaitMove() || (hasOnlyStatus && !o.IsHandedOver)
+}
+
+// IsHandedOver reports whether a service has its own [HandedOverAnnotation].
+func IsHandedOver(service metav1.Object) bool {
+	return service.GetUID() != "" && service.GetAnnotations()[HandedOverAnnotation] == string(service.GetUID())
+}
 
 // OriginOf reads the origin of a service. It asks live only if cached leaves the standing open.
 func OriginOf(ctx context.Context, cached, live client.Reader, service *v1beta3.DataPowerService) (Origin, error) {
@@ -79,8 +89,8 @@ func OriginOf(ctx context.Context, cached, live client.Reader, service *v1beta3.
 // CachedOrigin reads what the operator's cache can know. An orphaned or restored object counts as the service's, but
 // an object of a deleted service of the same name does not.
 func CachedOrigin(ctx context.Context, cached client.Reader, service *v1beta3.DataPowerService) (o Origin, err error) {
-	o.hasForeignStatus = hasForeignStatus(service)
-	record := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: revision.ConfigMap}}
+	o.IsHandedOver = IsHandedOver(service)
+	record := &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: revision.ConfigMap}
 	if o.hasRecord, err = has(ctx, cached, service, revision.RecordName(service.Name), record); err != nil {
 		return o, err
 	}
@@ -92,7 +102,8 @@ func CachedOrigin(ctx context.Context, cached client.Reader, service *v1beta3.Da
 	o.HasOwnSet = hasSet && IsOurs(set)
 	if !o.HasOwnSet {
 		o.MayHaveGateways = !o.hasRecord || WantsGateways(service)
-		return o, nil
+		o.hasForeignStatus, err = hasForeignStatus(ctx, cached, service)
+		return o, err
 	}
 	o.MayHaveGateways = mayBeBlocked(set, service)
 	pods, err := gatewaypod.OfSet(ctx, cached, set)
@@ -101,7 +112,9 @@ func CachedOrigin(ctx context.Context, cached client.Reader, service *v1beta3.Da
 }
 
 // has reads an object, and reports whether the object exists and has no other controller than the service.
-func has(ctx context.Context, from client.Reader, service metav1.Object, name string, into client.Object) (bool, error) {
+func has(
+	ctx context.Context, from client.Reader, service metav1.Object, name string, into client.Object,
+) (bool, error) {
 	err := from.Get(ctx, client.ObjectKey{Namespace: service.GetNamespace(), Name: name}, into)
 	if apierrors.IsNotFound(err) {
 		return false, nil
@@ -119,6 +132,14 @@ func WantsGateways(service *v1beta3.DataPowerService) bool {
 	return ptr.Deref(service.Spec.Replicas, 1) > 0 && !asked.Stop && !asked.Hibernate
 }
 
+// GeneratedSecrets returns the generated Secrets whose values another operator may have chosen. IBM's operator has no
+// spec.peering, so the Secrets of that field are always new.
+func GeneratedSecrets(service *v1beta3.DataPowerService) []v1beta3.GeneratedSecret {
+	withoutPeering := *service
+	withoutPeering.Spec.Peering = nil
+	return v1beta3.GeneratedSecrets(&withoutPeering)
+}
+
 // mayBeBlocked reports whether pods of others may have taken the names of all pods of our StatefulSet. During an
 // ordinary installation, Kubernetes is only about to create the pods.
 func mayBeBlocked(set *appsv1.StatefulSet, service *v1beta3.DataPowerService) bool {
@@ -128,13 +149,21 @@ func mayBeBlocked(set *appsv1.StatefulSet, service *v1beta3.DataPowerService) bo
 	return lacksAllPods && (hasTried || hasServed)
 }
 
-// hasForeignStatus reports whether the status has a version without a release, or a Secret that we would not generate.
-func hasForeignStatus(service *v1beta3.DataPowerService) bool {
+// hasForeignStatus reports whether the status lists a Secret that we would not generate, or has a version that we have
+// not deployed. A service that a release without rollout records has hibernated has a version too, but also a hash key.
+func hasForeignStatus(ctx context.Context, cached client.Reader, service *v1beta3.DataPowerService) (bool, error) {
 	status := service.Status
 	isForeign := func(g v1beta3.Generated) bool {
 		isOfDomain := strings.HasPrefix(g.Context.Path, "spec.domains")
 		return isOfDomain && g.Name != v1beta3.GeneratedSecretName(service.Name, g.Context.Domain, g.Context.Alias)
 	}
-	hasVersion := status.Versions != nil && status.Versions.Reconciled != ""
-	return (hasVersion && status.DeployedRelease == nil) || slices.ContainsFunc(status.Generated, isForeign)
+	if slices.ContainsFunc(status.Generated, isForeign) {
+		return true, nil
+	}
+	if hasVersion := status.Versions != nil && status.Versions.Reconciled != ""; !hasVersion {
+		return false, nil
+	}
+	key := &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: revision.Secret}
+	hasKey, err := has(ctx, cached, service, revision.HashKeyName(service.Name), key)
+	return !hasKey && status.DeployedRelease == nil, err
 }

@@ -37,6 +37,11 @@ const (
 	formerRecord = "{apiVersion: v1, kind: ConfigMap, metadata: {name: gw-rollout-record, " +
 		"ownerReferences: [{uid: deleted, controller: true}]}}"
 
+	hashKey = "{apiVersion: v1, kind: Secret, metadata: {name: gw-hash-key}}"
+
+	versioned  = "status: {versions: {reconciled: 10.6.0.3}}"
+	restored   = "status: {versions: {reconciled: 10.6.0.3}, deployedRelease: {}}"
+	handedOver = "metadata: {annotations: {datapower.ibm.com/handed-over: "
 	stopped    = "metadata: {annotations: {datapower.ibm.com/stop: 'true'}}"
 	hibernated = "metadata: {annotations: {datapower.ibm.com/hibernate: 'true'}}"
 )
@@ -63,7 +68,7 @@ func TestTheStandingFollowsFromWhoHasStartedTheGateways(t *testing.T) {
 		"nothing exists":                  {"", nil, foreign.New, false},
 		"a deleted service's record":      {"", []string{formerRecord}, foreign.New, false},
 		"a pod that is no gateway":        {"", []string{otherPod}, foreign.New, false},
-		"a restored status":               {"status: {versions: {reconciled: a}, deployedRelease: {}}", nil, foreign.New, false},
+		"a restored status":               {restored, nil, foreign.New, false},
 		"our own Secret in the status":    {listed + "gw-shop-passphrase}]}", nil, foreign.New, false},
 		"the old StatefulSet":             {"", []string{oldSet}, foreign.Moving, false},
 		"its orphans":                     {"", []string{oldPod}, foreign.Moving, false},
@@ -73,12 +78,15 @@ func TestTheStandingFollowsFromWhoHasStartedTheGateways(t *testing.T) {
 		"an adopted pod":                  {"", []string{runningSet, adoptedPod}, foreign.Moving, true},
 		"a second move":                   {"", []string{record, oldSet}, foreign.Moving, false},
 		"only the other operator's list":  {listed + "made}]}", nil, foreign.Moving, false},
-		"only its version":                {"status: {versions: {reconciled: 10.6.0.3}}", nil, foreign.Moving, false},
+		"only its version":                {versioned, nil, foreign.Moving, false},
+		"a hand-over without pods":        {handedOver + "service}}", nil, foreign.Moving, false},
+		"a copy of such a service":        {handedOver + "original}}", nil, foreign.New, false},
+		"our hibernation before records":  {versioned, []string{hashKey}, foreign.New, false},
 		"an installation":                 {"", []string{freshSet}, foreign.Ours, true},
 		"a lost record":                   {"", []string{runningSet, ownPod}, foreign.Ours, true},
 		"a restored record":               {"", []string{record}, foreign.Ours, false},
 		"a hibernation with our record":   {hibernated, []string{record}, foreign.Ours, true},
-		"a foreign CRD drops the release": {"status: {versions: {reconciled: a}}", []string{record}, foreign.Ours, false},
+		"a foreign CRD drops the release": {versioned, []string{record}, foreign.Ours, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			service := &v1beta3.DataPowerService{Name: "gw", UID: "service"}

@@ -470,6 +470,9 @@ warnings:
   Insecure:
     meaning: The firmware has a known vulnerability, or a security setting has no effect.
     next: [update]
+  MovePaused:
+    meaning: A partition keeps pods of another operator.
+    next: [followMessage]
   NotExposed:
     meaning: A route, an Ingress or a load balancer does not lead clients to the gateways.
     next: [repairExposure]

@@ -109,6 +109,9 @@ func (p Packer) hash(purpose string, data map[string][]byte) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
+// HashKeyName returns the name of the Secret with the key for the hashes of a service.
+func HashKeyName(service string) string { return service + "-hash-key" }
+
 // RecordName returns the name of the ConfigMap that holds the rollout record of a service.
 func RecordName(service string) string { return service + "-rollout-record" }
 

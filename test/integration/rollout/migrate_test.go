@@ -120,7 +120,8 @@ func TestAMovedServiceKeepsItsFirmwarePasswordsAndVolumesForGood(t *testing.T) {
 		"domains: [{name: shop, settings: {passphrase: {generate: true}}, passwordMap: [{alias: db, generate: true}]}]",
 		"updateStrategy: {mode: manual, partition: 1}",
 	}
-	old := rollouttest.DeployForeign(shared.In(t, "move-kept"), ibm.Traits{Version: "10.6.0.3", IsNotPaused: true}, spec...)
+	traits := ibm.Traits{Version: "10.6.0.3", IsNotPaused: true}
+	old := rollouttest.DeployForeign(shared.In(t, "move-kept"), traits, spec...)
 	volumes := old.Volumes()
 	require.Len(t, volumes, 2)
 	old.Says("dp/gw", "Deployed", "False ForeignGateways")
@@ -132,7 +133,8 @@ func TestAMovedServiceKeepsItsFirmwarePasswordsAndVolumesForGood(t *testing.T) {
 	assert.NotContains(t, transcript, "complete")
 	assert.NotContains(t, transcript, "of-ibm")
 	old.Becomes("dp/gw", ".status.rolloutState", "Paused")
-	_, next, _ := strings.Cut(transcript, "keeps the old pods gw-0. To replace them, run: ")
+	assert.Contains(t, transcript, "keeps the old pods gw-0.")
+	_, next, _ := strings.Cut(transcript, "lower the partition in Git, or run: ")
 	next, _, _ = strings.Cut(next, "\n")
 	_, err := old.Paste(next)
 	require.NoError(t, err, transcript)

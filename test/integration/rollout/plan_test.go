@@ -101,7 +101,7 @@ func TestThePlanOfAMoveNamesWhatWouldBeLost(t *testing.T) {
 		Notes: []string{
 			"cannot move yet: the move would change the firmware from an unknown version (old) to " +
 				ibm.Version + " (" + ibm.Repository + ":" + ibm.Version + ")",
-			"cannot move yet: the PVCs of pod gw-0 differ: it has data-gw-0 as volume data at no path, " +
+			"cannot move yet: the PVCs of pod gw-0 differ: it has data-gw-0 as volume data, " +
 				"and the new pod would have none",
 			"cannot move yet: the new pods would lose the metering annotations productID",
 			"spec.livenessProbe would newly take effect",

@@ -90,7 +90,7 @@ func Deploy(e *env.Env, manifest *unstructured.Unstructured, traits Traits) *Dep
 	require.NoError(e, e.Kube.Create(e.Context(), service))
 	d.Service.UID = service.GetUID()
 	e.Says("dp/"+set.Name, "Pending", "True ForeignGateways")
-	e.Patch("statefulset/"+set.Name, d.encode(map[string]any{"metadata": map[string]any{"ownerReferences": d.owners()}}))
+	e.Patch("statefulset/"+set.Name, `{"metadata":{"ownerReferences":`+d.encode(d.owners())+`}}`)
 	for _, object := range d.leftovers() {
 		d.create(object)
 	}
@@ -106,7 +106,8 @@ func (d *Deployment) encode(value any) string {
 }
 
 func (d *Deployment) owners() []metav1.OwnerReference {
-	return []metav1.OwnerReference{*metav1.NewControllerRef(d.Service, v1beta3.GroupVersion.WithKind("DataPowerService"))}
+	kind := v1beta3.GroupVersion.WithKind("DataPowerService")
+	return []metav1.OwnerReference{*metav1.NewControllerRef(d.Service, kind)}
 }
 
 func (d *Deployment) create(object client.Object) {
@@ -116,7 +117,8 @@ func (d *Deployment) create(object client.Object) {
 }
 
 func (d *Deployment) selector() labels.Set {
-	return labels.Set{datapower.ComponentLabel: "datapower", datapower.InstanceLabel: d.Namespace + "-" + d.Service.Name}
+	instance := d.Namespace + "-" + d.Service.Name
+	return labels.Set{datapower.ComponentLabel: "datapower", datapower.InstanceLabel: instance}
 }
 
 func (d *Deployment) statefulSet() *appsv1.StatefulSet {

@@ -40,7 +40,8 @@ func (d *Deployment) Paste(command string) (string, error) {
 // all output. The test fails if a refusal has changed anything, or if the move does not end.
 func (d *Deployment) Migrate() (transcript string) {
 	d.Helper()
-	command := fmt.Sprintf("kubectl datapower migrate %s -n %[2]s --operator-namespace=%[2]s", d.Service.Name, d.Namespace)
+	command := fmt.Sprintf("kubectl datapower migrate %s -n %[2]s --operator-namespace=%[2]s",
+		d.Service.Name, d.Namespace)
 	for range maxAttempts {
 		before := d.snapshot()
 		out, err := d.Paste(command)
@@ -75,7 +76,8 @@ func (d *Deployment) snapshot() (all []string) {
 		list := &metav1.PartialObjectMetadataList{APIVersion: kind.APIVersion, Kind: kind.Kind + "List"}
 		require.NoError(d, d.Kube.List(d.Context(), list, client.InNamespace(d.Namespace)))
 		for _, o := range list.Items {
-			all = append(all, fmt.Sprint(kind.Kind, o.Name, o.UID, o.Generation, o.Labels, o.Annotations, len(o.OwnerReferences)))
+			owners := len(o.OwnerReferences)
+			all = append(all, fmt.Sprint(kind.Kind, o.Name, o.UID, o.Generation, o.Labels, o.Annotations, owners))
 		}
 	}
 	return all
@@ -84,7 +86,8 @@ func (d *Deployment) snapshot() (all []string) {
 // Pods returns the pods of the service, which both operators label alike.
 func (d *Deployment) Pods() []corev1.Pod {
 	list := &corev1.PodList{}
-	require.NoError(d, d.Kube.List(d.Context(), list, client.InNamespace(d.Namespace), client.MatchingLabels(d.selector())))
+	ofService := client.MatchingLabels(d.selector())
+	require.NoError(d, d.Kube.List(d.Context(), list, client.InNamespace(d.Namespace), ofService))
 	return list.Items
 }
 

@@ -284,7 +284,7 @@ func TestOnlyARequestThatNewlyAsksForAReadOnlyRootIsRefused(t *testing.T) {
 	} {
 		refusals, warnings := validation.Service(test.changed, test.old, catalogue)
 		assert.Len(t, refusals, test.refusals, name)
-		assert.Len(t, warnings, test.warnings, name)
+		assert.Equal(t, test.warnings, strings.Count(strings.Join(warnings, " "), "spec.readOnlyRoot"), name)
 	}
 	refusals, warnings := validation.Stored(readOnly, catalogue)
 	assert.Empty(t, refusals)

@@ -123,7 +123,8 @@ func (d *drawnMove) drawNewerFields() {
 		d.traits.SecretKey = []string{"value", "password"}[d.random.IntN(2)]
 	}
 	if d.oneIn(5) {
-		d.add("podAutoScaling", "{method: HPA, hpa: {minReplicas: 1, maxReplicas: 4, targetCPUUtilizationPercentage: 80}}")
+		d.add("podAutoScaling",
+			"{method: HPA, hpa: {minReplicas: 1, maxReplicas: 4, targetCPUUtilizationPercentage: 80}}")
 		d.named = append(d.named, "-scaler would scale")
 	}
 	if d.oneIn(6) {

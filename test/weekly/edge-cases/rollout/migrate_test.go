@@ -82,18 +82,56 @@ func TestTheRequestsOfTheRolloutGateStopAMoveAfterItsFirstGateway(t *testing.T) 
 	e.Ready("gw")
 }
 
-func TestAHibernatedServiceMovesWithItsPasswordsAndThePVCsThatTheUserNames(t *testing.T) {
-	old := shared.StartForeign(t, "move-hibernated", true, rollouttest.Metering,
-		"domains: [{name: shop, passwordMap: [{alias: db, generate: true}]}]")
+// hibernated returns a service that IBM's operator has hibernated, and the volumes that its gateways had.
+func hibernated(t *testing.T, namespace string, spec ...string) (*ibm.Deployment, map[string]string) {
+	t.Helper()
+	t.Parallel()
+	old := rollouttest.DeployForeign(shared.In(t, namespace), ibm.Traits{Version: "10.6.0.3"}, spec...)
 	volumes := old.Volumes()
+	old.Kubectl("annotate", "dp/gw", datapower.HibernateAnnotation+"=true")
 	old.Kubectl("delete", "statefulset/gw", "--cascade=foreground")
-	old.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
-	old.Says("dp/gw", "Deployed", "False ForeignGateways", "kubectl datapower migrate gw")
-	assert.Equal(t, "gw-made-0", old.Field("dp/gw", ".status.generated[*].name"))
+	return old, volumes
+}
 
-	assert.Contains(t, old.Migrate(), `the path "/data" would get empty volumes`)
+// wakeAsAdvised pastes the last command of a move.
+func wakeAsAdvised(old *ibm.Deployment, transcript string) {
+	old.Helper()
+	_, command, _ := strings.Cut(transcript, "To wake it, run: ")
+	_, err := old.Paste(command)
+	require.NoError(old, err, transcript)
+	old.Ready("gw")
+}
+
+func TestAHibernatedServiceMovesWithItsPasswordsAndThePVCsThatTheUserNames(t *testing.T) {
+	old, volumes := hibernated(t, "move-hibernated", "replicas: 2",
+		"storage: [{type: persistent, path: /data, size: 1Gi, deleteClaim: true}]",
+		"domains: [{name: shop, passwordMap: [{alias: db, generate: true}]}]")
+	transcript := old.Migrate()
+	assert.Contains(t, transcript, `the path "/data" would get empty volumes`)
+	assert.Contains(t, transcript, "deleteClaim deletes the PVCs")
+	wakeAsAdvised(old, transcript)
 	assert.Equal(t, volumes, old.Volumes())
 	old.HasItsPasswords()
+	old.Becomes("pvc/"+ibm.VolumeName("/data")+"-gw-1", ".metadata.ownerReferences[*].name", "gw")
+}
+
+func TestAHibernatedServiceDoesNotWakeWithOtherFirmwareBeforeItsMove(t *testing.T) {
+	old, _ := hibernated(t, "move-woken")
+	old.Kubectl("annotate", "dp/gw", datapower.PauseAnnotation+"-", datapower.HibernateAnnotation+"-")
+	old.Says("dp/gw", "Deployed", "False ForeignGateways", "kubectl datapower migrate gw")
+	old.Migrate()
+	assert.Equal(t, old.Image, old.Pods()[0].Spec.Containers[0].Image)
+}
+
+func TestAHibernatedServiceThatHasLostItsStatusIsCheckedToo(t *testing.T) {
+	old, volumes := hibernated(t, "move-restored", rollouttest.WithVolume,
+		"domains: [{name: shop, passwordMap: [{alias: db, generate: true}]}]")
+	old.PatchStatus("dp/gw", `{"status":{"generated":null,"versions":null}}`)
+	_, refusal := rollouttest.Migrate(old.Env, "y\n")
+	require.ErrorContains(t, refusal, "would change the generated password")
+	follow(old.Env, refusal, "kubectl annotate")
+	wakeAsAdvised(old, old.Migrate())
+	assert.Equal(t, volumes, old.Volumes())
 }
 
 func TestAStopOrAHibernationHidesNoGatewayOfAnotherOperator(t *testing.T) {
@@ -119,7 +157,8 @@ func TestNoEditAddsAMistakeToAMoveOrTakesTheNameOfAKeptVolume(t *testing.T) {
 	require.ErrorContains(t, err, "Ended the pause")
 	old.Says("dp/gw", "Deployed", "True")
 
-	old.Patch("configmap/shop", `{"data":{"a.cfg":"action check\n# VALUE REMOVED: parameter\n  parameter a b\nexit\n"}}`)
+	const marked = `action check\n# VALUE REMOVED: parameter\n  parameter a b\nexit\n`
+	old.Patch("configmap/shop", `{"data":{"a.cfg":"`+marked+`"}}`)
 	old.Says("dp/gw", "Irreconcilable", "True", "adds this mistake to the move")
 	old.Patch("configmap/shop", `{"data":{"a.cfg":"statistics\n"}}`)
 	old.Patch("dp/gw", fmt.Sprintf(`{"spec":{"extraVolumes":[{"name":%q,"emptyDir":{}}]}}`, ibm.VolumeName("/data")))

@@ -32,7 +32,7 @@ type approval struct {
 
 // check changes nothing. It returns [ErrRefused] with all obstacles that the user has not accepted.
 func (m migration) check(ctx context.Context, found state) (approval, error) {
-	plan, assumptions, err := preview.PlanOf(ctx, m.Options, m.name, m.operatorNamespace)
+	plan, assumptions, err := preview.PlanOfMove(ctx, m.Options, m.name, m.operatorNamespace)
 	if err != nil {
 		return approval{}, err
 	}
@@ -93,8 +93,8 @@ func obstaclesOf(found state, plan datapowerservice.Forecast) (obstacles []move.
 			datapower.PauseAnnotation+"=true")
 	}
 	if !slices.Contains(deployable, plan.Effect) {
-		add("the plan of the service has the effect "+plan.Effect+": "+plan.Cause,
-			"Correct that cause, and check the result with: kubectl datapower plan "+target)
+		add("the operator could not deploy the service ("+plan.Effect+"): "+plan.Cause,
+			"Correct that cause, and run this command again. The other checks may then find further problems.")
 	}
 	return obstacles
 }
@@ -102,9 +102,9 @@ func obstaclesOf(found state, plan datapowerservice.Forecast) (obstacles []move.
 // questionOf describes a move whose obstacles are all accepted.
 func questionOf(found state, plan datapowerservice.Forecast, assumptions []string) string {
 	name := found.service.Namespace + "/" + found.service.Name
-	lines := []string{name + " has no old gateway. This ends its pause, so the operator starts new gateways."}
+	lines := []string{name + " has no old gateway. This hands the service to this operator."}
 	add := func(text string) { lines = append(lines, "  "+cli.OneLine(text)) }
-	if found.old.Exist() {
+	if len(found.old.Pods) > 0 {
 		lines[0] = fmt.Sprintf("This replaces the gateways of %s (%d), one at a time.", name, len(found.old.Pods))
 		add("An old pod that is lost meanwhile cannot return. A new pod takes its place.")
 		if plan.Effect == effectOutage {

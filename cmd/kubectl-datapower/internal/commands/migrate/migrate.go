@@ -52,11 +52,17 @@ type state struct {
 
 func (s state) isPaused() bool { return operating.Of(s.service.Annotations).Pause.Active() }
 
-// isHandedOver reports whether only the rollout is left. Once our StatefulSet exists, a pause is no part of the move.
-func (s state) isHandedOver() bool {
-	deployed := meta.FindStatusCondition(s.service.Status.Conditions, datapower.ConditionDeployed)
-	isAwaited := s.isPaused() || (deployed != nil && deployed.Reason == datapower.ReasonForeignGateways)
-	return s.old.IsAdoptable() && (s.old.HasOwnSet || !isAwaited)
+// hasNoStepsLeft reports whether only the rollout is left. Once our StatefulSet exists, a pause is no part of the move.
+func (s state) hasNoStepsLeft() bool {
+	asksForMove := func(conditionType string) bool {
+		condition := meta.FindStatusCondition(s.service.Status.Conditions, conditionType)
+		return condition != nil && condition.Reason == datapower.ReasonForeignGateways
+	}
+	// Pending keeps its reason for a moment after the hand-over.
+	isAwaited := asksForMove(datapower.ConditionDeployed) ||
+		(asksForMove(datapower.ConditionPending) && !foreign.IsHandedOver(s.service))
+	isReleased := !s.isPaused() && !isAwaited
+	return s.old.IsAdoptable() && (s.old.HasOwnSet || isReleased)
 }
 
 // NewCommand returns the command migrate.
@@ -70,9 +76,9 @@ func NewCommand(o cli.Options) *cobra.Command {
 	})
 	cmd.Long = short + `.
 
-The command checks the service and asks. It then keeps the generated Secrets and the PVCs, hands the running pods to this
-operator's StatefulSet, ends the pause, and follows the rollout that replaces one pod at a time. After a failure, run the
-same command again.`
+The command checks the service and asks. It then keeps the generated Secrets and the PVCs, hands the running pods to
+this operator's StatefulSet, ends the pause, and follows the rollout that replaces one pod at a time. After a failure,
+run the same command again.`
 	cmd.Flags().BoolVarP(&m.yes, "yes", "y", false, "skip the confirmation; this accepts no problem")
 	cmd.Flags().StringSliceVar(&m.accepted, "accept", nil, "move in spite of the problems with these IDs")
 	cmd.Flags().DurationVar(&m.timeout, "timeout", 0, "stop following the rollout after this time, for example 15m")
@@ -88,14 +94,19 @@ func (m migration) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if found.isHandedOver() {
+	if found.hasNoStepsLeft() {
 		remaining := cmp.Or(strings.Join(found.old.Names(), ", "), "none")
 		fmt.Fprintf(m.Out, "This operator already manages %s/%s. Old pods that it has not replaced: %s.\n",
 			m.Namespace, m.name, remaining)
 	} else if err := m.move(ctx, found); err != nil {
 		return err
 	}
-	return rollout.Watch(ctx, m.Options, m.Clients, m.name, m.timeout, m.heldByPartition)
+	if operating.Of(found.service.Annotations).Hibernate {
+		fmt.Fprintf(m.Out, "The service still hibernates. To wake it, run: kubectl annotate dp %s -n %s %s-\n",
+			m.name, m.Namespace, datapower.HibernateAnnotation)
+		return nil
+	}
+	return rollout.Watch(ctx, m.Options, m.Clients, m.name, m.timeout)
 }
 
 // command returns the command that repeats this run, and accepts some obstacles.
@@ -108,17 +119,6 @@ func (m migration) command(accepted []string) string {
 		command += " --accept=" + strings.Join(accepted, ",")
 	}
 	return command
-}
-
-// heldByPartition says which old pods a finished rollout has left, or returns "".
-func (m migration) heldByPartition(ctx context.Context) (string, error) {
-	found, err := m.read(ctx)
-	if err != nil || len(found.old.Pods) == 0 {
-		return "", err
-	}
-	return fmt.Sprintf("spec.updateStrategy.partition keeps the old pods %s. To replace them, run: "+
-		`kubectl patch dp %s -n %s --type=merge -p '{"spec":{"updateStrategy":{"mode":"manual","partition":0}}}'`,
-		strings.Join(found.old.Names(), ", "), m.name, m.Namespace), nil
 }
 
 // move checks, asks, and hands the gateways over.
@@ -135,7 +135,7 @@ func (m migration) move(ctx context.Context, found state) error {
 		return cli.ErrNotConfirmed
 	}
 	// The answer may have taken long, and a gateway may have failed meanwhile.
-	if found, err = m.read(ctx); err != nil || found.isHandedOver() {
+	if found, err = m.read(ctx); err != nil || found.hasNoStepsLeft() {
 		return err
 	}
 	if approved, err = m.check(ctx, found); err != nil {

@@ -12,7 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,8 +33,10 @@ func (m migration) handOver(ctx context.Context, found state, writes []move.Writ
 	if err := m.takeSteps(ctx, found, writes); err != nil {
 		return fmt.Errorf("%w; %w", err, advice)
 	}
-	fmt.Fprintf(m.Out, "The operator replaces the gateways, also if this command ends. "+
-		"To stop the move, run kubectl datapower rollout pause %s -n %s\n", m.name, m.Namespace)
+	if len(found.old.Pods) > 0 {
+		fmt.Fprintf(m.Out, "The operator replaces the gateways, also if this command ends. "+
+			"To stop the move, run kubectl datapower rollout pause %s -n %s\n", m.name, m.Namespace)
+	}
 	return nil
 }
 
@@ -86,7 +87,8 @@ func (m migration) write(ctx context.Context, writes []move.Write) (err error) {
 			err = m.Objects.Patch(ctx, object, client.StrategicMergeFrom(write.Before))
 		}
 		if err != nil {
-			return fmt.Errorf("write %s %s: %w", write.After.GetObjectKind().GroupVersionKind().Kind, object.GetName(), err)
+			kind := write.After.GetObjectKind().GroupVersionKind().Kind
+			return fmt.Errorf("write %s %s: %w", kind, object.GetName(), err)
 		}
 		fmt.Fprintln(m.Out, write.Done)
 	}
@@ -95,9 +97,11 @@ func (m migration) write(ctx context.Context, writes []move.Write) (err error) {
 
 // label gives the old pods the label that our StatefulSet selects.
 func (m migration) label(ctx context.Context, old foreign.Gateways) error {
-	patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:%q}}}`, datapower.ServiceLabel, m.name)
 	for _, pod := range old.Unlabelled() {
-		if err := m.Objects.Patch(ctx, pod.DeepCopy(), client.RawPatch(types.MergePatchType, patch)); err != nil {
+		labelled := pod.DeepCopy()
+		metav1.SetMetaDataLabel(&labelled.ObjectMeta, datapower.ServiceLabel, m.name)
+		metav1.SetMetaDataAnnotation(&labelled.ObjectMeta, foreign.ImageAnnotation, old.ImageOf(&pod))
+		if err := m.Objects.Patch(ctx, labelled, client.MergeFrom(&pod)); err != nil {
 			return fmt.Errorf("label pod %s: %w", pod.Name, err)
 		}
 		fmt.Fprintf(m.Out, "Labelled pod %s.\n", pod.Name)
@@ -138,12 +142,16 @@ func (m migration) awaitDeletion(ctx context.Context, set *appsv1.StatefulSet) e
 	return nil
 }
 
+// endPause also tells the operator that the service has passed the check.
 func (m migration) endPause(ctx context.Context, found state) error {
 	if !found.isPaused() {
 		return nil
 	}
-	if err := m.Annotate(ctx, found.service.DeepCopy(), datapower.PauseAnnotation, nil); err != nil {
-		return err
+	service := found.service.DeepCopy()
+	delete(service.Annotations, datapower.PauseAnnotation)
+	service.Annotations[foreign.HandedOverAnnotation] = string(service.UID)
+	if err := m.Objects.Patch(ctx, service, client.MergeFrom(found.service)); err != nil {
+		return fmt.Errorf("end the pause: %w", err)
 	}
 	fmt.Fprintln(m.Out, "Ended the pause.")
 	return nil

@@ -27,7 +27,8 @@ const planWorkers = 4
 // planner makes the rows.
 type planner struct {
 	Previewer
-	guard *guard.Guard
+	guard  *guard.Guard
+	isMove bool
 	// hasNewValues is true if other chart values are planned. installed then has the values that are in force.
 	hasNewValues bool
 	installed    *chart.Chart
@@ -46,6 +47,7 @@ func newPlanner(ctx context.Context, o cli.Options, flags planFlags) (p planner,
 	p = planner{
 		Previewer: Previewer{Warnings: io.Discard, applyFlags: flags.apply}, remarks: newRemarks(),
 		filesByKey: map[fileKey]*unstructured.Unstructured{}, inputs: &sync.Map{}, linting: &sync.Mutex{},
+		isMove: flags.isMove,
 	}
 	p.Files, err = readPlanned(flags.renderFlags, o.In)
 	if err != nil {
@@ -172,7 +174,7 @@ func (p planner) inputOf(ctx context.Context, c Change, objects overlay) (datapo
 	objects, err := p.withDefaultMonitor(ctx, c, p.withLiveInputs(ctx, c, objects))
 	return datapowerservice.PlanInput{
 		Resource: c.resource, Config: p.Chart.Service, Cluster: objects, Validate: p.guard.Validate,
-		Writer: p.writerOf(c.resource),
+		Writer: p.writerOf(c.resource), IsMove: p.isMove,
 		Render: func(values, settings map[string]any) ([]*unstructured.Unstructured, error) {
 			return p.render(ctx, c, values, settings)
 		},

@@ -21,7 +21,9 @@ import (
 type planFlags struct {
 	renderFlags
 	// name is the only service to plan, or empty.
-	name          string
+	name string
+	// isMove is [datapowerservice.PlanInput.IsMove].
+	isMove        bool
 	allNamespaces bool
 	failOn        string
 	apply         dryrun.Flags
@@ -83,11 +85,12 @@ func runPlan(ctx context.Context, o cli.Options, flags planFlags) error {
 	return r.check(flags.failOn)
 }
 
-// PlanOf returns the forecast for a live service, and what the plan had to assume or could not check.
-func PlanOf(
+// PlanOfMove returns the forecast for the move of a live service, and what the plan had to assume or could not check.
+func PlanOfMove(
 	ctx context.Context, o cli.Options, name, operatorNamespace string,
 ) (_ datapowerservice.Forecast, assumptions []string, _ error) {
-	r, err := makeReport(ctx, o, planFlags{name: name, renderFlags: renderFlags{operator: operatorNamespace}})
+	flags := planFlags{name: name, isMove: true, renderFlags: renderFlags{operator: operatorNamespace}}
+	r, err := makeReport(ctx, o, flags)
 	if err != nil {
 		return datapowerservice.Forecast{}, nil, err
 	}

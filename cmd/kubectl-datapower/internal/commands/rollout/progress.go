@@ -32,7 +32,7 @@ const (
 	statePaused
 	stateStopped
 	stateComplete
-	statePartial // The rollout has done what the spec permits, and has a [Remainder].
+	statePartial // The rollout has done what the spec permits, but pods of another operator remain.
 )
 
 // String calls a paused rollout stopped too. Only the reason and the exit code differ.
@@ -154,8 +154,11 @@ func appliedProgress(r revisions.Revisions) progress {
 // completed returns the result once all gateways are ready, and none waits for its replacement.
 func completed(r revisions.Revisions) progress {
 	for _, warning := range r.Service.Status.Warnings {
-		if warning.Kind == datapower.WarningFilesHeldBack {
+		switch warning.Kind {
+		case datapower.WarningFilesHeldBack:
 			return stoppedBy(stateStopped, warning.Kind, warning.Message)
+		case datapower.WarningMovePaused:
+			return progress{state: statePartial, reason: warning.Message}
 		}
 	}
 	ready := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionReady)

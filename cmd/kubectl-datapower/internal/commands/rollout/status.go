@@ -38,8 +38,7 @@ func newStatus(o cli.Options) *cobra.Command {
 			if timeout < 0 {
 				return fmt.Errorf("%w: --timeout must not be negative", cli.ErrUsage)
 			}
-			flags := statusFlags{watch: watch || timeout > 0, ignoreSiteChange: ignoreSiteChange, timeout: timeout}
-			return flags.run(ctx, o, c, name)
+			return statusFlags{watch || timeout > 0, ignoreSiteChange, timeout}.run(ctx, o, c, name)
 		})
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false,
 		"wait until the rollout is complete; fail when it is refused, paused or stopped")
@@ -49,27 +48,21 @@ func newStatus(o cli.Options) *cobra.Command {
 	return cmd
 }
 
-// Remainder says what a rollout that has reached its goal leaves to the user, or returns "".
-type Remainder func(context.Context) (string, error)
-
-// Watch does what rollout status --watch does, but calls no rollout with a remainder complete. A timeout of 0 means no
-// limit.
-func Watch(ctx context.Context, o cli.Options, c cli.Clients, name string, timeout time.Duration, left Remainder) error {
-	return statusFlags{watch: true, timeout: timeout, remainder: left}.run(ctx, o, c, name)
+// Watch does what rollout status --watch does. A timeout of 0 means no limit.
+func Watch(ctx context.Context, o cli.Options, c cli.Clients, name string, timeout time.Duration) error {
+	return statusFlags{watch: true, timeout: timeout}.run(ctx, o, c, name)
 }
 
 type statusFlags struct {
 	watch, ignoreSiteChange bool
 	timeout                 time.Duration
-	// remainder may be nil.
-	remainder Remainder
 }
 
 func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name string) error {
 	limited, cancel := watchtools.ContextWithOptionalTimeout(ctx, f.timeout)
 	defer cancel()
-	p, err := f.followRollout(limited, o, c, name)
-	if p.state == stateComplete {
+	p, err := followRollout(limited, o, c, name, f.watch, f.ignoreSiteChange)
+	if p.state == stateComplete || p.state == statePartial {
 		for _, unchecked := range p.unchecked {
 			fmt.Fprintf(o.ErrOut, "Not checked: %s.\n", cli.OneLine(unchecked))
 		}
@@ -104,13 +97,15 @@ func stopError(ctx context.Context, c cli.Clients, r reading) error {
 
 // followRollout prints one line for each step while it waits. It then prints the last progress in full, and returns
 // that progress.
-func (f statusFlags) followRollout(ctx context.Context, o cli.Options, c cli.Clients, name string) (reading, error) {
+func followRollout(
+	ctx context.Context, o cli.Options, c cli.Clients, name string, watch, ignoreSiteChange bool,
+) (reading, error) {
 	var last reading
 	steps := stepPrinter{out: o.Out}
 	stopped := 0
 	var watched check
 	err := wait.PollUntilContextCancel(ctx, watchInterval, true, func(ctx context.Context) (bool, error) {
-		next, err := f.readProgress(ctx, c, name)
+		next, err := readProgress(ctx, c, name, ignoreSiteChange)
 		if err != nil {
 			return false, err
 		}
@@ -124,7 +119,7 @@ func (f statusFlags) followRollout(ctx context.Context, o cli.Options, c cli.Cli
 			watched = checkOf(plan)
 		}
 		isFinal := last.state == stateComplete || last.state == statePartial || last.rejects(watched)
-		isDone := !f.watch || isFinal || stopped == stoppedReadings
+		isDone := !watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
 		}
@@ -157,23 +152,16 @@ func (r reading) rejects(watched check) bool {
 	return isRejected && watched.revision != "" && watched == checkOf(plan)
 }
 
-func (f statusFlags) readProgress(ctx context.Context, c cli.Clients, name string) (reading, error) {
+func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteChange bool) (reading, error) {
 	r, err := revisions.Read(ctx, c, name)
 	if err != nil {
 		return reading{}, err
 	}
 	p := progressOf(r)
-	if f.ignoreSiteChange && p.awaitsOnlySite {
+	if ignoreSiteChange && p.awaitsOnlySite {
 		p = completed(r)
 	}
 	p, err = withUnseenChanges(ctx, c, r, p)
-	if err != nil || p.state != stateComplete || f.remainder == nil {
-		return reading{r, p}, err
-	}
-	left, err := f.remainder(ctx)
-	if left != "" {
-		p = progress{state: statePartial, reason: left}
-	}
 	return reading{r, p}, err
 }
 
