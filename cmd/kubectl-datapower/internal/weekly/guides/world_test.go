@@ -49,7 +49,7 @@ status: {observedGeneration: 1, conditions: [{type: Deployed, status: "True", ob
 metadata:
   {namespace: prod, name: gw, uid: set, generation: 1, labels: {app.kubernetes.io/version: 10.6.0.1},
    ownerReferences: [{kind: DataPowerService, name: gw, uid: service, controller: true}]}
-spec: {replicas: 3, updateStrategy: {type: RollingUpdate}}
+spec: {replicas: 3, updateStrategy: {type: RollingUpdate}, selector: {matchLabels: {datapower.ibm.com/service: gw}}}
 status: {observedGeneration: 1, currentRevision: gw-old, updateRevision: gw-old}`
 	healthyPod = `
 metadata:
@@ -120,7 +120,8 @@ func (w *world) countPods() {
 
 // cluster returns a client for the objects. The client trims unstructured objects, as the operator's cache does.
 func (w *world) cluster() client.Client {
-	objects := append(slices.Clone(w.others), w.service, w.monitor)
+	hashKey := &corev1.Secret{Namespace: "prod", Name: "gw-hash-key"}
+	objects := append(slices.Clone(w.others), w.service, w.monitor, hashKey)
 	if w.set != nil {
 		w.countPods()
 		objects = append(objects, w.set)
