@@ -142,7 +142,7 @@ func (m migration) awaitDeletion(ctx context.Context, set *appsv1.StatefulSet) e
 	return nil
 }
 
-// endPause also tells the operator that the service has passed the check.
+// endPause also records on the service that the check has passed.
 func (m migration) endPause(ctx context.Context, found state) error {
 	if !found.isPaused() {
 		return nil
