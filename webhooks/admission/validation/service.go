@@ -49,10 +49,11 @@ func Service(svc, old *v1beta3.DataPowerService, catalogue Catalogue) (field.Err
 	return f.errors, f.warnings
 }
 
-// Stored validates a stored DataPowerService for the controller, with the rules for new services. There are three
-// exceptions. A licence without ID is only a warning, because older API versions have none. So are a peering on
-// firmware that cannot set its password and a read-only root, because the gateways may be running. Annotations are not
-// validated, because the operator ignores invalid ones.
+// Stored validates a stored DataPowerService for the controller, with the rules for new services. These rules differ:
+//   - A licence without ID is only a warning, because older API versions have none.
+//   - A peering on firmware that cannot set its password is only a warning, because the peering may be running.
+//   - A read-only root file system is only a warning, because the gateways may be running.
+//   - Annotations are not validated, because the operator ignores invalid ones.
 func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList, []string) {
 	if svc.DeletionTimestamp != nil {
 		return nil, nil
