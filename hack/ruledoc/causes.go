@@ -34,7 +34,7 @@ var causes = map[string]string{
 	finding.UnservedPort: "No command opens a target port of `spec.expose`. Ports 22, 5550, 5554 and 9090 are not " +
 		"checked.",
 	finding.CertificateDates: "A certificate without `ignore-expiration` has expired. The finding is doubtful if the " +
-		"certificate expires soon, or is not yet valid.",
+		"certificate expires soon, is not yet valid, or is [unused](rollout-rules.md#blocked-changes).",
 	finding.EmptyCertificate: "The file of a certificate or a key in `local:` is empty.",
 	finding.DuplicatePath: "Two inputs have different files for one path. The later file wins. An archive named " +
 		"[`.override*.tgz`](configuration-files.md#replace-a-packed-file) causes no finding.",
@@ -44,11 +44,13 @@ var causes = map[string]string{
 		"peering, that makes the service invalid.",
 	finding.Overridden: "A command contradicts the spec.",
 	finding.DuplicatePort: "Two listeners have the same address and port. All domains and the management interfaces " +
-		"share the gateway's ports.",
+		"share the gateway's ports. The finding is doubtful for an unused handler, a conditional command, a host " +
+		"alias and a port below 1024.",
 	finding.PeeringAddress: "A `gateway-peering` has no `local-address`.",
 	finding.UnusualSpace:   "A command has a no-break space or another invisible character outside of quotes.",
 	finding.UnusableAddress: "A listener has a fixed IP address, an undefined host alias, or a port below 1024 " +
-		"without `runAsRoot`.",
+		"without `runAsRoot`. Only the fixed address is certain, if the listener certainly opens and no annotation " +
+		"of a CNI plugin may give the pod that address.",
 	finding.UncheckedFile: "A file is past a limit of the checks. The finding is doubtful if no command reaches the " +
 		"file, or if the check cannot judge the file's syntax.",
 	finding.PollingHandler: "A gated service has a handler that fetches its own work, such as MQ, Kafka or a file " +

@@ -87,7 +87,7 @@ func (r *run) assemble(ctx context.Context, in assembly.Inputs, versions string)
 	if err != nil {
 		return assembled, err
 	}
-	return assembled, r.stager.CheckMistakes(assembled.Result, r.standing(ctx))
+	return assembled, r.stager.CheckMistakes(r.cr, assembled.Result, r.standing(ctx))
 }
 
 // accept computes the chart's values for a revision, and keeps both for the later steps.

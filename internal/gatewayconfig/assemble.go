@@ -71,6 +71,8 @@ type Result struct {
 	CryptoDigest string
 	// Gaps say where the service may have mistakes that are not among the certain findings.
 	Gaps []finding.Gap
+	// HasOtherSources is true if an image, a volume or initCmds may add files and commands.
+	HasOtherSources bool
 	// DefinesPeering is true if the user's commands have an enabled gateway peering whose peer group is not off, or if
 	// the user's programs may write one.
 	DefinesPeering bool
@@ -111,15 +113,21 @@ func newAssembler(ctx context.Context, in Input, share int) *assembler {
 		accounts: map[string]bool{adminUser: true}, unsignalled: map[string]bool{},
 	}
 	var programs []string
+	scripts := slices.Clone(in.Spec.InitCmds)
+	lacksPrograms := false // Offline, the programs of an absent ConfigMap are unknown.
 	for _, name := range in.Spec.ExtraExe {
-		programs = slices.AppendSeq(programs, maps.Keys(in.ConfigMaps[name]))
+		content, exists := in.ConfigMaps[name]
+		lacksPrograms = lacksPrograms || (!exists && len(in.Spec.InitCmds) > 0)
+		for _, key := range slices.Sorted(maps.Keys(content)) {
+			programs = append(programs, key)
+			scripts = append(scripts, string(textfile.DecodeScript(content[key])))
+		}
 	}
-	// Offline, the programs of an absent ConfigMap are unknown.
-	lacksPrograms := len(in.Spec.InitCmds) > 0 && len(in.Spec.ExtraExe) > 0 && len(programs) == 0
 	mayEditFiles := lacksPrograms || lint.MayEditFiles(in.Spec, programs)
 	a.linter = lint.New(lint.Options{
 		Spec: in.Spec, Service: a.service, Files: a.Tree, Report: a.Report, Strict: in.Strict,
 		HasOtherSources: mayEditFiles || a.mayHaveOtherSources(), MayEditFiles: mayEditFiles,
+		Scripts: scripts, LacksPrograms: lacksPrograms,
 		MaxPackageBytes: importpackage.MaxBytes / a.share, ReadScript: in.ReadScript,
 		MaxParseCost: lint.MaxParseCost / a.share, Now: in.Now, Stopped: a.stopped,
 	})
@@ -184,6 +192,7 @@ func (a *assembler) assemble() Result {
 	result := Result{
 		Passwords: passwords, Ports: ports, DefinesPeering: a.linter.DefinesPeering || a.mayWritePeering(),
 		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
+		HasOtherSources: a.linter.HasOtherSources,
 	}
 	a.linter = nil // Its names keep the text of the commands in memory.
 	parts, err := a.pack(a.scripts(), a.Stored)

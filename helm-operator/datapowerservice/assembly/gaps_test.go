@@ -57,7 +57,7 @@ func isStopped(t *testing.T, from, to checkedService) bool {
 		Stable: &stable, Desired: stable, Policy: rolloutstate.Policy{Gate: &v1beta3.RolloutGate{}, Operated: true},
 	}
 	desired := to.revision(t, "new", "key")
-	isRefused := rolloutrecord.Refusal(record, desired.Mistakes, desired.Gaps...) != ""
+	isRefused := rolloutrecord.Refusal(record, desired) != ""
 	record.Desired = desired
 	return isRefused || rolloutrecord.Decide(record, rolloutrecord.Observation{
 		Replicas: 1, Now: time.Now(), Pods: []rolloutstate.Pod{{Revision: "old", Started: time.Unix(1, 0)}},

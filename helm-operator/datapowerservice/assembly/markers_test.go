@@ -27,7 +27,7 @@ func refusalOfChange(t *testing.T, from, to checkedService, stableChecks int) st
 	}
 	record := rolloutrecord.Record{Stable: &stable, Desired: stable}
 	return rolloutrecord.FirstRefusal(record, foreign.New, desired.Mistakes) +
-		rolloutrecord.MarkerRefusal(record, desired.Mistakes, desired.ConfigMaps, desired.Gaps...)
+		rolloutrecord.MarkerRefusal(record, desired)
 }
 
 func TestOnlyAChangeThatAddsAMarkerIsRefused(t *testing.T) {
@@ -84,7 +84,7 @@ func TestACandidateShowsWhichMarkersAreNewToAStableRevisionOfAnEarlierEdition(t 
 		record.Desired = checkedService{commands: candidate}.revision(t, "candidate", "key")
 		record.Desired.Gaps = gaps
 		next := checkedService{commands: commands}.revision(t, "new", "key")
-		return rolloutrecord.MarkerRefusal(record, next.Mistakes, next.ConfigMaps, next.Gaps...) != ""
+		return rolloutrecord.MarkerRefusal(record, next) != ""
 	}
 	another := strings.ReplaceAll(markedCommand, "action a", "action b")
 	assert.True(t, isRefused("top\n"+markedCommand, markedCommand+another))

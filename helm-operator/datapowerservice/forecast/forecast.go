@@ -17,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
@@ -97,6 +98,9 @@ func Of(f Facts) Forecast {
 	if verdict := f.verdict(); out.Effect == Blocked && verdict.Rejected() && verdict.MayPassLater() {
 		retry := rolloutstate.Command("retry", f.Service)
 		out.Notes = append(out.Notes, "the gate found this earlier, so if the cause was temporary, run "+retry)
+	}
+	if advice := rolloutrecord.Decide(f.Staged.Record, f.Staged.Observation).ObstacleAdvice(f.Service); advice != "" {
+		out.Notes = append(out.Notes, advice)
 	}
 	if f.Move != nil {
 		out.Move = f.Move

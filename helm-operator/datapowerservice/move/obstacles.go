@@ -202,7 +202,7 @@ func (c comparison) expiredCertificates() (found []Obstacle) {
 		stillWorks := func(pod corev1.Pod) bool {
 			return rolloutrecord.StartedBeforeExpiry(rolloutstate.PodOf(&pod), use)
 		}
-		if use.IsExpired(c.Now) && slices.ContainsFunc(c.old.Pods, stillWorks) {
+		if use.HarmsAt(c.Now) && slices.ContainsFunc(c.old.Pods, stillWorks) {
 			found = append(found, Obstacle{
 				Cause:  use.Place + ": " + use.Problem(c.Now),
 				Remedy: "Renew this certificate. The old gateways have loaded it before it expired.",

@@ -33,7 +33,7 @@ func certificateWarnings(in Input) (warnings problems) {
 	byExpiry := func(a, b certificate.Use) int { return cmp.Compare(a.NotAfter, b.NotAfter) }
 	for _, use := range slices.SortedStableFunc(slices.Values(certificatesOf(in)), byExpiry) {
 		found := problem{severity: severityWarning, cause: use.Problem(in.Now), place: use.Place}
-		isNew := in.Record.Stable != nil && !slices.Contains(in.Record.Stable.Certificates, use)
+		isNew := in.Record.Stable != nil && !slices.ContainsFunc(in.Record.Stable.Certificates, use.IsSame)
 		switch found.kind = datapower.WarningCertificateExpiring; {
 		case isNew && planOf(in).HoldsChange(): // No client gets this certificate, so the alert is not critical.
 			found.kind = datapower.WarningConfiguration

@@ -83,7 +83,7 @@ func (l workload) inUse() [][]revision.Ref {
 func (w revisionWriter) forUndo(l workload) sets.Set[revision.Ref] {
 	isUnfinished := l.record.HasCandidate() || len(l.record.Superseded) > 0
 	blocksCorrection := w.lacksRoom && isUnfinished
-	if l.set == nil || blocksCorrection {
+	if blocksCorrection {
 		return nil
 	}
 	kept := namedByRecorded(l.record.Previous)

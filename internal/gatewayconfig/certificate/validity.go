@@ -54,7 +54,15 @@ type Use struct {
 	URL   string `json:"url"`
 	Place string `json:"place"`
 	Period
+	// IsUnused is true if nothing names the certificate. It is false in the records of earlier releases.
+	IsUnused bool `json:"unused,omitempty"`
 }
+
+// HarmsAt reports whether a gateway that starts at a time may have objects down because of the certificate.
+func (u Use) HarmsAt(start time.Time) bool { return u.IsExpired(start) && !u.IsUnused }
+
+// IsSame reports whether two entries have the same certificate under the same URL, in whichever input.
+func (u Use) IsSame(other Use) bool { return u.URL == other.URL && u.Period == other.Period }
 
 // Problem says what is wrong with the dates at a time, what a restart would do, and what to do. It is empty if all is
 // well. The text stays the same while time passes, so that it causes no write of a status.

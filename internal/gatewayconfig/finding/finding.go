@@ -69,6 +69,8 @@ type Finding struct {
 	Replaced Place
 	// Subject and Rule identify a certain mistake and an unserved port. Other findings need no subject.
 	Subject Subject
+	// NamedFile is the URL of the file that has the mistake, if a command names that file. It is empty for an import.
+	NamedFile string
 	// Message says what is wrong. It also says what to do, unless Remedy does.
 	Message, Remedy string
 	// Certain marks a mistake that the inputs prove, although the gateway starts. It has the [Effect] of its rule.
@@ -163,24 +165,25 @@ func (p Place) String() string {
 	return s
 }
 
-// MaxListed limits the findings of each severity.
+// MaxListed limits the findings of each severity. Certain mistakes have a [Room] of their own.
 const MaxListed = 1000
 
 // Report collects findings, each once.
 type Report struct {
 	Findings List
-	seen     map[Finding]bool
-	count    map[Severity]int
+	// Overflowing has the rules with certain mistakes that are not listed.
+	Overflowing []string
+	seen        map[Finding]bool
+	count       map[Severity]int
+	certain     Room
+	failed      bool
 }
 
 // NewReport returns an empty report.
 func NewReport() *Report { return &Report{seen: map[Finding]bool{}, count: map[Severity]int{}} }
 
 // Failed reports whether a finding is an error.
-func (r *Report) Failed() bool { return r.count[Error] > 0 }
-
-// HasUnlistedWarnings reports whether the warnings have exceeded [MaxListed].
-func (r *Report) HasUnlistedWarnings() bool { return r.count[Warning] > MaxListed }
+func (r *Report) Failed() bool { return r.failed }
 
 // Errorf adds an error.
 func (r *Report) Errorf(at Place, rule, format string, args ...any) {
@@ -194,20 +197,42 @@ func (r *Report) Warnf(at Place, rule, format string, args ...any) {
 
 // Addf adds a finding with a formatted message.
 func (r *Report) Addf(f Finding, format string, args ...any) {
-	if r.count[f.Severity] > MaxListed {
+	if !r.mayHaveRoom(f) {
 		return
 	}
 	f.Message = text.Cut(fmt.Sprintf(format, args...), text.MaxNote)
-	if r.count[f.Severity] == MaxListed {
+	// A file that several domains run would otherwise give the user the same line several times.
+	shown := f
+	shown.Subject = Subject{}
+	shown.NamedFile = ""
+	if r.seen[shown] {
+		return
+	}
+	r.seen[shown] = true
+	r.failed = r.failed || f.Severity == Error
+	if !r.takeRoom(f) {
 		message := fmt.Sprintf("only the first %d %ss are listed: correct them to see the rest", MaxListed, f.Severity)
 		f = Finding{Severity: f.Severity, Rule: Limit, Place: f.Place, Message: message}
 	}
-	// A file that several domains run would otherwise give the user the same line several times.
-	shown := f
-	shown.Subject, shown.Certain = Subject{}, false
-	if !r.seen[shown] {
-		r.seen[shown] = true
-		r.count[f.Severity]++
-		r.Findings = append(r.Findings, f)
+	r.Findings = append(r.Findings, f)
+}
+
+func (r *Report) mayHaveRoom(f Finding) bool {
+	if f.Certain {
+		return !slices.Contains(r.Overflowing, f.Rule)
 	}
+	return r.count[f.Severity] <= MaxListed
+}
+
+// takeRoom counts a finding, and reports whether the finding is listed.
+func (r *Report) takeRoom(f Finding) bool {
+	if !f.Certain {
+		r.count[f.Severity]++
+		return r.count[f.Severity] <= MaxListed
+	}
+	fits := r.certain.Take(f.Rule)
+	if !fits {
+		r.Overflowing = append(r.Overflowing, f.Rule)
+	}
+	return fits
 }

@@ -5,7 +5,7 @@ package finding
 // Edition numbers the set of rules. Increase it with each change that adds a rule or lets a rule find more, and give
 // that rule the new number in [Traits.Since]. Otherwise an upgrade could treat an old mistake of a running service as
 // a new one, and stop that service's changes. The number does not depend on releases.
-const Edition = 5
+const Edition = 6
 
 // Effect says what the operator does with a change that adds a certain finding. A doubtful finding stops nothing.
 type Effect int
@@ -60,6 +60,9 @@ var Rules = []Traits{
 	{UnresolvedReference, LeftToCanary, Error, Note, 3},
 	{UnclosedObject, LeftToCanary, Error, Warning, 1},
 	{InvalidCertificate, LeftToCanary, Error, Warning, 2},
+	{EmptyCertificate, LeftToCanary, Error, Warning, 6},
+	{DuplicatePort, LeftToCanary, Error, Warning, 6},
+	{UnusableAddress, LeftToCanary, Error, Warning, 6},
 	{UnservedPort, LeftToCanary, Warning, "", 0},
 	// The operator compares the dates by itself, because the result depends on the time.
 	{CertificateDates, Blocked, Error, Warning, 0},
@@ -69,11 +72,8 @@ var Rules = []Traits{
 	{TopFolder, Reported, Warning, "", 0},
 	{ValueLength, Reported, Warning, "", 0},
 	{Overridden, Reported, Warning, "", 0},
-	{DuplicatePort, Reported, Warning, "", 0},
 	{PeeringAddress, Reported, Warning, "", 0},
 	{UnusualSpace, Reported, Warning, "", 0},
-	{UnusableAddress, Reported, Warning, "", 3},
-	{EmptyCertificate, Reported, Warning, "", 4},
 	{UncheckedFile, Reported, Warning, Note, 0},
 	{PollingHandler, Reported, Note, "", 0},
 }

@@ -19,14 +19,18 @@ import (
 // keyCost is the cost of deriving a public key, in the unit of [MaxParseCost].
 const keyCost = 8 << 10
 
-// Certificates returns the certificates in use that expire first, in that order. It leaves out those with
-// ignore-expiration.
+// Certificates returns the certificates that expire first, in that order. It leaves out those with ignore-expiration.
+// An unused certificate never displaces a used one.
 func (l *Linter) Certificates() []certificate.Use {
-	uses := slices.SortedFunc(maps.Values(l.certificates), func(a, b certificate.Use) int {
+	byExpiry := func(a, b certificate.Use) int {
 		return cmp.Or(cmp.Compare(a.NotAfter, b.NotAfter), cmp.Compare(a.Place, b.Place), cmp.Compare(a.URL, b.URL),
 			cmp.Compare(a.NotBefore, b.NotBefore))
-	})
-	return slices.Clone(uses[:min(len(uses), certificate.MaxUses)])
+	}
+	all := slices.SortedFunc(maps.Values(l.certificates), byExpiry)
+	used := slices.DeleteFunc(slices.Clone(all), func(use certificate.Use) bool { return use.IsUnused })
+	unused := slices.DeleteFunc(all, func(use certificate.Use) bool { return !use.IsUnused })
+	kept := slices.Concat(used, unused)
+	return slices.SortedFunc(slices.Values(kept[:min(len(kept), certificate.MaxUses)]), byExpiry)
 }
 
 // noteCryptoFile records the file of local: that a key or a certificate names. class is a command or an exported class.
@@ -74,7 +78,7 @@ func (d *Domain) checkCrypto() {
 		case name.class == certificateClass && file.LacksCertificate():
 			d.reportContent(file, certificateClass, "certificate")
 		case name.class == certificateClass && !object.ignoresExpiration:
-			d.checkDates(file)
+			d.checkDates(name.name, file)
 		}
 	}
 }
@@ -89,9 +93,8 @@ func (d *Domain) fileOf(object objectName) cryptoFile {
 		return cryptoFile{}
 	}
 	if len(entry.Data) == 0 {
-		if in == filetree.Local && !d.MayEditFiles { // Another rule reports an empty key of a Secret.
-			d.Report.Warnf(entry.From, finding.EmptyCertificate,
-				"%.200q is empty: store the %s as PEM or DER, or correct the URL", url, object.class)
+		if in == filetree.Local { // Another rule reports an empty key of a Secret.
+			d.reportEmpty(cryptoFile{url: url, path: path, from: entry.From}, object.class)
 		}
 		return cryptoFile{}
 	}
@@ -107,9 +110,20 @@ func (d *Domain) fileOf(object objectName) cryptoFile {
 	return cryptoFile{content, url, path, entry.From}
 }
 
+func (d *Domain) reportEmpty(file cryptoFile, class string) {
+	if d.mayBeEdited(file.path) { // The file keeps the place for a copy.
+		d.gaps.add("", finding.Doubt(file.path), finding.EmptyCertificate)
+		return
+	}
+	d.mistakef(finding.Finding{
+		Rule: finding.EmptyCertificate, Place: file.from, Certain: true,
+		Subject: finding.Subject{Class: class, Name: file.path},
+	}, "%.200q is empty: store the %s as PEM or DER, or correct the URL", file.url, class)
+}
+
 func (d *Domain) reportContent(file cryptoFile, class, expected string) {
 	d.mistakef(finding.Finding{
-		Rule: finding.InvalidCertificate, Place: file.from, Certain: true,
+		Rule: finding.InvalidCertificate, Place: file.from, Certain: !d.mayBeEdited(file.path),
 		Subject: finding.Subject{Class: class, Name: file.path},
 		Remedy:  "store a complete one as PEM or DER, or correct the URL",
 	}, "%.200q has no %s", file.url, expected)
@@ -118,7 +132,8 @@ func (d *Domain) reportContent(file cryptoFile, class, expected string) {
 func (d *Domain) checkPair(name string, key, certificates cryptoFile) {
 	if certificate.Mismatch(key.File, certificates.File) {
 		d.mistakef(finding.Finding{
-			Rule: finding.KeyMismatch, Place: key.from, Certain: true,
+			Rule: finding.KeyMismatch, Place: key.from,
+			Certain: !d.mayBeEdited(key.path) && !d.mayBeEdited(certificates.path),
 			Subject: finding.Subject{Name: key.path + " " + certificates.path},
 			Remedy:  "store the certificate together with its own key",
 		}, "the key %.200q does not match the certificate %.200q in idcred %.200q of domain %s",
@@ -126,15 +141,22 @@ func (d *Domain) checkPair(name string, key, certificates cryptoFile) {
 	}
 }
 
-func (d *Domain) checkDates(file cryptoFile) {
-	if _, isKnown := d.certificates[file.path]; isKnown || file.Period == (certificate.Period{}) {
+// checkDates records the file of a certificate. Several certificates can share a file, and one use of them counts.
+func (d *Domain) checkDates(name string, file cryptoFile) {
+	known, isKnown := d.certificates[file.path]
+	if file.Period == (certificate.Period{}) || (isKnown && !known.IsUnused) {
 		return
 	}
-	use := certificate.Use{URL: file.url, Place: file.from.String(), Period: file.Period}
+	isUnused := !d.mayUseCertificate(name)
+	if isKnown && isUnused {
+		return
+	}
+	use := certificate.Use{URL: file.url, Place: file.from.String(), Period: file.Period, IsUnused: isUnused}
 	d.certificates[file.path] = use
 	if problem := use.Problem(d.Now); problem != "" && !d.Now.IsZero() {
 		d.mistakef(finding.Finding{
-			Rule: finding.CertificateDates, Place: file.from, Certain: use.IsExpired(d.Now),
+			Rule: finding.CertificateDates, Place: file.from,
+			Certain: use.HarmsAt(d.Now) && !d.mayBeEdited(file.path),
 			Subject: finding.Subject{Name: file.path},
 		}, "%s", problem)
 	}
@@ -151,7 +173,7 @@ func (d *Domain) checkReplacement(in filetree.Area, url, path string) {
 		remedy = "rename one key"
 	}
 	d.mistakef(finding.Finding{
-		Rule: finding.ReplacedCertificate, Place: file.Replacement.By, Certain: true, Remedy: remedy,
+		Rule: finding.ReplacedCertificate, Place: file.Replacement.By, Certain: !d.mayBeEdited(path), Remedy: remedy,
 		Subject: finding.Subject{Name: path + " " + file.Replacement.By.Name},
 	}, "domain %s uses %.200q, but a second Secret replaces that file of Secret %s",
 		d.domain, url, file.Replacement.Of.Name)

@@ -26,7 +26,9 @@ func (d *Domain) Finish(sources []Source) {
 			d.crypto.addCommand(s.Command, true)
 		}
 	}
+	d.texts = append(d.texts, d.generated)
 	for _, source := range sources {
+		d.texts = append(d.texts, source.Text)
 		file := commandFile{Domain: d, Source: source}
 		for s := range command.Objects(source.Text) {
 			if d.Stopped() {
@@ -68,7 +70,7 @@ func (f *commandFile) check(s command.Statement) {
 	}
 	if s.Word(0) == "import-package" && !f.readPackages[s.Word(1)] {
 		f.incomplete = true // The gateway may import the package without import-execute.
-		f.noteHiddenCommands(f.PlaceOf(s.Line))
+		f.noteHiddenCommands()
 	}
 	if !s.IsObject {
 		disables := s.Word(0) == "admin-state" && s.Word(1) == "disabled"
@@ -120,7 +122,7 @@ func (f *commandFile) checkExit(s command.Statement) (settings int) {
 	switch {
 	case f.doubtful > 0:
 	case next >= 0:
-		mistake.Place, mistake.Certain = f.PlaceOf(s.Line), true
+		mistake.Place, mistake.Certain = f.PlaceOf(s.Line), !f.mayEditCommands(f.domain)
 		f.mistakef(mistake, "%s %.200q is not closed before %s %.200q begins",
 			s.Word(0), s.Word(1), s.Settings[next].Word(0), s.Settings[next].Word(1))
 	case isUnfinished && s.WordCount <= command.MaxObjectWords: // No record shows whether a gateway keeps the object.
@@ -139,10 +141,10 @@ func (f *commandFile) checkCommand(object, c command.Command, enabled bool) {
 	switch name := c.Word(0); {
 	case name == "%if%" && (f.doubtful > 0 || c.Word(1) != "available"):
 		f.doubtful++
-		f.noteHiddenCommands(f.PlaceOf(c.Line))
+		f.noteHiddenCommands()
 	case name == "%else%":
 		f.doubtful = max(f.doubtful, 1)
-		f.noteHiddenCommands(f.PlaceOf(c.Line))
+		f.noteHiddenCommands()
 	case name == "%endif%":
 		f.doubtful = max(f.doubtful-1, 0)
 	case enabled && f.doubtful == 0 && !c.Unclosed:
@@ -161,7 +163,7 @@ func (f *commandFile) checkCharacters(c command.Command) {
 		at := f.PlaceOf(c.Line)
 		f.hasConflict = true
 		f.mistakef(finding.Finding{
-			Rule: finding.ConflictMarker, Place: at, Certain: true,
+			Rule: finding.ConflictMarker, Place: at, Certain: !f.mayEditCommands(f.domain),
 			Subject: finding.Subject{Domain: f.domain, Name: at.Key},
 		}, "the line is a conflict marker of a merge: resolve the conflict")
 	}

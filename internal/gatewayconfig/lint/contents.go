@@ -50,6 +50,7 @@ func (d *Domain) enqueue(file reachedFile) {
 func isWithinLocal(name string) bool { return name != ".." && !strings.HasPrefix(name, "../") }
 
 func (d *Domain) checkContents() {
+	d.namedByCommands = maps.Clone(d.reached)
 	d.checkQueue()
 	d.mayNotRun = true
 	for _, file := range d.optionalQueue {
@@ -59,30 +60,45 @@ func (d *Domain) checkContents() {
 }
 
 func (d *Domain) checkQueue() {
-	for ; len(d.queue) > 0 && d.parseCost <= d.MaxParseCost && !d.Stopped(); d.queue = d.queue[1:] {
-		d.checkContent(d.queue[0])
+	for ; len(d.queue) > 0 && !d.Stopped(); d.queue = d.queue[1:] {
+		if d.parseCost <= d.MaxParseCost {
+			d.checkContent(d.queue[0])
+		}
+		if d.parseCost > d.MaxParseCost {
+			d.noteUnreadFile(d.queue[0])
+		}
 	}
 }
 
+// noteUnreadFile records that the mistakes or the imports of a file are unknown.
+func (d *Domain) noteUnreadFile(file reachedFile) {
+	d.gaps.add(d.domain, localURL(file.name), finding.FileSyntax, finding.MissingImport)
+}
+
 func (d *Domain) checkContent(file reachedFile) {
-	entry, name := d.Files.Entries[filetree.Local.Path(d.domain, file.name)], localURL(file.name)
+	own := filetree.Local.Path(d.domain, file.name)
+	entry, name := d.Files.Entries[own], localURL(file.name)
+	var namedFile string
+	if d.namedByCommands[file] {
+		namedFile = name
+	}
 	result := d.parse(entry, file, finding.Warning)
 	if result.Mistake.Line > 0 {
 		d.mistakef(finding.Finding{
 			Rule: finding.FileSyntax, Place: placeIn(entry, result.Mistake.Line),
-			Certain: !d.mayNotRun,
+			Certain: !d.mayNotRun && !d.mayBeEdited(own), NamedFile: namedFile,
 			Subject: finding.Subject{Domain: d.domain, Name: name}, Remedy: "correct the file",
 		}, "%s: %s", nameAt(entry, name, result.Mistake.Line), result.Mistake.Cause)
 	}
 	if !result.HasAllImports && (file.format == syntax.XML || file.format == syntax.Script) {
-		d.gaps.add(d.domain, name, finding.FileSyntax, finding.MissingImport)
+		d.noteUnreadFile(file)
 	}
 	for _, imported := range result.Imports {
 		if missing := d.follow(file, imported); missing != "" {
 			isNeeded := !imported.Optional && !d.mayNotRun
 			mayGet := func(spelling string) bool { return d.mayGetFile(filetree.Local, spelling) }
 			d.mistakef(finding.Finding{
-				Rule: finding.MissingImport, Place: placeIn(entry, imported.Line),
+				Rule: finding.MissingImport, Place: placeIn(entry, imported.Line), NamedFile: namedFile,
 				Certain: isNeeded && !slices.ContainsFunc(spellings(file.format, missing), mayGet),
 				Subject: finding.Subject{Domain: d.domain, Name: localURL(missing)},
 			}, "%s: %s", nameAt(entry, name, imported.Line), d.describeMissing(missing))

@@ -118,23 +118,31 @@ func TestAFindingNamesTheFileAndTheLine(t *testing.T) {
 func TestOtherSourcesMayAddOrChangeFiles(t *testing.T) {
 	local := files{"a.xsl": importing("absent.xsl"), "b.xsl": "<a>"}
 	const certain = "error missing-import local:///absent.xsl, error file-syntax local:///b.xsl"
-	const doubtful = "note missing-import local:///absent.xsl, warning file-syntax local:///b.xsl"
+	const mayAdd = "note missing-import local:///absent.xsl, error file-syntax local:///b.xsl"
+	const mayEdit = "note missing-import local:///absent.xsl, warning file-syntax local:///b.xsl"
+	const folder = " /opt/ibm/datapower/drouter/local"
 	for spec, want := range map[string]string{
-		"image: own": "note missing-import local:///absent.xsl, error file-syntax local:///b.xsl",
-		`initCmds: ["echo hello", "ulimit -n 4096; sleep 1", "echo $HOSTNAME >/tmp/name"]`: certain,
-		`initCmds: ["cp /mnt/a /opt/ibm/datapower/drouter/local"]`:                         doubtful,
-		`initCmds: ["sed -i s/a/b/ $LOCAL/a.xsl"]`:                                         doubtful,
-		`initCmds: ["true && ./prepare"]`:                                                  doubtful,
-		`initCmds: ["A=b /mnt/prepare"]`:                                                   doubtful,
-		`initCmds: ["curl https://example.com | sh"]`:                                      doubtful,
-		`initCmds: ["if sudo timeout 5 /mnt/prepare; then true; fi"]`:                      doubtful,
-		`initCmds: ["sed -i s/a/b/ $(find / -name '*.xsl')"]`:                              doubtful,
-		`initCmds: [". /mnt/prepare"]`:                                                     doubtful,
-		"initCmds: [prepare]\nextraExe: [tools]":                                           doubtful,
-		"initCmds: [date]\nextraExe: [tools]":                                              certain,
+		"image: own": mayAdd,
+		`initCmds: ["echo hello", "ulimit -n 4096; sleep 1", "echo $HOSTNAME >/tmp/b.xsl"]`: certain,
+		`initCmds: ["cp /mnt/a` + folder + `"]`:                                             mayAdd,
+		`initCmds: ["cp /mnt/b.xsl` + folder + `/billing"]`:                                 mayAdd,
+		`initCmds: ["cp /mnt/*` + folder + `/shop"]`:                                        mayEdit,
+		`initCmds: ["sed -i s/a/b/ $LOCAL/a.xsl"]`:                                          mayAdd,
+		`initCmds: ["sed -i s/a/b/ \"${LOCAL}\"/b.xsl"]`:                                    mayEdit,
+		`initCmds: ["sed -i s/a/b/ ${ROOT}/local/$DOMAIN/?.xs[l]"]`:                         mayEdit,
+		`initCmds: ["cd` + folder + `/shop && sed -i s/a/b/ *"]`:                            mayEdit,
+		`initCmds: ["mkdir -p` + folder + `/shop\nrm /tmp/* # b.xsl"]`:                      mayAdd,
+		`initCmds: ["true && ./prepare"]`:                                                   mayAdd,
+		`initCmds: ["A=b /mnt/prepare"]`:                                                    mayAdd,
+		`initCmds: ["curl https://example.com | sh"]`:                                       mayAdd,
+		`initCmds: ["if sudo timeout 5 /mnt/prepare; then true; fi"]`:                       mayAdd,
+		`initCmds: ["sed -i s/a/b/ $(find / -name '*.xsl')"]`:                               mayEdit,
+		`initCmds: [". /mnt/prepare"]`:                                                      mayAdd,
+		"initCmds: [prepare]\nextraExe: [tools]":                                            mayEdit,
+		"initCmds: [date]\nextraExe: [tools]":                                               certain,
 	} {
 		in := domainWith(t, spec, "filter local:///a.xsl\nfilter local:///b.xsl", local)
-		in.ConfigMaps["tools"] = map[string][]byte{"prepare": []byte("true")}
+		in.ConfigMaps["tools"] = map[string][]byte{"prepare": []byte("render b.xsl")}
 		assert.Equal(t, want, subjects(in), spec)
 	}
 }

@@ -18,6 +18,8 @@ type cryptoObjects struct {
 	byName map[objectName]cryptoObject
 	// order has the names in the order of their first definition.
 	order []objectName
+	// ownMentions counts how often the commands that define a certificate contain its name.
+	ownMentions map[string]int
 }
 
 // cryptoObject is zero if the object is disabled, or if its settings are not certain.
@@ -33,6 +35,7 @@ type cryptoObject struct {
 func (o *cryptoObjects) add(name objectName, object cryptoObject) {
 	if o.byName == nil {
 		o.byName = map[objectName]cryptoObject{}
+		o.ownMentions = map[string]int{}
 	}
 	switch earlier, exists := o.byName[name]; {
 	case exists && earlier != object:
@@ -70,6 +73,11 @@ func (o *cryptoObjects) addCommand(c command.Command, runs bool) {
 		object.url, object.ignoresExpiration = c.Word(2), hasOption("ign")
 	}
 	o.add(objectName{class, c.Word(1)}, object)
+	if class == certificateClass && len(o.order) < maxNames {
+		for _, word := range c.Words {
+			o.ownMentions[c.Word(1)] += strings.Count(word.Text, c.Word(1))
+		}
+	}
 }
 
 func cryptoClassOf(word string) string {

@@ -18,10 +18,10 @@ import (
 // The table of rules gives the severity, unless a doubtful finding has one already.
 func (l *Linter) mistakef(f finding.Finding, format string, args ...any) {
 	traits := finding.TraitsOf(f.Rule)
-	switch f.Certain = f.Certain && !l.MayEditFiles; {
+	switch {
 	case !f.Certain:
 		f.Severity = cmp.Or(f.Severity, traits.Doubtful)
-		l.gaps.add(f.Subject.Domain, "uncertain "+f.Subject.Name, f.Rule)
+		l.gaps.add(f.Subject.Domain, finding.Doubt(f.Subject.Name), f.Rule)
 	case l.Strict:
 		f.Severity = traits.Certain
 	default:

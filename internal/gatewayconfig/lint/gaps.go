@@ -3,58 +3,53 @@
 package lint
 
 import (
-	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
-	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
-// maxGaps and maxCauseLength bound what a rollout record stores.
-const maxGaps, maxCauseLength = 1000, 200
+// cryptoRules are the rules that read the files of keys and certificates.
+var cryptoRules = []string{
+	finding.InvalidCertificate, finding.KeyMismatch, finding.CertificateDates, finding.EmptyCertificate,
+}
 
 // gaps collects the places in which the checks may miss mistakes.
 type gaps struct {
 	list []finding.Gap
 	has  map[finding.Gap]bool
-	// hiding counts the commands of each input that hide other commands.
-	hiding map[finding.Place]int
+	room finding.Room
+	// hiding counts the commands of each domain that hide other commands.
+	hiding map[string]int
 }
 
+// add records a gap for each rule. If a rule has no more room, one gap stands for all further gaps of that rule.
 func (g *gaps) add(domain, cause string, rules ...string) {
-	if len(rules) == 0 {
-		rules = []string{""}
-	}
 	for _, rule := range rules {
-		gap := finding.Gap{Domain: domain, Rule: rule, Cause: text.Cut(cause, maxCauseLength)}
-		if !g.has[gap] && len(g.list) <= maxGaps {
-			g.has[gap], g.list = true, append(g.list, gap)
+		gap := finding.Gap{Domain: domain, Rule: rule, Cause: finding.Cause(cause)}
+		if !g.has[gap] && !g.room.Take(rule) {
+			gap = finding.Gap{Rule: rule, Cause: finding.Limit}
+		}
+		if !g.has[gap] {
+			g.has[gap] = true
+			g.list = append(g.list, gap)
 		}
 	}
 }
 
-// noteHiddenCommands records a command behind which the checks cannot see, such as an include. The cause has neither
-// the line, which other edits change, nor the words, which may have a password.
-func (d *Domain) noteHiddenCommands(at finding.Place) {
-	at.Line = 0
-	d.gaps.hiding[at]++
-	d.gaps.add(d.domain, fmt.Sprintf("%d in %s", d.gaps.hiding[at], at))
-}
+// noteHiddenCommands records a command behind which the checks cannot see, such as an include. The gap has only the
+// number of such commands, because edits change their lines and the names of their ConfigMaps.
+func (d *Domain) noteHiddenCommands() { d.gaps.hiding[d.domain]++ }
 
 // Gaps says where the service may have mistakes that are not among the certain findings. Call it after all checks.
 func (l *Linter) Gaps() []finding.Gap {
-	if l.MayEditFiles {
-		l.gaps.add("", "initCmds")
-	}
-	if l.HasOtherSources {
-		l.gaps.add("", "other sources")
-	}
+	l.gaps.add("", finding.Limit, l.Report.Overflowing...)
 	if l.parseCost > l.MaxParseCost {
-		l.gaps.add("", finding.Limit, finding.FileSyntax, finding.MissingImport,
-			finding.InvalidCertificate, finding.KeyMismatch, finding.CertificateDates)
+		l.gaps.add("", finding.Limit, cryptoRules...)
 	}
-	if len(l.gaps.list) > maxGaps || l.Report.HasUnlistedWarnings() {
-		return []finding.Gap{{Cause: finding.Limit}}
+	all := slices.Clone(l.gaps.list)
+	for _, domain := range slices.Sorted(maps.Keys(l.gaps.hiding)) {
+		all = append(all, finding.Gap{Domain: domain, Cause: finding.HiddenCommands, Count: l.gaps.hiding[domain]})
 	}
-	return slices.Clone(l.gaps.list)
+	return all
 }

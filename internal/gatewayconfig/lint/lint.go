@@ -41,8 +41,11 @@ type Options struct {
 	Strict bool
 	// HasOtherSources is true if the gateway may get files or commands that no input shows.
 	HasOtherSources bool
-	// MayEditFiles is the result of [MayEditFiles]. It makes all mistakes doubtful.
+	// MayEditFiles is the result of [MayEditFiles]. It casts doubt on placeholders, and on the files that Scripts name.
 	MayEditFiles bool
+	// Scripts are initCmds and the programs of extraExe. If LacksPrograms is true, they may name any file.
+	Scripts       []string
+	LacksPrograms bool
 	// ReadScript is nil if scripts are not checked.
 	ReadScript syntax.ScriptReader
 	// MaxPackageBytes bounds the XML that is inspected. The objects of further packages count as unknown.
@@ -82,6 +85,12 @@ type Linter struct {
 	// named has the paths of the files of local: that are parsed already, or that are known to be no program.
 	named map[string]bool
 	gaps  gaps
+	edits edits
+	// packageFiles has the paths of the packages whose objects are known.
+	packageFiles map[string]bool
+	// searchedBytes counts the work of the search for the names of certificates.
+	searchedBytes   int
+	disabledDomains map[string]bool
 	// copied is the result of [copiedBy] for initCmds.
 	copied map[string][]filetree.Area
 	// hasHiddenCommands is true if the domain default has commands behind which the checks cannot see.
@@ -94,7 +103,8 @@ func New(o Options) *Linter {
 		Options: o, ports: newPortSearch(expose.TargetPorts(o.Spec)),
 		cryptoFiles: map[string]certificate.File{}, certificates: map[string]certificate.Use{},
 		visible: map[string][]string{}, named: map[string]bool{}, copied: copiedBy(o.Spec.InitCmds),
-		cryptoPaths: map[string]bool{}, gaps: gaps{has: map[finding.Gap]bool{}, hiding: map[finding.Place]int{}},
+		cryptoPaths: map[string]bool{}, gaps: gaps{has: map[finding.Gap]bool{}, hiding: map[string]int{}},
+		edits: editsOf(o), packageFiles: map[string]bool{}, disabledDomains: map[string]bool{},
 	}
 }
 
@@ -114,9 +124,14 @@ type Domain struct {
 	generated string
 	names     names
 	crypto    cryptoObjects
+	// texts has the commands, and the values of the packages. readable is the result of [Domain.readableFiles].
+	texts    []string
+	readable [][]byte
 	// queue has the reached files in the order in which they are parsed.
 	queue   []reachedFile
 	reached map[reachedFile]bool
+	// namedByCommands has the reached files that need no import.
+	namedByCommands map[reachedFile]bool
 	// optionalQueue has the files that only an optional import reaches. mayNotRun is true while they are parsed.
 	optionalQueue []reachedFile
 	mayNotRun     bool
@@ -154,7 +169,7 @@ func Remembers(s command.Statement) bool {
 func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place) {
 	if url := command.IncludedURL(s); url != "" && path.Base(url) != filetree.UsersFile {
 		d.incomplete = true
-		d.noteHiddenCommands(placeOf(s.Line))
+		d.noteHiddenCommands()
 	}
 	if url := command.TestedURL(s.Command); url != "" {
 		d.optional[url] = true
@@ -164,7 +179,7 @@ func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place
 		at := placeOf(c.Line)
 		if c.Unclosed {
 			d.mistakef(finding.Finding{
-				Rule: finding.UnclosedQuote, Place: at, Certain: true,
+				Rule: finding.UnclosedQuote, Place: at, Certain: !d.mayEditCommands(d.domain),
 				Subject: finding.Subject{Class: c.Word(0), Name: c.Word(len(c.Words) - 1)},
 			}, `a quote is not closed: add it, or write \" for a quote within a value`)
 			continue
@@ -204,6 +219,7 @@ func (d *Domain) checkPeering(at finding.Place, s command.Statement) {
 // define records the object that s may define.
 func (d *Domain) define(s command.Statement) {
 	d.noteVisibleDomains(s)
+	d.noteDisabledDomain(s)
 	if class := definedClass(s); class != "" {
 		d.defined[objectName{class, s.Word(1)}] = true
 	}
@@ -266,7 +282,7 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 	own := in.Path(d.domain, name)
 	if file := d.Files.Entries[own]; file.Secret && len(file.Data) == 0 {
 		d.mistakef(finding.Finding{
-			Rule: finding.InvalidValue, Place: file.From, Certain: true,
+			Rule: finding.InvalidValue, Place: file.From, Certain: !d.mayBeEdited(own),
 			Subject: finding.Subject{Name: file.From.Name + "/" + file.From.Key},
 		}, "is empty, but %s uses it: set a value", at)
 	}
@@ -275,7 +291,7 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 		return
 	}
 	if d.MayEditFiles && slices.Contains(d.copied[path.Base(name)], in) { // for example, a key from Vault
-		d.gaps.add(d.domain, "uncertain "+url, finding.MissingFile)
+		d.gaps.add(d.domain, finding.Doubt(url), finding.MissingFile)
 		return
 	}
 	f := finding.Finding{

@@ -22,12 +22,14 @@ type number struct {
 	isPort         bool
 	// isHandlerPort is true if no firmware accepts a word instead of the number.
 	isHandlerPort bool
+	// mayBeEdited is true if a script names the file that has the number.
+	mayBeEdited bool
 }
 
 // checkNumberOfCommand relies on drMgmt.xml, the management schema of the firmware: all settings whose names end in
 // port, timeout or size are numbers, except for wsdl-port.
 func (d *Domain) checkNumberOfCommand(at finding.Place, object, c command.Command) {
-	n := number{setting: c.Word(0), value: c.Word(1)}
+	n := number{setting: c.Word(0), value: c.Word(1), mayBeEdited: d.mayEditCommands(d.domain)}
 	switch kind := n.setting[strings.LastIndexByte(n.setting, '-')+1:]; {
 	case n.setting == "backend-url":
 		d.checkBackend(at, object.Word(1), n)
@@ -42,13 +44,14 @@ func (d *Domain) checkNumberOfCommand(at finding.Place, object, c command.Comman
 	d.checkNumber(at, object.Word(1), n)
 }
 
-func (d *Domain) checkNumbersOfObject(at finding.Place, object *objectexport.Element) {
+func (d *Domain) checkNumbersOfObject(at finding.Place, file string, object *objectexport.Element) {
 	for _, value := range object.Values {
 		isPort := value.Tag == "LocalPort" || value.Tag == "RemotePort"
 		if value.Tag == "BackendUrl" {
 			d.checkBackend(at, object.Name(), number{setting: value.Tag, value: value.Text})
 		} else if isPort || strings.HasSuffix(value.Tag, "Timeout") {
-			d.checkNumber(at, object.Name(), number{setting: value.Tag, value: value.Text, isPort: isPort})
+			n := number{setting: value.Tag, value: value.Text, isPort: isPort, mayBeEdited: d.mayBeEdited(file)}
+			d.checkNumber(at, object.Name(), n)
 		}
 	}
 }
@@ -58,7 +61,7 @@ func (d *Domain) checkBackend(at finding.Place, object string, url number) {
 	_, rest, _ := strings.Cut(url.value, "://")
 	if address, _, _ := strings.Cut(cmp.Or(rest, url.value), "/"); strings.Contains(address, "${") {
 		d.mistakef(finding.Finding{
-			Rule: finding.InvalidNumber, Place: at, Certain: true,
+			Rule: finding.InvalidNumber, Place: at, Certain: !d.MayEditFiles,
 			Subject: finding.Subject{Domain: d.domain, Class: url.setting, Name: object},
 		}, "the value of %s has a placeholder: replace it before you apply the file", url.setting)
 	}
@@ -73,7 +76,7 @@ func (d *Domain) checkNumber(at finding.Place, object string, n number) {
 		return // No record shows whether a gateway accepts a form such as 0x1f90.
 	}
 	f := finding.Finding{
-		Rule: finding.InvalidNumber, Place: at, Certain: true,
+		Rule: finding.InvalidNumber, Place: at, Certain: !n.mayBeEdited,
 		Subject: finding.Subject{Domain: d.domain, Class: n.setting, Name: object},
 	}
 	what := "the value of " + n.setting
@@ -82,6 +85,7 @@ func (d *Domain) checkNumber(at finding.Place, object string, n number) {
 	}
 	switch isDecimal := strings.Trim(n.value, "0123456789") == ""; {
 	case placeholder.MatchString(n.value):
+		f.Certain = !d.MayEditFiles
 		d.mistakef(f, "%.200s is a placeholder: replace it by a number before you apply the file", what)
 	case n.isPort && isDecimal, n.isHandlerPort:
 		d.mistakef(f, "%.200s is not a port: use a number up to 65535", what)

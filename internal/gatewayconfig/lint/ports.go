@@ -171,14 +171,7 @@ const maxOpenPorts = 256
 // spec opens without commands.
 func (l *Linter) CheckPorts(builtIn []int32) Ports {
 	listeners := l.listeners.All()
-	for _, clash := range listener.Clashes(listeners) {
-		if clash.Later.At == l.Service { // Point to the object that the user wrote.
-			clash.Earlier, clash.Later = clash.Later, clash.Earlier
-		}
-		l.Report.Warnf(clash.Later.At, finding.DuplicatePort,
-			"%q of domain %s and %q of domain %s both use port %d: change or disable one",
-			clash.Earlier.Title(), clash.Earlier.Domain, clash.Later.Title(), clash.Later.Domain, clash.Later.Port)
-	}
+	l.checkClashes(listeners)
 	ofSidecars := expose.SidecarPorts(l.Spec)
 	open := slices.Concat(managementPorts, builtIn, ofSidecars)
 	classes := map[int32]string{}
@@ -201,8 +194,19 @@ func (l *Linter) CheckPorts(builtIn []int32) Ports {
 	if l.listeners.IsComplete(listeners) && !l.HasOtherSources && !mayRunServer && !l.lacksCommands() {
 		ports.Unserved = l.checkExposedPorts(open)
 		ports.IsComplete = len(open) <= maxOpenPorts && !l.ports.hasUnknownObjects()
+	} else {
+		l.doubtExposedPorts(open)
 	}
 	return ports
+}
+
+// doubtExposedPorts records each target port of spec.expose that only something unknown can open.
+func (l *Linter) doubtExposedPorts(open []int32) {
+	for _, port := range expose.TargetPorts(l.Spec) {
+		if !slices.Contains(open, port) {
+			l.gaps.add("", finding.Doubt(strconv.Itoa(int(port))), finding.UnservedPort)
+		}
+	}
 }
 
 // checkExposedPorts warns of each target port of spec.expose on which nothing listens, and returns these ports.

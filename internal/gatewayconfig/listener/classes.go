@@ -97,6 +97,10 @@ var listenerClasses = []listenerClass{
 	{command: "logging target", name: "LogTarget", sockets: onPort(""), use: Outgoing},
 	{command: "mq-qm", name: "MQQM", sockets: onPort(""), use: Outgoing},
 	{command: "idg-mq-qm", name: "MQManager", sockets: onPort(""), use: Outgoing},
+	// These services have no port of their own, but open the ports of their handlers.
+	{command: "mpgw", name: "MultiProtocolGateway"},
+	{command: "apigw", name: "APIGateway"},
+	{command: "b2bgw", name: "B2BGateway"},
 	{command: "host-alias", name: classHostAlias},
 }
 

@@ -32,6 +32,9 @@ type Listener struct {
 	// Port is 0 if Use is [Outgoing].
 	Port int
 	Use  PortUse
+	// IsCertain is true if the gateway certainly tries to bind the port. It is false for an unused handler, and after a
+	// conditional command.
+	IsCertain bool
 	// At is where the object is defined, if the caller has given a place.
 	At finding.Place
 }
@@ -48,7 +51,8 @@ type Listeners struct {
 	// open is the object whose settings follow.
 	open *binder
 	// skipped is the number of open conditions since "%if% false".
-	skipped int
+	skipped    int
+	conditions conditions
 }
 
 type binderKey struct{ domain, class, name string }
@@ -61,7 +65,11 @@ type binder struct {
 	values map[string]string
 	// listed has the endpoints of a class with a list of them.
 	listed []endpoint
-	at     finding.Place
+	// handlers has the names of a service's handlers.
+	handlers []string
+	// isConditional is true if a command for the object may not run.
+	isConditional bool
+	at            finding.Place
 }
 
 type endpoint struct {
@@ -83,7 +91,7 @@ func (l *Listeners) AddCommandsAt(domain, text string, at finding.Place) {
 }
 
 // EndFile closes the object and the conditions that a file has left open.
-func (l *Listeners) EndFile() { l.open, l.skipped = nil, 0 }
+func (l *Listeners) EndFile() { l.open, l.skipped, l.conditions = nil, 0, conditions{} }
 
 // AddStatement reads the next statement of a file. at returns the place of a line.
 func (l *Listeners) AddStatement(domain string, s command.Statement, at func(line int) finding.Place) {
@@ -99,6 +107,7 @@ func (l *Listeners) AddStatement(domain string, s command.Statement, at func(lin
 
 // addCommand returns the object whose definition the command begins, or nil.
 func (l *Listeners) addCommand(domain string, c command.Command) *binder {
+	l.conditions.follow(c)
 	switch name := c.Word(0); {
 	case name == "%if%" && (l.skipped > 0 || c.Word(1) == "false"):
 		l.skipped++
@@ -108,6 +117,7 @@ func (l *Listeners) addCommand(domain string, c command.Command) *binder {
 	case name == "exit", name == "top":
 		l.open = nil
 	case l.open != nil:
+		l.open.isConditional = l.open.isConditional || l.conditions.doubtful > 0
 		l.open.apply(c)
 	case name == "no":
 		if class, name, _ := splitDefinition(command.Command{Words: c.Words[1:]}); class != nil {
@@ -174,6 +184,7 @@ func (l *Listeners) object(domain string, class *listenerClass, name string) *bi
 	if object.values == nil {
 		object.reset()
 	}
+	object.isConditional = object.isConditional || l.conditions.doubtful > 0
 	return object
 }
 
@@ -186,7 +197,7 @@ func (b *binder) set(property, value string) {
 	}
 }
 
-func (b *binder) reset() { b.values, b.listed = map[string]string{}, nil }
+func (b *binder) reset() { b.values, b.listed, b.handlers = map[string]string{}, nil, nil }
 
 func (b *binder) list(address, port string) {
 	const maxListed = 32
@@ -200,6 +211,10 @@ func (b *binder) apply(setting command.Command) {
 	switch name := setting.Word(0); {
 	case name == "reset":
 		b.reset()
+	case name == "front-protocol":
+		b.useHandler(setting.Word(1))
+	case name == "no" && setting.Word(1) == "front-protocol":
+		b.handlers = nil
 	case name == "listen-on":
 		b.list(setting.Word(1), setting.Word(2))
 	case name == "listener-rule" && setting.Word(7) != "on": // With "on", the rule uses a handler.
@@ -236,6 +251,9 @@ func (l *Listeners) AddObjectAt(domain string, e *objectexport.Element, at findi
 	object.at = at
 	object.reset()
 	for _, entry := range e.Children {
+		if entry.Tag == "FrontProtocol" {
+			object.useHandler(entry.Text)
+		}
 		object.list(entry.Value(localAddress), entry.Value(localPort))
 		if entry.Value("UseFrontProtocol") != "on" {
 			object.list(entry.Value("LocalEndpointHostname"), entry.Value("LocalEndpointPort"))
@@ -289,6 +307,7 @@ func (l *Listeners) IsComplete(all []Listener) bool {
 // All returns the listeners in the order in which their objects were first defined.
 func (l *Listeners) All() []Listener {
 	var all []Listener
+	used := l.usedHandlers()
 	for _, b := range l.objects {
 		for _, e := range b.endpoints() {
 			if len(all) == maxListeners {
@@ -298,6 +317,7 @@ func (l *Listeners) All() []Listener {
 			all = append(all, Listener{
 				Domain: b.domain, Command: b.class.command, Class: b.class.name, Name: b.name,
 				Address: address, Alias: alias, Port: e.port, Use: b.class.use, At: b.at,
+				IsCertain: b.isCertain(used),
 			})
 		}
 	}

@@ -20,10 +20,10 @@ func expiryObstacle(r Record, o Observation) string {
 	stable := r.Stable.Certificates
 	desired := r.Desired.Certificates
 	// One expired certificate must not keep another one from being renewed.
-	mayRenew := r.Stable.CryptoHash != r.Desired.CryptoHash ||
-		slices.ContainsFunc(stable, func(old certificate.Use) bool { return !slices.Contains(desired, old) })
+	isReplaced := func(old certificate.Use) bool { return !slices.ContainsFunc(desired, old.IsSame) }
+	mayRenew := r.Stable.CryptoHash != r.Desired.CryptoHash || slices.ContainsFunc(stable, isReplaced)
 	for _, use := range desired {
-		if !use.IsExpired(o.Now) {
+		if !use.HarmsAt(o.Now) {
 			continue
 		}
 		if adds(r, use) {
@@ -44,14 +44,15 @@ func StartedBeforeExpiry(pod rolloutstate.Pod, use certificate.Use) bool {
 	return !pod.Started.IsZero() && !use.IsExpired(pod.Started)
 }
 
-// adds reports whether the stable revision certainly lacks a certificate of the desired one.
+// adds reports whether the stable revision certainly does not use a certificate of the desired one.
 func adds(r Record, use certificate.Use) bool {
-	stable := r.Stable.Certificates
-	if len(stable) >= certificate.MaxUses && use.NotAfter >= stable[len(stable)-1].NotAfter {
+	used := slices.DeleteFunc(slices.Clone(r.Stable.Certificates), func(old certificate.Use) bool { return old.IsUnused })
+	if len(used) >= certificate.MaxUses && use.NotAfter >= used[len(used)-1].NotAfter {
 		return false // The record may have had no room for the certificate.
 	}
-	return !slices.ContainsFunc(stable, func(old certificate.Use) bool { return old.Period == use.Period }) &&
-		!mayHide(closedGaps(r), Mistake{Rule: finding.CertificateDates})
+	closed := finding.Closed(r.Stable.Gaps, r.Desired.Gaps)
+	return !slices.ContainsFunc(used, func(old certificate.Use) bool { return old.Period == use.Period }) &&
+		!mayHide(closed, finding.Spot{Rule: finding.CertificateDates})
 }
 
 // RestartObstacle returns why the gateways must not restart with the stable revision, or "". A rollout would be blocked

@@ -37,19 +37,33 @@ func obstacleAmong(added []Mistake, policy rolloutstate.Policy, replicas int32) 
 	return ""
 }
 
-// addedMistakes returns the mistakes that the desired revision has and the stable one certainly has not.
-func addedMistakes(r Record) (added []Mistake) {
+// addedMistakes returns the mistakes that the desired revision has and the stable one certainly has not. A return to the
+// previous revision may also bring back the mistakes with which that revision has served.
+func addedMistakes(r Record) []Mistake {
 	if r.Stable == nil || len(r.Stable.Spec) == 0 {
 		return nil // The mistakes of a revision that was recovered from running pods are unknown.
 	}
+	candidate := r.Desired
+	candidate.Mistakes = addedTo(*r.Stable, candidate)
+	if len(candidate.Mistakes) == 0 || !returnsToPrevious(r) {
+		return candidate.Mistakes
+	}
+	for i := range candidate.Mistakes {
+		candidate.Mistakes[i].Added = false // The mark is about the stable revision.
+	}
+	return addedTo(*r.Previous, candidate)
+}
+
+// addedTo returns the mistakes of a candidate that an earlier revision certainly has not.
+func addedTo(earlier, candidate Revision) (added []Mistake) {
 	known := map[string]bool{}
-	for _, mistake := range r.Stable.Mistakes {
+	for _, mistake := range earlier.Mistakes {
 		known[mistake.ID] = true
 	}
-	closed := closedGaps(r)
-	unmatched := slices.Clone(r.Stable.Mistakes)
-	for _, mistake := range r.Desired.Mistakes {
-		mayBeOld := mistake.Since > r.Stable.Checks || mayHide(closed, mistake)
+	closed := finding.Closed(earlier.Gaps, candidate.Gaps)
+	unmatched := slices.Clone(earlier.Mistakes)
+	for _, mistake := range candidate.Mistakes {
+		mayBeOld := mistake.Since > earlier.Checks || mayHide(closed, mistake.Spot)
 		if known[mistake.ID] || (mayBeOld && !mistake.Added) {
 			continue
 		}
@@ -79,17 +93,9 @@ func markAdded(r Record, rendered Revision) []Mistake {
 	return mistakes
 }
 
-// closedGaps returns the gaps of the stable revision in which the desired revision may show old mistakes. A gap that
-// both have hides the same mistakes in both, except that any change can shift what a limit hides.
-func closedGaps(r Record) []finding.Gap {
-	return slices.DeleteFunc(slices.Clone(r.Stable.Gaps), func(gap finding.Gap) bool {
-		return gap.Cause != finding.Limit && slices.Contains(r.Desired.Gaps, gap)
-	})
-}
-
 // mayHide reports whether one of the gaps could hide a mistake.
-func mayHide(gaps []finding.Gap, m Mistake) bool {
-	return slices.ContainsFunc(gaps, func(gap finding.Gap) bool { return gap.Covers(m.Rule, m.Domain) })
+func mayHide(gaps []finding.Gap, spot finding.Spot) bool {
+	return slices.ContainsFunc(gaps, func(gap finding.Gap) bool { return gap.Hides(spot) })
 }
 
 func causeFirst(m Mistake) string {
@@ -99,34 +105,35 @@ func causeFirst(m Mistake) string {
 	return m.Message + " (" + m.Place + ")"
 }
 
-// Refusal returns why a revision with these mistakes and gaps must not become the desired one, or "". Only a
-// mistake that neither the stable nor the desired revision has is a reason.
-func Refusal(r Record, mistakes []Mistake, gaps ...finding.Gap) string {
+// Refusal returns why a revision must not become the desired one, or "". next needs no template. Only a mistake that
+// neither the stable nor the desired revision has is a reason.
+func Refusal(r Record, next Revision) string {
 	deployed := r.Desired.Mistakes
-	r.Desired.Gaps = gaps
-	r.Desired.Mistakes = slices.DeleteFunc(slices.Clone(mistakes), func(m Mistake) bool {
+	next.Mistakes = slices.DeleteFunc(slices.Clone(next.Mistakes), func(m Mistake) bool {
 		return !m.Refused || slices.ContainsFunc(deployed, func(old Mistake) bool { return old.ID == m.ID })
 	})
+	r.Desired = next
 	if added := addedMistakes(r); len(added) > 0 {
 		return causeFirst(added[0])
 	}
 	return ""
 }
 
-// MarkerRefusal is [Refusal] for the markers of removed values. configMaps has the hashes of the new inputs.
+// MarkerRefusal is [Refusal] for the markers of removed values.
 //
 // A stable revision of an earlier edition lists no markers, so the desired revision shows which markers are new. The
 // exception is a return to the stable revision's ConfigMaps, which may have markers that the candidate has resolved.
-func MarkerRefusal(r Record, mistakes []Mistake, configMaps map[string]string, gaps ...finding.Gap) string {
-	mayBeReturn := r.Stable == nil || r.Stable.ConfigMaps == nil || maps.Equal(r.Stable.ConfigMaps, configMaps)
+func MarkerRefusal(r Record, next Revision) string {
+	mayBeReturn := r.Stable == nil || r.Stable.ConfigMaps == nil || maps.Equal(r.Stable.ConfigMaps, next.ConfigMaps)
 	var markers []Mistake
-	for _, m := range mistakes {
+	for _, m := range next.Mistakes {
 		if m.Rule == finding.RemovedValue {
-			m.Added = !mayBeReturn && m.Since <= r.Desired.Checks && !mayHide(r.Desired.Gaps, m)
+			m.Added = !mayBeReturn && m.Since <= r.Desired.Checks && !mayHide(r.Desired.Gaps, m.Spot)
 			markers = append(markers, m)
 		}
 	}
-	return Refusal(r, markers, gaps...)
+	next.Mistakes = markers
+	return Refusal(r, next)
 }
 
 // withLintError puts a lint error in front of the message, if the error can explain the rejection. The error names the

@@ -49,22 +49,24 @@ func TestARuleThatIsNewerThanTheStableRevisionBlocksNothing(t *testing.T) {
 
 func TestOnlyAChangeThatAddsAMistakeIsRefused(t *testing.T) {
 	mismatch := []Mistake{{ID: "a", Message: "wrong key", Since: 1, Refused: true}}
-	assert.Equal(t, "wrong key", Refusal(gatedChange(), mismatch))
-	assert.Empty(t, Refusal(gatedChange(), []Mistake{{ID: "b", Message: "bad script", Hidden: true}}))
-	assert.Empty(t, Refusal(Record{}, mismatch), "a new service, or one that has lost its record")
-	assert.Empty(t, Refusal(gatedChange(mismatch...), mismatch), "the mistake is deployed already")
+	next := Revision{Mistakes: mismatch}
+	assert.Equal(t, "wrong key", Refusal(gatedChange(), next))
+	assert.Empty(t, Refusal(gatedChange(), Revision{Mistakes: []Mistake{{ID: "b", Hidden: true}}}))
+	assert.Empty(t, Refusal(Record{}, next), "a new service, or one that has lost its record")
+	assert.Empty(t, Refusal(gatedChange(mismatch...), next), "the mistake is deployed already")
 
 	known, upgraded := gatedChange(), gatedChange()
 	known.Stable.Mistakes, upgraded.Stable.Checks = mismatch, 0
-	assert.Empty(t, Refusal(known, mismatch))
-	assert.Empty(t, Refusal(upgraded, mismatch))
+	assert.Empty(t, Refusal(known, next))
+	assert.Empty(t, Refusal(upgraded, next))
 }
 
 func TestNewRulesNeitherBlockAnOldMistakeNorReleaseABlockedOne(t *testing.T) {
 	const rule = finding.MissingImport
-	blocked, old := Mistake{ID: "blocked", Rule: rule, Since: 1}, Mistake{ID: "old", Rule: rule, Since: 2}
+	spot := finding.Spot{Rule: rule}
+	blocked, old := Mistake{ID: "blocked", Spot: spot, Since: 1}, Mistake{ID: "old", Spot: spot, Since: 2}
 	renamed := []finding.Gap{{Cause: "an optional import", Rule: rule}}
-	require.True(t, mayHide(renamed, blocked))
+	require.True(t, mayHide(renamed, spot))
 	r := Record{Stable: &Revision{Hash: "a", Spec: []byte("{}"), Checks: 1, Gaps: renamed}}
 	r.Desired = Revision{Hash: "b", Checks: 1, Mistakes: []Mistake{blocked}, Gaps: renamed}
 	blocked.Since = 2

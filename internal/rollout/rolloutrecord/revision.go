@@ -69,9 +69,7 @@ type Mistake struct {
 	Place string `json:"place,omitempty"`
 	// Message says what is wrong and what to do.
 	Message string `json:"message"`
-	// Rule and Domain decide which gaps can hide the mistake.
-	Rule   string `json:"rule,omitempty"`
-	Domain string `json:"domain,omitempty"`
+	finding.Spot
 	// Since is the first edition of the rules that finds the mistake.
 	Since int `json:"since,omitempty"`
 	// Added is true if an earlier edition has found that the stable revision lacks the mistake.

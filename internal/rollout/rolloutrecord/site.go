@@ -91,14 +91,21 @@ func takePlace(r Record, answers Answers) Record {
 	return r
 }
 
-// leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout.
+// leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout. A site change with an
+// obstacle waits also if the places are unlimited, and gives its place back while no pod has tried the change.
 func leavePlace(r Record, o Observation) Record {
 	var leaves bool
 	switch r.Place {
 	case rolloutstate.PlaceHeld:
+		isUntried := isSiteOnly(r) && !r.Rejection.Rejected() && o.allServe(r.Stable.Name)
+		if isUntried && obstacleOf(r, o).Rejected() {
+			r.Place = rolloutstate.PlaceAwaited
+			return r
+		}
 		leaves = !r.HasCandidate() && o.allServe(r.Desired.Name)
 	case rolloutstate.PlaceAwaited:
-		leaves = !r.HasCandidate() || !needsPlace(r, o) || cannotStart(r, o)
+		mayGoOn := !needsPlace(r, o) && !obstacleOf(r, o).Rejected()
+		leaves = !r.HasCandidate() || mayGoOn || cannotStart(r, o)
 	}
 	if leaves {
 		r.Place = rolloutstate.NoPlace
@@ -133,5 +140,5 @@ func MayTakePlace(r Record, o Observation) bool {
 		return false
 	}
 	state, _ := stateOf(r, o)
-	return state == rolloutstate.Waiting
+	return state == rolloutstate.Waiting && !obstacleOf(r, o).Rejected()
 }

@@ -4,6 +4,7 @@ package rolloutrecord
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
@@ -81,6 +82,17 @@ func isUndoable(before, after Revision) bool {
 		return false
 	}
 	return !haveSpecs(before, after) || podFieldsDiffer(before, after) || configMapsDiffer(before, after)
+}
+
+// returnsToPrevious reports whether the desired revision has the pod fields and the ConfigMaps of the previous one. An
+// undo may have written the exact version for a channel.
+func returnsToPrevious(r Record) bool {
+	if r.Previous == nil || !haveSpecs(*r.Previous, r.Desired) || configMapsDiffer(*r.Previous, r.Desired) {
+		return false
+	}
+	hasSameVersion := haveSameFirmware(*r.Previous, r.Desired) || ownSpec(r.Desired).Version == r.Previous.Firmware()
+	differs := func(field string) bool { return field != "version" || !hasSameVersion }
+	return !slices.ContainsFunc(editedFields(*r.Previous, r.Desired), differs)
 }
 
 // retireStable remembers the stable revision before a promotion replaces it.

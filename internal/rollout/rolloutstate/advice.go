@@ -45,6 +45,16 @@ func (p Plan) UndoCommand(service metav1.Object) string {
 	}
 }
 
+// ObstacleAdvice says why a site change cannot begin, and how the user can override that. It is empty without an
+// [Plan.Obstacle].
+func (p Plan) ObstacleAdvice(service metav1.Object) string {
+	if !p.Obstacle.Rejected() {
+		return ""
+	}
+	return "a site change cannot begin: " + p.Obstacle.Message + "; to override this check, run " +
+		Command("accept", service)
+}
+
 // RestoreCommand returns the command after which the operator restores the [Plan.BlockingSecrets], or "".
 func (p Plan) RestoreCommand(service metav1.Object) string {
 	tls, password := v1beta3.Peering{}.Secrets(service.GetName())

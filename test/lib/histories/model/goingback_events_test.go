@@ -47,6 +47,8 @@ const (
 	restart histories.Kind = "restart"
 	// moveClientPort edits only spec.expose.
 	moveClientPort histories.Kind = "move-client-port"
+	// removeMistake is an edit that removes the mistake with which the first release has served.
+	removeMistake histories.Kind = "remove-mistake"
 )
 
 var (
@@ -55,11 +57,12 @@ var (
 		histories.GoodFile, histories.GoodSpec, histories.Values, histories.Pin, histories.HoldSite,
 		histories.ReleaseSite, histories.Pause, histories.Resume,
 		renew, moveChannel, moveChannel, pinChannel, pinRunning, upgrade, restart, moveClientPort, histories.BadFile,
+		removeMistake, removeMistake,
 	}
 	// harmfulKinds are drawn only if a gate rejects them.
 	harmfulKinds = []histories.Kind{histories.BadFile, histories.BadResponse, histories.BadValues, badRenew}
 	// editKinds may be undone before the operator has seen them, or while they roll out.
-	editKinds = []histories.Kind{histories.GoodFile, histories.GoodSpec, histories.BadFile, upgrade}
+	editKinds = []histories.Kind{histories.GoodFile, histories.GoodSpec, histories.BadFile, upgrade, removeMistake}
 )
 
 // drawChanges returns what happens before an undo. The system comes to rest after each event but the last.
@@ -94,6 +97,8 @@ func (s *system) changeRelease(kind histories.Kind) {
 		s.inputs.renewal, s.inputs.hasBadSecret = s.now, kind == badRenew
 	case moveClientPort:
 		s.inputs.clientPort = s.now
+	case removeMistake:
+		s.inputs.file, s.inputs.hasIdleMistake = s.now, false
 	case moveChannel:
 		s.inputs.channel = newVersion
 	case pinChannel:

@@ -126,9 +126,25 @@ func (w *witness) judgePrevious(changes []change) (outcome, fault string) {
 	return "refused", ""
 }
 
+// repeatsUndo runs --to-revision=previous again after a drawn time, unless the return to the target is stable by then.
+func (w *witness) repeatsUndo(target *rolloutrecord.Revision) bool {
+	waits := []histories.Wait{histories.NoWait, histories.Briefly, histories.UntilPod}
+	w.await(waits[w.random.IntN(len(waits))])
+	isReturning := w.record.Previous != nil && w.record.Previous.Hash == target.Hash
+	return isReturning && w.restoreRevision(w.previousTarget())
+}
+
 // judgeResult restores the target, ends all faults and holds, and compares the gateways with those before a change.
 func (w *witness) judgeResult(target *rolloutrecord.Revision, undone change) string {
 	w.restoreRevision(target)
+	if w.repeatsUndo(target) && w.inputs.edited() != w.restored(*target) {
+		return "a repeated undo cancels its own return"
+	}
+	w.active = w.now
+	w.await(histories.UntilQuiet)
+	if w.set.plan.State == rolloutstate.Blocked {
+		return "the undo is blocked: " + w.set.plan.Verdict.Message
+	}
 	w.changeRelease(renew) // This corrects a bad Secret.
 	for _, kind := range []histories.Kind{histories.FixValues, histories.Resume, histories.Retry} {
 		w.carryOut(histories.Event{Kind: kind})
@@ -149,6 +165,7 @@ func (w *witness) judgeResult(target *rolloutrecord.Revision, undone change) str
 func goBack(t *testing.T, h histories.History, seed uint64) (outcome, fault string) {
 	w := &witness{system: newSystem(t, h.Shape, seed)}
 	w.inputs.specVersion, w.inputs.channel = channel, "10.6.0.0"
+	w.inputs.hasIdleMistake = seed%3 > 0
 	w.applyChartValues()
 	w.running = w.inputs.rendered()
 	w.settle()

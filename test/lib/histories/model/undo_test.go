@@ -15,17 +15,13 @@ import (
 
 // files names the content of the ConfigMaps.
 func (part usersPart) files() string {
-	return fmt.Sprint(part.file, part.moved, "/", part.flaw, "/", part.response)
+	return fmt.Sprint(part.file, part.moved, "/", part.flaw, "/", part.response, part.hasIdleMistake)
 }
 
 // pruneCopies keeps the copies of ConfigMaps as the store does. A copy that is gone returns only with a deployment.
 func (s *system) pruneCopies() {
 	needed := map[string]bool{}
-	kept := []*rolloutrecord.Revision{s.record.Stable}
-	if !s.hibernating {
-		kept = append(kept, s.record.Previous)
-	}
-	for _, revision := range kept {
+	for _, revision := range []*rolloutrecord.Revision{s.record.Stable, s.record.Previous} {
 		if revision != nil {
 			needed[s.inputsOf(*revision).files()] = true
 		}
@@ -54,8 +50,13 @@ func (s *system) plainTarget() *rolloutrecord.Revision {
 	return s.ifRestorable(rolloutrecord.UndoTarget(s.record))
 }
 
-// previousTarget is [system.plainTarget] for --to-revision=previous.
+// previousTarget is [system.plainTarget] for --to-revision=previous. A begun return goes on.
 func (s *system) previousTarget() *rolloutrecord.Revision {
+	previous := s.record.Previous
+	hasBegun := previous != nil && len(previous.Spec) > 0 && s.restored(*previous) == s.inputs.edited()
+	if hasBegun && s.plainTarget() != nil && !s.namesAbsentInput && !s.inputLost {
+		return previous
+	}
 	return cmp.Or(s.plainTarget(), s.ifRestorable(s.record.Previous))
 }
 
