@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -298,11 +297,6 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 		if err := r.Client.Status().Patch(ctx, wanted, client.MergeFrom(current)); err != nil {
 			return fmt.Errorf("update the status of rollout %s: %w", current.Name, err)
 		}
-	}
-	before := meta.FindStatusCondition(current.Status.Conditions, datapower.ConditionProgressing)
-	if step.Stopped && (before == nil || before.Status == metav1.ConditionTrue || before.Reason != step.Reason) {
-		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s",
-			text.OneLine(step.Message, text.MaxNote))
 	}
 	return r.removeRetriedVerdict(ctx, current, state.Plan.Policy)
 }

@@ -51,6 +51,7 @@ type look struct {
 func (r *Reporter) Forget(name types.NamespacedName) {
 	r.looks.Forget(name)
 	r.clientServices.Forget(name)
+	r.announcedStops.Forget(name)
 }
 
 // foreignGateways returns the gateways of another operator, and the time until the next look, or 0.

@@ -43,6 +43,11 @@ func haltsOf(in Input, r rollout) problems {
 	return nil
 }
 
+// siteObstacleWarnings says why a site change cannot begin. The user has changed nothing, so the service stays ready.
+func siteObstacleWarnings(in Input) problems {
+	return warn(datapower.WarningConfiguration, text.OneLine(planOf(in).ObstacleAdvice(in.Service), maxTextBytes))
+}
+
 // unfinishedRollout returns the DataPowerRollout of the newest revision, or nil if it is complete.
 func unfinishedRollout(in Input, plan rolloutstate.Plan) *v1beta1.DataPowerRollout {
 	for i, rollout := range in.Rollouts {

@@ -131,7 +131,7 @@ func problemsOf(in Input, r rollout) (found, mayPass problems) {
 		moveWarnings(in, r), controlWarnings(in), objectWarnings(in), in.observed, certificateWarnings(in),
 		sidecarWarnings(in, halts),
 		warn(datapower.WarningCRD, slices.Concat(foreignDefinitions(in), missingKinds(in))...),
-		held.with(severityWarning), pauseWarnings(in, halts),
+		held.with(severityWarning), pauseWarnings(in, halts), siteObstacleWarnings(in),
 		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...),
 		warn(datapower.WarningInsecure, slices.Concat(advisories(in), peeringWarnings(in), cryptoWarnings(in))...),
 		warn(datapower.WarningConfiguration,

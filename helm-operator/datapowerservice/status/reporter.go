@@ -57,6 +57,7 @@ type Reporter struct {
 	looks       memory.Map[look]
 
 	clientServices memory.Map[clientService]
+	announcedStops memory.Map[announcedStop]
 }
 
 // ConditionTypes are the types of the conditions that [Reporter.Report] computes.
@@ -121,7 +122,8 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	in.observed = slices.Concat(warn(datapower.WarningPeeringUnhealthy, PeeringFault(monitor)),
 		warn(datapower.WarningNotExposed, slices.Concat(ofRoutes, ingress, []string{ofAddress, ofHeadless})...),
 		r.furtherWarnings(in), ofScaling)
-	computed := Compute(withProblems(in, objects))
+	in = withProblems(in, objects)
+	computed := Compute(in)
 	computed.RequeueAfter = delay.Soonest(computed.RequeueAfter, untilRoutesChange, untilAddressChanges, untilNextLook)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&computed)
 	if err != nil {
@@ -135,6 +137,10 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if len(in.ForeignDefinitions) == 0 { // A foreign CRD drops status.change, so the event would be repeated.
 		report.Events = append(changeEvents(service.Status.Change, computed.Change), report.Events...)
 	}
+	announced := r.announcedStops.Get(cr)
+	var stops []kind.Event
+	*announced, stops = stopEvents(in, *announced)
+	report.Events = append(report.Events, stops...)
 	if sizes.RequeueAfter > 0 {
 		report.AfterWrite = func(ctx context.Context) error { return r.Claims.Expand(ctx, sizes) }
 	}

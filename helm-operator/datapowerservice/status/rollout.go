@@ -72,6 +72,9 @@ func rolloutOf(in Input) rollout {
 		if rolloutstate.PauseRequested(in.Service) {
 			return rollout{complete: true, message: message + ", a site change waits because the rollout is paused"}
 		}
+		if written.Obstacle.Rejected() {
+			return rollout{complete: true, message: message + ", a site change cannot begin"}
+		}
 		return rollout{complete: true, message: message + ", a site change waits for its turn"}
 	case desired == 0 && written.HoldsChange():
 		return rollout{changing: true, updating: true, message: message + ", a change waits for the next start"}
