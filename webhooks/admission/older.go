@@ -66,7 +66,7 @@ func (o olderWrite) isExempt() bool {
 	return o.service.GetDeletionTimestamp() != nil || conversion.Incomplete(o.service) || wasIncomplete
 }
 
-// validateConverted validates the mounts and the exposure, which no older version shows.
+// validateConverted validates the mounts, the exposure and the crypto mode, which no older version shows.
 func (o olderWrite) validateConverted(whole *unstructured.Unstructured) findings {
 	svc, raw := typed(whole)
 	if svc == nil {

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -56,13 +57,14 @@ func (w *Webhooks) validate(ctx context.Context, kind Kind, request admission.Re
 	})
 }
 
-// validateEffective validates the mounts and the exposure, which depend on the chart values. raw and old are the JSON
-// of svc and was. was is nil for a creation.
+// validateEffective validates the mounts, the exposure and the crypto mode, which depend on the chart values. raw and
+// old are the JSON of svc and was. was is nil for a creation.
 func (w *Webhooks) validateEffective(svc, was *v1beta3.DataPowerService, raw, old []byte) findings {
 	effective := w.effective(svc, raw)
 	effectiveBefore := w.effective(was, old)
 	exposureErrs, warnings := validation.Exposure(effective, effectiveBefore)
-	errs := append(validation.Mounts(effective, effectiveBefore), exposureErrs...)
+	errs := slices.Concat(
+		validation.Mounts(effective, effectiveBefore), exposureErrs, validation.CryptoMode(effective, effectiveBefore))
 	if len(errs) > 0 {
 		config.NameChartValues(errs, specOf(svc), specOf(effective))
 	}

@@ -19,8 +19,8 @@ func TestAServiceReportsWhatItsGatewaysSayWithoutMonitoredPeering(t *testing.T) 
 		s.Apply(env.Monitor(name, "{lifecycleDebounceMs: 1000}"))
 	}
 	before := shared.Fleet.Requests().Last()
-	s.Apply(env.Peered("gw", 1, "cryptoMode: fips-140-3-l1"))
-	s.Apply(env.Service("off", "cryptoMode: fips-140-3-l1"))
+	s.Apply(env.Peered("gw", 1, "cryptoMode: fips-140-3-l1", "image: example.com/fips:1"))
+	s.Apply(env.Service("off", "cryptoMode: fips-140-3-l1", "image: example.com/fips:1"))
 	// A simulated pod is ready before its gateway runs. On a busy machine the operator's few attempts are over by then.
 	s.Eventually("the gateways run", func() bool { return len(shared.Fleet.ServiceInstances(s.Namespace, "gw")) == 3 })
 	s.Kubectl("annotate", "dpm", "gw", "datapower.ibm.com/inspect=now")

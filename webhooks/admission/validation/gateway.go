@@ -12,7 +12,7 @@ func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 		f.warn(specPath.Child("rbm",
 			"passwordHashAlgorithm"), "may lock users out: cryptoMode "+v1beta3.CryptoModeFIPS+" does not support md5")
 	}
-	if spec.CryptoMode == v1beta3.CryptoModeFIPS && spec.Image == "" {
+	if lacksFIPSImage(spec) {
 		f.warn(specPath.Child("cryptoMode"),
 			"probably has no effect: the service is not Ready while a gateway reports another mode")
 	}
@@ -20,6 +20,22 @@ func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 	if spec.CreateServiceBinding != "" {
 		f.warn(specPath.Child("createServiceBinding"), "is ignored: this operator creates no DataPowerServiceBinding")
 	}
+}
+
+func lacksFIPSImage(spec *v1beta3.DataPowerServiceSpec) bool {
+	return spec.CryptoMode == v1beta3.CryptoModeFIPS && spec.Image == ""
+}
+
+// CryptoMode refuses a request that newly brings FIPS mode without an image. Both fields can come from the chart values,
+// so svc and old must have their effective specs. old is nil for a creation.
+func CryptoMode(svc, old *v1beta3.DataPowerService) field.ErrorList {
+	if svc.DeletionTimestamp != nil || !lacksFIPSImage(&svc.Spec) || (old != nil && lacksFIPSImage(&old.Spec)) {
+		return nil
+	}
+	f := &findings{}
+	f.forbidden(specPath.Child("cryptoMode"), "DataPower sets FIPS mode only for its next boot, so IBM's image "+
+		"would run without that mode: set spec.image to an image that starts in FIPS mode, or use the mode permissive")
+	return f.errors
 }
 
 // readOnlyRoot refuses a request that newly asks for a read-only root file system. old is nil for a creation.

@@ -78,7 +78,7 @@ func (l *Linter) admit(object manifest.Object) (*unstructured.Unstructured, *v1b
 		problems = append(problems, bySchema...)
 		if effective, err := l.chart.Decode(current); err == nil { // Otherwise the later checks report the error.
 			unfit, _ := validation.Exposure(effective, nil)
-			unfit = append(unfit, validation.Mounts(effective, nil)...)
+			unfit = slices.Concat(unfit, validation.Mounts(effective, nil), validation.CryptoMode(effective, nil))
 			storedSpec, _ := current.Object["spec"].(map[string]any)
 			effectiveSpec, _ := l.chart.EffectiveSpec(storedSpec) // Decode would have failed.
 			config.NameChartValues(unfit, storedSpec, effectiveSpec)
