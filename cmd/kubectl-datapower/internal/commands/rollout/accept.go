@@ -3,6 +3,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -63,7 +64,8 @@ type acceptable struct{ title, revision, reason, message string }
 // stopOf returns the stop of the rollout, or [ErrNotAcceptable].
 func stopOf(r revisions.Revisions) (acceptable, error) {
 	if plan := rolloutstate.PlanOf(r.Set); plan.Withheld != "" && r.Applied() {
-		return acceptable{"The change", plan.Withheld, plan.Verdict.Reason, plan.Verdict.Message}, nil
+		stop := cmp.Or(plan.Verdict, plan.Obstacle)
+		return acceptable{"The change", plan.Withheld, stop.Reason, stop.Message}, nil
 	}
 	if current := r.Current(); current != nil {
 		if stop := progressing(current); stop != nil && (slices.Contains(overridable, stop.Reason) || r.Rejected()) {

@@ -52,6 +52,8 @@ type progress struct {
 	awaitsOnlySite bool
 	// unchecked names the inputs whose changes the command cannot notice.
 	unchecked []string
+	// isCurrent is true if the status provably describes the present annotations and inputs.
+	isCurrent bool
 }
 
 // stoppedBy returns the progress of a stopped or paused rollout.
@@ -124,7 +126,8 @@ func appliedProgress(r revisions.Revisions) progress {
 	}
 	// Ready may be older than the StatefulSet. With a manual partition, some pods stay outdated on purpose.
 	outdated := r.Set.Status.UpdatedReplicas < r.Set.Status.Replicas && !r.Manual()
-	waits := rolloutstate.PlanOf(r.Set).State == rolloutstate.Waiting
+	plan := rolloutstate.PlanOf(r.Set)
+	waits := plan.State == rolloutstate.Waiting
 	allServe := ready.Status == metav1.ConditionTrue && !outdated && r.Set.Status.ReadyReplicas >= desired
 	stall := stallOf(r, step)
 	isAtRest := stall == nil && step.Reason == ""
@@ -143,6 +146,9 @@ func appliedProgress(r revisions.Revisions) progress {
 	case (outdated || waits) && rolloutstate.PauseRequested(r.Service):
 		p.stopName = datapower.ReasonRolloutPausedByUser
 		p.state, p.reason = statePaused, "Paused: to continue, run "+rolloutstate.Command("resume", r.Service)
+	case waits && plan.Obstacle.Rejected():
+		p.stopName = plan.Obstacle.Reason
+		p.state, p.reason = stateStopped, cli.Explain(plan.Obstacle.Reason, plan.ObstacleAdvice(r.Service))
 	case waits:
 		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
 	case allServe:

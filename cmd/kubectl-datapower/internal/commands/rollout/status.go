@@ -3,6 +3,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,7 +27,8 @@ var ErrTimeout = errors.New("the rollout is not complete")
 const (
 	// watchInterval is the time between two requests of rollout status --watch.
 	watchInterval = 2 * time.Second
-	// stoppedReadings in a row end a watch. Just after a correction, the status still shows the failure.
+	// stoppedReadings in a row end a watch, unless the status provably describes the present inputs. Just after a
+	// correction, the status still shows the failure.
 	stoppedReadings = 8
 )
 
@@ -68,7 +70,7 @@ func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name
 		}
 	}
 	switch {
-	case p.state == stateStopped, p.state == statePaused && f.watch:
+	case !p.isOutdated && (p.state == stateStopped || p.state == statePaused && f.watch):
 		return stopError(ctx, c, p)
 	case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
 		return timeoutError(p, f.timeout, err)
@@ -76,10 +78,10 @@ func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name
 	return err
 }
 
-// timeoutError is short, because the line Reason already says what the rollout waits for. If the service was never
-// read, that line is missing, and the error has the cause.
+// timeoutError is short, because the line Reason already says what the rollout waits for. If the last reading
+// has failed, that line is missing or outdated, and the error has the cause.
 func timeoutError(r reading, timeout time.Duration, cause error) error {
-	if r.Service == nil {
+	if r.Service == nil || r.isOutdated {
 		return fmt.Errorf("%w after %s: %w", ErrTimeout, timeout, cause)
 	}
 	return fmt.Errorf("%w after %s", ErrTimeout, timeout)
@@ -104,12 +106,18 @@ func followRollout(
 	steps := stepPrinter{out: o.Out}
 	stopped := 0
 	var watched check
+	var failures outage
 	err := wait.PollUntilContextCancel(ctx, watchInterval, true, func(ctx context.Context) (bool, error) {
 		next, err := readProgress(ctx, c, name, ignoreSiteChange)
-		if err != nil {
+		if err != nil && (last.Service == nil || ctx.Err() != nil) { // A wrong kubeconfig fails at once.
 			return false, err
 		}
+		if err != nil {
+			last.isOutdated = true
+			return false, failures.endure(err, time.Now(), o.ErrOut)
+		}
 		last = next
+		failures = outage{}
 		stopped++
 		if last.state == stateInProgress {
 			stopped = 0
@@ -118,7 +126,7 @@ func followRollout(
 		if plan.State == rolloutstate.Verifying {
 			watched = checkOf(plan)
 		}
-		isFinal := last.state == stateComplete || last.state == statePartial || last.rejects(watched)
+		isFinal := last.state == stateComplete || last.state == statePartial || last.rejects(watched) || last.hasVerdict()
 		isDone := !watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
@@ -127,6 +135,9 @@ func followRollout(
 	})
 	if last.Service == nil {
 		return last, err
+	}
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		err = cmp.Or(failures.last, err)
 	}
 	steps.finish()
 	writeProgress(o.Out, last.Revisions, last.progress)
@@ -137,6 +148,8 @@ func followRollout(
 type reading struct {
 	revisions.Revisions
 	progress
+	// isOutdated is true if a later reading has failed.
+	isOutdated bool
 }
 
 // check identifies one check of a revision by the rollout gate.
@@ -152,7 +165,17 @@ func (r reading) rejects(watched check) bool {
 	return isRejected && watched.revision != "" && watched == checkOf(plan)
 }
 
+// hasVerdict reports whether the operator has blocked or rejected exactly the present spec, annotations and inputs.
+// Other stops can be left over from the pods of an earlier change.
+func (r reading) hasVerdict() bool {
+	plan := rolloutstate.PlanOf(r.Set)
+	verdict := cmp.Or(plan.Verdict, plan.Obstacle)
+	return r.state == stateStopped && r.isCurrent && verdict.Rejected() && r.stopName == verdict.Reason
+}
+
 func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteChange bool) (reading, error) {
+	ctx, cancel := context.WithTimeout(ctx, readingTimeout)
+	defer cancel()
 	r, err := revisions.Read(ctx, c, name)
 	if err != nil {
 		return reading{}, err
@@ -162,7 +185,7 @@ func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteCha
 		p = completed(r)
 	}
 	p, err = withUnseenChanges(ctx, c, r, p)
-	return reading{r, p}, err
+	return reading{Revisions: r, progress: p}, err
 }
 
 func writeProgress(w io.Writer, r revisions.Revisions, p progress) {

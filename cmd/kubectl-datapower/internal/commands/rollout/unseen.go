@@ -109,6 +109,7 @@ func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions
 		return progress{state: stateInProgress}, err
 	}
 	if found.unseen == "" {
+		p.isCurrent = len(found.unchecked) == 0
 		p.unchecked = append(found.unchecked, ignoredFields(asked.IgnoreDrift)...)
 		return p, nil
 	}

@@ -30,14 +30,18 @@ import (
 var ErrNoRevision = errors.New("nothing to undo")
 
 func NewCommand(o cli.Options) *cobra.Command {
-	var yes bool
-	var selected selection
+	var asked request
 	const short = "Restore the spec and the ConfigMaps of an earlier revision"
 	cmd := o.Command("undo NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
 		c.Objects = client.WithFieldOwner(c.Objects, datapower.UndoFieldManager) // The webhook checks this name.
-		u, err := planUndo(ctx, c, name, selected)
+		u, err := planUndo(ctx, c, name, asked.selection)
 		if err != nil {
 			return err
+		}
+		if len(u.changed) == 0 {
+			fmt.Fprintf(o.Out, "%s/%s already has the spec and the ConfigMaps of %s, so nothing was changed. %s\n",
+				c.Namespace, name, u.target.title, revisions.NextStep(u.Service))
+			return nil
 		}
 		fmt.Fprint(cli.Verbatim(o.Out), u.diff)
 		for _, note := range u.notes {
@@ -46,14 +50,24 @@ func NewCommand(o cli.Options) *cobra.Command {
 		if err := u.check(ctx, c); err != nil {
 			return err
 		}
+		note, err := u.checkShared(ctx, c, asked)
+		if err != nil {
+			return err
+		}
+		if note != "" {
+			fmt.Fprintln(o.ErrOut, note)
+		}
 		if len(u.deleted) > 0 {
 			fmt.Fprintf(o.ErrOut, "The operator will delete these objects: %s.\n", strings.Join(u.deleted, ", "))
 		}
 		what := strings.Join(u.changed, " and ")
 		question := fmt.Sprintf("This changes %s of %s/%s, and %s.", what, c.Namespace, name,
 			u.consequence(u.target, !u.partial))
-		if !yes && !o.Confirmed(question) {
+		if !asked.yes && !o.Confirmed(question) {
 			return cli.ErrNotConfirmed
+		}
+		if _, err := u.checkShared(ctx, c, asked); err != nil { // A service may be newer than the question.
+			return err
 		}
 		if err := u.carryOut(ctx, c); err != nil {
 			return err
@@ -66,17 +80,20 @@ func NewCommand(o cli.Options) *cobra.Command {
 
 By default, the command returns to the stable revision, and so takes back the edits that are not stable yet. If there
 is no such edit, the command changes nothing and fails. With --to-revision=previous, the command then takes back the
-last edit that has become stable.
+last edit that has become stable. A repetition changes nothing until that return is stable, and then takes the return
+back.
 
 Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. The
 requests of the rollout gate go back with the revision. If a channel may give another firmware now, the command writes
 the exact version. Secrets and chart values are not restored.
 
 The command shows the difference, and asks first. It names the ports that will close, and the objects that will be
-deleted. If the revision cannot be restored, the command changes nothing and fails.`
-	cmd.Flags().Var(&selected, "to-revision",
+deleted. If the revision cannot be restored, or if another service uses a ConfigMap that would change, the command
+changes nothing and fails.`
+	cmd.Flags().Var(&asked.selection, "to-revision",
 		`a number from rollout history, or "previous" for the revision before the last edit`)
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "skip the confirmation prompt")
+	cmd.Flags().BoolVarP(&asked.yes, "yes", "y", false, "skip the confirmation prompt")
+	cmd.Flags().BoolVar(&asked.allowsShared, allowSharedFlag, false, "also restore ConfigMaps that other services use")
 	return cmd
 }
 
@@ -115,19 +132,38 @@ func planUndo(ctx context.Context, c cli.Clients, name string, selected selectio
 	return u.toSelected(ctx, c, selected)
 }
 
-// toSelected returns the plan for a value of --to-revision.
+// toSelected returns the plan for a value of --to-revision. The plan has no change if an earlier run has made it.
 func (u *undo) toSelected(ctx context.Context, c cli.Clients, selected selection) (*undo, error) {
 	if selected.number != 0 {
 		return u.to(ctx, c, func() (undoTarget, error) { return u.numberedTarget(selected.number) })
 	}
 	toStable, err := u.to(ctx, c, u.stableTarget)
+	isStable := errors.Is(err, ErrNoRevision)
 	switch {
-	case !errors.Is(err, ErrNoRevision):
-		return toStable, err
-	case selected.isPrevious:
+	case isStable && selected.isPrevious:
 		return u.to(ctx, c, u.previousTarget)
+	case isStable:
+		return nil, u.withWaysBack(ctx, c, err)
+	case selected.isPrevious:
+		if begun := u.begunReturn(ctx, c, toStable); begun != nil {
+			return begun, nil
+		}
 	}
-	return nil, u.withWaysBack(ctx, c, err)
+	return toStable, err
+}
+
+// begunReturn returns the rest of a return to the previous revision, or nil if the unstable edit is no such return. An
+// interrupted command has restored only the ConfigMaps. toStable may be nil.
+func (u *undo) begunReturn(ctx context.Context, c cli.Clients, toStable *undo) *undo {
+	rest, err := u.to(cli.WithoutWarnings(ctx), c, u.previousTarget)
+	if rest == nil || len(rest.restores) > 0 {
+		return nil
+	}
+	hasStableSpec := toStable != nil && toStable.after == u.Service
+	if errors.Is(err, ErrNoRevision) || (err == nil && hasStableSpec) {
+		return rest
+	}
+	return nil
 }
 
 // to returns a new plan for a target. It returns [ErrNoRevision] if there is nothing to change.

@@ -4,12 +4,14 @@ package manifest
 
 import (
 	"crypto/rand"
+	"fmt"
 	"strconv"
 	"strings"
 	"unicode"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resmap"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 
@@ -44,10 +46,21 @@ func checkLimits(folder string) error {
 	return nil
 }
 
-func buildKustomization(folder string) (build, error) {
+// kustomize runs Kustomize, which panics on some inputs, such as a comma in the name of a generator.
+func kustomize(files filesys.FileSystem, folder string) (_ resmap.ResMap, err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("the build of folder %s has crashed: %.200v: check the names and the fields in its "+
+				"kustomization, which kubectl kustomize cannot build either", folder, cause)
+		}
+	}()
 	options := krusty.MakeDefaultOptions()
 	options.Reorder = krusty.ReorderOptionLegacy // This is the order of kubectl.
-	resources, err := krusty.MakeKustomizer(options).Run(filesys.MakeFsOnDisk(), folder)
+	return krusty.MakeKustomizer(options).Run(files, folder)
+}
+
+func buildKustomization(folder string) (build, error) {
+	resources, err := kustomize(filesys.MakeFsOnDisk(), folder)
 	if err != nil {
 		return build{}, err
 	}

@@ -125,3 +125,11 @@ func TestAliasesAreLimitedInEachFormOfAPlugin(t *testing.T) {
 		}
 	}
 }
+
+func TestAPanicOfKustomizeBecomesAnErrorThatNamesTheFolder(t *testing.T) {
+	folder := folderWith(t, map[string]string{
+		"kustomization.yaml": `{namespace: shop, configMapGenerator: [{name: "a,b", literals: [c=d]}]}`,
+	})
+	_, err := buildKustomization(folder)
+	require.ErrorContains(t, err, "the build of folder "+folder+" has crashed")
+}

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
@@ -114,7 +113,7 @@ func (l Layer) buildsWithoutData(layers []Layer) bool {
 			}
 		}
 	}
-	_, err = krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, l.Folder)
+	_, err = kustomize(files, l.Folder)
 	return err == nil
 }
 
