@@ -44,8 +44,8 @@ var causes = map[string]string{
 		"peering, that makes the service invalid.",
 	finding.Overridden: "A command contradicts the spec.",
 	finding.DuplicatePort: "Two listeners have the same address and port. All domains and the management interfaces " +
-		"share the gateway's ports. The finding is doubtful for an unused handler, a conditional command, a host " +
-		"alias and a port below 1024.",
+		"share the gateway's ports. The finding is doubtful for an unused handler, a conditional command, a later " +
+		"include, a host alias and a port below 1024.",
 	finding.PeeringAddress: "A `gateway-peering` has no `local-address`.",
 	finding.UnusualSpace:   "A command has a no-break space or another invisible character outside of quotes.",
 	finding.UnusableAddress: "A listener has a fixed IP address, an undefined host alias, or a port below 1024 " +

@@ -72,6 +72,8 @@ func (u Use) Problem(now time.Time) string {
 		return fmt.Sprintf("the certificate %.200q "+format, u.URL, time.Unix(date, 0).UTC().Format(time.RFC3339))
 	}
 	switch {
+	case u.IsExpired(now) && u.IsUnused:
+		return describe("expired at %s, and nothing names it: remove or renew it", u.NotAfter)
 	case u.IsExpired(now):
 		return describe("expired at %s, so a gateway that starts or restarts "+effect+": renew it", u.NotAfter)
 	case now.Before(u.start()):

@@ -37,23 +37,27 @@ var storedSources = []string{"initCmds", "other sources"}
 // Cause returns a text as the cause of a gap.
 func Cause(whole string) string { return text.Cut(whole, maxCauseLength) }
 
-// Doubt returns the cause of the gap that a doubtful finding leaves. name is that of the finding's subject.
-func Doubt(name string) string { return Cause(doubtPrefix + name) }
+// Doubt returns the cause of the gap that a doubtful finding leaves. name is that of the finding's subject. The cause
+// has only a hash, because a subject can be a password in the wrong place.
+func Doubt(name string) string { return doubtPrefix + doubtHash(name) }
+
+// doubtHash is the hash of the cause that the editions up to 5 stored, which had the name itself.
+func doubtHash(name string) string { return datapower.ShortHash(Cause(doubtPrefix + name)) }
 
 // Spot says where a mistake is, and so which gaps can hide the mistake. Rollout records store it.
 type Spot struct {
 	Rule string `json:"rule,omitempty"`
 	// Domain is empty if the mistake belongs to no single domain.
 	Domain string `json:"domain,omitempty"`
-	// DoubtHash is a hash of the mistake's [Doubt], and FileHash is a hash of [Finding.NamedFile]. An empty hash fits
+	// DoubtHash is the hash in the mistake's [Doubt], and FileHash is a hash of [Finding.NamedFile]. An empty hash fits
 	// each gap.
 	DoubtHash string `json:"doubtHash,omitempty"`
 	FileHash  string `json:"fileHash,omitempty"`
 }
 
-// SpotOf returns the spot of a finding. It has only hashes, because a subject can be a password in the wrong place.
+// SpotOf returns the spot of a finding.
 func SpotOf(f Finding) Spot {
-	spot := Spot{Rule: f.Rule, Domain: f.Subject.Domain, DoubtHash: datapower.ShortHash(Doubt(f.Subject.Name))}
+	spot := Spot{Rule: f.Rule, Domain: f.Subject.Domain, DoubtHash: doubtHash(f.Subject.Name)}
 	if f.NamedFile != "" {
 		spot.FileHash = datapower.ShortHash(Cause(f.NamedFile))
 	}
@@ -75,7 +79,7 @@ func (g Gap) Hides(spot Spot) bool {
 	case g.isOfCommands():
 		return spot.Rule != RemovedValue // The search for markers reads every file, whatever the commands do.
 	case strings.HasPrefix(g.Cause, doubtPrefix):
-		return hasCause(spot.DoubtHash)
+		return g.Cause == doubtPrefix+spot.DoubtHash || hasCause(spot.DoubtHash)
 	}
 	return hasCause(spot.FileHash) // An unread file hides its own mistakes, and those of the files that it imports.
 }

@@ -84,9 +84,10 @@ func (d *Domain) checkContent(file reachedFile) {
 	}
 	result := d.parse(entry, file, finding.Warning)
 	if result.Mistake.Line > 0 {
+		mayBeCompleted := d.mayBeEdited(own) || d.mayCompleteLine(entry.Data, result.Mistake.Line)
 		d.mistakef(finding.Finding{
 			Rule: finding.FileSyntax, Place: placeIn(entry, result.Mistake.Line),
-			Certain: !d.mayNotRun && !d.mayBeEdited(own), NamedFile: namedFile,
+			Certain: !d.mayNotRun && !mayBeCompleted, NamedFile: namedFile,
 			Subject: finding.Subject{Domain: d.domain, Name: name}, Remedy: "correct the file",
 		}, "%s: %s", nameAt(entry, name, result.Mistake.Line), result.Mistake.Cause)
 	}

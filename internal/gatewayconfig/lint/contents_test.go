@@ -131,7 +131,13 @@ func TestOtherSourcesMayAddOrChangeFiles(t *testing.T) {
 		`initCmds: ["sed -i s/a/b/ \"${LOCAL}\"/b.xsl"]`:                                    mayEdit,
 		`initCmds: ["sed -i s/a/b/ ${ROOT}/local/$DOMAIN/?.xs[l]"]`:                         mayEdit,
 		`initCmds: ["cd` + folder + `/shop && sed -i s/a/b/ *"]`:                            mayEdit,
-		`initCmds: ["mkdir -p` + folder + `/shop\nrm /tmp/* # b.xsl"]`:                      mayAdd,
+		`initCmds: ["mkdir -p` + folder + `/shop\nrm /tmp/*\n# b.xsl"]`:                     mayAdd,
+		`initCmds: ["sed -i 's/ #a//; s/b/c/'` + folder + `/$d/${n}.{js,xsl}"]`:             mayEdit,
+		`initCmds: ["cd /opt/ibm/datapower/drouter; sed -i s/a/b/ ./local/shop/*"]`:         mayEdit,
+		`initCmds: ["sed -i s/a/b/ /opt/ibm/datapower/drouter/*/shop/b.xsl"]`:               mayEdit,
+		`initCmds: ["cp /mnt/b.xsl $LOCAL"]`:                                                mayEdit,
+		`initCmds: ["cp /mnt/*.xsl /tmp; touch` + folder + `/shop/c"]`:                      mayAdd,
+		`initCmds: ["echo $IP >` + folder + `/shop/ip; sleep $((2 * 3))"]`:                  mayAdd,
 		`initCmds: ["true && ./prepare"]`:                                                   mayAdd,
 		`initCmds: ["A=b /mnt/prepare"]`:                                                    mayAdd,
 		`initCmds: ["curl https://example.com | sh"]`:                                       mayAdd,
@@ -144,6 +150,14 @@ func TestOtherSourcesMayAddOrChangeFiles(t *testing.T) {
 		in := domainWith(t, spec, "filter local:///a.xsl\nfilter local:///b.xsl", local)
 		in.ConfigMaps["tools"] = map[string][]byte{"prepare": []byte("render b.xsl")}
 		assert.Equal(t, want, subjects(in), spec)
+	}
+}
+
+func TestAScriptMayReplaceAPlaceholderInAFileThatItDoesNotName(t *testing.T) {
+	const commands = "gatewayscript-location local:///a.js\nsource-http h\n port HTTP_PORT\nexit"
+	for script, want := range map[string]string{"\nlimit = @@LIMIT@@": "warning", "// @@LIMIT@@\n}": "error"} {
+		in := domainWith(t, "initCmds: [/mnt/prepare]", commands, files{"a.js": script})
+		assert.Equal(t, "note invalid-number h, "+want+" file-syntax local:///a.js", subjects(in))
 	}
 }
 

@@ -41,6 +41,13 @@ func (g *gaps) add(domain, cause string, rules ...string) {
 // number of such commands, because edits change their lines and the names of their ConfigMaps.
 func (d *Domain) noteHiddenCommands() { d.gaps.hiding[d.domain]++ }
 
+// noteInclude records unknown commands that run at this point, and that may add or change any object of the domain.
+func (d *Domain) noteInclude() {
+	d.incomplete = true
+	d.noteHiddenCommands()
+	d.listeners.NoteInclude(d.domain)
+}
+
 // Gaps says where the service may have mistakes that are not among the certain findings. Call it after all checks.
 func (l *Linter) Gaps() []finding.Gap {
 	l.gaps.add("", finding.Limit, l.Report.Overflowing...)

@@ -168,8 +168,7 @@ func Remembers(s command.Statement) bool {
 // Check checks the next statement. placeOf returns the place of a line.
 func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place) {
 	if url := command.IncludedURL(s); url != "" && path.Base(url) != filetree.UsersFile {
-		d.incomplete = true
-		d.noteHiddenCommands()
+		d.noteInclude()
 	}
 	if url := command.TestedURL(s.Command); url != "" {
 		d.optional[url] = true

@@ -58,6 +58,7 @@ func TestOnlyAListenerThatCertainlyOpensHasACertainMistake(t *testing.T) {
 			handler + serviceWith("b", "no front-protocol b"), conditional(handler) + service,
 			handler + conditional(service), handler + service + conditional(handlerOn("b", address)),
 			"%if% available a\n%else%\n" + handler + "%endif%\n" + service,
+			handler + service + "exec store:///a.cfg",
 			handler + service + "domain-settings\n admin-state disabled\nexit",
 		}
 		for _, commands := range slices.Concat(certain, doubtful) {

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
@@ -88,6 +89,8 @@ func (d *Domain) checkNumber(at finding.Place, object string, n number) {
 		f.Certain = !d.MayEditFiles
 		d.mistakef(f, "%.200s is a placeholder: replace it by a number before you apply the file", what)
 	case n.isPort && isDecimal, n.isHandlerPort:
+		isName := !unicode.IsDigit(rune(n.value[0])) // A script may replace a word such as HTTP_PORT.
+		f.Certain = f.Certain && (!isName || !d.MayEditFiles)
 		d.mistakef(f, "%.200s is not a port: use a number up to 65535", what)
 	}
 }

@@ -17,8 +17,8 @@ import (
 func (d *Domain) checkPackage(at finding.Place, p importpackage.Package) {
 	export := d.readPackage(at, p)
 	if export == nil || p.Policy != "" { // A deployment policy can drop or change any object.
-		d.incomplete, d.ports.hiddenCommands = true, true
-		d.noteHiddenCommands()
+		d.ports.hiddenCommands = true
+		d.noteInclude()
 		return
 	}
 	delete(d.ports.unreadPackages, [2]string{d.domain, p.Name})
@@ -40,8 +40,8 @@ func (d *Domain) checkPackage(at finding.Place, p importpackage.Package) {
 			d.DefinesPeering = true
 		}
 		if object.Tag == "ImportPackage" || object.Tag == "IncludeConfig" || object.Tag == listener.ClassAPIConnect {
-			d.incomplete, d.ports.hiddenCommands = true, true
-			d.noteHiddenCommands()
+			d.ports.hiddenCommands = true
+			d.noteInclude()
 		}
 		for _, url := range filetree.FilesOf(object) {
 			d.checkFile(at, url, command.IsKeyClass(object.Tag), false)

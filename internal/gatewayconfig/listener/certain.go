@@ -39,6 +39,20 @@ func (c *conditions) follow(next command.Command) {
 	}
 }
 
+// NoteInclude records that unknown commands run now, which may change each earlier object of a domain.
+func (l *Listeners) NoteInclude(domain string) {
+	if l.beforeInclude == nil {
+		l.beforeInclude = map[string]int{}
+	}
+	l.beforeInclude[domain] = len(l.objects)
+}
+
+func (l *Listeners) doubtObjectsBeforeIncludes() {
+	for i, object := range l.objects {
+		object.isConditional = object.isConditional || i < l.beforeInclude[object.domain]
+	}
+}
+
 func (b *binder) useHandler(name string) {
 	if len(b.handlers) < maxHandlers {
 		b.handlers = append(b.handlers, shortened(name))

@@ -32,8 +32,8 @@ type Listener struct {
 	// Port is 0 if Use is [Outgoing].
 	Port int
 	Use  PortUse
-	// IsCertain is true if the gateway certainly tries to bind the port. It is false for an unused handler, and after a
-	// conditional command.
+	// IsCertain is true if the gateway certainly tries to bind the port. It is false for an unused handler, after a
+	// conditional command, and before an include.
 	IsCertain bool
 	// At is where the object is defined, if the caller has given a place.
 	At finding.Place
@@ -53,6 +53,8 @@ type Listeners struct {
 	// skipped is the number of open conditions since "%if% false".
 	skipped    int
 	conditions conditions
+	// beforeInclude has the number of objects at the last include of each domain.
+	beforeInclude map[string]int
 }
 
 type binderKey struct{ domain, class, name string }
@@ -67,7 +69,7 @@ type binder struct {
 	listed []endpoint
 	// handlers has the names of a service's handlers.
 	handlers []string
-	// isConditional is true if a command for the object may not run.
+	// isConditional is true if a command for the object may not run, or if an unknown command may follow.
 	isConditional bool
 	at            finding.Place
 }
@@ -307,6 +309,7 @@ func (l *Listeners) IsComplete(all []Listener) bool {
 // All returns the listeners in the order in which their objects were first defined.
 func (l *Listeners) All() []Listener {
 	var all []Listener
+	l.doubtObjectsBeforeIncludes()
 	used := l.usedHandlers()
 	for _, b := range l.objects {
 		for _, e := range b.endpoints() {

@@ -27,7 +27,7 @@ func expiryObstacle(r Record, o Observation) string {
 			continue
 		}
 		if adds(r, use) {
-			return use.Problem(o.Now) + " (" + use.Place + "); the change adds this certificate"
+			return use.Problem(o.Now) + " (" + use.Place + "); the change adds this certificate, or may use it"
 		}
 		stillWorks := slices.ContainsFunc(o.Pods, func(pod rolloutstate.Pod) bool {
 			return pod.Runs(r.Stable.Name) && StartedBeforeExpiry(pod, use)

@@ -95,6 +95,7 @@ func observe(before Record, o Observation) Record {
 	r = promote(r, o)
 	r = followCanary(r, o)
 	r = giveUpGroups(r, o)
+	r = awaitObstacle(r, o)
 	r = leavePlace(r, o)
 	return r
 }

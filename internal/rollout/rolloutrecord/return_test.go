@@ -92,7 +92,10 @@ func TestASiteChangeWithAnObstacleWaitsWithoutAPlace(t *testing.T) {
 	for name, c := range map[string]struct {
 		place       Place
 		isUnlimited bool
-	}{"waiting": {PlaceAwaited, false}, "unlimited": {PlaceAwaited, true}, "with a place": {PlaceHeld, false}} {
+	}{
+		"waiting": {PlaceAwaited, false}, "unlimited": {PlaceAwaited, true}, "with a place": {PlaceHeld, false},
+		"begun without a place": {NoPlace, true},
+	} {
 		r := gatedChange()
 		r.Place = c.place
 		r.Desired.Spec = r.Stable.Spec

@@ -91,17 +91,22 @@ func takePlace(r Record, answers Answers) Record {
 	return r
 }
 
+// awaitObstacle lets a site change wait again if it meets an obstacle before any pod has tried it. That frees its place.
+func awaitObstacle(r Record, o Observation) Record {
+	isSiteChange := isSiteOnly(r) && r.Desired.Hash != r.Stable.Hash // A restart keeps the hash.
+	isUntried := isSiteChange && !r.Rejection.Rejected() && o.allServe(r.Stable.Name)
+	if isUntried && obstacleOf(r, o).Rejected() {
+		r.Place = rolloutstate.PlaceAwaited
+	}
+	return r
+}
+
 // leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout. A site change with an
-// obstacle waits also if the places are unlimited, and gives its place back while no pod has tried the change.
+// obstacle waits also if the places are unlimited.
 func leavePlace(r Record, o Observation) Record {
 	var leaves bool
 	switch r.Place {
 	case rolloutstate.PlaceHeld:
-		isUntried := isSiteOnly(r) && !r.Rejection.Rejected() && o.allServe(r.Stable.Name)
-		if isUntried && obstacleOf(r, o).Rejected() {
-			r.Place = rolloutstate.PlaceAwaited
-			return r
-		}
 		leaves = !r.HasCandidate() && o.allServe(r.Desired.Name)
 	case rolloutstate.PlaceAwaited:
 		mayGoOn := !needsPlace(r, o) && !obstacleOf(r, o).Rejected()

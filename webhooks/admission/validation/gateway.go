@@ -12,10 +12,6 @@ func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 		f.warn(specPath.Child("rbm",
 			"passwordHashAlgorithm"), "may lock users out: cryptoMode "+v1beta3.CryptoModeFIPS+" does not support md5")
 	}
-	if lacksFIPSImage(spec) {
-		f.warn(specPath.Child("cryptoMode"),
-			"probably has no effect: the service is not Ready while a gateway reports another mode")
-	}
 	f.snmp(spec.SNMP, specPath.Child("snmp"))
 	if spec.CreateServiceBinding != "" {
 		f.warn(specPath.Child("createServiceBinding"), "is ignored: this operator creates no DataPowerServiceBinding")
@@ -24,6 +20,14 @@ func (f *findings) gateway(spec *v1beta3.DataPowerServiceSpec) {
 
 func lacksFIPSImage(spec *v1beta3.DataPowerServiceSpec) bool {
 	return spec.CryptoMode == v1beta3.CryptoModeFIPS && spec.Image == ""
+}
+
+// storedCryptoMode warns of what [CryptoMode] refuses.
+func (f *findings) storedCryptoMode(spec *v1beta3.DataPowerServiceSpec) {
+	if lacksFIPSImage(spec) {
+		f.warn(specPath.Child("cryptoMode"),
+			"probably has no effect: the service is not Ready while a gateway reports another mode")
+	}
 }
 
 // CryptoMode refuses a request that newly brings FIPS mode without an image. Both fields can come from the chart values,

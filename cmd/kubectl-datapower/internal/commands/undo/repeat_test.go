@@ -44,6 +44,13 @@ func TestARepetitionFinishesAnInterruptedReturn(t *testing.T) {
 	assert.Equal(t, ShopCommands(1), shopOf(t, u))
 }
 
+func TestAnEditOfAConfigMapThatThePreviousRevisionLacksIsNoBegunReturn(t *testing.T) {
+	u := NewShop(t, "domains: []").Deploy().Promote().EditConfigMap().Terminal(newTerminal)
+	require.NoError(t, u.Run(toPrevious...))
+	assert.Equal(t, SpecWith(t), ServiceOf(t, u).Spec)
+	assert.Equal(t, ShopCommands(2), shopOf(t, u))
+}
+
 // withNeighbour returns a cluster in which a second service uses the edited ConfigMap.
 func withNeighbour(t *testing.T) *Terminal {
 	t.Helper()

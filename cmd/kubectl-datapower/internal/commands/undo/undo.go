@@ -145,25 +145,32 @@ func (u *undo) toSelected(ctx context.Context, c cli.Clients, selected selection
 	case isStable:
 		return nil, u.withWaysBack(ctx, c, err)
 	case selected.isPrevious:
-		if begun := u.begunReturn(ctx, c, toStable); begun != nil {
+		if begun := u.begunReturn(ctx, c, toStable, err == nil); begun != nil {
 			return begun, nil
 		}
 	}
 	return toStable, err
 }
 
-// begunReturn returns the rest of a return to the previous revision, or nil if the unstable edit is no such return. An
-// interrupted command has restored only the ConfigMaps. toStable may be nil.
-func (u *undo) begunReturn(ctx context.Context, c cli.Clients, toStable *undo) *undo {
+// begunReturn returns the rest of a return to the previous revision, or nil if the unstable edit is no such return.
+func (u *undo) begunReturn(ctx context.Context, c cli.Clients, toStable *undo, isPlanned bool) *undo {
 	rest, err := u.to(cli.WithoutWarnings(ctx), c, u.previousTarget)
-	if rest == nil || len(rest.restores) > 0 {
-		return nil
-	}
-	hasStableSpec := toStable != nil && toStable.after == u.Service
-	if errors.Is(err, ErrNoRevision) || (err == nil && hasStableSpec) {
+	isWritten := rest != nil && errors.Is(err, ErrNoRevision)
+	if isWritten || (err == nil && isPlanned && rest.finishes(toStable)) {
 		return rest
 	}
 	return nil
+}
+
+// finishes reports whether the unstable edit is the first half of this undo, which an interruption has left. That edit
+// has changed only ConfigMaps of the target, and has given them the target's content.
+func (u *undo) finishes(toStable *undo) bool {
+	isForeign := func(edited revisions.Restore) bool {
+		return !slices.ContainsFunc(v1beta3.References(u.after), func(ref v1beta3.Reference) bool {
+			return ref.Kind == v1beta3.KindConfigMap && ref.Name == edited.Live.Name
+		})
+	}
+	return len(u.restores) == 0 && toStable.after == u.Service && !slices.ContainsFunc(toStable.restores, isForeign)
 }
 
 // to returns a new plan for a target. It returns [ErrNoRevision] if there is nothing to change.
