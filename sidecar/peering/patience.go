@@ -3,7 +3,6 @@ package peering
 import (
 	"cmp"
 	"fmt"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -15,7 +14,10 @@ import (
 )
 
 // Wait identifies something that should happen soon without a change of a pod.
-type Wait string
+type Wait struct {
+	kind     waitKind
+	subjects string
+}
 
 // Patience measures how long such things take. It uses the time since this process saw them first, so a clock that is set
 // back delays nothing, and a new process waits once more.
@@ -64,8 +66,14 @@ var (
 	forBoot     = waitKind{"boot", 0}
 )
 
-// of returns the wait of this kind for some subjects, such as a pod and a peering. The wait begins with its timeout.
-func (k waitKind) of(subjects ...any) Wait { return Wait(fmt.Sprint(k.timeout, " ", k.name, subjects)) }
+// of returns the wait of this kind for some subjects, such as a pod and a peering.
+func (k waitKind) of(subjects ...any) Wait { return Wait{kind: k, subjects: fmt.Sprint(subjects)} }
+
+// Step returns the wait for one step of what w waits for, such as a request.
+func (w Wait) Step(name string) Wait { return forResponse.of(name, w.kind.name, w.subjects) }
+
+// Drain returns the wait for a terminating gateway to give its primaries away.
+func Drain(uid types.UID) Wait { return forSwitchover.of(uid, "drain") }
 
 // Long returns the wait for something that a gateway may need minutes for.
 func Long(what string, uid types.UID) Wait { return forRecovery.of(what, uid) }
@@ -94,15 +102,10 @@ func (p *Patience) Waited(wait Wait) time.Duration {
 func (p *Patience) Overdue(wait Wait) bool { return p.Waited(wait) >= p.limit(wait) }
 
 func (p *Patience) limit(wait Wait) time.Duration {
-	first, _, _ := strings.Cut(string(wait), " ")
-	switch timeout, err := time.ParseDuration(first); {
-	case p.postponed[wait]:
+	if p.postponed[wait] {
 		return forRecovery.timeout
-	case err != nil: // The caller has named the wait by itself.
-		return forResponse.timeout
-	default:
-		return cmp.Or(timeout, p.StartTimeout, gatewaypod.DefaultStartTimeout)
 	}
+	return cmp.Or(wait.kind.timeout, p.StartTimeout, gatewaypod.DefaultStartTimeout)
 }
 
 // Timers has the time left for each running wait, at one moment. It is all that deciders know of time.

@@ -243,7 +243,8 @@ func (r *Roller) MovePrimaries(
 func (r *Roller) HandOver(
 	ctx context.Context, service *v1beta3.DataPowerService, gw *peering.Gateway, found *inspection.Inspection, patience *peering.Patience,
 ) (done bool) {
-	moved, waited := r.MovePrimaries(ctx, service, gw.UID, found, patience), patience.Waited(peering.Wait("drain "+gw.UID))
+	moved := r.MovePrimaries(ctx, service, gw.UID, found, patience)
+	waited := patience.Waited(peering.Drain(gw.UID))
 	return waited >= HandOverTime || (moved && waited >= DrainTime)
 }
 
@@ -253,7 +254,7 @@ func (r *Roller) move(
 	ctx context.Context, service *v1beta3.DataPowerService, found *inspection.Inspection, moves []peering.Move, patience *peering.Patience,
 ) {
 	for _, move := range moves {
-		connection, asked := found.Client(move.To.UID), "ask to "+move.Wait()
+		connection, asked := found.Client(move.To.UID), move.Wait().Step("ask")
 		if connection == nil || patience.Known(asked) {
 			continue
 		}
@@ -268,8 +269,8 @@ func (r *Roller) move(
 		if errors.Is(err, gateway.ErrActionFailed) { // it lacks data
 			patience.Postpone(move.Wait())
 		}
-		isFirstFailedConnection := errors.Is(err, gateway.ErrUnreachable) && patience.First("retry "+move.Wait())
-		if isFirstFailedConnection || !patience.First("report "+move.Wait()) {
+		isFirstFailedConnection := errors.Is(err, gateway.ErrUnreachable) && patience.First(move.Wait().Step("retry"))
+		if isFirstFailedConnection || !patience.First(move.Wait().Step("report")) {
 			continue
 		}
 		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonPrimaryNotMoved, "MovePrimary", "%s",
