@@ -62,6 +62,7 @@ func TestAgainstRealSentinels(t *testing.T) {
 	}
 	run("update of 5", 5, update, "switch=sentinel")
 	run("a node is silent during a rollout", 2, nodeIsSilentDuringARollout, "switch=sentinel")
+	run("a held primary is replaced", 2, heldPrimaryIsReplaced, "switch=sentinel")
 	run("the only copy is not ready", 3, onlyCopyIsNotReady, "switch=sentinel")
 	run("the primary's address returns in an empty group", 3, primarysAddressReturnsInAnEmptyGroup, "join=alive")
 	run("a restarted primary answers before its peering", 2, primaryAnswersBeforeItsPeering, "switch=sentinel")

@@ -5,6 +5,8 @@ package monitor
 import (
 	"context"
 	"slices"
+
+	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
 // action is one thing that a reconcile can do.
@@ -40,11 +42,13 @@ var beforeInspection = []action{
 	{(*request).adoptLegacySettings, hasService, nothing, runs, unchecked},
 }
 
-// afterInspection are the actions on the gateways, in their order. Four of them delete pods: restartUnready,
-// replaceOutsiders, unblockUpdate and rollOut. After one deletion the pods have changed, so no second deletion follows.
+// afterInspection are the actions on the gateways, in their order. Five of them delete pods: restartUnready,
+// replaceHeld, replaceOutsiders, unblockUpdate and rollOut. After one deletion the pods have changed, so no second
+// deletion follows.
 var afterInspection = []action{
 	{(*request).restartUnready, hasStatefulSet, nothing, stops, unchecked},
 	{(*request).failOver, needsPromotion, nothing, stops, checked},
+	{(*request).replaceHeld, hasHeldGateway, nothing, stops, unchecked},
 	{(*request).drain, needsDrain, nothing, runs, unchecked},
 	{(*request).finishResets, wasInspected, nothing, runs, unchecked},
 	{(*request).beginResets, needsReset, quietPods, stops, checked},
@@ -70,6 +74,10 @@ func hasOutsiders(o *observation) bool          { return len(o.plan.Replace) > 0
 func hasBusyPeering(o *observation) bool        { return o.plan.Busy }
 func hasRollout(o *observation) bool            { return o.rollout != nil }
 func isUpdatedByKubernetes(o *observation) bool { return o.set != nil && !o.isOperated }
+
+func hasHeldGateway(o *observation) bool {
+	return o.found != nil && slices.ContainsFunc(o.found.Gateways, func(gw *peering.Gateway) bool { return gw.Held })
+}
 
 // decide returns the actions of a table that run now.
 func decide(table []action, o *observation) []action {

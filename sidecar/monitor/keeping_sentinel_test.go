@@ -6,14 +6,19 @@ package monitor
 
 import (
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
+	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	simulator "github.com/datapower-operator/datapower-operator/test/gateway"
 )
 
@@ -99,6 +104,36 @@ func restartedPrimaryIsHeld(l *lab) {
 	l.recovers()
 	assert.False(l, l.member(0).IsPrimary())
 	assert.Regexp(l, "Primary(Promoted|Changed) .*the primary in pod gw-0", l.noted())
+}
+
+// heldPrimaryIsReplaced restarts the primary's container during a pause that is longer than the hold. So nobody
+// promotes the survivor, which would copy the empty store of that container.
+func heldPrimaryIsReplaced(l *lab) {
+	l.boot, l.readsSigns = 0, true
+	annotate := func(object client.Object, key, value string) {
+		patch := mergePatch(`{"metadata":{"annotations":{%q:%q}}}`, key, value)
+		require.NoError(l, l.r.Client.Patch(l.Context(), object, patch))
+		l.notify()
+	}
+	for ordinal := range l.pods {
+		annotate(labPodOf(ordinal), revision.PeeringsAnnotation, "default/sessions")
+	}
+	service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw"}}
+	annotate(service, datapower.PauseAnnotation, "true")
+	address := l.snapshot()[0].address
+	l.kill(0)
+	l.runContainer(0)
+	l.report(0, func(status *corev1.PodStatus) { status.ContainerStatuses[0].RestartCount = 1 })
+	for end := time.Now().Add(peeringstart.HoldTime + 10*time.Second); time.Now().Before(end); time.Sleep(time.Second) {
+		require.Error(l, l.sign(0), "the restarted container is released")
+	}
+	assert.NotContains(l, l.noted(), "GatewayReplaced")
+
+	annotate(service, datapower.PauseAnnotation, "false")
+	l.awaitNote(time.Minute, "deleted pod gw-0, whose restarted container is empty")
+	l.recovers()
+	assert.NotEqual(l, address, l.snapshot()[0].address)
+	assert.Equal(l, 1, strings.Count(l.noted(), "GatewayReplaced"))
 }
 
 // setReadinessTimeout makes the operator restart a gateway that has not been ready for 20 seconds.

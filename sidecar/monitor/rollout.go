@@ -50,16 +50,19 @@ func (q *request) blockingPod() *corev1.Pod {
 	return rollout.DueToUnblock(q.service, q.set, q.pods)
 }
 
-// addKept gives a problem to each gateway that [request.restartUnready] or [request.unblockUpdate] keeps for its
-// peerings.
+// addKept gives a problem to each gateway that [request.restartUnready], [request.replaceHeld] or
+// [request.unblockUpdate] keeps for its peerings.
 func (q *request) addKept(found *inspection.Inspection) {
 	overdue, _ := q.readiness.Due(q.service, q.set, q.pods, q.Clock.Now())
 	blocking := q.blockingPod()
+	overheld := q.overheldPod()
 	for at, gw := range found.Gateways {
 		var cause string
 		switch found.Pods[at] {
 		case overdue:
 			cause = "has exceeded spec.readinessTimeoutSeconds"
+		case overheld:
+			cause = "cannot start at the address of its former container"
 		case blocking:
 			cause = "is not ready and holds up the update"
 		default:

@@ -81,7 +81,7 @@
 // The primary's container in pod 0 crashes, and pod 1 cannot elect a primary alone.
 //
 //  1. The monitor sees that the primary's container has changed, and calls [Decide] once a second. With spec.peering,
-//     the package peeringstart holds the new container.
+//     the package peeringstart holds the new container. If no primary follows, the monitor replaces that pod.
 //  2. group.hasLostMember finds that the old member is certainly gone, so group.findPrimary finds no primary.
 //  3. After ten seconds, pod 1 lists its primary as down, and group.mayPromote permits its promotion.
 //  4. planner.failOver waits five seconds for an election, and then adds pod 1 to [Plan.Promote]. The monitor promotes

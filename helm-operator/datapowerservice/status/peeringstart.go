@@ -13,6 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/peeringstart"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // peeringWait reports a pod that may not start its gateway yet. Waiting for another pod never becomes an error, because
@@ -28,9 +29,10 @@ func peeringWait(pod *corev1.Pod, in Input) []problem {
 	for i := range in.Pods {
 		all = append(all, peeringstart.PodOf(&in.Pods[i]))
 	}
+	hold, isHeld := start.HoldOf(all, rolloutstate.PlanOf(in.StatefulSet), in.Now)
 	switch {
-	case start.Sign.Word == peeringstart.Wait && start.IsHeld(all, rolloutstate.PlanOf(in.StatefulSet), in.Now):
-		found.cause = "a pod waits up to two minutes until all members follow one primary, to keep the peering's data"
+	case start.Sign.Word == peeringstart.Wait && isHeld:
+		found.cause = describeHold(start, hold, operating.Of(in.Service.Annotations).Pause.Active())
 	case in.Now.Sub(time.Unix(start.Sign.Issued, 0)) < peeringstart.Timeout/2:
 		found.cause = "a pod waits until another gateway has started, so that the peering has one group"
 		for _, other := range all {
@@ -47,4 +49,17 @@ func peeringWait(pod *corev1.Pod, in Input) []problem {
 		return nil
 	}
 	return []problem{found}
+}
+
+// describeHold names the member for which a pod waits, and says how the wait ends.
+func describeHold(pod peeringstart.Pod, hold peeringstart.Hold, isPaused bool) string {
+	end := "the pod starts anyway after two minutes"
+	switch {
+	case pod.Restarted && isPaused:
+		end = "the operator repairs nothing during the pause"
+	case pod.Restarted:
+		end = "the operator replaces the waiting pod after two minutes"
+	}
+	return fmt.Sprintf("a pod waits until member %q of peering %s is known to have a running primary, "+
+		"to keep the data; %s", hold.Member, hold.Peering, end)
 }

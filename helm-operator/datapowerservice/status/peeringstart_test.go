@@ -49,3 +49,12 @@ func TestTheStatusSaysWhatAPodOfAPeeringWaitsFor(t *testing.T) {
 	in.Now = epoch.Add(gatewaypod.DefaultStartTimeout)
 	assert.Contains(t, computed(Compute(in), "Error"), "waits for the operator")
 }
+
+func TestTheStatusNamesTheMemberForWhichAHeldPodWaits(t *testing.T) {
+	hold := peeringstart.Hold{Peering: "shop/sessions", Member: "gw-2"}
+	const cause = `member "gw-2" of peering shop/sessions .*`
+	restarted := peeringstart.Pod{Restarted: true}
+	assert.Regexp(t, cause+"starts anyway", describeHold(peeringstart.Pod{}, hold, true))
+	assert.Regexp(t, cause+"replaces the waiting pod", describeHold(restarted, hold, false))
+	assert.Regexp(t, cause+"during the pause", describeHold(restarted, hold, true))
+}

@@ -33,7 +33,10 @@ func Decide(pods []Pod, plan rolloutstate.Plan, now time.Time) []Sign {
 		case Absent:
 		}
 	}
-	isHeld := func(pod *Pod) bool { return pod.IsHeld(pods, plan, now) }
+	isHeld := func(pod *Pod) bool {
+		_, held := pod.HoldOf(pods, plan, now)
+		return held
+	}
 	first := -1
 	if isTurnFree {
 		first = firstInLine(queue, isHeld, now)

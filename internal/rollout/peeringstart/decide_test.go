@@ -23,14 +23,15 @@ func podsOf(traits ...string) []Pod {
 	for ordinal, list := range traits {
 		p := Pod{
 			UID: types.UID(fmt.Sprint(ordinal)), Ordinal: ordinal, Revision: "new", Peerings: []string{"a", "b"},
-			Container: epoch.Unix(),
+			Container: epoch.Unix(), Name: fmt.Sprint("gw-", ordinal),
 		}
 		changes := map[string]func(){
 			"member":      func() { p.Started, p.Sign.Word = true, Next },
 			"primary":     func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Primary}} },
 			"replica":     func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Replica}} },
 			"behind":      func() { p.Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Replica, Primary: "10.0.0.9"}} },
-			"restarted":   func() { p.WasMarked = true },
+			"restarted":   func() { p.Restarted, p.WasMarked = true, true },
+			"inspected":   func() { p.WasMarked = false },
 			"joining":     func() { p.Sign.Word = Join },
 			"turn":        func() { p.Sign.Word = Found },
 			"probed":      func() { p.Started = true },
@@ -114,8 +115,44 @@ func TestOnlyTheSignsOfWaitingPodsAreRenewed(t *testing.T) {
 	assert.Equal(t, "- - wait", decideAll(pods, epoch.Add(Renewal)))
 }
 
-func TestTheHoldEnds(t *testing.T) {
+func TestTheHoldOfAFirstContainerEnds(t *testing.T) {
 	pods := podsOf("member replica", "")
 	assert.Equal(t, "- wait", decideAll(pods, epoch.Add(HoldTime-time.Second)))
+	assert.Nil(t, NextReplacement(pods, rolloutstate.Plan{}, epoch.Add(HoldTime)))
 	assert.Equal(t, "- next", decideAll(pods, epoch.Add(HoldTime)))
+}
+
+func TestOnlyAPrimaryReleasesARestartedContainer(t *testing.T) {
+	pods := podsOf("restarted inspected", "member replica")
+	for waited := time.Duration(0); waited < time.Hour; waited += Renewal {
+		assert.Equal(t, "wait -", decideAll(pods, epoch.Add(waited)), waited)
+	}
+	pods[1].Marks = gatewaypod.Marks{"b": {Role: gatewaypod.Primary}}
+	assert.Nil(t, NextReplacement(pods, rolloutstate.Plan{}, epoch.Add(time.Hour)))
+	assert.Equal(t, "next -", decideAll(pods, epoch.Add(time.Hour)))
+}
+
+func TestWhichPodIsReplacedForWhichMember(t *testing.T) {
+	for name, c := range map[string]struct {
+		pods   []string
+		member string
+	}{
+		"no primary":                   {[]string{"restarted inspected", "member replica"}, "gw-1"},
+		"the primary's node is lost":   {[]string{"restarted", "member primary lost", "member replica"}, "gw-2"},
+		"a member missed the failover": {[]string{"restarted", "member primary", "member behind"}, "gw-2"},
+		"the group has a primary":      {[]string{"restarted inspected", "member primary"}, ""},
+		"no member has the data":       {[]string{"restarted", "turn"}, ""},
+		"a first container":            {[]string{"", "member replica"}, ""},
+		"the pod terminates already":   {[]string{"restarted terminating", "member replica"}, ""},
+		"the pod's node is lost":       {[]string{"restarted lost", "member replica"}, ""},
+		"the gateway may have started": {[]string{"restarted joining", "member replica"}, ""},
+	} {
+		pods := podsOf(c.pods...)
+		decideAll(pods, epoch)
+		var want *Replacement
+		if c.member != "" {
+			want = &Replacement{Hold: Hold{Peering: "b", Member: c.member}, Pod: "0", Due: epoch.Add(HoldTime)}
+		}
+		assert.Equal(t, want, NextReplacement(pods, rolloutstate.Plan{}, epoch), name)
+	}
 }

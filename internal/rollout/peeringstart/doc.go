@@ -18,7 +18,11 @@
 // A primary that returns empty at its old address erases its replicas. So a pod is held while a running container of
 // its group is marked as having the data, and no marked primary stays. A pod is also held while the marks name
 // different primaries, because a member may have missed a failover. A restarted container is also held until the
-// monitor has inspected the group again. A held pod waits, and gets no turn. The hold ends after [HoldTime].
+// monitor has inspected the group again. A held pod waits, and gets no turn.
+//
+// After [HoldTime], the first container of a pod is released, because a new pod normally has an address that no member
+// follows. A restarted container has the old address, so no time releases it. The monitor replaces its pod instead
+// ([NextReplacement]), unless the service is paused.
 //
 // # One turn at a time
 //
