@@ -54,9 +54,13 @@ func TestANewServiceWaitsOnlyForThePassphraseOfAnExistingConfigVolume(t *testing
 		"the volume has other files":    {path: "/opt/ibm/datapower/drouter/local", spec: shopDomain, ordinal: "0"},
 		"there is no such claim":        {path: configFolder, spec: shopDomain, ordinal: "old"},
 		"the claim is being deleted":    {path: configFolder, spec: shopDomain, ordinal: "0", isClaimDeleted: true},
-		"a domain is new":               {path: configFolder, spec: twoDomains, ordinal: "0", survivor: shopPassphrase},
+		"one of two passphrases exists": {path: configFolder, spec: twoDomains, ordinal: "0", survivor: shopPassphrase,
+			waits: true},
+		"the passphrase exists": {path: configFolder, spec: shopDomain, ordinal: "0", survivor: shopPassphrase},
+		"the missing one is on no volume": {path: configFolder + "/shop", spec: twoDomains, ordinal: "0",
+			survivor: shopPassphrase},
 		"the domain was renamed": {path: configFolder, spec: shopDomain, ordinal: "0",
-			survivor: "gw-a-passphrase"},
+			survivor: "gw-a-passphrase", waits: true},
 		"no passphrase is generated": {
 			path: configFolder, ordinal: "0",
 			spec: "peering: [{name: a, domain: a}]\ndomains: [{name: a, passwordMap: [{alias: db, generate: true}]}]",
@@ -90,24 +94,16 @@ func TestAServiceThatWaitsForItsPassphrasesLeavesRoomForTheWholeRestore(t *testi
 	assert.NotNil(t, w.find(setKind, "gw"))
 }
 
-func TestARestoredPassphraseEndsTheWaitForThatOfANewDomainAfterAMinute(t *testing.T) {
+func TestNoTimeEndsTheWaitForTheSecondPassphrase(t *testing.T) {
 	site := loadSite(t)
-	for _, c := range []struct {
-		age                         time.Duration
-		regenerated, irreconcilable string
-		starts                      bool
-	}{
-		{age: time.Second, irreconcilable: "False GeneratedSecretLost"}, // The reconciler tries such a service again.
-		{age: time.Minute, starts: true},
-		{age: time.Minute, regenerated: shopPassphrase, irreconcilable: "True GeneratedSecretLost"},
-	} {
+	for _, age := range []time.Duration{time.Second, time.Minute, 24 * time.Hour} {
 		w := newWorld(t, site)
 		w.restoreClaim(configFolder, "0")
-		w.restorePassphrase(shopPassphrase, metav1.NewTime(time.Now().Add(-c.age)))
-		annotations := map[string]string{"datapower.ibm.com/regenerate-secrets": c.regenerated}
-		w.deploy("gw", annotations, twoDomains, volume(configFolder, false))
-		assert.Equal(t, c.starts, w.find(setKind, "gw") != nil, c)
-		assert.Contains(t, w.condition("gw", "Irreconcilable"), c.irreconcilable)
+		w.restorePassphrase(shopPassphrase, metav1.NewTime(time.Now().Add(-age)))
+		w.deploy("gw", nil, twoDomains, volume(configFolder, false))
+		assert.Nil(t, w.find(setKind, "gw"), age)
+		assert.Regexp(t, "^True GeneratedSecretLost.*regenerate-secrets=gw-bank-passphrase$",
+			w.condition("gw", "Irreconcilable"), age)
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
-	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // CheckPassphrases stops a service that would start on an old volume with a new passphrase, because no copy of the
@@ -19,8 +18,7 @@ import (
 // restore of a backup skips the Secrets that exist.
 func (s *Store) CheckPassphrases(ctx context.Context, in Service, missing []string) error {
 	w := s.writerFor(in)
-	regenerated := operating.SecretsToRegenerate(w.Resource.GetAnnotations())
-	claims, isRestoring, err := w.FormerPassphrases(ctx, w.Resource, regenerated)
+	claims, err := w.FormerPassphrases(ctx, w.Resource)
 	if err != nil || len(claims) == 0 {
 		return err
 	}
@@ -40,5 +38,5 @@ func (s *Store) CheckPassphrases(ctx context.Context, in Service, missing []stri
 		"which cannot read those passwords, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
 		strings.Join(named, ", "), claims[named[0]],
 		w.owner.Namespace, w.owner.Name, datapower.RegenerateSecretsAnnotation, strings.Join(named, ","))
-	return &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message, Waits: isRestoring}
+	return &kind.BlockedError{Reason: datapower.ReasonGeneratedSecretLost, Message: message}
 }

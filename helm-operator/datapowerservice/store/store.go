@@ -30,12 +30,9 @@ type Store struct {
 	Writer       client.Writer
 	// AddMetadata gives a new object the common metadata of its service.
 	AddMetadata func(object metav1.Object) error
-	// FormerPassphrases returns a PVC for each passphrase that a new service must not get anew. While isRestoring is
-	// true, the result changes without an event.
-	FormerPassphrases func(
-		ctx context.Context, cr *unstructured.Unstructured, regenerated []string,
-	) (claims map[string]string, isRestoring bool, err error)
-	Cache *Cache
+	// FormerPassphrases returns a PVC for each passphrase that a new service must not get anew.
+	FormerPassphrases func(ctx context.Context, cr *unstructured.Unstructured) (claims map[string]string, err error)
+	Cache             *Cache
 
 	// isWritten is true once this reconcile has made sure that all objects of the desired revision exist.
 	isWritten bool
