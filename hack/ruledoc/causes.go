@@ -14,8 +14,8 @@ var causes = map[string]string{
 	finding.FileSyntax:    "A stylesheet, schema, WSDL, script, JSON or XML file is malformed.",
 	finding.MissingImport: "Such a file imports a file that no input has.",
 	finding.RemovedValue: "A file has the [marker](kubectl-datapower.md#what-import-and-export-leave-out) of a " +
-		"secret that `import` or `export` has removed. This rule also refuses a first installation. The finding is " +
-		"doubtful for a removed AAA entry.",
+		"secret or a file that `import` or `export` has removed. This rule also refuses a first installation. The " +
+		"finding is doubtful for an AAA entry that 0.7.0 has removed.",
 	finding.InvalidNumber: "A port is invalid, or a port, timeout, size or backend URL has a placeholder " +
 		"such as `${PORT}`.",
 	finding.ConflictMarker:      "Commands have a marker of a merge.",

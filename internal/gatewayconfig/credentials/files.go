@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
 
 var (
@@ -21,7 +22,8 @@ var (
 
 // IsPrivateKey reports whether a file is or contains a private key.
 func IsPrivateKey(name string, data []byte) bool {
-	return command.HasKeyExtension(name) || isBinaryKey(data) || len(keysIn(string(data))) > 0
+	isNamedAsKey := command.HasKeyExtension(name) && !marker.IsFile(data)
+	return isNamedAsKey || isBinaryKey(data) || len(keysIn(string(data))) > 0
 }
 
 // IsCommands reports whether a file has commands for a Scanner. Copies of start-up files have any name.

@@ -79,13 +79,21 @@ var programExtensions = []string{".js", ".mjs", ".ts", ".xsl", ".xslt", ".xq", "
 
 // SecretLines returns the numbers of the lines in which a program or document seems to have a literal credential.
 // Computed values do not count. Only a person can decide whether a literal is secret.
-func SecretLines(name string, data []byte) []int { return linesWith(name, data, false) }
+func SecretLines(name string, data []byte) []int {
+	return linesWith(data, hasProgramExtension(name), false)
+}
 
 // CredentialLines returns those [SecretLines] that need no person: the form of the value shows a credential, or a
-// secret name has a random value. The file must be a script or a stylesheet.
-func CredentialLines(name string, data []byte) []int { return linesWith(name, data, true) }
+// secret name has a random value. isProgram says that the file is a script or a stylesheet, whatever its name.
+func CredentialLines(name string, data []byte, isProgram bool) []int {
+	return linesWith(data, isProgram || hasProgramExtension(name), true)
+}
 
-func linesWith(name string, data []byte, needsProof bool) []int {
+func hasProgramExtension(name string) bool {
+	return slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
+}
+
+func linesWith(data []byte, isProgram, needsProof bool) []int {
 	lower := make([]byte, len(data))
 	for i, c := range data { // bytes.ToLower is slow on binary files, and moves offsets
 		if c >= 'A' && c <= 'Z' {
@@ -94,7 +102,6 @@ func linesWith(name string, data []byte, needsProof bool) []int {
 		lower[i] = c
 	}
 	text := string(lower)
-	isProgram := needsProof || slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
 	offsets, known := unnamedCredentials(text, data), map[string]bool{}
 	if needsProof {
 		offsets = slices.DeleteFunc(offsets, func(at int) bool { return exampleLogin.MatchString(text[at:]) })

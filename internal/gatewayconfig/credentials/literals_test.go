@@ -86,6 +86,6 @@ func TestOnlyARandomValueOrAKnownFormIsMoreThanASuspicion(t *testing.T) {
 		`secret = "A128CBC-HS256"`: false, `secret = "missingJWTSigningSecret"`: false,
 	} {
 		assert.Equal(t, []int{1}, SecretLines("a.js", []byte(text)), text)
-		assert.Equal(t, isProven, len(CredentialLines("a.js", []byte(text))) > 0, text)
+		assert.Equal(t, isProven, len(CredentialLines("a.js", []byte(text), true)) > 0, text)
 	}
 }

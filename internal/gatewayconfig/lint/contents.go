@@ -13,6 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/filetree"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/finding"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/syntax"
 )
 
@@ -110,6 +111,9 @@ func (l *Linter) CheckOtherFiles() {
 
 // parse reads a file within the limits. It reports a file that is past a limit with the given severity.
 func (l *Linter) parse(entry filetree.Entry, file reachedFile, severity finding.Severity) syntax.Result {
+	if marker.IsFile(entry.Data) {
+		return syntax.Result{HasAllImports: true} // The marker has a finding of its own.
+	}
 	result := syntax.Read(file.format, entry.Data, l.MaxParseCost-l.parseCost, l.ReadScript)
 	f, url := finding.Finding{Severity: severity, Rule: finding.UncheckedFile, Place: entry.From}, localURL(file.name)
 	switch l.parseCost += result.Cost; {

@@ -79,14 +79,11 @@ func (l *Linter) reportMarker(m marker.Marker, at finding.Place, subject finding
 	if l.Strict {
 		f.Severity = finding.TraitsOf(f.Rule).Certain
 	}
-	if m.What == marker.Program {
-		f.Remedy = "replace the stub with a copy of the original that gets the credential from elsewhere, " +
-			"such as a user agent with a password alias"
-		l.Report.Addf(f, "%s is a stub, because import or export has found a credential in the original", where)
+	if f.Remedy = marker.FileRemedy(m.What); f.Remedy != "" {
+		l.Report.Addf(f, "%s is only a marker, because import or export has removed %s", where, m.What)
 		return
 	}
-	f.Remedy = "name a password alias of passwordMap if the object can have one, or else write the value back; " +
-		"then delete the marker"
+	f.Remedy = marker.ValueRemedy
 	l.Report.Addf(f, "%s lacks a secret value (%.100q), which import or export has removed",
 		where, strings.TrimPrefix(m.Object+": "+m.What, ": "))
 }

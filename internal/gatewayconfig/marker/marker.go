@@ -23,10 +23,8 @@ const (
 	PrivateKey = "a private key"
 	// KeyInMarkup is a key in an export, but outside of the values of its objects.
 	KeyInMarkup = "a private key in a comment or an attribute"
-	// AAAEntry is removed as a whole, so no login has an empty password.
+	// AAAEntry stands for one login in the files that 0.7.0 has written.
 	AAAEntry = "an Authenticate entry with a password"
-	// Program is the content of a script or a stylesheet.
-	Program = "the whole file, which has a credential"
 )
 
 // Line returns the comment that stands above a command without its value.

@@ -66,6 +66,8 @@ func TestAnApplianceIsImportedChangedAndRestored(t *testing.T) {
 	edit("datapowerservice.yaml", "spec:\n", "spec:\n"+extras)
 	edit("domains/my-shop/My_Shop.cfg", "# VALUE REMOVED: basicauth\n  basicauth \"*/old/*\" \"reader\" \"\" \"\"\n",
 		"")
+	run("rm shop/domains/my-shop/local/old.p12 shop/domains/my-shop/local/partners.xml") // These files are markers.
+	run("kubectl datapower import --repack shop")
 	run("shop/create-secrets.sh secrets -n appliance; kubectl datapower lint shop; " + apply)
 	assert.Equal(t, "No differences.\n", run(diff))
 	assert.NotRegexp(t, `hush|aHVzaC|\$[15]\$|H4sI`, run("kubectl datapower render -k shop -n appliance"), "as text, base64, hash or archive")

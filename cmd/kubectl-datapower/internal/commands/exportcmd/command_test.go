@@ -134,6 +134,6 @@ func TestExportReadsTheFoldersOfConfigAndLeavesOutALargeFile(t *testing.T) {
 	require.NoError(t, u.Run("export", "gw", "--domain", "shop"))
 	assert.Contains(t, u.Out.String(), "http orders")
 	assert.Regexp(t, "does not execute.*\n\n  config:///parts/b.cfg\n", u.Problem.String())
-	assert.Regexp(t, "do not fit.*\n\n  local:///a.jar\n", u.Problem.String())
-	assert.Regexp(t, "stubs.*\n\n  local:///b.js in the gateway: line 1\n", u.Problem.String())
+	assert.Regexp(t, "markers.*does not fit.*\n\n  local:///a.jar\n", u.Problem.String())
+	assert.Regexp(t, "Replaced by markers.*\n\n  local:///b.js in the gateway: line 1\n", u.Problem.String())
 }

@@ -104,7 +104,8 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	require.ErrorIs(t, u.Run("lint", "gw"), lint.ErrFindings)
 	assert.Regexp(t, `^gw/datapowerservice.yaml:\d+: warning: .*\[license\]\n.*\[metering\]\n`+
 		`gw/domains/my-shop/My_Shop.cfg:\d+: error: .*\[removed-value\]\n`+
-		`gw/domains/my-shop/local/partners.xml:2: warning: .* lacks the logins .*\[removed-value\]\nErrors: 1`,
+		`gw/domains/my-shop/local/old.p12:1: error: .* private key: .*\[removed-value\]\n`+
+		`gw/domains/my-shop/local/partners.xml:1: error: .* logins: .*\[removed-value\]\nErrors: 3`,
 		u.Out.String())
 
 	secrets := secretsOf(written["create-secrets.sh"])

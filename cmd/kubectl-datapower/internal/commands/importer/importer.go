@@ -24,6 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/script"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/listener"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
 
 // clientSideLimit is the size from which a ConfigMap may not fit into the annotation of kubectl apply, which has 256 KiB.
@@ -164,13 +165,13 @@ func (im *importer) convert(name, folder string, domain backup.Domain) (export.R
 	}
 	result, err := export.Make(export.Source{
 		Domain: name, Prefix: im.Name + "-" + folder, Config: []byte(script.Join(commands, imports.String())),
-		Files: domain.Files, Origins: domain.Origins, Others: domain.Unused,
+		Files: domain.Files, Origins: domain.Origins, Others: domain.Unused, Links: domain.Links,
 	})
 	if err != nil {
 		return export.Result{}, err
 	}
 	for _, p := range packages {
-		if result.Files[p.Path] == nil {
+		if marker.IsFile(result.Files[p.Path]) {
 			return export.Result{}, leftOutError(p)
 		}
 	}
@@ -194,7 +195,7 @@ func (im *importer) addDomain(name, folder string, domain backup.Domain) error {
 	im.spec.Domains = append(im.spec.Domains, entry)
 
 	notes := result.Notes
-	notes[noteUnsaved], notes[noteChanged], notes[noteLinks] = domain.Unsaved, domain.Changed, domain.Links
+	notes[noteUnsaved], notes[noteChanged] = domain.Unsaved, domain.Changed
 	notes[noteReplaced] = append(notes[noteReplaced], domain.Replaced...)
 	for _, firmware := range domain.Firmware {
 		im.report.Firmware = later(im.report.Firmware, firmware)

@@ -21,6 +21,10 @@ func withLocalFile(name, content string) Files {
 	return Files{"in/shop.cfg": "statistics", "in/local/" + name: content}
 }
 
+func utf16(ascii string) string {
+	return "\xff\xfe" + strings.Join(strings.Split(ascii, ""), "\x00") + "\x00"
+}
+
 func assertNoFileHas(t *testing.T, folder, secret string) {
 	t.Helper()
 	for name, text := range FilesOf(t, folder) {
@@ -45,13 +49,26 @@ func TestARemovedValueReachesNoFileAndFailsLint(t *testing.T) {
 		"an unknown property": inExport(`<Later name="a"><Send>Bearer ` + randomKey + "</Send></Later>"),
 		"an exporter's header": inExport(`<OpenTelemetryExporter name="a"><Header><headerName>api-key</headerName>` +
 			"<headerValue>" + randomKey + "</headerValue></Header></OpenTelemetryExporter>"),
-		"a script":           withLocalFile("a.js", script),
-		"a copy of a script": withLocalFile("A.JS.old", script),
-		"a script in UTF-16": withLocalFile("a.js",
-			"\xff\xfe"+strings.Join(strings.Split(script, ""), "\x00")+"\x00"),
-		"a stylesheet":                 withLocalFile("a.xsl", stylesheet),
-		"a stylesheet named like data": withLocalFile("a.xml", stylesheet),
-		"a query":                      withLocalFile("a.xq", `let $password := "`+randomKey+`" return 1`),
+		"a script":                       withLocalFile("a.js", script),
+		"a copy of a script":             withLocalFile("A.JS.old", script),
+		"a script in UTF-16":             withLocalFile("a.js", utf16(script)),
+		"a stylesheet":                   withLocalFile("a.xsl", stylesheet),
+		"a stylesheet named like data":   withLocalFile("a.xml", stylesheet),
+		"a query":                        withLocalFile("a.xq", `let $password := "`+randomKey+`" return 1`),
+		"JSON":                           withLocalFile("a.json", `{"user": "shop", "password": "`+randomKey+`"}`),
+		"JSON in UTF-16":                 withLocalFile("a.json", utf16(`{"password": "`+randomKey+`"}`)),
+		"XML":                            withLocalFile("a.xml", "<backend><password>"+randomKey+"</password></backend>"),
+		"properties":                     withLocalFile("a.properties", "url=b\r\nclient_secret="+randomKey+"\r\n"),
+		"YAML":                           withLocalFile("a.yaml", "backend:\n  api-key: "+randomKey+"\n"),
+		"properties named like commands": withLocalFile("a.cfg", "db.password="+randomKey+"\n"),
+		"a file without an extension":    withLocalFile("login", "https://shop:"+randomKey+"@orders/"),
+		"an AAA file": withLocalFile("a.xml", `<AAAInfo xmlns="http://www.datapower.com/AAAInfo"><Authenticate>`+
+			"<Password>"+randomKey+"</Password></Authenticate></AAAInfo>"),
+		"a damaged export":       withLocalFile("a.xml", "<datapower-configuration><Password>"+randomKey+"</Password>"),
+		"a key store":            withLocalFile("a.p12", randomKey),
+		"a key in settings":      withLocalFile("a.txt", "a=b\n-----BEGIN RSA PRIVATE KEY-----\n"+randomKey),
+		"a script in an archive": withLocalFile("a.jar", Files{"a.js": "password = '" + randomKey + "'"}.Zip(t)),
+		"data in an archive":     withLocalFile("a.jar", Files{"a.properties": "password=" + randomKey}.Zip(t)),
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := offline(t, input)
@@ -60,7 +77,9 @@ func TestARemovedValueReachesNoFileAndFailsLint(t *testing.T) {
 			require.ErrorIs(t, u.Run("lint", "gateway"), lint.ErrFindings)
 			assert.Regexp(t, `gateway/domains/shop/\S+:\d+: error: .*\[removed-value\]\n`, u.Out.String())
 			assert.Contains(t, u.Out.String(), "Errors: 1")
-			assert.NotContains(t, u.Out.String(), "[file-syntax]", "a stub is well-formed")
+			assert.NotContains(t, u.Out.String(), "[file-syntax]", "a marker has one finding")
+			assert.NotContains(t, u.Out.String(), "[private-key]", "a marker has one finding")
+			assert.NoError(t, u.Run("import", "--repack", "gateway"))
 		})
 	}
 }
@@ -69,9 +88,6 @@ func TestARemovalThatEmptiesNoValuePassesLint(t *testing.T) {
 	for name, input := range map[string]Files{
 		"a comment":       {"in/shop.cfg": "# the password is " + randomKey + "\nstatistics\n"},
 		"a final comment": {"in/shop.cfg": "source-http a\n  port 8080 # token: " + randomKey + "\nexit\n"},
-		"an AAA entry": withLocalFile("a.xml", `<AAAInfo xmlns="http://www.datapower.com/AAAInfo"><Authenticate>`+
-			"<Password>"+randomKey+"</Password></Authenticate></AAAInfo>"),
-		"an archive": withLocalFile("a.jar", Files{"a.js": "password = '" + randomKey + "'"}.Zip(t)),
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := offline(t, input)
@@ -92,8 +108,31 @@ func TestTheReportNamesTheOriginalOfAStubAndASuspectedFileStays(t *testing.T) {
 	})
 	require.NoError(t, u.Run("import", "shop.cfg", "orders.xml"))
 	written := FilesOf(t, "gateway")
-	assert.Regexp(t, "Replaced by stubs.*\n\n- `local:///a.js in orders.xml: line 2`\n", written["REPORT.md"])
+	assert.Regexp(t, "Replaced by markers.*\n\n- `local:///a.js in orders.xml: line 2`\n", written["REPORT.md"])
 	assert.Regexp(t, "may contain a password:\n\n- `local:///b.js: line 1`\n", written["REPORT.md"])
 	assert.Contains(t, written["domains/shop/local/a.js"], "\nthrow ")
 	assert.Equal(t, suspected, written["domains/shop/local/b.js"])
+}
+
+func TestADataFileWithoutALiteralCredentialStays(t *testing.T) {
+	files := Files{
+		"schema.json":  `{"properties": {"password": {"type": "string", "minLength": 12}}}`,
+		"a.properties": "password=${DB_PASSWORD}\nlabel.password=Password\ntoken.url=https://login/v2/token\n",
+		"a.xml":        `<Password Type="PasswordText"/>`,
+	}
+	input := files.Below("local/")
+	input["shop.cfg"] = "statistics"
+	written := imported(t, input)
+	for name, text := range files {
+		assert.Equal(t, text, written["domains/shop/local/"+name])
+	}
+}
+
+func TestTheMarkerOfAnAAAEntryFromAnEarlierImportOnlyWarns(t *testing.T) {
+	const stored = `<AAAInfo xmlns="http://www.datapower.com/AAAInfo">` +
+		"<?value-removed an Authenticate entry with a password?></AAAInfo>"
+	u := offline(t, withLocalFile("a.xml", stored))
+	require.NoError(t, u.Run("import", "in"))
+	require.NoError(t, u.Run("lint", "gateway"))
+	assert.Regexp(t, `a.xml:1: warning: .* lacks the logins .*\[removed-value\]`, u.Out.String())
 }

@@ -33,7 +33,6 @@ const (
 	noteChanged = "Check: the saved commands lack the running value of these settings. " +
 		"Save the domain, back up and import again, or edit the commands"
 	noteEmpty  = "Check: the start-up file is missing or has no commands. Add commands, or remove the domain"
-	noteLinks  = "Left out: links. Put the files themselves there"
 	noteServer = "These ConfigMaps are too large for client-side apply. " +
 		"Use kubectl apply --server-side. An annotation tells Argo CD to do the same"
 	notePackage = "Unproven: the gateway is configured to import these exports of objects at each start. " +

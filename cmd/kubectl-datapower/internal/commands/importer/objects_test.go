@@ -83,7 +83,7 @@ func TestAnExportKeepsNoSecret(t *testing.T) {
 			assert.NotRegexp(t, "hush|aHVza", string(data), inner)
 		}
 	}
-	assert.NotContains(t, written, "domains/default/local/older.zip")
+	assert.Contains(t, written["domains/default/local/older.zip"], "<?value-removed the whole file")
 	for _, item := range []string{
 		"local:///imported-objects/all.xml: SQLDataSource orders: Password", "local:///login.js: line 2",
 		"local:///older.xml", "local:///older.zip", "ethernet eth0", "gateway-user-deployer/password",

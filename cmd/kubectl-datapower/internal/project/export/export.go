@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/script"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
 )
 
@@ -40,6 +42,8 @@ type Source struct {
 	Origins map[string]string
 	// TooLarge are the paths of the files in local:/// that could not be read because of their size.
 	TooLarge []string
+	// Links are the paths of the links in local:///, which were not followed.
+	Links []string
 	// Others are the names of the files in config:/// that it does not execute.
 	Others []string
 }
@@ -73,27 +77,24 @@ const LocalKey = "local.tar.gz"
 // Notes are things that the user should know of, by what to do about them.
 type Notes map[string][]string
 
-const howToRestore = "Use a password alias if the object can have one, or else write the value back. " +
-	"Then delete the marker, which the operator refuses"
-
 const (
-	replacedFile = "Replaced by stubs, which the operator refuses: these originals have a credential. " +
-		"Put a copy without the credential in place of each stub"
-	useAlias = "Left out: secret values, marked VALUE REMOVED in the file. " +
-		howToRestore
-	useAliasInXML = "Left out: secret values, marked <?value-removed?> in the package. " +
-		howToRestore
+	useAlias      = "Left out: secret values, marked VALUE REMOVED in the file. " + howToRestore
+	useAliasInXML = "Left out: secret values, marked <?value-removed?> in the package. " + howToRestore
+	howToRestore  = "The operator refuses the markers. For each value, " + marker.ValueRemedy
+
 	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets that are listed above"
 	changedFile = "Left out: passwords in these files. " +
 		"To keep one, put the original into a Secret of certs and use it as cert:///NAME"
-	cleanArchive = "Left out: archives with private keys or passwords. Remove those, and add the archive again if you need it"
-	renameFile   = "No Secret can supply these files. Rename them in the configuration: letters, digits, '-', '_' and '.'"
-	useSecret    = "Left out: private keys. Put them into a Secret, name that in certs, and use them as cert:///NAME"
-	useImage     = "Left out: files that do not fit into a ConfigMap. Put them into your own image (spec.image) or on a volume"
-	addFile      = "Left out: files of config: that the start-up file does not execute. " +
+	renameFile = "No Secret can supply these files. Rename them in the configuration: letters, digits, '-', '_' and '.'"
+	addFile    = "Left out: files of config: that the start-up file does not execute. " +
 		"If you need their commands, add them to the domain's .cfg file"
 	check = "Check these files before you commit them. They may contain a password"
 )
+
+// replacedBy returns the heading for the files that have become a marker of one kind.
+func replacedBy(what string) string {
+	return "Replaced by markers, which the operator refuses: " + what + ". For each file, " + marker.FileRemedy(what)
+}
 
 // Add adds a note, unless it is there.
 func (n Notes) Add(remedy, what string) {
@@ -131,13 +132,11 @@ func Make(from Source) (Result, error) {
 	for _, name := range from.Others {
 		result.Notes.Add(addFile, name)
 	}
-	archives, tooLarge, err := Pack(result.Files)
+	result.markLeftOut(marker.LargeFile, from.TooLarge)
+	result.markLeftOut(marker.Link, from.Links)
+	archives, err := result.pack()
 	if err != nil {
 		return Result{}, err
-	}
-	for _, name := range append(tooLarge, from.TooLarge...) {
-		result.Notes.Add(useImage, "local:///"+name)
-		delete(result.Files, name)
 	}
 	for i, archive := range archives {
 		local := configMap(Numbered(Name(result.prefix, "local"), i))
@@ -145,6 +144,40 @@ func Make(from Source) (Result, error) {
 		result.Local = append(result.Local, local)
 	}
 	return result, nil
+}
+
+// markLeftOut puts a marker in the place of each file that the source lacks, unless another input has supplied the
+// file, or a folder of that name.
+func (r Result) markLeftOut(what string, names []string) {
+	supplied := map[string]bool{}
+	for name := range r.Files {
+		for ; name != "." && name != "/"; name = path.Dir(name) {
+			supplied[name] = true
+		}
+	}
+	for _, name := range names {
+		if !supplied[name] && !operatorFile.MatchString(name) {
+			r.mark(what, name)
+		}
+	}
+}
+
+func (r Result) mark(what, name string) {
+	r.Files[name] = marker.File(what)
+	r.Notes.Add(replacedBy(what), "local:///"+name)
+}
+
+// pack returns the archives of the files. A file that fits into no archive becomes a marker.
+func (r Result) pack() ([][]byte, error) {
+	archives, tooLarge, err := Pack(r.Files)
+	if err != nil || len(tooLarge) == 0 {
+		return archives, err
+	}
+	for _, name := range tooLarge {
+		r.mark(marker.LargeFile, name)
+	}
+	archives, _, err = Pack(r.Files)
+	return archives, err
 }
 
 // Numbered returns name, name-2, name-3 and so on for the indexes from 0.

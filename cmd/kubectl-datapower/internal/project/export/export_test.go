@@ -243,12 +243,12 @@ func TestFilesAreInArchivesThatFit(t *testing.T) {
 		}
 	}
 	assert.Equal(t, Notes{
-		useImage: {"local:///huge"}, useSecret: {"local:///keys.txt", "local:///store.P12"},
-		check: {"local:///b.js: line 1"},
+		replacedBy(marker.LargeFile): {"local:///huge"},
+		replacedBy(marker.KeyFile):   {"local:///keys.txt", "local:///store.P12"},
+		check:                        {"local:///b.js: line 1"},
 	}, result.Notes)
-	for _, name := range []string{"huge", "store.P12", "keys.txt"} {
-		delete(files, name)
-	}
+	files["huge"] = marker.File(marker.LargeFile)
+	files["store.P12"], files["keys.txt"] = marker.File(marker.KeyFile), marker.File(marker.KeyFile)
 	assert.Equal(t, files, unpacked)
 	again, err := Make(Source{Domain: "shop", Files: files})
 	require.NoError(t, err)
@@ -279,9 +279,11 @@ func TestCopiesOfCommandsAndArchivesKeepNoSecret(t *testing.T) {
 	result, err := Make(Source{Domain: "shop", Files: files})
 	require.NoError(t, err)
 	assert.Equal(t, Notes{
-		changedFile: {"local:///OLD.CFG", "local:///shop.cfg.bak"}, cleanArchive: {"local:///backup.tgz", "local:///keys.tgz"},
-		check: {"local:///locked.zip", "local:///scripts.tgz"},
+		changedFile:                {"local:///OLD.CFG", "local:///shop.cfg.bak"},
+		replacedBy(marker.Archive): {"local:///backup.tgz", "local:///keys.tgz"},
+		check:                      {"local:///locked.zip", "local:///scripts.tgz"},
 	}, result.Notes)
+	kept["backup.tgz"], kept["keys.tgz"] = marker.File(marker.Archive), marker.File(marker.Archive)
 	kept["OLD.CFG"] = []byte(marker.Line("password") + "password \"\"\n")
 	kept["shop.cfg.bak"] = []byte(strings.Replace(saved, `  password "hush"`,
 		marker.Line("password")+"  password \"\"", 1))

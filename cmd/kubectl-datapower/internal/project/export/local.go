@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/credentials"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/importpackage"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/objectexport"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/textfile"
@@ -101,8 +103,8 @@ func (c *commands) adoptCommands(name, text string, keys *keyMover) string {
 	return text
 }
 
-// cleanFiles returns the files of local: without private keys, and without the credentials that the plugin recognises.
-// origins is [Source.Origins].
+// cleanFiles returns the files of local: with a marker in the place of each private key, and of each credential that
+// the plugin recognises. origins is [Source.Origins].
 func cleanFiles(files map[string][]byte, origins map[string]string, notes Notes) map[string][]byte {
 	kept, budget := map[string][]byte{}, archive.NewBudget()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -110,18 +112,19 @@ func cleanFiles(files map[string][]byte, origins map[string]string, notes Notes)
 			continue
 		}
 		file := cleanFile(name, files[name], budget)
-		remedies := slices.Concat(file.remedies, inspectArchive(name, file.data, budget))
-		if !slices.Contains(remedies, useSecret) && !slices.Contains(remedies, cleanArchive) {
-			kept[name] = file.data
+		inArchive := inspectArchive(name, file.data, budget)
+		if slices.ContainsFunc(inArchive, isRemoval) {
+			file, inArchive = markerFor(marker.Archive, nil), nil
 		}
-		for _, remedy := range remedies {
+		kept[name] = file.data
+		for _, remedy := range slices.Concat(file.remedies, inArchive) {
 			switch url := "local:///" + name; {
-			case remedy == replacedFile:
-				notes.Add(remedy, url+" in "+cmp.Or(origins[name], "the gateway")+describeLines(file.lines))
-			case remedy != check:
+			case remedy == changedFile, len(file.lines) == 0:
 				notes.Add(remedy, url)
-			case kept[name] != nil:
+			case remedy == check:
 				notes.Add(remedy, url+describeLines(file.lines))
+			default:
+				notes.Add(remedy, url+" in "+cmp.Or(origins[name], "the gateway")+describeLines(file.lines))
 			}
 		}
 	}
@@ -147,8 +150,13 @@ type cleanedFile struct {
 	data []byte
 	// remedies are the headings of its notes.
 	remedies []string
-	// lines are the numbers of the lines that may still have a credential, or that a stub has replaced.
+	// lines are the numbers of the lines that may still have a credential, or that have caused a marker.
 	lines []int
+}
+
+// markerFor returns a file that is replaced as a whole.
+func markerFor(what string, lines []int) cleanedFile {
+	return cleanedFile{data: marker.File(what), remedies: []string{replacedBy(what)}, lines: lines}
 }
 
 func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
@@ -158,7 +166,7 @@ func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 			text = []byte(decoded)
 		}
 	}
-	var cleaned []byte
+	cleaned := text
 	doubtful := false
 	switch {
 	case objectexport.IsExport(text):
@@ -168,19 +176,18 @@ func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 		}
 	case credentials.IsCommands(name, text):
 		cleaned = []byte((&commands{notes: Notes{}}).blank(string(text)))
-	default:
-		cleaned = credentials.WithoutAAAPasswords(text, marker.InXML(marker.AAAEntry))
+	case !bytes.Equal(credentials.WithoutAAAPasswords(text, ""), text):
+		return markerFor(marker.AAAFile, nil)
 	}
 	if credentials.IsPrivateKey(name, cleaned) { // Only commands and exports remain usable without their keys.
-		return cleanedFile{remedies: []string{useSecret}}
+		return markerFor(marker.KeyFile, nil)
 	}
 	file := cleanedFile{data: data, lines: credentials.SecretLines(name, cleaned)}
-	if stub := stubFor(name, cleaned); stub != "" && len(file.lines) > 0 && !objectexport.IsExport(text) {
-		switch lines := credentials.CredentialLines(name, cleaned); {
-		case len(lines) > 0 && isCompressed(data): // A compressor may store a short file as it is.
-			return cleanedFile{remedies: []string{cleanArchive}}
-		case len(lines) > 0:
-			return cleanedFile{data: []byte(stub), remedies: []string{replacedFile}, lines: lines}
+	// A package of the import is no file of the user. It has all objects, and loses single values instead.
+	isPackage := path.Dir(name) == importpackage.Folder && objectexport.IsExport(text)
+	if len(file.lines) > 0 && !isPackage {
+		if replaced, hasCredential := replaceCredential(name, cleaned); hasCredential {
+			return replaced
 		}
 	}
 	if !bytes.Equal(cleaned, text) {
@@ -190,6 +197,21 @@ func cleanFile(name string, data []byte, budget *archive.Budget) cleanedFile {
 		file.remedies = append(file.remedies, check)
 	}
 	return file
+}
+
+// replaceCredential returns the marker for a file that has a credential.
+func replaceCredential(name string, text []byte) (_ cleanedFile, hasCredential bool) {
+	stub := stubFor(name, text)
+	lines := credentials.CredentialLines(name, text, stub != "")
+	switch {
+	case len(lines) == 0:
+		return cleanedFile{}, false
+	case isCompressed(text): // A compressor may store a short file as it is.
+		return markerFor(marker.Archive, nil), true
+	case stub == "":
+		return markerFor(marker.DataFile, lines), true
+	}
+	return cleanedFile{data: []byte(stub), remedies: []string{replacedBy(marker.Program)}, lines: lines}, true
 }
 
 // inspectArchive returns the headings for a file that is an archive, such as an earlier backup. It is not changed, because a
@@ -203,7 +225,7 @@ func inspectArchive(name string, data []byte, budget *archive.Budget) (remedies 
 		for _, file := range files {
 			found := cleanFile(file.Path, file.Data, budget).remedies
 			if slices.ContainsFunc(found, isRemoval) {
-				return []string{cleanArchive}
+				return []string{replacedBy(marker.Archive)}
 			} else if len(found) > 0 {
 				remedies = found
 			}

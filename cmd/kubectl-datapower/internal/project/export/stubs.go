@@ -19,10 +19,14 @@ const (
 
 // Each stub fails when it runs, so that no request passes a check that the original would have made.
 var (
-	scriptStub = "// " + marker.InXML(marker.Program) + "\nthrow new Error('" + stubFailure + "');\n"
-	queryStub  = "(: " + marker.InXML(marker.Program) + " :)\nerror((), '" + stubFailure + "')\n"
+	stubAdvice = "To put the file back, " + marker.FileRemedy(marker.Program) + "."
+
+	scriptStub = "// " + marker.InXML(marker.Program) + "\n// " + stubAdvice +
+		"\nthrow new Error('" + stubFailure + "');\n"
+	queryStub = "(: " + marker.InXML(marker.Program) + "\n" + stubAdvice + " :)\nerror((), '" + stubFailure + "')\n"
 
 	stylesheetStub = marker.InXML(marker.Program) + `
+<!-- ` + stubAdvice + ` -->
 <xsl:stylesheet version="1.0" xmlns:xsl="` + xsltNamespace + `">
   <xsl:template match="/">
     <xsl:message terminate="yes">` + stubFailure + `</xsl:message>

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
+	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/marker"
 )
 
 const scriptWithPassword = `var password = "Zx9q8w7e6SECRET";`
@@ -49,10 +50,36 @@ func judgeGzippedFiles(t *testing.T, level int) {
 		return packed.Bytes()
 	}
 	script := gzipped([]byte(scriptWithPassword))
-	assert.Nil(t, cleanedAs("y.js.gz", script))
-	assert.Nil(t, cleanedAs("y.js.gz.gz", gzipped(script)))
-	assert.Nil(t, cleanedAs("y.cfg.gz", gzipped([]byte("password hush\n"))))
+	assert.Equal(t, marker.File(marker.Archive), cleanedAs("y.js.gz", script))
+	assert.Equal(t, marker.File(marker.Archive), cleanedAs("y.js.gz.gz", gzipped(script)))
+	assert.Equal(t, marker.File(marker.Archive), cleanedAs("y.cfg.gz", gzipped([]byte("password hush\n"))))
 	harmless := gzipped(bytes.Repeat([]byte("var a = 1;\n"), 100))
 	assert.Equal(t, harmless, cleanedAs("y.js.gz", harmless))
 	assert.Equal(t, []string{check}, inspectArchive("y.js.gz", harmless, &archive.Budget{Bytes: 1000, Files: 9}))
+}
+
+func TestAMarkerSaysHowToPutItsFileBackAndIsImportedAsItIs(t *testing.T) {
+	for name, what := range map[string]string{
+		"a.json": marker.DataFile, "a.xml": marker.AAAFile, "a.p12": marker.KeyFile, "a.zip": marker.Archive,
+		"a.cfg": marker.LargeFile, "a.js": marker.Link,
+	} {
+		files, notes := map[string][]byte{name: marker.File(what)}, Notes{}
+		assert.Regexp(t, what+`\?>\n.*To put the file back, \w+`, string(files[name]))
+		assert.Equal(t, files, cleanFiles(files, nil, notes), name)
+		assert.Empty(t, notes, name)
+	}
+	for _, stub := range stubs {
+		assert.Contains(t, stub, marker.FileRemedy(marker.Program))
+	}
+}
+
+func TestAFileThatTheSourceLacksBecomesAMarker(t *testing.T) {
+	result, err := Make(Source{
+		Domain: "shop", Files: map[string][]byte{"later": {'a'}, "folder/b": {'b'}},
+		TooLarge: []string{"big.xml"}, Links: []string{"link.xsl", "later", "folder"},
+	})
+	require.NoError(t, err)
+	assert.Equal(t, map[string][]byte{
+		"later": {'a'}, "folder/b": {'b'}, "big.xml": marker.File(marker.LargeFile), "link.xsl": marker.File(marker.Link),
+	}, result.Files)
 }
