@@ -145,7 +145,7 @@ unpack_previous() {
   E2E_PREVIOUS=$out/previous
 }
 
-# build_previous builds the release from which the test upgrades. An upgrade from that release must replace no gateway.
+# build_previous builds the release from which the test upgrades.
 build_previous() {
   unpack_previous "${E2E_UPGRADE_FROM:-newest}"
   [ -n "$E2E_PREVIOUS" ] || return 0

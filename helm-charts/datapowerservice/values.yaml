@@ -562,7 +562,7 @@ snmpAgent:
   # -- SNMP v1/v2c community with read access. The exporter uses it, too.
   community: public
   # -- (string) Client addresses that may use the community. The exporter's is 127.0.0.1. When absent: `127.0.0.1/32` for
-  # a service with the exporter, and `0.0.0.0/0` for other services.
+  # a service that has `snmp.exporter` or a community in its own files, and `0.0.0.0/0` for other services.
   allowedHosts: null
 
 snmpExporter:

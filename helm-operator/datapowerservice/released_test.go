@@ -24,12 +24,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/assembly"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 )
 
 // fixedKeyPair returns the same bytes in each run, because Ed25519 signs without randomness.
@@ -163,7 +160,8 @@ func (n *namespace) admit(hosts string) {
 }
 
 // Another name would restart all gateways at an upgrade of the operator. The digests are those of the objects that
-// release 3ff185d stores, so change a digest only together with its sample.
+// release 3ff185d stores, or release 0.8.0 for a service with spec.peering. So change a digest only together with its
+// sample.
 func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
 	var digests strings.Builder
 	samples, err := filepath.Glob("../../config/samples/service-*.yaml")
@@ -186,51 +184,11 @@ func TestRevisionsAreThoseOfRelease3ff185d(t *testing.T) {
 	assert.Equal(t, string(released), digests.String())
 }
 
-// The upgrade guide names both edits.
-func TestAStoredPeersScriptStaysUntilAnEdit(t *testing.T) {
-	const peered = "peering: [{name: sessions, domain: shop}]"
-	const ranked, unranked = "echo priority", "All members keep the default priority"
-	s := newNamespace(t).startWith("")
-	s.specify([]string{"admin"}, []string{"shop"}, peered)
-	s.digestOfRevision()
-	before := s.template()
-	key, err := assembly.SealKey(t.Context(), s.cr, s.staging().Cluster)
-	require.NoError(t, err)
-	for ref, data := range s.stored() {
-		if data["peers.sh"] == nil {
-			continue
-		}
-		secret := &corev1.Secret{ObjectMeta: named(ref.Name)}
-		require.NoError(t, s.api.Get(t.Context(), client.ObjectKeyFromObject(secret), secret))
-		secret.Data["peers.sh"] = []byte(ranked)
-		object := revision.Object{Ref: ref, Data: secret.Data}
-		secret.Annotations[revision.SealAnnotation] = revision.Packer{Key: []byte(key)}.Seal(object)
-		s.put(secret)
-	}
-	scriptOf := func(template string) (script string) {
-		for _, data := range s.mounted(template) {
-			script += string(data["peers.sh"])
-		}
-		return script
-	}
-
-	s.restart()
-	assert.Equal(t, before, s.template())
-	assert.Equal(t, ranked, scriptOf(before))
-
-	s.specify([]string{"admin"}, []string{"shop"}, peered, `initCmds: ["true"]`)
-	assert.Contains(t, scriptOf(s.template()), unranked)
-
-	s.specify([]string{"admin"}, []string{"shop"}, peered)
-	s.write("ConfigMap shop", map[string][]byte{"a.cfg": []byte("# A new comment.")})
-	assert.Contains(t, scriptOf(s.template()), unranked)
-}
-
-func TestOnlyTheExporterClosesTheSNMPCommunity(t *testing.T) {
+func TestAnExporterClosesTheSNMPCommunityAlsoIfItIsOff(t *testing.T) {
 	const everyone, loopback = "0.0.0.0/0", "127.0.0.1/32"
 	for snmp, want := range map[string]string{
 		"config: {port: 1161}":                            everyone,
-		"exporter: {enabled: false}":                      everyone,
+		"exporter: {enabled: false}":                      loopback,
 		"exporter: {enabled: true}":                       loopback,
 		"exporter: {enabled: true}, config: {port: 1161}": loopback, // The webhook stores this port.
 	} {

@@ -51,7 +51,7 @@ func TestRevisionsStayTheSameAcrossReleases(t *testing.T) {
 		}
 		return all
 	}
-	assert.Equal(t, []string{"3c8cc7b9539c909b", "f1eef3814a2433b7"}, digests(), "with a peering")
+	assert.Equal(t, []string{"99f058408c12d6be", "f1eef3814a2433b7"}, digests(), "with a peering")
 	in.Spec.Peering = nil
 	assert.Equal(t, []string{"9e8cf799d8e9afa6", "6cf65e43f15eb397"}, digests(), "without a peering")
 }

@@ -39,14 +39,6 @@ var (
 // releasedPeersSum is the SHA-256 of the peers.sh that version 0.0.4 put into every revision.
 const releasedPeersSum = "3be82caa2074a5a691b4579f0dd6aa69e0f5024653b5ddd360786aa30a9db777"
 
-// A peers.sh with the SHA-256 peersSum works together with the script of format 10, which gave each pod its own
-// priority. Both scripts count as format10PeersSum in a revision's name, so the upgrade restarts no gateway. A stored
-// revision keeps its script. Any further edit of the script changes the names.
-const (
-	peersSum         = "b9971c69d1bee1c5addf0699100ecf23c4cab6af1c13094f96527cd97264ecef"
-	format10PeersSum = "eedc1ff9b9f93e3bfef8c17d55ec086032a61f4a213c9d1b88d8cfc543a7c313"
-)
-
 // scriptSet has the scripts of a revision, and the sums that stand for them in the revision's name.
 type scriptSet struct {
 	data map[string][]byte
@@ -65,9 +57,6 @@ func (a *assembler) scripts() scriptSet {
 	}
 	sums := map[string]string{"peers.sh": releasedPeersSum}
 	maps.Copy(sums, sumsOf(data))
-	if sums["peers.sh"] == peersSum {
-		sums["peers.sh"] = format10PeersSum
-	}
 	return scriptSet{data: data, sums: sums}
 }
 

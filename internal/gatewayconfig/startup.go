@@ -58,7 +58,7 @@ func (a *assembler) addStartup(domain v1beta3.Domain, sources []*source) {
 		spec += passphrase // they may have set another
 	}
 	if domain.Name == command.DefaultDomain {
-		spec += execFile(filetree.UsersFile) + a.gatewayCommands() + a.addHealthCheck() + a.domainCommands()
+		spec += execFile(filetree.UsersFile) + a.gatewayCommands(sources) + a.addHealthCheck() + a.domainCommands()
 	}
 	spec += a.aliasCommands(domain)
 	a.addSecret(folder+"2-spec.cfg", spec)
@@ -91,8 +91,8 @@ func (a *assembler) mayHaveSavedCommands(domain string) bool {
 	return a.Spec.Image != ""
 }
 
-// gatewayCommands returns the settings of the whole gateway.
-func (a *assembler) gatewayCommands() string {
+// gatewayCommands returns the settings of the whole gateway. sources are the files of the default domain.
+func (a *assembler) gatewayCommands(sources []*source) string {
 	var commands string
 	if method := deref(a.Spec.RBM).PasswordHashAlgorithm; method != "" {
 		algorithm := a.plain("spec.rbm.passwordHashAlgorithm", method) + "crypt"
@@ -103,25 +103,16 @@ func (a *assembler) gatewayCommands() string {
 	}
 	if port := a.snmpPort(); port != 0 {
 		agent := a.Settings.SNMPAgent
+		clients := a.snmpClients(sources)
 		commands += ifAvailable("snmp", command.Block("snmp", "admin-state enabled", "version 2c", "ip-address 0.0.0.0",
 			fmt.Sprint("port ", port),
 			fmt.Sprintf(`community %s "default" "read-only" %s`,
-				a.quoted("snmpAgent.community", agent.Community), a.quoted("snmpAgent.allowedHosts", a.snmpClients()))))
+				a.quoted("snmpAgent.community", agent.Community), a.quoted("snmpAgent.allowedHosts", clients))))
 	}
 	if len(a.Spec.Peering) > 0 {
 		commands += command.Block("rest-mgmt", "admin-state enabled", "local-address 0.0.0.0 5554")
 	}
 	return commands
-}
-
-// snmpClients returns the addresses that may use the community. An agent without the exporter exists only for clients
-// outside the pod.
-func (a *assembler) snmpClients() string {
-	needed := "0.0.0.0/0"
-	if deref(deref(a.Spec.SNMP).Exporter).Enabled {
-		needed = "127.0.0.1/32"
-	}
-	return cmp.Or(a.Settings.SNMPAgent.AllowedHosts, needed)
 }
 
 // snmpPort is 0 without SNMP. As in the chart, an empty spec.snmp counts as absent.

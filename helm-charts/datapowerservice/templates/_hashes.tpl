@@ -82,7 +82,7 @@ instead of the revision, so that helm template shows each restart. Defaults are 
 {{- $_ := set $settings "softTimeout" ($.Values.healthCheck.watchdog.softTimeoutSeconds | default $usual | int64) -}}
 {{- end -}}
 {{- with include "datapowerservice.snmp.port" . -}}
-{{- $needed := ternary "0.0.0.0/0" "127.0.0.1/32" (empty (include "datapowerservice.snmp.exporterPort" $)) -}}
+{{- $needed := ternary "0.0.0.0/0" "127.0.0.1/32" (empty $.Values.snmp.exporter) -}}
 {{- $agent := dict "community" $.Values.snmpAgent.community "allowedHosts" ($.Values.snmpAgent.allowedHosts | default $needed) -}}
 {{- $_ := set $settings "snmp" (list . $agent) -}}
 {{- end -}}

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -31,8 +32,12 @@ func restartsOnlyPeeredGateways(t *testing.T, r release) {
 	rollsOnlyThePeers(e, fleet, func() { upgradeWith(e, proxy) })
 }
 
-// restartsNoGateway upgrades the same services, and those of [beginPortMoves]. All of them take changes afterwards.
-func restartsNoGateway(t *testing.T, r release) {
+// firstWithPresentPeers is the first release whose services with spec.peering keep their pods in an upgrade.
+var firstWithPresentPeers = version.MajorMinor(0, 8)
+
+// keepsPortsAndPeering upgrades the same services, and those of [beginPortMoves]. No gateway without spec.peering
+// restarts, and all services take changes afterwards.
+func keepsPortsAndPeering(t *testing.T, r release) {
 	e := r.cluster(t)
 	fleet := fleettest.Start(t, e.Config, gateway.FleetOptions{})
 	proxy := env.GatewayProxy(fleet.ProxyURL().String())
@@ -41,31 +46,39 @@ func restartsNoGateway(t *testing.T, r release) {
 	beginPortMoves(e)
 	stop()
 
-	services := []string{"peered", "plain", "moving", "early", "rejected"}
+	services := []string{"plain", "moving", "early", "rejected"}
+	restartsPeers := version.MustParse(r.Version).LessThan(firstWithPresentPeers)
+	prediction := `peered +restart +3 of 3 `
+	if !restartsPeers {
+		services, prediction = append(services, "peered"), `peered +(nothing|update) +0 of 3 `
+	}
 	fields := map[string]string{"ingress/rejected-web": uidAndSpec}
 	for _, name := range services {
 		fields["sts/"+name] = "{.metadata.uid} {.spec.template} {.status.updateRevision}"
 	}
-	kept, created, keptPorts := snapshot(e, fields), recordNewPods(e), watchPorts(e)
+	kept, keptPorts := snapshot(e, fields), watchPorts(e)
 	peerings := stableRevision(e, "peered").Peerings
 	require.NotEmpty(t, peerings)
 
 	plugin := filepath.Join(env.NeedPrograms(e), "kubectl-datapower")
 	predicted, err := e.Exec(exec.CommandContext(e.Context(), plugin, "plan", "--all-namespaces"), "")
 	require.NoError(e, err)
-	assert.Regexp(e, `peered +(nothing|update) +0 of 3 .*\n.* plain +(nothing|update) `, predicted)
+	assert.Regexp(e, prediction+`.*\n.* plain +(nothing|update) `, predicted)
 
-	upgradeWith(e, proxy)
-	for _, name := range services { // Only the new operator runs with the short list of versions.
-		e.Becomes("dp/"+name, ".status.versions.available.versions[0].name", e.Field("pod/"+name+"-0", versionLabel))
-	}
-	e.Ready("peered", "plain")
-	servesOnTheOldPorts(e)
-	kept()
-	assert.Empty(t, created(), "the upgrade has replaced gateways")
+	rollsOnlyThePeers(e, fleet, func() {
+		upgradeWith(e, proxy)
+		for _, name := range services { // Only the new operator runs with the short list of versions.
+			running := e.Field("pod/"+name+"-0", versionLabel)
+			e.Becomes("dp/"+name, ".status.versions.available.versions[0].name", running)
+		}
+		e.Ready("plain")
+		servesOnTheOldPorts(e)
+		kept()
+		if !restartsPeers {
+			e.Patch("dp/peered", `{"spec":{"env":[{"name":"TZ","value":"UTC"}]}}`)
+		}
+	})
 	assert.Equal(t, peerings, stableRevision(e, "peered").Peerings)
-
-	rollsOnlyThePeers(e, fleet, func() { e.Patch("dp/peered", `{"spec":{"env":[{"name":"TZ","value":"UTC"}]}}`) })
 	keptPorts()
 	finishPortMoves(e)
 }

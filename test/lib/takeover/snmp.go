@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/program/chartvalues"
@@ -16,25 +17,31 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
-// lastWithOpenCommunity is the last release whose SNMP community admits all addresses in a pod with the exporter.
-const lastWithOpenCommunity = "0.6.0"
+// withClosedCommunity has the services of [bySNMP] whose community the upgrade from a release closes.
+var withClosedCommunity = map[string][]string{"0.6.0": {"exporter", "off", "own"}, "0.7.0": {"off", "own"}}
+
+const ownCommunity = `{apiVersion: v1, kind: ConfigMap, metadata: {name: pollers},
+  data: {snmp.cfg: "snmp\n  community pollers default read-only 192.0.2.9/32\nexit\n"}}`
 
 // bySNMP has a service for each use of SNMP, with fields of its spec.
 var bySNMP = map[string]string{
 	"exporter": "{replicas: 2, snmp: {exporter: {enabled: true}}}",
 	"agent":    "{replicas: 2, snmp: {config: {port: 1161}}}",
 	"off":      "{replicas: 2, snmp: {exporter: {enabled: false}}}",
+	"own":      "{replicas: 2, snmp: {config: {port: 1161}}, domains: [{name: default, dpApp: {config: [pollers]}}]}",
 	"without":  "{replicas: 2}",
 }
 
-// restartsOnlyExporters checks that the upgrade replaces only gateways with the exporter, once and as a site change.
-func restartsOnlyExporters(t *testing.T, e *env.Env, r release) {
+// restartsOnlyForTheCommunity checks that the upgrade replaces only the gateways of the restarted services, once and as
+// a site change.
+func restartsOnlyForTheCommunity(t *testing.T, e *env.Env, r release, restarted []string) {
 	variables := []string{
 		"WATCH_NAMESPACE=" + e.Namespace, "POD_NAMESPACE=" + e.Namespace,
 		chartvalues.Variable + "=" + config.ChartValuesConfigMap,
 	}
 	offerPlaces(e, "0")
 	stop := r.start(t, e, variables...)
+	e.Apply(ownCommunity)
 	for name, fields := range bySNMP {
 		e.Apply(env.Service(name, fields))
 	}
@@ -44,21 +51,31 @@ func restartsOnlyExporters(t *testing.T, e *env.Env, r release) {
 	}
 	stop()
 
-	kept, created := keepsRollouts(e, "agent", "off", "without"), recordNewPods(e)
-	released := e.Field("pod/exporter-0", podRevision)
+	others := sets.KeySet(bySNMP).Delete(restarted...)
+	kept, created := keepsRollouts(e, sets.List(others)...), recordNewPods(e)
+	released := map[string]string{}
+	for _, name := range restarted {
+		released[name] = e.Field("pod/"+name+"-0", podRevision)
+	}
 	upgradeWith(e, variables)
-	e.Becomes("dp/exporter", ".status.rolloutState", "Waiting")
-	assert.Equal(t, rolloutrecord.SiteCause, recordOf(e, "exporter").Cause)
+	for _, name := range restarted {
+		e.Becomes("dp/"+name, ".status.rolloutState", "Waiting")
+		assert.Equal(t, rolloutrecord.SiteCause, recordOf(e, name).Cause)
+	}
 	time.Sleep(env.Quiet) // A wrong decision of either program needs a moment to reach the pods.
 	require.Empty(t, created(), "a site change without a place has replaced gateways")
 
 	created = recordNewPods(e)
 	offerPlaces(e, "100%")
-	e.Changes("pod/exporter-0", podRevision, released)
-	e.Becomes("dp/exporter", "{.status.rolloutState} {.status.gateways}", "Stable 2/2")
+	var replaced []string
+	for _, name := range restarted {
+		e.Changes("pod/"+name+"-0", podRevision, released[name])
+		e.Becomes("dp/"+name, "{.status.rolloutState} {.status.gateways}", "Stable 2/2")
+		replaced = append(replaced, name+"-0", name+"-1")
+	}
 	time.Sleep(env.Quiet)
 	kept()
-	assert.ElementsMatch(t, []string{"exporter-0", "exporter-1"}, created())
+	assert.ElementsMatch(t, replaced, created())
 
 	for name := range bySNMP { // The next operator in this cluster watches all namespaces.
 		e.Delete("dp/" + name)

@@ -84,14 +84,14 @@ func From(t *testing.T, released env.Release) {
 			if r.RecordsPlaces {
 				t.Run("waiting site change", func(t *testing.T) { keepsAWaitingSiteChange(t, e.In(t, "site"), *r) })
 			}
-			if r.Version == lastWithOpenCommunity {
-				t.Run("SNMP", func(t *testing.T) { restartsOnlyExporters(t, e.In(t, "snmp"), *r) })
+			if restarted := withClosedCommunity[r.Version]; len(restarted) > 0 {
+				t.Run("SNMP", func(t *testing.T) { restartsOnlyForTheCommunity(t, e.In(t, "snmp"), *r, restarted) })
 			}
 			takeOver(e, *r)
 		})
 		switch {
 		case r.RecordsPorts:
-			t.Run("ports and peering", func(t *testing.T) { restartsNoGateway(t, *r) })
+			t.Run("ports and peering", func(t *testing.T) { keepsPortsAndPeering(t, *r) })
 		case r.KeepsPods:
 			t.Run("peering", func(t *testing.T) { restartsOnlyPeeredGateways(t, *r) })
 		}

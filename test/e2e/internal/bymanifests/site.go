@@ -41,6 +41,8 @@ type Site struct {
 	Current, Previous Tree
 	// Password is that of the peers' administrator.
 	Password string
+	// WithPair adds a peering of two gateways to [Site.InstallAndUpgrade].
+	WithPair bool
 }
 
 // New connects to the empty cluster of make e2e. The variables of hack/e2e.sh name the two versions.

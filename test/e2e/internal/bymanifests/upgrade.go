@@ -26,15 +26,23 @@ func (w *Site) InstallAndUpgrade(shown Certificate) {
 		if Full && !w.Previous.hasRevisions() {
 			w.Phase("the previous version fails on IBM's layout and commands", w.previousFaults)
 		}
+		var pair *Site
+		if w.WithPair && w.Previous.hasRevisions() {
+			w.Phase("a peering of two gateways has data", func() { pair = w.startPair(shown) })
+		}
 		w.Phase("the operator is upgraded, and no request fails", func() {
 			w.NothingLost(w.UnderLoad(func() { w.Upgrade(w.Current, "gateway", "editor", "peers") }))
 			w.Peered(shown)
 		})
+		if pair != nil {
+			w.Phase("the peering of two gateways has kept its data", func() { w.endPair(pair, shown) })
+		}
 	}
 }
 
 // Upgrade installs another version. The gateways of a service are replaced once if the two versions render different
-// pods. No other gateway restarts, and nothing is lost. From release 0.1.0 on, all versions render the same pods.
+// pods. No other gateway restarts, and nothing is lost. From release 0.1.0 on, all versions render the same pods,
+// except that release 0.8.0 has changed those with spec.peering.
 func (w *Site) Upgrade(to Tree, services ...string) {
 	const write = "umask 007; cd /opt/ibm/datapower/drouter/local; mkdir -p own; printf . >>own/file; cat own/file"
 	before, revisions, starts := w.byPod(Identity), w.byPod(template), w.podStarts()
@@ -59,7 +67,8 @@ func (w *Site) Upgrade(to Tree, services ...string) {
 	assert.Len(w, after, len(before), "pods")
 	for pod := range before {
 		if w.Previous.namesFounders() {
-			assert.Equal(w, revisions[pod], nowRevisions[pod], "no gateway may be replaced, but %s was", pod)
+			isDue := strings.HasPrefix(pod, "peers-") && !w.Previous.hasPresentPeers()
+			assert.Equal(w, isDue, revisions[pod] != nowRevisions[pod], "whether %s was replaced", pod)
 		}
 		if revisions[pod] == nowRevisions[pod] {
 			assert.Equal(w, before[pod], after[pod], "%s was restarted, although its template is the same", pod)
@@ -80,6 +89,9 @@ func (t Tree) hasRevisions() bool { return t.has("internal/gatewayconfig") }
 func (t Tree) namesFounders() bool {
 	return t.has("internal/peeringstart") || t.has("internal/rollout")
 }
+
+// hasPresentPeers reports whether the version renders the present pods for spec.peering, as from release 0.8.0 on.
+func (t Tree) hasPresentPeers() bool { return t.has("sidecar/monitor/hold.go") }
 
 func (t Tree) has(folder string) bool {
 	_, err := os.Stat(filepath.Join(t.Root, folder))

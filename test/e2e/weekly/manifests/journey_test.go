@@ -30,6 +30,7 @@ type journey struct{ bymanifests.Site }
 func TestTheJourneyOfAnInstallationByManifests(t *testing.T) {
 	w := &journey{Site: *bymanifests.New(t)}
 	shown := w.NewCertificate()
+	w.WithPair = true
 	w.InstallAndUpgrade(shown)
 	if w.Previous != w.Current {
 		w.Phase("it is set back to the previous version", func() {
