@@ -11,6 +11,10 @@ const AcceptRevisionAnnotation = "datapower.ibm.com/accept-revision"
 // new value repeats the check once. Keeping or removing the annotation has no effect.
 const RetryRolloutAnnotation = "datapower.ibm.com/retry-rollout"
 
+// AllowPeeringLossAnnotation on a DataPowerService with the value "true" lets edits restart the two gateways of a
+// hand-written peering that is not monitored. Each such edit can erase the peering's data.
+const AllowPeeringLossAnnotation = "datapower.ibm.com/allow-peering-loss"
+
 // VerdictAnnotation on a DataPowerRollout holds the result of the rollout gate as JSON. Only the operator writes it.
 const VerdictAnnotation = "datapower.ibm.com/verdict"
 
@@ -44,6 +48,9 @@ const (
 	ReasonPeeringIncompatible = "PeeringIncompatible"
 	// ReasonPeeringNotJoined says that a new gateway has not joined the running group of a peering.
 	ReasonPeeringNotJoined = "PeeringNotJoined"
+	// ReasonPeeringUnprotected says that an edit would erase a hand-written peering of two gateways, which is not
+	// monitored. So no gateway is replaced.
+	ReasonPeeringUnprotected = "PeeringUnprotected"
 )
 
 // ReasonRolloutStarting is the reason that the plugin shows until a DataPowerRollout has the condition Progressing.

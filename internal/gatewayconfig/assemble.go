@@ -74,6 +74,8 @@ type Result struct {
 	// DefinesPeering is true if the user's commands have an enabled gateway peering whose peer group is not off, or if
 	// the user's programs may write one.
 	DefinesPeering bool
+	// HasReplicatedPeering is true if the user's commands or programs define such a peering outside cluster mode.
+	HasReplicatedPeering bool
 }
 
 // assembler holds the state of one call of Assemble.
@@ -184,6 +186,7 @@ func (a *assembler) assemble() Result {
 	result := Result{
 		Passwords: passwords, Ports: ports, DefinesPeering: a.linter.DefinesPeering || a.mayWritePeering(),
 		Certificates: a.linter.Certificates(), CryptoDigest: a.linter.CryptoDigest(), Gaps: a.linter.Gaps(),
+		HasReplicatedPeering: a.linter.HasReplicatedPeering() || a.writesReplicatedPeering(),
 	}
 	a.linter = nil // Its names keep the text of the commands in memory.
 	parts, err := a.pack(a.scripts(), a.Stored)

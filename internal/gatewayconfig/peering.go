@@ -3,7 +3,6 @@
 package gatewayconfig
 
 import (
-	"bytes"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
@@ -144,14 +143,28 @@ func encodeCertificate(certificate *x509.Certificate) []byte {
 }
 
 // mayWritePeering reports whether initCmds or a program of extraExe names the command that defines a peering.
-func (a *assembler) mayWritePeering() bool {
-	const word = "gateway-peering"
+func (a *assembler) mayWritePeering() bool { return a.programsMatch(peeringCommand) }
+
+// writesReplicatedPeering reports whether those programs have the commands of a peering outside cluster mode.
+func (a *assembler) writesReplicatedPeering() bool {
+	return a.programsMatch(peeringDefinition) && !a.programsMatch(clusterSetting)
+}
+
+var (
+	peeringCommand = regexp.MustCompile(`gateway-peering`)
+	// peeringDefinition needs the address too, because a program may only search for the command.
+	peeringDefinition = regexp.MustCompile(`(?s)gateway-peering[ \t].*local-address[ \t]`)
+	clusterSetting    = regexp.MustCompile(`\b(primary-count[ \t]+\W*3|mode[ \t]+\W*cluster)\b`)
+)
+
+// programsMatch reports whether initCmds or a program of extraExe matches a pattern.
+func (a *assembler) programsMatch(pattern *regexp.Regexp) bool {
 	for _, name := range a.Spec.ExtraExe {
 		for _, program := range a.ConfigMaps[name] {
-			if bytes.Contains(program, []byte(word)) {
+			if pattern.Match(program) {
 				return true
 			}
 		}
 	}
-	return slices.ContainsFunc(a.Spec.InitCmds, func(line string) bool { return strings.Contains(line, word) })
+	return pattern.MatchString(strings.Join(a.Spec.InitCmds, "\n"))
 }

@@ -52,6 +52,8 @@ type Result struct {
 	// CryptoHash is a keyed hash of the certificate and key files.
 	CryptoHash string                `json:"cryptoHash,omitempty"`
 	Peerings   []membership.Settings `json:"peerings,omitzero"`
+	// HasReplicatedPeering is [rolloutrecord.Revision.HasReplicatedPeering].
+	HasReplicatedPeering bool `json:"hasReplicatedPeering,omitempty"`
 
 	// Files is [rolloutrecord.Revision.Files].
 	Files map[string]map[string]string `json:"files,omitempty"`
@@ -76,6 +78,7 @@ func (a Result) Describe(described rolloutrecord.Revision) rolloutrecord.Revisio
 	described.Checks, described.Mistakes, described.Certificates = finding.Edition, a.Mistakes, a.Certificates
 	described.Files = a.Files
 	described.Keys = a.Keys
+	described.HasReplicatedPeering = a.HasReplicatedPeering
 	described.Gaps, described.CryptoHash, described.Peerings = a.Gaps, a.CryptoHash, a.Peerings
 	if hashes := a.Hashes[revision.Secret]; len(hashes) <= maxRecordedInputs {
 		described.Secrets = hashes
@@ -101,6 +104,7 @@ func assemble(
 	out.Mistakes, out.Ports, out.Certificates = mistakesOf(result.Findings), result.Ports, result.Certificates
 	out.Gaps, out.CryptoHash = result.Gaps, keyed(string(packer.Key), result.CryptoDigest)
 	out.DefinesPeering = result.DefinesPeering
+	out.HasReplicatedPeering = result.HasReplicatedPeering
 	problems := unusableVariables(in)
 	if len(problems) == 0 && len(result.Findings.Errors()) == 0 {
 		problems = lackingKeys(in)

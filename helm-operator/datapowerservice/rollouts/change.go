@@ -45,6 +45,7 @@ func (s *Stager) changeOf(
 		Namespace:        in.Resource.GetNamespace(),
 		Inputs:           in.Inputs,
 		StatefulSet:      rest,
+		IsMonitored:      d.IsMonitored,
 		PreviousReplicas: o.Replicas,
 	}, nil
 }

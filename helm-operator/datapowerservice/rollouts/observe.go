@@ -60,6 +60,7 @@ func (s *Stager) observe(
 		Retry:    rolloutstate.RequestedRetry(cr),
 		Now:      time.Now(),
 	}
+	o.AllowsPeeringLoss = operating.Of(annotations).AllowPeeringLoss
 	if set != nil {
 		o.IsRefused, o.RefusedSince = refusalIn(in.Objects.Conditions())
 		o.Set = rolloutrecord.SetOf(set)

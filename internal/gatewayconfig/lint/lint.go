@@ -61,6 +61,8 @@ type Linter struct {
 	Options
 	// DefinesPeering is true after an enabled gateway peering whose peer group is not off.
 	DefinesPeering bool
+	// peerings has the gateway peerings of all domains.
+	peerings peerings
 	// listeners has the listeners of all domains.
 	listeners listener.Listeners
 	// packageBytes counts the XML of the packages that were inspected.
@@ -181,6 +183,7 @@ func (d *Domain) Check(s command.Statement, placeOf func(line int) finding.Place
 	if p, executed := d.packages.Read(s.Command); executed {
 		d.checkPackage(placeOf(s.Line), p)
 	}
+	d.peerings.addStatement(d.domain, s)
 	if s.Is("gateway-peering") && !disabled {
 		d.checkPeering(placeOf(s.Line), s)
 	}

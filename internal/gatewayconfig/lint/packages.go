@@ -25,6 +25,7 @@ func (d *Domain) checkPackage(at finding.Place, p importpackage.Package) {
 		d.listeners.AddObjectAt(d.domain, object, at)
 		d.names.addObject(at, object)
 		d.crypto.addExported(object)
+		d.peerings.addObject(d.domain, object)
 		if class := commandOf(object.Tag); class != "" {
 			d.defined[objectName{class, object.Name()}] = true
 		}

@@ -30,6 +30,8 @@ type Change struct {
 	Namespace   string
 	Inputs      string
 	StatefulSet json.RawMessage
+	// IsMonitored becomes [Record.IsMonitored].
+	IsMonitored bool
 	// PreviousReplicas is [Observation.Replicas] without the change.
 	PreviousReplicas int32
 }

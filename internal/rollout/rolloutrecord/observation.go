@@ -26,6 +26,8 @@ type Observation struct {
 	Accepted string
 	// Retry is the [rolloutstate.RequestedRetry] of the service.
 	Retry string
+	// AllowsPeeringLoss is true if the service has the annotation datapower.ibm.com/allow-peering-loss.
+	AllowsPeeringLoss bool
 	// SkipsQueue is true if the site changes of this service need no place.
 	SkipsQueue bool
 	// HasOwnStrategy is true if an ignore-drift rule leaves the type or the partition of the update to the user.

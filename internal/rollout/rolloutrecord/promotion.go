@@ -7,6 +7,7 @@ func noteRendering(r Record, change Change) Record {
 	r.Namespace = change.Namespace
 	r.Inputs = change.Inputs
 	r.StatefulSet = change.StatefulSet
+	r.IsMonitored = change.IsMonitored
 	return r
 }
 

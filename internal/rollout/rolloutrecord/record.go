@@ -55,6 +55,8 @@ type Record struct {
 	Place rolloutstate.Place `json:"place,omitempty"`
 	// Policy is how Desired is rolled out.
 	Policy rolloutstate.Policy `json:"policy"`
+	// IsMonitored is true if the monitor watched gateway peering when Desired was last rendered.
+	IsMonitored bool `json:"isMonitored,omitempty"`
 	// StatefulSet is the rendered StatefulSet without its pod template. With it, a rollback needs no inputs.
 	StatefulSet json.RawMessage `json:"statefulSet,omitempty"`
 	// Checkpoint lets a restarted helm-operator recognise unchanged inputs. It has no effect on the rollout.

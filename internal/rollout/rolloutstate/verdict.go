@@ -46,7 +46,8 @@ func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 // MayPassLater reports whether a retry could give another result.
 func (v Verdict) MayPassLater() bool {
 	hasNoGate := v.IsKept && v.Settings == ""
-	return !hasNoGate && v.Reason != datapower.ReasonLintFailed && v.Reason != datapower.ReasonPeeringIncompatible
+	isForPeering := v.Reason == datapower.ReasonPeeringIncompatible || v.Reason == datapower.ReasonPeeringUnprotected
+	return !hasNoGate && v.Reason != datapower.ReasonLintFailed && !isForPeering
 }
 
 // Command returns a rollout command of the plugin that users can paste.

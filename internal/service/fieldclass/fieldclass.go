@@ -75,6 +75,7 @@ var Annotations = map[string]Class{
 	"helm.sdk.operatorframework.io/ignore-drift":     Operation,
 	"helm.sdk.operatorframework.io/reconcile-period": Operation,
 
+	datapower.AllowPeeringLossAnnotation:  Operation,
 	datapower.RegenerateSecretsAnnotation: Revision,
 	datapower.RetryRolloutAnnotation:      Operation,
 }

@@ -39,6 +39,7 @@ steps:
   installKind: Install the CustomResourceDefinition that the message names.
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
   migrate: "Move the gateways to this operator: kubectl datapower migrate NAME"
+  monitorPeering: "Switch monitoring on: kubectl patch dpm NAME --type=merge -p '{\"spec\":{\"monitorGatewayPeering\":true}}'"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.
@@ -276,6 +277,9 @@ service:
   PeeringNotJoined:
     meaning: A new gateway has not joined the running group of a peering.
     next: [undo]
+  PeeringUnprotected:
+    meaning: An edit would erase a hand-written peering of two gateways that is not monitored, so no gateway is replaced.
+    next: [monitorPeering, discardPeering]
   PeeringReset:
     meaning: A reset has removed the stale peers of a gateway, or a peering starts again with an empty group.
   PinFailed:

@@ -27,19 +27,25 @@ func StringData(t testing.TB, data map[string]string) string {
 	return string(patch)
 }
 
-// Peered is a service whose peering shop/sessions uses the Secret link.
+// Peered is a service with the peering shop/sessions.
 type Peered struct {
 	*Service
 	fleet *gateway.Fleet
 }
 
-// CreatePeered returns a ready service whose peering has the entry "old".
+// CreatePeered returns a ready service whose peering uses the Secret link, and has the entry "old".
 func (c *Cluster) CreatePeered(e *env.Env, tls map[string]string, spec ...string) Peered {
 	e.Helper()
 	e.Kubectl("create", "secret", "generic", "link", "--from-literal=password=first-password")
 	e.Patch("secret/link", StringData(e, tls))
 	const link = "peering: [{name: sessions, domain: shop, passwordSecret: link, tlsSecret: link}]"
-	s := Peered{Create(e, append(spec, link)...), c.Fleet}
+	return c.WithEntry(Create(e, append(spec, link)...))
+}
+
+// WithEntry waits until a service is ready, and writes the entry "old" into its peering shop/sessions.
+func (c *Cluster) WithEntry(service *Service) Peered {
+	service.Helper()
+	s := Peered{service, c.Fleet}
 	s.Ready("gw")
 	s.Shares("old")
 	return s

@@ -25,7 +25,7 @@ var ErrNotAcceptable = errors.New("nothing to accept")
 var overridable = []string{
 	datapower.ReasonObjectsDown, datapower.ReasonPortClosed, datapower.ReasonManagementLost,
 	datapower.ReasonGatewaysNotInspected, datapower.ReasonPeeringNotJoined, datapower.ReasonPeeringIncompatible,
-	datapower.ReasonRequestFailed,
+	datapower.ReasonRequestFailed, datapower.ReasonPeeringUnprotected,
 }
 
 func newAccept(o cli.Options) *cobra.Command {
