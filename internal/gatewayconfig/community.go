@@ -35,7 +35,8 @@ func (a *assembler) definesCommunity(sources []*source) bool {
 	seen := map[string]bool{}
 	for ; len(texts) > 0 && !a.stopped(); texts = texts[1:] {
 		for c := range command.All(texts[0]) {
-			verb, name := c.Word(0), command.LocalPath(c.Word(1))
+			verb := c.Word(0)
+			name := command.LocalPath(c.Word(1))
 			if verb == "community" {
 				return true
 			}

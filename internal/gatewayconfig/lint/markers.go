@@ -79,7 +79,8 @@ func (l *Linter) reportMarker(m marker.Marker, at finding.Place, subject finding
 	if l.Strict {
 		f.Severity = finding.TraitsOf(f.Rule).Certain
 	}
-	if f.Remedy = marker.FileRemedy(m.What); f.Remedy != "" {
+	f.Remedy = marker.FileRemedy(m.What)
+	if f.Remedy != "" {
 		l.Report.Addf(f, "%s is only a marker, because import or export has removed %s", where, m.What)
 		return
 	}

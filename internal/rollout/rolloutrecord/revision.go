@@ -59,8 +59,8 @@ type Revision struct {
 	Support *traffic.Needs `json:"support,omitempty"`
 	// Peerings has the settings of spec.peering. It is nil until they were read, and empty if none were found.
 	Peerings []membership.Settings `json:"peerings,omitzero"`
-	// HasReplicatedPeering is true if the user's files define a peering outside cluster mode. It is false in the records
-	// of 0.7.0 and earlier releases.
+	// HasReplicatedPeering is true if the user's files define a peering outside cluster mode. It is false in the
+	// records of 0.7.0 and earlier releases.
 	HasReplicatedPeering bool `json:"hasReplicatedPeering,omitempty"`
 }
 

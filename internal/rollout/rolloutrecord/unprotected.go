@@ -13,7 +13,8 @@ import (
 // erasesPeering reports whether the user's edit would erase a hand-written peering. One of two members cannot elect a
 // primary, so the data is lost unless the operator moves the primary before it replaces that pod.
 func erasesPeering(r Record, o Observation) bool {
-	if !r.HasCandidate() || r.Policy.Manual || o.AllowsPeeringLoss || isAccepted(r, o) {
+	isUpToUser := r.Policy.Manual || o.AllowsPeeringLoss || isAccepted(r, o)
+	if !r.HasCandidate() || isUpToUser {
 		return false
 	}
 	isUnprotected := r.Stable.HasReplicatedPeering && r.Desired.HasReplicatedPeering && !r.IsMonitored

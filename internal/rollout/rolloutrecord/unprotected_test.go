@@ -38,8 +38,9 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 		isBlocked bool
 	}{
 		"an edit of the spec": {func(*Record, *Observation) {}, true},
-		"an edit of a file": {withoutEdit(func(r *Record) { r.Stable.ConfigMaps, r.Desired.ConfigMaps = before, after }),
-			true},
+		"an edit of a file": {withoutEdit(func(r *Record) {
+			r.Stable.ConfigMaps, r.Desired.ConfigMaps = before, after
+		}), true},
 		"an edit with a site change": {func(r *Record, _ *Observation) { r.Desired.Site = "new" }, true},
 		"a paused rollout":           {func(_ *Record, o *Observation) { o.Paused = true }, true},
 		"one gateway is missing":     {func(_ *Record, o *Observation) { o.Pods = o.Pods[:1] }, true},
@@ -50,17 +51,19 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 			r.Previous = &Revision{Hash: "c", Spec: []byte(`{"debug":true}`)}
 		}, true},
 
-		"monitoring":           {func(r *Record, _ *Observation) { r.IsMonitored = true }, false},
-		"the annotation":       {func(_ *Record, o *Observation) { o.AllowsPeeringLoss = true }, false},
-		"an acceptance":        {func(r *Record, o *Observation) { o.Accepted = r.Desired.Name }, false},
-		"one gateway":          {func(_ *Record, o *Observation) { o.Replicas = 1 }, false},
-		"three gateways":       {func(_ *Record, o *Observation) { o.Replicas = 3 }, false},
-		"an extra pod":         {func(r *Record, _ *Observation) { r.Policy.Surge = true }, false},
-		"manual mode":          {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true} }, false},
-		"no running gateway":   {func(_ *Record, o *Observation) { o.Pods[0].Ready, o.Pods[1].Ready = false, false }, false},
-		"an older record":      {func(r *Record, _ *Observation) { r.Stable.HasReplicatedPeering = false }, false},
-		"a removed peering":    {func(r *Record, _ *Observation) { r.Desired.HasReplicatedPeering = false }, false},
-		"a renewal":            {withoutEdit(func(r *Record) { r.Stable.Secrets, r.Desired.Secrets = before, after }), false},
+		"monitoring":         {func(r *Record, _ *Observation) { r.IsMonitored = true }, false},
+		"the annotation":     {func(_ *Record, o *Observation) { o.AllowsPeeringLoss = true }, false},
+		"an acceptance":      {func(r *Record, o *Observation) { o.Accepted = r.Desired.Name }, false},
+		"one gateway":        {func(_ *Record, o *Observation) { o.Replicas = 1 }, false},
+		"three gateways":     {func(_ *Record, o *Observation) { o.Replicas = 3 }, false},
+		"an extra pod":       {func(r *Record, _ *Observation) { r.Policy.Surge = true }, false},
+		"manual mode":        {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true} }, false},
+		"no running gateway": {func(_ *Record, o *Observation) { o.Pods = []Pod{{Revision: "old"}} }, false},
+		"an older record":    {func(r *Record, _ *Observation) { r.Stable.HasReplicatedPeering = false }, false},
+		"a removed peering":  {func(r *Record, _ *Observation) { r.Desired.HasReplicatedPeering = false }, false},
+		"a renewal": {withoutEdit(func(r *Record) {
+			r.Stable.Secrets, r.Desired.Secrets = before, after
+		}), false},
 		"a site change":        {withoutEdit(func(r *Record) { r.Desired.Site = "new" }), false},
 		"a return to Stable":   {func(r *Record, _ *Observation) { r.Desired = *r.Stable }, false},
 		"a return to Previous": {func(r *Record, _ *Observation) { r.Previous = new(r.Desired) }, false},

@@ -39,7 +39,7 @@ steps:
   installKind: Install the CustomResourceDefinition that the message names.
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
   migrate: "Move the gateways to this operator: kubectl datapower migrate NAME"
-  monitorPeering: "Switch monitoring on: kubectl patch dpm NAME --type=merge -p '{\"spec\":{\"monitorGatewayPeering\":true}}'"
+  monitorPeering: "To keep the data, set spec.monitorGatewayPeering to true with: kubectl edit dpm NAME"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.

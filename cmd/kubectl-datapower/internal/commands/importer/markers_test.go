@@ -57,7 +57,7 @@ func TestARemovedValueReachesNoFileAndFailsLint(t *testing.T) {
 		"a query":                        withLocalFile("a.xq", `let $password := "`+randomKey+`" return 1`),
 		"JSON":                           withLocalFile("a.json", `{"user": "shop", "password": "`+randomKey+`"}`),
 		"JSON in UTF-16":                 withLocalFile("a.json", utf16(`{"password": "`+randomKey+`"}`)),
-		"XML":                            withLocalFile("a.xml", "<backend><password>"+randomKey+"</password></backend>"),
+		"XML":                            withLocalFile("a.xml", "<a><password>"+randomKey+"</password></a>"),
 		"properties":                     withLocalFile("a.properties", "url=b\r\nclient_secret="+randomKey+"\r\n"),
 		"YAML":                           withLocalFile("a.yaml", "backend:\n  api-key: "+randomKey+"\n"),
 		"properties named like commands": withLocalFile("a.cfg", "db.password="+randomKey+"\n"),

@@ -114,7 +114,8 @@ func cleanFiles(files map[string][]byte, origins map[string]string, notes Notes)
 		file := cleanFile(name, files[name], budget)
 		inArchive := inspectArchive(name, file.data, budget)
 		if slices.ContainsFunc(inArchive, isRemoval) {
-			file, inArchive = markerFor(marker.Archive, nil), nil
+			file = markerFor(marker.Archive, nil)
+			inArchive = nil
 		}
 		kept[name] = file.data
 		for _, remedy := range slices.Concat(file.remedies, inArchive) {

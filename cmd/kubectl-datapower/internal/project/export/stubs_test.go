@@ -80,6 +80,7 @@ func TestAFileThatTheSourceLacksBecomesAMarker(t *testing.T) {
 	})
 	require.NoError(t, err)
 	assert.Equal(t, map[string][]byte{
-		"later": {'a'}, "folder/b": {'b'}, "big.xml": marker.File(marker.LargeFile), "link.xsl": marker.File(marker.Link),
+		"later": {'a'}, "folder/b": {'b'},
+		"big.xml": marker.File(marker.LargeFile), "link.xsl": marker.File(marker.Link),
 	}, result.Files)
 }
