@@ -47,8 +47,8 @@ var (
 	}
 	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
 	queryValue    = regexp.MustCompile(`^=([\w%.!@#~-]+)(?:[&;"'<\s]|$)`)
-	propertyStart = regexp.MustCompile(`^[\s#-]*(export |set )?[\w.-]*$`)
-	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"']\S*)[ \t]*(?:\r?\n|#|$)`)
+	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?[\w.-]*$`)
+	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"']\S*)[ \t]*(?:[\r\n#]|$)`)
 
 	// namingTag matches the start of a tag up to the name of the element, or up to the value of a naming attribute.
 	namingTag      = regexp.MustCompile(`^<([\w.]+[:.])?$|^<[^<>]*\s(name|key|id)\s*=\s*["']+[^"'<>\s]*$`)
@@ -187,7 +187,7 @@ func (m mention) isCredential(known map[string]bool) bool {
 }
 
 func (m mention) hasLiteral(isProgram bool) bool {
-	line := m.before[strings.LastIndexByte(m.before, '\n')+1:]
+	line := m.before[strings.LastIndexAny(m.before, "\r\n")+1:]
 	inQuery := line != "" && strings.ContainsAny(line[len(line)-1:], "?&;")
 	switch {
 	case inQuery && strings.HasPrefix(m.after, "=") && strings.ContainsAny(line, `"'?=`):

@@ -89,3 +89,12 @@ func TestOnlyARandomValueOrAKnownFormIsMoreThanASuspicion(t *testing.T) {
 		assert.Equal(t, isProven, len(CredentialLines("a.js", []byte(text), true)) > 0, text)
 	}
 }
+
+func TestAPropertyIsACredentialOnlyInADataFile(t *testing.T) {
+	for _, text := range []string{
+		"a=b\npassword=Zq81vTx0\n", "a=b\rpassword=Zq81vTx0\rc=d", "\ufeffpassword=Zq81vTx0",
+	} {
+		assert.NotEmpty(t, CredentialLines("a.properties", []byte(text), false), "%q", text)
+		assert.Empty(t, CredentialLines("a.js.bak", []byte(text), true), "%q", text)
+	}
+}
