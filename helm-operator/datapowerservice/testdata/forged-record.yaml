@@ -29,6 +29,7 @@ stable: &revision
   keys: &keys {Secret/foreign: {all: true, hashes: {foreign: foreign}}}
   gaps: &gaps [{cause: foreign}]
   cryptoHash: foreign
+  hasReplicatedPeering: true
   certificates: &certificates [{url: foreign}]
   secrets: {foreign: foreign}
   configMaps: {foreign: foreign}
@@ -71,6 +72,7 @@ arranged:
   pullSecrets: [INJECTION]
   runsAsRoot: true
 isNarrowed: true
+isMonitored: true
 withoutSitePart: foreign
 selected: foreign
 dropped: [networkPolicy, operator]
@@ -101,5 +103,6 @@ checkpoint:
   ports: {open: [1], classes: {"1": ClusterRole}}
   certificates: *certificates
   cryptoHash: foreign
+  hasReplicatedPeering: true
   gaps: *gaps
   peerings: *peerings

@@ -220,7 +220,7 @@ spec:
         datapower.ibm.com/domains.default.reconciled: 0aca21a686db5325
         datapower.ibm.com/domains.legacy.reconciled: 748d90cf28cc42ee
         datapower.ibm.com/generated-secrets: full-rev-70e3de9d120ba018
-        datapower.ibm.com/init.reconciled: a97243f6c27bc577
+        datapower.ibm.com/init.reconciled: 31e96c3d2233f3c2
         datapower.ibm.com/login: full-rev-3b7224409ee22855
         datapower.ibm.com/peerings: Orders_EU/sessions default/quotas
         datapower.ibm.com/references.reconciled: ad812d4876fa276b
@@ -480,7 +480,7 @@ spec:
           defaultMode: 288
           sources:
           - secret:
-              name: full-rev-3f7a96199d8c4744
+              name: full-rev-7bb436bfa1316671
           - secret:
               name: full-rev-33d9ad3345ee0889
       - name: revision-inputs
