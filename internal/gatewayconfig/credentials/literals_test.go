@@ -86,6 +86,15 @@ func TestOnlyARandomValueOrAKnownFormIsMoreThanASuspicion(t *testing.T) {
 		`secret = "A128CBC-HS256"`: false, `secret = "missingJWTSigningSecret"`: false,
 	} {
 		assert.Equal(t, []int{1}, SecretLines("a.js", []byte(text)), text)
-		assert.Equal(t, isProven, len(CredentialLines("a.js", []byte(text))) > 0, text)
+		assert.Equal(t, isProven, len(CredentialLines("a.js", []byte(text), true)) > 0, text)
+	}
+}
+
+func TestAPropertyIsACredentialOnlyInADataFile(t *testing.T) {
+	for _, text := range []string{
+		"a=b\npassword=Zq81vTx0\n", "a=b\rpassword=Zq81vTx0\rc=d", "\ufeffpassword=Zq81vTx0",
+	} {
+		assert.NotEmpty(t, CredentialLines("a.properties", []byte(text), false), "%q", text)
+		assert.Empty(t, CredentialLines("a.js.bak", []byte(text), true), "%q", text)
 	}
 }
