@@ -16,19 +16,19 @@ type action struct {
 }
 
 // actionOf includes the namespace, because Istio resolves the name of a destination in it.
-func actionOf(rule map[string]any, namespace string) action {
-	rest := maps.Clone(rule)
+func actionOf(r rule, namespace string) action {
+	rest := maps.Clone(r.fields)
 	delete(rest, "match")
 	delete(rest, "name")
-	service, port, _ := strings.Cut(targetOf(rule), ":")
+	service, port, _ := strings.Cut(r.target, ":")
 	if !strings.Contains(service, ".") {
 		service += "." + namespace
 	}
 	service, _, _ = strings.Cut(service, ".svc.")
 	return action{
 		whole:   sha256.Sum256(fmt.Appendf(nil, "%s %#v", namespace, rest)), // fmt sorts the keys of maps.
-		cors:    sha256.Sum256(fmt.Appendf(nil, "%#v", rule["corsPolicy"])),
-		service: service, port: port, isRefusal: isRefusal(rule),
+		cors:    sha256.Sum256(fmt.Appendf(nil, "%#v", r.fields["corsPolicy"])),
+		service: service, port: port, isRefusal: r.isRefusal,
 	}
 }
 

@@ -29,7 +29,8 @@ func DeployedFor(a oda.API, s oda.Settings, isClosed bool) Deployed {
 func (d *Directory) PlaceOf(deployed Deployed) Place {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.longer(deployed)
+	longer, unshielded := d.longer(deployed)
+	return Place{Longer: encode(longer), Unshielded: unshielded}
 }
 
 // RefreshCopies returns the rules of a deployed route with [Place.Longer] in place of its copies.
@@ -38,34 +39,19 @@ func (d *Directory) RefreshCopies(deployed Deployed, rules []any) []any {
 	if place.Unshielded != "" {
 		return rules // The route needs its shields until [Directory.Restrict] closes it.
 	}
-	others := slices.DeleteFunc(slices.Clone(rules), func(rule any) bool { return isCopy(rule, deployed.Route) })
-	return append(place.Longer, others...)
+	others := slices.DeleteFunc(readRules(rules), func(r rule) bool { return r.isCopyIn(deployed.Route) })
+	return append(place.Longer, encode(others)...)
 }
 
-// isCopy reports whether a rule in the VirtualService of a route sends a longer path to a Service or refuses that path,
-// as a copy does.
-func isCopy(rule any, of oda.Route) bool {
-	fields, _ := rule.(map[string]any)
-	if of.Path == "" || (fields["route"] == nil && !isRefusal(rule)) {
-		return false
-	}
-	path := pathOf(rule)
-	return path != of.Path && strings.HasPrefix(path, of.Path)
-}
-
-// pathOf returns the path in the first match of a rule, or "" if there is none.
-func pathOf(rule any) string {
-	fields, _ := rule.(map[string]any)
-	matches, _ := fields["match"].([]any)
-	if len(matches) == 0 {
-		return ""
-	}
-	first, _ := matches[0].(map[string]any)
-	uri := readTextMatch(first, "uri")
-	return uri.exact + uri.prefix // A match has only one of them.
+// isCopyIn reports whether a rule in the VirtualService of a route sends a longer path to a Service or refuses that
+// path, as a copy does.
+func (r rule) isCopyIn(of oda.Route) bool {
+	isLonger := of.Path != "" && r.path() != of.Path && strings.HasPrefix(r.path(), of.Path)
+	return isLonger && (r.target != "" || r.isRefusal)
 }
 
 // hasOutdatedCopy reports whether a VirtualService has a copy that the place of its API no longer has.
 func (s virtualService) hasOutdatedCopy(place Place) bool {
-	return slices.ContainsFunc(s.copies, func(deployed any) bool { return !contains(place.Longer, deployed) })
+	wanted := readRules(place.Longer)
+	return slices.ContainsFunc(s.copies, func(deployed rule) bool { return !contains(wanted, deployed) })
 }

@@ -229,7 +229,6 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		for _, c := range s.claims {
 			if concerns(c.Gateway) && (owner == nil || owner.route.Path != c.Path) {
 				c.routed = owner == nil // else the user may have changed it by hand, to take the path of another API
-				c.isClosed = isRefusal(s.rule)
 				c.size = s.size
 				claims[c.Gateway] = append(claims[c.Gateway], c)
 			}
@@ -270,7 +269,8 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 	var changed []oda.Key
 	for i, a := range all {
 		if a.place.Conflict == nil {
-			a.place = d.longer(Deployed{a.route, a.Namespace, a.destination()})
+			longer, unshielded := d.longer(Deployed{a.route, a.Namespace, a.destination()})
+			a.place = Place{Longer: encode(longer), Unshielded: unshielded}
 		}
 		if !reflect.DeepEqual(a.place, before[i]) {
 			changed = append(changed, a.Key)

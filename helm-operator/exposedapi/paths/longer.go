@@ -2,7 +2,6 @@ package paths
 
 import (
 	"cmp"
-	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -14,7 +13,7 @@ import (
 type nested struct {
 	name  string
 	route oda.Route
-	rule  map[string]any
+	rule  rule
 	// target is the Service and port of the rule, which a refusal lacks. For a shield, it is the one to protect.
 	target string
 	// isShield is true for a refusal that only a route to the same target needs. See shields.go.
@@ -76,7 +75,7 @@ func (a *api) rules(deployed virtualService) []nested {
 		return append(rules, refusal(route, http.StatusServiceUnavailable))
 	}
 	return []nested{{
-		name: a.Name, route: route, rule: deployed.rule, target: targetOf(deployed.rule), created: deployed.created,
+		name: a.Name, route: route, rule: deployed.rule, target: deployed.rule.target, created: deployed.created,
 	}}
 }
 
@@ -88,10 +87,10 @@ type copied struct {
 }
 
 // longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
-// The caller holds the lock.
-func (d *Directory) longer(outer Deployed) Place {
+// It also returns [Place.Unshielded]. The caller holds the lock.
+func (d *Directory) longer(outer Deployed) (rules []rule, unshielded string) {
 	if outer.Gateway == "" {
-		return Place{}
+		return nil, ""
 	}
 	var copies, shields []copied
 	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.namespace})) {
@@ -105,11 +104,11 @@ func (d *Directory) longer(outer Deployed) Place {
 	shields = slices.DeleteFunc(shields, func(c copied) bool { return !exposes(outer, copies, c.nested) })
 	if outer.Path == "/" {
 		for i := range shields {
-			rule, isPossible := d.sparingOthers(outer.Route, shields[i].nested)
+			sparing, isPossible := d.sparingOthers(outer.Route, shields[i].nested)
 			if !isPossible {
-				return Place{Unshielded: shields[i].route.Path}
+				return nil, shields[i].route.Path
 			}
-			shields[i].rule = rule
+			shields[i].rule = sparing
 		}
 	}
 	copies = append(copies, shields...)
@@ -118,11 +117,10 @@ func (d *Directory) longer(outer Deployed) Place {
 	copies = slices.CompactFunc(copies, func(x, y copied) bool {
 		return x.route.Path == y.route.Path && x.host == y.host
 	})
-	var rules []any
 	for _, c := range copies {
 		rules = append(rules, c.limitedRule())
 	}
-	return Place{Longer: rules}
+	return rules, ""
 }
 
 // inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
@@ -164,47 +162,10 @@ func covers(pattern, host string) bool {
 	return pattern == host || (isWildcard && strings.HasSuffix(host, suffix))
 }
 
-// limitedRule returns the rule as JSON. A copy for one host must not publish the API on the other hosts.
-func (c copied) limitedRule() map[string]any {
+// limitedRule returns the rule of a copy. A copy for one host must not publish the API on the other hosts.
+func (c copied) limitedRule() rule {
 	if c.host == "" {
 		return c.rule
 	}
-	return withCondition(c.rule, "authority", map[string]any{"regex": authorityPattern(c.host)})
-}
-
-// withCondition returns a rule with a further field in each of its matches.
-func withCondition(rule map[string]any, name string, condition map[string]any) map[string]any {
-	matches, _ := rule["match"].([]any)
-	limited := make([]any, 0, len(matches))
-	for _, item := range matches {
-		match, _ := item.(map[string]any)
-		fields := map[string]any{name: condition}
-		maps.Copy(fields, match)
-		limited = append(limited, fields)
-	}
-	rule = maps.Clone(rule)
-	rule["match"] = limited
-	return rule
-}
-
-// respond returns a rule that answers its requests with a status.
-func respond(matches any, status int64) map[string]any {
-	rule := map[string]any{"directResponse": map[string]any{"status": status}}
-	if matches != nil {
-		rule["match"] = matches
-	}
-	return rule
-}
-
-// matchFields returns matches as the chart renders them.
-func matchFields(matches []oda.Match) []any {
-	var fields []any
-	for _, m := range matches {
-		kind := "prefix"
-		if m.Exact {
-			kind = "exact"
-		}
-		fields = append(fields, map[string]any{"uri": map[string]any{kind: m.Path}})
-	}
-	return fields
+	return c.rule.with("match", c.rule.matchesWith(map[string]any{"authority": authorityMatch(c.host)}))
 }

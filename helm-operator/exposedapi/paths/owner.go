@@ -28,7 +28,7 @@ func (d *Directory) OwnerOf(vs *unstructured.Unstructured) (oda.Key, Deployed) {
 	switch {
 	case owner != oda.Key{}:
 		s := readAs(owner, vs)
-		return owner, Deployed{s.route(), owner.Namespace, targetOf(s.rule)}
+		return owner, Deployed{s.route(), owner.Namespace, s.rule.target}
 	case lacksController(vs):
 		return oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}, Deployed{}
 	}

@@ -74,7 +74,7 @@ func (s *site) reconcile(a oda.API) {
 	case s.paused[a.Key] || place.Conflict != nil || exposure != oda.Routed:
 		rules = nil
 	case s.settings.Closes(a) || place.Unshielded != "":
-		rules[len(rules)-1] = respond(matchFields(s.settings.Matches(a.Path)), 503)
+		rules[len(rules)-1] = respond(matchFields(s.settings.Matches(a.Path)), 503).fields
 	}
 	if len(rules) == 0 {
 		delete(s.routes, a.Key)
@@ -109,15 +109,14 @@ func (s *site) answerAt(host, path string) string {
 		if !covers(BindingOf(vs).hosts[0], host) {
 			continue
 		}
-		for _, item := range rulesIn(vs) {
-			rule := item.(map[string]any)
-			answer := vs.GetNamespace() + "/" + strings.TrimSuffix(targetOf(rule), ":80")
-			if response, found := rule["directResponse"].(map[string]any); found {
-				answer = fmt.Sprint(response["status"])
+		for _, r := range rulesOf(vs) {
+			answer := vs.GetNamespace() + "/" + strings.TrimSuffix(r.target, ":80")
+			if r.isRefusal {
+				answer = fmt.Sprint(r.status)
 			}
-			if pathOf(rule) == "/" {
+			if r.path() == "/" {
 				catchAll = cmp.Or(catchAll, answer)
-			} else if slices.ContainsFunc(rule["match"].([]any), func(m any) bool { return gets(m, host, path) }) {
+			} else if slices.ContainsFunc(r.matches, func(m match) bool { return gets(m.fields, host, path) }) {
 				return answer
 			}
 		}
@@ -125,8 +124,7 @@ func (s *site) answerAt(host, path string) string {
 	return catchAll
 }
 
-func gets(match any, host, path string) bool {
-	fields := match.(map[string]any)
+func gets(fields map[string]any, host, path string) bool {
 	has := func(text string, field ...string) bool {
 		regex, found, _ := unstructured.NestedString(fields, append(field, "regex")...)
 		return found && regexp.MustCompile("^(?:"+regex+")$").MatchString(text)

@@ -4,7 +4,6 @@ package paths
 
 import (
 	"net/http"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -16,7 +15,7 @@ import (
 // It also keeps the shields of "/" from hiding other routes, and makes no other change. The VirtualService of an
 // internal API has no rule left.
 func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
-	rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
+	rules := rulesOf(vs)
 	key, deployed := d.OwnerOf(vs)
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -24,32 +23,32 @@ func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 	controller := metav1.GetControllerOf(vs)
 	switch {
 	case owner == nil || (controller != nil && controller.UID != owner.UID):
-		return rules
+		return encode(rules)
 	case owner.isInternal:
 		return nil
 	case owner.isClosed:
 		closeOwnRules(rules, deployed)
 		deployed.target = ""
 	}
-	wanted := d.longer(deployed).Longer
-	rules = slices.DeleteFunc(rules, func(rule any) bool {
-		return isCopy(rule, deployed.Route) && !leadsAlike(wanted, rule) && d.leadsToPrivateAPI(key.Namespace, rule)
+	wanted, _ := d.longer(deployed)
+	rules = slices.DeleteFunc(rules, func(r rule) bool {
+		return r.isCopyIn(deployed.Route) && !leadsAlike(wanted, r) && d.leadsToPrivateAPI(key.Namespace, r)
 	})
-	for _, rule := range wanted {
-		if isRefusal(rule) && !contains(rules, rule) {
-			rules = withRefusal(rules, rule, wanted)
+	for _, r := range wanted {
+		if r.isRefusal && !contains(rules, r) {
+			rules = withRefusal(rules, r, wanted)
 		}
 	}
 	rules = d.withShields(rules, deployed, wanted)
 	if deployed.Path == "/" {
-		return d.withPresentExceptions(rules, deployed)
+		rules = d.withPresentExceptions(rules, deployed)
 	}
-	return rules
+	return encode(rules)
 }
 
 // withShields adds the shields that a route needs because its deployed copies differ from the wanted ones. The caller
 // holds the lock.
-func (d *Directory) withShields(rules []any, deployed Deployed, wanted []any) []any {
+func (d *Directory) withShields(rules []rule, deployed Deployed, wanted []rule) []rule {
 	copies := readCopies(rules, deployed.Route)
 	present := readCopies(wanted, deployed.Route)
 	for _, n := range below(deployed.Path, d.nestedIn(scope{deployed.Gateway, deployed.namespace})) {
@@ -69,14 +68,14 @@ func (d *Directory) withShields(rules []any, deployed Deployed, wanted []any) []
 
 // withPresentExceptions lets each shield of "/" leave out the present routes, also a shield that has outlived its API.
 // If one shield cannot, the route is closed instead. The caller holds the lock.
-func (d *Directory) withPresentExceptions(rules []any, root Deployed) []any {
-	var updated, others []any
+func (d *Directory) withPresentExceptions(rules []rule, root Deployed) []rule {
+	var updated, others []rule
 	mustClose := false
-	for _, rule := range rules {
-		shield, isShield := readShield(rule)
+	for _, r := range rules {
+		shield, isShield := readShield(r)
 		if !isShield {
-			updated = append(updated, rule)
-			others = append(others, rule)
+			updated = append(updated, r)
+			others = append(others, r)
 			continue
 		}
 		sparing, isPossible := d.sparingOthers(root.Route, shield)
@@ -91,39 +90,29 @@ func (d *Directory) withPresentExceptions(rules []any, root Deployed) []any {
 }
 
 // closeOwnRules lets the last rule, and each other rule for the same path, respond with 503.
-func closeOwnRules(rules []any, deployed Deployed) {
-	for i, rule := range rules {
-		isOwn := i == len(rules)-1 || pathOf(rule) == deployed.Path
-		if fields, _ := rule.(map[string]any); isOwn && !isRefusal(rule) {
-			rules[i] = respond(fields["match"], http.StatusServiceUnavailable)
+func closeOwnRules(rules []rule, deployed Deployed) {
+	for i, r := range rules {
+		isOwn := i == len(rules)-1 || r.path() == deployed.Path
+		if isOwn && !r.isRefusal {
+			rules[i] = respond(r.fields["match"], http.StatusServiceUnavailable)
 		}
 	}
 }
 
 // leadsAlike reports whether one of the rules sends the path of a rule to the same Service and port.
-func leadsAlike(rules []any, rule any) bool {
-	fields, _ := rule.(map[string]any)
-	return slices.ContainsFunc(rules, func(other any) bool {
-		otherFields, _ := other.(map[string]any)
-		return pathOf(other) == pathOf(rule) && targetOf(otherFields) == targetOf(fields)
-	})
+func leadsAlike(rules []rule, r rule) bool {
+	return slices.ContainsFunc(rules, func(o rule) bool { return o.path() == r.path() && o.target == r.target })
 }
 
 // leadsToPrivateAPI reports whether a rule sends the path of a closed or internal API to any Service, or a path below
 // it to the API's Service. The caller holds the lock.
-func (d *Directory) leadsToPrivateAPI(namespace string, rule any) bool {
-	if isRefusal(rule) {
-		return false
-	}
-	path := pathOf(rule)
-	fields, _ := rule.(map[string]any)
-	destination := targetOf(fields)
+func (d *Directory) leadsToPrivateAPI(namespace string, r rule) bool {
 	for _, a := range d.apis {
-		if !a.isPrivate() || a.Namespace != namespace {
+		if r.isRefusal || !a.isPrivate() || a.Namespace != namespace {
 			continue
 		}
-		isBelow := takes(a.hidden.Matches, path) && destination == target(a.Implementation, a.Port)
-		if a.Path == path || isBelow {
+		isBelow := takes(a.hidden.Matches, r.path()) && r.target == target(a.Implementation, a.Port)
+		if a.Path == r.path() || isBelow {
 			return true
 		}
 	}
@@ -131,21 +120,10 @@ func (d *Directory) leadsToPrivateAPI(namespace string, rule any) bool {
 }
 
 // withRefusal inserts a refusal before the first rule that would take its requests, and removes its former versions.
-func withRefusal(rules []any, refusal any, wanted []any) []any {
-	path := pathOf(refusal)
-	rules = slices.DeleteFunc(rules, func(rule any) bool {
-		return isRefusal(rule) && pathOf(rule) == path && !contains(wanted, rule)
+func withRefusal(rules []rule, refusal rule, wanted []rule) []rule {
+	rules = slices.DeleteFunc(rules, func(r rule) bool {
+		return r.isRefusal && r.path() == refusal.path() && !contains(wanted, r)
 	})
-	at := slices.IndexFunc(rules, func(rule any) bool { return strings.HasPrefix(path, pathOf(rule)) })
+	at := slices.IndexFunc(rules, func(r rule) bool { return strings.HasPrefix(refusal.path(), r.path()) })
 	return slices.Insert(rules, max(0, at), refusal)
-}
-
-// isRefusal reports whether a rule answers its requests itself.
-func isRefusal(rule any) bool {
-	fields, _ := rule.(map[string]any)
-	return fields["directResponse"] != nil
-}
-
-func contains(rules []any, rule any) bool {
-	return slices.ContainsFunc(rules, func(other any) bool { return reflect.DeepEqual(other, rule) })
 }

@@ -18,7 +18,9 @@ type Binding struct {
 }
 
 // BindingOf reads the binding of a VirtualService.
-func BindingOf(vs *unstructured.Unstructured) Binding {
+func BindingOf(vs *unstructured.Unstructured) Binding { return bindingOf(vs, rulesOf(vs)) }
+
+func bindingOf(vs *unstructured.Unstructured, rules []rule) Binding {
 	var b Binding
 	if _, found, _ := unstructured.NestedFieldNoCopy(vs.Object, "spec", "http"); !found {
 		return b
@@ -31,7 +33,7 @@ func BindingOf(vs *unstructured.Unstructured) Binding {
 		}
 	}
 	if len(b.gateways) > 0 {
-		b.matchers = matchersOf(vs)
+		b.matchers = matchersOf(rules, vs.GetNamespace())
 	}
 	return b
 }
@@ -124,7 +126,7 @@ func (d *Directory) IsDeployed(key oda.Key, corsPolicy map[string]any) bool {
 	if a.place.Unshielded != "" {
 		corsPolicy = nil // A closed rule has none.
 	}
-	deployed, _ := own.rule["corsPolicy"].(map[string]any)
+	deployed, _ := own.rule.fields["corsPolicy"].(map[string]any)
 	return own.isCurrent(a) && equality.Semantic.DeepEqual(deployed, corsPolicy)
 }
 

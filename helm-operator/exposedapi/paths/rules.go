@@ -1,11 +1,8 @@
 package paths
 
 import (
-	"maps"
 	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
@@ -36,75 +33,27 @@ type Outcome struct {
 	MayMatch bool
 }
 
-// textMatch is Istio's StringMatch. The zero value matches every text.
-type textMatch struct{ exact, prefix, regex string }
-
-// matcher is one match of an HTTP rule.
+// matcher is a match with what its rule does. Its gateways are "namespace/name".
 type matcher struct {
-	uri, authority textMatch
-	// except and exceptHosts have the paths and authorities that the match leaves out. The zero value leaves out none.
-	except, exceptHosts textMatch
-
-	ignoreCase bool
-	port       int64
-	// gateways are "namespace/name". An empty list means all gateways of the VirtualService.
-	gateways []string
-	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
-	conditional bool
+	match
 	// isOfAPI is true in the VirtualService of an API. APIs may divide a path among themselves.
 	isOfAPI bool
 	action  action
 }
 
-// matchersOf returns the matches of all HTTP rules of a VirtualService, in order.
-func matchersOf(vs *unstructured.Unstructured) []matcher {
-	var out []matcher
-	value, _, _ := unstructured.NestedFieldNoCopy(vs.Object, "spec", "http")
-	rules, _ := value.([]any)
-	for _, item := range rules {
-		rule, _ := item.(map[string]any)
-		matches, _ := rule["match"].([]any)
-		if len(matches) == 0 {
-			matches = []any{nil}
-		}
-		does := actionOf(rule, vs.GetNamespace())
-		for _, match := range matches {
-			fields, _ := match.(map[string]any)
-			m := readMatcher(fields, vs.GetNamespace())
-			m.action = does
-			m.conditional = m.conditional || rule["delegate"] != nil
-			out = append(out, m)
+// matchersOf returns the matches of the rules of a VirtualService, in order.
+func matchersOf(rules []rule, namespace string) (out []matcher) {
+	for _, r := range rules {
+		does := actionOf(r, namespace)
+		for _, m := range r.matches {
+			m.gateways = slices.Clone(m.gateways)
+			for i, gateway := range m.gateways {
+				m.gateways[i] = oda.QualifiedGateway(gateway, namespace)
+			}
+			out = append(out, matcher{match: m, action: does})
 		}
 	}
 	return out
-}
-
-func readMatcher(fields map[string]any, namespace string) matcher {
-	m := matcher{uri: readTextMatch(fields, "uri"), authority: readTextMatch(fields, "authority")}
-	m.ignoreCase, _, _ = unstructured.NestedBool(fields, "ignoreUriCase")
-	m.port, _, _ = unstructured.NestedInt64(fields, "port")
-	gateways, _, _ := unstructured.NestedStringSlice(fields, "gateways")
-	for _, gateway := range gateways {
-		m.gateways = append(m.gateways, oda.QualifiedGateway(gateway, namespace))
-	}
-	rest := maps.Clone(fields)
-	delete(rest, "authority")
-	delete(rest, "port")
-	without, _ := fields["withoutHeaders"].(map[string]any)
-	m.except = readTextMatch(without, pathHeader)
-	m.exceptHosts = readTextMatch(without, authorityHeader)
-	delete(rest, "withoutHeaders")
-	m.conditional = hasConditions(rest)
-	for name := range without {
-		isURL := name == pathHeader || name == authorityHeader
-		m.conditional = m.conditional || !isURL || readTextMatch(without, name) == textMatch{}
-	}
-	return m
-}
-
-func readTextMatch(fields map[string]any, name string) textMatch {
-	match, _, _ := unstructured.NestedStringMap(fields, name)
-	return textMatch{exact: match["exact"], prefix: match["prefix"], regex: match["regex"]}
 }
 
 // matches reports whether a text matches. isKnown is false for a regular expression that cannot be evaluated. As in

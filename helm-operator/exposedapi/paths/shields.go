@@ -3,11 +3,8 @@
 package paths
 
 import (
-	"reflect"
 	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
 )
@@ -42,51 +39,41 @@ func takes(matches []oda.Match, path string) bool {
 }
 
 // readShield returns a deployed shield without its exceptions. It returns false for any other kind of rule.
-func readShield(rule any) (nested, bool) {
-	fields, _ := rule.(map[string]any)
-	status, _, _ := unstructured.NestedInt64(fields, "directResponse", "status")
-	route := oda.Route{Path: pathOf(rule)}
-	matches, _, _ := unstructured.NestedSlice(fields, "match")
-	var plain []any
-	for _, item := range matches {
-		if match, _ := item.(map[string]any); match["authority"] == nil {
-			delete(match, "withoutHeaders")
-			plain = append(plain, match)
+func readShield(r rule) (nested, bool) {
+	route := oda.Route{Path: r.path()}
+	for _, m := range r.matches {
+		if m.fields["authority"] != nil {
+			continue
 		}
+		_, hasExceptions := m.fields["withoutHeaders"]
+		isPlain := len(m.fields) == 1 || (len(m.fields) == 2 && hasExceptions)
+		if !isPlain || m.uri.exact+m.uri.prefix == "" {
+			return nested{}, false
+		}
+		route.Matches = append(route.Matches, m.literal())
 	}
-	route.Matches = urisOf(plain)
-	shield := nested{route: route, rule: respond(matchFields(route.Matches), status)}
-	isPlain := len(plain) > 0 && reflect.DeepEqual(shield.rule, respond(plain, status))
-	return shield, isPlain && isRefusal(rule) && route.Path != "/"
+	isShield := r.isRefusal && len(route.Matches) > 0 && route.Path != "/"
+	return nested{route: route, rule: respond(matchFields(route.Matches), r.status)}, isShield
 }
 
 // readCopies returns the deployed rules that precede the rule of a route.
-func readCopies(rules []any, of oda.Route) []copied {
+func readCopies(rules []rule, of oda.Route) []copied {
 	var copies []copied
-	for _, rule := range rules {
-		if !isCopy(rule, of) {
+	for _, r := range rules {
+		if !r.isCopyIn(of) {
 			continue
 		}
-		fields, _ := rule.(map[string]any)
-		matches, _ := fields["match"].([]any)
-		c := copied{nested: nested{route: oda.Route{Path: pathOf(rule), Matches: urisOf(matches)}}}
-		c.target = targetOf(fields)
-		if _, isShield := readShield(rule); !isShield && len(matchesOf(fields)) < len(matches) {
-			c.host = "some" // Like a copy for one host, a rule with any condition leaves requests to later rules.
+		c := copied{nested: nested{route: oda.Route{Path: r.path()}, target: r.target}}
+		_, isShield := readShield(r)
+		for _, m := range r.matches {
+			if m.uri.exact+m.uri.prefix != "" {
+				c.route.Matches = append(c.route.Matches, m.literal())
+			}
+			if !isShield && !m.takesAll() {
+				c.host = "some" // Like a copy for one host, a rule with any condition leaves requests to later rules.
+			}
 		}
 		copies = append(copies, c)
 	}
 	return copies
-}
-
-// urisOf returns the literal paths of matches, whatever their further conditions are.
-func urisOf(matches []any) []oda.Match {
-	var uris []oda.Match
-	for _, item := range matches {
-		match, _ := item.(map[string]any)
-		if uri := readTextMatch(match, "uri"); uri.exact+uri.prefix != "" {
-			uris = append(uris, oda.Match{Exact: uri.exact != "", Path: uri.exact + uri.prefix})
-		}
-	}
-	return uris
 }

@@ -60,7 +60,7 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 		assert.Equal(t, Place{Unshielded: "/sales"}, placeOf(s, root, s.settings))
 		assert.True(t, s.IsDeployed(root.Key, nil))
 
-		open := rulesIn(routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404)))
+		open := rulesIn(routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404).fields))
 		assert.Equal(t, open, s.RefreshCopies(DeployedFor(root, s.settings, false), open),
 			"an open rule stays shielded")
 
@@ -101,7 +101,7 @@ func TestARouteWithAWiderHostClosesTheRoot(t *testing.T) {
 	s, root := shieldedSite(t, "api.example.com")
 	s.apply(t, openAPI("b", "sales", "/sales", "two"))
 	assert.Equal(t, "b/two", s.answer("/sales"))
-	assert.Equal(t, []any{respond(matchFields(s.settings.Matches("/")), 503)}, rulesIn(s.routes[root.Key]))
+	assert.Equal(t, []any{respond(matchFields(s.settings.Matches("/")), 503).fields}, rulesIn(s.routes[root.Key]))
 }
 
 func TestAShieldSparesARouteThatIsExportedToAll(t *testing.T) {

@@ -25,32 +25,29 @@ const maxSparedHosts = 20
 
 // sparingOthers returns the rule of a shield for the VirtualService of "/". It returns false if no rule can both refuse
 // the shield's path and leave out the other routes. The caller holds the lock.
-func (d *Directory) sparingOthers(root oda.Route, shield nested) (map[string]any, bool) {
+func (d *Directory) sparingOthers(root oda.Route, shield nested) (rule, bool) {
 	own := strings.ToLower(root.Hosts[0])
 	spared, isPossible := d.sparedBy(root, shield.route.Matches)
 	if !isPossible || len(spared) > maxSparedHosts {
-		return nil, false
+		return rule{}, false
 	}
 	others := slices.DeleteFunc(slices.Sorted(maps.Keys(spared)), func(host string) bool { return host == own })
 	var matches []any
 	for _, host := range append([]string{own}, others...) {
 		without, fits := exceptionsFor(host, spared)
 		if !fits {
-			return nil, false
+			return rule{}, false
 		}
-		rule := shield.rule
+		conditions := map[string]any{}
 		if len(without) > 0 {
-			rule = withCondition(rule, "withoutHeaders", without)
+			conditions["withoutHeaders"] = without
 		}
 		if host != own {
-			rule = withCondition(rule, "authority", map[string]any{"regex": authorityPattern(host)})
+			conditions["authority"] = authorityMatch(host)
 		}
-		ofHost, _ := rule["match"].([]any)
-		matches = append(matches, ofHost...)
+		matches = append(matches, shield.rule.matchesWith(conditions)...)
 	}
-	rule := maps.Clone(shield.rule)
-	rule["match"] = matches
-	return rule, true
+	return shield.rule.with("match", matches), true
 }
 
 // sparedBy returns, by host, the patterns of the routes that a shield with some matches would hide. It returns false if
@@ -66,7 +63,7 @@ func (d *Directory) sparedBy(root oda.Route, matches []oda.Match) (map[string][]
 			}
 			isWider := slices.ContainsFunc(c.Hosts, func(host string) bool { return covers(host, own) })
 			hasHost := slices.ContainsFunc(c.Hosts, func(host string) bool { return strings.EqualFold(host, own) })
-			if isWider && !hasHost && !isRefusal(s.rule) {
+			if isWider && !hasHost && !c.isClosed {
 				return nil, false
 			}
 			for _, host := range hostsWithin(own, c.Hosts) {
@@ -126,6 +123,10 @@ func authorityPattern(host string) string {
 	return "(?i)" + strings.Replace(regexp.QuoteMeta(host), `\*`, ".*", 1) + "(:[0-9]+)?"
 }
 
+func authorityMatch(host string) map[string]any {
+	return map[string]any{"regex": authorityPattern(host)}
+}
+
 // patternsOf returns the matches as regular expressions for [pathHeader].
 func patternsOf(matches []oda.Match) []string {
 	path := matches[0].Path
@@ -150,7 +151,7 @@ func (d *Directory) ShieldedNamespaces(bindings ...Binding) []string {
 	namespaces := map[string]bool{}
 	for name, s := range d.routes {
 		root := s.route()
-		hasShield := root.Path == "/" && slices.ContainsFunc(s.copies, isRefusal)
+		hasShield := root.Path == "/" && slices.ContainsFunc(s.copies, func(r rule) bool { return r.isRefusal })
 		if hasShield && slices.ContainsFunc(bindings, func(b Binding) bool { return b.IsFor(root.Gateway) }) {
 			namespaces[name.Namespace] = true
 		}

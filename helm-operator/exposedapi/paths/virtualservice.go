@@ -27,11 +27,11 @@ type virtualService struct {
 	// claims are all paths of a foreign VirtualService, else those of the owner.
 	claims []claim
 	// rule is the route of the owner, of size bytes as JSON.
-	rule   map[string]any
+	rule   rule
 	size   int
 	action action
 	// copies are the rules of APIs with longer paths.
-	copies []any
+	copies []rule
 }
 
 // readVirtualService reads a VirtualService whose owner, if it has one, is its controller.
@@ -42,47 +42,48 @@ func readVirtualService(vs *unstructured.Unstructured) virtualService {
 // readAs reads the paths of a VirtualService of an owner, which may be zero. In that of an API the last rule is its
 // own; the others belong to APIs with longer paths.
 func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
-	out := virtualService{owner: owner, binding: BindingOf(vs), created: vs.GetCreationTimestamp().Unix()}
+	all := rulesOf(vs)
+	out := virtualService{owner: owner, binding: bindingOf(vs, all), created: vs.GetCreationTimestamp().Unix()}
 	out.exportTo, _, _ = unstructured.NestedStringSlice(vs.Object, "spec", "exportTo")
 	key := oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}
 	hosts, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "hosts")
 	gateways, _, _ := unstructured.NestedStringSlice(vs.Object, "spec", "gateways")
-	rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
-	all := rules
+	rules := all
 	if out.owner != (oda.Key{}) {
 		key, rules = out.owner, rules[max(0, len(rules)-1):]
 	}
 	for _, r := range rules {
-		out.rule, _ = r.(map[string]any)
 		for _, gateway := range gateways {
 			if gateway == meshGateway {
 				continue
 			}
 			c := claim{
-				Key: key, created: vs.GetCreationTimestamp().Unix(), routed: true, existing: true, foreign: out.owner == oda.Key{}, target: targetOf(out.rule),
-				Route: oda.Route{Gateway: oda.QualifiedGateway(gateway, vs.GetNamespace()), Hosts: hosts},
+				Key: key, created: out.created, routed: true, existing: true, foreign: owner == oda.Key{},
+				Route:  oda.Route{Gateway: oda.QualifiedGateway(gateway, vs.GetNamespace()), Hosts: hosts},
+				target: r.target, isClosed: r.isRefusal && owner != oda.Key{},
 			}
-			out.claims = append(out.claims, claimsOfRule(c, out.rule, gateway)...)
+			out.claims = append(out.claims, claimsOfRule(c, r, gateway)...)
 		}
 	}
-	if out.owner == (oda.Key{}) {
-		out.rule = nil
+	if owner == (oda.Key{}) || len(rules) == 0 {
 		return out
 	}
+	out.rule = rules[0]
 	return out.ofAPI(all, vs.GetNamespace())
 }
 
 // claimsOfRule completes a claim with the paths that a rule takes at a gateway.
-func claimsOfRule(c claim, rule map[string]any, gateway string) (claims []claim) {
-	for _, m := range matchesOf(rule) {
-		if len(m.gateways) > 0 && !slices.Contains(m.gateways, gateway) {
+func claimsOfRule(c claim, r rule, gateway string) (claims []claim) {
+	for _, m := range r.matches {
+		isForGateway := len(m.gateways) == 0 || slices.Contains(m.gateways, gateway)
+		if !isForGateway || !m.takesAll() {
 			continue
 		}
 		if c.foreign || c.Path == "" { // An API has one path, whatever its matches.
-			c.Path = m.Path
+			c.Path = m.literal().Path
 			c.Matches = nil
 		}
-		c.Matches = append(c.Matches, m.Match)
+		c.Matches = append(c.Matches, m.literal())
 		if c.foreign {
 			claims = append(claims, c)
 		}
@@ -94,17 +95,17 @@ func claimsOfRule(c claim, rule map[string]any, gateway string) (claims []claim)
 }
 
 // ofAPI adds what only the VirtualService of an API has.
-func (s virtualService) ofAPI(rules []any, namespace string) virtualService {
-	if data, err := json.Marshal(s.rule); err == nil { // JSON from the API server always is
+func (s virtualService) ofAPI(rules []rule, namespace string) virtualService {
+	if data, err := json.Marshal(s.rule.fields); err == nil { // JSON from the API server always is
 		s.size = len(data)
 		s.action = actionOf(s.rule, namespace)
 	}
 	for i := range s.binding.matchers {
 		s.binding.matchers[i].isOfAPI = true
 	}
-	for _, rule := range rules {
-		if isCopy(rule, s.route()) {
-			s.copies = append(s.copies, rule)
+	for _, r := range rules {
+		if r.isCopyIn(s.route()) {
+			s.copies = append(s.copies, r)
 		}
 	}
 	return s
@@ -128,9 +129,9 @@ func (s virtualService) serves(r oda.Route) bool {
 // isCurrent reports whether a VirtualService has the route and the destination of its API.
 func (s virtualService) isCurrent(a *api) bool {
 	if a.place.Unshielded != "" {
-		return s.serves(a.route) && isRefusal(s.rule)
+		return s.serves(a.route) && s.rule.isRefusal
 	}
-	return s.serves(a.route) && targetOf(s.rule) == a.destination()
+	return s.serves(a.route) && s.rule.target == a.destination()
 }
 
 // holds reports whether a VirtualService has the path of a route. After a change of the settings its host, gateway or
@@ -141,60 +142,3 @@ func (s virtualService) holds(r oda.Route) bool {
 
 // target returns the identity of a Service port.
 func target(service string, port int64) string { return fmt.Sprintf("%s:%d", service, port) }
-
-func targetOf(rule map[string]any) string {
-	destinations, _, _ := unstructured.NestedSlice(rule, "route")
-	if len(destinations) == 0 {
-		return ""
-	}
-	first, _ := destinations[0].(map[string]any)
-	host, _, _ := unstructured.NestedString(first, "destination", "host")
-	port, _, _ := unstructured.NestedInt64(first, "destination", "port", "number")
-	return target(host, port)
-}
-
-type ruleMatch struct {
-	oda.Match
-	gateways []string
-}
-
-// matchesOf lists the paths of which a rule takes all requests. A match with further conditions, or with a regular
-// expression, leaves requests to other rules.
-func matchesOf(rule map[string]any) []ruleMatch {
-	matches, found, _ := unstructured.NestedSlice(rule, "match")
-	if !found || len(matches) == 0 {
-		return []ruleMatch{{Match: oda.Match{Path: "/"}}}
-	}
-	var out []ruleMatch
-	for _, m := range matches {
-		fields, ok := m.(map[string]any)
-		if !ok || hasConditions(fields) {
-			continue
-		}
-		r := ruleMatch{Match: oda.Match{Path: "/"}}
-		r.gateways, _, _ = unstructured.NestedStringSlice(fields, "gateways")
-		if uri, found, _ := unstructured.NestedStringMap(fields, "uri"); found {
-			switch {
-			case uri["prefix"] != "":
-				r.Path = uri["prefix"]
-			case uri["exact"] != "":
-				r.Path, r.Exact = uri["exact"], true
-			default:
-				continue
-			}
-		}
-		out = append(out, r)
-	}
-	return out
-}
-
-func hasConditions(match map[string]any) bool {
-	for key := range match {
-		switch key {
-		case "uri", "name", "gateways", "ignoreUriCase", "statPrefix":
-		default:
-			return true
-		}
-	}
-	return false
-}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package paths
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// rule is one of Istio's HTTP rules. Only this file reads the JSON of rules. A field of a wrong type counts as absent.
+type rule struct {
+	// fields are the whole rule, with the fields that this package does not know. They never change.
+	fields map[string]any
+	// matches are never empty, because a rule without a match takes all requests.
+	matches []match
+	// services are the hosts of all destinations, and target is the Service and port of the first one.
+	services []string
+	target   string
+	// isRefusal is true if the rule itself responds with status.
+	isRefusal bool
+	status    int64
+}
+
+// match is one alternative of a rule.
+type match struct {
+	fields         map[string]any
+	uri, authority textMatch
+	// except and exceptHosts have the paths and authorities that the match leaves out. The zero value leaves out none.
+	except, exceptHosts textMatch
+
+	ignoreCase bool
+	port       int64
+	// gateways limit the match to some gateways of the VirtualService.
+	gateways []string
+	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
+	conditional bool
+	// isNarrowed is true if the match has any condition beside its path and its gateways.
+	isNarrowed bool
+}
+
+// textMatch is Istio's StringMatch. The zero value matches every text.
+type textMatch struct{ exact, prefix, regex string }
+
+// rulesOf reads the HTTP rules of a VirtualService.
+func rulesOf(vs *unstructured.Unstructured) []rule {
+	items, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
+	return readRules(items)
+}
+
+func readRules(items []any) (rules []rule) {
+	for _, item := range items {
+		fields, _ := item.(map[string]any)
+		rules = append(rules, readRule(fields))
+	}
+	return rules
+}
+
+// encode is the inverse of readRules.
+func encode(rules []rule) (items []any) {
+	for _, r := range rules {
+		items = append(items, r.fields)
+	}
+	return items
+}
+
+func readRule(fields map[string]any) rule {
+	r := rule{fields: fields, isRefusal: fields["directResponse"] != nil}
+	r.status, _, _ = unstructured.NestedInt64(fields, "directResponse", "status")
+	matches, _ := fields["match"].([]any)
+	if len(matches) == 0 {
+		matches = []any{nil}
+	}
+	for _, item := range matches {
+		m := readMatch(item)
+		m.conditional = m.conditional || fields["delegate"] != nil
+		r.matches = append(r.matches, m)
+	}
+	destinations, _ := fields["route"].([]any)
+	for i, item := range destinations {
+		destination, _ := item.(map[string]any)
+		host, _, _ := unstructured.NestedString(destination, "destination", "host")
+		r.services = append(r.services, host)
+		if i == 0 {
+			port, _, _ := unstructured.NestedInt64(destination, "destination", "port", "number")
+			r.target = target(host, port)
+		}
+	}
+	return r
+}
+
+func readMatch(item any) match {
+	fields, _ := item.(map[string]any)
+	without, _ := fields["withoutHeaders"].(map[string]any)
+	m := match{
+		fields: fields, uri: readTextMatch(fields, "uri"), authority: readTextMatch(fields, "authority"),
+		except: readTextMatch(without, pathHeader), exceptHosts: readTextMatch(without, authorityHeader),
+	}
+	m.ignoreCase, _, _ = unstructured.NestedBool(fields, "ignoreUriCase")
+	m.port, _, _ = unstructured.NestedInt64(fields, "port")
+	m.gateways, _, _ = unstructured.NestedStringSlice(fields, "gateways")
+	for name := range fields {
+		switch name {
+		case "uri", "name", "gateways", "ignoreUriCase", "statPrefix":
+		case "authority", "port", "withoutHeaders":
+			m.isNarrowed = true
+		default:
+			m.isNarrowed, m.conditional = true, true
+		}
+	}
+	for name := range without {
+		isURL := name == pathHeader || name == authorityHeader
+		m.conditional = m.conditional || !isURL || readTextMatch(without, name) == textMatch{}
+	}
+	return m
+}
+
+func readTextMatch(fields map[string]any, name string) textMatch {
+	text, _, _ := unstructured.NestedStringMap(fields, name)
+	return textMatch{exact: text["exact"], prefix: text["prefix"], regex: text["regex"]}
+}
+
+// literal returns the paths of a match, whatever its further conditions are. The path of a regular expression is "".
+func (m match) literal() oda.Match {
+	if m.uri == (textMatch{}) {
+		return oda.Match{Path: "/"}
+	}
+	return oda.Match{Exact: m.uri.exact != "", Path: m.uri.exact + m.uri.prefix} // A match has only one of them.
+}
+
+// takesAll reports whether a match leaves no request for its literal paths to other rules.
+func (m match) takesAll() bool { return !m.isNarrowed && m.literal().Path != "" }
+
+// path returns the path in the first match of a rule, or "" if that match names none.
+func (r rule) path() string { return r.matches[0].uri.exact + r.matches[0].uri.prefix }
+
+func (r rule) equals(other rule) bool { return reflect.DeepEqual(r.fields, other.fields) }
+
+func contains(rules []rule, r rule) bool { return slices.ContainsFunc(rules, r.equals) }
+
+// with returns the rule with another value of one field.
+func (r rule) with(name string, value any) rule {
+	fields := maps.Clone(r.fields)
+	fields[name] = value
+	return readRule(fields)
+}
+
+// matchesWith returns the matches of a rule as JSON, each with further conditions. A match keeps its own conditions.
+func (r rule) matchesWith(conditions map[string]any) (items []any) {
+	for _, m := range r.matches {
+		fields := maps.Clone(conditions)
+		maps.Copy(fields, m.fields)
+		items = append(items, fields)
+	}
+	return items
+}
+
+// respond returns a rule that answers its requests with a status.
+func respond(matches any, status int64) rule {
+	fields := map[string]any{"directResponse": map[string]any{"status": status}}
+	if matches != nil {
+		fields["match"] = matches
+	}
+	return readRule(fields)
+}
+
+// matchFields returns matches as the chart renders them.
+func matchFields(matches []oda.Match) []any {
+	var fields []any
+	for _, m := range matches {
+		kind := "prefix"
+		if m.Exact {
+			kind = "exact"
+		}
+		fields = append(fields, map[string]any{"uri": map[string]any{kind: m.Path}})
+	}
+	return fields
+}
