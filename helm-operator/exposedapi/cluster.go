@@ -39,8 +39,7 @@ type Cluster struct {
 	first     chan struct{}
 	firstOnce sync.Once
 	annotator *pods.Annotator // nil unless pods are annotated
-	guard     *guard          // nil until GuardRoutes is called
-	closer    *closer         // nil until CloseRoutes is called
+	corrector *corrector      // nil until CorrectRoutes is called
 	// routeKind is the watched version of VirtualService. It is nil until the first VirtualService is observed.
 	routeKind atomic.Pointer[schema.GroupVersionKind]
 

@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 )
 
 // Istio sends the requests for a Service of the type ExternalName to whatever the Service names, also in another
@@ -65,41 +66,27 @@ func (x *aliasIndex) update(name client.ObjectKey, service *corev1.Service) []cl
 	return aliases
 }
 
-// leadsToAlias reports whether an HTTP rule of the chart has an ExternalName Service as its destination.
-func (c *Cluster) leadsToAlias(ctx context.Context, namespace string, rule any) (bool, error) {
-	fields, _ := rule.(map[string]any)
-	destinations, _ := fields["route"].([]any)
-	for _, item := range destinations {
-		destination, _ := item.(map[string]any)
-		name, _, _ := unstructured.NestedString(destination, "destination", "host")
-		if service, err := c.service(ctx, namespace, name); err != nil || isAlias(service) {
-			return err == nil, err
-		}
+// aliasTest returns a function that reports whether a Service of a namespace has the type ExternalName. The function
+// adds its errors to failure.
+func (c *Cluster) aliasTest(ctx context.Context, namespace string, failure *error) func(service string) bool {
+	return func(name string) bool {
+		service, err := c.service(ctx, namespace, name)
+		*failure = errors.Join(*failure, err)
+		return isAlias(service)
 	}
-	return false, nil
-}
-
-// allowedRules returns the HTTP rules that lead to no ExternalName Service.
-func (c *Cluster) allowedRules(ctx context.Context, namespace string, rules []any) (allowed []any, err error) {
-	allowed = slices.DeleteFunc(slices.Clone(rules), func(rule any) bool {
-		isForbidden, readErr := c.leadsToAlias(ctx, namespace, rule)
-		err = errors.Join(err, readErr)
-		return isForbidden
-	})
-	return allowed, err
 }
 
 // withoutAliases changes the operator's chart values, so that the chart renders no rule for an ExternalName Service.
-func (s *Source) withoutAliases(ctx context.Context, namespace, implementation string, out map[string]any) error {
+func (s *Source) withoutAliases(ctx context.Context, api oda.API, out map[string]any) (err error) {
 	if s.settings.AllowExternalName {
 		return nil
 	}
-	service, err := s.cluster.service(ctx, namespace, implementation)
-	if isAlias(service) {
+	isForbidden := s.cluster.aliasTest(ctx, api.Namespace, &err)
+	if isForbidden(api.Implementation) {
 		out["conflict"] = "its Service has the type ExternalName"
 	}
-	if longer, found := out["longerPaths"].([]any); found && err == nil {
-		out["longerPaths"], err = s.cluster.allowedRules(ctx, namespace, longer)
+	if longer, found := out["longerPaths"].([]any); found {
+		out["longerPaths"] = paths.Permitted(longer, isForbidden)
 	}
 	return err
 }

@@ -4,6 +4,7 @@ package exposedapi
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -47,30 +48,35 @@ func (r run) Values(ctx context.Context) (map[string]any, error) {
 	}
 	out["closed"] = r.settings.Closes(api) || place.Unshielded != ""
 	out["withoutCORS"] = corsPolicyOf(r.cr, r.settings) == nil
-	return out, r.withoutAliases(ctx, api.Namespace, api.Implementation, out)
+	return out, r.withoutAliases(ctx, api, out)
 }
 
-// Repair revises the deployed values. The repair would otherwise restore a rule that the guard or the closer has
-// removed.
-func (r run) Repair(ctx context.Context, deployed map[string]any) (kind.Run, error) {
-	operator, found := deployed[kind.ValuesKey].(map[string]any)
-	if !found {
-		return r, nil
+// Repair implements [kind.Run].
+func (r run) Repair(context.Context, map[string]any) (kind.Run, error) { return repair{r}, nil }
+
+// repair restores the objects of the last deployment.
+type repair struct{ run }
+
+// Stage corrects the route. The repair would otherwise restore a rule that the corrector has removed.
+func (r repair) Stage(
+	ctx context.Context, _ kind.Staging, rendered kind.Objects,
+) (staged kind.Objects, _ kind.Commit, err error) {
+	permitted := paths.Corrections{RefreshCopies: true, Restrict: true}
+	if !r.settings.AllowExternalName {
+		permitted.Forbids = r.cluster.aliasTest(ctx, r.cr.GetNamespace(), &err)
 	}
-	api := oda.Read(&unstructured.Unstructured{Object: map[string]any{"spec": deployed}})
-	api.Key = keyOf(r.cr)
-	present := oda.Read(r.cr)
-	if _, exposure := r.settings.Route(present); exposure == oda.Internal {
-		operator["conflict"] = "its segment is internal"
+	for _, object := range rendered {
+		if object.GroupVersionKind().GroupKind() != virtualServiceKind {
+			staged = append(staged, object)
+		} else if rules, _ := r.cluster.paths.Correct(keyOf(r.cr), object, permitted); len(rules) > 0 {
+			err = errors.Join(err, unstructured.SetNestedSlice(object.Object, rules, "spec", "http"))
+			staged = append(staged, object)
+		}
 	}
-	isClosed := operator["closed"] == true || r.settings.Closes(present)
-	place := r.cluster.paths.PlaceOf(paths.DeployedFor(api, r.settings.Settings, isClosed))
-	operator["closed"] = isClosed || place.Unshielded != ""
-	operator["longerPaths"] = place.Longer
-	return r, r.withoutAliases(ctx, api.Namespace, api.Implementation, operator)
+	return staged, nil, err
 }
 
-// Report computes the status, and updates the metrics, the guard and the closer.
+// Report computes the status, and updates the metrics and the corrector.
 func (r run) Report(ctx context.Context, objects kind.View) (kind.Report, error) {
 	in, err := r.observe(ctx, r.cr, objects)
 	if err != nil {
@@ -96,13 +102,14 @@ func (r run) Report(ctx context.Context, objects kind.View) (kind.Report, error)
 		report.Conditions[i].ObservedGeneration = r.cr.GetGeneration()
 	}
 	r.cluster.metrics.setUnprotected(in.API.Key, isUnprotected(in))
-	r.cluster.closer.serve(in.API.Key)
 	r.cluster.metrics.setConditions(in.API.Key, computed.Conditions)
-	r.cluster.guard.observeAPI(r.cr, isUndeployable(in.Conditions))
+	r.cluster.corrector.setServed(in.API.Key, true)
+	r.cluster.corrector.setUndeployable(r.cr, isUndeployable(in.Conditions))
 	if _, known := r.cluster.paths.Place(in.API, r.settings.Settings); !known {
 		r.cluster.metrics.setConditions(in.API.Key, nil) // it was deleted during the reconcile
-		r.cluster.guard.observeAPI(r.cr, false)
+		r.cluster.corrector.setUndeployable(r.cr, false)
 	}
+	r.cluster.corrector.schedule(in.API.Namespace, r.settings.Settings)
 	if kind, listed := objects.Listed(componentKind); listed && in.API.Component != "" {
 		if in.API.External() {
 			computed = externalStatus(r.cr)

@@ -67,16 +67,18 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 		key := keyOf(before)
 		s.cluster.paths.Forget(key)
 		s.cluster.metrics.setConditions(key, nil)
-		s.cluster.guard.observeAPI(before, false)
-		s.cluster.guard.observe(before, s.settings.Settings) // A restored route outlives its API.
+		s.cluster.corrector.setUndeployable(before, false)
+		s.cluster.corrector.schedule(key.Namespace, s.settings.Settings) // A restored route outlives its API.
 	} else {
 		api := oda.Read(after)
 		s.cluster.paths.Set(api, s.settings.Settings)
-		if isPaused(after) || after.GetDeletionTimestamp() != nil { // Otherwise the reconcile knows better.
-			s.cluster.guard.observeAPI(after, true)
+		isHalted := isPaused(after) || after.GetDeletionTimestamp() != nil
+		if isHalted { // Otherwise the reconcile knows better.
+			s.cluster.corrector.setUndeployable(after, true)
 		}
-		if before != nil && before.GetGeneration() != after.GetGeneration() {
-			s.cluster.guard.observe(after, s.settings.Settings) // An internal API has no route that would change.
+		isEdited := before != nil && before.GetGeneration() != after.GetGeneration()
+		if isHalted || isEdited { // An internal API has no route that would change.
+			s.cluster.corrector.schedule(api.Namespace, s.settings.Settings)
 		}
 	}
 	s.cluster.follow(before, after)
@@ -84,7 +86,7 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 
 // Forget implements [kind.Kind].
 func (s *Source) Forget(name types.NamespacedName) {
-	s.cluster.closer.forget(oda.Key{Kind: s.kind, Namespace: name.Namespace, Name: name.Name})
+	s.cluster.corrector.setServed(oda.Key{Kind: s.kind, Namespace: name.Namespace, Name: name.Name}, false)
 }
 
 // OnSynced implements [kind.Kind].

@@ -69,8 +69,7 @@ func (s *Source) routeChanged(before, after client.Object) []reconcile.Request {
 	} else {
 		s.cluster.paths.ForgetVirtualService(client.ObjectKeyFromObject(before))
 	}
-	s.cluster.guard.observe(either(before, after), s.settings.Settings)
-	s.cluster.closer.schedule(either(before, after).GetNamespace())
+	s.cluster.corrector.schedule(either(before, after).GetNamespace(), s.settings.Settings)
 	var bindings []paths.Binding
 	contested := map[string]bool{}
 	for _, state := range []client.Object{before, after} {
@@ -81,7 +80,7 @@ func (s *Source) routeChanged(before, after client.Object) []reconcile.Request {
 		}
 	}
 	for _, namespace := range s.cluster.paths.ShieldedNamespaces(bindings...) {
-		s.cluster.closer.schedule(namespace)
+		s.cluster.corrector.schedule(namespace, s.settings.Settings)
 	}
 	return s.requests(func(api oda.API) bool {
 		route, _ := s.settings.Route(api)
@@ -126,7 +125,7 @@ func (s *Source) serviceChanged(before, after client.Object) []reconcile.Request
 		return nil
 	}
 	if isAlias(is) {
-		s.cluster.guard.observe(is, s.settings.Settings)
+		s.cluster.corrector.schedule(is.Namespace, s.settings.Settings)
 	}
 	gateways := s.cluster.invalidate(func(_ string, d status.Entrypoint) bool { return d.Concerns(was) || d.Concerns(is) })
 	changed := client.ObjectKeyFromObject(either(before, after))

@@ -269,7 +269,7 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 	var changed []oda.Key
 	for i, a := range all {
 		if a.place.Conflict == nil {
-			longer, unshielded := d.longer(Deployed{a.route, a.Namespace, a.destination()})
+			longer, unshielded := d.longer(outerRoute{a.route, a.Key, a.destination()})
 			a.place = Place{Longer: encode(longer), Unshielded: unshielded}
 		}
 		if !reflect.DeepEqual(a.place, before[i]) {

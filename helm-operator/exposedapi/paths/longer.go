@@ -88,12 +88,12 @@ type copied struct {
 
 // longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
 // It also returns [Place.Unshielded]. The caller holds the lock.
-func (d *Directory) longer(outer Deployed) (rules []rule, unshielded string) {
+func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
 	if outer.Gateway == "" {
 		return nil, ""
 	}
 	var copies, shields []copied
-	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.namespace})) {
+	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.owner.Namespace})) {
 		if n.isShield {
 			shields = append(shields, copied{nested: n})
 		} else if host, isHidden := hides(outer.Route, n.route); isHidden {

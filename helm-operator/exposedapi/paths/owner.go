@@ -3,6 +3,7 @@
 package paths
 
 import (
+	"cmp"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -21,28 +22,16 @@ import (
 // apiKinds are the kinds of APIs, the newest first.
 var apiKinds = []string{oda.KindExposedAPI, oda.KindLegacyAPI, oda.KindLegacyLowercase}
 
-// OwnerOf returns the API to which a VirtualService belongs, and the route that is deployed for that API. Both are zero
-// for a user's VirtualService. For an orphan, which has outlived its API, the key has the kind [KindVirtualService].
-func (d *Directory) OwnerOf(vs *unstructured.Unstructured) (oda.Key, Deployed) {
-	owner := d.ownerOf(vs)
-	switch {
-	case owner != oda.Key{}:
-		s := readAs(owner, vs)
-		return owner, Deployed{s.route(), owner.Namespace, s.rule.target}
-	case lacksController(vs):
-		return oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}, Deployed{}
-	}
-	return oda.Key{}, Deployed{}
-}
-
-// ownerOf returns the API to which a VirtualService belongs, or zero.
-func (d *Directory) ownerOf(vs *unstructured.Unstructured) oda.Key {
+// OwnerOf returns the API to which a VirtualService belongs, or zero for a user's VirtualService. For an orphan, which
+// has outlived its API, the key has the kind [KindVirtualService].
+func (d *Directory) OwnerOf(vs *unstructured.Unstructured) oda.Key {
 	if !lacksController(vs) {
 		return controllerOf(vs)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.apiNamed(client.ObjectKeyFromObject(vs))
+	orphan := oda.Key{Kind: KindVirtualService, Namespace: vs.GetNamespace(), Name: vs.GetName()}
+	return cmp.Or(d.apiNamed(client.ObjectKeyFromObject(vs)), orphan)
 }
 
 // controllerOf returns the API that is the controller of a VirtualService, or zero.

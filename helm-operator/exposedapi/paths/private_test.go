@@ -29,7 +29,7 @@ func withKey(a oda.API) oda.API {
 	return a
 }
 
-// site plays the reconciler, the closer and Istio for one gateway.
+// site plays the reconciler, the corrector and Istio for one gateway.
 type site struct {
 	*Directory
 	settings oda.Settings
@@ -70,7 +70,7 @@ func (s *site) reconcile(a oda.API) {
 	rules := rulesIn(vs)
 	switch _, exposure := s.settings.Route(a); {
 	case s.paused[a.Key] && deployed != nil:
-		rules = s.Restrict(deployed)
+		rules = s.restricted(deployed)
 	case s.paused[a.Key] || place.Conflict != nil || exposure != oda.Routed:
 		rules = nil
 	case s.settings.Closes(a) || place.Unshielded != "":
@@ -89,6 +89,16 @@ func (s *site) reconcile(a oda.API) {
 	}
 	s.routes[a.Key] = vs
 	s.SetVirtualService(vs)
+}
+
+func (d *Directory) restricted(vs *unstructured.Unstructured) []any {
+	rules, _ := d.Correct(d.OwnerOf(vs), vs, Corrections{Restrict: true})
+	return rules
+}
+
+func (d *Directory) refreshed(vs *unstructured.Unstructured) []any {
+	rules, _ := d.Correct(d.OwnerOf(vs), vs, Corrections{RefreshCopies: true})
+	return rules
 }
 
 func rulesIn(vs *unstructured.Unstructured) []any {

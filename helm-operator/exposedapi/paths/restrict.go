@@ -6,33 +6,16 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Restrict returns the rules of an API's VirtualService, changed so that no request reaches a closed or internal API.
-// It also keeps the shields of "/" from hiding other routes, and makes no other change. The VirtualService of an
-// internal API has no rule left.
-func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
-	rules := rulesOf(vs)
-	key, deployed := d.OwnerOf(vs)
+// restrict changes the rules of an API's VirtualService so that no request reaches another closed or internal API. It
+// also keeps the shields of "/" from hiding other routes, and makes no other change.
+func (d *Directory) restrict(rules []rule, deployed outerRoute) []rule {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	owner := d.apis[key]
-	controller := metav1.GetControllerOf(vs)
-	switch {
-	case owner == nil || (controller != nil && controller.UID != owner.UID):
-		return encode(rules)
-	case owner.isInternal:
-		return nil
-	case owner.isClosed:
-		closeOwnRules(rules, deployed)
-		deployed.target = ""
-	}
 	wanted, _ := d.longer(deployed)
 	rules = slices.DeleteFunc(rules, func(r rule) bool {
-		return r.isCopyIn(deployed.Route) && !leadsAlike(wanted, r) && d.leadsToPrivateAPI(key.Namespace, r)
+		return r.isCopyIn(deployed.Route) && !leadsAlike(wanted, r) && d.leadsToPrivateAPI(deployed.owner.Namespace, r)
 	})
 	for _, r := range wanted {
 		if r.isRefusal && !contains(rules, r) {
@@ -43,15 +26,15 @@ func (d *Directory) Restrict(vs *unstructured.Unstructured) []any {
 	if deployed.Path == "/" {
 		rules = d.withPresentExceptions(rules, deployed)
 	}
-	return encode(rules)
+	return rules
 }
 
 // withShields adds the shields that a route needs because its deployed copies differ from the wanted ones. The caller
 // holds the lock.
-func (d *Directory) withShields(rules []rule, deployed Deployed, wanted []rule) []rule {
+func (d *Directory) withShields(rules []rule, deployed outerRoute, wanted []rule) []rule {
 	copies := readCopies(rules, deployed.Route)
 	present := readCopies(wanted, deployed.Route)
-	for _, n := range below(deployed.Path, d.nestedIn(scope{deployed.Gateway, deployed.namespace})) {
+	for _, n := range below(deployed.Path, d.nestedIn(scope{deployed.Gateway, deployed.owner.Namespace})) {
 		if !n.isShield || !exposes(deployed, copies, n) {
 			continue
 		}
@@ -68,7 +51,7 @@ func (d *Directory) withShields(rules []rule, deployed Deployed, wanted []rule) 
 
 // withPresentExceptions lets each shield of "/" leave out the present routes, also a shield that has outlived its API.
 // If one shield cannot, the route is closed instead. The caller holds the lock.
-func (d *Directory) withPresentExceptions(rules []rule, root Deployed) []rule {
+func (d *Directory) withPresentExceptions(rules []rule, root outerRoute) []rule {
 	var updated, others []rule
 	mustClose := false
 	for _, r := range rules {
@@ -90,7 +73,7 @@ func (d *Directory) withPresentExceptions(rules []rule, root Deployed) []rule {
 }
 
 // closeOwnRules lets the last rule, and each other rule for the same path, respond with 503.
-func closeOwnRules(rules []rule, deployed Deployed) {
+func closeOwnRules(rules []rule, deployed outerRoute) {
 	for i, r := range rules {
 		isOwn := i == len(rules)-1 || r.path() == deployed.Path
 		if isOwn && !r.isRefusal {

@@ -15,7 +15,7 @@ import (
 
 // exposes reports whether a VirtualService would send the requests for a shield's path to the shield's target.
 // copies are in the order of the rules.
-func exposes(outer Deployed, copies []copied, shield nested) bool {
+func exposes(outer outerRoute, copies []copied, shield nested) bool {
 	path := shield.route.Path
 	for _, c := range copies {
 		if !takes(c.route.Matches, path) {

@@ -60,9 +60,8 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 		assert.Equal(t, Place{Unshielded: "/sales"}, placeOf(s, root, s.settings))
 		assert.True(t, s.IsDeployed(root.Key, nil))
 
-		open := rulesIn(routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404).fields))
-		assert.Equal(t, open, s.RefreshCopies(DeployedFor(root, s.settings, false), open),
-			"an open rule stays shielded")
+		open := routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404).fields)
+		assert.Equal(t, rulesIn(open), s.refreshed(open), "an open rule stays shielded")
 
 		s.paused[root.Key] = false
 		s.remove(t, internalAPI("").Key)
@@ -93,7 +92,7 @@ func TestAShieldSparesARouteOnlyOnItsHosts(t *testing.T) {
 			assert.False(t, seen.MayMatch)
 		}
 	}
-	assert.Equal(t, rulesIn(s.routes[root.Key]), s.Restrict(s.routes[root.Key]), "the closer agrees with the chart")
+	assert.Equal(t, rulesIn(s.routes[root.Key]), s.restricted(s.routes[root.Key]), "the chart needs no correction")
 }
 
 // Whether the gateway merges the two routes depends on the Gateway's hosts, so no shield is right in both cases.
@@ -188,7 +187,7 @@ func TestAPauseNeitherLeaksNorHidesTheAPIsOfOthers(t *testing.T) {
 				}
 			}
 			for key, vs := range s.routes {
-				require.Equal(t, rulesIn(vs), s.Restrict(vs), "the closer must leave %v alone", key)
+				require.Equal(t, rulesIn(vs), s.restricted(vs), "the corrector must leave %v alone", key)
 			}
 		}
 	})

@@ -65,7 +65,7 @@ func TestAPausedAPIKeepsAnOutdatedCopyAndIsNotRouted(t *testing.T) {
 	s.Delete("exposedapi/a")
 	s.Says("exposedapi/shop", "Routed", "False NotDeployed", "outdated rule")
 	s.Gone("virtualservice/a")
-	s.alias("b") // The guard has checked the route when this rule is gone.
+	s.alias("b") // The corrector has checked the route when this rule is gone.
 	s.Becomes(route, destinations, "a shop")
 
 	s.Kubectl("annotate", "exposedapi/shop", "datapower.ibm.com/pause-")

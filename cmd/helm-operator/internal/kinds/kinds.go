@@ -51,11 +51,8 @@ func (m *Kinds) setUpAPIs() error {
 		return fmt.Errorf("register the metrics of exposed APIs: %w", err)
 	}
 	m.apis = exposedapi.NewCluster(m.Manager, m.Namespaces, counted)
-	if err := m.apis.GuardRoutes(m.Manager); err != nil {
-		return fmt.Errorf("add the controller that guards the routes of exposed APIs: %w", err)
-	}
-	if err := m.apis.CloseRoutes(m.Manager); err != nil {
-		return fmt.Errorf("add the controller that closes the routes of exposed APIs: %w", err)
+	if err := m.apis.CorrectRoutes(m.Manager); err != nil {
+		return fmt.Errorf("add the controller that corrects the routes of exposed APIs: %w", err)
 	}
 	return m.apis.AnnotatePods(m.Manager, annotations(m.Config))
 }

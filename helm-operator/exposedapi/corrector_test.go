@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
@@ -43,19 +42,19 @@ spec:
 	c := &Cluster{
 		cached: server, client: server, kinds: map[string]*Source{}, paths: paths.NewDirectory(func([]oda.Key) {}),
 	}
-	c.guard = &guard{cluster: c, changed: make(chan event.GenericEvent, changeBuffer)}
+	c.corrector = &corrector{cluster: c}
 	c.routeKind.Store(new(route.GroupVersionKind()))
 	return c.Source(oda.KindExposedAPI, settings)
 }
 
-// destinationsWhileInvalid reports the API shop as invalid, runs the guard, and returns the Services that are routed.
+// destinationsWhileInvalid reports the API shop as invalid, runs the corrector, and returns the routed Services.
 func destinationsWhileInvalid(t *testing.T, s *Source, annotations map[string]string) string {
 	t.Helper()
 	shop := object(t, "{kind: ExposedAPI, metadata: {name: shop, namespace: a}}")
 	shop.SetAnnotations(annotations)
-	s.cluster.guard.observeAPI(shop, true)
+	s.cluster.corrector.setUndeployable(shop, true)
 	request := reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "a"}}
-	_, err := s.cluster.guard.Reconcile(t.Context(), request)
+	_, err := s.cluster.corrector.Reconcile(t.Context(), request)
 	require.NoError(t, err)
 
 	routes, err := s.cluster.routes(t.Context(), "a")
@@ -71,7 +70,7 @@ func destinationsWhileInvalid(t *testing.T, s *Source, annotations map[string]st
 	return strings.Join(services, " ")
 }
 
-func TestTheGuardKeepsRulesWhoseDriftIsIgnored(t *testing.T) {
+func TestTheCorrectorKeepsRulesWhoseDriftIsIgnored(t *testing.T) {
 	for rules, want := range map[string]string{
 		"":                           "shop",
 		"VirtualService:/spec/hosts": "shop",

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"pgregory.net/rapid"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
@@ -50,23 +49,21 @@ func TestRefreshedCopiesLeadOnlyToPresentAPIs(t *testing.T) {
 
 		want := slices.Clone(placeOf(after, shop, s).Longer)
 		vs := routeOf(shop, s, copies...)
-		owner, route := after.OwnerOf(vs)
-		require.Equal(t, shop.Key, owner)
-		rules, _, _ := unstructured.NestedSlice(vs.Object, "spec", "http")
-		require.Equal(t, append(want, ownRule(shop, s)), after.RefreshCopies(route, rules))
+		require.Equal(t, shop.Key, after.OwnerOf(vs))
+		require.Equal(t, append(want, ownRule(shop, s)), after.refreshed(vs))
 	})
 }
 
 func TestOnlyAPresentAPIKeepsACopyAndOtherRulesStay(t *testing.T) {
 	shop, admin := newAPI("a", "shop", "/shop", 1), newAPI("a", "admin", "/shop/admin", 2)
-	route := DeployedFor(shop, shared, false)
 	redirect := map[string]any{
 		"match": []any{map[string]any{"uri": map[string]any{"exact": "/shop/old"}}}, "redirect": map[string]any{},
 	}
 	rules := []any{ownRule(admin, shared), redirect, ownRule(shop, shared)}
+	vs := routeOf(shop, shared, rules[:2]...)
 	d := follow()
 	d.SetVirtualService(restored(routeOf(admin, shared)))
-	assert.Equal(t, rules[1:], d.RefreshCopies(route, rules), "the original is an orphan")
+	assert.Equal(t, rules[1:], d.refreshed(vs), "the original is an orphan")
 	d.Set(admin, shared)
-	assert.Equal(t, rules, d.RefreshCopies(route, rules), "the original is restored")
+	assert.Equal(t, rules, d.refreshed(vs), "the original is restored")
 }
