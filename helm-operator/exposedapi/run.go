@@ -69,6 +69,7 @@ func (r repair) Stage(
 		if object.GroupVersionKind().GroupKind() != virtualServiceKind {
 			staged = append(staged, object)
 		} else if rules, _ := r.cluster.paths.Correct(keyOf(r.cr), object, permitted); len(rules) > 0 {
+			object = object.DeepCopy()
 			err = errors.Join(err, unstructured.SetNestedSlice(object.Object, rules, "spec", "http"))
 			staged = append(staged, object)
 		}

@@ -134,7 +134,7 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
 		Conflict: place.Conflict, Unshielded: place.Unshielded, Unenforced: unenforced(cr, api, s.settings),
-		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Now: time.Now(),
+		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Shorter: place.Shorter, Now: time.Now(),
 	}
 	if isPaused(cr) {
 		in.HeldBack = !s.cluster.paths.IsDeployed(api.Key, corsPolicyOf(cr, s.settings))

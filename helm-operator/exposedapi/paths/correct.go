@@ -3,6 +3,7 @@
 package paths
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -63,7 +64,8 @@ func (d *Directory) Correct(owner oda.Key, vs *unstructured.Unstructured, c Corr
 	if restricts && len(rules) > 0 {
 		rules = d.restrict(rules, outer)
 	}
-	return encode(rules), !slices.EqualFunc(rules, deployed, rule.equals)
+	corrected := encode(rules)
+	return corrected, !reflect.DeepEqual(corrected, encode(deployed))
 }
 
 // stateOf describes the owner of a VirtualService. A new API of the same name is not the owner.
@@ -94,7 +96,11 @@ func (d *Directory) withPresentCopies(rules []rule, outer outerRoute) []rule {
 	if unshielded != "" {
 		return rules // The route needs its shields until [Directory.restrict] closes it.
 	}
-	return append(longer, slices.DeleteFunc(rules, func(r rule) bool { return r.isCopyIn(outer.Route) })...)
+	rules = append(longer, slices.DeleteFunc(rules, func(r rule) bool { return r.isCopyIn(outer.Route) })...)
+	for i := range rules {
+		rules[i].spellings = nil
+	}
+	return d.withSpellings(rules, outer, nil)
 }
 
 // isCopyIn reports whether a rule in the VirtualService of a route sends a longer path to a Service or refuses that

@@ -47,6 +47,8 @@ type Place struct {
 	// Unshielded is the path of a closed or internal API that the route for "/" cannot refuse without hiding other
 	// routes. Unless it is empty, the route must be closed.
 	Unshielded string
+	// Shorter is nil unless the API is closed or internal, and a shorter route leads to its Service and port.
+	Shorter *Shorter
 }
 
 // NewDirectory returns an empty Directory. changed must not call its methods.
@@ -78,6 +80,7 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 		same := reflect.DeepEqual(before.route, now.route)
 		now.routed = before.routed && same
 		now.trusted = before.trusted && same
+		now.shorter = before.shorter
 		d.apis[a.Key] = now
 		if now.route.Gateway != "" {
 			now.place = before.place
@@ -130,7 +133,7 @@ func (d *Directory) serve(name types.NamespacedName, now virtualService) {
 }
 
 // store replaces a VirtualService, and returns the affected gateways.
-func (d *Directory) store(name types.NamespacedName, now virtualService) (gateways []string) {
+func (d *Directory) store(name types.NamespacedName, now virtualService) []string {
 	before := d.routes[name]
 	if reflect.DeepEqual(before, now) {
 		return nil
@@ -139,10 +142,7 @@ func (d *Directory) store(name types.NamespacedName, now virtualService) (gatewa
 	if len(now.binding.gateways) == 0 {
 		delete(d.routes, name)
 	}
-	for _, c := range slices.Concat(before.claims, now.claims) {
-		gateways = append(gateways, c.Gateway)
-	}
-	return gateways
+	return slices.Concat(before.binding.gateways, now.binding.gateways)
 }
 
 // Place returns the place of an API. It returns false for an unrecorded API: it was deleted, or the event of its
@@ -162,7 +162,9 @@ func (d *Directory) Place(a oda.API, s oda.Settings) (Place, bool) {
 	if known == nil || known.UID != a.UID {
 		return Place{}, false
 	}
-	return known.place, true
+	place := known.place
+	place.Shorter = known.shorter
+	return place, true
 }
 
 // Postpone makes the following changes cheap: nothing is decided, and no change is reported, until the next call of
@@ -238,7 +240,21 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 	for _, ofGateway := range claims {
 		maps.Copy(lost, resolve(ofGateway))
 	}
-	return d.assign(all, lost)
+	return append(d.assign(all, lost), d.findShorterRoutes(concerns)...)
+}
+
+// findShorterRoutes stores [Place.Shorter], and returns the APIs for which it has changed.
+func (d *Directory) findShorterRoutes(concerns func(gateway string) bool) (changed []oda.Key) {
+	for key, a := range d.apis {
+		if a.hidden.Gateway != "" && !concerns(a.hidden.Gateway) {
+			continue
+		}
+		if shorter := d.shorterThan(a); !reflect.DeepEqual(shorter, a.shorter) {
+			a.shorter = shorter
+			changed = append(changed, key)
+		}
+	}
+	return changed
 }
 
 // virtualServiceOf returns the VirtualService of an API. Both have the same name.
@@ -269,8 +285,7 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 	var changed []oda.Key
 	for i, a := range all {
 		if a.place.Conflict == nil {
-			longer, unshielded := d.longer(outerRoute{a.route, a.Key, a.destination()})
-			a.place = Place{Longer: encode(longer), Unshielded: unshielded}
+			a.place = d.placeOf(a)
 		}
 		if !reflect.DeepEqual(a.place, before[i]) {
 			changed = append(changed, a.Key)

@@ -11,7 +11,7 @@ import (
 
 // nested is a rule that may have to precede the rule of a shorter path.
 type nested struct {
-	name  string
+	owner oda.Key
 	route oda.Route
 	rule  rule
 	// target is the Service and port of the rule, which a refusal lacks. For a shield, it is the one to protect.
@@ -22,8 +22,11 @@ type nested struct {
 	created int64
 }
 
-// scope is the part of a gateway whose paths APIs may divide among themselves.
-type scope struct{ gateway, namespace string }
+// scope is the part of a gateway whose paths APIs may divide among themselves. A target limits the scope to the
+// rules and shields of that Service and port.
+type scope struct{ gateway, namespace, target string }
+
+func (o outerRoute) scope(target string) scope { return scope{o.Gateway, o.owner.Namespace, target} }
 
 // nestedIn returns the rules of a scope, sorted by path. The caller holds the lock.
 func (d *Directory) nestedIn(s scope) []nested {
@@ -31,12 +34,18 @@ func (d *Directory) nestedIn(s scope) []nested {
 		d.nested = map[scope][]nested{}
 		for key, a := range d.apis {
 			for _, n := range a.rules(d.virtualServiceOf(key)) {
-				at := scope{n.route.Gateway, key.Namespace}
+				at := scope{gateway: n.route.Gateway, namespace: key.Namespace}
 				d.nested[at] = append(d.nested[at], n)
+				if at.target = n.target; at.target != "" {
+					d.nested[at] = append(d.nested[at], n)
+				}
 			}
 		}
 		for _, rules := range d.nested {
-			slices.SortFunc(rules, func(x, y nested) int { return strings.Compare(x.route.Path, y.route.Path) })
+			slices.SortFunc(rules, func(x, y nested) int {
+				return cmp.Or(strings.Compare(x.route.Path, y.route.Path), strings.Compare(x.owner.Name, y.owner.Name),
+					strings.Compare(x.owner.Kind, y.owner.Kind))
+			})
 		}
 	}
 	return d.nested[s]
@@ -47,7 +56,7 @@ func (d *Directory) nestedIn(s scope) []nested {
 // spec, and so waits for no deployment.
 func (a *api) rules(deployed virtualService) []nested {
 	refusal := func(r oda.Route, status int64) nested {
-		return nested{name: a.Name, route: r, rule: respond(matchFields(r.Matches), status), created: deployed.created}
+		return nested{owner: a.Key, route: r, rule: respond(matchFields(r.Matches), status), created: deployed.created}
 	}
 	shield := func(status int64) []nested {
 		n := refusal(a.hidden, status)
@@ -74,8 +83,9 @@ func (a *api) rules(deployed virtualService) []nested {
 	case a.isClosed:
 		return append(rules, refusal(route, http.StatusServiceUnavailable))
 	}
+	deployed.rule.spellings = nil // Each VirtualService has its own.
 	return []nested{{
-		name: a.Name, route: route, rule: deployed.rule, target: deployed.rule.target, created: deployed.created,
+		owner: a.Key, route: route, rule: deployed.rule, target: deployed.rule.target, created: deployed.created,
 	}}
 }
 
@@ -86,6 +96,19 @@ type copied struct {
 	host string
 }
 
+// placeOf returns the place of an API that gets its path. The caller holds the lock.
+func (d *Directory) placeOf(a *api) Place {
+	outer := outerRoute{a.route, a.Key, a.destination()}
+	rules, unshielded := d.longer(outer)
+	if unshielded != "" {
+		return Place{Unshielded: unshielded}
+	}
+	own := readRule(map[string]any{"match": matchFields(a.route.Matches)})
+	own.target = outer.target
+	all := encode(d.withSpellings(append(rules, own), outer, nil))
+	return Place{Longer: append([]any(nil), all[:len(all)-1]...)} // The chart renders the API's own rule.
+}
+
 // longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
 // It also returns [Place.Unshielded]. The caller holds the lock.
 func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
@@ -93,7 +116,7 @@ func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
 		return nil, ""
 	}
 	var copies, shields []copied
-	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.owner.Namespace})) {
+	for _, n := range below(outer.Path, d.nestedIn(outer.scope(""))) {
 		if n.isShield {
 			shields = append(shields, copied{nested: n})
 		} else if host, isHidden := hides(outer.Route, n.route); isHidden {
@@ -126,7 +149,7 @@ func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
 // inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
 func inRuleOrder(x, y copied) int {
 	return cmp.Or(cmp.Compare(y.route.Path, x.route.Path), cmp.Compare(y.host, x.host),
-		cmp.Compare(x.created, y.created), cmp.Compare(x.name, y.name))
+		cmp.Compare(x.created, y.created), cmp.Compare(x.owner.Name, y.owner.Name))
 }
 
 // below returns the rules whose paths begin with a path and are longer. The rules are sorted by path.

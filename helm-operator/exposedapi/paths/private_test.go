@@ -119,7 +119,8 @@ func (s *site) answerAt(host, path string) string {
 		if !covers(BindingOf(vs).hosts[0], host) {
 			continue
 		}
-		for _, r := range rulesOf(vs) {
+		for _, item := range rulesIn(vs) {
+			r := readRule(item.(map[string]any))
 			answer := vs.GetNamespace() + "/" + strings.TrimSuffix(r.target, ":80")
 			if r.isRefusal {
 				answer = fmt.Sprint(r.status)
@@ -141,7 +142,10 @@ func gets(fields map[string]any, host, path string) bool {
 	}
 	isLeftOut := has(path, "withoutHeaders", ":path") || has(host, "withoutHeaders", ":authority")
 	hasHost := fields["authority"] == nil || has(host, "authority")
-	return hasHost && !isLeftOut && readTextMatch(fields, "uri").matchesLiterally(path, false)
+	path, _, _ = strings.Cut(path, "?")
+	uri := readTextMatch(fields, "uri")
+	hasPath := has(path, "uri") || (uri.regex == "" && uri.matchesLiterally(path, fields["ignoreUriCase"] == true))
+	return hasHost && !isLeftOut && hasPath
 }
 
 // remove deletes an API with its route.
@@ -182,6 +186,9 @@ func (s *site) requireNoLeak(t require.TestingT) {
 		if s.isPrivate(a) && !isPublished {
 			require.NotEqual(t, serviceOf(a), s.answer(a.Path), "%+v", a)
 			require.NotEqual(t, serviceOf(a), s.answer(strings.TrimSuffix(a.Path, "/")+"/x"), "%+v", a)
+			for _, path := range spellingsOf(a.Path) {
+				require.NotEqual(t, serviceOf(a), s.answer(path), "%s of %+v", path, a)
+			}
 		}
 	}
 }

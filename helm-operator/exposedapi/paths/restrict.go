@@ -26,7 +26,8 @@ func (d *Directory) restrict(rules []rule, deployed outerRoute) []rule {
 	if deployed.Path == "/" {
 		rules = d.withPresentExceptions(rules, deployed)
 	}
-	return rules
+	missing := slices.DeleteFunc(wanted, func(r rule) bool { return r.isRefusal || leadsAlike(rules, r) })
+	return d.withSpellings(rules, deployed, missing)
 }
 
 // withShields adds the shields that a route needs because its deployed copies differ from the wanted ones. The caller
@@ -34,7 +35,7 @@ func (d *Directory) restrict(rules []rule, deployed outerRoute) []rule {
 func (d *Directory) withShields(rules []rule, deployed outerRoute, wanted []rule) []rule {
 	copies := readCopies(rules, deployed.Route)
 	present := readCopies(wanted, deployed.Route)
-	for _, n := range below(deployed.Path, d.nestedIn(scope{deployed.Gateway, deployed.owner.Namespace})) {
+	for _, n := range below(deployed.Path, d.nestedIn(deployed.scope(""))) {
 		if !n.isShield || !exposes(deployed, copies, n) {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -24,6 +25,8 @@ type rule struct {
 	// isRefusal is true if the rule itself responds with status.
 	isRefusal bool
 	status    int64
+	// spellings are the refusals that directly precede the rule and belong to it. See spellings.go.
+	spellings []rule
 }
 
 // match is one alternative of a rule.
@@ -41,6 +44,8 @@ type match struct {
 	conditional bool
 	// isNarrowed is true if the match has any condition beside its path and its gateways.
 	isNarrowed bool
+	// spellingsOf is the private path whose spellings the match's rule refuses. It is empty for any other rule.
+	spellingsOf string
 }
 
 // textMatch is Istio's StringMatch. The zero value matches every text.
@@ -52,17 +57,25 @@ func rulesOf(vs *unstructured.Unstructured) []rule {
 	return readRules(items)
 }
 
-func readRules(items []any) (rules []rule) {
+func readRules(items []any) []rule {
+	var rules, spellings []rule
 	for _, item := range items {
 		fields, _ := item.(map[string]any)
-		rules = append(rules, readRule(fields))
+		r := readRule(fields)
+		if r.spellingsOf() != "" {
+			spellings = append(spellings, r)
+			continue
+		}
+		r.spellings, spellings = spellings, nil
+		rules = append(rules, r)
 	}
-	return rules
+	return append(rules, spellings...)
 }
 
 // encode is the inverse of readRules.
 func encode(rules []rule) (items []any) {
 	for _, r := range rules {
+		items = append(items, encode(r.spellings)...)
 		items = append(items, r.fields)
 	}
 	return items
@@ -75,8 +88,12 @@ func readRule(fields map[string]any) rule {
 	if len(matches) == 0 {
 		matches = []any{nil}
 	}
+	name, _ := fields["name"].(string)
 	for _, item := range matches {
 		m := readMatch(item)
+		if path, found := strings.CutPrefix(name, spellingsName); found && r.isRefusal {
+			m.spellingsOf = path
+		}
 		m.conditional = m.conditional || fields["delegate"] != nil
 		r.matches = append(r.matches, m)
 	}
@@ -138,6 +155,9 @@ func (m match) takesAll() bool { return !m.isNarrowed && m.literal().Path != "" 
 // path returns the path in the first match of a rule, or "" if that match names none.
 func (r rule) path() string { return r.matches[0].uri.exact + r.matches[0].uri.prefix }
 
+func (r rule) spellingsOf() string { return r.matches[0].spellingsOf }
+
+// equals ignores the refusals of spellings.
 func (r rule) equals(other rule) bool { return reflect.DeepEqual(r.fields, other.fields) }
 
 func contains(rules []rule, r rule) bool { return slices.ContainsFunc(rules, r.equals) }

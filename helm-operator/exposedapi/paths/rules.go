@@ -39,18 +39,21 @@ type matcher struct {
 	// isOfAPI is true in the VirtualService of an API. APIs may divide a path among themselves.
 	isOfAPI bool
 	action  action
+	// start is [startOf] the regular expression for the path.
+	start string
 }
 
 // matchersOf returns the matches of the rules of a VirtualService, in order.
 func matchersOf(rules []rule, namespace string) (out []matcher) {
 	for _, r := range rules {
+		out = append(out, matchersOf(r.spellings, namespace)...)
 		does := actionOf(r, namespace)
 		for _, m := range r.matches {
 			m.gateways = slices.Clone(m.gateways)
 			for i, gateway := range m.gateways {
 				m.gateways[i] = oda.QualifiedGateway(gateway, namespace)
 			}
-			out = append(out, matcher{match: m, action: does})
+			out = append(out, matcher{match: m, action: does, start: startOf(m.uri.regex)})
 		}
 	}
 	return out
@@ -85,6 +88,9 @@ func (t textMatch) matchesLiterally(text string, ignoreCase bool) bool {
 
 // mayMatchPath is a cheap test that never misses a match of the path or of all paths below it.
 func (m matcher) mayMatchPath(path string) bool {
+	if m.spellingsOf != "" {
+		return maySpell(oda.Match{Path: path}, m.spellingsOf)
+	}
 	return m.uri.regex != "" ||
 		m.uri.matchesLiterally(path, m.ignoreCase) || m.uri.matchesLiterally(child(path), m.ignoreCase)
 }
@@ -94,7 +100,7 @@ func (m matcher) appliesTo(r Request) bool {
 	return isForPort && (len(m.gateways) == 0 || slices.Contains(m.gateways, r.Gateway))
 }
 
-func (m matcher) isCatchAll() bool {
+func (m match) isCatchAll() bool {
 	hasAllPaths := m.uri == textMatch{} || m.uri.prefix == "/" || m.uri.regex == ".*"
 	hasNoException := m.except == textMatch{} && m.exceptHosts == textMatch{}
 	return hasAllPaths && hasNoException && m.authority == textMatch{}

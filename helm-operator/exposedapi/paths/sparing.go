@@ -26,11 +26,50 @@ const maxSparedHosts = 20
 // sparingOthers returns the rule of a shield for the VirtualService of "/". It returns false if no rule can both refuse
 // the shield's path and leave out the other routes. The caller holds the lock.
 func (d *Directory) sparingOthers(root oda.Route, shield nested) (rule, bool) {
-	own := strings.ToLower(root.Hosts[0])
-	spared, isPossible := d.sparedBy(root, shield.route.Matches)
-	if !isPossible || len(spared) > maxSparedHosts {
+	return sparing(root, shield, d.claimsOverlapping(root, shield))
+}
+
+// claimsOverlapping returns the deployed claims that a shield of "/" could hide. The caller holds the lock.
+func (d *Directory) claimsOverlapping(root oda.Route, shield nested) (claims []claim) {
+	for _, s := range d.routes {
+		for _, c := range d.visibleClaims(s) {
+			if c.Gateway == root.Gateway && overlap(c.Matches, shield.route.Matches) {
+				claims = append(claims, c)
+			}
+		}
+	}
+	return claims
+}
+
+// sparing returns the rule of a shield that leaves out some claims. It returns false if they do not fit, or if a claim
+// has only a wider host than "/". A Gateway for the host of "/" merges both routes, so the shield would hide the
+// route. A Gateway for the wider host does not, so "/" would get the requests that the shield leaves out.
+func sparing(root oda.Route, shield nested, claims []claim) (rule, bool) {
+	own := root.Hosts[0]
+	spared := map[string][]string{}
+	for _, c := range claims {
+		hasHost := slices.ContainsFunc(c.Hosts, func(host string) bool { return strings.EqualFold(host, own) })
+		if anyCovers(c.Hosts, own) && !hasHost && !c.isClosed {
+			return rule{}, false
+		}
+		for _, host := range hostsWithin(own, c.Hosts) {
+			spared[host] = append(spared[host], patternsOf(c.Matches)...)
+		}
+	}
+	return leavingOut(shield.rule, own, spared)
+}
+
+func anyCovers(patterns []string, host string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool { return covers(pattern, host) })
+}
+
+// leavingOut returns a refusal of the route for a host with exceptions. spared has the patterns of paths by host. The
+// result is false if the exceptions do not fit.
+func leavingOut(refusal rule, own string, spared map[string][]string) (rule, bool) {
+	if len(spared) > maxSparedHosts {
 		return rule{}, false
 	}
+	own = strings.ToLower(own)
 	others := slices.DeleteFunc(slices.Sorted(maps.Keys(spared)), func(host string) bool { return host == own })
 	var matches []any
 	for _, host := range append([]string{own}, others...) {
@@ -45,33 +84,9 @@ func (d *Directory) sparingOthers(root oda.Route, shield nested) (rule, bool) {
 		if host != own {
 			conditions["authority"] = authorityMatch(host)
 		}
-		matches = append(matches, shield.rule.matchesWith(conditions)...)
+		matches = append(matches, refusal.matchesWith(conditions)...)
 	}
-	return shield.rule.with("match", matches), true
-}
-
-// sparedBy returns, by host, the patterns of the routes that a shield with some matches would hide. It returns false if
-// such a route has only a wider host than "/". A Gateway for the host of "/" merges both routes, so the shield would
-// hide the route. A Gateway for the wider host does not, so "/" would get the requests that the shield leaves out.
-func (d *Directory) sparedBy(root oda.Route, matches []oda.Match) (map[string][]string, bool) {
-	own := root.Hosts[0]
-	spared := map[string][]string{}
-	for _, s := range d.routes {
-		for _, c := range d.visibleClaims(s) {
-			if c.Gateway != root.Gateway || !overlap(c.Matches, matches) {
-				continue
-			}
-			isWider := slices.ContainsFunc(c.Hosts, func(host string) bool { return covers(host, own) })
-			hasHost := slices.ContainsFunc(c.Hosts, func(host string) bool { return strings.EqualFold(host, own) })
-			if isWider && !hasHost && !c.isClosed {
-				return nil, false
-			}
-			for _, host := range hostsWithin(own, c.Hosts) {
-				spared[host] = append(spared[host], patternsOf(c.Matches)...)
-			}
-		}
-	}
-	return spared, true
+	return refusal.with("match", matches), true
 }
 
 // visibleClaims returns no claims if the gateway may not see a VirtualService, because "/" would get its requests.
@@ -151,7 +166,8 @@ func (d *Directory) ShieldedNamespaces(bindings ...Binding) []string {
 	namespaces := map[string]bool{}
 	for name, s := range d.routes {
 		root := s.route()
-		hasShield := root.Path == "/" && slices.ContainsFunc(s.copies, func(r rule) bool { return r.isRefusal })
+		refuses := len(s.rule.spellings) > 0 || slices.ContainsFunc(s.copies, func(r rule) bool { return r.isRefusal })
+		hasShield := root.Path == "/" && refuses
 		if hasShield && slices.ContainsFunc(bindings, func(b Binding) bool { return b.IsFor(root.Gateway) }) {
 			namespaces[name.Namespace] = true
 		}

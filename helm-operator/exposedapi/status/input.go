@@ -27,6 +27,8 @@ type Input struct {
 	Conflict *paths.Conflict
 	// Unshielded is [paths.Place.Unshielded].
 	Unshielded string
+	// Shorter is [paths.Place.Shorter].
+	Shorter *paths.Shorter
 	// HeldBack is true if the API is paused and its VirtualService differs from the spec or has an outdated copy.
 	HeldBack   bool
 	Entrypoint Entrypoint

@@ -40,7 +40,7 @@ func uncertainty(message string, args ...any) *finding {
 func routed(in Input) metav1.Condition {
 	route, exposure := in.Settings.Route(in.API)
 	if problem := cmp.Or(unrouted(in, exposure), closed(in), undeployedRoute(in, route)); problem != nil {
-		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s", problem.message)
+		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s%s", problem.message, sharedPort(in))
 	}
 	problem := gravest(wildcardPath(in), wrongPort(in), unreachable(in, route), unusableService(in))
 	if problem != nil {
@@ -49,6 +49,16 @@ func routed(in Input) metav1.Condition {
 	return condition(oda.ConditionRouted, metav1.ConditionTrue, oda.ReasonRouted,
 		"Gateway %s sends requests for %s to Service %s, port %d.%s",
 		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, plainRoute(in))
+}
+
+// sharedPort returns the sentences for a closed or internal API whose Service a shorter route reaches, or "".
+func sharedPort(in Input) string {
+	if in.Shorter == nil {
+		return ""
+	}
+	return fmt.Sprintf(" The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
+		"this API's path may reach the Service. Only a Service or port of its own protects this API fully.",
+		in.Shorter.Path, in.Shorter.Owner)
 }
 
 // closed reports an API whose deployed rule responds with 503.

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 )
 
 func TestARootThatCannotRefuseAPathSaysWhyItIsClosed(t *testing.T) {
@@ -18,4 +19,16 @@ func TestARootThatCannotRefuseAPathSaysWhyItIsClosed(t *testing.T) {
 	assert.Equal(t, metav1.ConditionFalse, got.Status)
 	assert.Equal(t, oda.ReasonPathConflict, got.Reason)
 	assert.Regexp(t, "responds with 503.* the path /sales .* another spec.path", got.Message)
+}
+
+func TestAPrivateAPINamesTheShorterRouteToItsService(t *testing.T) {
+	closed, internal := shop(), shop()
+	closed.Policies = []oda.Policy{{Field: "spec.template", ControlsAccess: true}}
+	internal.Segment = oda.SegmentSecurity
+	for _, api := range []oda.API{closed, internal} {
+		in := Input{API: api, Route: "uid", Settings: oda.Settings{InternalSegments: []string{oda.SegmentSecurity}}}
+		assert.NotContains(t, routed(in).Message, "shorter")
+		in.Shorter = &paths.Shorter{Owner: oda.Key{Kind: "ExposedAPI", Namespace: "a", Name: "site"}, Path: "/"}
+		assert.Regexp(t, "route for / of ExposedAPI a/site .* Only a Service or port of its own", routed(in).Message)
+	}
 }

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package paths
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// Istio compares paths literally, but many servers ignore letter case, repeated and final slashes and parameters after
+// ";", or decode "%2F". So each rule that leads to the Service and port of a closed or internal API, above that API's
+// path, gets a refusal of these spellings. The refusal directly precedes its rule and matches only requests of that
+// rule, so it takes no request from another route. Only the rule for "/" needs exceptions, because Istio moves it.
+
+const (
+	// spellingsName is the name of a refusal, without the private path at its end.
+	spellingsName = "spellings-of:"
+	// slashPattern matches a slash with the parameters before it, and endPattern what may follow the last segment.
+	slashPattern = `(?:(?:;[^/]*)?(?:/|%2f))`
+	endPattern   = `(?:(?:[/;]|%2f).*)?`
+	// maxSpellingsBytes bounds the expressions of the refusals in one VirtualService.
+	maxSpellingsBytes = 64 << 10
+)
+
+var (
+	parameters = regexp.MustCompile(`;[^/]*`)
+	slashes    = regexp.MustCompile(`(?:/|%2f)+`)
+)
+
+// canonical returns the same text for all spellings of a path, except that it keeps a final slash.
+func canonical(path string) string {
+	return slashes.ReplaceAllString(parameters.ReplaceAllString(strings.ToLower(path), ""), "/")
+}
+
+// spellingsBelow returns a regular expression for the spellings of a private path that begin with a prefix. It returns
+// "" unless the prefix is above the path.
+func spellingsBelow(prefix, private string) string {
+	start := regexp.QuoteMeta(prefix) + "(?i)"
+	rest, isAbove := strings.CutPrefix(strings.TrimSuffix(canonical(private), "/"), canonical(prefix))
+	switch {
+	case prefix+"/" == private && !strings.HasSuffix(prefix, "/"):
+		return start + slashPattern + ".*" // The prefix itself is the path of an open API.
+	case !isAbove || rest == "":
+		return ""
+	case strings.HasSuffix(canonical(prefix), "/"):
+		start += slashPattern + "*"
+	}
+	return start + strings.ReplaceAll(regexp.QuoteMeta(rest), "/", slashPattern+"+") + endPattern
+}
+
+// maySpell is a cheap test that never misses a match which gets a spelling of a private path, or of a path below it.
+func maySpell(m oda.Match, private string) bool {
+	path, _, hasParameters := strings.Cut(m.Path, ";")
+	path, private = canonical(path), strings.TrimSuffix(canonical(private), "/")
+	if m.Exact && !hasParameters {
+		return strings.HasPrefix(path+"/", private+"/")
+	}
+	beforeEscape := strings.TrimSuffix(strings.TrimSuffix(path, "%2"), "%")
+	return strings.HasPrefix(path, private+"/") || strings.HasPrefix(private+"/", beforeEscape)
+}
+
+// withSpellings gives each rule of a VirtualService the refusals that it needs, and keeps those that it has. missing
+// are the copies that the VirtualService lacks. The caller holds the lock.
+func (d *Directory) withSpellings(rules []rule, outer outerRoute, missing []rule) []rule {
+	room := maxSpellingsBytes
+	for i, r := range slices.Backward(rules) { // The route's own rule gets its room first.
+		statuses := d.privatePathsOf(outer.scope(r.target))
+		deployed := map[string]bool{}
+		for _, refusal := range r.spellings {
+			statuses[refusal.spellingsOf()], deployed[refusal.spellingsOf()] = refusal.status, true
+		}
+		rules[i].spellings = nil
+		for _, path := range slices.Sorted(maps.Keys(statuses)) {
+			refusal, fits := d.refusalOfSpellings(r, outer, path, statuses[path])
+			if fits && (deployed[path] || (refusal.patternBytes() <= room && !hidesAny(missing, r, path))) {
+				rules[i].spellings = append(rules[i].spellings, refusal)
+				room -= refusal.patternBytes()
+			}
+		}
+	}
+	return rules
+}
+
+// privatePathsOf returns the status for each path of the closed and internal APIs of one Service and port.
+func (d *Directory) privatePathsOf(s scope) map[string]int64 {
+	statuses := map[string]int64{}
+	if s.target == "" {
+		return statuses
+	}
+	for _, n := range d.nestedIn(s) {
+		if n.isShield {
+			statuses[n.route.Path] = max(statuses[n.route.Path], n.rule.status)
+		}
+	}
+	return statuses
+}
+
+// hidesAny reports whether a rule serves an open API in place of a missing copy, and that API's path spells a private
+// path. A path literally below the private path does not count, because the literal shield has its requests already.
+func hidesAny(missing []rule, r rule, private string) bool {
+	return slices.ContainsFunc(missing, func(open rule) bool {
+		isBelow := strings.HasPrefix(open.path(), strings.TrimSuffix(private, "/")+"/") && open.path() != private
+		return open.target == r.target && !isBelow && maySpell(oda.Match{Exact: true, Path: open.path()}, private)
+	})
+}
+
+// refusalOfSpellings returns the rule that refuses those spellings of a private path that a rule would get. It returns
+// false if the rule is not above the path, or if the refusal does not fit. The caller holds the lock.
+func (d *Directory) refusalOfSpellings(r rule, outer outerRoute, private string, status int64) (rule, bool) {
+	var matches []any
+	isMoved := false
+	for _, m := range r.matches {
+		regex := m.spellingsPattern(private)
+		if regex == "" || len(regex) > maxRegex {
+			continue
+		}
+		fields := map[string]any{}
+		maps.Copy(fields, m.fields)
+		fields["uri"] = map[string]any{"regex": regex}
+		matches = append(matches, fields)
+		isMoved = isMoved || (m.isCatchAll() && !m.conditional)
+	}
+	if len(matches) == 0 {
+		return rule{}, false
+	}
+	refusal := respond(matches, status).with("name", spellingsName+private)
+	if !isMoved {
+		return refusal, true
+	}
+	if len(outer.Hosts) == 0 { // A user has edited the VirtualService.
+		return rule{}, false
+	}
+	return leavingOut(refusal, outer.Hosts[0], d.routesSpelling(outer, private))
+}
+
+// spellingsPattern returns a regular expression for the spellings of a private path that a match gets, or "".
+func (m match) spellingsPattern(private string) string {
+	prefix := m.literal()
+	if prefix.Exact || prefix.Path == "" {
+		return ""
+	}
+	regex := spellingsBelow(prefix.Path, private)
+	if regex != "" && m.ignoreCase {
+		return "(?i)" + regex
+	}
+	return regex
+}
+
+func (r rule) patternBytes() (size int) {
+	for _, m := range r.matches {
+		size += len(m.uri.regex) + len(m.authority.regex) + len(m.except.regex) + len(m.exceptHosts.regex)
+	}
+	return size
+}
+
+// Shorter is a route that leads to the Service and port of a closed or internal API, above that API's path.
+type Shorter struct {
+	Owner oda.Key
+	Path  string
+}
+
+// shorterThan returns the first such route of an API, or nil. The caller holds the lock.
+func (d *Directory) shorterThan(a *api) *Shorter {
+	if a.hidden.Gateway == "" {
+		return nil
+	}
+	reaches := func(m match) bool { return m.spellingsPattern(a.Path) != "" }
+	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, target(a.Implementation, a.Port)}) {
+		if !n.isShield && (slices.ContainsFunc(n.rule.matches, reaches) || n.route.Path+"/" == a.Path) {
+			return &Shorter{n.owner, n.route.Path}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package paths
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"pgregory.net/rapid"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// spellingsOf returns other spellings of a path and of a path below it.
+func spellingsOf(path string) []string {
+	if path == "/" {
+		return nil
+	}
+	last := strings.LastIndex(path, "/")
+	head, tail := path[:last], path[last+1:]
+	return []string{
+		strings.ToUpper(path), head + "/" + strings.ToUpper(tail) + "/x", head + "//" + tail, "/" + path + "/",
+		path + ";v=1", path + "%2Fx", head + "/%2f" + tail + "?q", head + "/;v/" + tail,
+	}
+}
+
+// addRoute adds a user's VirtualService for the Service ns/user, which is younger than all others.
+func (s *site) addRoute(t *testing.T, spec, match string) {
+	vs := newVirtualService(t, "{gateways: [canvas/g], "+spec+", http: [{match: [{"+match+"}], "+
+		"route: [{destination: {host: user, port: {number: 80}}}]}]}")
+	s.clock += 100
+	vs.SetCreationTimestamp(metav1.Unix(s.clock, 0))
+	s.routes[oda.Key{Name: "vs"}] = vs
+	s.SetVirtualService(vs)
+	s.apply(t)
+}
+
+func TestEachRuleAboveAPrivatePathRefusesItsSpellings(t *testing.T) {
+	type answers = map[string]string
+	shop := openAPI("a", "shop", "/shop", "one")
+	for name, c := range map[string]struct {
+		apis []oda.API
+		want answers
+	}{
+		"internal": {[]oda.API{shop, internalAPI("/shop/admin")}, answers{
+			"/shop/Admin": "404", "/shop//admin/1": "404", "/shop/admin%2F1": "404", "/shop/admin;a": "404",
+			"/shop/admin-tools": "a/one", "/shop/x/admin": "a/one", "/shop": "a/one", "/Shop/admin": "",
+		}},
+		"closed": {[]oda.API{shop, withKey(openAPI("a", "keys", "/shop/keys", "one"))}, answers{"/shop/KEYS": "503"}},
+		"a final slash": {
+			[]oda.API{openAPI("a", "root", "/", "one"), withKey(openAPI("a", "orders", "/orders/", "one"))},
+			answers{"/orders": "503", "/Orders/17": "503", "/orders-2": "a/one"},
+		},
+		"another Service between": {
+			[]oda.API{shop, openAPI("a", "b", "/shop/b", "two"), internalAPI("/shop/b/c")},
+			answers{"/shop/B/c": "404", "/shop/b%2fc": "404", "/shop/b/C": "a/two", "/shop/B": "a/one"},
+		},
+		"a copy": {
+			[]oda.API{openAPI("a", "a", "/shop", "two"), openAPI("a", "b", "/shop/b", "one"), internalAPI("/shop/b/c")},
+			answers{"/shop/b/C": "404", "/shop/B/c": "a/two", "/shop/b/d": "a/one"},
+		},
+		"another case of the same Service": {
+			[]oda.API{openAPI("a", "upper", "/Shop", "one"), internalAPI("/shop/admin")},
+			answers{"/Shop/admin": "404", "/Shop/cart": "a/one"},
+		},
+		"another case of another namespace": {
+			[]oda.API{openAPI("a", "root", "/", "one"), internalAPI("/shop/admin"), openAPI("b", "up", "/Shop", "two")},
+			answers{"/Shop/admin": "b/two", "/Shop/admin?a": "b/two", "/SHOP/admin": "404"},
+		},
+		"an open API with a spelling": {
+			[]oda.API{shop, internalAPI("/shop/admin"), openAPI("a", "upper", "/shop/Admin", "two")},
+			answers{"/shop/Admin/1": "a/two", "/shop/ADMIN": "404"},
+		},
+		"an expression that Istio would refuse": {
+			[]oda.API{shop, internalAPI("/shop" + strings.Repeat("/a", 50))},
+			answers{"/shop" + strings.Repeat("/a", 50): "404", "/shop" + strings.Repeat("/A", 50): "a/one"},
+		},
+	} {
+		s := newSite(defaults)
+		s.apply(t, c.apis...)
+		for path, want := range c.want {
+			assert.Equal(t, want, s.answer(path), "%s: %s", name, path)
+		}
+		for key, vs := range s.routes {
+			rules, isChanged := s.Correct(key, vs, Corrections{RefreshCopies: true, Restrict: true})
+			assert.False(t, isChanged, "%s: the route of %s becomes %v", name, key, rules)
+		}
+	}
+}
+
+func TestTheRootTakesNoSpellingFromAUsersRule(t *testing.T) {
+	const anyHost = "hosts: ['*']"
+	for _, c := range []struct{ spec, match, taken, refused string }{
+		{anyHost, "uri: {prefix: /Sales}", "/Sales/1", "/SALES"},
+		{anyHost, "uri: {exact: //sales}", "//sales?a", "//sales/1"},
+		{anyHost, "uri: {prefix: /SALES/a}, ignoreUriCase: true", "/Sales/A", "/Sales/b"},
+		{anyHost, "uri: {regex: '^/S[a-z]+/[0-9]+$'}", "/Sales/1?a", "/Sales/a"},
+		{anyHost, "uri: {regex: '/Sales$|/x'}", "/Sales?a", ""},
+		{anyHost, "uri: {prefix: /Sales}, port: 443", "/Sales", "/SALES"},
+		{anyHost + ", exportTo: [canvas]", "uri: {prefix: /Sales}", "/Sales", "/SALES"},
+		{"hosts: ['*.example.com']", "uri: {prefix: /Sales}", "/Sales", "/SALES"},
+		{anyHost, "uri: {prefix: /}", "", "/Sales"},
+	} {
+		for _, isPaused := range []bool{false, true} {
+			s, root := shieldedSite(t, "api.example.com")
+			s.paused[root.Key] = isPaused
+			s.addRoute(t, c.spec, c.match)
+			if c.taken != "" {
+				assert.Equal(t, "ns/user", s.answer(c.taken), "%+v", c)
+			}
+			if c.refused != "" {
+				assert.Equal(t, "404", s.answer(c.refused), "%+v", c)
+			}
+		}
+	}
+}
+
+func TestTheLiteralShieldStaysAloneIfTheExceptionsDoNotFit(t *testing.T) {
+	s, _ := shieldedSite(t, "")
+	for i := range 40 {
+		s.apply(t, openAPI("b", fmt.Sprint(i), fmt.Sprintf("/Sales/productOrder%d/v4", i), "two"))
+	}
+	assert.Equal(t, "b/two", s.answer("/Sales/productOrder39/v4"))
+	assert.Equal(t, "404", s.answer("/sales"))
+	assert.Equal(t, "a/one", s.answer("/x"))
+}
+
+func TestAPausedRouteGetsRefusalsAndKeepsThem(t *testing.T) {
+	s, shop := newSite(defaults), openAPI("a", "shop", "/shop", "one")
+	s.apply(t, shop)
+	s.paused[shop.Key] = true
+	s.apply(t, internalAPI("/shop/admin"))
+	assert.Equal(t, "404", s.answer("/shop/Admin"))
+	s.remove(t, internalAPI("").Key)
+	assert.Equal(t, "404", s.answer("/shop/Admin"))
+
+	s.apply(t, openAPI("a", "upper", "/shop/Keys", "one"))
+	s.apply(t, internalAPI("/shop/keys"))
+	assert.Equal(t, "a/one", s.answer("/shop/Keys"), "the route serves this API without its copy")
+}
+
+func TestRefusalsOfSpellingsDoNotOverfillARoute(t *testing.T) {
+	d, shop := NewDirectory(func([]oda.Key) {}), openAPI("a", "shop", "/shop", "one")
+	d.Set(shop, defaults)
+	for i := range 100 {
+		a := internalAPI(fmt.Sprint("/shop/", strings.Repeat("x", 900), i))
+		a.Name = fmt.Sprint(i)
+		d.Set(a, defaults)
+	}
+	assert.InDelta(t, 100+maxSpellingsBytes/960, len(placeOf(d, shop, defaults).Longer), 2)
+}
+
+func TestAPrivateAPIIsReconciledAfterEachChangeOfItsShorterRoute(t *testing.T) {
+	d, shop, admin := follow(), openAPI("a", "shop", "/shop", "one"), internalAPI("/shop/admin")
+	d.Set(admin, defaults)
+	d.Set(shop, defaults)
+	d.SetVirtualService(routeOf(shop, defaults))
+	assert.Contains(t, d.changed, admin.Key)
+	assert.Equal(t, &Shorter{shop.Key, "/shop"}, placeOf(d, admin, defaults).Shorter)
+
+	admin.Port = 81
+	d.Set(admin, defaults)
+	assert.Nil(t, placeOf(d, admin, defaults).Shorter)
+}
+
+func TestTheCheapTestMissesNoSpelling(t *testing.T) {
+	parts := []string{"/", "/", "a", "A", "b", "%2F", ";", ";x"}
+	rapid.Check(t, func(t *rapid.T) {
+		private := rapid.SampledFrom([]string{"/a", "/a/", "/a/b"}).Draw(t, "private")
+		slash := rapid.SampledFrom([]string{"/", "//", "%2F", ";x/", ";x%2f"})
+		segments := slices.DeleteFunc(strings.Split(private, "/"), func(s string) bool { return s == "" })
+		request := "/" + strings.Join(segments, slash.Draw(t, "slash")) +
+			strings.Join(rapid.SliceOfN(rapid.SampledFrom(parts), 0, 4).Draw(t, "rest"), "")
+		if regexp.MustCompile("^(?:" + spellingsBelow("/", private) + ")$").MatchString(request) {
+			require.True(t, maySpell(oda.Match{Exact: true, Path: request}, private))
+			start := request[:rapid.IntRange(0, len(request)).Draw(t, "length")]
+			require.True(t, maySpell(oda.Match{Path: start}, private), start)
+		}
+	})
+}
