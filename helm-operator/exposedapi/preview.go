@@ -18,7 +18,8 @@ type Preview struct {
 	settings map[string]config.APISettings
 }
 
-// NewPreview returns a Preview that reads Services from services. settings has the settings of each kind of API.
+// NewPreview returns a Preview. Only Values reads Services from services. settings has the settings of each kind of
+// API.
 func NewPreview(services client.Reader, settings map[string]config.APISettings) Preview {
 	return Preview{&Cluster{cached: services, paths: paths.NewDirectory(func([]oda.Key) {})}, settings}
 }
@@ -39,6 +40,21 @@ func (p Preview) Add(object *unstructured.Unstructured) {
 func (p Preview) Values(ctx context.Context, api *unstructured.Unstructured) (map[string]any, error) {
 	source := &Source{cluster: p.cluster, settings: p.settings[api.GetKind()]}
 	return source.Begin(api, nil).Values(ctx)
+}
+
+// HasConflict reports whether an API that was added does not get its path.
+func (p Preview) HasConflict(api *unstructured.Unstructured) bool {
+	place, _ := p.cluster.paths.Place(oda.Read(api), p.settings[api.GetKind()].Settings)
+	return place.Conflict != nil
+}
+
+// ClosedRoots returns a message for each API for "/" that the added objects close.
+func (p Preview) ClosedRoots() map[oda.Key]string {
+	messages := map[oda.Key]string{}
+	for key, path := range p.cluster.paths.Unshielded() {
+		messages[key] = status.WhyUnshielded(path)
+	}
+	return messages
 }
 
 // WhyClosed returns the message of an API that the settings close, and "" for any other API.

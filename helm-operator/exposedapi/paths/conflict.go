@@ -20,12 +20,17 @@ type Conflict struct {
 	Equal bool
 	// IsFull is true if the route of Winner, which may be the API itself, cannot hold the rules below its path.
 	IsFull bool
+	// Private, unless it is empty, is a path whose shield in the route of Winner could not leave out the API.
+	Private string
 }
 
 // String explains the conflict to users.
 func (c Conflict) String() string {
 	if c.IsFull {
 		return c.explainLimit()
+	}
+	if c.Private != "" {
+		return c.explainShield()
 	}
 	what := "overlaps with"
 	if c.Equal {
@@ -56,6 +61,8 @@ type claim struct {
 	// isDeployed is true if the API's VirtualService has the path, and size is the size of that rule in bytes.
 	isDeployed bool
 	size       int
+	// wasGranted is true if the last decision gave the API this route.
+	wasGranted bool
 	// isTwin is true if a claim that was granted earlier has the same path and hosts.
 	isTwin bool
 }

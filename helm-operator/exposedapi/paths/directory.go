@@ -80,6 +80,7 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 		same := reflect.DeepEqual(before.route, now.route)
 		now.routed = before.routed && same
 		now.trusted = before.trusted && same
+		now.wasGranted = before.wasGranted && same
 		now.shorter = before.shorter
 		d.apis[a.Key] = now
 		if now.route.Gateway != "" {
@@ -154,10 +155,7 @@ func (d *Directory) Place(a oda.API, s oda.Settings) (Place, bool) {
 	})
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if !d.decided {
-		d.decided = true
-		d.decide(func(string) bool { return true })
-	}
+	d.decideOnce()
 	known := d.apis[a.Key]
 	if known == nil || known.UID != a.UID {
 		return Place{}, false
@@ -165,6 +163,14 @@ func (d *Directory) Place(a oda.API, s oda.Settings) (Place, bool) {
 	place := known.place
 	place.Shorter = known.shorter
 	return place, true
+}
+
+// decideOnce ends the time in which the directory is being filled. The caller holds the lock.
+func (d *Directory) decideOnce() {
+	if !d.decided {
+		d.decided = true
+		d.decide(func(string) bool { return true })
+	}
 }
 
 // Postpone makes the following changes cheap: nothing is decided, and no change is reported, until the next call of
@@ -219,7 +225,7 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		}
 		claims[a.route.Gateway] = append(claims[a.route.Gateway], claim{
 			Key: key, Route: a.route, created: created, routed: a.routed, target: target(a.Implementation, a.Port),
-			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size,
+			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size, wasGranted: a.wasGranted,
 		})
 		all = append(all, a)
 	}
@@ -237,8 +243,8 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		}
 	}
 	lost := map[oda.Key]Conflict{}
-	for _, ofGateway := range claims {
-		maps.Copy(lost, resolve(ofGateway))
+	for gateway, ofGateway := range claims {
+		maps.Copy(lost, d.resolveBelowRoots(gateway, ofGateway))
 	}
 	return append(d.assign(all, lost), d.findShorterRoutes(concerns)...)
 }
@@ -279,6 +285,7 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 			a.place.Conflict = &conflict
 		}
 		a.trusted = a.place.Conflict == nil
+		a.wasGranted = a.trusted
 		a.routed = a.routed && a.trusted
 	}
 	d.nested = nil // The rules depend on the conflicts.

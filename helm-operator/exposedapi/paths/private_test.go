@@ -135,10 +135,15 @@ func (s *site) answerAt(host, path string) string {
 	return catchAll
 }
 
+var compiled = map[string]*regexp.Regexp{}
+
 func gets(fields map[string]any, host, path string) bool {
 	has := func(text string, field ...string) bool {
 		regex, found, _ := unstructured.NestedString(fields, append(field, "regex")...)
-		return found && regexp.MustCompile("^(?:"+regex+")$").MatchString(text)
+		if compiled[regex] == nil {
+			compiled[regex] = regexp.MustCompile("^(?:" + regex + ")$")
+		}
+		return found && compiled[regex].MatchString(text)
 	}
 	isLeftOut := has(path, "withoutHeaders", ":path") || has(host, "withoutHeaders", ":authority")
 	hasHost := fields["authority"] == nil || has(host, "authority")

@@ -50,7 +50,9 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 			count       int
 			root, sales string
 		}{{25, "a/one", "404"}, {40, "503", "503"}} {
+			s.remove(t, internalAPI("").Key)
 			s.apply(t, others[:step.count]...)
+			s.apply(t, internalAPI("/sales"))
 			for _, a := range others[:step.count] {
 				assert.Equal(t, "b/two", s.answer(a.Path), a.Path)
 			}
@@ -98,8 +100,8 @@ func TestAShieldSparesARouteOnlyOnItsHosts(t *testing.T) {
 // Whether the gateway merges the two routes depends on the Gateway's hosts, so no shield is right in both cases.
 func TestARouteWithAWiderHostClosesTheRoot(t *testing.T) {
 	s, root := shieldedSite(t, "api.example.com")
-	s.apply(t, openAPI("b", "sales", "/sales", "two"))
-	assert.Equal(t, "b/two", s.answer("/sales"))
+	s.addRoute(t, "hosts: ['*']", "uri: {prefix: /sales}")
+	assert.Equal(t, "ns/user", s.answer("/sales"))
 	assert.Equal(t, []any{respond(matchFields(s.settings.Matches("/")), 503).fields}, rulesIn(s.routes[root.Key]))
 }
 

@@ -69,12 +69,17 @@ func closed(in Input) *finding {
 	case isDeployed && why != "":
 		return refusal(oda.ReasonNotEnforced, "%s", why)
 	case isDeployed && in.Unshielded != "":
-		return refusal(oda.ReasonPathConflict, "The API is closed and responds with 503. A closed or internal API has "+
-			"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
-			"routes, because too many of them overlap with the path, or one has a wider host. "+
-			"Give one of the two APIs another spec.path, spec.implementation or spec.port.", in.Unshielded)
+		return refusal(oda.ReasonPathConflict, "%s", WhyUnshielded(in.Unshielded))
 	}
 	return nil
+}
+
+// WhyUnshielded returns the message of an API for "/" that is closed because it cannot refuse a private path.
+func WhyUnshielded(path string) string {
+	return fmt.Sprintf("The API is closed and responds with 503. A closed or internal API has "+
+		"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
+		"routes, because too many of them overlap with the path, or one has a wider host. "+
+		"Give one of the two APIs another spec.path, spec.implementation or spec.port.", path)
 }
 
 // WhyClosed returns the message of an API that the settings close, and "" for any other API.
@@ -122,6 +127,9 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 	case in.Conflict != nil && in.Conflict.IsFull:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or remove an API below %s.",
 			in.Conflict, in.Conflict.Path)
+	case in.Conflict != nil && in.Conflict.Private != "":
+		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path or spec.hostname, or ask the owner "+
+			"of / to give the API for %s a Service or port of its own.", in.Conflict, in.Conflict.Private)
 	case in.Conflict != nil:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.",
 			in.Conflict)

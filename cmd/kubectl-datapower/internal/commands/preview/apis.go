@@ -8,6 +8,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -29,6 +30,7 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 	if err := p.addRivals(ctx, routing); err != nil {
 		return err
 	}
+	wasClosed := routing.ClosedRoots()
 	for _, file := range objects.files {
 		if file.GroupVersionKind().GroupKind() == routeKind {
 			routing.Add(file)
@@ -49,8 +51,20 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 	}
 	for i, c := range apis {
 		p.warnOfRoute(c.resource, values[i])
+		delete(wasClosed, oda.Read(c.resource).Key)
 	}
+	p.warnOfRoots(routing.ClosedRoots(), wasClosed)
 	return nil
+}
+
+// warnOfRoots reports the closed APIs for "/", except those outside of the files that were closed before.
+func (p Previewer) warnOfRoots(closed, wasClosed map[oda.Key]string) {
+	byName := func(a, b oda.Key) int { return strings.Compare(a.String(), b.String()) }
+	for _, key := range slices.SortedFunc(maps.Keys(closed), byName) {
+		if wasClosed[key] == "" {
+			fmt.Fprintf(p.Warnings, "Warning: %s: %s\n", key, closed[key])
+		}
+	}
 }
 
 // indexedOverlay is an overlay whose Get does not search all files, because each API reads a Service.

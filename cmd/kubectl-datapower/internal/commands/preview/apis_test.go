@@ -3,6 +3,7 @@
 package preview
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -20,4 +21,28 @@ func TestAClosedAPIIsRenderedAlsoInAShorterRouteAndLintWarns(t *testing.T) {
 	require.NoError(t, u.Run("lint", "a.yaml"))
 	assert.Contains(t, u.Out.String(), "The API is closed")
 	require.Error(t, u.Run("lint", "--strict", "a.yaml"))
+}
+
+func TestRenderAndLintReportAClosedRoot(t *testing.T) {
+	api := func(name, fields string) string {
+		edits := strings.NewReplacer("{name: orders}", "{name: "+name+"}", "/orders,", fields+",")
+		return edits.Replace(plainAPI) + "---\n"
+	}
+	site := api("site", "/") + api("admin", "/tmf-api, segment: managementFunction")
+	var apis, matches string
+	for i := range 30 {
+		path := fmt.Sprintf("/tmf-api/productCatalogManagement%d/v4", i)
+		apis += api(fmt.Sprint("catalog", i), path)
+		matches += "{uri: {prefix: " + path + "}}, "
+	}
+	route := "{apiVersion: networking.istio.io/v1, kind: VirtualService, metadata: {name: own},\n" +
+		"  spec: {hosts: ['*'], gateways: [component-gateway], http: [{match: [" + matches + "]}]}}"
+	for _, others := range []string{apis, route} {
+		u := offline(t, Files{"site.yaml": site, "others.yaml": others})
+		require.NoError(t, u.Run("lint", "--strict", "site.yaml"))
+		require.Error(t, u.Run("lint", "--strict", "site.yaml", "others.yaml"))
+		assert.Regexp(t, "site.yaml:.*The API is closed.* the path /tmf-api ", u.Out.String())
+		require.NoError(t, u.Run("render", "--local", "-f", "site.yaml", "-f", "others.yaml"))
+		assert.Regexp(t, "Warning: ExposedAPI .*/site: The API is closed.* the path /tmf-api ", u.Err.String())
+	}
 }

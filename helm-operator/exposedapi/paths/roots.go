@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package paths
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/datapower-operator/datapower-operator/api/oda"
+)
+
+// The route for "/" is closed if one of its shields cannot leave out the other routes. So a new or edited open API that
+// would close a working "/" gets no route.
+
+// rootShield is a shield of a working "/" with the claims that it leaves out.
+type rootShield struct {
+	root   outerRoute
+	shield nested
+	claims []claim
+}
+
+// resolveBelowRoots is like [resolve] for the claims on a gateway, and also refuses those that would close a working
+// "/". The caller holds the lock.
+func (d *Directory) resolveBelowRoots(gateway string, claims []claim) map[oda.Key]Conflict {
+	refused := map[oda.Key]Conflict{}
+	for {
+		lost := resolve(claims)
+		closing := d.closingRoots(gateway, claims, lost)
+		if len(closing) == 0 {
+			maps.Copy(lost, refused)
+			return lost
+		}
+		maps.Copy(refused, closing)
+		claims = slices.DeleteFunc(claims, func(c claim) bool { // A refused claim takes no path from another claim.
+			_, isRefused := closing[c.Key]
+			return isRefused && !c.existing
+		})
+	}
+}
+
+// closingRoots returns the conflicts of the new claims that a shield of a working "/" cannot leave out.
+func (d *Directory) closingRoots(gateway string, claims []claim, lost map[oda.Key]Conflict) map[oda.Key]Conflict {
+	newcomers := slices.DeleteFunc(slices.Clone(claims), func(c claim) bool {
+		_, hasLost := lost[c.Key]
+		return hasLost || c.routed || c.existing || c.isClosed
+	})
+	if len(newcomers) == 0 {
+		return nil
+	}
+	// A claim that was granted keeps its room, because its VirtualService may be on its way.
+	slices.SortFunc(newcomers, func(a, b claim) int { return cmp.Or(cmp.Compare(a.turn(), b.turn()), byAge(a, b)) })
+	shields, closing := d.workingShields(gateway), map[oda.Key]Conflict{}
+	for _, c := range newcomers {
+		if i := slices.IndexFunc(shields, func(s rootShield) bool { return !s.fits(c) }); i >= 0 {
+			s := shields[i]
+			closing[c.Key] = Conflict{Winner: s.root.owner, Gateway: gateway, Path: "/", Private: s.shield.route.Path}
+			continue
+		}
+		for i, s := range shields {
+			if overlap(c.Matches, s.shield.route.Matches) {
+				shields[i].claims = append(s.claims, c)
+			}
+		}
+	}
+	return closing
+}
+
+func (c claim) turn() int {
+	if c.wasGranted {
+		return 0
+	}
+	return 1
+}
+
+// fits reports whether the shield can leave out a claim in place of the former claims of the same API.
+func (s rootShield) fits(c claim) bool {
+	if !overlap(c.Matches, s.shield.route.Matches) {
+		return true
+	}
+	others := slices.DeleteFunc(slices.Clone(s.claims), func(other claim) bool { return other.Key == c.Key })
+	_, isPossible := sparing(s.root.Route, s.shield, append(others, c))
+	return isPossible
+}
+
+// workingShields returns the shields of the routes for "/" on a gateway that are open and can stay open.
+func (d *Directory) workingShields(gateway string) (shields []rootShield) {
+	for _, s := range d.routes {
+		root, owner := s.asOuter(), d.apis[s.owner]
+		isOpen := owner != nil && !owner.isPrivate() && root.target != ""
+		if isOpen && root.Path == "/" && root.Gateway == gateway {
+			shields = append(shields, d.shieldsOf(root)...)
+		}
+	}
+	slices.SortStableFunc(shields, func(a, b rootShield) int {
+		return cmp.Compare(a.root.owner.String(), b.root.owner.String())
+	})
+	return shields
+}
+
+// shieldsOf returns the shields of a route for "/", or none if one of them closes the route already.
+func (d *Directory) shieldsOf(root outerRoute) (shields []rootShield) {
+	for _, n := range below(root.Path, d.nestedIn(root.scope(root.target))) {
+		if !n.isShield {
+			continue
+		}
+		claims := d.claimsOverlapping(root.Route, n)
+		if _, isPossible := sparing(root.Route, n, claims); !isPossible {
+			return nil
+		}
+		shields = append(shields, rootShield{root, n, claims})
+	}
+	return shields
+}
+
+func (c Conflict) explainShield() string {
+	return fmt.Sprintf("the route for / of %s refuses the closed or internal path %s, and could not leave out this "+
+		"API, because too many paths or hosts overlap with that path, or because this API has a wider host than /",
+		c.Winner, c.Private)
+}
+
+// Unshielded returns [Place.Unshielded] for each API that has such a path.
+func (d *Directory) Unshielded() map[oda.Key]string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.decideOnce()
+	found := map[oda.Key]string{}
+	for key, a := range d.apis {
+		if a.place.Unshielded != "" {
+			found[key] = a.place.Unshielded
+		}
+	}
+	return found
+}
