@@ -95,6 +95,15 @@ func number(v any) int64 {
 // Metrics reports whether APIs of this type serve metrics.
 func Metrics(apiType string) bool { return apiType == "prometheus" || apiType == "openmetrics" }
 
+// EffectiveSegment returns the segment that decides whether the API is internal. A Canvas before 1.2.5 writes no
+// segment, and its metrics must not become public. The chart's template exposedapi.routed must agree.
+func (a API) EffectiveSegment() string {
+	if a.Segment == "" && Metrics(a.Type) {
+		return SegmentManagement
+	}
+	return a.Segment
+}
+
 // External reports whether the API is served outside of this cluster.
 func (a API) External() bool { return a.Implementation == ImplementationExternal }
 

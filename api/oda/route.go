@@ -61,7 +61,7 @@ func (s Settings) Route(a API) (Route, Exposure) {
 	switch {
 	case a.External():
 		return Route{}, External
-	case slices.Contains(s.InternalSegments, a.Segment):
+	case slices.Contains(s.InternalSegments, a.EffectiveSegment()):
 		return Route{}, Internal
 	}
 	return Route{

@@ -83,3 +83,17 @@ func TestAPathWithASlashAtItsEndIsSafe(t *testing.T) {
 	assert.Equal(t, []oda.Match{{Path: "/v4/"}}, safe.Matches("/v4/"))
 	assert.Equal(t, []oda.Match{{Path: "/"}}, safe.Matches("/"))
 }
+
+func TestAMetricsAPIWithoutASegmentIsAManagementFunction(t *testing.T) {
+	internal := oda.Settings{InternalSegments: []string{oda.SegmentManagement}}
+	for spec, want := range map[string]oda.Exposure{
+		"apiType: prometheus": oda.Internal, "apitype: openmetrics": oda.Internal, "apiType: openapi": oda.Routed,
+		"apiType: prometheus, segment: coreFunction": oda.Routed,
+	} {
+		api := read(t, "{kind: API, spec: {"+spec+"}}")
+		_, exposure := internal.Route(api)
+		assert.Equal(t, want, exposure, spec)
+		_, exposure = oda.Settings{}.Route(api)
+		assert.Equal(t, oda.Routed, exposure, spec)
+	}
+}

@@ -37,7 +37,8 @@ developerUI: null
 # also the host of the route.
 hostname: null
 
-# -- (string) `coreFunction`, `managementFunction` or `securityFunction`; see `settings.internalSegments`.
+# -- (string) `coreFunction`, `managementFunction` or `securityFunction`; see `settings.internalSegments`. A metrics API
+# without a segment counts as `managementFunction`.
 segment: null
 
 # -- (object) Credentials for the metrics, copied unchanged into the ServiceMonitor. In another type of API, the

@@ -115,6 +115,7 @@ func likeUpstream(t *testing.T) {
 	t.Setenv("APIOPERATORISTIO_SEGMENTSAFEPREFIX", "false")
 	t.Setenv("APIOPERATORISTIO_CORS", "false")
 	t.Setenv(oda.EnvPolicies, "ignore")
+	t.Setenv(oda.EnvInternalSegments, oda.SegmentSecurity)
 }
 
 // The objects are those of upstream's operator for the same resources.
@@ -177,7 +178,7 @@ func TestResourcesOfEveryVersionRender(t *testing.T) {
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
 			cr := resource(t, string(text))
-			unstructured.RemoveNestedField(cr.Object, "spec", "segment")
+			require.NoError(t, unstructured.SetNestedField(cr.Object, oda.SegmentCore, "spec", "segment"))
 			objects, err := b.render(cr, served, nil)
 			require.NoError(t, err)
 			api := oda.Read(cr)
@@ -236,14 +237,14 @@ func TestTheVersionOfARouteIsTheOldestThatIsServed(t *testing.T) {
 
 // tmforum-oda/oda-canvas#92: without prometheus-operator metrics APIs had no route.
 func TestWithoutTheKindServiceMonitorThereIsARouteAllTheSame(t *testing.T) {
-	objects, err := newBench(t).render(api2(t, ""), served[:3], nil)
+	objects, err := newBench(t).render(api2(t, "segment: coreFunction"), served[:3], nil)
 	require.NoError(t, err)
 	require.Len(t, objects, 1)
 	assert.Equal(t, "VirtualService", objects[0].GetKind())
 }
 
 func TestWhoLostItsPathIsMonitoredAndNotRouted(t *testing.T) {
-	objects, err := newBench(t).render(api2(t, ""), served, map[string]any{"conflict": "of another one"})
+	objects, err := newBench(t).render(api2(t, "segment: coreFunction"), served, map[string]any{"conflict": "x"})
 	require.NoError(t, err)
 	require.Len(t, objects, 1)
 	assert.Equal(t, "ServiceMonitor", objects[0].GetKind())
@@ -347,11 +348,12 @@ func TestTheChartRoutesWhatTheOperatorDecidesAbout(t *testing.T) {
 					"path":           {"/", "//", "/a", "/a/", "/a/v4", `/a"b\c`, "/ä'{{x}}:"},
 					"implementation": {"s", "<external>"}, "hostname": {"", "api.example.com", "API.example.com"},
 					"segment": {"", "coreFunction", "managementFunction", "securityFunction"},
+					"apiType": {"", "openapi", "prometheus"}, "apitype": {"", "openmetrics"},
 				} {
 					v := rapid.SampledFrom(values).Draw(rt, field)
 					require.NoError(rt, unstructured.SetNestedField(cr.Object, v, "spec", field))
 				}
-				objects, err := b.render(cr, served, nil)
+				objects, err := b.render(cr, served[:3], nil)
 				require.NoError(rt, err)
 				a := oda.Read(cr)
 				route, exposure := settings.Route(a)

@@ -140,6 +140,7 @@ type ExposedAPISpec struct {
 
 	// Segment of the Component that the API belongs to.
 	// By default, an API of managementFunction or securityFunction gets no route.
+	// A metrics API without a segment counts as managementFunction.
 	// +optional
 	// +kubebuilder:validation:Enum=coreFunction;managementFunction;securityFunction
 	Segment string `json:"segment,omitempty"`

@@ -20,7 +20,7 @@ import (
 
 // specsWithOptionalKinds has a spec for each chart. Together, the specs ask for each optional kind.
 var specsWithOptionalKinds = map[string]string{
-	"exposedapi": `{implementation: orders, path: /metrics, port: 8080, apiType: prometheus}`,
+	"exposedapi": `{implementation: orders, path: /metrics, port: 8080, apiType: prometheus, segment: coreFunction}`,
 	"datapowerservice": `
 license: {accept: true, license: L-PYHE-KX6R8F, use: developers-limited}
 version: 10.6-lts

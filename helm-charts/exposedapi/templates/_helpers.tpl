@@ -28,16 +28,22 @@ true
 {{- end -}}
 {{- end -}}
 
-{{/* "true" when the API gets a route. */}}
+{{/* "true" when the API serves metrics. */}}
+{{- define "exposedapi.metrics" -}}
+{{- if has (.Values.apiType | default .Values.apitype) (list "prometheus" "openmetrics") -}}true{{- end -}}
+{{- end -}}
+
+{{/* "true" when the API gets a route. API.EffectiveSegment in api/oda must agree. */}}
 {{- define "exposedapi.routed" -}}
-{{- $internal := has .Values.segment (.Values.settings.internalSegments | default list) -}}
+{{- $segment := ternary .Values.segment "" (kindIs "string" .Values.segment) -}}
+{{- if and (not $segment) (include "exposedapi.metrics" .) -}}{{- $segment = "managementFunction" -}}{{- end -}}
+{{- $internal := has $segment (.Values.settings.internalSegments | default list) -}}
 {{- if and (include "exposedapi.local" .) (not $internal) (not .Values.operator.conflict) -}}true{{- end -}}
 {{- end -}}
 
 {{/* "true" when the API's metrics are collected through a ServiceMonitor. */}}
 {{- define "exposedapi.monitored" -}}
-{{- $type := .Values.apiType | default .Values.apitype -}}
-{{- $metrics := or (eq $type "prometheus") (eq $type "openmetrics") -}}
+{{- $metrics := include "exposedapi.metrics" . -}}
 {{- $mode := .Values.settings.metrics | default "ServiceMonitor" | trim | lower -}}
 {{- if and (include "exposedapi.local" .) $metrics (eq $mode "servicemonitor") -}}true{{- end -}}
 {{- end -}}

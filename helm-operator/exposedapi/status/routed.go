@@ -116,6 +116,10 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 				"--subresource=status --type=merge "+
 				`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
 			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
+	case exposure == oda.Internal && in.API.Segment == "":
+		return refusal(oda.ReasonInternal, "A metrics API without a segment counts as %s, and is kept inside the "+
+			"cluster; the URL works there only. To publish the API, set spec.segment to %s.",
+			in.API.EffectiveSegment(), oda.SegmentCore)
 	case exposure == oda.Internal:
 		return refusal(oda.ReasonInternal, "APIs of the segment %s are kept inside the cluster; the URL works there "+
 			"only. To publish the API, change spec.segment, or ask an administrator to change %s or the chart value "+

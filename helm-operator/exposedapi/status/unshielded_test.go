@@ -32,3 +32,8 @@ func TestAPrivateAPINamesTheShorterRouteToItsService(t *testing.T) {
 		assert.Regexp(t, "route for / of ExposedAPI a/site .* Only a Service or port of its own", routed(in).Message)
 	}
 }
+
+func TestAMetricsAPIWithoutASegmentSaysHowToPublishIt(t *testing.T) {
+	in := Input{API: metrics(), Settings: oda.Settings{InternalSegments: []string{oda.SegmentManagement}}}
+	assert.Regexp(t, "counts as managementFunction, .* set spec.segment to coreFunction", routed(in).Message)
+}

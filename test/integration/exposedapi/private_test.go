@@ -55,7 +55,7 @@ func TestAnInternalAPILosesTheRoutesOfUpstreamsOperator(t *testing.T) {
 	s := open(t, shared.With(t), "internal")
 	s.stop()
 	s.service("prodcatapi")
-	s.Apply(env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics", "segment: managementFunction"))
+	s.Apply(env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics"))
 	s.component("managementAPIs", "metrics")
 	const route = `{apiVersion: networking.istio.io/v1, kind: VirtualService,
 		metadata: {name: %s, ownerReferences: [%s]},

@@ -214,7 +214,8 @@ func TestAnAPIThatChangesItsTypeKeepsItsRouteAndLosesItsServiceMonitor(t *testin
 	t.Parallel()
 	s := open(t, shared.With(t), "type")
 	s.service("prodcatapi")
-	s.Apply(env.ExposedAPI("catalog", "/metrics", "apiType: openmetrics", "basicAuth: {username: {name: login, key: user}, password: {name: login, key: pass}}"))
+	s.Apply(env.ExposedAPI("catalog", "/metrics", "apiType: openmetrics", "segment: coreFunction",
+		"basicAuth: {username: {name: login, key: user}, password: {name: login, key: pass}}"))
 	monitor := s.There("servicemonitor/catalog")
 	assert.Equal(t, "prodcatapi", env.Field(monitor, ".spec.selector.matchLabels.name"))
 	assert.Equal(t, "/metrics user pass", env.Field(monitor, "{.spec.endpoints[*].path} {.spec.endpoints[*].basicAuth['username','password'].key}"))
@@ -230,7 +231,8 @@ func TestWhereADefinitionIsMissing(t *testing.T) {
 	time.Sleep(time.Second)
 	const api, route = "exposedapis.v1beta4.oda.tmforum.org/metrics", "virtualservice/metrics"
 	env.InstallCRDs(t, s.Config, env.CanvasCRD(t, "ExposedAPI", "v1beta4", "v1beta3")) // from before v1
-	s.Apply(strings.Replace(env.ExposedAPI("metrics", "/metrics", "apiType: prometheus"), "/v1\n", "/v1beta4\n", 1))
+	published := env.ExposedAPI("metrics", "/metrics", "apiType: prometheus", "segment: coreFunction")
+	s.Apply(strings.Replace(published, "/v1\n", "/v1beta4\n", 1))
 	s.Says(api, "Deployed", "False KindNotServed", "CustomResourceDefinition virtualservices.networking.istio.io",
 		"CustomResourceDefinition servicemonitors.monitoring.coreos.com")
 	s.Event("metrics", "KindNotServed")

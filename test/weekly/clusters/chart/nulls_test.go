@@ -197,7 +197,7 @@ func TestNullForTheDefaultAffinityOmitsTheField(t *testing.T) {
 }
 
 func TestNullForEachDefaultOfAPIsChangesNothingOrIsRefusedByName(t *testing.T) {
-	const spec = "{implementation: orders, path: /orders, port: 8080, apiType: prometheus}"
+	const spec = "{implementation: orders, path: /orders, port: 8080, apiType: prometheus, segment: coreFunction}"
 	shipped, err := loader.Load(repository + "helm-charts/exposedapi")
 	require.NoError(t, err)
 	unchanged, err := config.Load(repository+"watches.yaml", func(string) string { return "" })

@@ -76,7 +76,8 @@ spec: {selector: {istio: idle}, servers: [{port: {number: 443, name: https, prot
 	// Without their Service, the APIs would become Stalled after a while, which is a write.
 	s.Apply(env.Manifest("v1", "Service", "prodcatapi", "ports: [{name: http, port: 8080}]"))
 	for i := range apis {
-		s.Apply(env.ExposedAPI(fmt.Sprintf("api%d", i), fmt.Sprintf("/api%d/v4", i), "apiType: "+[...]string{"openapi", "prometheus"}[i%2]))
+		s.Apply(env.ExposedAPI(fmt.Sprintf("api%d", i), fmt.Sprintf("/api%d/v4", i), "segment: coreFunction",
+			"apiType: "+[...]string{"openapi", "prometheus"}[i%2]))
 	}
 	for i := range services {
 		s.Until("the webhooks let the service pass once they serve", func() error {
