@@ -40,6 +40,8 @@ type Cluster struct {
 	firstOnce sync.Once
 	annotator *pods.Annotator // nil unless pods are annotated
 	corrector *corrector      // nil until CorrectRoutes is called
+	// ignoreRules has [Source.ignoreRuleOf] for the [oda.Key] of each API.
+	ignoreRules sync.Map
 	// routeKind is the watched version of VirtualService. It is nil until the first VirtualService is observed.
 	routeKind atomic.Pointer[schema.GroupVersionKind]
 

@@ -25,7 +25,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/oda"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
-	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
@@ -110,12 +109,7 @@ func (c *corrector) setUndeployable(cr *unstructured.Unstructured, isUndeployabl
 
 // ignoresRules reports whether the user may edit the rules of an API's route. The user's rules can look like copies.
 func (c *corrector) ignoresRules(cr *unstructured.Unstructured) bool {
-	// The reconcile reports an invalid annotation, which has no effect.
-	ignored, _ := config.ParseIgnoreRules(operating.Of(cr.GetAnnotations()).IgnoreDrift)
-	if s := c.cluster.kinds[cr.GetKind()]; s != nil {
-		ignored = append(ignored, s.settings.IgnoreDrift...)
-	}
-	return apply.Ignored(ignored).Covers(paths.KindVirtualService, "/spec/http")
+	return c.cluster.kinds[cr.GetKind()].ignoreRuleOf(cr) != ""
 }
 
 func isPaused(cr *unstructured.Unstructured) bool {

@@ -81,6 +81,7 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 			s.cluster.corrector.schedule(api.Namespace, s.settings.Settings)
 		}
 	}
+	s.followIgnoreRule(before, after)
 	s.cluster.follow(before, after)
 }
 
@@ -139,6 +140,9 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 	if isPaused(cr) {
 		in.HeldBack = !s.cluster.paths.IsDeployed(api.Key, corsPolicyOf(cr, s.settings))
 	}
+	if s.cluster.paths.Refuses(api.Key) {
+		in.KeptClosedBy = s.ignoreRuleOf(cr)
+	}
 	if api.External() {
 		return in, nil
 	}
@@ -162,6 +166,9 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), s.settings.PublicHostname != "", objects)
 		// The rivals are read last, so that a later change of a VirtualService finds the cached entrypoint.
 		in.Rivals = s.cluster.paths.Rivals(api.Key)
+		for i, rival := range in.Rivals {
+			in.Rivals[i].IgnoreRule = s.cluster.ignoreRule(rival.Owner)
+		}
 	}
 	return in, err
 }

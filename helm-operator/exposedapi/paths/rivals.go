@@ -66,6 +66,10 @@ type Rival struct {
 	// Yields is true if the rival belongs to an API of the same namespace, and the operator will resolve the overlap,
 	// usually by copying the API's rule into the rival.
 	Yields bool
+	// Owner is the API to which the rival belongs, or zero.
+	Owner oda.Key
+	// IgnoreRule names the ignore-drift rule that keeps the operator from updating the rival. The caller sets it.
+	IgnoreRule string
 
 	binding Binding
 	created int64
@@ -104,6 +108,7 @@ func (d *Directory) Rivals(key oda.Key) []Rival {
 		r := Rival{
 			Key:   oda.Key{Kind: KindVirtualService, Namespace: name.Namespace, Name: name.Name},
 			Hosts: s.binding.hosts, ExportTo: s.exportTo, binding: s.binding, created: s.created, own: own.action,
+			Owner: s.owner,
 		}
 		r.Precedes = len(own.claims) == 0 || inIstioOrder(r, self) < 0
 		isTwin := isDeployed && s.holds(a.route)
@@ -128,6 +133,13 @@ func (d *Directory) IsDeployed(key oda.Key, corsPolicy map[string]any) bool {
 	}
 	deployed, _ := own.rule.fields["corsPolicy"].(map[string]any)
 	return own.isCurrent(a) && equality.Semantic.DeepEqual(deployed, corsPolicy)
+}
+
+// Refuses reports whether the own rule in the VirtualService of an API answers its requests itself.
+func (d *Directory) Refuses(key oda.Key) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.virtualServiceOf(key).rule.isRefusal
 }
 
 // inIstioOrder sorts VirtualServices as Istio does: by age, then by name, then by namespace.

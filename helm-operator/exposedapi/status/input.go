@@ -29,6 +29,8 @@ type Input struct {
 	Unshielded string
 	// Shorter is [paths.Place.Shorter].
 	Shorter *paths.Shorter
+	// KeptClosedBy names the API's ignore-drift rule while the API's deployed rule is a refusal. Otherwise it is empty.
+	KeptClosedBy string
 	// HeldBack is true if the API is paused and its VirtualService differs from the spec or has an outdated copy.
 	HeldBack   bool
 	Entrypoint Entrypoint

@@ -141,6 +141,11 @@ func shadowed(matching []contender, requests string) *finding {
 			"this API's rule in %s. Change spec.path, or the other route.",
 			matching[i].Key, requests, matching[i].Difference)
 	}
+	if i := slices.IndexFunc(matching, func(c contender) bool { return c.IgnoreRule != "" && !c.LikeOwn }); i >= 0 {
+		return refusal(oda.ReasonRouteShadowed, "%s of another API gets the requests for %s. The operator may not "+
+			"update that route, because of the ignore-drift rule %s. Remove that rule, or correct the route yourself.",
+			matching[i].Key, requests, matching[i].IgnoreRule)
+	}
 	return refusal(oda.ReasonRouteShadowed, "%s of another API gets the requests for %s until the operator has "+
 		"updated both routes. If this lasts, check whether the other API is paused.", matching[0].Key, requests)
 }

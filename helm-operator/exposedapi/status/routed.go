@@ -70,6 +70,10 @@ func closed(in Input) *finding {
 		return refusal(oda.ReasonNotEnforced, "%s", why)
 	case isDeployed && in.Unshielded != "":
 		return refusal(oda.ReasonPathConflict, "%s", WhyUnshielded(in.Unshielded))
+	case isDeployed && in.KeptClosedBy != "":
+		return refusal(oda.ReasonNotDeployed, "The path stays closed, because the operator may not open "+
+			"VirtualService %s/%s under the ignore-drift rule %s. Remove that rule, or correct the route yourself.",
+			in.API.Namespace, in.API.Name, in.KeptClosedBy)
 	}
 	return nil
 }
@@ -92,7 +96,8 @@ func WhyClosed(api oda.API, settings oda.Settings) string {
 		return ""
 	}
 	return fmt.Sprintf("The API is closed and responds with 503, because the gateway cannot enforce %s. Protect the "+
-		"API in its implementation and remove these fields, or ask an administrator to set %s=%s.",
+		"API in its implementation and remove these fields. An administrator can instead set %s=%s, but that opens "+
+		"the closed APIs of all namespaces.",
 		strings.Join(fields, ", "), oda.EnvPolicies, oda.IgnorePolicies)
 }
 

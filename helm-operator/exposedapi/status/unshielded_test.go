@@ -37,3 +37,9 @@ func TestAMetricsAPIWithoutASegmentSaysHowToPublishIt(t *testing.T) {
 	in := Input{API: metrics(), Settings: oda.Settings{InternalSegments: []string{oda.SegmentManagement}}}
 	assert.Regexp(t, "counts as managementFunction, .* set spec.segment to coreFunction", routed(in).Message)
 }
+
+func TestTheAdviceToIgnorePoliciesNamesItsReach(t *testing.T) {
+	api := shop()
+	api.Policies = []oda.Policy{{Field: "spec.template", ControlsAccess: true}}
+	assert.Contains(t, WhyClosed(api, oda.Settings{}), "=ignore, but that opens the closed APIs of all namespaces")
+}

@@ -50,6 +50,24 @@ func TestARoutedAPIClosesAndOpensWithItsSpec(t *testing.T) {
 	s.StaysIdle(s.user, s.Idle(s.user))
 }
 
+func TestAPathThatStaysClosedNamesTheIgnoreDriftRule(t *testing.T) {
+	t.Parallel()
+	const api, annotation = "exposedapi/tools", "helm.sdk.operatorframework.io/ignore-drift"
+	s := openShop(t, "kept-closed", []string{"tools"})
+	s.Becomes("virtualservice/shop", answers, "tools;shop;")
+	s.Kubectl("annotate", "exposedapi/shop", api, annotation+"=VirtualService:/spec/http")
+	s.Patch(api, `{"spec":{"template":"x"}}`)
+	s.Becomes("virtualservice/shop", answers, "503;shop;")
+	s.Becomes("virtualservice/tools", answers, "503;")
+
+	s.Patch(api, `{"spec":{"template":null}}`)
+	s.Says(api, "Routed", "False NotDeployed", "rule VirtualService:/spec/http", "of ExposedAPI kept-closed/tools")
+	s.Kubectl("annotate", api, annotation+"-")
+	s.Says(api, "Routed", "False RouteShadowed", "rule VirtualService:/spec/http", "of ExposedAPI kept-closed/shop")
+	s.Kubectl("annotate", "exposedapi/shop", annotation+"-")
+	s.Says(api, "Routed", "True")
+}
+
 func TestAnInternalAPILosesTheRoutesOfUpstreamsOperator(t *testing.T) {
 	t.Parallel()
 	s := open(t, shared.With(t), "internal")
