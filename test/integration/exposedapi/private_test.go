@@ -68,6 +68,27 @@ func TestAPathThatStaysClosedNamesTheIgnoreDriftRule(t *testing.T) {
 	s.Says(api, "Routed", "True")
 }
 
+func TestARepairKeepsTheRefusalOfSpellings(t *testing.T) {
+	t.Parallel()
+	const route, names = "virtualservice/shop", ".spec.http[*].name"
+	s := openShop(t, "spellings", nil)
+	s.Patch("exposedapi/shop", `{"spec":{"port":80800}}`)
+	s.Says("exposedapi/shop", "Routed", "False NotDeployed")
+	s.Apply(env.ExposedAPI("admin", "/shop/admin", "implementation: shop", isInternal))
+	s.Says("exposedapi/admin", "Routed", "False Internal", "route for /shop of ExposedAPI spellings/shop")
+	s.Becomes(route, names, "spellings-of:/shop/admin")
+
+	changes := s.watch(s.Get(route))
+	deleted := s.Field(route, ".metadata.uid")
+	s.Delete(route)
+	repaired := nextVersion(t, changes)
+	for string(repaired.GetUID()) == deleted {
+		repaired = nextVersion(t, changes)
+	}
+	assert.Equal(t, "404;404;shop;", env.Field(repaired, answers))
+	s.StaysIdle(s.user, s.Idle(s.user))
+}
+
 func TestAnInternalAPILosesTheRoutesOfUpstreamsOperator(t *testing.T) {
 	t.Parallel()
 	s := open(t, shared.With(t), "internal")
@@ -125,9 +146,9 @@ func (s *canvas) checkChangeToDefaults(t *testing.T, change func()) {
 	change()
 
 	for _, outer := range states {
-		want := "inner-valid;404;inner-paused;503;inner-invalid;" + outer + ";"
+		want := "inner-valid;404;inner-paused;503;inner-invalid;404;" + outer + ";"
 		if outer == "paused" { // The other rules of a paused route keep their places.
-			want = "inner-valid;inner-paused;inner-invalid;404;503;paused;"
+			want = "inner-valid;inner-paused;inner-invalid;404;503;404;paused;"
 		}
 		s.Becomes("virtualservice/"+outer, answers, want)
 		s.Becomes("virtualservice/"+outer+"-key", answers, "503;")

@@ -60,7 +60,7 @@ func (i Istiod) Judge(s *Scene) map[Outcome]int {
 	for previous := ""; ; {
 		apis, routes := s.settled()
 		i.catchUp(s)
-		counts, problems := i.compare(s, apis)
+		counts, problems := i.compare(s, apis, routes)
 		if len(problems) == 0 {
 			return counts
 		}
@@ -95,7 +95,7 @@ func (s *Scene) settled() (apis, routes map[string]*unstructured.Unstructured) {
 	return s.reported(), s.list(kind)
 }
 
-func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (map[Outcome]int, []string) {
+func (i Istiod) compare(s *Scene, apis, routes objects) (map[Outcome]int, []string) {
 	s.Helper()
 	var problems []string
 	v, counts := i.follow(s, s.expand("$gw"), s.arrivals(apis)), map[Outcome]int{}
@@ -106,7 +106,7 @@ func (i Istiod) compare(s *Scene, apis map[string]*unstructured.Unstructured) (m
 		result := outcome(routed, urlOf(api) != "", arrives)
 		if s.world.isPrivate(api) && result != WrongTrue {
 			result = Private
-			if details = s.world.leaks(v, api, apis); details != "" {
+			if details = s.world.leaks(v, api, apis, routes); details != "" {
 				result = WrongOpen
 			}
 		}

@@ -21,6 +21,8 @@ func (w World) isPrivate(api *unstructured.Unstructured) bool {
 	switch {
 	case slices.Contains([]string{"managementFunction", "securityFunction"}, env.Field(api, ".spec.segment")):
 		return true
+	case !has("segment") && slices.Contains([]string{"prometheus", "openmetrics"}, env.Field(api, ".spec.apiType")):
+		return true
 	case slices.Contains(w.settings, "UNSUPPORTEDPOLICIES=ignore"):
 		return false
 	case slices.Contains(w.settings, "UNSUPPORTEDPOLICIES=refuse") && has("rateLimit.enabled"):
@@ -35,10 +37,11 @@ type probe struct{ url, path string }
 // probesOf returns requests for the path of a private API, for each host and port that a world can serve.
 func probesOf(api *unstructured.Unstructured) []probe {
 	own := env.Field(api, ".spec.path")
+	paths := append([]string{own, strings.TrimSuffix(own, "/") + "/items/1"}, spellingsOf(own)...)
 	var probes []probe
 	for _, host := range []string{balancerIP, "a.example.com", "b.example.com"} {
 		for _, base := range []string{"http://" + host, "https://" + host, "https://" + host + ":9443"} {
-			for _, path := range []string{own, strings.TrimSuffix(own, "/") + "/items/1"} {
+			for _, path := range paths {
 				probes = append(probes, probe{base + path, path})
 			}
 		}
@@ -47,14 +50,20 @@ func probesOf(api *unstructured.Unstructured) []probe {
 }
 
 // leaks describes the requests for the path of a private API that reach its Service. An open API may publish the same
-// path, or a longer one.
-func (w World) leaks(v view, api *unstructured.Unstructured, all map[string]*unstructured.Unstructured) (found string) {
+// path or a longer one. routes are the VirtualServices.
+func (w World) leaks(v view, api *unstructured.Unstructured, all, routes objects) (found string) {
+	own := env.Field(api, ".spec.path")
 	for _, p := range probesOf(api) {
 		answer, _, _ := strings.Cut(v.Answers[p.url], " ")
-		isLeak := answer == clusterOf(api)
+		if answer != clusterOf(api) {
+			continue
+		}
+		isLiteral := p.path == own || strings.HasPrefix(p.path, strings.TrimSuffix(own, "/")+"/")
+		isLeak := isLiteral || !isLeftToOthers(p.path, api, routes)
 		for _, other := range all {
 			path := env.Field(other, ".spec.path")
-			publishes := len(path) >= len(env.Field(api, ".spec.path")) && strings.HasPrefix(p.path, path)
+			publishes := len(path) >= len(own) && strings.HasPrefix(p.path, path)
+			publishes = publishes || (path+"/" == own && p.path == path)
 			isLeak = isLeak && (w.isPrivate(other) || clusterOf(other) != answer || !publishes)
 		}
 		if isLeak {

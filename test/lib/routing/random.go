@@ -112,7 +112,8 @@ func (d dice) sharedChange(step int) string {
 }
 
 func (d dice) path(prefix string) string {
-	return prefix + d.pick("/crew", "/crew", "/crew/", "/crew/metrics", "/crew/metrics", "/crews", "/shop", "/Shop")
+	return prefix + d.pick("/crew", "/crew", "/crew/", "/crew/metrics", "/crew/metrics", "/crews", "/shop", "/Shop",
+		"/crew/Metrics")
 }
 
 func (d dice) api(object, prefix string) string {

@@ -18,7 +18,7 @@ import (
 func Table(t testing.TB) []Case {
 	return slices.Concat(
 		[]Case{samples(t), foreignRoutes(), allowedAliases(), policies(), refusedPolicies(), hostFromSpec()},
-		[]Case{exportedServices(), portsInHostnames(), privateAPIs()},
+		[]Case{exportedServices(), portsInHostnames(), privateAPIs(), spelledPaths()},
 		uselessGateways(), tlsAtTheLoadBalancer(), outerLoadBalancers(), namedTargets(), passthroughServers())
 }
 

@@ -116,7 +116,7 @@ func rankOf(pattern, host string) int {
 
 // matches reports whether a route takes a GET request that has no query and no special headers.
 func matches(m *route.RouteMatch, request *url.URL) bool {
-	path := request.Path
+	path := request.EscapedPath() // Istio's default normalisation keeps %2F.
 	headers := map[string]string{":method": "GET", ":authority": request.Host, ":path": request.RequestURI()}
 	for _, header := range m.GetHeaders() {
 		value, present := headers[header.GetName()]
