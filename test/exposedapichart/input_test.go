@@ -66,7 +66,7 @@ func TestTrackingLabelsAreNotCopied(t *testing.T) {
 		"kustomize.toolkit.fluxcd.io/name": "a", "helm.toolkit.fluxcd.io/namespace": "a", "tanka.dev/environment": "a",
 	}
 	maps.Copy(labels, kept)
-	cr := api2(t, "")
+	cr := api2(t, "segment: coreFunction")
 	cr.SetLabels(labels)
 	objects, err := newBench(t).render(cr, served, nil)
 	require.NoError(t, err)
@@ -79,7 +79,7 @@ func TestTrackingLabelsAreNotCopied(t *testing.T) {
 func TestNamesThatLookLikeOtherYAMLValuesStayText(t *testing.T) {
 	b := newBench(t)
 	for _, name := range []string{"620", "1e3", "0x1f", "1.5", "true", "no", "y", "null", "2027-01-04"} {
-		cr := api2(t, "")
+		cr := api2(t, "segment: coreFunction")
 		cr.SetName(name)
 		cr.SetNamespace(name)
 		objects, err := b.render(cr, served, nil)

@@ -565,7 +565,7 @@ api:
     meaning: The operator cannot determine where the API's requests go.
     next: [checkRoute]
   RouteShadowed:
-    meaning: Another API of the namespace gets the requests until its route is updated.
+    meaning: Another API of the namespace gets the requests until its route is updated, which a pause or an ignore-drift rule prevents.
     next: [resolveConflict]
   Routed:
     meaning: The gateway sends the API's requests to its implementation.

@@ -253,6 +253,7 @@ spec:
                 description: |-
                   Segment of the Component that the API belongs to.
                   By default, an API of managementFunction or securityFunction gets no route.
+                  A metrics API without a segment counts as managementFunction.
                 enum:
                 - coreFunction
                 - managementFunction

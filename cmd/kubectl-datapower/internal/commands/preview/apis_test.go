@@ -17,7 +17,7 @@ func TestAClosedAPIIsRenderedAlsoInAShorterRouteAndLintWarns(t *testing.T) {
 	closed := strings.NewReplacer("{name: orders}", "{name: keys}", "/orders,", "/orders/keys, template: x,")
 	u := offline(t, Files{"a.yaml": plainAPI + "---\n" + closed.Replace(plainAPI)})
 	require.NoError(t, u.Run("render", "--local", "-f", "a.yaml"))
-	assert.Equal(t, 2, strings.Count(u.Out.String(), "status: 503"))
+	assert.Equal(t, 3, strings.Count(u.Out.String(), "status: 503"), "its own rule, the copy and the spellings")
 	require.NoError(t, u.Run("lint", "a.yaml"))
 	assert.Contains(t, u.Out.String(), "The API is closed")
 	require.Error(t, u.Run("lint", "--strict", "a.yaml"))
@@ -25,7 +25,8 @@ func TestAClosedAPIIsRenderedAlsoInAShorterRouteAndLintWarns(t *testing.T) {
 
 func TestRenderAndLintReportAClosedRoot(t *testing.T) {
 	api := func(name, fields string) string {
-		edits := strings.NewReplacer("{name: orders}", "{name: "+name+"}", "/orders,", fields+",")
+		edits := strings.NewReplacer("{name: orders}", "{name: "+name+"}", "/orders,", fields+",",
+			", segment: coreFunction", "")
 		return edits.Replace(plainAPI) + "---\n"
 	}
 	site := api("site", "/") + api("admin", "/tmf-api, segment: managementFunction")
@@ -43,6 +44,6 @@ func TestRenderAndLintReportAClosedRoot(t *testing.T) {
 		require.Error(t, u.Run("lint", "--strict", "site.yaml", "others.yaml"))
 		assert.Regexp(t, "site.yaml:.*The API is closed.* the path /tmf-api ", u.Out.String())
 		require.NoError(t, u.Run("render", "--local", "-f", "site.yaml", "-f", "others.yaml"))
-		assert.Regexp(t, "Warning: ExposedAPI .*/site: The API is closed.* the path /tmf-api ", u.Err.String())
+		assert.Regexp(t, "Warning: ExposedAPI .*/site: The API is closed.* the path /tmf-api ", u.Problem.String())
 	}
 }
