@@ -91,19 +91,23 @@ func (c *corrector) schedule(namespace string, settings oda.Settings) {
 
 // setServed records whether this operator reconciles an API.
 func (c *corrector) setServed(key oda.Key, isServed bool) {
-	if c != nil && isServed {
-		c.served.Store(key, true)
-	} else if c != nil {
-		c.served.Delete(key)
+	if c != nil {
+		setMember(&c.served, key, isServed)
+	}
+}
+
+func setMember(set *sync.Map, key oda.Key, isMember bool) {
+	if isMember {
+		set.Store(key, true)
+	} else {
+		set.Delete(key)
 	}
 }
 
 // setUndeployable records whether no reconcile deploys the spec of an API.
 func (c *corrector) setUndeployable(cr *unstructured.Unstructured, isUndeployable bool) {
-	if c != nil && isUndeployable && !isPaused(cr) && !c.ignoresRules(cr) {
-		c.stuck.Store(keyOf(cr), true)
-	} else if c != nil {
-		c.stuck.Delete(keyOf(cr))
+	if c != nil {
+		setMember(&c.stuck, keyOf(cr), isUndeployable && !isPaused(cr) && !c.ignoresRules(cr))
 	}
 }
 
@@ -130,6 +134,9 @@ func (c *corrector) check(ctx context.Context, vs *unstructured.Unstructured) (e
 	owner := c.cluster.paths.OwnerOf(vs)
 	_, isStuck := c.stuck.Load(owner)
 	_, isServed := c.served.Load(owner)
+	if !isServed && !apply.IsRendered(vs) {
+		return nil
+	}
 	permitted := paths.Corrections{RefreshCopies: isStuck && apply.IsRendered(vs), Restrict: isServed}
 	if apply.IsRendered(vs) && c.forbidsAliases(owner) {
 		permitted.Forbids = c.cluster.aliasTest(ctx, vs.GetNamespace(), &err)

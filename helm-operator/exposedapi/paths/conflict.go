@@ -61,6 +61,8 @@ type claim struct {
 	// isDeployed is true if the API's VirtualService has the path, and size is the size of that rule in bytes.
 	isDeployed bool
 	size       int
+	// isRefusing is true if the deployed rule of the API is a refusal.
+	isRefusing bool
 	// wasGranted is true if the last decision gave the API this route.
 	wasGranted bool
 	// isTwin is true if a claim that was granted earlier has the same path and hosts.

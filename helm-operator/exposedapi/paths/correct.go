@@ -41,7 +41,8 @@ func (d *Directory) Correct(owner oda.Key, vs *unstructured.Unstructured, c Corr
 	if len(deployed) == 0 {
 		return nil, false
 	}
-	rules, outer := slices.Clone(deployed), readAs(owner, vs).asOuter()
+	rules := slices.Clone(deployed)
+	outer := readAs(owner, vs).asOuter()
 	own := deployed[len(deployed)-1]
 	if c.Forbids != nil && c.RefreshCopies && slices.ContainsFunc(own.services, c.Forbids) {
 		return nil, true // Otherwise the last copy would pass for the API's own rule, and would never be removed.
@@ -72,7 +73,8 @@ func (d *Directory) Correct(owner oda.Key, vs *unstructured.Unstructured, c Corr
 func (d *Directory) stateOf(owner oda.Key, vs *unstructured.Unstructured) (isKnown, isClosed, isInternal bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	a, controller := d.apis[owner], metav1.GetControllerOf(vs)
+	a := d.apis[owner]
+	controller := metav1.GetControllerOf(vs)
 	if a == nil || (controller != nil && controller.UID != a.UID) {
 		return false, false, false
 	}

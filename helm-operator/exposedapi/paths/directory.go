@@ -226,6 +226,7 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		claims[a.route.Gateway] = append(claims[a.route.Gateway], claim{
 			Key: key, Route: a.route, created: created, routed: a.routed, target: target(a.Implementation, a.Port),
 			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size, wasGranted: a.wasGranted,
+			isRefusing: now.rule.isRefusal,
 		})
 		all = append(all, a)
 	}

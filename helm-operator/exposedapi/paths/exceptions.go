@@ -43,9 +43,10 @@ func (d *Directory) routesSpelling(root outerRoute, private string) map[string][
 func (s virtualService) patternsSpelling(private, gateway string, isYounger bool) (patterns []string) {
 	own := s.route()
 	for _, m := range s.binding.matchers {
-		isShield := m.isOfAPI && m.action.isRefusal && m.action != s.action
+		isCopiedRefusal := m.isOfAPI && m.action.isRefusal && m.action != s.action
+		isShield := isCopiedRefusal || m.spellingsOf != ""
 		isUnreached := isYounger && m.isCatchAll() && !m.conditional
-		if isShield || m.spellingsOf != "" || isUnreached || !m.appliesTo(Request{Gateway: gateway}) {
+		if isShield || isUnreached || !m.appliesTo(Request{Gateway: gateway}) {
 			continue
 		}
 		paths := m.literal()

@@ -18,6 +18,8 @@ type nested struct {
 	target string
 	// isShield is true for a refusal that only a route to the same target needs. See shields.go.
 	isShield bool
+	// canonical is the [canonical] path of a shield.
+	canonical string
 	// created is the age of the VirtualService that has the rule.
 	created int64
 }
@@ -36,7 +38,8 @@ func (d *Directory) nestedIn(s scope) []nested {
 			for _, n := range a.rules(d.virtualServiceOf(key)) {
 				at := scope{gateway: n.route.Gateway, namespace: key.Namespace}
 				d.nested[at] = append(d.nested[at], n)
-				if at.target = n.target; at.target != "" {
+				if n.target != "" {
+					at.target = n.target
 					d.nested[at] = append(d.nested[at], n)
 				}
 			}
@@ -62,6 +65,7 @@ func (a *api) rules(deployed virtualService) []nested {
 		n := refusal(a.hidden, status)
 		n.target = target(a.Implementation, a.Port)
 		n.isShield = true
+		n.canonical = canonical(a.hidden.Path)
 		return []nested{n}
 	}
 	if a.isInternal {

@@ -44,14 +44,15 @@ func (d *Directory) resolveBelowRoots(gateway string, claims []claim) map[oda.Ke
 func (d *Directory) closingRoots(gateway string, claims []claim, lost map[oda.Key]Conflict) map[oda.Key]Conflict {
 	newcomers := slices.DeleteFunc(slices.Clone(claims), func(c claim) bool {
 		_, hasLost := lost[c.Key]
-		return hasLost || c.routed || c.existing || c.isClosed
+		return hasLost || !c.opensPath()
 	})
 	if len(newcomers) == 0 {
 		return nil
 	}
 	// A claim that was granted keeps its room, because its VirtualService may be on its way.
 	slices.SortFunc(newcomers, func(a, b claim) int { return cmp.Or(cmp.Compare(a.turn(), b.turn()), byAge(a, b)) })
-	shields, closing := d.workingShields(gateway), map[oda.Key]Conflict{}
+	shields := d.workingShields(gateway)
+	closing := map[oda.Key]Conflict{}
 	for _, c := range newcomers {
 		if i := slices.IndexFunc(shields, func(s rootShield) bool { return !s.fits(c) }); i >= 0 {
 			s := shields[i]
@@ -65,6 +66,12 @@ func (d *Directory) closingRoots(gateway string, claims []claim, lost map[oda.Ke
 		}
 	}
 	return closing
+}
+
+// opensPath reports whether a claim is that of an open API whose route gets no requests yet.
+func (c claim) opensPath() bool {
+	isServed := c.routed && !c.isRefusing
+	return !c.existing && !c.isClosed && !isServed
 }
 
 func (c claim) turn() int {
@@ -87,7 +94,8 @@ func (s rootShield) fits(c claim) bool {
 // workingShields returns the shields of the routes for "/" on a gateway that are open and can stay open.
 func (d *Directory) workingShields(gateway string) (shields []rootShield) {
 	for _, s := range d.routes {
-		root, owner := s.asOuter(), d.apis[s.owner]
+		root := s.asOuter()
+		owner := d.apis[s.owner]
 		isOpen := owner != nil && !owner.isPrivate() && root.target != ""
 		if isOpen && root.Path == "/" && root.Gateway == gateway {
 			shields = append(shields, d.shieldsOf(root)...)

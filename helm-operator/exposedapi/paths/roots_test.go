@@ -86,3 +86,13 @@ func TestARefusedAPITakesNoPathFromAnother(t *testing.T) {
 	s.apply(t, wide, narrow)
 	assert.Equal(t, "c/two", s.answer("/sales/a"))
 }
+
+func TestAnAPIThatOpensDoesNotCloseAWorkingRoot(t *testing.T) {
+	s, _ := shieldedSite(t, "api.example.com")
+	wide := belowSales(1)
+	s.apply(t, withKey(wide))
+	require.Nil(t, placeOf(s, withKey(wide), s.settings).Conflict)
+	s.apply(t, wide)
+	assert.NotNil(t, placeOf(s, wide, s.settings).Conflict)
+	assert.Equal(t, "a/one", s.answer("/index.html"))
+}

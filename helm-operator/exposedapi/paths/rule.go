@@ -66,7 +66,8 @@ func readRules(items []any) []rule {
 			spellings = append(spellings, r)
 			continue
 		}
-		r.spellings, spellings = spellings, nil
+		r.spellings = spellings
+		spellings = nil
 		rules = append(rules, r)
 	}
 	return append(rules, spellings...)
@@ -126,7 +127,8 @@ func readMatch(item any) match {
 		case "authority", "port", "withoutHeaders":
 			m.isNarrowed = true
 		default:
-			m.isNarrowed, m.conditional = true, true
+			m.isNarrowed = true
+			m.conditional = true
 		}
 	}
 	for name := range without {

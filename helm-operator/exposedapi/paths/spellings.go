@@ -33,7 +33,11 @@ var (
 
 // canonical returns the same text for all spellings of a path, except that it keeps a final slash.
 func canonical(path string) string {
-	return slashes.ReplaceAllString(parameters.ReplaceAllString(strings.ToLower(path), ""), "/")
+	path = strings.ToLower(path)
+	if !strings.ContainsAny(path, ";%") && !strings.Contains(path, "//") {
+		return path // Each decision reads the paths of all routes, and the expressions are slow.
+	}
+	return slashes.ReplaceAllString(parameters.ReplaceAllString(path, ""), "/")
 }
 
 // spellingsBelow returns a regular expression for the spellings of a private path that begin with a prefix. It returns
@@ -55,7 +59,8 @@ func spellingsBelow(prefix, private string) string {
 // maySpell is a cheap test that never misses a match which gets a spelling of a private path, or of a path below it.
 func maySpell(m oda.Match, private string) bool {
 	path, _, hasParameters := strings.Cut(m.Path, ";")
-	path, private = canonical(path), strings.TrimSuffix(canonical(private), "/")
+	path = canonical(path)
+	private = strings.TrimSuffix(canonical(private), "/")
 	if m.Exact && !hasParameters {
 		return strings.HasPrefix(path+"/", private+"/")
 	}
@@ -68,15 +73,17 @@ func maySpell(m oda.Match, private string) bool {
 func (d *Directory) withSpellings(rules []rule, outer outerRoute, missing []rule) []rule {
 	room := maxSpellingsBytes
 	for i, r := range slices.Backward(rules) { // The route's own rule gets its room first.
-		statuses := d.privatePathsOf(outer.scope(r.target))
+		statuses := d.privatePathsBelow(r, outer)
 		deployed := map[string]bool{}
 		for _, refusal := range r.spellings {
-			statuses[refusal.spellingsOf()], deployed[refusal.spellingsOf()] = refusal.status, true
+			statuses[refusal.spellingsOf()] = refusal.status
+			deployed[refusal.spellingsOf()] = true
 		}
 		rules[i].spellings = nil
 		for _, path := range slices.Sorted(maps.Keys(statuses)) {
 			refusal, fits := d.refusalOfSpellings(r, outer, path, statuses[path])
-			if fits && (deployed[path] || (refusal.patternBytes() <= room && !hidesAny(missing, r, path))) {
+			mayAdd := refusal.patternBytes() <= room && !hidesAny(missing, r, path)
+			if fits && (deployed[path] || mayAdd) {
 				rules[i].spellings = append(rules[i].spellings, refusal)
 				room -= refusal.patternBytes()
 			}
@@ -85,15 +92,18 @@ func (d *Directory) withSpellings(rules []rule, outer outerRoute, missing []rule
 	return rules
 }
 
-// privatePathsOf returns the status for each path of the closed and internal APIs of one Service and port.
-func (d *Directory) privatePathsOf(s scope) map[string]int64 {
+// privatePathsBelow returns the status for each closed or internal path below a rule that has the rule's target.
+func (d *Directory) privatePathsBelow(r rule, outer outerRoute) map[string]int64 {
 	statuses := map[string]int64{}
-	if s.target == "" {
+	if r.target == "" {
 		return statuses
 	}
-	for _, n := range d.nestedIn(s) {
-		if n.isShield {
-			statuses[n.route.Path] = max(statuses[n.route.Path], n.rule.status)
+	for _, m := range r.matches {
+		prefix := canonical(m.literal().Path)
+		for _, n := range d.nestedIn(outer.scope(r.target)) {
+			if n.isShield && strings.HasPrefix(n.canonical, prefix) {
+				statuses[n.route.Path] = max(statuses[n.route.Path], n.rule.status)
+			}
 		}
 	}
 	return statuses
@@ -157,7 +167,7 @@ func (r rule) patternBytes() (size int) {
 	return size
 }
 
-// Shorter is a route that leads to the Service and port of a closed or internal API, above that API's path.
+// Shorter is a route that leads to the Service and port of a closed or internal API, at or above that API's path.
 type Shorter struct {
 	Owner oda.Key
 	Path  string
@@ -168,9 +178,14 @@ func (d *Directory) shorterThan(a *api) *Shorter {
 	if a.hidden.Gateway == "" {
 		return nil
 	}
-	reaches := func(m match) bool { return m.spellingsPattern(a.Path) != "" }
+	private := canonical(a.Path)
+	reaches := func(m match) bool {
+		shorter := m.literal()
+		isAbove := !shorter.Exact && strings.HasPrefix(private, canonical(shorter.Path))
+		return isAbove && shorter.Path != ""
+	}
 	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, target(a.Implementation, a.Port)}) {
-		if !n.isShield && (slices.ContainsFunc(n.rule.matches, reaches) || n.route.Path+"/" == a.Path) {
+		if !n.isShield && slices.ContainsFunc(n.rule.matches, reaches) {
 			return &Shorter{n.owner, n.route.Path}
 		}
 	}
