@@ -65,6 +65,7 @@ func TestAPathThatStaysClosedNamesTheIgnoreDriftRule(t *testing.T) {
 	s.Kubectl("annotate", api, annotation+"-")
 	s.Says(api, "Routed", "False RouteShadowed", "rule VirtualService:/spec/http", "of ExposedAPI kept-closed/shop")
 	s.Kubectl("annotate", "exposedapi/shop", annotation+"-")
+	s.Becomes("virtualservice/shop", answers, "tools;shop;")
 	s.Says(api, "Routed", "True")
 }
 
