@@ -31,7 +31,8 @@ func TestANewOpenAPIDoesNotCloseAWorkingRoot(t *testing.T) {
 			s, root := shieldedSite(t, c.host)
 			s.paused[root.Key] = isPaused
 			var granted []oda.API
-			for i := range 32 { // No VirtualService exists yet, and each API would precede the earlier ones by its name.
+			// No VirtualService exists yet, and each API would precede the earlier ones by its name.
+			for i := range 32 {
 				a := c.api(i + 10)
 				s.Set(a, s.settings)
 				s.apis = append(s.apis, a)

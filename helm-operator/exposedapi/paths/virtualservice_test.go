@@ -66,7 +66,8 @@ func TestTheVirtualServiceOfAnAPISpeaksForItsOwner(t *testing.T) {
 
 func TestRulesKeepUnknownFieldsAndWrongTypes(t *testing.T) {
 	vs := newVirtualService(t, `{http: [{match: 1, route: x, future: {a: [1.5]}}, {match: [7, {uri: [], port: a}]},
-		{match: [{uri: {prefix: /a}, future: true}], route: [{destination: {host: s, port: {number: 80}}, weight: 9}]}]}`)
+		{match: [{uri: {prefix: /a}, future: true}],
+		route: [{destination: {host: s, port: {number: 80}}, weight: 9}]}]}`)
 	rules := rulesOf(vs)
 	assert.Equal(t, rulesIn(vs), encode(rules))
 	assert.Equal(t, "/a s:80", rules[2].path()+" "+rules[2].target)

@@ -26,7 +26,8 @@ func TestHelmTemplateShowsOptionalKindsWithoutFlags(t *testing.T) {
 			podAutoScaling: {method: VPA},
 			expose: {ports: [{name: http, port: 80, route: {parentRefs: [{name: public}]}}]}}`,
 			[]string{"HTTPRoute", "VerticalPodAutoscaler"}},
-		"exposedapi": {`{implementation: orders, path: /metrics, port: 8080, apiType: prometheus, segment: coreFunction}`,
+		"exposedapi": {`{implementation: orders, path: /metrics, port: 8080, apiType: prometheus,
+			segment: coreFunction}`,
 			[]string{"VirtualService", "ServiceMonitor"}},
 	} {
 		template := func(spec string) (string, error) {
