@@ -67,24 +67,27 @@ func (s *Source) OnChange(before, after *unstructured.Unstructured) {
 		key := keyOf(before)
 		s.cluster.paths.Forget(key)
 		s.cluster.metrics.setConditions(key, nil)
-		s.cluster.guard.observeAPI(before, false)
-		s.cluster.guard.observe(before, s.settings.Settings) // A restored route outlives its API.
+		s.cluster.corrector.setUndeployable(before, false)
+		s.cluster.corrector.schedule(key.Namespace, s.settings.Settings) // A restored route outlives its API.
 	} else {
 		api := oda.Read(after)
 		s.cluster.paths.Set(api, s.settings.Settings)
-		if isPaused(after) || after.GetDeletionTimestamp() != nil { // Otherwise the reconcile knows better.
-			s.cluster.guard.observeAPI(after, true)
+		isHalted := isPaused(after) || after.GetDeletionTimestamp() != nil
+		if isHalted { // Otherwise the reconcile knows better.
+			s.cluster.corrector.setUndeployable(after, true)
 		}
-		if before != nil && before.GetGeneration() != after.GetGeneration() {
-			s.cluster.guard.observe(after, s.settings.Settings) // An internal API has no route that would change.
+		isEdited := before != nil && before.GetGeneration() != after.GetGeneration()
+		if isHalted || isEdited { // An internal API has no route that would change.
+			s.cluster.corrector.schedule(api.Namespace, s.settings.Settings)
 		}
 	}
+	s.followIgnoreRule(before, after)
 	s.cluster.follow(before, after)
 }
 
 // Forget implements [kind.Kind].
 func (s *Source) Forget(name types.NamespacedName) {
-	s.cluster.closer.forget(oda.Key{Kind: s.kind, Namespace: name.Namespace, Name: name.Name})
+	s.cluster.corrector.setServed(oda.Key{Kind: s.kind, Namespace: name.Namespace, Name: name.Name}, false)
 }
 
 // OnSynced implements [kind.Kind].
@@ -132,10 +135,13 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		API: api, Settings: s.settings.Settings, Conditions: objects.Conditions(),
 		Route: objects.UID(virtualServiceKind, api.Name), Monitor: objects.UID(serviceMonitorKind, api.Name),
 		Conflict: place.Conflict, Unshielded: place.Unshielded, Unenforced: unenforced(cr, api, s.settings),
-		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Now: time.Now(),
+		AnnotatedFor: s.annotatedFor(api), BasicAuth: basicAuthOf(cr), Shorter: place.Shorter, Now: time.Now(),
 	}
 	if isPaused(cr) {
 		in.HeldBack = !s.cluster.paths.IsDeployed(api.Key, corsPolicyOf(cr, s.settings))
+	}
+	if s.cluster.paths.Refuses(api.Key) {
+		in.KeptClosedBy = s.ignoreRuleOf(cr)
 	}
 	if api.External() {
 		return in, nil
@@ -160,6 +166,9 @@ func (s *Source) observe(ctx context.Context, cr *unstructured.Unstructured, obj
 		in.Entrypoint, err = s.cluster.entrypoint(ctx, s.gatewayOf(api), s.settings.PublicHostname != "", objects)
 		// The rivals are read last, so that a later change of a VirtualService finds the cached entrypoint.
 		in.Rivals = s.cluster.paths.Rivals(api.Key)
+		for i, rival := range in.Rivals {
+			in.Rivals[i].IgnoreRule = s.cluster.ignoreRule(rival.Owner)
+		}
 	}
 	return in, err
 }

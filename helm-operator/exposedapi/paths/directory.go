@@ -47,6 +47,8 @@ type Place struct {
 	// Unshielded is the path of a closed or internal API that the route for "/" cannot refuse without hiding other
 	// routes. Unless it is empty, the route must be closed.
 	Unshielded string
+	// Shorter is nil unless the API is closed or internal, and a shorter route leads to its Service and port.
+	Shorter *Shorter
 }
 
 // NewDirectory returns an empty Directory. changed must not call its methods.
@@ -78,6 +80,8 @@ func (d *Directory) record(a oda.API, s oda.Settings, accept func(before *api) b
 		same := reflect.DeepEqual(before.route, now.route)
 		now.routed = before.routed && same
 		now.trusted = before.trusted && same
+		now.wasGranted = before.wasGranted && same
+		now.shorter = before.shorter
 		d.apis[a.Key] = now
 		if now.route.Gateway != "" {
 			now.place = before.place
@@ -130,7 +134,7 @@ func (d *Directory) serve(name types.NamespacedName, now virtualService) {
 }
 
 // store replaces a VirtualService, and returns the affected gateways.
-func (d *Directory) store(name types.NamespacedName, now virtualService) (gateways []string) {
+func (d *Directory) store(name types.NamespacedName, now virtualService) []string {
 	before := d.routes[name]
 	if reflect.DeepEqual(before, now) {
 		return nil
@@ -139,10 +143,7 @@ func (d *Directory) store(name types.NamespacedName, now virtualService) (gatewa
 	if len(now.binding.gateways) == 0 {
 		delete(d.routes, name)
 	}
-	for _, c := range slices.Concat(before.claims, now.claims) {
-		gateways = append(gateways, c.Gateway)
-	}
-	return gateways
+	return slices.Concat(before.binding.gateways, now.binding.gateways)
 }
 
 // Place returns the place of an API. It returns false for an unrecorded API: it was deleted, or the event of its
@@ -154,15 +155,22 @@ func (d *Directory) Place(a oda.API, s oda.Settings) (Place, bool) {
 	})
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if !d.decided {
-		d.decided = true
-		d.decide(func(string) bool { return true })
-	}
+	d.decideOnce()
 	known := d.apis[a.Key]
 	if known == nil || known.UID != a.UID {
 		return Place{}, false
 	}
-	return known.place, true
+	place := known.place
+	place.Shorter = known.shorter
+	return place, true
+}
+
+// decideOnce ends the time in which the directory is being filled. The caller holds the lock.
+func (d *Directory) decideOnce() {
+	if !d.decided {
+		d.decided = true
+		d.decide(func(string) bool { return true })
+	}
 }
 
 // Postpone makes the following changes cheap: nothing is decided, and no change is reported, until the next call of
@@ -217,7 +225,8 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		}
 		claims[a.route.Gateway] = append(claims[a.route.Gateway], claim{
 			Key: key, Route: a.route, created: created, routed: a.routed, target: target(a.Implementation, a.Port),
-			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size,
+			isClosed: a.isClosed, isDeployed: now.holds(a.route), size: now.size, wasGranted: a.wasGranted,
+			isRefusing: now.rule.isRefusal,
 		})
 		all = append(all, a)
 	}
@@ -229,17 +238,30 @@ func (d *Directory) decide(concerns func(gateway string) bool) []oda.Key {
 		for _, c := range s.claims {
 			if concerns(c.Gateway) && (owner == nil || owner.route.Path != c.Path) {
 				c.routed = owner == nil // else the user may have changed it by hand, to take the path of another API
-				c.isClosed = isRefusal(s.rule)
 				c.size = s.size
 				claims[c.Gateway] = append(claims[c.Gateway], c)
 			}
 		}
 	}
 	lost := map[oda.Key]Conflict{}
-	for _, ofGateway := range claims {
-		maps.Copy(lost, resolve(ofGateway))
+	for gateway, ofGateway := range claims {
+		maps.Copy(lost, d.resolveBelowRoots(gateway, ofGateway))
 	}
-	return d.assign(all, lost)
+	return append(d.assign(all, lost), d.findShorterRoutes(concerns)...)
+}
+
+// findShorterRoutes stores [Place.Shorter], and returns the APIs for which it has changed.
+func (d *Directory) findShorterRoutes(concerns func(gateway string) bool) (changed []oda.Key) {
+	for key, a := range d.apis {
+		if a.hidden.Gateway != "" && !concerns(a.hidden.Gateway) {
+			continue
+		}
+		if shorter := d.shorterThan(a); !reflect.DeepEqual(shorter, a.shorter) {
+			a.shorter = shorter
+			changed = append(changed, key)
+		}
+	}
+	return changed
 }
 
 // virtualServiceOf returns the VirtualService of an API. Both have the same name.
@@ -264,13 +286,14 @@ func (d *Directory) assign(all []*api, lost map[oda.Key]Conflict) []oda.Key {
 			a.place.Conflict = &conflict
 		}
 		a.trusted = a.place.Conflict == nil
+		a.wasGranted = a.trusted
 		a.routed = a.routed && a.trusted
 	}
 	d.nested = nil // The rules depend on the conflicts.
 	var changed []oda.Key
 	for i, a := range all {
 		if a.place.Conflict == nil {
-			a.place = d.longer(Deployed{a.route, a.Namespace, a.destination()})
+			a.place = d.placeOf(a)
 		}
 		if !reflect.DeepEqual(a.place, before[i]) {
 			changed = append(changed, a.Key)

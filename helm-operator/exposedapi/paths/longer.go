@@ -2,7 +2,6 @@ package paths
 
 import (
 	"cmp"
-	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,19 +11,24 @@ import (
 
 // nested is a rule that may have to precede the rule of a shorter path.
 type nested struct {
-	name  string
+	owner oda.Key
 	route oda.Route
-	rule  map[string]any
+	rule  rule
 	// target is the Service and port of the rule, which a refusal lacks. For a shield, it is the one to protect.
 	target string
 	// isShield is true for a refusal that only a route to the same target needs. See shields.go.
 	isShield bool
+	// canonical is the [canonical] path of a shield.
+	canonical string
 	// created is the age of the VirtualService that has the rule.
 	created int64
 }
 
-// scope is the part of a gateway whose paths APIs may divide among themselves.
-type scope struct{ gateway, namespace string }
+// scope is the part of a gateway whose paths APIs may divide among themselves. A target limits the scope to the
+// rules and shields of that Service and port.
+type scope struct{ gateway, namespace, target string }
+
+func (o outerRoute) scope(target string) scope { return scope{o.Gateway, o.owner.Namespace, target} }
 
 // nestedIn returns the rules of a scope, sorted by path. The caller holds the lock.
 func (d *Directory) nestedIn(s scope) []nested {
@@ -32,12 +36,19 @@ func (d *Directory) nestedIn(s scope) []nested {
 		d.nested = map[scope][]nested{}
 		for key, a := range d.apis {
 			for _, n := range a.rules(d.virtualServiceOf(key)) {
-				at := scope{n.route.Gateway, key.Namespace}
+				at := scope{gateway: n.route.Gateway, namespace: key.Namespace}
 				d.nested[at] = append(d.nested[at], n)
+				if n.target != "" {
+					at.target = n.target
+					d.nested[at] = append(d.nested[at], n)
+				}
 			}
 		}
 		for _, rules := range d.nested {
-			slices.SortFunc(rules, func(x, y nested) int { return strings.Compare(x.route.Path, y.route.Path) })
+			slices.SortFunc(rules, func(x, y nested) int {
+				return cmp.Or(strings.Compare(x.route.Path, y.route.Path), strings.Compare(x.owner.Name, y.owner.Name),
+					strings.Compare(x.owner.Kind, y.owner.Kind))
+			})
 		}
 	}
 	return d.nested[s]
@@ -48,12 +59,13 @@ func (d *Directory) nestedIn(s scope) []nested {
 // spec, and so waits for no deployment.
 func (a *api) rules(deployed virtualService) []nested {
 	refusal := func(r oda.Route, status int64) nested {
-		return nested{name: a.Name, route: r, rule: respond(matchFields(r.Matches), status), created: deployed.created}
+		return nested{owner: a.Key, route: r, rule: respond(matchFields(r.Matches), status), created: deployed.created}
 	}
 	shield := func(status int64) []nested {
 		n := refusal(a.hidden, status)
 		n.target = target(a.Implementation, a.Port)
 		n.isShield = true
+		n.canonical = canonical(a.hidden.Path)
 		return []nested{n}
 	}
 	if a.isInternal {
@@ -75,8 +87,9 @@ func (a *api) rules(deployed virtualService) []nested {
 	case a.isClosed:
 		return append(rules, refusal(route, http.StatusServiceUnavailable))
 	}
+	deployed.rule.spellings = nil // Each VirtualService has its own.
 	return []nested{{
-		name: a.Name, route: route, rule: deployed.rule, target: targetOf(deployed.rule), created: deployed.created,
+		owner: a.Key, route: route, rule: deployed.rule, target: deployed.rule.target, created: deployed.created,
 	}}
 }
 
@@ -87,14 +100,27 @@ type copied struct {
 	host string
 }
 
+// placeOf returns the place of an API that gets its path. The caller holds the lock.
+func (d *Directory) placeOf(a *api) Place {
+	outer := outerRoute{a.route, a.Key, a.destination()}
+	rules, unshielded := d.longer(outer)
+	if unshielded != "" {
+		return Place{Unshielded: unshielded}
+	}
+	own := readRule(map[string]any{"match": matchFields(a.route.Matches)})
+	own.target = outer.target
+	all := encode(d.withSpellings(append(rules, own), outer, nil))
+	return Place{Longer: append([]any(nil), all[:len(all)-1]...)} // The chart renders the API's own rule.
+}
+
 // longer returns the rules of longer paths that must precede the rule of a route, because Istio uses the first match.
-// The caller holds the lock.
-func (d *Directory) longer(outer Deployed) Place {
+// It also returns [Place.Unshielded]. The caller holds the lock.
+func (d *Directory) longer(outer outerRoute) (rules []rule, unshielded string) {
 	if outer.Gateway == "" {
-		return Place{}
+		return nil, ""
 	}
 	var copies, shields []copied
-	for _, n := range below(outer.Path, d.nestedIn(scope{outer.Gateway, outer.namespace})) {
+	for _, n := range below(outer.Path, d.nestedIn(outer.scope(""))) {
 		if n.isShield {
 			shields = append(shields, copied{nested: n})
 		} else if host, isHidden := hides(outer.Route, n.route); isHidden {
@@ -105,11 +131,11 @@ func (d *Directory) longer(outer Deployed) Place {
 	shields = slices.DeleteFunc(shields, func(c copied) bool { return !exposes(outer, copies, c.nested) })
 	if outer.Path == "/" {
 		for i := range shields {
-			rule, isPossible := d.sparingOthers(outer.Route, shields[i].nested)
+			sparing, isPossible := d.sparingOthers(outer.Route, shields[i].nested)
 			if !isPossible {
-				return Place{Unshielded: shields[i].route.Path}
+				return nil, shields[i].route.Path
 			}
-			shields[i].rule = rule
+			shields[i].rule = sparing
 		}
 	}
 	copies = append(copies, shields...)
@@ -118,17 +144,16 @@ func (d *Directory) longer(outer Deployed) Place {
 	copies = slices.CompactFunc(copies, func(x, y copied) bool {
 		return x.route.Path == y.route.Path && x.host == y.host
 	})
-	var rules []any
 	for _, c := range copies {
 		rules = append(rules, c.limitedRule())
 	}
-	return Place{Longer: rules}
+	return rules, ""
 }
 
 // inRuleOrder puts a longer path before its prefixes, and one host before all hosts.
 func inRuleOrder(x, y copied) int {
 	return cmp.Or(cmp.Compare(y.route.Path, x.route.Path), cmp.Compare(y.host, x.host),
-		cmp.Compare(x.created, y.created), cmp.Compare(x.name, y.name))
+		cmp.Compare(x.created, y.created), cmp.Compare(x.owner.Name, y.owner.Name))
 }
 
 // below returns the rules whose paths begin with a path and are longer. The rules are sorted by path.
@@ -164,47 +189,10 @@ func covers(pattern, host string) bool {
 	return pattern == host || (isWildcard && strings.HasSuffix(host, suffix))
 }
 
-// limitedRule returns the rule as JSON. A copy for one host must not publish the API on the other hosts.
-func (c copied) limitedRule() map[string]any {
+// limitedRule returns the rule of a copy. A copy for one host must not publish the API on the other hosts.
+func (c copied) limitedRule() rule {
 	if c.host == "" {
 		return c.rule
 	}
-	return withCondition(c.rule, "authority", map[string]any{"regex": authorityPattern(c.host)})
-}
-
-// withCondition returns a rule with a further field in each of its matches.
-func withCondition(rule map[string]any, name string, condition map[string]any) map[string]any {
-	matches, _ := rule["match"].([]any)
-	limited := make([]any, 0, len(matches))
-	for _, item := range matches {
-		match, _ := item.(map[string]any)
-		fields := map[string]any{name: condition}
-		maps.Copy(fields, match)
-		limited = append(limited, fields)
-	}
-	rule = maps.Clone(rule)
-	rule["match"] = limited
-	return rule
-}
-
-// respond returns a rule that answers its requests with a status.
-func respond(matches any, status int64) map[string]any {
-	rule := map[string]any{"directResponse": map[string]any{"status": status}}
-	if matches != nil {
-		rule["match"] = matches
-	}
-	return rule
-}
-
-// matchFields returns matches as the chart renders them.
-func matchFields(matches []oda.Match) []any {
-	var fields []any
-	for _, m := range matches {
-		kind := "prefix"
-		if m.Exact {
-			kind = "exact"
-		}
-		fields = append(fields, map[string]any{"uri": map[string]any{kind: m.Path}})
-	}
-	return fields
+	return c.rule.with("match", c.rule.matchesWith(map[string]any{"authority": authorityMatch(c.host)}))
 }

@@ -29,7 +29,7 @@ func withKey(a oda.API) oda.API {
 	return a
 }
 
-// site plays the reconciler, the closer and Istio for one gateway.
+// site plays the reconciler, the corrector and Istio for one gateway.
 type site struct {
 	*Directory
 	settings oda.Settings
@@ -70,11 +70,11 @@ func (s *site) reconcile(a oda.API) {
 	rules := rulesIn(vs)
 	switch _, exposure := s.settings.Route(a); {
 	case s.paused[a.Key] && deployed != nil:
-		rules = s.Restrict(deployed)
+		rules = s.restricted(deployed)
 	case s.paused[a.Key] || place.Conflict != nil || exposure != oda.Routed:
 		rules = nil
 	case s.settings.Closes(a) || place.Unshielded != "":
-		rules[len(rules)-1] = respond(matchFields(s.settings.Matches(a.Path)), 503)
+		rules[len(rules)-1] = respond(matchFields(s.settings.Matches(a.Path)), 503).fields
 	}
 	if len(rules) == 0 {
 		delete(s.routes, a.Key)
@@ -89,6 +89,16 @@ func (s *site) reconcile(a oda.API) {
 	}
 	s.routes[a.Key] = vs
 	s.SetVirtualService(vs)
+}
+
+func (d *Directory) restricted(vs *unstructured.Unstructured) []any {
+	rules, _ := d.Correct(d.OwnerOf(vs), vs, Corrections{Restrict: true})
+	return rules
+}
+
+func (d *Directory) refreshed(vs *unstructured.Unstructured) []any {
+	rules, _ := d.Correct(d.OwnerOf(vs), vs, Corrections{RefreshCopies: true})
+	return rules
 }
 
 func rulesIn(vs *unstructured.Unstructured) []any {
@@ -110,14 +120,14 @@ func (s *site) answerAt(host, path string) string {
 			continue
 		}
 		for _, item := range rulesIn(vs) {
-			rule := item.(map[string]any)
-			answer := vs.GetNamespace() + "/" + strings.TrimSuffix(targetOf(rule), ":80")
-			if response, found := rule["directResponse"].(map[string]any); found {
-				answer = fmt.Sprint(response["status"])
+			r := readRule(item.(map[string]any))
+			answer := vs.GetNamespace() + "/" + strings.TrimSuffix(r.target, ":80")
+			if r.isRefusal {
+				answer = fmt.Sprint(r.status)
 			}
-			if pathOf(rule) == "/" {
+			if r.path() == "/" {
 				catchAll = cmp.Or(catchAll, answer)
-			} else if slices.ContainsFunc(rule["match"].([]any), func(m any) bool { return gets(m, host, path) }) {
+			} else if slices.ContainsFunc(r.matches, func(m match) bool { return gets(m.fields, host, path) }) {
 				return answer
 			}
 		}
@@ -125,15 +135,22 @@ func (s *site) answerAt(host, path string) string {
 	return catchAll
 }
 
-func gets(match any, host, path string) bool {
-	fields := match.(map[string]any)
+var compiled = map[string]*regexp.Regexp{}
+
+func gets(fields map[string]any, host, path string) bool {
 	has := func(text string, field ...string) bool {
 		regex, found, _ := unstructured.NestedString(fields, append(field, "regex")...)
-		return found && regexp.MustCompile("^(?:"+regex+")$").MatchString(text)
+		if compiled[regex] == nil {
+			compiled[regex] = regexp.MustCompile("^(?:" + regex + ")$")
+		}
+		return found && compiled[regex].MatchString(text)
 	}
 	isLeftOut := has(path, "withoutHeaders", ":path") || has(host, "withoutHeaders", ":authority")
 	hasHost := fields["authority"] == nil || has(host, "authority")
-	return hasHost && !isLeftOut && readTextMatch(fields, "uri").matchesLiterally(path, false)
+	path, _, _ = strings.Cut(path, "?")
+	uri := readTextMatch(fields, "uri")
+	hasPath := has(path, "uri") || (uri.regex == "" && uri.matchesLiterally(path, fields["ignoreUriCase"] == true))
+	return hasHost && !isLeftOut && hasPath
 }
 
 // remove deletes an API with its route.
@@ -174,6 +191,9 @@ func (s *site) requireNoLeak(t require.TestingT) {
 		if s.isPrivate(a) && !isPublished {
 			require.NotEqual(t, serviceOf(a), s.answer(a.Path), "%+v", a)
 			require.NotEqual(t, serviceOf(a), s.answer(strings.TrimSuffix(a.Path, "/")+"/x"), "%+v", a)
+			for _, path := range spellingsOf(a.Path) {
+				require.NotEqual(t, serviceOf(a), s.answer(path), "%s of %+v", path, a)
+			}
 		}
 	}
 }

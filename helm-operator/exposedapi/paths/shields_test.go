@@ -50,7 +50,9 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 			count       int
 			root, sales string
 		}{{25, "a/one", "404"}, {40, "503", "503"}} {
+			s.remove(t, internalAPI("").Key)
 			s.apply(t, others[:step.count]...)
+			s.apply(t, internalAPI("/sales"))
 			for _, a := range others[:step.count] {
 				assert.Equal(t, "b/two", s.answer(a.Path), a.Path)
 			}
@@ -60,9 +62,8 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 		assert.Equal(t, Place{Unshielded: "/sales"}, placeOf(s, root, s.settings))
 		assert.True(t, s.IsDeployed(root.Key, nil))
 
-		open := rulesIn(routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404)))
-		assert.Equal(t, open, s.RefreshCopies(DeployedFor(root, s.settings, false), open),
-			"an open rule stays shielded")
+		open := routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404).fields)
+		assert.Equal(t, rulesIn(open), s.refreshed(open), "an open rule stays shielded")
 
 		s.paused[root.Key] = false
 		s.remove(t, internalAPI("").Key)
@@ -93,15 +94,15 @@ func TestAShieldSparesARouteOnlyOnItsHosts(t *testing.T) {
 			assert.False(t, seen.MayMatch)
 		}
 	}
-	assert.Equal(t, rulesIn(s.routes[root.Key]), s.Restrict(s.routes[root.Key]), "the closer agrees with the chart")
+	assert.Equal(t, rulesIn(s.routes[root.Key]), s.restricted(s.routes[root.Key]), "the chart needs no correction")
 }
 
 // Whether the gateway merges the two routes depends on the Gateway's hosts, so no shield is right in both cases.
 func TestARouteWithAWiderHostClosesTheRoot(t *testing.T) {
 	s, root := shieldedSite(t, "api.example.com")
-	s.apply(t, openAPI("b", "sales", "/sales", "two"))
-	assert.Equal(t, "b/two", s.answer("/sales"))
-	assert.Equal(t, []any{respond(matchFields(s.settings.Matches("/")), 503)}, rulesIn(s.routes[root.Key]))
+	s.addRoute(t, "hosts: ['*']", "uri: {prefix: /sales}")
+	assert.Equal(t, "ns/user", s.answer("/sales"))
+	assert.Equal(t, []any{respond(matchFields(s.settings.Matches("/")), 503).fields}, rulesIn(s.routes[root.Key]))
 }
 
 func TestAShieldSparesARouteThatIsExportedToAll(t *testing.T) {
@@ -188,7 +189,7 @@ func TestAPauseNeitherLeaksNorHidesTheAPIsOfOthers(t *testing.T) {
 				}
 			}
 			for key, vs := range s.routes {
-				require.Equal(t, rulesIn(vs), s.Restrict(vs), "the closer must leave %v alone", key)
+				require.Equal(t, rulesIn(vs), s.restricted(vs), "the corrector must leave %v alone", key)
 			}
 		}
 	})

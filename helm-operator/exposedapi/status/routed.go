@@ -40,7 +40,7 @@ func uncertainty(message string, args ...any) *finding {
 func routed(in Input) metav1.Condition {
 	route, exposure := in.Settings.Route(in.API)
 	if problem := cmp.Or(unrouted(in, exposure), closed(in), undeployedRoute(in, route)); problem != nil {
-		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s", problem.message)
+		return condition(oda.ConditionRouted, problem.status, problem.reason, "%s%s", problem.message, sharedPort(in))
 	}
 	problem := gravest(wildcardPath(in), wrongPort(in), unreachable(in, route), unusableService(in))
 	if problem != nil {
@@ -51,6 +51,16 @@ func routed(in Input) metav1.Condition {
 		route.Gateway, in.API.Path, in.API.Implementation, in.API.Port, plainRoute(in))
 }
 
+// sharedPort returns the sentences for a closed or internal API whose Service a shorter route reaches, or "".
+func sharedPort(in Input) string {
+	if in.Shorter == nil {
+		return ""
+	}
+	return fmt.Sprintf(" The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
+		"this API's path may reach the Service. Only a Service or port of its own protects this API fully.",
+		in.Shorter.Path, in.Shorter.Owner)
+}
+
 // closed reports an API whose deployed rule responds with 503.
 func closed(in Input) *finding {
 	why := WhyClosed(in.API, in.Settings)
@@ -59,12 +69,21 @@ func closed(in Input) *finding {
 	case isDeployed && why != "":
 		return refusal(oda.ReasonNotEnforced, "%s", why)
 	case isDeployed && in.Unshielded != "":
-		return refusal(oda.ReasonPathConflict, "The API is closed and responds with 503. A closed or internal API has "+
-			"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
-			"routes, because too many of them overlap with the path, or one has a wider host. "+
-			"Give one of the two APIs another spec.path, spec.implementation or spec.port.", in.Unshielded)
+		return refusal(oda.ReasonPathConflict, "%s", WhyUnshielded(in.Unshielded))
+	case isDeployed && in.KeptClosedBy != "":
+		return refusal(oda.ReasonNotDeployed, "The path stays closed, because the operator may not open "+
+			"VirtualService %s/%s under the ignore-drift rule %s. Remove that rule, or correct the route yourself.",
+			in.API.Namespace, in.API.Name, in.KeptClosedBy)
 	}
 	return nil
+}
+
+// WhyUnshielded returns the message of an API for "/" that is closed because it cannot refuse a private path.
+func WhyUnshielded(path string) string {
+	return fmt.Sprintf("The API is closed and responds with 503. A closed or internal API has "+
+		"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
+		"routes, because too many of them overlap with the path, or one has a wider host. "+
+		"Give one of the two APIs another spec.path, spec.implementation or spec.port.", path)
 }
 
 // WhyClosed returns the message of an API that the settings close, and "" for any other API.
@@ -77,7 +96,8 @@ func WhyClosed(api oda.API, settings oda.Settings) string {
 		return ""
 	}
 	return fmt.Sprintf("The API is closed and responds with 503, because the gateway cannot enforce %s. Protect the "+
-		"API in its implementation and remove these fields, or ask an administrator to set %s=%s.",
+		"API in its implementation and remove these fields. An administrator can instead set %s=%s, but that opens "+
+		"the closed APIs of all namespaces.",
 		strings.Join(fields, ", "), oda.EnvPolicies, oda.IgnorePolicies)
 }
 
@@ -101,6 +121,10 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 				"--subresource=status --type=merge "+
 				`-p '{"status":{"apiStatus":{"url":"URL"},"implementation":{"ready":true}}}'`,
 			oda.ImplementationExternal, in.API.Namespace, strings.ToLower(in.API.Kind), in.API.Name)
+	case exposure == oda.Internal && in.API.Segment == "":
+		return refusal(oda.ReasonInternal, "A metrics API without a segment counts as %s, and is kept inside the "+
+			"cluster; the URL works there only. To publish the API, set spec.segment to %s.",
+			in.API.EffectiveSegment(), oda.SegmentCore)
 	case exposure == oda.Internal:
 		return refusal(oda.ReasonInternal, "APIs of the segment %s are kept inside the cluster; the URL works there "+
 			"only. To publish the API, change spec.segment, or ask an administrator to change %s or the chart value "+
@@ -112,6 +136,9 @@ func unrouted(in Input, exposure oda.Exposure) *finding {
 	case in.Conflict != nil && in.Conflict.IsFull:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or remove an API below %s.",
 			in.Conflict, in.Conflict.Path)
+	case in.Conflict != nil && in.Conflict.Private != "":
+		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path or spec.hostname, or ask the owner "+
+			"of / to give the API for %s a Service or port of its own.", in.Conflict, in.Conflict.Private)
 	case in.Conflict != nil:
 		return refusal(oda.ReasonPathConflict, "Not routed: %s. Change spec.path, or delete the other API.",
 			in.Conflict)

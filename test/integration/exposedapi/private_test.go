@@ -50,12 +50,52 @@ func TestARoutedAPIClosesAndOpensWithItsSpec(t *testing.T) {
 	s.StaysIdle(s.user, s.Idle(s.user))
 }
 
+func TestAPathThatStaysClosedNamesTheIgnoreDriftRule(t *testing.T) {
+	t.Parallel()
+	const api, annotation = "exposedapi/tools", "helm.sdk.operatorframework.io/ignore-drift"
+	s := openShop(t, "kept-closed", []string{"tools"})
+	s.Becomes("virtualservice/shop", answers, "tools;shop;")
+	s.Kubectl("annotate", "exposedapi/shop", api, annotation+"=VirtualService:/spec/http")
+	s.Patch(api, `{"spec":{"template":"x"}}`)
+	s.Becomes("virtualservice/shop", answers, "503;shop;")
+	s.Becomes("virtualservice/tools", answers, "503;")
+
+	s.Patch(api, `{"spec":{"template":null}}`)
+	s.Says(api, "Routed", "False NotDeployed", "rule VirtualService:/spec/http", "of ExposedAPI kept-closed/tools")
+	s.Kubectl("annotate", api, annotation+"-")
+	s.Says(api, "Routed", "False RouteShadowed", "rule VirtualService:/spec/http", "of ExposedAPI kept-closed/shop")
+	s.Kubectl("annotate", "exposedapi/shop", annotation+"-")
+	s.Becomes("virtualservice/shop", answers, "tools;shop;")
+	s.Says(api, "Routed", "True")
+}
+
+func TestARepairKeepsTheRefusalOfSpellings(t *testing.T) {
+	t.Parallel()
+	const route, names = "virtualservice/shop", ".spec.http[*].name"
+	s := openShop(t, "spellings", nil)
+	s.Patch("exposedapi/shop", `{"spec":{"port":80800}}`)
+	s.Says("exposedapi/shop", "Routed", "False NotDeployed")
+	s.Apply(env.ExposedAPI("admin", "/shop/admin", "implementation: shop", isInternal))
+	s.Says("exposedapi/admin", "Routed", "False Internal", "route for /shop of ExposedAPI spellings/shop")
+	s.Becomes(route, names, "spellings-of:/shop/admin")
+
+	changes := s.watch(s.Get(route))
+	deleted := s.Field(route, ".metadata.uid")
+	s.Delete(route)
+	repaired := nextVersion(t, changes)
+	for string(repaired.GetUID()) == deleted {
+		repaired = nextVersion(t, changes)
+	}
+	assert.Equal(t, "404;404;shop;", env.Field(repaired, answers))
+	s.StaysIdle(s.user, s.Idle(s.user))
+}
+
 func TestAnInternalAPILosesTheRoutesOfUpstreamsOperator(t *testing.T) {
 	t.Parallel()
 	s := open(t, shared.With(t), "internal")
 	s.stop()
 	s.service("prodcatapi")
-	s.Apply(env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics", "segment: managementFunction"))
+	s.Apply(env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics"))
 	s.component("managementAPIs", "metrics")
 	const route = `{apiVersion: networking.istio.io/v1, kind: VirtualService,
 		metadata: {name: %s, ownerReferences: [%s]},
@@ -107,9 +147,9 @@ func (s *canvas) checkChangeToDefaults(t *testing.T, change func()) {
 	change()
 
 	for _, outer := range states {
-		want := "inner-valid;404;inner-paused;503;inner-invalid;" + outer + ";"
+		want := "inner-valid;404;inner-paused;503;inner-invalid;404;" + outer + ";"
 		if outer == "paused" { // The other rules of a paused route keep their places.
-			want = "inner-valid;inner-paused;inner-invalid;404;503;paused;"
+			want = "inner-valid;inner-paused;inner-invalid;404;503;404;paused;"
 		}
 		s.Becomes("virtualservice/"+outer, answers, want)
 		s.Becomes("virtualservice/"+outer+"-key", answers, "503;")
