@@ -1859,6 +1859,13 @@ spec:
           the operator runs. Default: no gate.'
         displayName: Rollout Gate
         path: rolloutGate
+      - description: AutoPromote is true if it is absent. With false, the updated
+          gateway of an edit serves clients until you run kubectl datapower rollout
+          promote, and soakSeconds has no effect.
+        displayName: Auto Promote
+        path: rolloutGate.autoPromote
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: Ignore selects the objects that the rollout gate does not check.
         displayName: Ignore
         path: rolloutGate.ignore
@@ -1978,6 +1985,13 @@ spec:
         path: rolloutGate.requests[0].tls.clientSecret
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes:Secret
+      - description: SoakSeconds is how long the updated gateway serves clients before
+          the other gateways are replaced. Only an edit of the spec or of a ConfigMap
+          soaks. If the field is absent or 0, no time has to pass.
+        displayName: Soak Seconds
+        path: rolloutGate.soakSeconds
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:number
       - description: TimeoutSeconds is how long the updated gateway may fail a check
           before the change is rejected.
         displayName: Timeout Seconds
@@ -2506,9 +2520,9 @@ spec:
       - description: Previous rollouts, newest first.
         displayName: Previous
         path: rolloutHistory.previous
-      - description: RolloutState is Stable, Verifying, Progressing, Waiting, Paused,
-          Rejected, Blocked, Stalled or Hibernating. In the states Rejected, Blocked
-          and Stalled, the rollout needs your action.
+      - description: RolloutState is Stable, Verifying, Soaking, Progressing, Waiting,
+          Paused, Rejected, Blocked, Stalled or Hibernating. In the states Rejected,
+          Blocked and Stalled, the rollout needs your action.
         displayName: Rollout State
         path: rolloutState
       - description: SiteChange is Waiting while a change of the chart values or of

@@ -6829,6 +6829,11 @@ spec:
                   New pods become ready only while the operator runs.
                   Default: no gate.
                 properties:
+                  autoPromote:
+                    description: |-
+                      AutoPromote is true if it is absent. With false, the updated gateway of an edit serves clients until you run
+                      kubectl datapower rollout promote, and soakSeconds has no effect.
+                    type: boolean
                   ignore:
                     description: Ignore selects the objects that the rollout gate
                       does not check.
@@ -7008,6 +7013,14 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  soakSeconds:
+                    description: |-
+                      SoakSeconds is how long the updated gateway serves clients before the other gateways are replaced.
+                      Only an edit of the spec or of a ConfigMap soaks. If the field is absent or 0, no time has to pass.
+                    format: int32
+                    maximum: 86400
+                    minimum: 0
+                    type: integer
                   timeoutSeconds:
                     default: 120
                     description: TimeoutSeconds is how long the updated gateway may
@@ -7948,7 +7961,7 @@ spec:
                 type: object
               rolloutState:
                 description: |-
-                  RolloutState is Stable, Verifying, Progressing, Waiting, Paused, Rejected, Blocked, Stalled or Hibernating.
+                  RolloutState is Stable, Verifying, Soaking, Progressing, Waiting, Paused, Rejected, Blocked, Stalled or Hibernating.
                   In the states Rejected, Blocked and Stalled, the rollout needs your action.
                 type: string
               siteChange:

@@ -25,7 +25,8 @@ import (
 
 func main() { os.Exit(run()) }
 
-// run returns the exit code: 0 for success, 2 for an invalid command line, 1 for other errors and interruptions.
+// run returns the exit code: 0 for success, 2 for an invalid command line, 3 for an unfinished soak, and 1 for other
+// errors and interruptions.
 func run() int {
 	log.SetLogger(logr.Discard()) // Without a logger, controller-runtime prints a stack trace after 30 seconds.
 	signals := make(chan os.Signal, 1)
@@ -48,6 +49,9 @@ func run() int {
 		fmt.Fprintln(target.Writer(os.Stderr), "Error:", err)
 		if errors.Is(err, cli.ErrUsage) {
 			return 2
+		}
+		if errors.Is(err, cli.ErrSoaking) {
+			return 3
 		}
 		return 1
 	}

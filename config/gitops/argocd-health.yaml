@@ -45,6 +45,9 @@ data:
     end
     if current.Reconciling ~= nil then
       health.message = current.Reconciling.message
+      if current.Reconciling.reason == "AwaitingPromotion" then
+        health.status = "Suspended"
+      end
     elseif current.Ready ~= nil then
       health.message = current.Ready.message
       if current.Ready.status == "True" and obj.status.phase == "Running" then
@@ -81,6 +84,8 @@ data:
         health.message = condition.message
         if condition.reason == "Superseded" then -- history: a newer rollout has the service's health
           health.status = "Healthy"
+        elseif condition.reason == "AwaitingPromotion" then
+          health.status = "Suspended"
         elseif condition.status == "False" then
           health.status = condition.reason == "Paused" and "Suspended" or "Degraded"
         end

@@ -191,6 +191,7 @@ spec:
         - alert: DataPowerSiteChangeHeldUp
           expr: |
             max by (namespace, name, service, exported_namespace, exported_service) (datapower_operator_site_change_place)
+            unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Reconciling", reason=~"Soaking|AwaitingPromotion"}
             and on () max(datapower_operator_site_change_waiting_services) > 0
           for: 30m
           labels:
@@ -208,6 +209,7 @@ spec:
               or max by (namespace, name, exported_namespace) (datapower_operator_service_reason{condition="Reconciling"})
             )
             unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+            unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Reconciling", reason=~"Soaking|AwaitingPromotion"}
             unless on (namespace, name, exported_namespace) ALERTS{
               alertname=~"DataPower(ServiceDown|ServiceError|ReleaseFailed|RolloutStopped)", alertstate="firing", kind=~"DataPowerService|"
             }
@@ -223,10 +225,10 @@ spec:
         - alert: DataPowerServiceWarning
           expr: |
             max by (namespace, service, kind, exported_namespace, exported_service) (
-              datapower_operator_service_warning{kind=~"NotExposed|ObjectsDown"}
+              datapower_operator_service_warning{kind=~"NotExposed|ObjectsDown|PromotionOverdue"}
               or (
                 datapower_operator_service_warning{kind=~"CertificateNotYetValid|Unknown"}
-                unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition=~"Stalled|Reconciling"}
+                unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition=~"Stalled|Reconciling", reason!~"Soaking|AwaitingPromotion"}
               )
             )
             unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason!="GatewaysReady"}

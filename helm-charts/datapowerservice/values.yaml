@@ -165,7 +165,8 @@ podManagementPolicy: Parallel
 updateStrategy: null
 
 # -- (object) Keeps traffic from the first updated gateway until its objects are as healthy as an old gateway's, and
-# until it has passed the requests: `timeoutSeconds`, `ignore`, `requests`.
+# until it has passed the requests: `timeoutSeconds`, `ignore`, `requests`. With `soakSeconds` or
+# `autoPromote: false`, that gateway then serves clients before the others are replaced.
 rolloutGate: null
 
 # -- (object) `method`: None, HPA (with `hpa`: `minReplicas`, `maxReplicas`, `targetCPUUtilizationPercentage`,

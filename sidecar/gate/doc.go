@@ -9,7 +9,8 @@
 //  2. It calls [Decide], and keeps the returned [Memory] for the next reconcile.
 //  3. It carries out the [Decision]: it shows the reason of a wait on the canary, or it writes the verdict.
 //
-// The file checks.go lists all checks in their order, so it has every cause of a rejection.
+// The file checks.go lists all checks in their order, so it has every cause of a rejection. The soak is the last
+// check, and soak.go has its rules.
 //
 // # Example: a change takes an object down
 //

@@ -71,8 +71,12 @@ type Failure struct {
 // NeedsReading reports whether the next call of [Decide] needs a [Reading] of the canary.
 func NeedsReading(o Observation, memory Memory) bool {
 	isDue := !o.Plan.FirstInstallation && o.IsOnTrial() && !memory.NextReading.After(o.Now)
-	canary := o.Canary()
-	return isDue && canary != nil && gatewaypod.ContainersReady(canary)
+	t := newTrial(o, memory)
+	if !isDue || !t.isStarted {
+		return false
+	}
+	isLostInSoak := t.soak.HasBegun() && gatewaypod.Lost(t.canary)
+	return t.rest() == 0 && !t.soaksAlone() && !isLostInSoak
 }
 
 // IsOnTrial reports whether the gate has yet to decide about the desired revision.
@@ -111,10 +115,13 @@ func (o Observation) Canary() *corev1.Pod {
 	return found
 }
 
-// rankAsCanary prefers a pod that has started. Among equals, it prefers a pod that fails a check, so that a further pod
-// does not hide that failure.
+// rankAsCanary prefers a soaking pod, and then a pod that has started. Among equals, it prefers a pod that fails a
+// check, so that a further pod does not hide that failure.
 func rankAsCanary(pod *corev1.Pod) int {
 	rank := 0
+	if gatewaypod.Soaks(pod) {
+		rank += 4
+	}
 	if gatewaypod.ContainersReady(pod) {
 		rank += 2
 	}
@@ -144,9 +151,10 @@ func (o Observation) MayAwaitCluster(canary *corev1.Pod) bool {
 }
 
 // OldGateways returns the ready pods of previous revisions. It leaves out terminating pods: the operator quiesces
-// them, so their objects are down and their ports are closed, which would excuse the same on the updated gateway.
+// them, so their objects are down and their ports are closed, which would excuse the same on the updated gateway. It
+// also leaves out the soaking canary of an earlier change.
 func OldGateways(set *appsv1.StatefulSet, pods []*corev1.Pod) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
-		return !gatewaypod.Serves(pod) || !gatewaypod.Outdated(set, pod)
+		return !gatewaypod.Serves(pod) || !gatewaypod.Outdated(set, pod) || gatewaypod.Soaks(pod)
 	})
 }

@@ -42,8 +42,11 @@ type RequestCheck struct {
 	// Run identifies the run of the container that the requests were sent to.
 	Run   string       `json:"run"`
 	State RequestState `json:"state"`
-	// Since is the time of the first failure. Neither a later success nor a restart of the container changes it.
+	// Since is the time of the first failure. Neither a later success nor a restart of the container changes it. But
+	// during a soak, each failure after a success gets the whole timeout.
 	Since time.Time `json:"since,omitzero"`
+	// IsAfterSoak is true if the requests have passed in a round that began after the end of the soak.
+	IsAfterSoak bool `json:"isAfterSoak,omitempty"`
 	// Message names a request that has not passed, and Comparison says how an old gateway responds to that request.
 	// In the state Prevented, Message is the error of the API server.
 	Message    string `json:"message,omitempty"`
@@ -62,6 +65,9 @@ func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
 	check := o.lastRequestCheck()
 	if check.Subject != subject {
 		check = RequestCheck{Subject: subject}
+	}
+	if check.State == RequestsPassed && o.SoakOf(canary).HasBegun() {
+		check.Since = time.Time{}
 	}
 	run := gatewaypod.Run(canary)
 	if check.Run != run && check.State != RequestsFailed {
@@ -86,7 +92,7 @@ func subjectSuffix(policy rolloutstate.Policy) string {
 	return "/" + policy.Requests + "/" + datapower.ShortHash(string(settings))
 }
 
-// IsDecided reports whether no further request is needed.
+// IsDecided reports whether no further request is needed, unless the canary soaks.
 func (c RequestCheck) IsDecided() bool { return c.State == RequestsPassed || c.State == RequestsFailed }
 
 // Prevented returns the check after an error of the API server has kept the requests from being sent.

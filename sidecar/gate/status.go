@@ -40,8 +40,9 @@ func Status(o Observation) *v1beta3.Canary {
 	case t.canary == nil || !o.Plan.AwaitsVerdict():
 		return nil
 	}
-	// The gate shows RequestFailed only after a reading without a fault.
-	areUp := t.shown.Reason == datapower.ReasonRequestFailed && o.wasManageable()
+	// The gate shows RequestFailed and Soaking only after a reading without a fault.
+	wasClean := t.shown.Reason == datapower.ReasonRequestFailed || t.shown.Reason == datapower.ReasonSoaking
+	areUp := wasClean && o.wasManageable()
 	objects := objectsCheck(t.shown.Reason, t.shown.Message, areUp)
 	return &v1beta3.Canary{
 		Pod: t.canary.Name, Deadline: t.deadline(), Checks: checksOf(o.Service, o.Plan, objects, t.requests),
@@ -55,6 +56,7 @@ func (t *trial) deadline() *metav1.Time {
 	isClean := reason == datapower.ReasonGatewayStarting && t.isStarted
 	hasOwnTimeout := !slices.Contains([]string{
 		datapower.ReasonWaitingForRestore, datapower.ReasonRequestFailed, datapower.ReasonClusterError,
+		datapower.ReasonNodeLost,
 	}, reason)
 	if t.shown.Status == corev1.ConditionFalse && hasOwnTimeout && !isClean {
 		ends = append(ends, t.shown.LastTransitionTime.Add(t.limit(reason)))

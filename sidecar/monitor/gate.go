@@ -45,6 +45,10 @@ func (q *request) verify(ctx context.Context) outcome {
 		}
 		gateways.Unjoined = func(_ context.Context, pod *corev1.Pod) string { return unjoined[pod.UID] }
 	}
+	if q.soakRest > 0 { // The peerings may not have been inspected, so no check begins in this reconcile.
+		err := q.Rollout.OpenGates(ctx, gateways, &q.gate)
+		return outcome{requeue: delay.Soonest(q.soakRest, untilAdmission), err: err}
+	}
 	next, err := q.Rollout.Gate(ctx, gateways, &q.gate)
 	return outcome{requeue: delay.Soonest(next, untilAdmission), err: err}
 }
@@ -54,10 +58,10 @@ func (q *request) checksMembership() bool {
 	return q.monitoringEnabled() && !rolloutstate.PlanOf(q.set).FirstInstallation
 }
 
-// isJoining reports whether a gateway has started, and waits for its readiness gate or for a verdict.
+// isJoining reports whether a gateway has started, and waits for its readiness gate or for a check.
 func (q *request) isJoining(pod *corev1.Pod) bool {
 	isCanary := rolloutstate.PlanOf(q.set).AwaitsVerdict() && !inspection.Outdated(q.set, pod)
-	return gatewaypod.ContainersReady(pod) && (gatewaypod.GateClosed(pod) || isCanary)
+	return gatewaypod.ContainersReady(pod) && (gatewaypod.GateClosed(pod) || (isCanary && q.soakRest == 0))
 }
 
 // unjoined returns why a started gateway must get no traffic because of its peerings, or "". recheck is not 0 while

@@ -30,7 +30,7 @@ func (q *request) rollOut(ctx context.Context) outcome {
 	switch soon, err := q.Rollout.Advance(ctx, q.service, q.rollout, q.set, q.found, q.patience, wait); {
 	case soon:
 		return outcome{requeue: q.recoveryPause(), isUnfinished: true, err: err}
-	case q.isMonitored: // [request.conclude] plans the next reconcile.
+	case q.isMonitored, q.soakRest > 0: // [request.conclude] or [request.verify] plans the next reconcile.
 		return outcome{err: err}
 	default:
 		return outcome{requeue: unmonitoredPause, err: err}

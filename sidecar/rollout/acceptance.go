@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,20 +16,35 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
-// expireAcceptance removes the user's acceptance of a revision when the rollout of another one begins. Revisions are named by
-// their content, so the same mistake would otherwise pass unchecked whenever it returns.
+// expireAcceptance removes the user's acceptance and promotion of a revision when the rollout of another one begins.
+// Revisions are named by their content, so the same mistake would otherwise pass unchecked whenever it returns.
 func (r *Roller) expireAcceptance(
 	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet,
 ) error {
 	current := []string{"", set.Status.UpdateRevision, rolloutstate.PlanOf(set).Withheld}
-	if slices.Contains(current, operating.Of(service.Annotations).AcceptRevision) {
+	asked := operating.Of(service.Annotations)
+	var expired []string
+	if !slices.Contains(current, asked.AcceptRevision) {
+		expired = append(expired, datapower.AcceptRevisionAnnotation)
+	}
+	if !slices.Contains(current, asked.PromoteRevision) {
+		expired = append(expired, datapower.PromoteRevisionAnnotation)
+	}
+	return r.removeAnnotations(ctx, service, expired...)
+}
+
+// removeAnnotations removes annotations with which the user has let a revision go on.
+func (r *Roller) removeAnnotations(ctx context.Context, service *v1beta3.DataPowerService, keys ...string) error {
+	if len(keys) == 0 {
 		return nil
 	}
 	desired := service.DeepCopy()
-	delete(desired.Annotations, datapower.AcceptRevisionAnnotation)
+	for _, key := range keys {
+		delete(desired.Annotations, key)
+	}
 	err := r.Client.Patch(ctx, desired, client.MergeFromWithOptions(service, client.MergeFromWithOptimisticLock{}))
 	if apierrors.IsConflict(err) {
-		return fmt.Errorf("remove annotation %s: %w", datapower.AcceptRevisionAnnotation, err)
+		return fmt.Errorf("remove annotation %s: %w", strings.Join(keys, " and "), err)
 	}
 	if err != nil { // a policy that guards the service must not stop its rollouts
 		r.Log.Error(err, "Failed to remove the acceptance of a previous revision",

@@ -12,6 +12,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
@@ -25,6 +26,7 @@ import (
 func (r *Roller) verifier() verifier.Verifier {
 	return verifier.Verifier{
 		Client: r.Client, Inspector: r.Inspector, Clock: r.Clock, StartTimeout: r.StartTimeout, Evidence: r.evidence,
+		Recorder: r.Recorder,
 	}
 }
 
@@ -65,9 +67,11 @@ func (r *Roller) SetUpRequests(mgr ctrl.Manager, sets, rollouts predicate.Predic
 	return sender.SetupWithManager(mgr, sets, rollouts)
 }
 
-// RequestsProgressed reports whether the update of a rollout brings a new result of the rollout gate's requests.
+// RequestsProgressed reports whether the update of a rollout brings a new result of the rollout gate's requests, or
+// begins a soak.
 func RequestsProgressed(before, after *v1beta1.DataPowerRollout) bool {
-	return before.Annotations[gate.RequestsAnnotation] != after.Annotations[gate.RequestsAnnotation]
+	return before.Annotations[gate.RequestsAnnotation] != after.Annotations[gate.RequestsAnnotation] ||
+		before.Annotations[datapower.SoakAnnotation] != after.Annotations[datapower.SoakAnnotation]
 }
 
 // Readable reports whether the update of a pod changes whether [Roller.Gate] can read its objects. Behind the gate the

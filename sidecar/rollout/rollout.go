@@ -138,7 +138,7 @@ func (r *Roller) Current(
 	}
 	current = &history[0]
 	unfinished := func(pod *corev1.Pod) bool {
-		isUnverified := gatewaypod.GateClosed(pod) && gatewaypod.Revision(pod) != rolloutstate.PlanOf(set).Stable
+		isUnverified := gatewaypod.AwaitsAdmission(pod) && gatewaypod.Revision(pod) != rolloutstate.PlanOf(set).Stable
 		return isUnverified || inspection.Outdated(set, pod)
 	}
 	return current, slices.ContainsFunc(pods, unfinished) || !current.Status.WorkComplete, nil
@@ -291,7 +291,8 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 	wanted.Status = statusOf(current, state, step, r.Clock.Now())
 	gateways := verifier.Gateways{Service: service, Set: state.Set, Pods: state.Pods}
 	wanted.Status.Canary = gate.Status(r.verifier().Observe(gateways, current))
-	if err := r.Upgradeable.Report(ctx, client.ObjectKeyFromObject(service).String(), wanted.Status.WorkInProgress && r.Clock.Since(current.CreationTimestamp.Time) < holdTime); err != nil {
+	isHolding := wanted.Status.WorkInProgress && holdsUpgrade(current, step, r.Clock.Now())
+	if err := r.Upgradeable.Report(ctx, client.ObjectKeyFromObject(service).String(), isHolding); err != nil {
 		return err
 	}
 	if !equality.Semantic.DeepEqual(wanted.Status, current.Status) {
@@ -303,6 +304,9 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 	if step.Stopped && (before == nil || before.Status == metav1.ConditionTrue || before.Reason != step.Reason) {
 		r.Recorder.Eventf(service, nil, corev1.EventTypeWarning, datapower.ReasonRolloutStoppedEvent, "Rollout", "%s",
 			text.OneLine(step.Message, text.MaxNote))
+	}
+	if err := r.expirePromotion(ctx, service, state.Plan); err != nil {
+		return err
 	}
 	return r.removeRetriedVerdict(ctx, current, state.Plan.Policy)
 }

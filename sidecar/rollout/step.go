@@ -41,6 +41,7 @@ func (r *Roller) Advance(
 		return false, err
 	}
 	state.ownVerdict = rolloutstate.VerdictOf(current).Under(state.Plan.Policy)
+	state.soakStep = soakStepOf(service, current, state.Plan)
 	step := Decide(state)
 	patience.Start(step.Waits...)
 	if err := r.checkSuccessor(ctx, set, step.Delete); errors.Is(err, successor.ErrRefused) {

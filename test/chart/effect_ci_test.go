@@ -32,6 +32,7 @@ var operators = map[string]bool{
 	// sidecar/rollout
 	"rolloutGate.timeoutSeconds": true, "rolloutGate.ignore[].domain": true, "rolloutGate.ignore[].class": true,
 	"rolloutGate.ignore[].name": true, "updateStrategy.rolloutHistoryLimit": true,
+	"rolloutGate.soakSeconds": true, "rolloutGate.autoPromote": true, // sidecar/gate
 	"rolloutGate.requests": true, // internal/rollout/gaterequest
 }
 

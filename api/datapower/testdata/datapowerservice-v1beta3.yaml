@@ -9,6 +9,8 @@ spec:
     - {name: sessions, domain: default, port: 16380, monitorPort: 26380, tlsSecret: peers-tls, passwordSecret: peers-password}
   rolloutGate:
     timeoutSeconds: 60
+    soakSeconds: 600
+    autoPromote: false
     ignore: [{domain: default, class: MQManager, name: "*"}]
     requests:
       - name: order

@@ -1680,6 +1680,16 @@ func (in *RolloutGate) DeepCopyInto(out *RolloutGate) {
 		*out = new(int32)
 		**out = **in
 	}
+	if in.SoakSeconds != nil {
+		in, out := &in.SoakSeconds, &out.SoakSeconds
+		*out = new(int32)
+		**out = **in
+	}
+	if in.AutoPromote != nil {
+		in, out := &in.AutoPromote, &out.AutoPromote
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Ignore != nil {
 		in, out := &in.Ignore, &out.Ignore
 		*out = make([]IgnoredObject, len(*in))

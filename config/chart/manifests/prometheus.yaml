@@ -601,6 +601,7 @@ spec:
         summary: A site change is held up
       expr: |
         max by (namespace, name, service, exported_namespace, exported_service) (datapower_operator_site_change_place)
+        unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Reconciling", reason=~"Soaking|AwaitingPromotion"}
         and on () max(datapower_operator_site_change_waiting_services) > 0
       for: 30m
       labels:
@@ -617,6 +618,7 @@ spec:
           or max by (namespace, name, exported_namespace) (datapower_operator_service_reason{condition="Reconciling"})
         )
         unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Available", reason=~"Stopped|Hibernated"}
+        unless on (namespace, name, exported_namespace) datapower_operator_service_reason{condition="Reconciling", reason=~"Soaking|AwaitingPromotion"}
         unless on (namespace, name, exported_namespace) ALERTS{
           alertname=~"DataPower(ServiceDown|ServiceError|ReleaseFailed|RolloutStopped)", alertstate="firing", kind=~"DataPowerService|"
         }
@@ -633,10 +635,10 @@ spec:
         summary: A DataPowerService has a warning that can affect clients
       expr: |
         max by (namespace, service, kind, exported_namespace, exported_service) (
-          datapower_operator_service_warning{kind=~"NotExposed|ObjectsDown"}
+          datapower_operator_service_warning{kind=~"NotExposed|ObjectsDown|PromotionOverdue"}
           or (
             datapower_operator_service_warning{kind=~"CertificateNotYetValid|Unknown"}
-            unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition=~"Stalled|Reconciling"}
+            unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition=~"Stalled|Reconciling", reason!~"Soaking|AwaitingPromotion"}
           )
         )
         unless on (namespace, service, exported_namespace, exported_service) datapower_operator_service_reason{condition="Available", reason!="GatewaysReady"}

@@ -17,6 +17,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
@@ -39,7 +40,7 @@ type Forecast struct {
 	// Restarts is the number of gateways that restart, and Gateways is the number of gateways after the change.
 	Restarts int32 `json:"restarts"`
 	Gateways int32 `json:"gateways"`
-	// Protection lists what guards the rollout: gate, extra pod, peering or manual.
+	// Protection lists what guards the rollout: gate, soak, extra pod, peering or manual.
 	Protection []string `json:"protection,omitempty"`
 	Cause      string   `json:"cause,omitempty"`
 	// WaitsFor lists what must come first: place, licence or pause.
@@ -90,6 +91,9 @@ func Of(f Facts) Forecast {
 	_, whyInterrupted := f.interruption()
 	if out.Effect == Outage && out.Gateways > 0 && whyInterrupted != "" {
 		out.Notes = append(out.Notes, whyInterrupted)
+	}
+	if soak := f.soak(); soak != "" {
+		out.Notes = append(out.Notes, soak)
 	}
 	if kept := f.lastGateway(); kept != "" {
 		out.Notes = append(out.Notes, kept+" is the only ready gateway, and restarts only after another one is ready")
@@ -194,8 +198,20 @@ func (f Facts) protection() []string {
 	policy := f.Staged.Record.Policy
 	return holding(map[string]bool{
 		"gate": policy.Gate != nil, "extra pod": policy.Surge, "manual": policy.Manual,
-		"peering": policy.Operated && f.IsMonitored,
+		"peering": policy.Operated && f.IsMonitored, "soak": f.soak() != "",
 	})
+}
+
+// soak says how long the canary of the change serves clients. It is empty if the change does not soak.
+func (f Facts) soak() string {
+	plan := rolloutrecord.Decide(f.Staged.Record, f.Staged.Observation)
+	switch {
+	case !plan.NeedsSoak(), plan.Verdict.Rejected(), f.restarts() == 0:
+		return ""
+	case plan.Policy.NeedsPromotion():
+		return "the canary soaks until you promote the change"
+	}
+	return "the canary soaks for " + plan.Policy.SoakTime().String()
 }
 
 func (f Facts) waits() []string {

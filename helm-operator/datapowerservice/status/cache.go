@@ -2,6 +2,7 @@ package status
 
 import (
 	"encoding/json"
+	"maps"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -71,10 +72,9 @@ func Slim(object any) (any, error) {
 		o.Annotations = map[string]string{
 			datapower.RevisionAnnotation: o.Annotations[datapower.RevisionAnnotation],
 			datapower.VerdictAnnotation:  o.Annotations[datapower.VerdictAnnotation],
+			datapower.SoakAnnotation:     o.Annotations[datapower.SoakAnnotation],
 		}
-		if len(o.Annotations[datapower.VerdictAnnotation]) > maxVerdict {
-			delete(o.Annotations, datapower.VerdictAnnotation)
-		}
+		maps.DeleteFunc(o.Annotations, func(_, value string) bool { return len(value) > maxVerdict })
 		o.Status.Gateways = nil
 	case *corev1.PersistentVolumeClaim:
 		claims.Slim(o)

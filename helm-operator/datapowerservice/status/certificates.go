@@ -30,12 +30,13 @@ func certificatesOf(in Input) []certificate.Use {
 
 // certificateWarnings names the certificates that have expired, expire soon or are not yet valid.
 func certificateWarnings(in Input) (warnings problems) {
+	isWithheld := planOf(in).HoldsChange() && !isSoaking(in)
 	byExpiry := func(a, b certificate.Use) int { return cmp.Compare(a.NotAfter, b.NotAfter) }
 	for _, use := range slices.SortedStableFunc(slices.Values(certificatesOf(in)), byExpiry) {
 		found := problem{severity: severityWarning, cause: use.Problem(in.Now), place: use.Place}
 		isNew := in.Record.Stable != nil && !slices.Contains(in.Record.Stable.Certificates, use)
 		switch found.kind = datapower.WarningCertificateExpiring; {
-		case isNew && planOf(in).HoldsChange(): // No client gets this certificate, so the alert is not critical.
+		case isNew && isWithheld: // No client gets this certificate, so the alert is not critical.
 			found.kind = datapower.WarningConfiguration
 		case use.IsExpired(in.Now):
 			found.kind = datapower.WarningCertificateExpired
@@ -63,8 +64,17 @@ func certificateRequeue(in Input) (requeue time.Duration) {
 
 // waitingSecrets names the changed Secrets of a rejected or blocked change. A renewal joins such a change silently.
 func waitingSecrets(in Input) []string {
-	if in.Record.Stable == nil || !planOf(in).Verdict.Rejected() {
+	names := changedSecrets(in)
+	if names == "" || !planOf(in).Verdict.Rejected() {
 		return nil
+	}
+	return []string{"the new content of Secret " + names + " reaches no gateway while the rollout is stopped"}
+}
+
+// changedSecrets names the Secrets whose content differs between the stable and the desired revision, or returns "".
+func changedSecrets(in Input) string {
+	if in.Record.Stable == nil {
+		return ""
 	}
 	var changed []string
 	for name, hash := range in.Record.Desired.Secrets {
@@ -73,12 +83,12 @@ func waitingSecrets(in Input) []string {
 		}
 	}
 	if len(changed) == 0 {
-		return nil
+		return ""
 	}
 	slices.Sort(changed)
 	names := quoted(changed[:min(len(changed), maxNamed)])
 	if more := len(changed) - maxNamed; more > 0 {
 		names += fmt.Sprintf(" and %d more", more)
 	}
-	return []string{"the new content of Secret " + names + " reaches no gateway while the rollout is stopped"}
+	return names
 }

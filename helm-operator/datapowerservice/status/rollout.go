@@ -80,6 +80,8 @@ func rolloutOf(in Input) rollout {
 		isUnfinished := in.Record.HasCandidate() || set.Status.CurrentRevision != set.Status.UpdateRevision
 		isDue := target == desired && written.State != rolloutstate.Waiting
 		return rollout{updating: isUnfinished && isDue, message: message}
+	case isSoaking(in), written.State == rolloutstate.Verifying && written.NeedsSoak(): // The only gateway soaks.
+		return rollout{changing: true, updating: true, message: message + ", the change is not promoted yet"}
 	case set.Status.UpdatedReplicas < target && readyPods(in) < desired:
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: %d/%d", readyPods(in), desired)}
 	case set.Status.UpdatedReplicas < target:

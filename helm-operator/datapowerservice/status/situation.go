@@ -66,6 +66,7 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 	lasting := faults.where(func(p problem) bool { return !isRunning || !p.outdated })
 	hasFailedPod := slices.ContainsFunc(lasting, func(p problem) bool { return p.place != "" })
 	isHeldUp := len(stop) > 0 || (r.updating && hasFailedPod && len(pause) == 0)
+	showsStep := pending != explanation{} && r.step != nil && len(found.with(severityWaiting)) == 0
 	switch {
 	case len(stop) > 0 && lasting.first().isCryptoError(): // That error does not explain the stop.
 		return updateFailed, explanation{stop[0].reason, stop[0].cause}
@@ -83,7 +84,9 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 		return converging, pause.explain()
 	case len(faults) > 0:
 		return recovering, pending
-	case pending != explanation{} && r.step != nil && len(found.with(severityWaiting)) == 0:
+	case showsStep && datapower.IsSoakReason(r.step.Reason): // Alerts and Argo CD recognise a soak by this reason.
+		return converging, explanation{r.step.Reason, r.step.Message}
+	case showsStep:
 		return converging, explanation{pending.reason, r.step.Message}
 	case pending != explanation{}:
 		return converging, pending
@@ -102,6 +105,8 @@ func plannedState(in Input, r rollout, found problems) rolloutstate.State {
 	switch plan := planOf(in); {
 	case in.StatefulSet == nil:
 		return ""
+	case isSoaking(in):
+		return rolloutstate.Soaking
 	case plan.HoldsChange(), plan.AwaitsVerdict(), plan.Verdict.Rejected():
 		return plan.ShownState()
 	case r.partitioned, len(found.with(severityPaused)) > 0:

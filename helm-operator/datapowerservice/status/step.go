@@ -51,6 +51,9 @@ func stepOf(in Input, r rollout) *v1beta3.Step {
 	case !r.updating:
 		return nil
 	}
+	if datapower.IsSoakReason(step.Reason) {
+		step.Message = withoutTraffic(in, step.Message)
+	}
 	if !plan.AwaitsVerdict() {
 		count := fmt.Sprintf("updated %d/%d", updatedGateways(in), desiredReplicas(in.StatefulSet))
 		step.Message = strings.TrimSuffix(count+", "+step.Message, ", ")

@@ -75,8 +75,12 @@ func (o Observation) failsToStart(p rolloutstate.Pod) bool {
 	return isStarting && p.HasProblem && !o.Now.Before(p.FailsAt)
 }
 
+// anyServes reports whether an admitted pod of the revision is ready. A soaking canary proves nothing, also in the
+// moment after a failed check has closed its readiness gate.
 func (o Observation) anyServes(revision string) bool {
-	return slices.ContainsFunc(o.Pods, func(pod rolloutstate.Pod) bool { return pod.Runs(revision) && pod.Ready })
+	return slices.ContainsFunc(o.Pods, func(pod rolloutstate.Pod) bool {
+		return pod.Runs(revision) && pod.Ready && !pod.Soaks && !pod.GateClosed
+	})
 }
 
 // anyHas reports whether a pod was created from the revision. The pod may be terminating.

@@ -10,7 +10,7 @@
 // A revision is a pod template. The desired revision is rendered from the last valid spec and inputs. The stable
 // revision is the newest one that was promoted: it passed the rollout gate, the user accepted it, or, without a gate,
 // all pods ran it. The desired revision is the candidate while it differs from the stable one. The canary is the one
-// pod that runs a candidate for the gate. The canary gets no traffic.
+// pod that runs a candidate for the gate. The canary gets traffic only during a soak.
 //
 // # The protocol
 //
@@ -41,6 +41,13 @@
 // gateways with an expired certificate. Without a gate, every added mistake blocks the candidate, and the StatefulSet
 // keeps the stable template. Any other change then goes straight to Progressing. With or without a gate, a change is
 // not even recorded if it adds a key that does not match its certificate.
+//
+// # The soak
+//
+// If [Plan.NeedsSoak] is true, step 4 has a last part. The sidecar stores a [Soak] on the DataPowerRollout, and opens
+// the canary's readiness gate with the reason Soaking. The verdict follows at [Plan.SoakEnd]. The plan stays Verifying
+// meanwhile, so every other pod still starts from the stable revision, and a ready pod does not prove a promotion.
+// [Pod.MayBeDiscarded] says when a rejected or superseded canary goes.
 //
 // # The last gateway
 //

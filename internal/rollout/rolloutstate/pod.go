@@ -20,6 +20,8 @@ type Pod struct {
 	Ready, Terminating bool
 	// GateClosed is true if the pod waits for its readiness gate.
 	GateClosed bool
+	// Soaks is true if the readiness gate is open, although the pod's revision was not promoted.
+	Soaks bool
 	// GateReason and GateMessage say why the readiness gate is closed.
 	GateReason, GateMessage string
 	// Unscheduled is true if the scheduler has found no node for the pod.
@@ -47,7 +49,7 @@ func PodOf(pod *corev1.Pod) Pod {
 		failsAt = problems[0].FailsAt
 	}
 	return Pod{
-		HasProblem: len(problems) > 0, FailsAt: failsAt,
+		HasProblem: len(problems) > 0, FailsAt: failsAt, Soaks: gatewaypod.Soaks(pod),
 		Name: pod.Name, Revision: pod.Labels[appsv1.ControllerRevisionHashLabelKey],
 		Ready: ready, Terminating: pod.DeletionTimestamp != nil, GateClosed: gatewaypod.GateClosed(pod),
 		AwaitsData: gatewaypod.AwaitsData(pod), Started: started, GateReason: gate.Reason, GateMessage: gate.Message,

@@ -18,6 +18,8 @@ type Verdict struct {
 	Passed bool `json:"passed,omitempty"`
 	// ObjectsUp is true if the last reading of the canary's objects succeeded, and found nothing.
 	ObjectsUp bool `json:"objectsUp,omitempty"`
+	// SoakEnded is the Unix time at which the revision has passed after a soak. It is 0 without a soak.
+	SoakEnded int64 `json:"soakEnded,omitempty"`
 	// Reason and Message explain a rejection.
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`

@@ -77,6 +77,7 @@ var Annotations = map[string]Class{
 
 	datapower.RegenerateSecretsAnnotation: Revision,
 	datapower.RetryRolloutAnnotation:      Operation,
+	datapower.PromoteRevisionAnnotation:   Operation,
 }
 
 // withoutPodEffect are the settings outside of the class [Operation] that never change the pod template.

@@ -25,6 +25,15 @@ func GateClosed(pod *corev1.Pod) bool {
 		Condition(pod, gate.ConditionType).Status != corev1.ConditionTrue
 }
 
+// Soaks reports whether the rollout gate lets clients reach a pod before the pod's revision is promoted.
+func Soaks(pod *corev1.Pod) bool {
+	gate := Condition(pod, datapower.PodConditionRolloutGate)
+	return pod.DeletionTimestamp == nil && gate.Reason == datapower.ReasonSoaking
+}
+
+// AwaitsAdmission reports whether the rollout gate has yet to admit a pod for good.
+func AwaitsAdmission(pod *corev1.Pod) bool { return GateClosed(pod) || Soaks(pod) }
+
 // ContainersReady reports whether all containers of a pod are ready. A readiness gate may still keep traffic away.
 func ContainersReady(pod *corev1.Pod) bool {
 	return Condition(pod, corev1.ContainersReady).Status == corev1.ConditionTrue

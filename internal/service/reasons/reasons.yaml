@@ -39,6 +39,7 @@ steps:
   installKind: Install the CustomResourceDefinition that the message names.
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
   migrate: "Move the gateways to this operator: kubectl datapower migrate NAME"
+  promote: "Promote the change: kubectl datapower rollout promote NAME"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.
@@ -64,6 +65,9 @@ service:
     meaning: The operator has seen the resource.
   Admitted:
     meaning: The rollout gate lets the pod get traffic.
+  AwaitingPromotion:
+    meaning: The canary serves clients until you promote the change.
+    next: [promote, undo]
   BadAnswer:
     meaning: The operator cannot interpret the gateway's response.
     next: [correctPeering]
@@ -365,6 +369,8 @@ service:
   ServiceNotFound:
     meaning: The namespace has no DataPowerService with the name that the resource refers to.
     next: [createService]
+  Soaking:
+    meaning: The canary serves clients before the other gateways are replaced.
   SpecNotDeployed:
     meaning: The operator has not applied the newest spec yet.
   SplitBrain:
@@ -485,9 +491,15 @@ warnings:
   PeeringUnhealthy:
     meaning: The monitor has found a problem with a peering.
     next: [correctPeering]
+  PromotionOverdue:
+    meaning: A soak has waited for a person for more than a day.
+    next: [promote, undo]
   ReconciliationPaused:
     meaning: An annotation keeps the operator from changing the service's objects.
     next: [endPause]
+  RenewalWaits:
+    meaning: The old gateways get a renewed Secret only after the soak.
+    next: [promote, undo]
   RolloutPaused:
     meaning: An annotation pauses the rollouts.
     next: [resume]

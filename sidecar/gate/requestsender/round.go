@@ -33,10 +33,23 @@ type attempt struct {
 
 func (a attempt) wasNotSent() bool { return a.result.Outcome == gaterequest.NotSent }
 
+func (a attempt) hasSameRequest(other attempt) bool { return a.result.Name == other.result.Name }
+
+func requestsIn(attempts []attempt) []gaterequest.Request {
+	requests := make([]gaterequest.Request, 0, len(attempts))
+	for _, one := range attempts {
+		requests = append(requests, one.request)
+	}
+	return requests
+}
+
 // round sends the planned requests to the canary, and returns the new state of the check. After the gate's timeout, it
 // also sends the requests that have failed to an old gateway.
 func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	check := j.check
+	if j.soak.HasBegun() && gatewaypod.Lost(j.canary) { // Earlier failures may be due to the node too.
+		return gate.RequestCheck{Subject: check.Subject, Run: check.Run, State: gate.RequestsPending}, nil
+	}
 	live := &notingReader{Reader: s.Live}
 	specs, err := s.planned(ctx, live, j)
 	requests := gaterequest.Prepare(ctx, gaterequest.SecretsIn(live, j.Service.Namespace), specs)
@@ -52,6 +65,10 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 			return check, err
 		}
 	}
+	failed, err = s.withoutSharedFailures(ctx, j, failed)
+	if err != nil {
+		return check, err
+	}
 	var exchanges []gaterequest.Exchange
 	check.Problems, exchanges = describe(failed)
 	s.Evidence.Remember(client.ObjectKeyFromObject(j.Service), check.Subject, exchanges)
@@ -62,6 +79,7 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	case len(failed) == 0:
 		check.State = gate.RequestsPassed
 		check.Message = ""
+		check.IsAfterSoak = j.IsSoakOver(j.soak)
 		return check, nil
 	case check.State == gate.RequestsFailed:
 		check.Message, check.Comparison = s.compare(ctx, j, failed)
@@ -72,6 +90,18 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 		check.Since = s.Clock.Now()
 	}
 	return check, nil
+}
+
+// withoutSharedFailures drops the failures of a soaking canary that an old gateway has too, as during an outage of the
+// backend. Before the soak, every failure counts.
+func (s *Sender) withoutSharedFailures(ctx context.Context, j job, failed []attempt) ([]attempt, error) {
+	old := gate.OldGateways(j.Set, j.Pods)
+	if !j.soak.HasBegun() || len(failed) == 0 || len(old) == 0 {
+		return failed, nil
+	}
+	failedOnOld, err := s.send(ctx, old[0], requestsIn(failed))
+	isShared := func(one attempt) bool { return slices.ContainsFunc(failedOnOld, one.hasSameRequest) }
+	return slices.DeleteFunc(failed, isShared), err
 }
 
 // notingReader remembers the first read that has failed. An absent object is no failure of the API server.
@@ -164,18 +194,13 @@ func (s *Sender) compare(ctx context.Context, j job, failed []attempt) (message,
 	if len(old) == 0 || len(failed) == 0 {
 		return first, ""
 	}
-	requests := make([]gaterequest.Request, 0, len(failed))
-	for _, one := range failed {
-		requests = append(requests, one.request)
-	}
-	failedOnOld, err := s.send(ctx, old[0], requests)
+	failedOnOld, err := s.send(ctx, old[0], requestsIn(failed))
 	if err != nil {
 		return first, "" // The canary's results are enough for a verdict.
 	}
 	gateway := "the old gateway in pod " + old[0].Name
 	for _, one := range failed {
-		sameRequest := func(other attempt) bool { return other.result.Name == one.result.Name }
-		if !slices.ContainsFunc(failedOnOld, sameRequest) {
+		if !slices.ContainsFunc(failedOnOld, one.hasSameRequest) {
 			return one.result.Message(), gateway + " passes the request"
 		}
 	}

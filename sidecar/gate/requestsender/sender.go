@@ -37,8 +37,8 @@ import (
 const (
 	// controllerName is the name of the [Sender] in metrics and logs.
 	controllerName = "gaterequests"
-	// roundTimeout limits a round, which waits for the canary twice and for an old gateway once.
-	roundTimeout = (requiredPasses+1)*gaterequest.MaxTimeout + 30*time.Second
+	// roundTimeout limits a round, which waits at most twice for the canary, and twice for an old gateway.
+	roundTimeout = (requiredPasses+2)*gaterequest.MaxTimeout + 30*time.Second
 )
 
 // Sender is a controller with its own workers, so a gateway that hangs delays no monitor, not even the failover of its
@@ -56,11 +56,12 @@ type Sender struct {
 	turns turns
 }
 
-// job is a canary that has yet to pass its requests. The observation has the stored spec of the service.
+// job is a canary that has yet to pass its requests, or that soaks. The observation has the stored spec of the service.
 type job struct {
 	gate.Observation
 	canary *corev1.Pod
 	check  gate.RequestCheck
+	soak   rolloutstate.Soak
 }
 
 // SetupWithManager adds the controller. The predicates select the updates of StatefulSets and DataPowerRollouts that
@@ -69,10 +70,11 @@ func (s *Sender) SetupWithManager(mgr ctrl.Manager, sets, rollouts predicate.Pre
 	ownerOf := func(owner client.Object) handler.EventHandler {
 		return handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), owner)
 	}
+	// An annotation can end a soak.
+	settings := predicate.Or(predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{})
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
-		Watches(&v1beta3.DataPowerService{}, &handler.EnqueueRequestForObject{},
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1beta3.DataPowerService{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(settings)).
 		Watches(&appsv1.StatefulSet{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(sets)).
 		Watches(&v1beta1.DataPowerRollout{}, ownerOf(&v1beta3.DataPowerService{}), builder.WithPredicates(rollouts)).
 		Watches(&corev1.Pod{}, ownerOf(&appsv1.StatefulSet{})).
@@ -107,6 +109,9 @@ func (s *Sender) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, 
 	if err != nil && !errors.Is(err, gatewaypod.ErrGone) {
 		return ctrl.Result{}, err
 	}
+	if err == nil && j.soak.HasBegun() && check.State == gate.RequestsPassed {
+		return ctrl.Result{RequeueAfter: j.UntilSoakCheck(j.soak)}, nil
+	}
 	return ctrl.Result{RequeueAfter: RoundPause}, nil
 }
 
@@ -136,9 +141,8 @@ func (s *Sender) find(ctx context.Context, key types.NamespacedName) (*job, erro
 	if !o.IsOnTrial() || canary == nil || !gatewaypod.ContainersReady(canary) {
 		return nil, nil
 	}
-	check := o.RequestCheckOf(canary)
-	if check.IsDecided() {
+	if !o.NeedsRequests(canary) {
 		return nil, nil
 	}
-	return &job{Observation: o, canary: canary, check: check}, nil
+	return &job{Observation: o, canary: canary, check: o.RequestCheckOf(canary), soak: o.SoakOf(canary)}, nil
 }

@@ -71,7 +71,7 @@ func (v Verifier) read(ctx context.Context, g Gateways, pod *corev1.Pod, only []
 	declared := &declaredObjects{domains: g.Service.Spec.Domains}
 	declared.inputs = func() (*revision.Snapshot, error) { return v.inputs(ctx, pod) }
 	found := readObjects(ctx, g, pod, objectstatus.Check{Only: only, Declared: declared.has})
-	if isFailedRequest(declared.failure) && len(found.down) > 0 && gatewaypod.GateClosed(pod) {
+	if isFailedRequest(declared.failure) && len(found.down) > 0 && gatewaypod.AwaitsAdmission(pod) {
 		// The objects may count as down only because of that failure.
 		found.problem = peering.Problem{
 			Reason: datapower.ReasonClusterError, Message: declared.failure.Error(), IsClusterError: true,
@@ -89,7 +89,7 @@ func isFailedRequest(err error) bool {
 
 // readObjects completes and runs a check of the gateway in a pod.
 func readObjects(ctx context.Context, g Gateways, pod *corev1.Pod, check objectstatus.Check) reading {
-	isHeld := gatewaypod.GateClosed(pod)
+	isHeld := gatewaypod.AwaitsAdmission(pod)
 	updated, problem := g.Connect(ctx, pod)
 	if problem.Reason != "" {
 		return reading{problem: problem, workedBefore: isHeld && wasManageable(ctx, g)}
@@ -116,7 +116,7 @@ func readObjects(ctx context.Context, g Gateways, pod *corev1.Pod, check objects
 }
 
 // compare runs a check against one old gateway. isUsable is false if the caller should try another old gateway. isHeld
-// is true if the updated gateway waits for its readiness gate.
+// is true if the updated gateway waits for its admission.
 func compare(
 	ctx context.Context, g Gateways, check objectstatus.Check, updated *gateway.Client, old *corev1.Pod, isHeld bool,
 ) (found reading, isUsable bool) {

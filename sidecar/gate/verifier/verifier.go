@@ -13,6 +13,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -33,6 +34,7 @@ type Verifier struct {
 	// Inspector has the reader that bypasses the cache.
 	Inspector *inspection.Inspector
 	Clock     clock.PassiveClock
+	Recorder  events.EventRecorder
 	// StartTimeout is [gate.Observation.StartTimeout].
 	StartTimeout time.Duration
 	// Evidence may be nil.
@@ -94,6 +96,11 @@ func (v Verifier) Verify(
 	}
 	_, err = v.act(ctx, o, decision)
 	return decision.Wait, err
+}
+
+// Rest is [gate.Rest]. It costs no request.
+func (v Verifier) Rest(g Gateways, current *v1beta1.DataPowerRollout, memory *Memory) time.Duration {
+	return gate.Rest(v.Observe(g, current), memory.gate)
 }
 
 // RejectLostCanary stores a rejection if a failing canary has disappeared. Call it before replacing a pod, and go on

@@ -37,6 +37,9 @@ import (
 // ErrUsage is returned for an invalid command line.
 var ErrUsage = errors.New("wrong usage")
 
+// ErrSoaking is returned when a command does not wait for the end of a soak. The change has not failed.
+var ErrSoaking = errors.New("the change is still soaking")
+
 // ErrNotConfirmed is returned when the user does not confirm a change.
 var ErrNotConfirmed = errors.New("not confirmed, nothing was changed")
 

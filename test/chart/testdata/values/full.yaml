@@ -67,6 +67,8 @@ peering:
     passwordSecret: peers
 rolloutGate:
   timeoutSeconds: 60
+  soakSeconds: 600
+  autoPromote: false
   requests:
     - name: order
       port: 8443

@@ -145,6 +145,8 @@ func stateOf(r revisions.Revisions, rollout *v1beta1.DataPowerRollout) (rollouts
 		return rolloutstate.Stable, explanation{}
 	case rollout.Name == desired && plan.Verdict.Rejected():
 		return plan.State, explanation{plan.Verdict.Reason, plan.Verdict.Message}
+	case rollout.Name == desired && soakingRollout(r) != nil:
+		return rolloutstate.Soaking, waitsFor(rollout)
 	case rollout.Name == desired && plan.HasState():
 		return plan.ShownState(), waitsFor(rollout)
 	case verdict.Rejected() && !rollout.Status.WorkComplete: // The rollout of an accepted revision can complete.

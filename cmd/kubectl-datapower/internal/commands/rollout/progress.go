@@ -33,11 +33,12 @@ const (
 	stateStopped
 	stateComplete
 	statePartial // The rollout has done what the spec permits, but pods of another operator remain.
+	stateSoaking // The canary serves clients, and the command does not wait for the end.
 )
 
 // String calls a paused rollout stopped too. Only the reason and the exit code differ.
 func (s state) String() string {
-	return [...]string{"in progress", "stopped", "stopped", "complete", "paused"}[s]
+	return [...]string{"in progress", "stopped", "stopped", "complete", "paused", "soaking"}[s]
 }
 
 // progress says how far a rollout is.

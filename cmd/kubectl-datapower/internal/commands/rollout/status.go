@@ -68,6 +68,8 @@ func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name
 		}
 	}
 	switch {
+	case p.state == stateSoaking:
+		return soakError(p)
 	case p.state == stateStopped, p.state == statePaused && f.watch:
 		return stopError(ctx, c, p)
 	case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
@@ -119,7 +121,7 @@ func followRollout(
 			watched = checkOf(plan)
 		}
 		isFinal := last.state == stateComplete || last.state == statePartial || last.rejects(watched)
-		isDone := !watch || isFinal || stopped == stoppedReadings
+		isDone := !watch || isFinal || last.state == stateSoaking || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
 		}
@@ -157,7 +159,7 @@ func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteCha
 	if err != nil {
 		return reading{}, err
 	}
-	p := progressOf(r)
+	p := withLongSoak(ctx, r, progressOf(r))
 	if ignoreSiteChange && p.awaitsOnlySite {
 		p = completed(r)
 	}

@@ -35,6 +35,7 @@ type ProblemView struct {
 // normalProgress has the reasons of a service that is only starting or updating its pods.
 var normalProgress = []string{
 	datapower.ReasonStatefulSetNotReady, datapower.ReasonStatefulSetChanging, datapower.ReasonSpecNotDeployed,
+	datapower.ReasonSoaking, datapower.ReasonAwaitingPromotion,
 }
 
 // diagnose lists each problem that the operator reports once. It also returns the messages that the list covers.

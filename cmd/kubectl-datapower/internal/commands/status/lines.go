@@ -119,6 +119,14 @@ func rolloutLines(s Screen) []line {
 		step.deadline = ptr.Deref(s.Canary, v1beta3.Canary{}).Deadline
 		lines = append(lines, step)
 	}
+	if s.Step != nil && s.Step.Reason == datapower.ReasonAwaitingPromotion {
+		steps := stepFor(s, ProblemView{Reason: s.Step.Reason}, false)
+		message, _, _ := strings.Cut(s.Step.Message, ": run kubectl ") // The next steps have the commands.
+		lines[len(lines)-1] = newLine("Step", yellow, message)
+		for step := range strings.SplitSeq(steps, reasons.Separator) { // Each command ends a line.
+			lines = append(lines, newLine("Next step", 0, step))
+		}
+	}
 	if s.looksFine() && s.canBeTested() {
 		lines = append(lines, newLine("Responses", 0, "not checked: run "+testCommand(s)))
 	}

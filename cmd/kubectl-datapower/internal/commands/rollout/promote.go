@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+)
+
+// ErrNotPromotable is returned when no canary soaks.
+var ErrNotPromotable = errors.New("nothing to promote")
+
+func newPromote(o cli.Options) *cobra.Command {
+	const short = "End the soak of a change, so that the other gateways are replaced"
+	return o.Command("promote NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
+		r, err := revisions.Read(ctx, c, name)
+		if err != nil {
+			return err
+		}
+		soaking := soakingRollout(r)
+		if soaking == nil {
+			p := progressOf(r)
+			return fmt.Errorf("%w, because no canary soaks: the rollout is %s: %s",
+				ErrNotPromotable, p.state, cli.OneLine(p.reason))
+		}
+		if err := c.Annotate(ctx, r.Service, datapower.PromoteRevisionAnnotation, soaking.Name); err != nil {
+			return err
+		}
+		fmt.Fprintf(o.Out, "Revision %d of %s/%s is promoted if its canary passes a last check. %s\n",
+			rolloutstate.Number(soaking), c.Namespace, name, revisions.NextStep(r.Service))
+		return nil
+	})
+}
+
+// soakingRollout returns the rollout whose canary serves clients, or nil. A newer spec may still be undeployed.
+func soakingRollout(r revisions.Revisions) *v1beta1.DataPowerRollout {
+	plan := rolloutstate.PlanOf(r.Set)
+	if len(r.Rollouts) == 0 || r.Rollouts[0].Name != plan.Desired || plan.State != rolloutstate.Verifying {
+		return nil
+	}
+	newest := &r.Rollouts[0]
+	hasVerdict := rolloutstate.VerdictOf(newest).Under(plan.Policy) != rolloutstate.Verdict{}
+	if hasVerdict || !datapower.IsSoakReason(waitsFor(newest).reason) {
+		return nil
+	}
+	return newest
+}
+
+// withLongSoak ends the wait for a soak that needs a person, or that outlasts the deadline of the context.
+func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progress {
+	soaking := soakingRollout(r)
+	if p.state != stateInProgress || soaking == nil || !r.Applied() {
+		return p
+	}
+	plan, soak := rolloutstate.PlanOf(r.Set), rolloutstate.SoakOf(soaking)
+	end, isKnown := plan.SoakEnd(soak, r.Service)
+	deadline, hasDeadline := ctx.Deadline()
+	isTooLong := hasDeadline && end.After(deadline)
+	if isKnown && !isTooLong {
+		return p
+	}
+	reason, message := plan.DescribeSoak(soak, r.Service)
+	if step := r.Service.Status.Step; step != nil && step.Reason == reason { // The step may say more.
+		message = step.Message
+	}
+	p.state, p.stopName, p.reason = stateSoaking, reason, cli.Explain(reason, message)
+	return p
+}
+
+// soakError ends with the command that continues the rollout.
+func soakError(r reading) error {
+	promote := rolloutstate.Command("promote", r.Service)
+	if r.stopName == datapower.ReasonAwaitingPromotion {
+		return fmt.Errorf("%w, and waits for you: to continue, run %s", cli.ErrSoaking, promote)
+	}
+	return fmt.Errorf("%w, and the soak outlasts --timeout: wait for its end, or run %s", cli.ErrSoaking, promote)
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"time"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+)
+
+// promotionPatience is how long a soak may wait for a person without a warning.
+const promotionPatience = 24 * time.Hour
+
+// isSoaking reports whether the rollout gate lets clients reach the canary.
+func isSoaking(in Input) bool {
+	pods := make([]rolloutstate.Pod, len(in.Pods))
+	for i := range in.Pods {
+		pods[i] = rolloutstate.PodOf(&in.Pods[i])
+	}
+	return planOf(in).IsSoaking(pods)
+}
+
+// soakProblems names the Secrets that wait for the end of the soak, and a promotion that is overdue.
+func soakProblems(in Input) (found problems) {
+	if !isSoaking(in) {
+		return nil
+	}
+	plan := planOf(in)
+	soak := rolloutstate.SoakOf(unfinishedRollout(in, plan))
+	reason, message := plan.DescribeSoak(soak, in.Service)
+	if soak.HasBegun() && reason == datapower.ReasonAwaitingPromotion {
+		found = problems{{
+			severity: severityWarning, kind: datapower.WarningPromotionOverdue,
+			cause:   "the change has waited for more than a day: " + message,
+			mayPass: true, waitUntil: soak.Since.Add(promotionPatience),
+		}}
+	}
+	if names := changedSecrets(in); names != "" {
+		message := "the new content of Secret " + names + " reaches only the canary until the soak ends"
+		found = append(found, warn(datapower.WarningRenewalWaits, message)...)
+	}
+	return found
+}
+
+// withoutTraffic adds to the step of a soak that the client Service does not select the canary, if that is the case.
+func withoutTraffic(in Input, message string) string {
+	deployed := in.Record.Arranged
+	if deployed == nil || deployed.IsNarrowed || deployed.Selected == "" || deployed.Selected == planOf(in).Desired {
+		return message
+	}
+	return "the canary gets no traffic, because its ports differ; " + message
+}
