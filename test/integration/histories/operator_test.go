@@ -143,9 +143,14 @@ func (p *program) ready() bool {
 // rollout runs a command of the plugin, and reports whether it succeeded. The plugin may refuse, for example if there
 // is nothing to undo.
 func (r *run) rollout(command string, flags ...string) bool {
+	return r.plugin(append([]string{command, "gw", "--yes"}, flags...)...)
+}
+
+// plugin is [run.rollout] for a command that asks for no confirmation.
+func (r *run) plugin(words ...string) bool {
 	plugin := filepath.Join(env.NeedPrograms(r), "kubectl-datapower")
-	args := []string{"--kubeconfig", r.Kubeconfig, "-n", r.Namespace, "rollout", command, "gw", "--yes"}
-	output, err := exec.CommandContext(r.Context(), plugin, append(args, flags...)...).CombinedOutput()
+	args := []string{"--kubeconfig", r.Kubeconfig, "-n", r.Namespace, "rollout"}
+	output, err := exec.CommandContext(r.Context(), plugin, append(args, words...)...).CombinedOutput()
 	r.note("the plugin says: %s", lastLine(string(output)))
 	return err == nil
 }

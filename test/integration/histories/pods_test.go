@@ -102,6 +102,7 @@ func (r *run) observePod(pod *corev1.Pod, s sighting) {
 		r.checker.PodCreated(ordinal, version)
 		r.checker.PodPulls(ordinal, namesOf(pod.Spec.ImagePullSecrets))
 	}
+	r.observeGate(ordinal, r.pods.running[ordinal], pod)
 	r.pods.running[ordinal] = pod
 	r.pods.ready[pod.UID] = slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue

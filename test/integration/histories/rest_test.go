@@ -53,6 +53,7 @@ func (r *run) inspect() histories.Rest {
 	}
 	r.checkPreserved()
 	rest := histories.Rest{Explained: r.explained(), IsHindered: r.wishes.hibernated || r.lacksRoom}
+	rest.IsVerifying = r.isVerifying()
 	rest.WithOtherFiles = r.podsWithOtherFiles()
 	for _, kind := range []string{"v1 ConfigMap", "v1 Secret"} {
 		objects := 0

@@ -94,6 +94,7 @@ func (w *world) play(t *testing.T, h histories.History) (found []histories.Viola
 		programs: map[string]*program{}, filesOfPods: map[string]map[string]string{}, site: h.Shape.FirstSite(),
 	}
 	r.checker.LintFindsFlaws()
+	r.checker.SoakLasts(soakTime)
 	if h.Shape.NodePorts {
 		r.nodePortBase = w.reserveNodePorts()
 	}
@@ -114,7 +115,8 @@ func (r *run) play() {
 	}
 	require.True(r, r.checker.Converged(), "the service of the history %s did not start: %q", r.history, r.trace)
 	if r.history.Shape.Gate {
-		r.Patch("dp/gw", toJSON(map[string]any{"spec": map[string]any{"rolloutGate": gate}})) // See firstGate.
+		settings := gateOf(r.history.Shape) // See firstGate.
+		r.Patch("dp/gw", toJSON(map[string]any{"spec": map[string]any{"rolloutGate": settings}}))
 		r.readWishes()
 	}
 	r.wait(histories.UntilQuiet)
@@ -152,6 +154,7 @@ func (r *run) recover() {
 			r.act(histories.Event{Kind: r.checker.Remedy(), Wait: histories.NoWait})
 		}
 	}
+	r.finishSoaks()
 	limit := patience
 	if r.history.Shape.Peering {
 		limit += admissionWait
@@ -211,7 +214,7 @@ func (r *run) pass(d time.Duration) {
 func (r *run) quiet() bool {
 	verdictIsDue := r.pods.hasUnreadyPod() && r.world.now()-r.lastPodChange < gateTimeout+grace
 	starting := r.disturbed && len(r.programs) == 2
-	return r.idleFor(grace) && !verdictIsDue && !starting && !r.checker.Suspects()
+	return r.idleFor(grace) && !verdictIsDue && !starting && !r.checker.Suspects() && !r.soakEndsByItself()
 }
 
 func (r *run) idleFor(d time.Duration) bool { return r.world.now()-r.lastActivity >= d }

@@ -25,6 +25,10 @@ type odds struct {
 
 // allOdds makes a history get into trouble early, and then meet a second event before the correction.
 var allOdds = []odds{
+	{kind: Promote},
+	{kind: CrashCanary},
+	{kind: ShortFault},
+	{kind: LastingFault},
 	{kind: GoodSpec, calm: 5, troubled: 2},
 	{kind: Field, calm: 30, troubled: 12},
 	{kind: GoodFile, calm: 5, troubled: 2},
@@ -115,7 +119,7 @@ func Kinds() []Kind {
 	return kinds
 }
 
-// Generate draws a history of four to seven events. The same seed always gives the same history.
+// Generate draws a history of four to seven events, and those of a soak. A seed always gives the same history.
 func Generate(seed uint64) History {
 	g := generator{random: rand.New(rand.NewPCG(seed, 0)), inForce: map[Kind]bool{}}
 	h := History{Shape: g.shape()}
@@ -132,7 +136,7 @@ func Generate(seed uint64) History {
 	for range 4 + g.random.IntN(4) {
 		h.Events = append(h.Events, g.event())
 	}
-	return h
+	return withSoak(h, seed)
 }
 
 // generator remembers enough of the events so far to draw one that is likely to have an effect.

@@ -56,6 +56,8 @@ type Shape struct {
 	SiteGate bool
 	// NodePorts means that each entry of an exposed service has a node port.
 	NodePorts bool
+	// Soak means that the gate has soakSeconds, and Supervised that it has autoPromote: false. Both need Gate.
+	Soak, Supervised bool
 	// Partition is the partition of the manual update mode. With 0, the mode is automatic.
 	Partition int
 }
@@ -360,5 +362,6 @@ func (h History) MayNeedRetry() bool {
 		return slices.ContainsFunc(h.Events, func(e Event) bool { return e.Kind == kind })
 	}
 	mayHaveAcceptedMistake := has(BadValues) && has(Accept)
-	return has(NoRoom) || has(GateValueOff) || mayHaveAcceptedMistake
+	mayHaveFailedInSoak := slices.ContainsFunc(h.Events, Event.harmsCanary)
+	return has(NoRoom) || has(GateValueOff) || mayHaveAcceptedMistake || mayHaveFailedInSoak
 }

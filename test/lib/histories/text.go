@@ -22,6 +22,7 @@ func (s *Shape) options() []option {
 		{"exposed", &s.Exposed}, {"restricted", &s.Restricted}, {"requests", &s.Requests},
 		{"ingress", &s.Ingress}, {"route", &s.Route}, {"wrong-start", &s.WrongStart}, {"surge", &s.Surge},
 		{"held", &s.Held}, {"site-gate", &s.SiteGate}, {"node-ports", &s.NodePorts},
+		{"soak", &s.Soak}, {"supervised", &s.Supervised},
 	}
 }
 
@@ -69,7 +70,7 @@ func Parse(text string) (History, error) {
 		if !h.Shape.set(word) {
 			return History{}, fmt.Errorf("%q is not part of a shape: use replicas=N, partition=N, surge, held, "+
 				"gate, site-gate, peering, volumes, ordered, exposed, node-ports, restricted, requests, ingress, "+
-				"route or wrong-start", word)
+				"route, soak, supervised or wrong-start", word)
 		}
 	}
 	if h.Shape.Replicas == 0 {
