@@ -6,7 +6,7 @@
 #             into the cluster's nodes. You do not need to set it for kind, minikube or the real node
 # Environment variables:
 #   E2E_ONLY=test            runs only one test: manifests, ci (its short form), olm, sdk, extra-containers, traefik,
-#                            migrate, conformance or release
+#                            migrate, soak, conformance or release
 #   E2E_FULL=1               also runs the slow steps, and the tests traefik and conformance
 #   E2E_UPGRADE_FROM=name    upgrades from another release: a version in test/releases.txt, older, or a commit
 #   E2E_KEEP=1               keeps the local cluster
@@ -217,6 +217,13 @@ test_migrate() {
   run_tests weekly/migrate
 }
 
+test_soak() {
+  build_images
+  load_images
+  step "changes that soak under load"
+  run_tests weekly/soak
+}
+
 prepare_journey() {
   build_images
   build_previous
@@ -282,9 +289,9 @@ test_release() {
 
 case ${E2E_ONLY:-} in
   '') tests="${E2E_FULL:+traefik conformance} manifests olm" ;;
-  ci | manifests | olm | sdk | extra-containers | traefik | migrate | conformance | release) tests=$E2E_ONLY ;;
+  ci | manifests | olm | sdk | extra-containers | traefik | migrate | soak | conformance | release) tests=$E2E_ONLY ;;
   *) refuse "E2E_ONLY is '$E2E_ONLY'." \
-    "Set it to ci, manifests, olm, sdk, extra-containers, traefik, migrate, conformance or release, or leave it out." ;;
+    "Set it to ci, manifests, olm, sdk, extra-containers, traefik, migrate, soak, conformance or release, or leave it out." ;;
 esac
 if [ -n "${E2E_UPGRADE_FROM:-}" ] && ! git cat-file -e "$(release_commit "$E2E_UPGRADE_FROM")^{commit}" 2>/dev/null; then
   refuse "E2E_UPGRADE_FROM is '$E2E_UPGRADE_FROM', which this checkout lacks. Set it to a version in test/releases.txt," \

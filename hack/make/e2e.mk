@@ -7,7 +7,7 @@ e2e-programs: $(BIN)/cluster image-olm ## Download and compile the programs of m
 	$< build --real-node
 
 .PHONY: e2e
-e2e: $(BIN)/gotestsum $(BIN)/image $(BIN)/helm $(BIN)/cluster $(BIN)/kubectl-datapower ## Install by manifests, Helm and OLM in real pods: on the real node, in kind, or with CLUSTER=existing. E2E_ONLY=ci|manifests|olm|sdk|extra-containers|traefik|migrate|conformance|release
+e2e: $(BIN)/gotestsum $(BIN)/image $(BIN)/helm $(BIN)/cluster $(BIN)/kubectl-datapower ## Install by manifests, Helm and OLM in real pods: on the real node, in kind, or with CLUSTER=existing. E2E_ONLY=ci|manifests|olm|sdk|extra-containers|traefik|migrate|soak|conformance|release
 	hack/e2e.sh $(CLUSTER)
 
 # The upgrade begins with a release without revisions. Only that upgrade has hand-written peerings and the known faults.

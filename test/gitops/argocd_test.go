@@ -82,6 +82,12 @@ func TestTheHealthOfAService(t *testing.T) {
 		"failed": {service("", `, status: {phase: Failed, conditions: [{type: Ready, status: "False", message: "1/3", observedGeneration: 1},
 			{type: Stalled, status: "True", message: "Secret a not found", observedGeneration: 2}]}`),
 			"Degraded: Secret a not found"},
+		"soaks": {service("", `, status: {phase: Pending, conditions: [
+			{type: Reconciling, status: "True", reason: Soaking, message: soaking, observedGeneration: 2}]}`),
+			"Progressing: soaking"},
+		"waits for a person": {service("", `, status: {phase: Pending, conditions: [
+			{type: Reconciling, status: "True", reason: AwaitingPromotion, message: soaking, observedGeneration: 2}]}`),
+			"Suspended: soaking"},
 		"corrected just now": {service("", `, status: {phase: Failed, conditions: [
 			{type: Stalled, status: "True", message: "Secret a not found", observedGeneration: 1}]}`),
 			inProgress},

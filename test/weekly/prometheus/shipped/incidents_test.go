@@ -82,6 +82,19 @@ var incidents = map[string]struct{ status, series, alerts string }{
 
 	"expired":        {healthy + "Warning=CertificateExpired", certificate + "0", "GatewayCertificateExpired critical"},
 	"ignored expiry": {healthy, certificate + "0", "GatewayCertificateExpiring warning"},
+
+	"soak": {serving + "Reconciling=Soaking Warning=RenewalWaits", "", ""},
+	"soak with a place": {
+		serving + "Reconciling=AwaitingPromotion",
+		`datapower_operator_site_change_place{namespace="prod",name="gw",service="gw"} 1` +
+			"\n" + `datapower_operator_site_change_waiting_services{job="another"} 1`, "",
+	},
+	"soak for a day": {
+		serving + "Reconciling=AwaitingPromotion Warning=PromotionOverdue", "", "ServiceWarning warning",
+	},
+	"soak with an early certificate": {
+		serving + "Reconciling=Soaking Warning=CertificateNotYetValid", "", "ServiceWarning warning",
+	},
 	"API with the name of a service": {
 		serving, release + `kind="ExposedAPI",state="Failed"} 1`, "ReleaseFailed warning,ServiceNotReady warning",
 	},
