@@ -59,6 +59,7 @@ func lastRoundPassed(s *scene) {
 func TestTheDecisionsOfASoak(t *testing.T) {
 	const soaks, objectsDown = "Waiting Soaking 1m0s", datapower.ReasonObjectsDown
 	running, over := soakingFor(100), soakingFor(600)
+	failing, timedOut := requests(RequestsFailing), shown(objectsDown, 120)
 	for name, c := range map[string]struct {
 		edits []edit
 		want  string
@@ -76,9 +77,9 @@ func TestTheDecisionsOfASoak(t *testing.T) {
 		"a promotion overrides no check":      {[]edit{running, checked, promoted, down}, "Waiting ObjectsDown 2s"},
 		"the requests are sent a last time":   {[]edit{over, requests(RequestsPassed)}, "Waiting 2s"},
 		"the last requests have passed":       {[]edit{over, lastRoundPassed}, "Passed"},
-		"a request fails during the rest":     {[]edit{running, checked, requests(RequestsFailing)}, "Waiting RequestFailed 2s"},
+		"a request fails during the rest":     {[]edit{running, checked, failing}, "Waiting RequestFailed 2s"},
 		"a port closes":                       {[]edit{running, portClosed}, "Waiting PortClosed 2s"},
-		"a fault lasts":                       {[]edit{soakBegan(200), shown(objectsDown, 120), down}, "Rejected ObjectsDown"},
+		"a fault lasts":                       {[]edit{soakBegan(200), timedOut, down}, "Rejected ObjectsDown"},
 		"a fault ends, and the start is kept": {[]edit{soakBegan(590), shown(objectsDown, 9)}, "Waiting Soaking 10s"},
 		"a restart rejects at once":           {[]edit{running, checked, restarted}, "Rejected GatewayFailed"},
 		"a lost node decides nothing":         {[]edit{over, nodeLost, lost}, "Waiting NodeLost 1m0s"},

@@ -61,7 +61,8 @@ func (q *request) checksMembership() bool {
 // isJoining reports whether a gateway has started, and waits for its readiness gate or for a check.
 func (q *request) isJoining(pod *corev1.Pod) bool {
 	isCanary := rolloutstate.PlanOf(q.set).AwaitsVerdict() && !inspection.Outdated(q.set, pod)
-	return gatewaypod.ContainersReady(pod) && (gatewaypod.GateClosed(pod) || (isCanary && q.soakRest == 0))
+	isCheckDue := isCanary && q.soakRest == 0
+	return gatewaypod.ContainersReady(pod) && (gatewaypod.GateClosed(pod) || isCheckDue)
 }
 
 // unjoined returns why a started gateway must get no traffic because of its peerings, or "". recheck is not 0 while

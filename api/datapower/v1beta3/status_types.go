@@ -33,7 +33,8 @@ type DataPowerServiceStatus struct {
 	// +optional
 	Summary string `json:"summary,omitempty"`
 
-	// RolloutState is Stable, Verifying, Soaking, Progressing, Waiting, Paused, Rejected, Blocked, Stalled or Hibernating.
+	// RolloutState is Stable, Verifying, Soaking, Progressing, Waiting, Paused, Rejected, Blocked, Stalled
+	// or Hibernating.
 	// In the states Rejected, Blocked and Stalled, the rollout needs your action.
 	// +optional
 	RolloutState string `json:"rolloutState,omitempty"`

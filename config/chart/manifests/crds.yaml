@@ -9248,7 +9248,8 @@ spec:
                 type: object
               rolloutState:
                 description: |-
-                  RolloutState is Stable, Verifying, Soaking, Progressing, Waiting, Paused, Rejected, Blocked, Stalled or Hibernating.
+                  RolloutState is Stable, Verifying, Soaking, Progressing, Waiting, Paused, Rejected, Blocked, Stalled
+                  or Hibernating.
                   In the states Rejected, Blocked and Stalled, the rollout needs your action.
                 type: string
               siteChange:

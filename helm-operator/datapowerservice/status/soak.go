@@ -5,8 +5,11 @@ package status
 import (
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
 )
 
 // promotionPatience is how long a soak may wait for a person without a warning.
@@ -45,8 +48,9 @@ func soakProblems(in Input) (found problems) {
 
 // withoutTraffic adds to the step of a soak that the client Service does not select the canary, if that is the case.
 func withoutTraffic(in Input, message string) string {
-	deployed := in.Record.Arranged
-	if deployed == nil || deployed.IsNarrowed || deployed.Selected == "" || deployed.Selected == planOf(in).Desired {
+	deployed := ptr.Deref(in.Record.Arranged, traffic.Arrangement{})
+	selectsCanary := deployed.Selected == "" || deployed.Selected == planOf(in).Desired
+	if selectsCanary || deployed.IsNarrowed {
 		return message
 	}
 	return "the canary gets no traffic, because its ports differ; " + message

@@ -79,7 +79,8 @@ func (o Observation) failsToStart(p rolloutstate.Pod) bool {
 // moment after a failed check has closed its readiness gate.
 func (o Observation) anyServes(revision string) bool {
 	return slices.ContainsFunc(o.Pods, func(pod rolloutstate.Pod) bool {
-		return pod.Runs(revision) && pod.Ready && !pod.Soaks && !pod.GateClosed
+		isAdmitted := !pod.Soaks && !pod.GateClosed
+		return pod.Runs(revision) && pod.Ready && isAdmitted
 	})
 }
 

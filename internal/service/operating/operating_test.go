@@ -33,7 +33,8 @@ func TestEachAnnotationKeepsItsSpellings(t *testing.T) {
 
 func TestNoOtherCodeOfTheProductInterpretsTheseAnnotations(t *testing.T) {
 	reader := regexp.MustCompile(
-		`\[(\w+\.)?(Hibernate|Stop|PauseRollout|(Accept|Promote)Revision|RetryRollout|IgnoreDrift)Annotation\]|\.PauseOf\(`)
+		`\[(\w+\.)?(Hibernate|Stop|PauseRollout|(Accept|Promote)Revision|RetryRollout|IgnoreDrift)Annotation\]|` +
+			`\.PauseOf\(`)
 	root := os.DirFS("../../..")
 	var readers []string
 	for _, folder := range []string{"cmd", "helm-operator", "internal", "sidecar", "webhooks"} {

@@ -91,7 +91,8 @@ func (s *system) meetSoak(event histories.Event) {
 }
 
 func (s *system) crash(p *pod) {
-	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: datapower.ContainerName, ContainerID: fmt.Sprint(s.now)}}
+	restarted := corev1.ContainerStatus{Name: datapower.ContainerName, ContainerID: fmt.Sprint(s.now)}
+	p.Status.ContainerStatuses = []corev1.ContainerStatus{restarted}
 	p.started, p.isReady, p.scheduled = false, false, s.now
 	p.setCondition(corev1.ContainersReady, false)
 	p.setCondition(corev1.PodReady, false)

@@ -136,7 +136,7 @@ func TestAnIdleSoakWritesNothingAndChecksOnceAMinute(t *testing.T) {
 	t.Parallel()
 	s := shared.CreatePeered(shared.In(t, "soak-idle"), rollouttest.AnyTLS(),
 		"rolloutGate: {autoPromote: false, requests: [{name: web, port: 8080}]}")
-	soaks(s.Service, "idle")
+	awaitsPromotion(s.Service, s.Edit("shop", "b.cfg", "statistics\n")) // The canary then counts its requests.
 	s.Becomes("dpm/gw", "{.status.workPending} {.status.workInProgress}", "false false")
 	canary := shared.Fleet.Instance(s.Namespace, "gw-2")
 	mark := s.Idle(env.Operator)

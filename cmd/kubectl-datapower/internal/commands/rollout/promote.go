@@ -61,7 +61,8 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 	if p.state != stateInProgress || soaking == nil || !r.Applied() {
 		return p
 	}
-	plan, soak := rolloutstate.PlanOf(r.Set), rolloutstate.SoakOf(soaking)
+	plan := rolloutstate.PlanOf(r.Set)
+	soak := rolloutstate.SoakOf(soaking)
 	end, isKnown := plan.SoakEnd(soak, r.Service)
 	deadline, hasDeadline := ctx.Deadline()
 	isTooLong := hasDeadline && end.After(deadline)
@@ -69,11 +70,13 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 		return p
 	}
 	reason, message := plan.DescribeSoak(soak, r.Service)
-	if step := r.Service.Status.Step; step != nil && step.Reason == reason { // The step may say more.
+	step := r.Service.Status.Step
+	if step != nil && step.Reason == reason { // The step may add that the canary gets no traffic.
 		message = step.Message
 	}
-	p.state, p.stopName, p.reason = stateSoaking, reason, cli.Explain(reason, message)
-	return p
+	ended := stoppedBy(stateSoaking, reason, message)
+	ended.gateways = p.gateways
+	return ended
 }
 
 // soakError ends with the command that continues the rollout.

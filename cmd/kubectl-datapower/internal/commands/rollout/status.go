@@ -120,8 +120,9 @@ func followRollout(
 		if plan.State == rolloutstate.Verifying {
 			watched = checkOf(plan)
 		}
-		isFinal := last.state == stateComplete || last.state == statePartial || last.rejects(watched)
-		isDone := !watch || isFinal || last.state == stateSoaking || stopped == stoppedReadings
+		isFinished := last.state == stateComplete || last.state == statePartial
+		isFinal := isFinished || last.state == stateSoaking || last.rejects(watched)
+		isDone := !watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
 		}
