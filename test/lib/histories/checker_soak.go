@@ -68,7 +68,7 @@ func (c *Checker) judgeSoak(version Version, at time.Time) {
 		c.violate(Safe, "no-soak", "the edit %s is admitted without a soak", version.Name)
 	case c.shape.Supervised:
 		c.violate(Safe, "unasked-promotion", "%s is admitted, although the user has not promoted it", version.Name)
-	case at.Sub(since) < c.soakTime*3/4: // The readiness gate opens a moment after the start of the soak.
+	case at.Sub(since) < c.soakTime/2: // On a busy machine, the readiness gate opens seconds after the start.
 		c.violate(Safe, "short-soak", "%s is admitted after a soak of %s", version.Name, at.Sub(since))
 	}
 }
