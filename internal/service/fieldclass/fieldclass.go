@@ -78,6 +78,7 @@ var Annotations = map[string]Class{
 	datapower.AllowPeeringLossAnnotation:  Operation,
 	datapower.RegenerateSecretsAnnotation: Revision,
 	datapower.RetryRolloutAnnotation:      Operation,
+	datapower.PromoteRevisionAnnotation:   Operation,
 }
 
 // withoutPodEffect are the settings outside of the class [Operation] that never change the pod template.

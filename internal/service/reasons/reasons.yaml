@@ -40,6 +40,7 @@ steps:
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
   migrate: "Move the gateways to this operator: kubectl datapower migrate NAME"
   monitorPeering: "To keep the data, set spec.monitorGatewayPeering to true with: kubectl edit dpm NAME"
+  promote: "Promote the change: kubectl datapower rollout promote NAME"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.
@@ -65,6 +66,9 @@ service:
     meaning: The operator has seen the resource.
   Admitted:
     meaning: The rollout gate lets the pod get traffic.
+  AwaitingPromotion:
+    meaning: The canary serves clients until you promote the change.
+    next: [promote, undo]
   BadAnswer:
     meaning: The operator cannot interpret the gateway's response.
     next: [correctPeering]
@@ -369,6 +373,8 @@ service:
   ServiceNotFound:
     meaning: The namespace has no DataPowerService with the name that the resource refers to.
     next: [createService]
+  Soaking:
+    meaning: The canary serves clients before the other gateways are replaced.
   SpecNotDeployed:
     meaning: The operator has not applied the newest spec yet.
   SplitBrain:
@@ -489,9 +495,15 @@ warnings:
   PeeringUnhealthy:
     meaning: The monitor has found a problem with a peering.
     next: [correctPeering]
+  PromotionOverdue:
+    meaning: A soak has waited for a person for more than a day.
+    next: [promote, undo]
   ReconciliationPaused:
     meaning: An annotation keeps the operator from changing the service's objects.
     next: [endPause]
+  RenewalWaits:
+    meaning: The old gateways get a renewed Secret only after the soak.
+    next: [promote, undo]
   RolloutPaused:
     meaning: An annotation pauses the rollouts.
     next: [resume]

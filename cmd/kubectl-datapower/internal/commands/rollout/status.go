@@ -69,8 +69,11 @@ func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name
 			fmt.Fprintf(o.ErrOut, "Not checked: %s.\n", cli.OneLine(unchecked))
 		}
 	}
+	isHalted := p.state == stateStopped || (p.state == statePaused && f.watch)
 	switch {
-	case !p.isOutdated && (p.state == stateStopped || p.state == statePaused && f.watch):
+	case p.state == stateSoaking:
+		return soakError(p)
+	case isHalted && !p.isOutdated:
 		return stopError(ctx, c, p)
 	case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
 		return timeoutError(p, f.timeout, err)
@@ -126,7 +129,8 @@ func followRollout(
 		if plan.State == rolloutstate.Verifying {
 			watched = checkOf(plan)
 		}
-		isFinal := last.state == stateComplete || last.state == statePartial || last.rejects(watched) || last.hasVerdict()
+		isFinished := last.state == stateComplete || last.state == statePartial
+		isFinal := isFinished || last.state == stateSoaking || last.rejects(watched) || last.hasVerdict()
 		isDone := !watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
@@ -180,7 +184,7 @@ func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteCha
 	if err != nil {
 		return reading{}, err
 	}
-	p := progressOf(r)
+	p := withLongSoak(ctx, r, progressOf(r))
 	if ignoreSiteChange && p.awaitsOnlySite {
 		p = completed(r)
 	}
