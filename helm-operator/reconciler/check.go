@@ -55,7 +55,8 @@ func (w *writer) check(ctx context.Context, applier apply.Writer, b batch) (*che
 		if err != nil {
 			return nil, fmt.Errorf("encode %s: %w", ref, err)
 		}
-		c.digests[ref] = fmt.Sprintf("%.8x", sha256.Sum256(data))
+		// Without an ignore-drift rule, the same rendering can differ from the live object.
+		c.digests[ref] = fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(data, w.ignored)))
 		isItsKind := func(k schema.GroupVersionKind) bool { return k.GroupKind() == ref.GroupKind }
 		isInNamespace := u.GetNamespace() == "" || u.GetNamespace() == w.cr.GetNamespace()
 		switch {
