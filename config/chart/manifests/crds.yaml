@@ -5403,7 +5403,7 @@ spec:
               cryptoMode:
                 description: |-
                   CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS 140-3 level 1.
-                  With fips-140-3-l1, the service is not Ready, and is Stalled, while a gateway reports another mode.
+                  fips-140-3-l1 needs an image that starts in that mode. The service is Stalled while a gateway reports another mode.
                   Default: DataPower's own.
                   Since 1.13.
                 enum:
