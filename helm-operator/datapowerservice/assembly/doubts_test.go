@@ -72,7 +72,8 @@ func revisionOf(t *testing.T, name string, in gatewayconfig.Input) rolloutrecord
 func isBlocked(stable, desired rolloutrecord.Revision) bool {
 	pod := rolloutstate.Pod{Revision: stable.Name, Started: time.Unix(1, 0)}
 	o := rolloutrecord.Observation{Replicas: 2, Now: time.Now(), Pods: []rolloutstate.Pod{pod, pod}}
-	return rolloutrecord.Decide(rolloutrecord.Record{Stable: &stable, Desired: desired}, o).State == rolloutstate.Blocked
+	record := rolloutrecord.Record{Stable: &stable, Desired: desired}
+	return rolloutrecord.Decide(record, o).State == rolloutstate.Blocked
 }
 
 // The traits of a mistake on which a doubt can depend.
@@ -108,7 +109,8 @@ func certainMistakes(t *testing.T) []certainMistake {
 		return certainMistake{rule, part{commands: commands, files: content}, traits}
 	}
 	return []certainMistake{
-		with(finding.KeyMismatch, pair+"idcred m m m", files{"cert/m.crt": certificate, "cert/m.key": otherKey}, inCerts),
+		with(finding.KeyMismatch, pair+"idcred m m m",
+			files{"cert/m.crt": certificate, "cert/m.key": otherKey}, inCerts),
 		with(finding.RemovedValue, markedCommand, nil),
 		with(finding.FileSyntax, script, files{"local/m.js": "{"}, inLocal, inScript),
 		with(finding.FileSyntax, "filter local:///m.xsl", files{"local/m.xsl": "<a>"}, inLocal),
@@ -116,7 +118,8 @@ func certainMistakes(t *testing.T) []certainMistake {
 		with(finding.ConflictMarker, "<<<<<<< HEAD", nil, inCommands),
 		with(finding.InvalidNumber, "source-http m\n port 80800\nexit", nil, inCommands),
 		with(finding.InvalidNumber, "source-http m\n port ${PORT}\nexit", nil, isPlaceholder),
-		with(finding.ReplacedCertificate, "sskey m cert:///m.key", files{"cert/m.key": "a", "cert2/m.key": "b"}, inCerts),
+		with(finding.ReplacedCertificate, "sskey m cert:///m.key",
+			files{"cert/m.key": "a", "cert2/m.key": "b"}, inCerts),
 		with(finding.InvalidValue, "sskey m cert:///m.key", files{"cert/m.key": ""}, inCerts),
 		with(finding.InvalidFile, unread.Commands(), files{"local/m.tgz": string(packed)}, inLocal),
 		with(finding.UnclosedQuote, `summary "m`, nil, inCommands),
@@ -159,6 +162,8 @@ func doubts() map[string]doubt {
 	image := part{spec: "image: own"}
 	volume := part{spec: "storage: [{type: persistent, path: " + root + "drouter/local}]"}
 	malformed := part{commands: "filter local:///d.xsl", files: files{"local/d.xsl": "<"}}
+	corrected := part{commands: malformed.commands, files: files{"local/d.xsl": "<a/>"}}
+	manyDoubts := part{spec: image.spec, commands: repeated("x local:///%d.js")}
 	program := running("edit", inLocal)
 	program.spec += "\nextraExe: [tools]"
 	program.files = files{"tools/edit": "#!/bin/sh\ncd " + root + "drouter/local/shop\nsed -i s/a/b/ *\n"}
@@ -180,10 +185,10 @@ func doubts() map[string]doubt {
 		"an include":         {part: part{commands: "exec store:///d.cfg"}, excuses: []string{isMissing}},
 		"a condition":        {part: part{commands: "%if% isfile temporary:///d\nstatistics\n%endif%"}},
 		"a malformed file":   {part: malformed},
-		"a corrected file":   {part: malformed, after: &part{commands: malformed.commands, files: files{"local/d.xsl": "<a/>"}}},
+		"a corrected file":   {part: malformed, after: &corrected},
 		"a corrected doubt":  {part: part{spec: image.spec, commands: "filter local:///d.xsl"}, after: &part{}},
 		"many warnings":      {part: part{commands: repeated("gateway-peering d%d\n max-memory 1\nexit")}},
-		"many other doubts":  {part: part{spec: image.spec, commands: repeated("x local:///%d.js")}, excuses: []string{isMissing}},
+		"many other doubts":  {part: manyDoubts, excuses: []string{isMissing}},
 		"many other certain": {part: part{commands: repeated("%d \"")}, excuses: []string{finding.UnclosedQuote}},
 	}
 }

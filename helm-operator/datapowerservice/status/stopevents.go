@@ -33,7 +33,8 @@ func stopEvents(in Input, before announcedStop) (announcedStop, []kind.Event) {
 	}
 	after.stop = stopIdentity{in.Record.Desired.Hash, planOf(in).Policy.Retry, halt.reason}
 	wasStalled := meta.IsStatusConditionTrue(in.Service.Status.Conditions, datapower.ConditionStalled)
-	isOfEarlierProcess := !before.isKnown && wasStalled && len(changeEvents(in.Service.Status.Change, changeOf(in))) == 0
+	isKnownChange := len(changeEvents(in.Service.Status.Change, changeOf(in))) == 0
+	isOfEarlierProcess := !before.isKnown && wasStalled && isKnownChange
 	if after == before || isOfEarlierProcess {
 		return after, nil
 	}

@@ -29,7 +29,8 @@ func (d *Domain) noteDisabledDomain(s command.Statement) {
 // triesToOpen reports whether the gateway certainly tries to bind a listener to a literal address.
 func (l *Linter) triesToOpen(one listener.Listener) bool {
 	_, notAnAddress := netip.ParseAddr(one.Address)
-	return one.IsCertain && one.Alias == "" && notAnAddress == nil && !l.disabledDomains[one.Domain]
+	isLiteral := one.Alias == "" && notAnAddress == nil
+	return one.IsCertain && isLiteral && !l.disabledDomains[one.Domain]
 }
 
 // checkAddress reports a listener of the user that a pod cannot open.
@@ -61,15 +62,16 @@ func (l *Linter) checkAddress(one listener.Listener) {
 			"%q listens on the host alias %q, which domain default does not define: %s",
 			one.Title(), one.Address, remedy)
 	}
-	if isRoot := l.Spec.RunAsRoot != nil && *l.Spec.RunAsRoot; one.HasPrivilegedPort() && !isRoot && !l.MayEditFiles {
+	isRoot := l.Spec.RunAsRoot != nil && *l.Spec.RunAsRoot
+	if one.HasPrivilegedPort() && !isRoot && !l.MayEditFiles {
 		l.Report.Warnf(one.At, finding.UnusableAddress,
 			"%q listens on port %d, which many clusters allow only to root: use a port from 1024",
 			one.Title(), one.Port)
 	}
 }
 
-// mayChooseAddress reports whether an annotation may ask the network for a fixed address, as k8s.v1.cni.cncf.io/networks
-// and cni.projectcalico.org/ipAddrs do.
+// mayChooseAddress reports whether an annotation may ask the network for a fixed address, as
+// k8s.v1.cni.cncf.io/networks and cni.projectcalico.org/ipAddrs do.
 func (l *Linter) mayChooseAddress() bool {
 	isOfNetwork := func(key string) bool { return strings.Contains(key, "cni.") }
 	return slices.ContainsFunc(slices.Collect(maps.Keys(l.Spec.Annotations)), isOfNetwork)

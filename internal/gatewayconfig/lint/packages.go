@@ -87,8 +87,9 @@ func (d *Domain) readPackage(at finding.Place, p importpackage.Package) *objecte
 	export, err := importpackage.ParseExport(file.Data)
 	if err != nil {
 		subject := finding.Subject{Domain: d.domain, Name: "local:///" + p.Path}
-		d.mistakef(finding.Finding{Rule: finding.InvalidFile, Place: at, Certain: !d.mayBeEdited(own), Subject: subject},
-			"the package %q cannot be read: %v", subject.Name, err)
+		d.mistakef(finding.Finding{
+			Rule: finding.InvalidFile, Place: at, Certain: !d.mayBeEdited(own), Subject: subject,
+		}, "the package %q cannot be read: %v", subject.Name, err)
 	}
 	return export
 }

@@ -9,10 +9,11 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
 )
 
-// These objects open their port as soon as they are enabled. The management interfaces exist only in the domain default.
+// These objects open their port as soon as they are enabled. The management interfaces exist only in domain default.
 var (
 	openAlone = []string{
-		"httpserv", "xmlfirewall", "xslproxy", "tcpproxy", "sslforwarder", "web-application-firewall", "gateway-peering",
+		"httpserv", "xmlfirewall", "xslproxy", "tcpproxy", "sslforwarder", "web-application-firewall",
+		"gateway-peering",
 	}
 	openInDefault = []string{"ssh", "web-mgmt", "xml-mgmt", "rest-mgmt"}
 )

@@ -46,7 +46,8 @@ func StartedBeforeExpiry(pod rolloutstate.Pod, use certificate.Use) bool {
 
 // adds reports whether the stable revision certainly does not use a certificate of the desired one.
 func adds(r Record, use certificate.Use) bool {
-	used := slices.DeleteFunc(slices.Clone(r.Stable.Certificates), func(old certificate.Use) bool { return old.IsUnused })
+	isUnused := func(old certificate.Use) bool { return old.IsUnused }
+	used := slices.DeleteFunc(slices.Clone(r.Stable.Certificates), isUnused)
 	if len(used) >= certificate.MaxUses && use.NotAfter >= used[len(used)-1].NotAfter {
 		return false // The record may have had no room for the certificate.
 	}

@@ -37,8 +37,8 @@ func obstacleAmong(added []Mistake, policy rolloutstate.Policy, replicas int32) 
 	return ""
 }
 
-// addedMistakes returns the mistakes that the desired revision has and the stable one certainly has not. A return to the
-// previous revision may also bring back the mistakes with which that revision has served.
+// addedMistakes returns the mistakes that the desired revision has and the stable one certainly has not. A return to
+// the previous revision may also bring back the mistakes with which that revision has served.
 func addedMistakes(r Record) []Mistake {
 	if r.Stable == nil || len(r.Stable.Spec) == 0 {
 		return nil // The mistakes of a revision that was recovered from running pods are unknown.

@@ -28,6 +28,7 @@ func returning() Record {
 
 func TestAReturnBringsBackOnlyTheMistakesOfThePreviousRevision(t *testing.T) {
 	unlisted := func(r *Record) { r.Previous.Mistakes = nil }
+	withSpec := func(spec string) func(*Record) { return func(r *Record) { r.Desired.Spec = []byte(spec) } }
 	doubting := func(name string) func(*Record) {
 		return func(r *Record) {
 			unlisted(r)
@@ -39,14 +40,14 @@ func TestAReturnBringsBackOnlyTheMistakesOfThePreviousRevision(t *testing.T) {
 		isStopped bool
 	}{
 		"a return":              {func(*Record) {}, false},
-		"with other replicas":   {func(r *Record) { r.Desired.Spec = []byte(`{"version":"10.6-lts","replicas":5}`) }, false},
-		"with a pinned version": {func(r *Record) { r.Desired.Spec = []byte(`{"version":"10.6.0.1"}`) }, false},
+		"with other replicas":   {withSpec(`{"version":"10.6-lts","replicas":5}`), false},
+		"with a pinned version": {withSpec(`{"version":"10.6.0.1"}`), false},
 		"an earlier edition":    {func(r *Record) { unlisted(r); r.Previous.Checks = 1 }, false},
 		"a former doubt":        {doubting("old"), false},
 		"another doubt":         {doubting("other"), true},
 		"a mistake of a Secret": {unlisted, true},
 		"other ConfigMaps":      {func(r *Record) { r.Desired.ConfigMaps = map[string]string{"shop": "c"} }, true},
-		"another pod field":     {func(r *Record) { r.Desired.Spec = []byte(`{"version":"10.6-lts","debug":true}`) }, true},
+		"another pod field":     {withSpec(`{"version":"10.6-lts","debug":true}`), true},
 		"an unknown spec":       {func(r *Record) { r.Previous.Spec = nil }, true},
 	} {
 		r := returning()

@@ -91,7 +91,7 @@ func takePlace(r Record, answers Answers) Record {
 	return r
 }
 
-// awaitObstacle lets a site change wait again if it meets an obstacle before any pod has tried it. That frees its place.
+// awaitObstacle lets a site change wait again if it meets an obstacle before a pod has tried it. That frees its place.
 func awaitObstacle(r Record, o Observation) Record {
 	isSiteChange := isSiteOnly(r) && r.Desired.Hash != r.Stable.Hash // A restart keeps the hash.
 	isUntried := isSiteChange && !r.Rejection.Rejected() && o.allServe(r.Stable.Name)

@@ -20,7 +20,8 @@ func TestASiteChangeWaitsForAnExpiredCertificateUntilTheUserAcceptsIt(t *testing
 	t.Parallel()
 	s := withoutOperator.NewSite(t, "site-obstacle", 1, "siteChanges: {maxConcurrent: 1}")
 	certificate, key := rollouttest.KeyPair(-time.Hour)
-	s.Kubectl("create", "secret", "generic", "tls", "--from-literal=tls.crt="+certificate, "--from-literal=tls.key="+key)
+	s.Kubectl("create", "secret", "generic", "tls",
+		"--from-literal=tls.crt="+certificate, "--from-literal=tls.key="+key)
 	s.Apply(rollouttest.ConfigMap("tls", shapes.Credentials))
 	s.Apply(env.Service("gw", "replicas: 1",
 		"domains: [{name: shop, dpApp: {config: [tls]}, certs: [{certType: usrcerts, secret: tls}]}]"))

@@ -30,10 +30,11 @@ func (f *findings) storedCryptoMode(spec *v1beta3.DataPowerServiceSpec) {
 	}
 }
 
-// CryptoMode refuses a request that newly brings FIPS mode without an image. Both fields can come from the chart values,
-// so svc and old must have their effective specs. old is nil for a creation.
+// CryptoMode refuses a request that newly brings FIPS mode without an image. Both fields can come from the chart
+// values, so svc and old must have their effective specs. old is nil for a creation.
 func CryptoMode(svc, old *v1beta3.DataPowerService) field.ErrorList {
-	if svc.DeletionTimestamp != nil || !lacksFIPSImage(&svc.Spec) || (old != nil && lacksFIPSImage(&old.Spec)) {
+	isStored := old != nil && lacksFIPSImage(&old.Spec)
+	if svc.DeletionTimestamp != nil || isStored || !lacksFIPSImage(&svc.Spec) {
 		return nil
 	}
 	f := &findings{}

@@ -52,7 +52,7 @@ func Service(svc, old *v1beta3.DataPowerService, catalogue Catalogue) (field.Err
 // Stored validates a stored DataPowerService for the controller, with the rules for new services. These rules differ:
 //   - A licence without ID is only a warning, because older API versions have none.
 //   - A peering on firmware that cannot set its password is only a warning, because the peering may be running.
-//   - A read-only root file system and FIPS mode without an image are only warnings, because the gateways may be running.
+//   - A read-only root file system and FIPS mode without an image only warn, because the gateways may be running.
 //   - Annotations are not validated, because the operator ignores invalid ones.
 func Stored(svc *v1beta3.DataPowerService, catalogue Catalogue) (field.ErrorList, []string) {
 	if svc.DeletionTimestamp != nil {

@@ -89,7 +89,8 @@ func TestAWatchSurvivesFailedReadingsForFiveMinutesInARow(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			start := time.Now()
-			require.ErrorIs(t, withFaults(t, c.faults).Run("rollout", "status", "gw", "--timeout", c.timeout), c.want, name)
+			u := withFaults(t, c.faults)
+			require.ErrorIs(t, u.Run("rollout", "status", "gw", "--timeout", c.timeout), c.want, name)
 			assert.Equal(t, c.took, time.Since(start), name)
 		})
 	}
@@ -109,7 +110,9 @@ func TestAWatchEndsAtOnceIfThePresentInputsAreBlocked(t *testing.T) {
 		"the present inputs": {map[string]string{"Secret/absent": ""}, blocked.Verdict.Reason, ErrStopped, 0},
 		"unknown inputs":     {nil, blocked.Verdict.Reason, ErrStopped, patience},
 		"another stop":       {map[string]string{"Secret/absent": ""}, "CrashLoopBackOff", ErrStopped, patience},
-		"a correction":       {map[string]string{"Secret/absent": "1"}, blocked.Verdict.Reason, ErrTimeout, time.Minute},
+		"a correction": {
+			map[string]string{"Secret/absent": "1"}, blocked.Verdict.Reason, ErrTimeout, time.Minute,
+		},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			s, set := Running(2, "False"), StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType)

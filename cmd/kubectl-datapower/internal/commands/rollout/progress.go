@@ -149,7 +149,8 @@ func appliedProgress(r revisions.Revisions) progress {
 		p.state, p.reason = statePaused, "Paused: to continue, run "+rolloutstate.Command("resume", r.Service)
 	case waits && plan.Obstacle.Rejected():
 		p.stopName = plan.Obstacle.Reason
-		p.state, p.reason = stateStopped, cli.Explain(plan.Obstacle.Reason, plan.ObstacleAdvice(r.Service))
+		p.state = stateStopped
+		p.reason = cli.Explain(plan.Obstacle.Reason, plan.ObstacleAdvice(r.Service))
 	case waits:
 		p.reason = "Waiting: a site change waits for its turn, which the chart value siteChanges.maxConcurrent limits"
 	case allServe:

@@ -130,7 +130,8 @@ func followRollout(
 			watched = checkOf(plan)
 		}
 		isFinished := last.state == stateComplete || last.state == statePartial
-		isFinal := isFinished || last.state == stateSoaking || last.rejects(watched) || last.hasVerdict()
+		isJudged := last.rejects(watched) || last.hasVerdict()
+		isFinal := isFinished || last.state == stateSoaking || isJudged
 		isDone := !watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
@@ -174,7 +175,8 @@ func (r reading) rejects(watched check) bool {
 func (r reading) hasVerdict() bool {
 	plan := rolloutstate.PlanOf(r.Set)
 	verdict := cmp.Or(plan.Verdict, plan.Obstacle)
-	return r.state == stateStopped && r.isCurrent && verdict.Rejected() && r.stopName == verdict.Reason
+	isStoppedByVerdict := r.state == stateStopped && verdict.Rejected() && r.stopName == verdict.Reason
+	return isStoppedByVerdict && r.isCurrent
 }
 
 func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteChange bool) (reading, error) {

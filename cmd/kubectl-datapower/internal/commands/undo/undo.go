@@ -156,7 +156,8 @@ func (u *undo) toSelected(ctx context.Context, c cli.Clients, selected selection
 func (u *undo) begunReturn(ctx context.Context, c cli.Clients, toStable *undo, isPlanned bool) *undo {
 	rest, err := u.to(cli.WithoutWarnings(ctx), c, u.previousTarget)
 	isWritten := rest != nil && errors.Is(err, ErrNoRevision)
-	if isWritten || (err == nil && isPlanned && rest.finishes(toStable)) {
+	isInterrupted := err == nil && isPlanned && rest.finishes(toStable)
+	if isWritten || isInterrupted {
 		return rest
 	}
 	return nil
