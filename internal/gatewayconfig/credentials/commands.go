@@ -78,6 +78,7 @@ var modes = map[string]map[string]layout{
 var pairs = map[string]int{
 	"inject": 2, "add-header-policy": 2, "setvar": 2, "header-inject": 1, "http-header": 1, "http-header-exclude": 1,
 	"parameter": 1, "property": 1, "sql-config-param": 1, "variable": 1, "httpmatch": 1, "header": 1,
+	"set-system-var": 1,
 }
 
 var (
@@ -92,6 +93,9 @@ var (
 		`://[^/\s:@"]*(:[^/\s"]+)@|(?i:[?&;](?:password|passwd|pwd|\w*secret|\w*token|api_?key)=)([^&;\s"]+)`)
 	inProse = regexp.MustCompile(
 		`(?i)(?:passw(?:or)?d|passphrase|secret|token|api[- ]?key|authorization)(?: is | was |\s*[:=]\s*)(\S.*)`)
+	// longValue matches a long word after a secret name. That word is random if it also matches alternation.
+	longValue   = regexp.MustCompile(`(?i)` + SecretWords + `(?:\s*[:=]\s*|\s+)([\w+-]{16,}=*)`)
+	alternation = regexp.MustCompile(`\d[a-zA-Z]+\d`)
 )
 
 // Scanner finds the secret values of one file, line by line. The zero value is ready.
@@ -152,6 +156,20 @@ func inComment(text string) []Value {
 			found = append(found, Value{Start: at[2], End: at[3]})
 		}
 	}
+	return append(found, randomValuesIn(text, 0, marker.Comment)...)
+}
+
+// randomValuesIn returns the random words that follow a secret name, from an offset of a free text on.
+func randomValuesIn(text string, start int, setting string) (found []Value) {
+	if !containsAny(strings.ToLower(text[start:]), nameParts...) {
+		return nil
+	}
+	for _, at := range longValue.FindAllStringSubmatchIndex(text[start:], -1) {
+		from, to := start+at[2], start+at[3]
+		if alternation.MatchString(text[from:to]) {
+			found = append(found, Value{Start: from, End: to, Setting: setting})
+		}
+	}
 	return found
 }
 
@@ -173,6 +191,8 @@ func (s *Scanner) command(line string, c command.Command) []Value {
 			found = append(found, valuesInMatch(line[:word.End], word.Start)...)
 		case strings.Contains(word.Text, "://"):
 			found = append(found, valuesInURL(line[:word.End], word.Start)...)
+		case i > 0 && strings.ContainsAny(word.Text, "=: "):
+			found = append(found, randomValuesIn(line[:word.End], word.Start, name)...)
 		}
 	}
 	return found

@@ -49,6 +49,15 @@ var (
 	queryValue    = regexp.MustCompile(`^=([\w%.!@#~-]+)(?:[&;"'<\s]|$)`)
 	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?[\w.-]*$`)
 	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"']\S*)[ \t]*(?:[\r\n#]|$)`)
+	// spacedValue follows its name after a blank, which only a .properties file permits.
+	spacedValue = regexp.MustCompile(`^[ \t]+([^\s"':=]\S*)[ \t]*(?:[\r\n]|$)`)
+
+	// pagingName matches the name of a position in a list of results.
+	pagingName = regexp.MustCompile(`(page|paging|pagination|next|continuation)[_-]?token$`)
+	// messageKey matches the start of a key in a catalogue of messages. A key such as message.broker.password is none.
+	messageKey = regexp.MustCompile(
+		`\b(errors?|messages?|msg)\.([\w-]+\.)*(invalid|wrong|incorrect|bad|missing|empty|expired)\.$`)
+	messageCode = regexp.MustCompile(`^(err|error|msg)[_-]?\d{3,5}[a-z]?$`)
 
 	// namingTag matches the start of a tag up to the name of the element, or up to the value of a naming attribute.
 	namingTag      = regexp.MustCompile(`^<([\w.]+[:.])?$|^<[^<>]*\s(name|key|id)\s*=\s*["']+[^"'<>\s]*$`)
@@ -80,20 +89,22 @@ var programExtensions = []string{".js", ".mjs", ".ts", ".xsl", ".xslt", ".xq", "
 // SecretLines returns the numbers of the lines in which a program or document seems to have a literal credential.
 // Computed values do not count. Only a person can decide whether a literal is secret.
 func SecretLines(name string, data []byte) []int {
-	return linesWith(data, hasProgramExtension(name), false)
+	return linesWith(name, data, false, false)
 }
 
 // CredentialLines returns those [SecretLines] that need no person: the form of the value shows a credential, or a
 // secret name has a random value. isProgram says that the file is a script or a stylesheet, whatever its name.
 func CredentialLines(name string, data []byte, isProgram bool) []int {
-	return linesWith(data, isProgram || hasProgramExtension(name), true)
+	return linesWith(name, data, isProgram, true)
 }
 
 func hasProgramExtension(name string) bool {
 	return slices.Contains(programExtensions, strings.ToLower(path.Ext(name)))
 }
 
-func linesWith(data []byte, isProgram, needsProof bool) []int {
+func linesWith(name string, data []byte, isProgram, needsProof bool) []int {
+	isProgram = isProgram || hasProgramExtension(name)
+	inProperties := strings.Contains(strings.ToLower(path.Base(name)), ".properties")
 	lower := make([]byte, len(data))
 	for i, c := range data { // bytes.ToLower is slow on binary files, and moves offsets
 		if c >= 'A' && c <= 'Z' {
@@ -109,7 +120,7 @@ func linesWith(data []byte, isProgram, needsProof bool) []int {
 	for _, part := range nameParts {
 		for at := range endsOf(text, part) {
 			m := mentionAt(text, at)
-			m.needsProof = needsProof
+			m.needsProof, m.inProperties = needsProof, inProperties
 			m.original = data[max(0, at-reach):min(len(data), at+reach)]
 			if m.isCredential(known) && m.hasLiteral(isProgram) {
 				offsets = append(offsets, at)
@@ -162,6 +173,8 @@ type mention struct {
 	original []byte
 	// needsProof is true if only a random value counts.
 	needsProof bool
+	// inProperties is true in a .properties file.
+	inProperties bool
 }
 
 func mentionAt(text string, at int) mention {
@@ -198,9 +211,18 @@ func (m mention) hasLiteral(isProgram bool) bool {
 		return true
 	case !isProgram && propertyStart.MatchString(line) && m.isLiteral(valueOf(propertyValue, m.after)):
 		return true
+	case m.inProperties && propertyStart.MatchString(line) && m.hasSpacedLiteral(line):
+		return true
 	}
 	return m.hasLiteralInTag() ||
 		slices.ContainsFunc(afterName, func(form *regexp.Regexp) bool { return m.isLiteral(valueOf(form, m.after)) })
+}
+
+// hasSpacedLiteral inspects a property without "=". Two words of a comment have that form too.
+func (m mention) hasSpacedLiteral(line string) bool {
+	value := valueOf(spacedValue, m.after)
+	isComment := strings.Contains(line, "#")
+	return m.isLiteral(value) && (!isComment || m.isRandom(value))
 }
 
 // hasLiteralInTag inspects an XML element that has the name as its tag or in an attribute.
@@ -232,7 +254,8 @@ func (m mention) isLiteral(value string) bool {
 		return false
 	}
 	if m.needsProof {
-		return m.isRandom(value)
+		isMessage := messageKey.MatchString(m.before) || messageCode.MatchString(value)
+		return !isMessage && !pagingName.MatchString(m.name) && m.isRandom(value)
 	}
 	// Parsers have tokens too, and browsers have the option credentials.
 	isAmbiguous := strings.Contains(m.name, "token") || m.name == "credentials"

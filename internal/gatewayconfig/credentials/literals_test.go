@@ -98,3 +98,41 @@ func TestAPropertyIsACredentialOnlyInADataFile(t *testing.T) {
 		assert.Empty(t, CredentialLines("a.js.bak", []byte(text), true), "%q", text)
 	}
 }
+
+func TestAPositionInAListOrAMessageIsOnlyASuspicion(t *testing.T) {
+	for text, isProven := range map[string]bool{
+		`{"nextPageToken":"CiAKGjBpNDd2Nmp2Zml2cXRwYjBpOXA"}`: false, `continuation_token: Zq81vTx0`: false,
+		`error.invalid.password=E4012x`: false, `message.password=ERR4012x`: false,
+		`message.broker.password=Zq81vTx0`: true, `error.mail.password=admin123`: true,
+		`{"nextPassword":"Zq81vTx0"}`: true, `{"accessToken":"CiAKGjBpNDd2Nmp2Zml2cXRwYjBpOXA"}`: true,
+	} {
+		assert.NotEmpty(t, SecretLines("a", []byte(text)), text)
+		assert.Equal(t, isProven, len(CredentialLines("a", []byte(text), false)) > 0, text)
+	}
+}
+
+func TestABlankSeparatesAValueOnlyInAPropertiesFile(t *testing.T) {
+	text := []byte("db.password Xk9fQ2mZ7pL4vR8t\n# password policy\nmq.password\thush\npassword ${DB}\n")
+	assert.Equal(t, []int{1}, CredentialLines("a.properties", text, false))
+	assert.Equal(t, []int{1, 3}, SecretLines("a.properties.bak", text))
+	assert.Empty(t, SecretLines("a.txt", text))
+}
+
+func TestSystemVariablesAndFreeTextsLoseTheirCredentials(t *testing.T) {
+	const random = "Xk9fQ2mZ7pL4vR8t"
+	for line, want := range map[string]string{
+		"set-system-var var://system/x/password hush": `set-system-var var://system/x/password "X"`,
+		"# old token ghp_" + random:                   "# old token X",
+		"# token: " + random + " of Monday":           "# token: X",
+		`summary "apikey=` + random + `"`:             `summary "apikey=X"`,
+		`summary "the token ` + random + ` is old"`:   `summary "the token X is old"`,
+	} {
+		assert.Equal(t, want, Replace(line, new(Scanner).Line(line), "X"))
+	}
+	for _, line := range []string{
+		"set-system-var var://system/x/host " + random, "# the token endpoint-of-oauth2-provider",
+		`summary "token introspection-service"`,
+	} {
+		assert.Empty(t, new(Scanner).Line(line), line)
+	}
+}
