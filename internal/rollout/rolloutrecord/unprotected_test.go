@@ -42,6 +42,7 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 			r.Stable.ConfigMaps, r.Desired.ConfigMaps = before, after
 		}), true},
 		"an edit with a site change": {func(r *Record, _ *Observation) { r.Desired.Site = "new" }, true},
+		"manual mode":                {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true} }, true},
 		"a paused rollout":           {func(_ *Record, o *Observation) { o.Paused = true }, true},
 		"one gateway is missing":     {func(_ *Record, o *Observation) { o.Pods = o.Pods[:1] }, true},
 		"the template is held": {func(r *Record, o *Observation) {
@@ -57,7 +58,7 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 		"one gateway":        {func(_ *Record, o *Observation) { o.Replicas = 1 }, false},
 		"three gateways":     {func(_ *Record, o *Observation) { o.Replicas = 3 }, false},
 		"an extra pod":       {func(r *Record, _ *Observation) { r.Policy.Surge = true }, false},
-		"manual mode":        {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true} }, false},
+		"a manual partition": {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true, Partition: 1} }, false},
 		"no running gateway": {func(_ *Record, o *Observation) { o.Pods = []Pod{{Revision: "old"}} }, false},
 		"an older record":    {func(r *Record, _ *Observation) { r.Stable.HasReplicatedPeering = false }, false},
 		"a removed peering":  {func(r *Record, _ *Observation) { r.Desired.HasReplicatedPeering = false }, false},
@@ -83,7 +84,7 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 			if c.isBlocked {
 				assert.Equal(t, datapower.ReasonPeeringUnprotected, plan.Verdict.Reason, name)
 				assert.NotEqual(t, UseDesired, plan.Stage, name)
-				assert.Regexp(t, "kubectl patch dpm gw -n prod .*monitorGatewayPeering.*"+
+				assert.Regexp(t, "kubectl patch dpm gw -n prod .*monitorGatewayPeering.*accept gw -n prod .*"+
 					"dp gw -n prod datapower.ibm.com/allow-peering-loss=true$", plan.Verdict.Message, name)
 			}
 		}
@@ -94,4 +95,14 @@ func TestAMistakeDoesNotHideThatItsAcceptanceErasesThePeering(t *testing.T) {
 	r, o := editedPair(false)
 	r.Desired.Mistakes = []Mistake{{ID: "a", Message: "bad script"}}
 	assert.Regexp(t, "bad script.*; also, the change would erase", Decide(r, o).Verdict.Message)
+}
+
+// In manual mode, the status would take a holding partition for the user's own.
+func TestABlockedEditInManualModeKeepsTheStableTemplate(t *testing.T) {
+	r, o := editedPair(false)
+	r.Policy = Policy{Manual: true}
+	plan := Decide(r, o)
+	assert.Equal(t, UseStable, plan.Stage)
+	o.Accepted = plan.Withheld
+	assert.Equal(t, UseDesired, Decide(r, o).Stage)
 }

@@ -24,7 +24,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
-// ErrNotRestartable is returned when a restart would replace no gateway, or would cause an outage.
+// ErrNotRestartable is returned when a restart would replace no gateway, or would cause an outage or a loss.
 var ErrNotRestartable = errors.New("the gateways cannot be restarted now")
 
 // These are the annotation and the field manager of kubectl rollout restart. The operator keeps the fields of that
@@ -43,7 +43,7 @@ func newRestart(o cli.Options) *cobra.Command {
 		}
 		now := o.Clock.Now().Format(time.RFC3339)
 		obstacle := restartObstacle(r, now)
-		if obstacle == "" && r.ByKubernetes() {
+		if obstacle == "" {
 			obstacle, err = harmOfRestart(ctx, c, r, o.Clock.Now())
 			if err != nil {
 				return err
@@ -89,9 +89,13 @@ func seeStatusOf(r revisions.Revisions) string {
 	return fmt.Sprintf("see kubectl datapower status %s -n %s", r.Service.Name, r.Service.Namespace)
 }
 
-// harmOfRestart says which outage Kubernetes' own rolling update would cause, or returns "". Kubernetes deletes the
-// first pod before the operator can hold the update.
+// harmOfRestart says which loss or outage a restart would cause, or returns "". Only Kubernetes' own rolling update
+// causes an outage, because Kubernetes deletes the first pod before the operator can hold the update.
 func harmOfRestart(ctx context.Context, c cli.Clients, r revisions.Revisions, now time.Time) (string, error) {
+	replicas := rolloutstate.ReplicasOf(r.Set)
+	if isPair := replicas == 2; !isPair && !r.ByKubernetes() {
+		return "", nil
+	}
 	list := &corev1.PodList{}
 	ofService := client.MatchingLabels{datapower.ServiceLabel: r.Service.Name}
 	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace), ofService); err != nil {
@@ -101,9 +105,8 @@ func harmOfRestart(ctx context.Context, c cli.Clients, r revisions.Revisions, no
 	for i := range list.Items {
 		pods = append(pods, rolloutstate.PodOf(&list.Items[i]))
 	}
-	replicas := rolloutstate.ReplicasOf(r.Set)
 	unready := unreadyPods(r.Service.Name, replicas, pods)
-	if replicas > 1 && len(unready) == int(replicas)-1 {
+	if r.ByKubernetes() && replicas > 1 && len(unready) == int(replicas)-1 {
 		return "only one gateway is ready, and Kubernetes would delete that gateway: first repair or delete " +
 			strings.Join(unready, ", ") + "; " + seeStatusOf(r), nil
 	}
@@ -111,10 +114,13 @@ func harmOfRestart(ctx context.Context, c cli.Clients, r revisions.Revisions, no
 	if err != nil || history.Record == nil {
 		return "", err
 	}
-	if expiry := rolloutrecord.RestartObstacle(*history.Record, pods, now); expiry != "" {
+	if expiry := rolloutrecord.RestartObstacle(*history.Record, pods, now); expiry != "" && r.ByKubernetes() {
 		return cli.OneLine(expiry) + ": renew the certificate, which restarts the gateways too", nil
 	}
-	return "", nil
+	return rolloutrecord.RestartLoss(*history.Record, rolloutrecord.Observation{
+		Service: r.Service.Name, Replicas: replicas, Pods: pods,
+		AllowsPeeringLoss: operating.Of(r.Service.Annotations).AllowPeeringLoss,
+	}), nil
 }
 
 // unreadyPods names the pods of a service that are missing or do not serve.

@@ -89,3 +89,46 @@ func TestARestartIsRefusedOnlyForACertificateThatHasExpiredSinceTheStart(t *test
 		assert.ErrorIs(t, u.Run("rollout", "restart", "gw"), want, started)
 	}
 }
+
+func TestARestartIsRefusedIfItWouldEraseAPeeringOfTwo(t *testing.T) {
+	const rolling, onDelete = appsv1.RollingUpdateStatefulSetStrategyType, appsv1.OnDeleteStatefulSetStrategyType
+	for name, c := range map[string]struct {
+		strategy                          appsv1.StatefulSetUpdateStrategyType
+		replicas                          int32
+		isMonitored, isAllowed, isRefused bool
+	}{
+		"Kubernetes replaces":   {strategy: rolling, replicas: 2, isRefused: true},
+		"the operator replaces": {strategy: onDelete, replicas: 2, isRefused: true},
+		"three gateways":        {strategy: rolling, replicas: 3},
+		"monitoring":            {strategy: onDelete, replicas: 2, isMonitored: true},
+		"the annotation":        {strategy: rolling, replicas: 2, isAllowed: true},
+	} {
+		shop := NewShop(t)
+		shop.Record.Stable.HasReplicatedPeering, shop.Record.Desired.HasReplicatedPeering = true, true
+		shop.Record.IsMonitored = c.isMonitored
+		var pods []client.Object
+		for _, podName := range []string{"gw-0", "gw-1"} {
+			pod := &corev1.Pod{ObjectMeta: OwnedByService(podName)}
+			pod.Labels = map[string]string{datapower.ServiceLabel: "gw"}
+			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+			pods = append(pods, pod)
+		}
+		u := shop.Terminal(newTerminal, pods...)
+		service, set := Service(), &appsv1.StatefulSet{}
+		require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKeyFromObject(service), set))
+		set.OwnerReferences = OwnedByService("gw").OwnerReferences
+		set.Spec.UpdateStrategy.Type, set.Spec.Replicas = c.strategy, &c.replicas
+		require.NoError(t, u.Objects.Update(t.Context(), set))
+		if c.isAllowed {
+			require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKeyFromObject(set), service))
+			metav1.SetMetaDataAnnotation(&service.ObjectMeta, datapower.AllowPeeringLossAnnotation, "true")
+			require.NoError(t, u.Objects.Update(t.Context(), service))
+		}
+		err := u.Run("rollout", "restart", "gw")
+		if c.isRefused {
+			require.ErrorContains(t, err, "switch monitoring on: kubectl patch dpm gw", name)
+		} else {
+			require.NoError(t, err, name)
+		}
+	}
+}
