@@ -56,7 +56,7 @@ func describeHold(pod peeringstart.Pod, hold peeringstart.Hold, isPaused bool) s
 	end := "the pod starts anyway after two minutes"
 	switch {
 	case pod.Restarted && isPaused:
-		end = "the operator repairs nothing during the pause"
+		end = "end the pause, because the operator repairs nothing during the pause"
 	case pod.Restarted:
 		end = "the operator replaces the waiting pod after two minutes"
 	}

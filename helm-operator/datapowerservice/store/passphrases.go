@@ -34,7 +34,7 @@ func (s *Store) CheckPassphrases(ctx context.Context, in Service, missing []stri
 	}
 	named := lost[:min(len(lost), assembly.MaxFindings)] // The next message names the others.
 	message := fmt.Sprintf("generated Secret %s not found, and PVC %s may have passwords that need the former "+
-		"passphrase. Restore the Secret from a backup. To start with a new passphrase instead, "+
+		"passphrase. Restore the Secret from a backup. For a new domain, or to start with a new passphrase, "+
 		"which cannot read those passwords, run: kubectl annotate --overwrite -n %s dp/%s %s=%s",
 		strings.Join(named, ", "), claims[named[0]],
 		w.owner.Namespace, w.owner.Name, datapower.RegenerateSecretsAnnotation, strings.Join(named, ","))

@@ -300,7 +300,8 @@ func (d *Domain) checkFile(at finding.Place, url string, isKey, certain bool) {
 			"and add the commands to dpApp.config of domain %.200s", url, folder)
 	case in == filetree.Local:
 		d.mistakef(f, missing+"; if the file is too large for a ConfigMap, put it into your own image (spec.image) "+
-			"or on a volume", url, areaFields[in], d.domain)
+			"or on a volume; if the file has a secret, let initCmds copy it from a Secret",
+			url, areaFields[in], d.domain)
 	default:
 		d.mistakef(f, missing, url, areaFields[in], d.domain)
 	}

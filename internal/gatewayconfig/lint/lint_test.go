@@ -58,6 +58,7 @@ func TestSpecificAdviceKeepsTheRuleAndTheSubject(t *testing.T) {
 		"key k local:///a.pem": "put it into a Secret", "x local:///a.keytab": "put it into a Secret",
 		"exec config:///shop/shop.cfg": "dpApp.config of domain shop",
 		"x local:///large.bin":         "too large for a ConfigMap, put it into your own image",
+		"exec local:///secret.cfg":     "let initCmds copy it from a Secret",
 	} {
 		const spec = "domains: [{name: default, dpApp: {config: [c]}}, {name: shop}]"
 		findings := gatewayconfig.Assemble(input(t, spec, keys{"configmap/c/a": commands})).Findings

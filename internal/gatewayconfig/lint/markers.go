@@ -50,6 +50,9 @@ func (l *Linter) checkMarkersInFile(entry filetree.Entry, url string) {
 	for _, m := range marker.All(text, finding.MaxListed+1) {
 		at := placeIn(entry, m.Line)
 		file := nameAt(entry, url, m.Line) + " of domain " + entry.Domain
+		if marker.FileRemedy(m.What) != "" { // The marker stands for all lines.
+			file = fmt.Sprintf("%.200q of domain %s", url, entry.Domain)
+		}
 		switch {
 		case m.What != marker.AAAEntry:
 			subject := finding.Subject{Domain: entry.Domain, Class: m.What, Name: url + " " + m.Object}

@@ -6,7 +6,7 @@ import "bytes"
 
 const wholeFile = "the whole file, "
 
-// What a marker names if it stands for a whole file of local:.
+// What a marker names if it stands for a whole file of local:. Users store these texts, so never reword one.
 const (
 	// Program is a script or a stylesheet.
 	Program   = wholeFile + "which has a credential"
@@ -25,7 +25,7 @@ const ValueRemedy = "name a password alias of passwordMap if the object can have
 	"commands from a Secret (" + copyFromSecret + "); then delete the marker"
 
 var fileRemedies = map[string]string{
-	Program: "replace the stub with a copy of the original that gets the credential from elsewhere, " +
+	Program: "replace the marker with a copy of the original that gets the credential from elsewhere, " +
 		"such as a user agent with a password alias",
 	DataFile: "delete the marker, and supply the original from a Secret (" + copyFromSecret + "); " +
 		"if the credential is only an example, replace the marker with the original",
@@ -42,7 +42,8 @@ func FileRemedy(what string) string { return fileRemedies[what] }
 // File returns what replaces a whole file. It is neither JSON nor XML, so no reader takes it for an empty list.
 func File(what string) []byte {
 	return []byte(InXML(what) + "\nThis file is a marker of import or export. To put the file back, " +
-		FileRemedy(what) + ".\n")
+		FileRemedy(what) + ".\nIn a project of import, then run: kubectl datapower import --repack\n" +
+		"The guide docs/guides/secret-stores.md shows how a Secret supplies a file.\n")
 }
 
 // IsFile reports whether a file begins with the marker of a whole file.

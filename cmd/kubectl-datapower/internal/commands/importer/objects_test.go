@@ -86,7 +86,7 @@ func TestAnExportKeepsNoSecret(t *testing.T) {
 	assert.Contains(t, written["domains/default/local/older.zip"], "<?value-removed the whole file")
 	for _, item := range []string{
 		"local:///imported-objects/all.xml: SQLDataSource orders: Password", "local:///login.js: line 2",
-		"local:///older.xml", "local:///older.zip", "ethernet eth0", "gateway-user-deployer/password",
+		"local:///older.xml", "local:///older.zip in all.xml", "ethernet eth0", "gateway-user-deployer/password",
 		"gateway-default-local-certs/k.bin", "gateway-default-certs/c.pem", "gateway-default-keys-password/password",
 	} {
 		assert.Contains(t, written["REPORT.md"], "`"+item+"`")

@@ -83,10 +83,9 @@ const (
 	howToRestore  = "The operator refuses the markers. For each value, " + marker.ValueRemedy
 
 	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets that are listed above"
-	changedFile = "Left out: passwords in these files. " +
-		"To keep one, put the original into a Secret of certs and use it as cert:///NAME"
-	renameFile = "No Secret can supply these files. Rename them in the configuration: letters, digits, '-', '_' and '.'"
-	addFile    = "Left out: files of config: that the start-up file does not execute. " +
+	changedFile = "Left out: secret values in these files. " + howToRestore
+	renameFile  = "No Secret can supply these files. Rename them in the configuration: letters, digits, '-', '_' and '.'"
+	addFile     = "Left out: files of config: that the start-up file does not execute. " +
 		"If you need their commands, add them to the domain's .cfg file"
 	check = "Check these files before you commit them. They may contain a password"
 )

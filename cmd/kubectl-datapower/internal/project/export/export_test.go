@@ -244,7 +244,7 @@ func TestFilesAreInArchivesThatFit(t *testing.T) {
 	}
 	assert.Equal(t, Notes{
 		replacedBy(marker.LargeFile): {"local:///huge"},
-		replacedBy(marker.KeyFile):   {"local:///keys.txt", "local:///store.P12"},
+		replacedBy(marker.KeyFile):   {"local:///keys.txt in the gateway", "local:///store.P12 in the gateway"},
 		check:                        {"local:///b.js: line 1"},
 	}, result.Notes)
 	files["huge"] = marker.File(marker.LargeFile)
@@ -280,7 +280,7 @@ func TestCopiesOfCommandsAndArchivesKeepNoSecret(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, Notes{
 		changedFile:                {"local:///OLD.CFG", "local:///shop.cfg.bak"},
-		replacedBy(marker.Archive): {"local:///backup.tgz", "local:///keys.tgz"},
+		replacedBy(marker.Archive): {"local:///backup.tgz in the gateway", "local:///keys.tgz in the gateway"},
 		check:                      {"local:///locked.zip", "local:///scripts.tgz"},
 	}, result.Notes)
 	kept["backup.tgz"], kept["keys.tgz"] = marker.File(marker.Archive), marker.File(marker.Archive)

@@ -119,10 +119,10 @@ func cleanFiles(files map[string][]byte, origins map[string]string, notes Notes)
 		}
 		kept[name] = file.data
 		for _, remedy := range slices.Concat(file.remedies, inArchive) {
-			switch url := "local:///" + name; {
-			case remedy == changedFile, len(file.lines) == 0:
+			switch url := "local:///" + name; remedy {
+			case changedFile:
 				notes.Add(remedy, url)
-			case remedy == check:
+			case check:
 				notes.Add(remedy, url+describeLines(file.lines))
 			default:
 				notes.Add(remedy, url+" in "+cmp.Or(origins[name], "the gateway")+describeLines(file.lines))
