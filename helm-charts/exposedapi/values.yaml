@@ -121,8 +121,8 @@ settings:
   cors: true
 
   # -- Which policies close an API, because a route cannot enforce them: `refuseAccessControl` (`apiKeyVerification`,
-  # `template` and `basicAuth`), `refuse` (all but `CORS`) or `ignore` (none). Environment:
-  # `APIOPERATORISTIO_UNSUPPORTEDPOLICIES`.
+  # `template` and `basicAuth`), `refuse` (all but `CORS`) or `ignore`, which opens the closed APIs of all namespaces.
+  # Environment: `APIOPERATORISTIO_UNSUPPORTEDPOLICIES`.
   unsupportedPolicies: refuseAccessControl
 
 # @section -- Set by the operator
@@ -130,5 +130,6 @@ settings:
 # -- (object) From the operator: `name` and `labels` of the ExposedAPI; `conflict`, the reason why the API gets no
 # route; `closed`, true if its rule responds with 503; `withoutCORS`, true if the rule gets no CORS policy;
 # `longerPaths`, the rules of other APIs that must precede its own; `ignoresRules`, true if an ignore-drift rule covers
-# the route's rules; `metricsPort`, the `name` and `targetPort` of the Service's port.
+# the route's rules (no template reads it, but its change deploys the route); `metricsPort`, the `name` and `targetPort`
+# of the Service's port.
 operator: {}

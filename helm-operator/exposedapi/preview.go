@@ -48,13 +48,22 @@ func (p Preview) HasConflict(api *unstructured.Unstructured) bool {
 	return place.Conflict != nil
 }
 
-// ClosedRoots returns a message for each API for "/" that the added objects close.
-func (p Preview) ClosedRoots() map[oda.Key]string {
+// RootWarnings returns a message for each API for "/" that the added objects close, and for each closed or internal API
+// whose spellings they let through "/".
+func (p Preview) RootWarnings() map[oda.Key]string {
 	messages := map[oda.Key]string{}
-	for key, path := range p.cluster.paths.Unshielded() {
-		messages[key] = status.WhyUnshielded(path)
+	for key, place := range p.cluster.paths.Unshielded() {
+		messages[key] = status.WhyUnshielded(place.Unshielded, place.Obstacle)
+	}
+	for key, shorter := range p.cluster.paths.Gaps() {
+		messages[key] = status.WhyReachable(shorter)
 	}
 	return messages
+}
+
+// WhyUnrouted returns the message of an internal or external API, and "" for any other API.
+func WhyUnrouted(api *unstructured.Unstructured, settings config.APISettings) string {
+	return status.WhyUnrouted(oda.Read(api), settings.Settings)
 }
 
 // WhyClosed returns the message of an API that the settings close, and "" for any other API.

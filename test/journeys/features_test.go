@@ -137,7 +137,7 @@ func TestAnAPIGetsARouteAURLAndAServiceMonitor(t *testing.T) {
 	e.Becomes(api, ".status.apiStatus.url", "http://203.0.113.10/api/orders")
 	assert.Contains(t, e.Field("virtualservice/orders-api", ".spec.http"), "/api/orders")
 
-	e.Patch(api, `{"spec":{"apiType":"prometheus"}}`)
+	e.Patch(api, `{"spec":{"apiType":"prometheus","segment":"coreFunction"}}`)
 	e.Becomes("servicemonitor/orders-api", ".spec.endpoints[0].path", "/api/orders")
 
 	e.Delete(api)

@@ -22,6 +22,8 @@ type Conflict struct {
 	IsFull bool
 	// Private, unless it is empty, is a path whose shield in the route of Winner could not leave out the API.
 	Private string
+	// Cause says why that shield could not.
+	Cause string
 }
 
 // String explains the conflict to users.
@@ -37,6 +39,11 @@ func (c Conflict) String() string {
 		what = "is"
 	}
 	return fmt.Sprintf("the path %s %s of %s, which came first, on gateway %s, host %s", what, c.Path, c.Winner, c.Gateway, c.Host)
+}
+
+func (c Conflict) explainShield() string {
+	return fmt.Sprintf("the route for / of %s refuses the closed or internal path %s, and could not leave out this "+
+		"API, because with this API %s", c.Winner, c.Private, c.Cause)
 }
 
 // claim is a request for some paths of a gateway.

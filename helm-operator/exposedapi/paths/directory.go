@@ -31,6 +31,8 @@ type Directory struct {
 	routes map[types.NamespacedName]virtualService // VirtualServices
 	// uncontrolled are the operator's VirtualServices without a controller. Their owner depends on the APIs that exist.
 	uncontrolled map[types.NamespacedName]*unstructured.Unstructured
+	// proxies has the namespace of each gateway's pods, if it is known.
+	proxies map[string]string
 	// decided is true after the first call of Place. Before that, the directory is being filled.
 	decided bool
 	// nested is the cache of [Directory.nestedIn]. It is nil after a change.
@@ -47,6 +49,8 @@ type Place struct {
 	// Unshielded is the path of a closed or internal API that the route for "/" cannot refuse without hiding other
 	// routes. Unless it is empty, the route must be closed.
 	Unshielded string
+	// Obstacle explains to users why the path Unshielded cannot be refused.
+	Obstacle string
 	// Shorter is nil unless the API is closed or internal, and a shorter route leads to its Service and port.
 	Shorter *Shorter
 }
@@ -55,7 +59,7 @@ type Place struct {
 func NewDirectory(changed func([]oda.Key)) *Directory {
 	return &Directory{
 		changed: changed, apis: map[oda.Key]*api{}, routes: map[types.NamespacedName]virtualService{},
-		uncontrolled: map[types.NamespacedName]*unstructured.Unstructured{},
+		uncontrolled: map[types.NamespacedName]*unstructured.Unstructured{}, proxies: map[string]string{},
 	}
 }
 

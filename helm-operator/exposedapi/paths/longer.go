@@ -105,7 +105,7 @@ func (d *Directory) placeOf(a *api) Place {
 	outer := outerRoute{a.route, a.Key, a.destination()}
 	rules, unshielded := d.longer(outer)
 	if unshielded != "" {
-		return Place{Unshielded: unshielded}
+		return Place{Unshielded: unshielded, Obstacle: d.obstacleTo(outer, unshielded)}
 	}
 	own := readRule(map[string]any{"match": matchFields(a.route.Matches)})
 	own.target = outer.target

@@ -4,7 +4,6 @@ package paths
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -12,13 +11,15 @@ import (
 )
 
 // The route for "/" is closed if one of its shields cannot leave out the other routes. So a new or edited open API that
-// would close a working "/" gets no route.
+// would close a working "/" gets no route. A "/" that is closed for a while keeps its room, so that it can open again.
 
 // rootShield is a shield of a working "/" with the claims that it leaves out.
 type rootShield struct {
 	root   outerRoute
 	shield nested
 	claims []claim
+	// isIdle is true if "/" does not need the shield now. Only an API that already waits for the shield keeps waiting.
+	isIdle bool
 }
 
 // resolveBelowRoots is like [resolve] for the claims on a gateway, and also refuses those that would close a working
@@ -52,11 +53,15 @@ func (d *Directory) closingRoots(gateway string, claims []claim, lost map[oda.Ke
 	// A claim that was granted keeps its room, because its VirtualService may be on its way.
 	slices.SortFunc(newcomers, func(a, b claim) int { return cmp.Or(cmp.Compare(a.turn(), b.turn()), byAge(a, b)) })
 	shields := d.workingShields(gateway)
+	shields = append(shields, d.reservedShields(gateway, shields)...)
+	slices.SortStableFunc(shields, func(a, b rootShield) int {
+		return cmp.Compare(a.root.owner.String(), b.root.owner.String())
+	})
 	closing := map[oda.Key]Conflict{}
 	for _, c := range newcomers {
-		if i := slices.IndexFunc(shields, func(s rootShield) bool { return !s.fits(c) }); i >= 0 {
-			s := shields[i]
-			closing[c.Key] = Conflict{Winner: s.root.owner, Gateway: gateway, Path: "/", Private: s.shield.route.Path}
+		refuses := func(s rootShield) bool { return (!s.isIdle || s.isAwaitedBy(d.apis[c.Key])) && !s.fits(c) }
+		if i := slices.IndexFunc(shields, refuses); i >= 0 {
+			closing[c.Key] = shields[i].conflictOf(c)
 			continue
 		}
 		for i, s := range shields {
@@ -86,9 +91,54 @@ func (s rootShield) fits(c claim) bool {
 	if !overlap(c.Matches, s.shield.route.Matches) {
 		return true
 	}
-	others := slices.DeleteFunc(slices.Clone(s.claims), func(other claim) bool { return other.Key == c.Key })
-	_, isPossible := sparing(s.root.Route, s.shield, append(others, c))
+	_, isPossible := sparing(s.root.Route, s.shield, s.claimsWith(c))
 	return isPossible
+}
+
+func (s rootShield) claimsWith(c claim) []claim {
+	return append(slices.DeleteFunc(slices.Clone(s.claims), func(other claim) bool { return other.Key == c.Key }), c)
+}
+
+func (s rootShield) conflictOf(c claim) Conflict {
+	cause, _ := whyNotSparing(s.root.Route, s.claimsWith(c))
+	return Conflict{
+		Winner: s.root.owner, Gateway: s.root.Gateway, Path: "/", Private: s.shield.route.Path, Cause: cause,
+	}
+}
+
+// isAwaitedBy reports whether the last decision refused an API because of the shield.
+func (s rootShield) isAwaitedBy(a *api) bool {
+	conflict := a.place.Conflict
+	return conflict != nil && conflict.Winner == s.root.owner && conflict.Private == s.shield.route.Path
+}
+
+// reservedShields returns the shields of each API for "/" that has no working shield. They follow the spec, and leave
+// out only open APIs, because "/" is to open again when a VirtualService or a closed API goes.
+func (d *Directory) reservedShields(gateway string, working []rootShield) (shields []rootShield) {
+	for key, a := range d.apis {
+		isRoot := a.route.Path == "/" && a.route.Gateway == gateway
+		if !isRoot || slices.ContainsFunc(working, func(s rootShield) bool { return s.root.owner == key }) {
+			continue
+		}
+		root := outerRoute{a.route, key, target(a.Implementation, a.Port)}
+		canOpen := !a.isClosed && d.virtualServiceOf(key).holds(a.route)
+		first := len(shields)
+		for _, n := range below(root.Path, d.nestedIn(root.scope(root.target))) {
+			if !n.isShield {
+				continue
+			}
+			open := slices.DeleteFunc(d.claimsOverlapping(root.Route, n), func(c claim) bool {
+				return c.foreign || c.isClosed
+			})
+			_, isPossible := sparing(root.Route, n, open)
+			canOpen = canOpen && isPossible
+			shields = append(shields, rootShield{root: root, shield: n, claims: open})
+		}
+		for i := first; i < len(shields); i++ {
+			shields[i].isIdle = !canOpen
+		}
+	}
+	return shields
 }
 
 // workingShields returns the shields of the routes for "/" on a gateway that are open and can stay open.
@@ -101,9 +151,6 @@ func (d *Directory) workingShields(gateway string) (shields []rootShield) {
 			shields = append(shields, d.shieldsOf(root)...)
 		}
 	}
-	slices.SortStableFunc(shields, func(a, b rootShield) int {
-		return cmp.Compare(a.root.owner.String(), b.root.owner.String())
-	})
 	return shields
 }
 
@@ -117,26 +164,20 @@ func (d *Directory) shieldsOf(root outerRoute) (shields []rootShield) {
 		if _, isPossible := sparing(root.Route, n, claims); !isPossible {
 			return nil
 		}
-		shields = append(shields, rootShield{root, n, claims})
+		shields = append(shields, rootShield{root: root, shield: n, claims: claims})
 	}
 	return shields
 }
 
-func (c Conflict) explainShield() string {
-	return fmt.Sprintf("the route for / of %s refuses the closed or internal path %s, and could not leave out this "+
-		"API, because too many paths or hosts overlap with that path, or because this API has a wider host than /",
-		c.Winner, c.Private)
-}
-
-// Unshielded returns [Place.Unshielded] for each API that has such a path.
-func (d *Directory) Unshielded() map[oda.Key]string {
+// Unshielded returns the place of each API that has a path [Place.Unshielded].
+func (d *Directory) Unshielded() map[oda.Key]Place {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.decideOnce()
-	found := map[oda.Key]string{}
+	found := map[oda.Key]Place{}
 	for key, a := range d.apis {
 		if a.place.Unshielded != "" {
-			found[key] = a.place.Unshielded
+			found[key] = a.place
 		}
 	}
 	return found

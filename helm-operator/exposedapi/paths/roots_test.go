@@ -97,3 +97,32 @@ func TestAnAPIThatOpensDoesNotCloseAWorkingRoot(t *testing.T) {
 	assert.NotNil(t, placeOf(s, wide, s.settings).Conflict)
 	assert.Equal(t, "a/one", s.answer("/index.html"))
 }
+
+func TestAShortClosureOfTheRootDoesNotBecomePermanent(t *testing.T) {
+	wide := belowSales(1)
+	for name, interrupt := range map[string]func(*site, oda.API){
+		"a VirtualService": func(s *site, _ oda.API) {
+			s.addRoute(t, "hosts: ['*']", "uri: {prefix: /sales/own}")
+			require.Equal(t, "503", s.answer("/index.html"))
+			s.apply(t, belowSales(2))
+			delete(s.routes, oda.Key{Name: "vs"})
+			s.ForgetVirtualService(nameOf(usersRoute))
+		},
+		"a policy": func(s *site, root oda.API) { s.apply(t, withKey(root)) },
+		"a deleted route": func(s *site, root oda.API) {
+			delete(s.routes, root.Key)
+			s.ForgetVirtualService(nameOf(root.Key))
+			s.reconcile(wide)
+		},
+	} {
+		s, root := shieldedSite(t, "api.example.com")
+		s.apply(t, wide)
+		interrupt(s, root)
+		s.apply(t, root)
+		assert.Equal(t, "a/one", s.answer("/index.html"), name)
+		assert.Contains(t, fmt.Sprint(placeOf(s, wide, s.settings).Conflict), "wider host than api.example.com", name)
+
+		s.remove(t, root.Key)
+		assert.Equal(t, "b/two", s.answer(wide.Path), name)
+	}
+}

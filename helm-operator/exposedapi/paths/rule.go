@@ -42,6 +42,8 @@ type match struct {
 	gateways []string
 	// conditional is true if the match also depends on headers, the method, the query, the proxy or a delegate.
 	conditional bool
+	// headers are the match's headers if nothing else makes it conditional.
+	headers map[string]any
 	// isNarrowed is true if the match has any condition beside its path and its gateways.
 	isNarrowed bool
 	// spellingsOf is the private path whose spellings the match's rule refuses. It is empty for any other rule.
@@ -89,14 +91,21 @@ func readRule(fields map[string]any) rule {
 	if len(matches) == 0 {
 		matches = []any{nil}
 	}
-	name, _ := fields["name"].(string)
 	for _, item := range matches {
 		m := readMatch(item)
-		if path, found := strings.CutPrefix(name, spellingsName); found && r.isRefusal {
-			m.spellingsOf = path
+		if fields["delegate"] != nil {
+			m.conditional = true
+			m.headers = nil
 		}
-		m.conditional = m.conditional || fields["delegate"] != nil
 		r.matches = append(r.matches, m)
+	}
+	name, _ := fields["name"].(string)
+	private, isNamed := strings.CutPrefix(name, spellingsName)
+	isOther := func(m match) bool { return !m.refusesSpellingsOf(private) }
+	if isNamed && r.isRefusal && !slices.ContainsFunc(r.matches, isOther) {
+		for i := range r.matches {
+			r.matches[i].spellingsOf = private
+		}
 	}
 	destinations, _ := fields["route"].([]any)
 	for i, item := range destinations {
@@ -124,7 +133,7 @@ func readMatch(item any) match {
 	for name := range fields {
 		switch name {
 		case "uri", "name", "gateways", "ignoreUriCase", "statPrefix":
-		case "authority", "port", "withoutHeaders":
+		case "authority", "port", "withoutHeaders", "headers":
 			m.isNarrowed = true
 		default:
 			m.isNarrowed = true
@@ -134,6 +143,10 @@ func readMatch(item any) match {
 	for name := range without {
 		isURL := name == pathHeader || name == authorityHeader
 		m.conditional = m.conditional || !isURL || readTextMatch(without, name) == textMatch{}
+	}
+	if headers, found := fields["headers"]; found && !m.conditional {
+		m.headers, _ = headers.(map[string]any)
+		m.conditional = true
 	}
 	return m
 }
@@ -176,6 +189,20 @@ func (r rule) matchesWith(conditions map[string]any) (items []any) {
 	for _, m := range r.matches {
 		fields := maps.Clone(conditions)
 		maps.Copy(fields, m.fields)
+		items = append(items, fields)
+	}
+	return items
+}
+
+// matchesWithout returns the matches of a rule as JSON, each with further entries in withoutHeaders.
+func (r rule) matchesWithout(headers map[string]any) (items []any) {
+	for _, m := range r.matches {
+		own, _ := m.fields["withoutHeaders"].(map[string]any)
+		without := maps.Clone(headers)
+		maps.Copy(without, own)
+		fields := map[string]any{}
+		maps.Copy(fields, m.fields)
+		fields["withoutHeaders"] = without
 		items = append(items, fields)
 	}
 	return items

@@ -39,8 +39,7 @@ type matcher struct {
 	// isOfAPI is true in the VirtualService of an API. APIs may divide a path among themselves.
 	isOfAPI bool
 	action  action
-	// start is [startOf] the regular expression for the path.
-	start string
+	reach   reach
 }
 
 // matchersOf returns the matches of the rules of a VirtualService, in order.
@@ -53,7 +52,7 @@ func matchersOf(rules []rule, namespace string) (out []matcher) {
 			for i, gateway := range m.gateways {
 				m.gateways[i] = oda.QualifiedGateway(gateway, namespace)
 			}
-			out = append(out, matcher{match: m, action: does, start: startOf(m.uri.regex)})
+			out = append(out, matcher{match: m, action: does, reach: reachOf(m)})
 		}
 	}
 	return out

@@ -59,7 +59,9 @@ func TestARootThatCannotSpareAllRoutesIsClosed(t *testing.T) {
 			assert.Equal(t, step.root, s.answer("/x"))
 			assert.Equal(t, step.sales, s.answer("/sales"))
 		}
-		assert.Equal(t, Place{Unshielded: "/sales"}, placeOf(s, root, s.settings))
+		place := placeOf(s, root, s.settings)
+		assert.Equal(t, Place{Unshielded: "/sales", Obstacle: place.Obstacle}, place)
+		assert.Regexp(t, "ExposedAPI a/internal, .* 1024 characters. See ExposedAPI b/10", place.Obstacle)
 		assert.True(t, s.IsDeployed(root.Key, nil))
 
 		open := routeOf(root, s.settings, respond(matchFields(s.settings.Matches("/sales")), 404).fields)

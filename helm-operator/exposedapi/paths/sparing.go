@@ -3,6 +3,7 @@
 package paths
 
 import (
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -48,8 +49,7 @@ func sparing(root oda.Route, shield nested, claims []claim) (rule, bool) {
 	own := root.Hosts[0]
 	spared := map[string][]string{}
 	for _, c := range claims {
-		hasHost := slices.ContainsFunc(c.Hosts, func(host string) bool { return strings.EqualFold(host, own) })
-		if anyCovers(c.Hosts, own) && !hasHost && !c.isClosed {
+		if c.isWiderThan(own) {
 			return rule{}, false
 		}
 		for _, host := range hostsWithin(own, c.Hosts) {
@@ -57,6 +57,49 @@ func sparing(root oda.Route, shield nested, claims []claim) (rule, bool) {
 		}
 	}
 	return leavingOut(shield.rule, own, spared)
+}
+
+// isWiderThan reports whether an open claim includes a host only through a wildcard.
+func (c claim) isWiderThan(own string) bool {
+	hasHost := slices.ContainsFunc(c.Hosts, func(host string) bool { return strings.EqualFold(host, own) })
+	return anyCovers(c.Hosts, own) && !hasHost && !c.isClosed
+}
+
+// whyNotSparing explains to users why [sparing] fails. culprit is the route that contributes most.
+func whyNotSparing(root oda.Route, claims []claim) (cause string, culprit oda.Key) {
+	own := root.Hosts[0]
+	wider, hostCounts, lengths := map[oda.Key]int{}, map[oda.Key]int{}, map[oda.Key]int{}
+	hosts := map[string]bool{}
+	for _, c := range claims {
+		if c.isWiderThan(own) {
+			wider[c.Key] = 1
+		}
+		for _, host := range hostsWithin(own, c.Hosts) {
+			hosts[host] = true
+			hostCounts[c.Key]++
+			lengths[c.Key] += len(c.Path)
+		}
+	}
+	switch {
+	case len(wider) > 0:
+		return "a route that overlaps with that path has a wider host than " + own, largest(wider)
+	case len(hosts) > maxSparedHosts:
+		return fmt.Sprintf("the routes that overlap with that path have more than %d hosts", maxSparedHosts),
+			largest(hostCounts)
+	}
+	return fmt.Sprintf("the routes that overlap with that path need more than %d characters", maxRegex),
+		largest(lengths)
+}
+
+// obstacleTo returns [Place.Obstacle]. The caller holds the lock.
+func (d *Directory) obstacleTo(root outerRoute, private string) string {
+	for _, n := range d.nestedIn(root.scope(root.target)) {
+		if n.isShield && n.route.Path == private {
+			cause, culprit := whyNotSparing(root.Route, d.claimsOverlapping(root.Route, n))
+			return fmt.Sprintf("The path belongs to %s, and %s. See %s.", n.owner, cause, culprit)
+		}
+	}
+	return ""
 }
 
 func anyCovers(patterns []string, host string) bool {
@@ -92,8 +135,7 @@ func leavingOut(refusal rule, own string, spared map[string][]string) (rule, boo
 // visibleClaims returns no claims if the gateway may not see a VirtualService, because "/" would get its requests.
 func (d *Directory) visibleClaims(s virtualService) []claim {
 	isLeaving := d.apis[s.owner] != nil && d.apis[s.owner].isInternal
-	isExported := len(s.exportTo) == 0 || slices.Contains(s.exportTo, "*")
-	if isLeaving || !isExported {
+	if isLeaving || !s.isExportedToAll() {
 		return nil
 	}
 	return s.claims

@@ -28,6 +28,7 @@ const (
 
 var (
 	parameters = regexp.MustCompile(`;[^/]*`)
+	escapes    = regexp.MustCompile(`\\(.)`)
 	slashes    = regexp.MustCompile(`(?:/|%2f)+`)
 )
 
@@ -56,6 +57,14 @@ func spellingsBelow(prefix, private string) string {
 	return start + strings.ReplaceAll(regexp.QuoteMeta(rest), "/", slashPattern+"+") + endPattern
 }
 
+// refusesSpellingsOf reports whether a match has an expression of [match.spellingsPattern]. The name of a rule proves
+// nothing, because anyone may choose it.
+func (m match) refusesSpellingsOf(private string) bool {
+	regex := strings.TrimPrefix(m.uri.regex, "(?i)")
+	quoted, _, _ := strings.Cut(regex, "(?i)")
+	return regex != "" && regex == spellingsBelow(escapes.ReplaceAllString(quoted, "$1"), private)
+}
+
 // maySpell is a cheap test that never misses a match which gets a spelling of a private path, or of a path below it.
 func maySpell(m oda.Match, private string) bool {
 	path, _, hasParameters := strings.Cut(m.Path, ";")
@@ -81,11 +90,16 @@ func (d *Directory) withSpellings(rules []rule, outer outerRoute, missing []rule
 		}
 		rules[i].spellings = nil
 		for _, path := range slices.Sorted(maps.Keys(statuses)) {
+			if !deployed[path] && (room <= 0 || hidesAny(missing, r, path)) {
+				continue
+			}
 			refusal, fits := d.refusalOfSpellings(r, outer, path, statuses[path])
-			mayAdd := refusal.patternBytes() <= room && !hidesAny(missing, r, path)
-			if fits && (deployed[path] || mayAdd) {
+			if !fits {
+				continue
+			}
+			room -= refusal.patternBytes()
+			if deployed[path] || room >= 0 {
 				rules[i].spellings = append(rules[i].spellings, refusal)
-				room -= refusal.patternBytes()
 			}
 		}
 	}
@@ -144,7 +158,7 @@ func (d *Directory) refusalOfSpellings(r rule, outer outerRoute, private string,
 	if len(outer.Hosts) == 0 { // A user has edited the VirtualService.
 		return rule{}, false
 	}
-	return leavingOut(refusal, outer.Hosts[0], d.routesSpelling(outer, private))
+	return withExceptions(refusal, outer.Hosts[0], d.exceptionsOf(outer, private))
 }
 
 // spellingsPattern returns a regular expression for the spellings of a private path that a match gets, or "".
@@ -165,29 +179,4 @@ func (r rule) patternBytes() (size int) {
 		size += len(m.uri.regex) + len(m.authority.regex) + len(m.except.regex) + len(m.exceptHosts.regex)
 	}
 	return size
-}
-
-// Shorter is a route that leads to the Service and port of a closed or internal API, at or above that API's path.
-type Shorter struct {
-	Owner oda.Key
-	Path  string
-}
-
-// shorterThan returns the first such route of an API, or nil. The caller holds the lock.
-func (d *Directory) shorterThan(a *api) *Shorter {
-	if a.hidden.Gateway == "" {
-		return nil
-	}
-	private := canonical(a.Path)
-	reaches := func(m match) bool {
-		shorter := m.literal()
-		isAbove := !shorter.Exact && strings.HasPrefix(private, canonical(shorter.Path))
-		return isAbove && shorter.Path != ""
-	}
-	for _, n := range d.nestedIn(scope{a.hidden.Gateway, a.Namespace, target(a.Implementation, a.Port)}) {
-		if !n.isShield && slices.ContainsFunc(n.rule.matches, reaches) {
-			return &Shorter{n.owner, n.route.Path}
-		}
-	}
-	return nil
 }

@@ -101,7 +101,10 @@ func TestTheRootTakesNoSpellingFromAUsersRule(t *testing.T) {
 		{anyHost, "uri: {exact: //sales}", "//sales?a", "//sales/1"},
 		{anyHost, "uri: {prefix: /SALES/a}, ignoreUriCase: true", "/Sales/A", "/Sales/b"},
 		{anyHost, "uri: {regex: '^/S[a-z]+/[0-9]+$'}", "/Sales/1?a", "/Sales/a"},
-		{anyHost, "uri: {regex: '/Sales$|/x'}", "/Sales?a", ""},
+		{anyHost, "uri: {regex: '/Sales$|/x'}", "/Sales?a", "/SALES"},
+		{anyHost, "uri: {regex: '.*[.]png$|.*[.]css$'}", "/Sales/a.png?v", "/Sales?.png"},
+		{anyHost, `uri: {regex: '/[^/]+\.js'}`, "/Sales;.js", "/Sales?.js"},
+		{anyHost + ", exportTo: [.]", "uri: {regex: /.*}", "", "/Sales"},
 		{anyHost, "uri: {prefix: /Sales}, port: 443", "/Sales", "/SALES"},
 		{anyHost + ", exportTo: [canvas]", "uri: {prefix: /Sales}", "/Sales", "/SALES"},
 		{"hosts: ['*.example.com']", "uri: {prefix: /Sales}", "/Sales", "/SALES"},
@@ -162,7 +165,7 @@ func TestAPrivateAPIIsReconciledAfterEachChangeOfItsShorterRoute(t *testing.T) {
 	d.Set(shop, defaults)
 	d.SetVirtualService(routeOf(shop, defaults))
 	assert.Contains(t, d.changed, admin.Key)
-	assert.Equal(t, &Shorter{shop.Key, "/shop"}, placeOf(d, admin, defaults).Shorter)
+	assert.Equal(t, &Shorter{Owner: shop.Key, Path: "/shop"}, placeOf(d, admin, defaults).Shorter)
 
 	admin.Port = 81
 	d.Set(admin, defaults)

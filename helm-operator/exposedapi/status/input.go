@@ -27,6 +27,8 @@ type Input struct {
 	Conflict *paths.Conflict
 	// Unshielded is [paths.Place.Unshielded].
 	Unshielded string
+	// Obstacle is [paths.Place.Obstacle].
+	Obstacle string
 	// Shorter is [paths.Place.Shorter].
 	Shorter *paths.Shorter
 	// KeptClosedBy names the API's ignore-drift rule while the API's deployed rule is a refusal. Otherwise it is empty.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/oda"
+	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi/paths"
 )
 
 // ExportAnnotation lists the namespaces whose Istio proxies see a Service.
@@ -56,9 +57,21 @@ func sharedPort(in Input) string {
 	if in.Shorter == nil {
 		return ""
 	}
-	return fmt.Sprintf(" The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
-		"this API's path may reach the Service. Only a Service or port of its own protects this API fully.",
-		in.Shorter.Path, in.Shorter.Owner)
+	return " " + WhyReachable(*in.Shorter)
+}
+
+// WhyReachable explains how a shorter route may reach the Service of a closed or internal API.
+func WhyReachable(shorter paths.Shorter) string {
+	gap := ""
+	if shorter.IsLiteralOnly {
+		gap = fmt.Sprintf(" That route refuses only the literal path, because it must leave requests to other routes, "+
+			"such as %s.", shorter.Rival)
+	} else if shorter.Rival != (oda.Key{}) {
+		gap = fmt.Sprintf(" That route does not refuse the spellings that %s may get.", shorter.Rival)
+	}
+	return fmt.Sprintf("The shorter route for %s of %s leads to the same Service and port, so another spelling of "+
+		"this API's path may reach the Service.%s Only a Service or port of its own protects this API fully.",
+		shorter.Path, shorter.Owner, gap)
 }
 
 // closed reports an API whose deployed rule responds with 503.
@@ -69,7 +82,7 @@ func closed(in Input) *finding {
 	case isDeployed && why != "":
 		return refusal(oda.ReasonNotEnforced, "%s", why)
 	case isDeployed && in.Unshielded != "":
-		return refusal(oda.ReasonPathConflict, "%s", WhyUnshielded(in.Unshielded))
+		return refusal(oda.ReasonPathConflict, "%s", WhyUnshielded(in.Unshielded, in.Obstacle))
 	case isDeployed && in.KeptClosedBy != "":
 		return refusal(oda.ReasonNotDeployed, "The path stays closed, because the operator may not open "+
 			"VirtualService %s/%s under the ignore-drift rule %s. Remove that rule, or correct the route yourself.",
@@ -79,11 +92,20 @@ func closed(in Input) *finding {
 }
 
 // WhyUnshielded returns the message of an API for "/" that is closed because it cannot refuse a private path.
-func WhyUnshielded(path string) string {
-	return fmt.Sprintf("The API is closed and responds with 503. A closed or internal API has "+
-		"the path %s and the same Service and port. The route for / cannot refuse that path without hiding other "+
-		"routes, because too many of them overlap with the path, or one has a wider host. "+
-		"Give one of the two APIs another spec.path, spec.implementation or spec.port.", path)
+func WhyUnshielded(path, obstacle string) string {
+	return fmt.Sprintf("The API is closed and responds with 503. A closed or internal API has the path %s and the "+
+		"same Service and port. The route for / cannot refuse that path without hiding other routes. %s Change the "+
+		"path or host of that route, or give one of the two APIs another spec.path, spec.implementation or spec.port.",
+		path, obstacle)
+}
+
+// WhyUnrouted returns the message of an internal or external API, and "" for any other API.
+func WhyUnrouted(api oda.API, settings oda.Settings) string {
+	_, exposure := settings.Route(api)
+	if exposure == oda.Routed {
+		return ""
+	}
+	return unrouted(Input{API: api, Settings: settings}, exposure).message
 }
 
 // WhyClosed returns the message of an API that the settings close, and "" for any other API.

@@ -43,3 +43,10 @@ func TestTheAdviceToIgnorePoliciesNamesItsReach(t *testing.T) {
 	api.Policies = []oda.Policy{{Field: "spec.template", ControlsAccess: true}}
 	assert.Contains(t, WhyClosed(api, oda.Settings{}), "=ignore, but that opens the closed APIs of all namespaces")
 }
+
+func TestAPrivateAPINamesTheRivalOfItsRefusal(t *testing.T) {
+	shorter := paths.Shorter{Path: "/", Rival: oda.Key{Kind: "VirtualService", Namespace: "b", Name: "canary"}}
+	assert.Contains(t, WhyReachable(shorter), "the spellings that VirtualService b/canary may get")
+	shorter.IsLiteralOnly = true
+	assert.Regexp(t, "refuses only the literal path, .* VirtualService b/canary", WhyReachable(shorter))
+}

@@ -47,6 +47,7 @@ steps:
   renew: Put a valid certificate into the Secret or ConfigMap that the message names.
   repairCluster: Repair the webhook, policy or permission that the message names.
   repairExposure: "Repair what the message names, or correct spec.expose with: kubectl edit dp NAME"
+  releaseRoute: If the message names a pause or an ignore-drift rule, remove it.
   resolveConflict: Change or delete one of the two objects that the message names.
   restoreManagement: "Restore REST management, or correct the monitor: kubectl edit dpm NAME"
   restoreSecret: Restore the Secret from a backup, or run the command in the message.
@@ -549,7 +550,7 @@ api:
     next: [startBackend]
   NotDeployed:
     meaning: The objects of the API cannot be created or changed.
-    next: [correctAPI]
+    next: [releaseRoute, correctAPI]
   PathConflict:
     meaning: Another API has the path, a route cannot hold one more API below its path, or the route for / cannot refuse the path of a closed or internal API.
     next: [resolveConflict]
@@ -566,7 +567,7 @@ api:
     next: [checkRoute]
   RouteShadowed:
     meaning: Another API of the namespace gets the requests until its route is updated, which a pause or an ignore-drift rule prevents.
-    next: [resolveConflict]
+    next: [releaseRoute]
   Routed:
     meaning: The gateway sends the API's requests to its implementation.
   ServiceLabelMissing:

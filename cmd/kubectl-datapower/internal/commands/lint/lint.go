@@ -105,7 +105,7 @@ func (l *Linter) Objects(objects []manifest.Object) (checked int) {
 			checked++
 		}
 	}
-	l.closedRoots(objects)
+	l.checkRoots(objects)
 	return checked
 }
 

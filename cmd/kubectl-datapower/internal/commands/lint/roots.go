@@ -15,8 +15,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/helm-operator/exposedapi"
 )
 
-// closedRoots warns of each API for "/" that the other APIs and the VirtualServices among objects close.
-func (l *Linter) closedRoots(objects []manifest.Object) {
+// checkRoots warns if the APIs and VirtualServices among objects close an API for "/", or weaken its refusals.
+func (l *Linter) checkRoots(objects []manifest.Object) {
 	isRoot := func(o manifest.Object) bool {
 		return o.GroupVersionKind().Group == oda.Group && oda.Read(o.Unstructured).Path == "/"
 	}
@@ -44,9 +44,9 @@ func (l *Linter) closedRoots(objects []manifest.Object) {
 			routing.Add(route)
 		}
 	}
-	closed := routing.ClosedRoots()
+	warnings := routing.RootWarnings()
 	for _, api := range apis {
-		if why := closed[oda.Read(api.Unstructured).Key]; why != "" {
+		if why := warnings[oda.Read(api.Unstructured).Key]; why != "" {
 			l.warn(api.Field("spec.path"), RuleAdmission, why)
 		}
 	}

@@ -30,7 +30,7 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 	if err := p.addRivals(ctx, routing); err != nil {
 		return err
 	}
-	wasClosed := routing.ClosedRoots()
+	former := routing.RootWarnings()
 	for _, file := range objects.files {
 		if file.GroupVersionKind().GroupKind() == routeKind {
 			routing.Add(file)
@@ -51,18 +51,18 @@ func (p Previewer) renderAPIs(ctx context.Context, apis []Change, objects overla
 	}
 	for i, c := range apis {
 		p.warnOfRoute(c.resource, values[i])
-		delete(wasClosed, oda.Read(c.resource).Key)
+		delete(former, oda.Read(c.resource).Key)
 	}
-	p.warnOfRoots(routing.ClosedRoots(), wasClosed)
+	p.warnOfRoots(routing.RootWarnings(), former)
 	return nil
 }
 
-// warnOfRoots reports the closed APIs for "/", except those outside of the files that were closed before.
-func (p Previewer) warnOfRoots(closed, wasClosed map[oda.Key]string) {
+// warnOfRoots prints the warnings, except those that APIs outside of the files had before.
+func (p Previewer) warnOfRoots(warnings, former map[oda.Key]string) {
 	byName := func(a, b oda.Key) int { return strings.Compare(a.String(), b.String()) }
-	for _, key := range slices.SortedFunc(maps.Keys(closed), byName) {
-		if wasClosed[key] == "" {
-			fmt.Fprintf(p.Warnings, "Warning: %s: %s\n", key, closed[key])
+	for _, key := range slices.SortedFunc(maps.Keys(warnings), byName) {
+		if former[key] == "" {
+			fmt.Fprintf(p.Warnings, "Warning: %s: %s\n", key, warnings[key])
 		}
 	}
 }
@@ -123,10 +123,8 @@ func (p Previewer) renderRound(
 func (p Previewer) warnOfRoute(resource *unstructured.Unstructured, values map[string]any) {
 	api := oda.Read(resource)
 	settings := p.Chart.APIs[api.Kind]
-	if _, exposure := settings.Route(api); exposure != oda.Routed {
-		fmt.Fprintf(p.Warnings,
-			"%s gets no route, because its segment is internal or its implementation is external.\n",
-			api.Key)
+	if why := exposedapi.WhyUnrouted(resource, settings); why != "" {
+		fmt.Fprintf(p.Warnings, "%s gets no route. %s\n", api.Key, why)
 	} else if conflict, found := values["conflict"]; found {
 		fmt.Fprintf(p.Warnings, "Warning: %s gets no route: %s.\n", api.Key, conflict)
 	} else if why := exposedapi.WhyClosed(resource, settings); why != "" {

@@ -47,3 +47,17 @@ func TestRenderAndLintReportAClosedRoot(t *testing.T) {
 		assert.Regexp(t, "Warning: ExposedAPI .*/site: The API is closed.* the path /tmf-api ", u.Problem.String())
 	}
 }
+
+func TestRenderAndLintNameTheRouteThatRemovesARefusal(t *testing.T) {
+	site := strings.NewReplacer("{name: orders}", "{name: site}", "/orders,", "/,").Replace(plainAPI)
+	admin := strings.NewReplacer("/orders,", "/orders, segment: managementFunction,", ", segment: coreFunction", "")
+	u := offline(t, Files{"a.yaml": site + "---\n" + admin.Replace(plainAPI) + "---\n" +
+		"{apiVersion: networking.istio.io/v1, kind: VirtualService, metadata: {name: own},\n" +
+		"  spec: {hosts: ['*'], gateways: [component-gateway], http: [{match: [{method: {exact: PUT}}]}]}}"})
+	const warning = "refuses only the literal path, .* VirtualService .*/own"
+	require.Error(t, u.Run("lint", "--strict", "a.yaml"))
+	assert.Regexp(t, warning, u.Out.String())
+	require.NoError(t, u.Run("render", "--local", "-f", "a.yaml"))
+	assert.Regexp(t, warning, u.Problem.String())
+	assert.Regexp(t, "/orders gets no route. .* To publish the API", u.Problem.String())
+}
