@@ -54,9 +54,11 @@ func TestOfTwoRoutesOfOneSecondTheLaterNameIsYounger(t *testing.T) {
 func TestARuleWithAHeaderKeepsOnlyTheRequestsWithThatHeader(t *testing.T) {
 	type object = map[string]any
 	for match, want := range map[string][]any{
-		"headers: {x-canary: {exact: '1.0'}}":                   {object{"x-canary": object{"regex": `1\.0`}}},
-		"uri: {prefix: /}, headers: {x-canary: {}}":             {object{"x-canary": object{}}},
-		"headers: {cookie: {regex: '^(.*;)?beta=1.*'}}":         {object{"cookie": object{"regex": "(?:^(.*;)?beta=1.*)"}}},
+		"headers: {x-canary: {exact: '1.0'}}":       {object{"x-canary": object{"regex": `1\.0`}}},
+		"uri: {prefix: /}, headers: {x-canary: {}}": {object{"x-canary": object{}}},
+		"headers: {cookie: {regex: '^(.*;)?beta=1.*'}}": {
+			object{"cookie": object{"regex": "(?:^(.*;)?beta=1.*)"}},
+		},
 		"headers: {a: {prefix: x}}}, {headers: {a: {exact: z}}": {object{"a": object{"regex": "x.*|z"}}},
 		"uri: {prefix: /Sales}, headers: {a: {exact: b}}": {
 			object{":path": object{"regex": "/Sales.*"}}, object{"a": object{"regex": "b"}},
