@@ -23,6 +23,9 @@ func (t *trial) lostCanary() rolloutstate.Pod {
 	if t.canary != nil || !t.hasUndecidedCandidate() {
 		return rolloutstate.Pod{}
 	}
+	if rolloutstate.SoakOf(t.Rollout).HasBegunUnder(t.Plan.Policy) {
+		return rolloutstate.Pod{}
+	}
 	reported := ptr.Deref(t.Rollout.Status.Canary, v1beta3.Canary{})
 	if reported.Pod == "" || rolloutstate.VerdictOf(t.Rollout).IsRetried(t.Plan.Policy) {
 		return rolloutstate.Pod{}

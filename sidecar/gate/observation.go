@@ -75,8 +75,7 @@ func NeedsReading(o Observation, memory Memory) bool {
 	if !isDue || !t.isStarted {
 		return false
 	}
-	isLostInSoak := t.soak.HasBegun() && gatewaypod.Lost(t.canary)
-	return t.rest() == 0 && !t.soaksAlone() && !isLostInSoak
+	return t.rest() == 0 && !t.soaksAlone() && !o.IsSoakInterrupted(t.canary)
 }
 
 // IsOnTrial reports whether the gate has yet to decide about the desired revision.

@@ -37,7 +37,8 @@ const (
 
 // RequestCheck is the result of the requests on one canary.
 type RequestCheck struct {
-	// Subject identifies the canary's pod and the policy. So a retry or an edit of the gate begins a new check.
+	// Subject identifies the canary's pod and the policy. So a retry or an edit of the gate begins a new check. A
+	// soak keeps its check unless the requests change.
 	Subject string `json:"subject"`
 	// Run identifies the run of the container that the requests were sent to.
 	Run   string       `json:"run"`
@@ -45,6 +46,10 @@ type RequestCheck struct {
 	// Since is the time of the first failure. Neither a later success nor a restart of the container changes it. But
 	// during a soak, each failure after a success gets the whole timeout.
 	Since time.Time `json:"since,omitzero"`
+	// SharedSince is the time since which an old gateway has had all failures too. The timeout stands still meanwhile.
+	SharedSince time.Time `json:"sharedSince,omitzero"`
+	// HasPassed is true if the canary soaks, and has passed the present requests at least once.
+	HasPassed bool `json:"hasPassed,omitempty"`
 	// IsAfterSoak is true if the requests have passed in a round that began after the end of the soak.
 	IsAfterSoak bool `json:"isAfterSoak,omitempty"`
 	// Message names a request that has not passed, and Comparison says how an old gateway responds to that request.
@@ -62,12 +67,20 @@ func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
 		return RequestCheck{State: RequestsPassed}
 	}
 	subject := string(canary.UID) + subjectSuffix(o.Plan.Policy)
-	check := o.lastRequestCheck()
-	if check.Subject != subject {
+	check := o.storedRequestCheck()
+	isSoaking := o.SoakOf(canary).HasBegun()
+	hasSameRequests := strings.HasPrefix(check.Subject, string(canary.UID)+"/"+o.Plan.Policy.Requests+"/")
+	switch {
+	case check.Subject == subject:
+	case isSoaking && hasSameRequests && check.State != RequestsFailed: // An edit that ends the soak hides no failure.
+		check.Subject = subject
+		check.IsAfterSoak = false
+	default:
 		check = RequestCheck{Subject: subject}
 	}
-	if check.State == RequestsPassed && o.SoakOf(canary).HasBegun() {
+	if check.State == RequestsPassed && isSoaking {
 		check.Since = time.Time{}
+		check.HasPassed = true
 	}
 	run := gatewaypod.Run(canary)
 	if check.Run != run && check.State != RequestsFailed {
@@ -78,9 +91,16 @@ func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
 
 // lastRequestCheck returns the check that the rollout has stored under the policy, whichever pod was the canary.
 func (o Observation) lastRequestCheck() RequestCheck {
+	check := o.storedRequestCheck()
+	if !strings.HasSuffix(check.Subject, subjectSuffix(o.Plan.Policy)) {
+		return RequestCheck{}
+	}
+	return check
+}
+
+func (o Observation) storedRequestCheck() RequestCheck {
 	var check RequestCheck
-	err := json.Unmarshal([]byte(o.Rollout.Annotations[RequestsAnnotation]), &check)
-	if err != nil || !strings.HasSuffix(check.Subject, subjectSuffix(o.Plan.Policy)) {
+	if json.Unmarshal([]byte(o.Rollout.Annotations[RequestsAnnotation]), &check) != nil {
 		return RequestCheck{}
 	}
 	return check
@@ -97,13 +117,35 @@ func (c RequestCheck) IsDecided() bool { return c.State == RequestsPassed || c.S
 
 // Prevented returns the check after an error of the API server has kept the requests from being sent.
 func (c RequestCheck) Prevented(err error) RequestCheck {
-	message := text.OneLine(err.Error(), text.MaxNote)
-	return RequestCheck{Subject: c.Subject, Run: c.Run, State: RequestsPrevented, Since: c.Since, Message: message}
+	c.State = RequestsPrevented
+	c.Message = text.OneLine(err.Error(), text.MaxNote)
+	c.IsAfterSoak = false
+	if !c.HasPassed { // A soak must remember which requests have to pass again.
+		c.Problems = nil
+	}
+	return c
+}
+
+// lacksPass reports whether a request of a soaking canary has never passed, or has not passed since its last failure.
+func (c RequestCheck) lacksPass() bool {
+	return c.State != RequestsPassed && (!c.HasPassed || !c.Since.IsZero())
+}
+
+// Shared returns the check with a timeout that stands still from now on if isShared is true, and that runs otherwise.
+func (c RequestCheck) Shared(isShared bool, now time.Time) RequestCheck {
+	switch {
+	case isShared && c.SharedSince.IsZero():
+		c.SharedSince = now
+	case !isShared && !c.SharedSince.IsZero():
+		c.Since = c.Since.Add(now.Sub(c.SharedSince))
+		c.SharedSince = time.Time{}
+	}
+	return c
 }
 
 // StateAfterFailure returns the state that a check gets if a request fails now.
 func (o Observation) StateAfterFailure(c RequestCheck) RequestState {
-	if !c.Since.IsZero() && o.Now.Sub(c.Since) >= o.timeout() {
+	if !c.Since.IsZero() && c.SharedSince.IsZero() && o.Now.Sub(c.Since) >= o.timeout() {
 		return RequestsFailed
 	}
 	return RequestsFailing

@@ -13,9 +13,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
-func timedSoak(s *scene)  { s.Plan.Policy.Gate.SoakSeconds = new(int32(600)) }
-func supervised(s *scene) { s.Plan.Policy.Gate.AutoPromote = new(false) }
-func renewal(s *scene)    { s.Plan.WayBack = rolloutstate.BySecrets }
+func timedSoak(s *scene)  { s.Plan.IsEdit, s.Plan.Policy.Gate.SoakSeconds = true, new(int32(600)) }
+func supervised(s *scene) { s.Plan.IsEdit, s.Plan.Policy.Gate.AutoPromote = true, new(false) }
+func renewal(s *scene)    { s.Plan.IsEdit = false }
 func checked(s *scene)    { s.memory.nextSoakCheck = s.ago(-45) }
 
 var (
@@ -48,6 +48,11 @@ func soakingFor(seconds int) edit {
 }
 
 func nodeLost(s *scene) { s.canary.Status.Conditions[0].Status = corev1.ConditionFalse }
+
+func evicted(s *scene) {
+	condition := corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue}
+	s.canary.Status.Conditions = append(s.canary.Status.Conditions, condition)
+}
 
 func lastRoundPassed(s *scene) {
 	requests(RequestsPassed)(s)
@@ -86,7 +91,10 @@ func TestTheDecisionsOfASoak(t *testing.T) {
 		"another pod soaks again":             {[]edit{over, recreated}, soaks},
 		"a retry soaks again":                 {[]edit{over, retried}, soaks},
 		"no old gateway, no check":            {[]edit{running, oldUnready, down}, soaks},
-		"no old gateway, and the time is up":  {[]edit{over, oldUnready, requests(RequestsPending)}, "Passed"},
+		"no old gateway, and the time is up":  {[]edit{over, oldUnready, requests(RequestsPassed)}, "Passed"},
+		"no old gateway, and a new request":   {[]edit{over, oldUnready, requests(RequestsPending)}, "Waiting 2s"},
+		"an eviction decides nothing":         {[]edit{over, restarted, evicted}, "Waiting 1m0s"},
+		"the loss of the canary neither":      {[]edit{running, failing, beforeReplacement, noCanary}, "Waiting"},
 		"no old gateway, and a restart":       {[]edit{over, oldUnready, restarted}, "Rejected GatewayFailed"},
 		"no old gateway excuses no known fault": {
 			[]edit{soakBegan(600), shown(objectsDown, 9), oldUnready, down}, "Waiting ObjectsDown 2s",

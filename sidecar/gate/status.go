@@ -61,7 +61,7 @@ func (t *trial) deadline() *metav1.Time {
 	if t.shown.Status == corev1.ConditionFalse && hasOwnTimeout && !isClean {
 		ends = append(ends, t.shown.LastTransitionTime.Add(t.limit(reason)))
 	}
-	if t.requests.State == RequestsFailing {
+	if t.requests.State == RequestsFailing && t.requests.SharedSince.IsZero() {
 		ends = append(ends, t.requests.Since.Add(t.timeout()))
 	}
 	if len(ends) == 0 {

@@ -72,7 +72,7 @@ func (s *Stager) observe(
 	if o.Pods, err = s.pods(ctx, cr); err != nil {
 		return record, o, err
 	}
-	if o.VerdictFor, o.Verdict, err = s.newestVerdict(ctx, cr); err != nil {
+	if err := s.observeVerdict(ctx, cr, &o); err != nil {
 		return record, o, err
 	}
 	if err := s.observeRuleRemoval(ctx, in, record, set, &o); err != nil {
@@ -119,19 +119,21 @@ func (s *Stager) pods(ctx context.Context, cr client.Object) ([]rolloutstate.Pod
 	return pods, nil
 }
 
-// newestVerdict returns the revision and the verdict of the newest DataPowerRollout. The verdicts of older rollouts do
+// observeVerdict notes the verdict and the soak of the newest DataPowerRollout. The verdicts of older rollouts do
 // not count, because a revision that returns is verified again.
-func (s *Stager) newestVerdict(ctx context.Context, cr client.Object) (string, rolloutstate.Verdict, error) {
+func (s *Stager) observeVerdict(ctx context.Context, cr client.Object, o *rolloutrecord.Observation) error {
 	list := &v1beta1.DataPowerRolloutList{}
 	err := s.Cached.List(ctx, list, client.InNamespace(cr.GetNamespace()), client.UnsafeDisableDeepCopy)
 	if err != nil && !meta.IsNoMatchError(err) {
-		return "", rolloutstate.Verdict{}, fmt.Errorf("list the rollouts: %w", err)
+		return fmt.Errorf("list the rollouts: %w", err)
 	}
 	history := rolloutstate.History(cr, list.Items)
-	if len(history) == 0 {
-		return "", rolloutstate.Verdict{}, nil
+	if len(history) > 0 {
+		o.VerdictFor = history[0].Name
+		o.Verdict = rolloutstate.VerdictOf(&history[0])
+		o.Soak = rolloutstate.SoakOf(&history[0])
 	}
-	return history[0].Name, rolloutstate.VerdictOf(&history[0]), nil
+	return nil
 }
 
 // recoverStable finds the stable revision among the ControllerRevisions of the StatefulSet.

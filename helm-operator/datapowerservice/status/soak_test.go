@@ -19,7 +19,8 @@ import (
 func soaking(in *Input) {
 	rollingOut("Verifying", 1, "soaking gw-2")(in)
 	in.StatefulSet.Annotations[datapower.RolloutPlanAnnotation] = `{"hash": "a", "state": "Verifying",
-		"stable": "gw-old", "desired": "gw-new", "policy": {"operated": true, "gate": {"autoPromote": false}}}`
+		"stable": "gw-old", "desired": "gw-new", "isEdit": true,
+		"policy": {"operated": true, "gate": {"autoPromote": false}}}`
 	pod(2, `status: {conditions: [{type: Ready, status: "True"},
 		{type: datapower.ibm.com/rollout-gate, status: "True", reason: Soaking}]}`)(in)
 	in.Rollouts[0].Status.Conditions[0].Reason = datapower.ReasonAwaitingPromotion

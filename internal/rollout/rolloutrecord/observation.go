@@ -37,6 +37,8 @@ type Observation struct {
 	// Verdict is the verdict on the newest DataPowerRollout, and VerdictFor is the name of that rollout's revision.
 	Verdict    rolloutstate.Verdict
 	VerdictFor string
+	// Soak is the soak on that rollout.
+	Soak rolloutstate.Soak
 	// Now is the time at which certificates must be valid.
 	Now time.Time
 	// Peerings has the settings that were read for the revisions with [LacksPeerings], by the hash of the revision.

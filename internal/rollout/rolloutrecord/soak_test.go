@@ -4,6 +4,7 @@ package rolloutrecord
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -43,4 +44,36 @@ func TestASoakGivesUpNoGroupOfAPeering(t *testing.T) {
 	assert.Empty(t, giveUpGroups(record, o).GivenUp)
 	o.Pods = append(o.Pods, ready(record.Desired.Name)...)
 	assert.NotEmpty(t, giveUpGroups(record, o).GivenUp)
+}
+
+func TestACandidateSoaksUnlessItIsKnownToHaveNoEdit(t *testing.T) {
+	revision := func(file, secret string) Revision {
+		r := named(file + secret)
+		r.Spec = []byte("{}")
+		r.ConfigMaps, r.Secrets = map[string]string{"shop": file}, map[string]string{"tls": secret}
+		return r
+	}
+	policy := gateWith(5)
+	policy.Gate.AutoPromote = new(false)
+	for name, c := range map[string]struct {
+		stable Revision
+		soaks  bool
+	}{
+		"an edit":              {revision("a", "b"), true},
+		"a renewal":            {revision("b", "a"), false},
+		"a recovered revision": {named("recovered"), true},
+	} {
+		record := Record{Stable: &c.stable, Desired: revision("b", "b"), Policy: policy}
+		plan := Decide(record, Observation{Replicas: 2, Pods: ready(c.stable.Name, c.stable.Name)})
+		assert.Equal(t, c.soaks, plan.NeedsSoak(), name)
+	}
+}
+
+func TestTheLossOfAFailingCanaryRejectsNothingAfterItsSoakHasBegun(t *testing.T) {
+	record := Record{Stable: new(named("a")), Desired: named("b"), Policy: gateWith(5)}
+	record.Failure = record.Policy.Reject("GatewayFailed", "it is not ready")
+	for subject, rejects := range map[string]bool{"pod/": false, "pod/earlier retry": true} {
+		o := Observation{Pods: ready("a"), VerdictFor: "b", Soak: rolloutstate.Soak{Subject: subject, Since: time.Now()}}
+		assert.Equal(t, rejects, followCanary(record, o).Rejection.Rejected(), subject)
+	}
 }

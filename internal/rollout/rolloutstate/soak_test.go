@@ -14,7 +14,9 @@ import (
 )
 
 func soakingPlan(gate v1beta3.RolloutGate) Plan {
-	return Plan{State: Verifying, Stage: HoldDesired, Stable: "old", Desired: "new", Policy: Policy{Gate: &gate}}
+	return Plan{
+		State: Verifying, Stage: HoldDesired, Stable: "old", Desired: "new", IsEdit: true, Policy: Policy{Gate: &gate},
+	}
 }
 
 var (
@@ -28,8 +30,15 @@ func TestOnlyAnEditUnderAGateThatAsksForItSoaks(t *testing.T) {
 	assert.False(t, soakingPlan(v1beta3.RolloutGate{}).NeedsSoak())
 	assert.False(t, soakingPlan(v1beta3.RolloutGate{SoakSeconds: new(int32(0)), AutoPromote: new(true)}).NeedsSoak())
 	plan := soakingPlan(supervised)
-	for _, plan.WayBack = range []WayBack{ByPrevious, BySecrets, BySite, BySecretsOrSite, NoWayBack} {
-		assert.False(t, plan.NeedsSoak(), plan.WayBack)
+	plan.IsEdit = false
+	assert.False(t, plan.NeedsSoak())
+}
+
+func TestAPromotionWaitsForTheEndOfAPausedReconciliation(t *testing.T) {
+	for key, ends := range map[string]bool{datapower.PauseAnnotation: false, datapower.PauseRolloutAnnotation: true} {
+		annotations := map[string]string{key: "true", datapower.PromoteRevisionAnnotation: "new"}
+		_, isKnown := soakingPlan(timed).SoakEnd(Soak{}, &metav1.ObjectMeta{Annotations: annotations})
+		assert.Equal(t, ends, isKnown, key)
 	}
 }
 
@@ -45,7 +54,8 @@ func TestTheStepOfASoakHasItsEndOrItsCommands(t *testing.T) {
 	}{
 		{timed, "", "", "Soaking: soaking gw-2 until 2026-01-02T03:10:00Z"},
 		{timed, datapower.PauseRolloutAnnotation, "true", waits + " or end the pause" + commands},
-		{timed, datapower.PauseAnnotation, "true", waits + " or end the pause" + commands},
+		{timed, datapower.PauseAnnotation, "true", "AwaitingPromotion: soaking gw-2 at least until the pause ends: " +
+			"remove the annotation " + datapower.PauseAnnotation},
 		{supervised, "", "", waits + commands},
 		{supervised, datapower.PromoteRevisionAnnotation, "another", waits + commands},
 		{supervised, datapower.PromoteRevisionAnnotation, "new", ends},

@@ -47,8 +47,10 @@ func requestsIn(attempts []attempt) []gaterequest.Request {
 // also sends the requests that have failed to an old gateway.
 func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	check := j.check
-	if j.soak.HasBegun() && gatewaypod.Lost(j.canary) { // Earlier failures may be due to the node too.
-		return gate.RequestCheck{Subject: check.Subject, Run: check.Run, State: gate.RequestsPending}, nil
+	if j.IsSoakInterrupted(j.canary) { // Earlier failures may have the same cause.
+		return gate.RequestCheck{
+			Subject: check.Subject, Run: check.Run, State: gate.RequestsPending, HasPassed: check.HasPassed,
+		}, nil
 	}
 	live := &notingReader{Reader: s.Live}
 	specs, err := s.planned(ctx, live, j)
@@ -65,14 +67,15 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 			return check, err
 		}
 	}
-	failed, err = s.withoutSharedFailures(ctx, j, failed)
+	failed, isShared, err := s.withoutSharedFailures(ctx, j, failed)
 	if err != nil {
 		return check, err
 	}
 	var exchanges []gaterequest.Exchange
 	check.Problems, exchanges = describe(failed)
 	s.Evidence.Remember(client.ObjectKeyFromObject(j.Service), check.Subject, exchanges)
-	check.State = j.StateAfterFailure(j.check)
+	check = check.Shared(isShared, j.Now)
+	check.State = j.StateAfterFailure(check)
 	switch {
 	case len(specs) == 0:
 		check.Message = "no request was sent, because spec.rolloutGate.requests differs from the deployed requests"
@@ -93,15 +96,24 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 }
 
 // withoutSharedFailures drops the failures of a soaking canary that an old gateway has too, as during an outage of the
-// backend. Before the soak, every failure counts.
-func (s *Sender) withoutSharedFailures(ctx context.Context, j job, failed []attempt) ([]attempt, error) {
+// backend. Such a failure is no evidence, so a request that has already failed stays until it passes. areAllShared is
+// true if only such requests stay. Every failure counts until the soaking canary has passed the requests once.
+func (s *Sender) withoutSharedFailures(
+	ctx context.Context, j job, failed []attempt,
+) (_ []attempt, areAllShared bool, _ error) {
 	old := gate.OldGateways(j.Set, j.Pods)
-	if !j.soak.HasBegun() || len(failed) == 0 || len(old) == 0 {
-		return failed, nil
+	if !j.check.HasPassed || len(failed) == 0 || len(old) == 0 {
+		return failed, false, nil
 	}
 	failedOnOld, err := s.send(ctx, old[0], requestsIn(failed))
-	isShared := func(one attempt) bool { return slices.ContainsFunc(failedOnOld, one.hasSameRequest) }
-	return slices.DeleteFunc(failed, isShared), err
+	counts := func(one attempt) bool {
+		return one.wasNotSent() || !slices.ContainsFunc(failedOnOld, one.hasSameRequest)
+	}
+	failed = slices.DeleteFunc(failed, func(one attempt) bool {
+		_, hasFailedBefore := j.check.Problems[one.result.Name]
+		return !counts(one) && !hasFailedBefore
+	})
+	return failed, len(failed) > 0 && !slices.ContainsFunc(failed, counts), err
 }
 
 // notingReader remembers the first read that has failed. An absent object is no failure of the API server.

@@ -37,7 +37,7 @@ func newSoakBench(t *testing.T) *soakBench {
 	})
 	s.verifier.Recorder = s.recorder
 	s.key = s.verifying("shop", "gw", get("/orders"))
-	s.editPlan(func(plan *rolloutstate.Plan) { plan.Policy.Gate.AutoPromote = new(false) })
+	s.editPlan(func(plan *rolloutstate.Plan) { plan.IsEdit, plan.Policy.Gate.AutoPromote = true, new(false) })
 	s.setReady(corev1.ConditionFalse, "ReadinessGatesNotReady")
 	require.Equal(t, datapower.ReasonSoaking, s.after(10*time.Second))
 	s.setReady(corev1.ConditionTrue, "")
@@ -121,4 +121,66 @@ func TestARestartOfTheOperatorKeepsTheSoakAndAPromotionAdmitsTheCanary(t *testin
 		s.editPlan(func(plan *rolloutstate.Plan) { plan.State, plan.Stable = rolloutstate.Progressing, "gw-new" })
 		assert.Equal(t, datapower.ReasonAdmitted, s.after(time.Second))
 	})
+}
+
+func TestAFailureOfAnOldGatewayNeitherEndsNorProlongsAFailureOfTheCanary(t *testing.T) {
+	for name, recovers := range map[string]bool{"the canary recovers": true, "only the old gateway recovers": false} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newSoakBench(t)
+			s.fails[canaryIP] = true
+			s.after(benchTimeout / 2)
+			s.fails[oldIP] = true
+			s.editPlan(func(plan *rolloutstate.Plan) { plan.Policy.Gate.AutoPromote = nil })
+			assert.Equal(t, datapower.ReasonRequestFailed, s.after(2*benchTimeout), name)
+
+			s.fails[oldIP] = false
+			s.after(benchTimeout / 6)
+			s.fails[canaryIP] = !recovers
+			verdict, took := s.decide(s.key)
+			assert.Equal(t, recovers, verdict.Passed, name)
+			assert.Less(t, took, 2*benchTimeout/3, name)
+		})
+	}
+}
+
+func TestAnEditThatEndsTheSoakDuringAnOutageOfTheBackendRejectsNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSoakBench(t)
+		s.fails = map[string]bool{canaryIP: true, oldIP: true}
+		s.editPlan(func(plan *rolloutstate.Plan) { plan.Policy.Gate.AutoPromote = nil })
+		verdict, _ := s.decide(s.key)
+		assert.True(t, verdict.Passed)
+	})
+}
+
+func TestAnOldGatewayExcusesNoRequestThatTheCanaryHasNeverPassed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSoakBench(t)
+		s.fails = map[string]bool{canaryIP: true, oldIP: true}
+		s.setRequests(get("/new"))
+		s.promote()
+		verdict, _ := s.decide(s.key)
+		assert.Equal(t, datapower.ReasonRequestFailed, verdict.Reason)
+	})
+}
+
+func TestAnOldGatewayExcusesNoRequestThatCannotBeSent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSoakBench(t)
+		g, _ := s.read(s.key)
+		for _, pod := range g.Pods {
+			pod.Status.PodIP = ""
+			require.NoError(t, s.Status().Update(t.Context(), pod))
+		}
+		s.promote()
+		verdict, _ := s.decide(s.key)
+		assert.Contains(t, verdict.Message, "was not sent")
+	})
+}
+
+func (s *soakBench) setRequests(requests ...v1beta3.GateRequest) {
+	edit(s.bench, "gw", &v1beta3.DataPowerService{}, func(service *v1beta3.DataPowerService) {
+		service.Spec.RolloutGate.Requests = requests
+	})
+	s.editPlan(func(plan *rolloutstate.Plan) { plan.Policy.Requests = rolloutstate.RequestsDigest(requests) })
 }

@@ -105,12 +105,14 @@ func (s *system) hasLateFault(p *pod, isInRequests bool) bool {
 	return s.now < p.fault.until && p.fault.isInRequests == isInRequests
 }
 
-// failsRound reports whether a round of requests fails. During a soak, a failure of an old gateway excuses the canary.
-func (s *system) failsRound(o gate.Observation, canary *pod) bool {
+// failsRound reports whether a round of requests fails. During a soak, a failure of an old gateway excuses the canary,
+// or suspends the timeout of a canary that already fails.
+func (s *system) failsRound(o gate.Observation, canary *pod, check gate.RequestCheck) (isFailure, isShared bool) {
 	fails := func(p *pod) bool { return failsRequests(p.inputs, o.Plan.Policy) || s.hasLateFault(p, true) }
 	old := gate.OldGateways(o.Set, o.Pods)
-	isExcused := o.SoakOf(&canary.Pod).HasBegun() && len(old) > 0 && fails(s.podOf(old[0]))
-	return fails(canary) && !isExcused
+	isShared = check.HasPassed && len(old) > 0 && fails(s.podOf(old[0]))
+	isFailure = fails(canary) && (!isShared || check.State == gate.RequestsFailing)
+	return isFailure, isFailure && isShared
 }
 
 // checkPass judges a canary that has passed.
