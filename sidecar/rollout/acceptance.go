@@ -47,7 +47,7 @@ func (r *Roller) removeAnnotations(ctx context.Context, service *v1beta3.DataPow
 		return fmt.Errorf("remove annotation %s: %w", strings.Join(keys, " and "), err)
 	}
 	if err != nil { // a policy that guards the service must not stop its rollouts
-		r.Log.Error(err, "Failed to remove the acceptance of a previous revision",
+		r.Log.Error(err, "Failed to remove an expired acceptance or promotion",
 			"Service.Name", service.Name, "Service.Namespace", service.Namespace)
 	}
 	return nil

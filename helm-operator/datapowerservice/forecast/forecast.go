@@ -205,13 +205,17 @@ func (f Facts) protection() []string {
 // soak says how long the canary of the change serves clients. It is empty if the change does not soak.
 func (f Facts) soak() string {
 	plan := rolloutrecord.Decide(f.Staged.Record, f.Staged.Observation)
-	switch {
-	case !plan.NeedsSoak(), plan.Verdict.Rejected(), f.restarts() == 0:
+	if !plan.NeedsSoak() || plan.Verdict.Rejected() || f.restarts() == 0 {
 		return ""
-	case plan.Policy.NeedsPromotion():
-		return "the canary soaks until you promote the change"
 	}
-	return "the canary soaks for " + plan.Policy.SoakTime().String()
+	note := "the canary soaks for " + plan.Policy.SoakTime().String()
+	if plan.Policy.NeedsPromotion() {
+		note = "the canary soaks " + rolloutstate.UntilPromotion
+	}
+	if f.gateways() == 1 && !plan.Policy.Surge {
+		note += "; as the only gateway it gets all traffic, and only a restart or a lack of readiness rejects it"
+	}
+	return note
 }
 
 func (f Facts) waits() []string {

@@ -126,3 +126,22 @@ func TestARestartHidesNoWithdrawnPortOrHost(t *testing.T) {
 		assert.Equal(t, "3 to 2 gateways"+c.notes, strings.Join(got.Notes, "; "))
 	}
 }
+
+func TestTheForecastSaysHowAnEditSoaks(t *testing.T) {
+	timed := v1beta3.RolloutGate{SoakSeconds: new(int32(600))}
+	for _, c := range []struct {
+		pods string
+		gate v1beta3.RolloutGate
+		want string
+	}{
+		{"++", v1beta3.RolloutGate{}, "^$"},
+		{"++", timed, "soaks for 10m0s$"},
+		{"++", v1beta3.RolloutGate{SoakSeconds: new(int32(600)), AutoPromote: new(false)}, "promote the change$"},
+		{"+", timed, "10m0s; as the only gateway it gets all traffic"},
+	} {
+		f := factsOf(c.pods, int32(len(c.pods)), "new")
+		f.Staged.Record.Desired.Hash = "new"
+		f.Staged.Record.Policy = policy{Operated: true, Gate: &c.gate}
+		assert.Regexp(t, c.want, f.soak())
+	}
+}

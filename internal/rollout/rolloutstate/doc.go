@@ -35,7 +35,7 @@
 //  6. If the canary failed, the state is Rejected. The sidecar deletes the pods that [Plan.Discards] returns, and they
 //     come back with the stable revision. After a retry, the steps are repeated.
 //
-// A candidate is also Rejected if Kubernetes cannot create its canary, or if the canary disappears while it fails.
+// A candidate is also Rejected if Kubernetes cannot create its canary, or if a failing canary disappears before a soak.
 //
 // A candidate is Blocked, and gets no canary, if it adds a mistake that a canary cannot show, or if it would restart
 // gateways with an expired certificate. Without a gate, every added mistake blocks the candidate, and the StatefulSet

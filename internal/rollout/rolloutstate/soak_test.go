@@ -46,6 +46,7 @@ func TestTheStepOfASoakHasItsEndOrItsCommands(t *testing.T) {
 	const commands = ": run kubectl datapower rollout promote gw -n prod, " +
 		"or take the change back with kubectl datapower rollout undo gw -n prod"
 	const waits = "AwaitingPromotion: soaking gw-2 until you promote the change"
+	const paused = "AwaitingPromotion: soaking gw-2 at least until the pause ends: "
 	const ends = "Soaking: checking gw-2 before the promotion"
 	soak := Soak{Pod: "gw-2", Since: time.Date(2026, 1, 2, 3, 0, 0, 0, time.UTC)}
 	for _, c := range []struct {
@@ -53,9 +54,8 @@ func TestTheStepOfASoakHasItsEndOrItsCommands(t *testing.T) {
 		key, value, want string
 	}{
 		{timed, "", "", "Soaking: soaking gw-2 until 2026-01-02T03:10:00Z"},
-		{timed, datapower.PauseRolloutAnnotation, "true", waits + " or end the pause" + commands},
-		{timed, datapower.PauseAnnotation, "true", "AwaitingPromotion: soaking gw-2 at least until the pause ends: " +
-			"remove the annotation " + datapower.PauseAnnotation},
+		{timed, datapower.PauseRolloutAnnotation, "true", paused + "run kubectl datapower rollout resume gw -n prod"},
+		{timed, datapower.PauseAnnotation, "true", paused + "remove the annotation " + datapower.PauseAnnotation},
 		{supervised, "", "", waits + commands},
 		{supervised, datapower.PromoteRevisionAnnotation, "another", waits + commands},
 		{supervised, datapower.PromoteRevisionAnnotation, "new", ends},

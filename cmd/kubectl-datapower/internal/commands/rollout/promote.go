@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -20,7 +21,7 @@ import (
 var ErrNotPromotable = errors.New("nothing to promote")
 
 func newPromote(o cli.Options) *cobra.Command {
-	const short = "End the soak of a change, so that the other gateways are replaced"
+	const short = "End the soak of a change, and replace the other gateways after a last check"
 	return o.Command("promote NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
 		r, err := revisions.Read(ctx, c, name)
 		if err != nil {
@@ -42,6 +43,7 @@ func newPromote(o cli.Options) *cobra.Command {
 }
 
 // soakingRollout returns the rollout whose canary serves clients, or nil. A newer spec may still be undeployed.
+// The function follows the step of the rollout, because the command has no permission to list pods.
 func soakingRollout(r revisions.Revisions) *v1beta1.DataPowerRollout {
 	plan := rolloutstate.PlanOf(r.Set)
 	if len(r.Rollouts) == 0 || r.Rollouts[0].Name != plan.Desired || plan.State != rolloutstate.Verifying {
@@ -82,8 +84,11 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 // soakError ends with the command that continues the rollout.
 func soakError(r reading) error {
 	promote := rolloutstate.Command("promote", r.Service)
-	if r.stopName == datapower.ReasonAwaitingPromotion {
+	switch {
+	case strings.Contains(r.reason, rolloutstate.UntilPromotion):
 		return fmt.Errorf("%w, and waits for you: to continue, run %s", cli.ErrSoaking, promote)
+	case r.stopName == datapower.ReasonAwaitingPromotion: // The message says how to end the pause.
+		return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
 	}
 	return fmt.Errorf("%w, and the soak outlasts --timeout: wait for its end, or run %s", cli.ErrSoaking, promote)
 }

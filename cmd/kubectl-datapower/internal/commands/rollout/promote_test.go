@@ -64,3 +64,13 @@ func TestACanaryThatFailsACheckCannotBePromoted(t *testing.T) {
 	require.ErrorIs(t, u.Run("rollout", "promote", "gw"), ErrNotPromotable)
 	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.PromoteRevisionAnnotation)
 }
+
+func TestAPausedSoakAdvisesToEndThePause(t *testing.T) {
+	service := Running(2, "False")
+	service.Annotations = map[string]string{datapower.PauseRolloutAnnotation: "true"}
+	plan := rolloutstate.Plan{Policy: rolloutstate.Policy{Gate: &v1beta3.RolloutGate{SoakSeconds: new(int32(60))}}}
+	var r reading
+	r.Service = service
+	r.stopName, r.reason = plan.DescribeSoak(rolloutstate.Soak{Pod: "gw-1"}, service)
+	assert.Regexp(t, "run kubectl datapower rollout resume gw -n prod$", soakError(r))
+}

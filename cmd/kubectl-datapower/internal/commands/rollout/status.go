@@ -42,7 +42,8 @@ func newStatus(o cli.Options) *cobra.Command {
 		})
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false,
 		"wait until the rollout is complete; fail when it is refused, paused or stopped")
-	cmd.Flags().DurationVar(&timeout, "timeout", 0, "watch, and fail after this time, for example 15m")
+	cmd.Flags().DurationVar(&timeout, "timeout", 0,
+		"watch, and fail after this time, for example 15m; exit with 3 if a soak lasts longer or waits for a person")
 	cmd.Flags().BoolVar(&ignoreSiteChange, "ignore-site-change", false,
 		"succeed if all gateways are ready, and only a change of the chart values or of the operator waits")
 	return cmd

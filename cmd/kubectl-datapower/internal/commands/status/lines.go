@@ -104,6 +104,22 @@ func withoutRepeatedAdvice(sentence, nextSteps string) string {
 	return sentence
 }
 
+// stepLines say what the rollout waits for. The commands that end a wait for a promotion get their own lines.
+func stepLines(s Screen) []line {
+	before, _, awaitsPromotion := strings.Cut(s.Step.Message, rolloutstate.UntilPromotion)
+	if !awaitsPromotion {
+		step := newLine("Step", yellow, s.Step.Message)
+		step.deadline = ptr.Deref(s.Canary, v1beta3.Canary{}).Deadline
+		return []line{step}
+	}
+	lines := []line{newLine("Step", yellow, before+rolloutstate.UntilPromotion)}
+	steps := stepFor(s, ProblemView{Reason: datapower.ReasonAwaitingPromotion}, false)
+	for step := range strings.SplitSeq(steps, reasons.Separator) {
+		lines = append(lines, newLine("Next step", 0, step))
+	}
+	return lines
+}
+
 // rolloutLines say what the rollout does, and why.
 func rolloutLines(s Screen) []line {
 	lines := []line{newLine("Rollout", 0, cmp.Or(s.Rollout, "none"))}
@@ -115,17 +131,7 @@ func rolloutLines(s Screen) []line {
 		lines = append(lines, newLine("Change", 0, s.Cause))
 	}
 	if s.Step != nil {
-		step := newLine("Step", yellow, s.Step.Message)
-		step.deadline = ptr.Deref(s.Canary, v1beta3.Canary{}).Deadline
-		lines = append(lines, step)
-	}
-	if s.Step != nil && s.Step.Reason == datapower.ReasonAwaitingPromotion {
-		steps := stepFor(s, ProblemView{Reason: s.Step.Reason}, false)
-		message, _, _ := strings.Cut(s.Step.Message, ": run kubectl ") // The next steps have the commands.
-		lines[len(lines)-1] = newLine("Step", yellow, message)
-		for step := range strings.SplitSeq(steps, reasons.Separator) { // Each command ends a line.
-			lines = append(lines, newLine("Next step", 0, step))
-		}
+		lines = append(lines, stepLines(s)...)
 	}
 	if s.looksFine() && s.canBeTested() {
 		lines = append(lines, newLine("Responses", 0, "not checked: run "+testCommand(s)))
