@@ -4117,7 +4117,7 @@ spec:
               cryptoMode:
                 description: |-
                   CryptoMode of DataPower: permissive, or fips-140-3-l1 for FIPS 140-3 level 1.
-                  fips-140-3-l1 needs an image that starts in that mode. The service is Stalled while a gateway reports another mode.
+                  fips-140-3-l1 needs an image that starts in that mode. A gateway in another mode makes the service Stalled.
                   Default: DataPower's own.
                   Since 1.13.
                 enum:

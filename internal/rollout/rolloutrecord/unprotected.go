@@ -37,8 +37,7 @@ func RestartLoss(r Record, o Observation) string {
 
 // isNewEdit reports whether the candidate has an edit of the spec or of a ConfigMap that is no return to Previous.
 func isNewEdit(r Record) bool {
-	isReturn := r.Previous != nil && haveSpecs(*r.Previous, r.Desired) && !isUndoable(*r.Previous, r.Desired)
-	return haveSpecs(*r.Stable, r.Desired) && isUndoable(*r.Stable, r.Desired) && !isReturn
+	return haveSpecs(*r.Stable, r.Desired) && isUndoable(*r.Stable, r.Desired) && !returnsToPrevious(r)
 }
 
 // hasBegunToReplace reports whether gateways are being replaced already. Stopping that would replace them once more.
