@@ -33,6 +33,9 @@ func TestTheCommandsThatUsersRunNeedNeitherGNUToolsNorBash4(t *testing.T) {
 			text, err := os.ReadFile(path)
 			require.NoError(t, err)
 			for line := range strings.Lines(string(text)) {
+				if strings.Contains(line, "/opt/ibm/datapower/") { // The command runs in a gateway's pod.
+					continue
+				}
 				hasFallback := strings.Contains(line, "shasum")
 				shell := strings.ReplaceAll(line, "kubectl wait", "kubectl") // Its -n is not that of the shell's wait.
 				assert.False(t, unportable.MatchString(shell) && !hasFallback, "%s: %s", path, line)

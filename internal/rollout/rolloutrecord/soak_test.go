@@ -73,7 +73,8 @@ func TestTheLossOfAFailingCanaryRejectsNothingAfterItsSoakHasBegun(t *testing.T)
 	record := Record{Stable: new(named("a")), Desired: named("b"), Policy: gateWith(5)}
 	record.Failure = record.Policy.Reject("GatewayFailed", "it is not ready")
 	for subject, rejects := range map[string]bool{"pod/": false, "pod/earlier retry": true} {
-		o := Observation{Pods: ready("a"), VerdictFor: "b", Soak: rolloutstate.Soak{Subject: subject, Since: time.Now()}}
+		soak := rolloutstate.Soak{Subject: subject, Since: time.Now()}
+		o := Observation{Pods: ready("a"), VerdictFor: "b", Soak: soak}
 		assert.Equal(t, rejects, followCanary(record, o).Rejection.Rejected(), subject)
 	}
 }

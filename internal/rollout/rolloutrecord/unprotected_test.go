@@ -52,13 +52,15 @@ func TestOnlyANewEditOfAnUnmonitoredPairIsBlocked(t *testing.T) {
 			r.Previous = &Revision{Hash: "c", Spec: []byte(`{"debug":true}`)}
 		}, true},
 
-		"monitoring":         {func(r *Record, _ *Observation) { r.IsMonitored = true }, false},
-		"the annotation":     {func(_ *Record, o *Observation) { o.AllowsPeeringLoss = true }, false},
-		"an acceptance":      {func(r *Record, o *Observation) { o.Accepted = r.Desired.Name }, false},
-		"one gateway":        {func(_ *Record, o *Observation) { o.Replicas = 1 }, false},
-		"three gateways":     {func(_ *Record, o *Observation) { o.Replicas = 3 }, false},
-		"an extra pod":       {func(r *Record, _ *Observation) { r.Policy.Surge = true }, false},
-		"a manual partition": {func(r *Record, _ *Observation) { r.Policy = Policy{Manual: true, Partition: 1} }, false},
+		"monitoring":     {func(r *Record, _ *Observation) { r.IsMonitored = true }, false},
+		"the annotation": {func(_ *Record, o *Observation) { o.AllowsPeeringLoss = true }, false},
+		"an acceptance":  {func(r *Record, o *Observation) { o.Accepted = r.Desired.Name }, false},
+		"one gateway":    {func(_ *Record, o *Observation) { o.Replicas = 1 }, false},
+		"three gateways": {func(_ *Record, o *Observation) { o.Replicas = 3 }, false},
+		"an extra pod":   {func(r *Record, _ *Observation) { r.Policy.Surge = true }, false},
+		"a manual partition": {func(r *Record, _ *Observation) {
+			r.Policy = Policy{Manual: true, Partition: 1}
+		}, false},
 		"no running gateway": {func(_ *Record, o *Observation) { o.Pods = []Pod{{Revision: "old"}} }, false},
 		"an older record":    {func(r *Record, _ *Observation) { r.Stable.HasReplicatedPeering = false }, false},
 		"a removed peering":  {func(r *Record, _ *Observation) { r.Desired.HasReplicatedPeering = false }, false},

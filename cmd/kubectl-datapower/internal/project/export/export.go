@@ -84,8 +84,9 @@ const (
 
 	movedKey    = "Moved: keys that objects read from local:. Supply them with the Secrets that are listed above"
 	changedFile = "Left out: secret values in these files. " + howToRestore
-	renameFile  = "No Secret can supply these files. Rename them in the configuration: letters, digits, '-', '_' and '.'"
-	addFile     = "Left out: files of config: that the start-up file does not execute. " +
+	renameFile  = "No Secret can supply these files. Rename them in the configuration: " +
+		"letters, digits, '-', '_' and '.'"
+	addFile = "Left out: files of config: that the start-up file does not execute. " +
 		"If you need their commands, add them to the domain's .cfg file"
 	check = "Check these files before you commit them. They may contain a password"
 )
