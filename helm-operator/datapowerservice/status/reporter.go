@@ -137,10 +137,7 @@ func (r *Reporter) Report(ctx context.Context, cr *unstructured.Unstructured, ob
 	if len(in.ForeignDefinitions) == 0 { // A foreign CRD drops status.change, so the event would be repeated.
 		report.Events = append(changeEvents(service.Status.Change, computed.Change), report.Events...)
 	}
-	announced := r.announcedStops.Get(cr)
-	var stops []kind.Event
-	*announced, stops = stopEvents(in, *announced)
-	report.Events = append(report.Events, stops...)
+	report.Events = append(report.Events, r.announceStop(in)...)
 	if sizes.RequeueAfter > 0 {
 		report.AfterWrite = func(ctx context.Context) error { return r.Claims.Expand(ctx, sizes) }
 	}

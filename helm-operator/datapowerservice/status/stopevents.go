@@ -21,6 +21,13 @@ type announcedStop struct {
 // stopIdentity is zero if the rollout is not stopped.
 type stopIdentity struct{ revision, retry, reason string }
 
+// announceStop is [stopEvents] with the memory of the service.
+func (r *Reporter) announceStop(in Input) (events []kind.Event) {
+	announced := r.announcedStops.Get(in.Service)
+	*announced, events = stopEvents(in, *announced)
+	return events
+}
+
 // stopEvents announces a stopped rollout once for each change, each reason and each retry.
 func stopEvents(in Input, before announcedStop) (announcedStop, []kind.Event) {
 	if in.Outdated {
