@@ -67,7 +67,7 @@ var (
 )
 
 // of returns the wait of this kind for some subjects, such as a pod and a peering.
-func (k waitKind) of(subjects ...any) Wait { return Wait{kind: k, subjects: fmt.Sprint(subjects)} }
+func (k waitKind) of(subjects ...any) Wait { return Wait{kind: k, subjects: fmt.Sprintln(subjects...)} }
 
 // Step returns the wait for one step of what w waits for, such as a request.
 func (w Wait) Step(name string) Wait { return forResponse.of(name, w.kind.name, w.subjects) }
