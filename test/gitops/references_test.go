@@ -36,7 +36,7 @@ var (
 	mention = regexp.MustCompile(`(?i)secret|configmap|image`)
 	// namesNothing matches the fields whose path or description has a mention, but whose value is something else.
 	namesNothing = regexp.MustCompile(
-		`/(key|passwordKey|path|command|use|passwordHashAlgorithm|serviceAccountName|\w+PullPolicy)$`)
+		`/(key|passwordKey|path|command|use|cryptoMode|passwordHashAlgorithm|serviceAccountName|\w+PullPolicy)$`)
 )
 
 // nameIn returns "secret", "configmap" or "image" for a field of text that names such a thing, and else "".

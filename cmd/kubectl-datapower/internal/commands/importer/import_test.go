@@ -94,7 +94,7 @@ func TestABackupBecomesAServiceThatStarts(t *testing.T) {
 	}
 	for _, note := range []string{
 		"`ethernet eth0`", "`Matching unsaved`", "`retired`", "`former`",
-		"`source-http orders: 8080`", "`local:///old.p12`", "`local:///partners.xml`",
+		"`source-http orders: 8080`", "`local:///old.p12 in backup.zip`", "`local:///partners.xml in backup.zip`",
 		"`user-agent backend: basicauth`", "`config:///copy.cfg`",
 	} {
 		assert.Contains(t, written["REPORT.md"], "\n- "+note+"\n")

@@ -135,7 +135,7 @@ func TestFindingsAboutAProject(t *testing.T) {
 		"a private key": {merge("l", "a.pem", pki.Root().Key()), `prod/a.pem: .*private-key`},
 		"an empty CA": {
 			merge("l", "ca.crt", "").With(Files{"shop/last.cfg": "crypto\ncertificate a local:///ca.crt\nexit"}),
-			`prod/ca.crt: warning: .*empty-certificate`},
+			`prod/ca.crt: error: .*empty-certificate`},
 		"a malformed patch": {Files{"prod/p.yaml": PlainService + "\treplicas: 2"}, `prod/p.yaml: .* to patches`},
 		"the output of a build": {
 			Files{"prod/out/datapower.ibm.com_v1beta3_datapowerservice_gw.yaml": PlainService}, ""},
