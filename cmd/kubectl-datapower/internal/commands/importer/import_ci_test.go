@@ -5,6 +5,7 @@
 package importer_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -23,9 +24,15 @@ func TestEachFormOfABackupGivesTheSameBytes(t *testing.T) {
 		"mac.zip": top.Below("backup/").With(Files{"__MACOSX/backup/._export.xml": "x", ".DS_Store": "x"}).Zip(t),
 	}.With(top.Below("unpacked/")).With(FilesOf(t, "testdata/backup").Below("twice/")))
 	require.NoError(t, u.Run("import", "backup.zip"))
+	origin := regexp.MustCompile("(local:///\\S+) in [^`]+")
+	written := func(folder string) Files { // The report names the input that has the original of a marker.
+		files := FilesOf(t, folder)
+		files["REPORT.md"] = origin.ReplaceAllString(files["REPORT.md"], "$1")
+		return files
+	}
 	for _, input := range []string{"Backup (1).ZIP", "windows.zip", "mac.zip", "unpacked", "twice"} {
 		require.NoError(t, u.Run("import", input, "-o", "of "+input))
-		assert.Equal(t, FilesOf(t, "gateway"), FilesOf(t, "of "+input), input)
+		assert.Equal(t, written("gateway"), written("of "+input), input)
 	}
 }
 
