@@ -62,7 +62,7 @@ func TestATargetPortWaitsForItsListener(t *testing.T) {
 	s.Reaches("gw-0:8081")
 	s.Says("dp/gw", "Warning", "False")
 
-	// The first content would be a return to the previous revision, which nothing blocks.
-	s.Runs(s.AcceptMistake("a.cfg", config.WebService("other", 8080)))
+	// Nothing blocks this return, because the previous revision has served with the same spec.
+	s.Runs(s.Edit("shop", "a.cfg", config.WebService("web", 8080)))
 	s.Reaches("gw-0:8080")
 }

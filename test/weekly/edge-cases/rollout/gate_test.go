@@ -97,7 +97,7 @@ func TestARolloutThatCannotInspectStopsUnlessItMendsTheAccess(t *testing.T) {
 
 func TestWithoutTheGateObjectsAreAWarningUntilTheyRecover(t *testing.T) {
 	s := shared.Start(t, "ungated", "replicas: 1")
-	s.Runs(s.Edit("shop", "b.cfg", config.WebService("web2", 8080)))
+	s.Runs(s.AcceptMistake("b.cfg", config.WebService("web2", 8080)))
 	s.Says("dp/gw", "Warning", "True", `Pod "gw-0": `, "MultiProtocolGateway shop/web2 is down")
 	shared.Fleet.Instance(s.Namespace, "gw-0").SetStatus("shop", "ObjectStatus",
 		map[string]any{"Class": "MultiProtocolGateway", "Name": "web2", "AdminState": "enabled", "OpState": "up"})
