@@ -15,8 +15,9 @@ import (
 func TestAMistakeGetsNoTrafficWithOneReplicaOrderedPodsOrPeering(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ spec, commands, cause string }{
-		"one-replica": {
-			"replicas: 1", config.WebService("web2", 8080), "Failed to install on port (MultiProtocolGateway shop/web2",
+		"one-replica": { // The condition leaves the clash of the ports to the canary.
+			"replicas: 1", "%if% true\n" + config.WebService("web2", 8080) + "\n%endif%\n",
+			"Failed to install on port (MultiProtocolGateway shop/web2",
 		},
 		"ordered": {
 			"podManagementPolicy: OrderedReady", "mpgw web\n stylepolicy gone\nexit\n", `processing policy "gone"`,
