@@ -43,6 +43,14 @@ func TestTheStatusWaitsOnlyForASoakThatEndsInTime(t *testing.T) {
 	})
 }
 
+func TestTheStatusWaitsForASoakThatOutlastsOneReading(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		u := verifying(t, v1beta3.RolloutGate{SoakSeconds: new(int32(600))}, datapower.ReasonSoaking)
+		require.NoError(t, u.Run("rollout", "status", "gw"))
+		require.ErrorIs(t, u.Run("rollout", "status", "gw", "--timeout=11m"), ErrTimeout)
+	})
+}
+
 func TestTheStatusDoesNotWaitForAPersonUntilThatPersonHasPromoted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		start := time.Now()

@@ -181,17 +181,17 @@ func (r reading) hasVerdict() bool {
 }
 
 func readProgress(ctx context.Context, c cli.Clients, name string, ignoreSiteChange bool) (reading, error) {
-	ctx, cancel := context.WithTimeout(ctx, readingTimeout)
+	limited, cancel := context.WithTimeout(ctx, readingTimeout)
 	defer cancel()
-	r, err := revisions.Read(ctx, c, name)
+	r, err := revisions.Read(limited, c, name)
 	if err != nil {
 		return reading{}, err
 	}
-	p := withLongSoak(ctx, r, progressOf(r))
+	p := withLongSoak(ctx, r, progressOf(r)) // Only the deadline of the command limits a soak.
 	if ignoreSiteChange && p.awaitsOnlySite {
 		p = completed(r)
 	}
-	p, err = withUnseenChanges(ctx, c, r, p)
+	p, err = withUnseenChanges(limited, c, r, p)
 	return reading{Revisions: r, progress: p}, err
 }
 
