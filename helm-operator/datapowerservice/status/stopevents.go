@@ -11,7 +11,7 @@ import (
 )
 
 // announcedStop is the stop of a rollout that has got its event. The conditions cannot serve as this memory, because
-// they leave a stop out while the cache lacks a write of the StatefulSet.
+// they leave a stop out while the StatefulSet is missing, or while the cache lacks its last write.
 type announcedStop struct {
 	// isKnown is false until this process has reported on the service.
 	isKnown bool
@@ -30,7 +30,7 @@ func (r *Reporter) announceStop(in Input) (events []kind.Event) {
 
 // stopEvents announces a stopped rollout once for each change, each reason and each retry.
 func stopEvents(in Input, before announcedStop) (announcedStop, []kind.Event) {
-	if in.Outdated {
+	if in.Outdated || in.StatefulSet == nil {
 		return before, nil
 	}
 	halt := haltsOf(in, rolloutOf(in)).with(severityStopped).first()

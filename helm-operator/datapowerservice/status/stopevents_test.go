@@ -20,12 +20,14 @@ func withPlan(revision, plan string) func(*Input) {
 func TestEachStoppedChangeLeavesOneWarningEvent(t *testing.T) {
 	const blocked = `"state": "Blocked", "stage": "UseStable", "withheld": "b", "verdict": {"reason": "LintFailed"}`
 	outdated := func(in *Input) { in.Outdated = true }
+	deleted := func(in *Input) { in.StatefulSet = nil }
 	var announced announcedStop
 	for i, step := range []struct {
 		in     Input
 		events int
 	}{
 		{healthy(t), 0}, {healthy(t, withPlan("b", blocked)), 1}, {healthy(t, withPlan("b", blocked), outdated), 0},
+		{healthy(t, withPlan("b", blocked), deleted), 0},
 		{healthy(t, withPlan("b", blocked)), 0}, {healthy(t, withPlan("c", blocked)), 1}, {healthy(t), 0},
 		{healthy(t, withPlan("c", blocked)), 1},
 	} {
