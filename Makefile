@@ -228,12 +228,12 @@ $(BIN)/helm4/helm: hack/download.sh
 
 # Helm takes the Kubernetes version that it assumes without a cluster from the linker.
 HELM_LDFLAGS = -s -w \
-	-X helm.sh/helm/v3/internal/version.version=$(shell $(GO) list -m -f '{{.Version}}' helm.sh/helm/v3 2>/dev/null) \
+	-X helm.sh/helm/v3/internal/version.version=$(shell $(GO) -C tools/helm list -m -f '{{.Version}}' helm.sh/helm/v3 2>/dev/null) \
 	-X helm.sh/helm/v3/pkg/chartutil.k8sVersionMajor=1 -X helm.sh/helm/v3/pkg/chartutil.k8sVersionMinor=36
 
-$(BIN)/helm: go.sum hack/download.sh
+$(BIN)/helm: tools/helm/go.sum hack/download.sh
 	@rm -f $@
-	@hack/download.sh helm-3 $@ || $(GO) build -ldflags "$(HELM_LDFLAGS)" -o $@ helm.sh/helm/v3/cmd/helm
+	@hack/download.sh helm-3 $@ || $(GO) -C tools/helm build -ldflags "$(HELM_LDFLAGS)" -o $@ helm.sh/helm/v3/cmd/helm
 
 .PHONY: helm
 helm: $(BIN)/helm ## Download or compile Helm 3 as bin/helm

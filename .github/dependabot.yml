@@ -23,13 +23,14 @@ updates:
 
   # These modules pin the programs and CRDs of other projects, whose authors choose the remaining versions.
   - package-ecosystem: gomod
-    directories: [/tools/crds, /tools/istio, /tools/kubescore, /tools/lint, /tools/s3]
+    directories: [/tools/crds, /tools/helm, /tools/istio, /tools/kubescore, /tools/lint, /tools/s3]
     schedule: {interval: monthly}
     allow:
       - dependency-type: direct
       # Go marks the module of a tool line as indirect.
       - {dependency-name: github.com/golangci/golangci-lint/v2, dependency-type: all}
       - {dependency-name: github.com/versity/versitygw, dependency-type: all}
+      - {dependency-name: helm.sh/helm/v3, dependency-type: all}
       - {dependency-name: istio.io/istio, dependency-type: all}
     groups:
       pinned: {patterns: ["*"]}

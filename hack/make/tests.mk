@@ -96,7 +96,7 @@ test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test
 RACE = -race -gcflags='k8s.io/...=-dwarf=false -l'
 
 .PHONY: test-race
-test-race: _test-runner need-slow ## Unit tests of the concurrent packages under the race detector; needs a C compiler, and installs Debian packages as root
+test-race: _test-runner need-slow $(BIN)/helm ## Unit tests of the concurrent packages under the race detector; needs a C compiler, and installs Debian packages as root
 	CGO_ENABLED=1 $(call run_tests,$(RACE) -tags=slow,$(call expanded,$(CONCURRENT_PACKAGES),slow))
 
 # The detector slows the programs down, so fewer tests run at once.

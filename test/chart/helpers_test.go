@@ -15,7 +15,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/pmezard/go-difflib/difflib"
+	"github.com/aymanbagabas/go-udiff"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"helm.sh/helm/v3/pkg/chart"
@@ -238,9 +238,6 @@ func golden(t testing.TB, name, text string) {
 	}
 	want, err := os.ReadFile(path)
 	require.NoError(t, err, "run the test with -update to make it")
-	difference, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-		A: difflib.SplitLines(string(want)), B: difflib.SplitLines(text), FromFile: path, ToFile: "now", Context: 3,
-	})
-	require.NoError(t, err)
+	difference := udiff.Unified(path, "now", string(want), text)
 	require.Empty(t, difference, "run the test with -update and read the difference")
 }

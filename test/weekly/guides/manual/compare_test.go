@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/pmezard/go-difflib/difflib"
+	"github.com/aymanbagabas/go-udiff"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
@@ -36,11 +36,11 @@ func requireApplied(e *env.Env, manifests, preview string) {
 			}
 		}
 		got := normalize(e, documents(applied...))
-		difference, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{A: want, B: got, Context: 3})
+		difference := udiff.Unified("preview", "applied", want, got)
 		if difference != "" {
 			return fmt.Errorf("the preview (-) differs from the applied objects (+):\n%s", difference)
 		}
-		return err
+		return nil
 	})
 	for _, object := range env.Objects(e, preview) { // The release lacks the settings of a monitor.
 		if spec, _ := object.Object["spec"].(map[string]any); object.GetKind() == "DataPowerMonitor" {
@@ -52,7 +52,7 @@ func requireApplied(e *env.Env, manifests, preview string) {
 }
 
 // normalize returns the lines of the sorted objects, without what only the cluster can know.
-func normalize(t testing.TB, manifests string) []string {
+func normalize(t testing.TB, manifests string) string {
 	var texts []string
 	for _, object := range env.Objects(t, manifests) {
 		unstructured.RemoveNestedField(object.Object, "metadata", "annotations", "helm.sh/resource-policy")
@@ -76,7 +76,7 @@ func normalize(t testing.TB, manifests string) []string {
 		texts = append(texts, string(text))
 	}
 	slices.Sort(texts)
-	return slices.Collect(strings.Lines(strings.Join(texts, "---\n")))
+	return strings.Join(texts, "---\n")
 }
 
 // ofRevision matches the fields of a pod template that name the objects of a revision, or have hashes of its inputs.

@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/aymanbagabas/go-udiff"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
@@ -17,17 +18,14 @@ import (
 )
 
 // Content compares two versions of a ConfigMap, file by file, also inside archives. It hides secret values.
-func Content(from, to string, before, after map[string][]byte) (string, error) {
+func Content(from, to string, before, after map[string][]byte) string {
 	before, after = Unpacked(before), Unpacked(after)
 	var out strings.Builder
 	for _, name := range sets.List(sets.KeySet(before).Union(sets.KeySet(after))) {
 		if bytes.Equal(before[name], after[name]) {
 			continue
 		}
-		text, err := Texts(from+"/"+name, to+"/"+name, readable(name, before[name]), readable(name, after[name]))
-		if err != nil {
-			return "", err
-		}
+		text := udiff.Unified(from+"/"+name, to+"/"+name, readable(name, before[name]), readable(name, after[name]))
 		if text == "" {
 			text = fmt.Sprintf("%s/%s differs in binary data, encoding or secret values.\n", to, name)
 		}
@@ -38,7 +36,7 @@ func Content(from, to string, before, after map[string][]byte) (string, error) {
 			return utf8.RuneError
 		}
 		return r
-	}, out.String()), nil
+	}, out.String())
 }
 
 // Unpacked returns the keys of a ConfigMap, with each archive replaced by its files.

@@ -6,11 +6,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func TestTheDiffOfARemovedKeyAddsNoLine(t *testing.T) {
-	diff, err := Content("live", "old", map[string][]byte{"a.cfg": []byte("exit\n")}, nil)
-	require.NoError(t, err)
+	diff := Content("live", "old", map[string][]byte{"a.cfg": []byte("exit\n")}, nil)
 	assert.Equal(t, "--- live/a.cfg\n+++ old/a.cfg\n@@ -1 +0,0 @@\n-exit\n", diff)
 }

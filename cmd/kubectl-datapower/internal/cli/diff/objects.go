@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"maps"
 
-	"github.com/pmezard/go-difflib/difflib"
+	"github.com/aymanbagabas/go-udiff"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
@@ -29,26 +29,7 @@ func Objects(name string, before, after *unstructured.Unstructured) (string, err
 		}
 		texts[i] = string(data)
 	}
-	return Texts("live/"+name, "rendered/"+name, texts[0], texts[1])
-}
-
-// Texts returns the unified diff of two texts, "" for no difference.
-func Texts(from, to, before, after string) (string, error) {
-	text, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-		A: linesOf(before), B: linesOf(after), FromFile: from, ToFile: to, Context: 3,
-	})
-	if err != nil {
-		return "", fmt.Errorf("compare: %w", err)
-	}
-	return text, nil
-}
-
-// linesOf gives an empty text no line, where the library gives it one.
-func linesOf(text string) []string {
-	if text == "" {
-		return nil
-	}
-	return difflib.SplitLines(text)
+	return udiff.Unified("live/"+name, "rendered/"+name, texts[0], texts[1]), nil
 }
 
 // Plain removes the fields that the API server sets, and the owner labels and reference of the operator. It hides

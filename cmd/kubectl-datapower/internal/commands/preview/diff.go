@@ -92,7 +92,7 @@ func (p Previewer) configMapDiff(ctx context.Context, key client.ObjectKey, file
 		return "", err
 	}
 	return diff.Content("live/"+key.Namespace+"/ConfigMap/"+key.Name,
-		"file/"+key.Namespace+"/ConfigMap/"+file.GetName(), revision.DataOf(live), data)
+		"file/"+key.Namespace+"/ConfigMap/"+file.GetName(), revision.DataOf(live), data), nil
 }
 
 // nameOf names an object in the heading of a diff.

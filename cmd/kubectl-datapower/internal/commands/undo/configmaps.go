@@ -39,11 +39,7 @@ func (u *undo) addConfigMapDiffs(ctx context.Context, c cli.Clients) error {
 				return err
 			}
 		}
-		text, err := diff.Content("live/ConfigMap/"+present, u.target.title+"/ConfigMap/"+ref.Name, before, after)
-		if err != nil {
-			return err
-		}
-		u.diff += text
+		u.diff += diff.Content("live/ConfigMap/"+present, u.target.title+"/ConfigMap/"+ref.Name, before, after)
 	}
 	return nil
 }
