@@ -58,12 +58,15 @@ func readable(name string, data []byte) string {
 	const hidden = "<removed>"
 	text, err := textfile.Decode(credentials.WithoutAAAPasswords(data, hidden))
 	if err != nil || credentials.IsPrivateKey(name, []byte(text)) {
-		return fmt.Sprintf("(%d bytes)", len(data))
+		return fmt.Sprintf("(%d bytes)\n", len(data))
+	}
+	if text == "" {
+		return ""
 	}
 	var scanner credentials.Scanner
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	for i, line := range lines {
 		lines[i] = credentials.Replace(line, scanner.Line(line), hidden)
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(lines, "\n") + "\n"
 }
