@@ -61,12 +61,16 @@ func (f *Fleet) launchService(pods []*pod) {
 		if p.object == nil || f.host.clock.Since(p.begun) < signGrace {
 			continue
 		}
-		switch peeringstart.PodOf(f.latest(p)).Sign.Word {
-		case peeringstart.Unsigned, peeringstart.Next:
+		if object := f.latest(p); object != nil && hasShortWait(object) {
 			f.launchTogether([]*pod{p}, startscript.Limits{Grace: signGrace, Timeout: signGrace})
-		default:
 		}
 	}
+}
+
+// hasShortWait reports whether [signGrace] applies. The sign of a former container shows that the test has a sidecar,
+// so a restarted container waits for its own sign as long as a real container does.
+func hasShortWait(object *corev1.Pod) bool {
+	return signOf(object) == "" || peeringstart.SignOf(object).Word == peeringstart.Next
 }
 
 // wake makes launchAll try again without a pause.
@@ -191,7 +195,11 @@ func (f *Fleet) peersOf(p *pod) (addresses []string) {
 
 // waits reports whether the operator's peers.sh still keeps a pod's gateway from starting.
 func (f *Fleet) waits(p *pod, ports []int, limits startscript.Limits) bool {
-	start, responds := peeringstart.PodOf(f.latest(p)), f.memberResponds(p, ports)
+	object := f.latest(p)
+	if object == nil {
+		return true // The container has ended, and its script with it.
+	}
+	start, responds := peeringstart.PodOf(object), f.memberResponds(p, ports)
 	if len(start.Peerings) == 0 {
 		return !responds && f.waitsWithoutSigns(p)
 	}

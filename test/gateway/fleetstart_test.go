@@ -21,8 +21,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )
 
-// released stands for a pod of version 0.0.4, which reads no signs.
-const released peeringstart.Word = "released"
+const (
+	// released stands for a pod of version 0.0.4, which reads no signs.
+	released peeringstart.Word = "released"
+	// deleted stands for a pod that is deleted while the fleet reads its files. Its first state has no sign.
+	deleted peeringstart.Word = "deleted"
+	// restarted stands for a pod that has only the sign of its former container.
+	restarted peeringstart.Word = "restarted"
+)
 
 // rolesAfterStart starts one pod with a peering for each word, and returns what each pod has become. The pods have
 // already waited for the given time.
@@ -39,6 +45,11 @@ func rolesAfterStart(t *testing.T, waited time.Duration, words ...peeringstart.W
 	for ordinal, word := range words {
 		p := &pod{address: fmt.Sprint("10.244.0.", ordinal+1), begun: begun, peering: model}
 		p.name.Name, p.object = fmt.Sprint("gw-", ordinal), signedPod(word, begun)
+		p.object.Name = p.name.Name
+		p.identity, _ = identityOf(p.object)
+		if word != deleted {
+			require.NoError(t, f.informer.Core().V1().Pods().Informer().GetStore().Add(p.object))
+		}
 		pods, f.byService[p.service][p] = append(pods, p), struct{}{}
 	}
 	for range 2 {
@@ -67,13 +78,25 @@ func signedPod(word peeringstart.Word, begun time.Time) *corev1.Pod {
 	object := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{UID: "uid"}}
 	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(begun)}}
 	object.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: datapower.ContainerName, State: running}}
-	if word != released {
-		sign := peeringstart.Sign{Word: word, Pod: object.UID, Container: begun.Unix(), Issued: begun.Unix()}
-		object.Annotations = map[string]string{
-			revision.PeeringsAnnotation: "default/gwd", datapower.PeeringStartAnnotation: sign.String(),
-		}
+	if word == released {
+		return object
 	}
+	object.Annotations = map[string]string{revision.PeeringsAnnotation: "default/gwd"}
+	sign := peeringstart.Sign{Word: word, Pod: object.UID, Container: begun.Unix(), Issued: begun.Unix()}
+	switch word {
+	case peeringstart.Unsigned, deleted:
+		return object
+	case restarted:
+		sign = peeringstart.Sign{Word: peeringstart.Found, Pod: object.UID, Container: 1}
+	default:
+	}
+	object.Annotations[datapower.PeeringStartAnnotation] = sign.String()
 	return object
+}
+
+func TestAContainerThatARealScriptWouldHoldGetsNoGateway(t *testing.T) {
+	assert.Equal(t, []string{"waits", "founded"}, rolesAfterStart(t, 2*signGrace, deleted, peeringstart.Found))
+	assert.Equal(t, []string{"waits", "founded"}, rolesAfterStart(t, 2*signGrace, restarted, peeringstart.Found))
 }
 
 func TestPodsThatStartTogetherFoundAGroupEachUnlessOneWaits(t *testing.T) {

@@ -48,14 +48,15 @@ func (f *Fleet) followPods(ctx context.Context) error {
 
 func signOf(pod *corev1.Pod) string { return pod.Annotations[datapower.PeeringStartAnnotation] }
 
-// latest returns the newest state of a pod that has no gateway yet, as the downward API shows it.
+// latest returns the newest state of a pod that has no gateway yet, as the downward API shows it. It returns nil if the
+// pod's container has ended.
 func (f *Fleet) latest(p *pod) *corev1.Pod {
 	object, err := f.informer.Core().V1().Pods().Lister().Pods(p.name.Namespace).Get(p.name.Name)
 	if err != nil {
-		return p.object
+		return nil
 	}
 	if identity, _ := identityOf(object); identity != p.identity {
-		return p.object
+		return nil
 	}
 	return object
 }

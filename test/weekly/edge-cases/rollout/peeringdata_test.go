@@ -78,6 +78,7 @@ func TestAPodWhoseRestartedContainerIsHeldIsReplacedAfterThePause(t *testing.T) 
 	s.Says("dp/gw", "Pending", "True", `member "gw-1" of peering shop/sessions`, "during the pause")
 	time.Sleep(env.Quiet)
 	assert.Equal(t, pods, s.UIDs("pod/gw-0", "pod/gw-1"))
+	assert.Nil(t, shared.Fleet.Instance(s.Namespace, "gw-0"), "The held container must have no gateway.")
 
 	s.Kubectl("annotate", "dp/gw", "datapower.ibm.com/pause-")
 	s.Changes("pod/gw-0", ".metadata.uid", pods[0])
