@@ -52,33 +52,38 @@ func BenchmarkLint(b *testing.B) {
 	}
 }
 
-// BenchmarkDeploy times the deployment of one edited script, without the script's lint and plan.
+// BenchmarkDeploy times the whole deployment of one edited script. Its peers are kubectl diff with kubectl apply, and
+// the deploy.sh of 0.7.0.
 func BenchmarkDeploy(b *testing.B) {
 	site := wholeoperator.Start(b)
 	for _, shape := range []projectShape{
+		{name: "new-project"},
+		{name: "24-configmaps", domains: 10, scripts: 10, scriptBytes: 2 << 10},
 		{name: "100-configmaps", domains: 48, scripts: 10, scriptBytes: 2 << 10},
 		{name: "many-small-files", domains: 10, scripts: 200, scriptBytes: 300},
-		{name: "few-large-files", domains: 8, scripts: 1, scriptBytes: 1000 << 10, isServerSide: true},
-		{name: "new-project"},
+		{name: "few-large-files", domains: 4, scripts: 1, scriptBytes: 900 << 10, isServerSide: true},
 	} {
 		b.Run(shape.name, func(b *testing.B) {
 			e := site.In(b, shape.name)
 			p := newProject(b, shape, guide.PathVariable(e), "KUBECONFIG="+e.Kubeconfig, "KUBECACHEDIR="+b.TempDir())
-			flags := fmt.Sprintf(" -k shop -n %s --server-side=%t", e.Namespace, shape.isServerSide)
-			deploy := "shop/deploy.sh -n " + e.Namespace
-			const edit = "echo '// An edit.' >>shop/domains/shop/scripts/hello.js"
-			p.cpuTime("shop/create-secrets.sh -n " + e.Namespace + " && " + deploy)
-			var own, peer time.Duration
+			p.write("shop/old.sh", env.ReadFile(b, env.File(b, "test/weekly/guides/manual/testdata/deploy-0.7.0.sh")))
+			p.edit("old.sh", "server_side=false", fmt.Sprint("server_side=", shape.isServerSide))
+			namespace := " -n " + e.Namespace
+			flags := fmt.Sprintf(" -k shop%s --server-side=%t", namespace, shape.isServerSide)
+			const edit = "echo '// An edit.' >>shop/domains/shop/scripts/hello.js; "
+			p.cpuTime("shop/create-secrets.sh" + namespace + " && shop/deploy.sh" + namespace +
+				" && kubectl diff" + flags) // kubectl fills its cache.
+			var own, script, peer time.Duration
 			for b.Loop() {
-				p.cpuTime(edit)
-				own -= p.cpuTime("kubectl datapower lint --strict shop && kubectl datapower plan" + flags)
-				own += p.cpuTime(deploy)
+				own += p.cpuTime(edit + "shop/deploy.sh" + namespace)
+				script += p.cpuTime(edit + "sh shop/old.sh" + namespace)
 			}
 			for range b.N { // These rounds come last, because they leave ConfigMaps that deploy.sh would delete.
-				p.cpuTime(edit)
-				peer += p.cpuTime("kubectl apply" + flags)
+				peer += p.cpuTime(edit + "kubectl diff" + flags + "; kubectl apply" + flags)
 			}
 			report(b, own, peer)
+			b.ReportMetric(script.Seconds()/float64(b.N), "script-cpu-s")
+			b.ReportMetric(own.Seconds()/script.Seconds(), "script-ratio")
 		})
 	}
 }

@@ -24,6 +24,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -53,6 +54,8 @@ type Clients struct {
 	Discovery discovery.DiscoveryInterface
 	// Forward connects to ports of pods.
 	Forward tunnel.Forward
+	// Config is for the clients that a command creates itself.
+	Config *rest.Config
 	// Namespace is from the command line or the kubeconfig's context.
 	Namespace string
 }
@@ -105,7 +108,7 @@ func ConnectWith(flags *genericclioptions.ConfigFlags) (Clients, error) {
 		return Clients{}, fmt.Errorf("create a Kubernetes client: %w", err)
 	}
 	forward := tunnel.NewForward(config, core)
-	return Clients{objects, core, core.Discovery(), forward, namespace}, nil
+	return Clients{objects, core, core.Discovery(), forward, config, namespace}, nil
 }
 
 // Group returns a command that has only subcommands. It prints its help, because a command that cannot run would accept

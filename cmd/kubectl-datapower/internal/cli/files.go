@@ -43,6 +43,9 @@ func (f *FileFlags) Bind(cmd *cobra.Command) {
 	cmd.Flags().Var(&f.apiValues, "api-values", "file with your installation's chart values for ExposedAPIs")
 }
 
+// WarnTo sets the writer for the warnings of [FileFlags.LoadChart], if the flags are bound to no command.
+func (f *FileFlags) WarnTo(w io.Writer) { f.stderr = func() io.Writer { return w } }
+
 func (f *FileFlags) Paths() []string { return slices.Concat(f.Files, f.kustomizations) }
 
 // LoadChart loads the charts for a site. The files of --values and --api-values replace the site's values.

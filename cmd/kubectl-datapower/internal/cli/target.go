@@ -35,7 +35,7 @@ func (t Target) Qualify(text string) string {
 	for _, match := range slices.Backward(commandStart.FindAllStringSubmatchIndex(text, -1)) {
 		verb := text[match[2]:match[3]]
 		at := match[0] + len("kubectl")
-		flags := t.flags()
+		flags := t.Arguments()
 		switch {
 		case verb == "datapower": // kubectl refuses flags in front of a plugin's name.
 			at = match[1]
@@ -52,12 +52,18 @@ func (t Target) Qualify(text string) string {
 // userInfo matches the user and the password in a URL.
 var userInfo = regexp.MustCompile(`[^/]*@`)
 
-// flags repeats no credential.
-func (t Target) flags() string {
+// Arguments returns the flags that choose the cluster and the user, each after a blank. It repeats no credential.
+func (t Target) Arguments() string {
 	server := userInfo.ReplaceAllString(ptr.Deref(t.Flags.APIServer, ""), "")
 	all := flag("--kubeconfig", t.Flags.KubeConfig) + flag("--context", t.Flags.Context) +
 		flag("--cluster", t.Flags.ClusterName) + flag("--server", &server) +
-		flag("--user", t.Flags.AuthInfoName) + flag("--as", t.Flags.Impersonate)
+		flag("--user", t.Flags.AuthInfoName) + flag("--as", t.Flags.Impersonate) +
+		flag("--as-uid", t.Flags.ImpersonateUID) + flag("--tls-server-name", t.Flags.TLSServerName) +
+		flag("--certificate-authority", t.Flags.CAFile) +
+		flag("--client-certificate", t.Flags.CertFile) + flag("--client-key", t.Flags.KeyFile)
+	if ptr.Deref(t.Flags.Insecure, false) {
+		all += " --insecure-skip-tls-verify"
+	}
 	for _, group := range ptr.Deref(t.Flags.ImpersonateGroup, nil) {
 		all += flag("--as-group", &group)
 	}
@@ -76,6 +82,15 @@ func flag(name string, value *string) string {
 }
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
+
+// ShellWords returns the words as a command line for a POSIX shell.
+func ShellWords(words ...string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i] = shellWord(word)
+	}
+	return strings.Join(quoted, " ")
+}
 
 // shellWord quotes a value for a POSIX shell, if necessary.
 func shellWord(value string) string {

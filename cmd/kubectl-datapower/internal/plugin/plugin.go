@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/deploy"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/exportcmd"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/gateways"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/importer"
@@ -33,7 +34,7 @@ func New(o cli.Options) *cobra.Command {
 	root := cli.Group("kubectl-datapower", "Inspect and operate DataPower gateways",
 		status.NewCommand(o), status.NewPeering(o), resetpeering.NewCommand(o), rollout.NewCommand(o),
 		gateways.NewTop(o), gateways.NewCerts(o), lint.NewCommand(o), importer.NewCommand(o), importer.NewInit(o),
-		preview.NewPlan(o), migrate.NewCommand(o), versions.NewCommand(o), newVersion(o),
+		preview.NewPlan(o), deploy.NewCommand(o), migrate.NewCommand(o), versions.NewCommand(o), newVersion(o),
 		gateways.NewLogs(data), requests.NewCommand(data), mustgather.NewCommand(data), preview.NewCommand(data),
 		exportcmd.NewCommand(data))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl datapower"}

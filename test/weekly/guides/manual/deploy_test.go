@@ -25,7 +25,13 @@ const (
 		mkdir -p overlays/dev overlays/prod
 		echo 'resources: [../../shop]' | tee overlays/dev/kustomization.yaml >overlays/prod/kustomization.yaml
 		`
-	commitAll = "git add . && git -c user.name=test -c user.email=test@example.com commit -qm test"
+	// withoutGateways also creates the Secrets of the project shop.
+	withoutGateways = withOverlays + `shop/create-secrets.sh
+		sed -i.old 's/replicas: 1/replicas: 0/' shop/datapowerservice.yaml
+		`
+	editScript = "echo '// An edit.' >>shop/domains/shop/scripts/hello.js\n"
+	commit     = "git -c user.name=test -c user.email=test@example.com commit -qm test"
+	commitAll  = "git add . && " + commit
 )
 
 // refusal returns the output of a command that must fail.
@@ -80,12 +86,11 @@ func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *test
 	dev.run(withOverlays + "echo 'namespace: " + prod.Namespace + "' >>overlays/prod/kustomization.yaml\n" +
 		"sed -i.old 's/timeoutSeconds: 30/timeoutSeconds: 3/' shop/datapowerservice.yaml\n" +
 		"shop/create-secrets.sh -n " + prod.Namespace + "\ngit init -q\n" + commitAll)
-	commit := strings.TrimSpace(dev.run("git rev-parse HEAD"))
-	late := filepath.Join(t.TempDir(), "late.yaml")
-	require.NoError(t, os.WriteFile(late, []byte(leftOver(lateScripts, "shop")), 0o600))
-	// The folder bin is not committed, but belongs to neither the project nor the overlay.
-	dev.run(afterRollout("create -n "+prod.Namespace+" -f "+late) + "cd overlays/prod; dash ../../shop/deploy.sh .")
-	assert.Equal(t, "../overlays/prod "+commit, prod.Field(shopRecord, "{.data.folder} {.data.commit}"))
+	head := strings.TrimSpace(dev.run("git rev-parse HEAD"))
+	dev.run("touch notes.txt") // This file is not committed, but belongs to neither the project nor the overlay.
+	dev.mustDeployWith("cd overlays/prod; exec dash ../../shop/deploy.sh .",
+		at(stepWait, func() { prod.Apply(leftOver(lateScripts, "shop")) }))
+	assert.Equal(t, "../overlays/prod "+head, prod.Field(shopRecord, "{.data.folder} {.data.commit}"))
 	assert.Nil(t, prod.Get("configmap/"+oldScripts))
 	assert.NotNil(t, prod.Get("configmap/"+lateScripts), "Another deployment may be about to use this ConfigMap.")
 	first := scripts()
@@ -94,17 +99,18 @@ func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *test
 	assert.Contains(t, dev.refusal("dash shop/deploy.sh overlays/prod"), "RequestFailed")
 	rejected := scripts()
 	assert.NotNil(t, prod.Get("configmap/"+first), "A failed deployment must delete nothing.")
-	assert.Equal(t, commit, prod.Field(shopRecord, ".data.commit"))
+	assert.Equal(t, head, prod.Field(shopRecord, ".data.commit"))
 
 	// The original script needs no rollout. The label imitates somebody else's change during the wait.
 	dev.run("git checkout -q shop; touch shop/notes.txt")
-	relabel := afterRollout("label -n " + prod.Namespace + " configmap " + first + " datapower.ibm.com/import-")
-	assert.Contains(t, dev.run(relabel+"dash shop/deploy.sh overlays/prod/ 2>&1"), "old ConfigMaps stay")
+	relabel := at(stepWait, func() { prod.Kubectl("label", "configmap", first, "datapower.ibm.com/import-") })
+	assert.Contains(t, dev.mustDeployWith("exec dash shop/deploy.sh overlays/prod/", relabel), "old ConfigMaps stay")
 	assert.NotNil(t, prod.Get("configmap/"+rejected))
-	assert.Equal(t, commit+"-dirty", prod.Field(shopRecord, ".data.commit"))
+	assert.Equal(t, head+"-dirty", prod.Field(shopRecord, ".data.commit"))
 
-	dev.run("sed -i.old s/^server_side=false/server_side=true/ shop/deploy.sh\n" +
+	printed := dev.run("sed -i.old s/^server_side=false/server_side=true/ shop/deploy.sh\n" +
 		dev.onlyBusyBox() + "shop/deploy.sh overlays/prod")
+	assert.Contains(t, printed, "Not checked: the repository and the age of the commit")
 	assert.Nil(t, prod.Get("configmap/"+rejected))
 	assert.Equal(t, "unknown shop/deploy.sh", prod.Field(shopRecord, "{.data.commit} {.data.script}"))
 	for _, name := range append(noOlderVersions, first, usedScripts, otherScripts) {
@@ -114,47 +120,39 @@ func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *test
 	assert.Nil(t, dev.Get(shopRecord))
 }
 
-// afterRollout returns commands after which each wait for a rollout is followed by one more call of kubectl.
-func afterRollout(arguments string) string { return afterCall("datapower rollout", arguments) }
-
-// afterCall is [afterRollout] for the calls of kubectl that begin with two other words.
-func afterCall(words, arguments string) string {
-	return `mkdir -p bin; cat >bin/kubectl <<END
-#!/bin/sh
-$(command -v kubectl) "\$@" || exit
-[ "\$1 \$2" != "` + words + `" ] || $(command -v kubectl) ` + arguments + `
-END
-chmod +x bin/kubectl; PATH=$PWD/bin:$PATH
-`
-}
-
 func TestThePipelineNoticesAnotherPipeline(t *testing.T) {
 	t.Parallel()
 	r := newReader(shared.In(t, "pipeline-overlap"))
 	r.Apply(leftOver(oldScripts, "shop") + leftOver(usedScripts, "shop") + env.Service("other", "replicas: 0"))
-	r.run(withOverlays + `shop/create-secrets.sh
-		sed -i.old 's/replicas: 1/replicas: 0/' shop/datapowerservice.yaml
-		cp -r shop later
-		echo '// edited' >>later/domains/shop/scripts/hello.js`)
+	r.run(withoutGateways + "cp -r shop later; echo '// edited' >>later/domains/shop/scripts/hello.js")
 
-	output := r.run(afterRollout("apply -k later") + "dash shop/deploy.sh 2>&1 || echo failed")
-	assert.Regexp(t, "another change has replaced .*\nfailed", output)
+	printed, err := r.deployWith(deployShop, at(stepWait, func() { r.run("kubectl apply -k later") }))
+	require.Error(t, err)
+	assert.Contains(t, printed, "another change has replaced")
 	assert.Empty(t, r.Field(shopRecord, ".data.commit"))
 	assert.NotNil(t, r.Get("configmap/"+oldScripts))
 
-	const useOld = `patch dp other --type=merge -p '{"spec": {"extraExe": ["` + usedScripts + `"]}}'`
-	r.run(afterCall("delete configmap", useOld) + "dash shop/deploy.sh")
+	r.mustDeployWith(deployShop, at(" deleted", func() {
+		r.Patch("dp/other", `{"spec": {"extraExe": ["`+usedScripts+`"]}}`)
+	}))
 	assert.Nil(t, r.Get("configmap/"+oldScripts))
 	assert.NotNil(t, r.Get("configmap/"+usedScripts), "A service has begun to name this ConfigMap.")
+
+	t.Log("Another deployment begins between the guards and the apply.")
+	generation := r.Field("dp/shop", ".metadata.generation")
+	r.run(editScript)
+	printed, err = r.deployWith(deployShop, at(stepApply, func() {
+		r.Patch(shopRecord, `{"data": {"folder": "../overlays/prod"}}`)
+	}))
+	require.Error(t, err)
+	assert.Contains(t, printed, "another deployment of "+r.Namespace+"/shop has begun")
+	assert.Equal(t, generation, r.Field("dp/shop", ".metadata.generation"))
 }
 
-// The diff leaves out the ConfigMaps that the apply has confirmed, so each kind of a later change must still be found.
 func TestThePipelineDeletesNothingAfterAnyChangeOfItsObjects(t *testing.T) {
 	t.Parallel()
 	r := newReader(shared.In(t, "pipeline-changes"))
-	r.run(withOverlays + `shop/create-secrets.sh
-		sed -i.old 's/replicas: 1/replicas: 0/' shop/datapowerservice.yaml
-		cat >>overlays/prod/kustomization.yaml <<END
+	r.run(withoutGateways + `cat >>overlays/prod/kustomization.yaml <<END
 generatorOptions: {labels: {datapower.ibm.com/import: shop}}
 configMapGenerator: [{name: fixed, literals: [a=b], options: {disableNameSuffixHash: true}}]
 secretGenerator: [{name: fixed, literals: [a=b], options: {disableNameSuffixHash: true}}]
@@ -168,18 +166,11 @@ END
 		`patch configmap fixed -p '{"data": {"a": "edited"}}'`,
 		`patch secret fixed -p '{"stringData": {"a": "edited"}}'`,
 	} {
-		assert.Contains(t, r.run(afterRollout(change)+"dash shop/deploy.sh overlays/prod 2>&1"), "old ConfigMaps stay")
+		printed := r.mustDeployWith(deployShop+" overlays/prod", at(stepRecord, func() { r.run("kubectl " + change) }))
+		assert.Contains(t, printed, "old ConfigMaps stay")
 		require.NotNil(t, r.Get("configmap/"+oldScripts), change)
-		r.run("kubectl apply -k overlays/prod")
 	}
-
-	const failingBuild = `cat >bin/kubectl <<END
-#!/bin/sh
-case "\$*" in *{@}*) exit 1 ;; esac
-exec $(command -v kubectl) "\$@"
-END
-PATH=$PWD/bin:$PATH dash shop/deploy.sh overlays/prod 2>&1`
-	assert.Contains(t, r.run(failingBuild), "old ConfigMaps stay")
+	assert.Contains(t, r.mustDeployWith(deployShop+" overlays/prod", refuseAt(stepPrune)), "old ConfigMaps stay")
 
 	r.run(r.onlyBusyBox() + "shop/deploy.sh overlays/prod")
 	assert.Nil(t, r.Get("configmap/"+oldScripts))
@@ -197,11 +188,17 @@ func TestThePipelineTakesOnlyTheFolderOfItsService(t *testing.T) {
 
 	assert.Contains(t, r.refusal(sh+"shop/deploy.sh orders"), "use the deploy.sh of that folder's project")
 	assert.Contains(t, r.refusal(sh+"shop/deploy.sh ''"), "is not a folder")
+	r.run(`mkdir both elsewhere; echo 'resources: [../shop, ../orders]' >both/kustomization.yaml
+		echo '{resources: [../shop], configMapGenerator: [{name: a, namespace: other}]}' >elsewhere/kustomization.yaml`)
+	assert.Contains(t, r.refusal("shop/deploy.sh both"), "builds 2 DataPowerServices")
+	assert.Contains(t, r.refusal("shop/deploy.sh elsewhere"), "names the namespace other")
+	r.run("touch shop/domains/shop/scripts/unlisted.js")
+	assert.Contains(t, r.refusal("shop/deploy.sh"), "the files did not pass")
 	assert.Nil(t, r.Get("dp/shop"))
 	assert.Nil(t, r.Get(shopRecord))
 
 	r.run(sh + "orders/deploy.sh")
-	r.run(sh + "shop/deploy.sh overlays/prod")
+	r.run(sh + "shop/deploy.sh overlays/prod --strict=false; rm shop/domains/shop/scripts/unlisted.js")
 	assert.Contains(t, r.refusal(sh+"shop/deploy.sh"), "takes the folder ../overlays/prod, not .\n")
 
 	r.Delete(shopRecord)
@@ -237,7 +234,7 @@ func TestEachCommandOfARefusalLeadsOn(t *testing.T) {
 
 	r.refusal("dash dev/deploy.sh --dry-run=none")
 	r.refusal("dash dev/deploy.sh --cache-dir")
-	require.Nil(t, r.Get("dp/shop"), "No flag may turn the listing into a creation.")
+	require.Nil(t, r.Get("dp/shop"), "A wrong flag must change nothing.")
 
 	t.Log("A record of an older script has no path, and gets one.")
 	r.run("kubectl create configmap shop-deploy-record --from-literal=folder=.; dash dev/deploy.sh")
@@ -274,7 +271,7 @@ func TestThePipelineDeploysAnIntendedOutageAndSkipsNothingElse(t *testing.T) {
 
 	env.EditFile(t, service, "shop-user-admin", "absent")
 	for _, command := range []string{"shop/deploy.sh", "ALLOW_OUTAGE=true shop/deploy.sh"} {
-		assert.Contains(t, f.refusal(command), "Correct the cause that the plan names, and deploy again.")
+		assert.Contains(t, f.refusal(command), "Correct the cause that the plan names, and deploy again")
 	}
 	env.EditFile(t, service, "absent", "shop-user-admin")
 

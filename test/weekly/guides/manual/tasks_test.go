@@ -96,6 +96,7 @@ func TestAnOnboardedPipelineDeploysWithinItsRoleAndQuota(t *testing.T) {
 		return err
 	})
 	member.run(admin.exports + guide.FirstBlock(t, teamGuide, "Add the CI job"))
+	member.run("git init -q; git add pay; " + commit)
 
 	job := "export RUNNER_TEMP=$PWD CREDENTIALS=$(cat pipeline.kubeconfig)\n" + commandsOfJob(t)
 	runAllowed := func(commands string) string {

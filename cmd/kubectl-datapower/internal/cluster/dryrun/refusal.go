@@ -25,7 +25,7 @@ import (
 
 // useServerSide has --force-conflicts, because rollout undo becomes the manager of the fields that it restores.
 const useServerSide = "the object is too large for client-side apply: " +
-	"run kubectl apply --server-side --force-conflicts, and pass --server-side to plan"
+	"run kubectl apply --server-side --force-conflicts, and pass --server-side to plan and to deploy"
 
 // refusal is an error of the API server with a message that may be printed.
 type refusal struct {
@@ -37,12 +37,18 @@ func (r refusal) Error() string { return r.message }
 func (r refusal) Unwrap() error { return r.cause }
 
 func refusalOf(err error, file *unstructured.Unstructured, r Result) error {
-	message := withoutQuotes(err.Error())
-	secrets := slices.Concat(secretsOf(file), secretsOf(r.Live))
-	message = without(secrets, publicParts(file, message), message)
+	refused := Refusal(err, file, r.Live)
 	if apierrors.IsInvalid(err) && r.Method.Strategy == ClientSide && exceedsAnnotation(file) {
-		message += "; " + useServerSide
+		return fmt.Errorf("%w; %s", refused, useServerSide)
 	}
+	return refused
+}
+
+// Refusal words the failed apply of a file, and quotes no secret value. live may be nil.
+func Refusal(err error, file, live *unstructured.Unstructured) error {
+	message := withoutQuotes(err.Error())
+	secrets := slices.Concat(secretsOf(file), secretsOf(live))
+	message = without(secrets, publicParts(file, message), message)
 	key := client.ObjectKeyFromObject(file)
 	return refusal{fmt.Sprintf("the API server refuses %s %s: %s", file.GetKind(), key, message), err}
 }

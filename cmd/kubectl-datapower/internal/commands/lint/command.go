@@ -45,14 +45,7 @@ The exit code is 1 if there is an error.`,
 			if flags.Files = append(flags.Files, args...); len(flags.Paths()) == 0 {
 				flags.Files = []string{"."}
 			}
-			findings, err := runLint(o, flags)
-			if err != nil {
-				return err
-			}
-			report, err := writeFindings(o, findings, output)
-			if err == nil && (report.Errors > 0 || (strict && report.Warnings > 0)) {
-				return ErrFindings
-			}
+			_, err := lintAndReport(o, flags, output, strict)
 			return err
 		},
 	}
@@ -60,6 +53,25 @@ The exit code is 1 if there is an error.`,
 	output.Bind(cmd)
 	cmd.Flags().BoolVar(&strict, "strict", false, "also fail on warnings")
 	return cmd
+}
+
+// Folder does what the command does for one kustomization, and returns the objects that the kustomization builds.
+func Folder(o cli.Options, folder string, strict bool) ([]manifest.Object, error) {
+	return lintAndReport(o, cli.FileFlags{Files: []string{folder}}, "", strict)
+}
+
+// lintAndReport returns the objects of the kustomizations.
+func lintAndReport(o cli.Options, flags cli.FileFlags, output cli.Format, strict bool) ([]manifest.Object, error) {
+	linter, err := runLint(o, flags)
+	if err != nil {
+		return nil, err
+	}
+	report, err := writeFindings(o, linter.Findings(), output)
+	hasFailed := report.Errors > 0 || (strict && report.Warnings > 0)
+	if err == nil && hasFailed {
+		return nil, ErrFindings
+	}
+	return linter.built, err
 }
 
 func writeFindings(o cli.Options, findings []Finding, output cli.Format) (Report, error) {
@@ -82,7 +94,7 @@ func writeFindings(o cli.Options, findings []Finding, output cli.Format) (Report
 	return report, nil
 }
 
-func runLint(o cli.Options, flags cli.FileFlags) ([]Finding, error) {
+func runLint(o cli.Options, flags cli.FileFlags) (*Linter, error) {
 	loaded, err := flags.LoadChart(chart.Site{})
 	if err != nil {
 		return nil, err
@@ -117,6 +129,7 @@ func runLint(o cli.Options, flags cli.FileFlags) ([]Finding, error) {
 		}
 		if manifest.IsKustomization(path) { // two overlays have objects of the same names
 			checked += linter.kustomization(path, read)
+			linter.built = append(linter.built, read...)
 		} else {
 			objects = append(objects, read...)
 		}
@@ -128,5 +141,5 @@ func runLint(o cli.Options, flags cli.FileFlags) ([]Finding, error) {
 		return nil, fmt.Errorf("%w in %s: name its manifest too, or a .cfg file",
 			cli.ErrNoService, strings.Join(flags.Paths(), ", "))
 	}
-	return linter.Findings(), nil
+	return linter, nil
 }

@@ -49,7 +49,7 @@ func newPlanner(ctx context.Context, o cli.Options, flags planFlags) (p planner,
 		filesByKey: map[fileKey]*unstructured.Unstructured{}, inputs: &sync.Map{}, linting: &sync.Mutex{},
 		isMove: flags.isMove,
 	}
-	p.Files, err = readPlanned(flags.renderFlags, o.In)
+	p.Files, err = readPlanned(flags, o.In)
 	if err != nil {
 		return p, err
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 )
 
@@ -27,6 +28,8 @@ type planFlags struct {
 	allNamespaces bool
 	failOn        string
 	apply         dryrun.Flags
+	// built has objects that a caller has already read, in place of the paths.
+	built []manifest.Object
 }
 
 // thresholds are the values of --fail-on.
@@ -95,6 +98,27 @@ func PlanOfMove(
 		return datapowerservice.Forecast{}, nil, err
 	}
 	return r.Services[0].Forecast, slices.Concat(r.Assumptions, r.Unchecked), nil
+}
+
+// PlanOfFiles prints the plan for the apply of some objects, and returns the worst effect on any service.
+func PlanOfFiles(
+	ctx context.Context, o cli.Options, c cli.Clients, files []manifest.Object, isServerSide bool,
+) (effect string, _ error) {
+	o.Connect = func() (cli.Clients, error) { return c, nil }
+	flags := planFlags{built: files, apply: dryrun.Flags{ServerSide: &isServerSide}}
+	flags.WarnTo(o.ErrOut)
+	r, err := makeReport(ctx, o, flags)
+	if err != nil {
+		return "", err
+	}
+	r.write(o.Out)
+	effect = datapowerservice.Effects[0]
+	for _, service := range r.Services {
+		if isAtLeast(service.Effect, effect) {
+			effect = service.Effect
+		}
+	}
+	return effect, nil
 }
 
 func makeReport(ctx context.Context, o cli.Options, flags planFlags) (report, error) {

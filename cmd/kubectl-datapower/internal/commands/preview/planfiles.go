@@ -23,7 +23,8 @@ import (
 )
 
 // readPlanned reads the files of a plan. Each path must have an object, and each object must have a name.
-func readPlanned(flags renderFlags, stdin io.Reader) (all []manifest.Object, _ error) {
+func readPlanned(flags planFlags, stdin io.Reader) ([]manifest.Object, error) {
+	all := slices.Clone(flags.built)
 	if err := flags.CheckKustomizations(); err != nil {
 		return nil, err
 	}

@@ -6,7 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -15,6 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // ErrNotPromotable is returned when no canary soaks.
@@ -57,6 +58,16 @@ func soakingRollout(r revisions.Revisions) *v1beta1.DataPowerRollout {
 	return newest
 }
 
+// isSoaking reports whether a canary serves clients, and the end of its soak is still to come.
+func isSoaking(r revisions.Revisions, now time.Time) bool {
+	soaking := soakingRollout(r)
+	if soaking == nil || !r.Applied() {
+		return false
+	}
+	end, _ := rolloutstate.PlanOf(r.Set).SoakEnd(rolloutstate.SoakOf(soaking), r.Service)
+	return end.After(now)
+}
+
 // withLongSoak ends the wait for a soak that needs a person, or that outlasts the deadline of the context.
 func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progress {
 	soaking := soakingRollout(r)
@@ -84,11 +95,13 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 // soakError ends with the command that continues the rollout.
 func soakError(r reading) error {
 	promote := rolloutstate.Command("promote", r.Service)
+	isPaused := operating.Of(r.Service.Annotations).Pause.Active()
 	switch {
-	case strings.Contains(r.reason, rolloutstate.UntilPromotion):
+	case r.stopName != datapower.ReasonAwaitingPromotion:
+		return fmt.Errorf("%w, and the soak outlasts --timeout: wait for its end, or run %s", cli.ErrSoaking, promote)
+	case rolloutstate.PlanOf(r.Set).Policy.NeedsPromotion() && !isPaused:
 		return fmt.Errorf("%w, and waits for you: to continue, run %s", cli.ErrSoaking, promote)
-	case r.stopName == datapower.ReasonAwaitingPromotion: // The message says how to end the pause.
-		return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
 	}
-	return fmt.Errorf("%w, and the soak outlasts --timeout: wait for its end, or run %s", cli.ErrSoaking, promote)
+	// The reason says how to end the pause.
+	return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
 }

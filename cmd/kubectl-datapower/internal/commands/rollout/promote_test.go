@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -51,6 +52,17 @@ func TestTheStatusWaitsForASoakThatOutlastsOneReading(t *testing.T) {
 	})
 }
 
+func TestASoakDoesNotCountAgainstTheTimeoutOfADeployment(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start := time.Now()
+		u := verifying(t, v1beta3.RolloutGate{SoakSeconds: new(int32(600))}, datapower.ReasonSoaking)
+		o := cli.Options{IOStreams: genericiooptions.NewTestIOStreamsDiscard()}
+		c := cli.Clients{Objects: u.Cluster(), Namespace: "prod"}
+		require.ErrorIs(t, WatchDeployment(t.Context(), o, c, "gw", time.Minute), ErrTimeout, "no sidecar ends the soak")
+		assert.Equal(t, 11*time.Minute, time.Since(start))
+	})
+}
+
 func TestTheStatusDoesNotWaitForAPersonUntilThatPersonHasPromoted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		start := time.Now()
@@ -79,6 +91,7 @@ func TestAPausedSoakAdvisesToEndThePause(t *testing.T) {
 	plan := rolloutstate.Plan{Policy: rolloutstate.Policy{Gate: &v1beta3.RolloutGate{SoakSeconds: new(int32(60))}}}
 	var r reading
 	r.Service = service
+	r.Set = &appsv1.StatefulSet{}
 	r.stopName, r.reason = plan.DescribeSoak(rolloutstate.Soak{Pod: "gw-1"}, service)
 	assert.Regexp(t, "run kubectl datapower rollout resume gw -n prod$", soakError(r))
 }

@@ -40,7 +40,8 @@ func newStatus(o cli.Options) *cobra.Command {
 			if timeout < 0 {
 				return fmt.Errorf("%w: --timeout must not be negative", cli.ErrUsage)
 			}
-			return statusFlags{watch || timeout > 0, ignoreSiteChange, timeout}.run(ctx, o, c, name)
+			flags := statusFlags{watch: watch || timeout > 0, ignoreSiteChange: ignoreSiteChange, timeout: timeout}
+			return flags.run(ctx, o, c, name)
 		})
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false,
 		"wait until the rollout is complete; fail when it is refused, paused or stopped")
@@ -56,15 +57,34 @@ func Watch(ctx context.Context, o cli.Options, c cli.Clients, name string, timeo
 	return statusFlags{watch: true, timeout: timeout}.run(ctx, o, c, name)
 }
 
+// WatchDeployment does what rollout status --watch --ignore-site-change does, but a soak does not count against the
+// timeout. A timeout of 0 means no limit.
+func WatchDeployment(ctx context.Context, o cli.Options, c cli.Clients, name string, timeout time.Duration) error {
+	flags := statusFlags{watch: true, ignoreSiteChange: true, timeout: timeout}
+	if timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, flags.budget, cancel = withBudget(ctx, timeout)
+		defer cancel()
+	}
+	return flags.follow(ctx, o, c, name)
+}
+
 type statusFlags struct {
 	watch, ignoreSiteChange bool
 	timeout                 time.Duration
+	// budget is nil if a soak counts against the timeout.
+	budget *budget
 }
 
 func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name string) error {
 	limited, cancel := watchtools.ContextWithOptionalTimeout(ctx, f.timeout)
 	defer cancel()
-	p, err := followRollout(limited, o, c, name, f.watch, f.ignoreSiteChange)
+	return f.follow(limited, o, c, name)
+}
+
+// follow expects a context that ends at the timeout.
+func (f statusFlags) follow(ctx context.Context, o cli.Options, c cli.Clients, name string) error {
+	p, err := followRollout(ctx, o, c, name, f)
 	if p.state == stateComplete || p.state == statePartial {
 		for _, unchecked := range p.unchecked {
 			fmt.Fprintf(o.ErrOut, "Not checked: %s.\n", cli.OneLine(unchecked))
@@ -75,11 +95,17 @@ func (f statusFlags) run(ctx context.Context, o cli.Options, c cli.Clients, name
 	case p.state == stateSoaking:
 		return soakError(p)
 	case isHalted && !p.isOutdated:
-		return stopError(ctx, c, p)
-	case err != nil && errors.Is(limited.Err(), context.DeadlineExceeded):
+		advising, cancel := context.WithTimeout(context.WithoutCancel(ctx), readingTimeout)
+		defer cancel()
+		return stopError(advising, c, p)
+	case err != nil && hasTimedOut(ctx):
 		return timeoutError(p, f.timeout, err)
 	}
 	return err
+}
+
+func hasTimedOut(ctx context.Context) bool {
+	return errors.Is(context.Cause(ctx), context.DeadlineExceeded)
 }
 
 // timeoutError is short, because the line Reason already says what the rollout waits for. If the last reading
@@ -103,16 +129,14 @@ func stopError(ctx context.Context, c cli.Clients, r reading) error {
 
 // followRollout prints one line for each step while it waits. It then prints the last progress in full, and returns
 // that progress.
-func followRollout(
-	ctx context.Context, o cli.Options, c cli.Clients, name string, watch, ignoreSiteChange bool,
-) (reading, error) {
+func followRollout(ctx context.Context, o cli.Options, c cli.Clients, name string, f statusFlags) (reading, error) {
 	var last reading
 	steps := stepPrinter{out: o.Out}
 	stopped := 0
 	var watched check
 	var failures outage
 	err := wait.PollUntilContextCancel(ctx, watchInterval, true, func(ctx context.Context) (bool, error) {
-		next, err := readProgress(ctx, c, name, ignoreSiteChange)
+		next, err := readProgress(ctx, c, name, f.ignoreSiteChange)
 		if err != nil && (last.Service == nil || ctx.Err() != nil) { // A wrong kubeconfig fails at once.
 			return false, err
 		}
@@ -121,6 +145,7 @@ func followRollout(
 			return false, failures.endure(err, time.Now(), o.ErrOut)
 		}
 		last = next
+		f.budget.suspend(isSoaking(last.Revisions, time.Now()))
 		failures = outage{}
 		stopped++
 		if last.state == stateInProgress {
@@ -133,7 +158,7 @@ func followRollout(
 		isFinished := last.state == stateComplete || last.state == statePartial
 		isJudged := last.rejects(watched) || last.hasVerdict()
 		isFinal := isFinished || last.state == stateSoaking || isJudged
-		isDone := !watch || isFinal || stopped == stoppedReadings
+		isDone := !f.watch || isFinal || stopped == stoppedReadings
 		if !isDone {
 			steps.observe(last)
 		}
@@ -142,7 +167,7 @@ func followRollout(
 	if last.Service == nil {
 		return last, err
 	}
-	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+	if hasTimedOut(ctx) {
 		err = cmp.Or(failures.last, err)
 	}
 	steps.finish()

@@ -29,6 +29,12 @@ func Predecessor(service *v1beta3.DataPowerService, name string) string {
 	return found
 }
 
+// CutHash returns a name without Kustomize's hash, and whether the name has one.
+func CutHash(name string) (stem string, isHashed bool) {
+	stem = nameHash.ReplaceAllString(name, "")
+	return stem, stem != name
+}
+
 // IsHashed reports whether Kustomize has derived the end of an object's name from the object's content.
 func (o Object) IsHashed() bool { return nameHash.MatchString(o.GetName()) }
 

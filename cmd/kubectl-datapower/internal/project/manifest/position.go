@@ -96,6 +96,15 @@ func (o Object) LayerOf(key string) (folder string, depth int) {
 	return o.origin.source, 0
 }
 
+// Home returns the folder of the kustomization that lists the object's file. If that kustomization is unknown or not
+// local, it returns the folder of the build.
+func (o Object) Home() string {
+	if layer := o.findField(nil).layer; layer != nil {
+		return layer.Folder
+	}
+	return o.origin.source
+}
+
 // DepthOf returns the [Layer.Depth] of a layer in the object's build.
 func (o Object) DepthOf(layer Layer) int {
 	if o.origin.depths == nil {

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package deploy
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"k8s.io/cli-runtime/pkg/resource"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+	"k8s.io/kubectl/pkg/cmd/apply"
+	cmdutil "k8s.io/kubectl/pkg/cmd/util"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
+)
+
+// This file applies objects with kubectl's own code, so that kubectl apply and this command can take turns.
+
+// apply applies the objects in the order of the build, and returns the service's generation. It stops at the first
+// failure, so a service never gets the name of a ConfigMap that the API server has refused.
+func (t target) apply(live configMaps) (generation int64, _ error) {
+	kubectl, err := t.kubectlApply(t.options.IOStreams, "none")
+	if err != nil {
+		return 0, err
+	}
+	for _, o := range t.objects {
+		if live.hasContentOf(o) && wasAppliedAs(live[o.GetName()], o, kubectl) {
+			fmt.Fprintf(t.options.Out, "configmap/%s unchanged\n", o.GetName())
+			continue
+		}
+		stored, err := t.send(kubectl, o)
+		if err != nil {
+			return 0, err
+		}
+		if chart.IsService(stored) {
+			generation = stored.GetGeneration()
+		}
+	}
+	return generation, nil
+}
+
+// isApplied reports whether an apply would change no object, as kubectl diff does.
+func (t target) isApplied(ctx context.Context) (bool, error) {
+	kubectl, err := t.kubectlApply(genericiooptions.IOStreams{Out: io.Discard, ErrOut: io.Discard}, "server")
+	if err != nil {
+		return false, err
+	}
+	live, err := t.listConfigMaps(ctx)
+	if err != nil {
+		return false, err
+	}
+	for _, o := range t.objects {
+		if live.hasContentOf(o) {
+			continue
+		}
+		if isUnchanged, err := t.staysUnchanged(ctx, kubectl, o); !isUnchanged {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+func (t target) staysUnchanged(ctx context.Context, dryRun *apply.ApplyOptions, o object) (bool, error) {
+	before := &unstructured.Unstructured{}
+	before.SetGroupVersionKind(o.GroupVersionKind())
+	err := t.Objects.Get(ctx, client.ObjectKeyFromObject(o), before)
+	if apierrors.IsNotFound(err) {
+		return false, nil
+	}
+	if err != nil {
+		return false, fmt.Errorf("read %s %s: %w", o.GetKind(), o.GetName(), err)
+	}
+	after, err := t.send(dryRun, o)
+	if err != nil {
+		return false, err
+	}
+	return haveSameContent(before, after), nil
+}
+
+// kubectlApply returns kubectl's apply with its defaults, which include the field managers and strict validation.
+func (t target) kubectlApply(streams genericiooptions.IOStreams, dryRun string) (*apply.ApplyOptions, error) {
+	command := &cobra.Command{}
+	flags := apply.NewApplyFlags(streams)
+	flags.AddFlags(command)
+	isServerSide := strconv.FormatBool(t.isServerSide)
+	err := command.ParseFlags([]string{
+		"--filename=-", // kubectl needs a source, but each call of send replaces it.
+		"--dry-run=" + dryRun,
+		"--server-side=" + isServerSide,
+		"--force-conflicts=" + isServerSide, // rollout undo becomes the manager of the fields that it restores.
+		"--openapi-patch=false",             // kubectl would parse the cluster's schema again for each ConfigMap.
+	})
+	if err != nil {
+		return nil, err
+	}
+	return flags.ToOptions(cmdutil.NewFactory(t.options.Target.Flags), command, "kubectl", nil)
+}
+
+// source stands for the file in kubectl's errors.
+const source = "built by deploy"
+
+// send applies one object, and returns the object as the API server has stored it.
+func (t target) send(kubectl *apply.ApplyOptions, o object) (*unstructured.Unstructured, error) {
+	config := rest.CopyConfig(t.Config)
+	config.ContentConfig = resource.UnstructuredPlusDefaultContentConfig()
+	config.GroupVersion = new(o.GroupVersionKind().GroupVersion())
+	config.APIPath = dynamic.LegacyAPIPathResolverFunc(o.GroupVersionKind())
+	connection, err := rest.RESTClientFor(config)
+	if err != nil {
+		return nil, fmt.Errorf("create a Kubernetes client: %w", err)
+	}
+	info := &resource.Info{
+		Client: connection, Mapping: o.mapping, Source: source,
+		Namespace: o.GetNamespace(), Name: o.GetName(), Object: o.DeepCopy(),
+	}
+	kubectl.SetObjects([]*resource.Info{info})
+	err = kubectl.Run()
+	stored, _ := info.Object.(*unstructured.Unstructured) // After a failed patch, this is the live object.
+	if err != nil {
+		return nil, dryrun.Refusal(causeIn(err), o.Unstructured, stored)
+	}
+	return stored, nil
+}
+
+// causeIn returns the end of an error of kubectl. The beginning quotes the patch or the object, which may be a Secret.
+func causeIn(err error) error {
+	message := err.Error()
+	for _, separator := range []string{strconv.Quote(source) + ": ", "\nfor: "} {
+		if _, cause, found := strings.CutLast(message, separator); found {
+			message = cause
+		}
+	}
+	return errors.New(message)
+}

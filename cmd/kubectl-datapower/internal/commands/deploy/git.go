@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package deploy
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const (
+	unknownCommit = "unknown"
+	dirtySuffix   = "-dirty"
+)
+
+// checkout is what Git knows about the deployed folder.
+type checkout struct {
+	folder string
+	// commit is empty without Git, and failure then has the reason.
+	commit  string
+	failure error
+	// time is the committer's time.
+	time    time.Time
+	isDirty bool
+	repository
+}
+
+// repository identifies a repository in any of its clones. An unknown value is empty.
+type repository struct{ firstCommit, origin string }
+
+func readCheckout(ctx context.Context, folder string) checkout {
+	c := checkout{folder: folder}
+	head, err := git(ctx, folder, "rev-list", "--max-count=1", "--timestamp", "HEAD", "--")
+	if err != nil {
+		c.failure = err
+		return c
+	}
+	timestamp, commit, _ := strings.Cut(head, " ")
+	seconds, _ := strconv.ParseInt(timestamp, 10, 64) // Git prints a number.
+	c.commit = commit
+	c.time = time.Unix(seconds, 0)
+
+	address, _ := git(ctx, folder, "remote", "get-url", "origin") // A repository need not have this remote.
+	c.origin = pathOfRemote(address)
+	if isShallow, _ := git(ctx, folder, "rev-parse", "--is-shallow-repository"); isShallow == "false" {
+		c.firstCommit, _ = git(ctx, folder, "rev-list", "--first-parent", "--max-parents=0", "HEAD", "--")
+	}
+	return c
+}
+
+// describe returns the commit as the record and the last line show it.
+func (c checkout) describe() string {
+	switch {
+	case c.commit == "":
+		return unknownCommit
+	case c.isDirty:
+		return c.commit + dirtySuffix
+	}
+	return c.commit
+}
+
+// hasEdits reports whether one of the folders has a new file, or its repository has an edit of a tracked file.
+func (c checkout) hasEdits(ctx context.Context, folders ...string) bool {
+	if c.commit == "" {
+		return false
+	}
+	for _, folder := range folders {
+		_, untracked := git(ctx, folder, "ls-files", "--error-unmatch", ".")
+		newFiles, newErr := git(ctx, folder, "status", "--porcelain", "--untracked-files=normal", ".")
+		edits, editErr := git(ctx, folder, "status", "--porcelain", "--untracked-files=no")
+		if errors.Join(untracked, newErr, editErr) != nil || newFiles+edits != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// commitID matches a full SHA-1 or SHA-256. Nothing else from the record may become an argument of Git.
+var commitID = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
+
+// has reports whether the clone has a commit.
+func (c checkout) has(ctx context.Context, commit string) bool {
+	if !commitID.MatchString(commit) {
+		return false
+	}
+	_, err := git(ctx, c.folder, "cat-file", "-e", commit+"^{commit}")
+	return err == nil
+}
+
+// ancestry is how the checkout's commit is related to another one.
+type ancestry int
+
+const (
+	// unrelated means that Git cannot tell, because the clone lacks commits, or the two are on different branches.
+	unrelated ancestry = iota
+	ancestor
+	descendant
+)
+
+func (c checkout) ancestryOf(ctx context.Context, other string) ancestry {
+	precedes := func(first, second string) bool {
+		_, err := git(ctx, c.folder, "merge-base", "--is-ancestor", first, second)
+		return err == nil
+	}
+	switch {
+	case !c.has(ctx, other):
+		return unrelated
+	case precedes(other, c.commit):
+		return descendant
+	case precedes(c.commit, other):
+		return ancestor
+	}
+	return unrelated
+}
+
+// pathInGit returns the path of a file in its repository. The path is empty without Git, or if Git ignores the file.
+func pathInGit(ctx context.Context, file string) string {
+	folder, name := filepath.Dir(file), filepath.Base(file)
+	prefix, err := git(ctx, folder, "rev-parse", "--show-prefix")
+	if err != nil {
+		return ""
+	}
+	if _, err := git(ctx, folder, "check-ignore", "--quiet", "--", name); err == nil {
+		return ""
+	}
+	return prefix + name
+}
+
+var (
+	// remoteLogin matches the scheme of a remote's address, and everything up to the last @.
+	remoteLogin = regexp.MustCompile(`^(.*@|\w[\w+.:-]*://)`)
+	// remoteHost matches the host and the port that follow the login.
+	remoteHost = regexp.MustCompile(`^(\[[^\]]*\]|[^/:]*)(:\d+/|[:/])`)
+)
+
+// pathOfRemote returns the part of a remote's address that is the same for HTTPS, SSH and a mirror, such as team/shop.
+// It never contains a login, because the address can have a token.
+func pathOfRemote(address string) string {
+	path := remoteLogin.ReplaceAllString(address, "")
+	path, _, _ = strings.Cut(path, "?")
+	path = remoteHost.ReplaceAllString(path, "")
+	path = strings.TrimSuffix(strings.TrimRight(path, "/"), ".git")
+	return strings.ToLower(strings.Trim(path, "/"))
+}
+
+// git returns the output of a command. The command neither writes to the repository nor contacts a remote.
+func git(ctx context.Context, folder string, arguments ...string) (string, error) {
+	command := exec.CommandContext(ctx, "git", arguments...)
+	command.Dir = folder
+	command.Env = append(os.Environ(), "GIT_OPTIONAL_LOCKS=0", "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=")
+	output, err := command.Output()
+	if exit, hasRun := errors.AsType[*exec.ExitError](err); hasRun {
+		reason, _, _ := strings.Cut(string(exit.Stderr), "\n")
+		return "", fmt.Errorf("git: %s", strings.TrimPrefix(reason, "fatal: "))
+	}
+	return strings.TrimSuffix(string(output), "\n"), err
+}

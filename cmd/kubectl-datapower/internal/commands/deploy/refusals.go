@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package deploy
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
+)
+
+// This file words the refusals. Each one ends with commands that can be pasted. The writer of the messages adds the
+// connection flags to each command that begins with kubectl.
+
+func (d *deployment) outageRefusal() error {
+	intended := d.request
+	intended.allowsOutage = true
+	return fmt.Errorf("%w, because the plan has an outage. If the outage is intended, run:\n  %s",
+		ErrRefused, d.commandFor(intended))
+}
+
+func (d *deployment) blockedRefusal() error {
+	apply := d.kubectl("apply", "--kustomize", d.folder)
+	if d.isServerSide {
+		apply += " --server-side --force-conflicts"
+	}
+	return fmt.Errorf("%w. Correct the cause that the plan names.\n"+
+		"If the blocked change is intended, apply it by hand. The status then shows the next step:\n  %s\n  %s",
+		ErrRefused, apply, d.kubectl("datapower", "status", d.target.key.Name))
+}
+
+func (d *deployment) olderRefusal(newest release) error {
+	intended := d.request
+	intended.allowsOlder = true
+	return fmt.Errorf("%w, because the commit %s is older than the commit %s, which %s has got.\n"+
+		"Deploy a newer commit. If you intend to go back, run:\n  %s",
+		ErrRefused, d.checkout.commit, newest.commit, d.target.key, d.commandFor(intended))
+}
+
+func (d *deployment) unrecordedRefusal() error {
+	assign := d.kubectl("create", "configmap", d.target.recordName(), "--from-literal="+keyFolder+"="+d.project.folder)
+	if d.record.version != "" {
+		assign = d.assignment(otherFolder)
+	}
+	return fmt.Errorf("%s exists, but has no record of its folder\n%s", d.target.key, d.assignmentAdvice(assign))
+}
+
+func (d *deployment) conflictRefusal(ctx context.Context, found conflict) error {
+	folder := cli.OneLine(d.record.data[keyFolder])
+	var problem, otherWay string
+	switch found {
+	case otherRepository:
+		recorded := repository{d.record.data[keyFirstCommit], d.record.data[keyOrigin]}
+		problem = fmt.Sprintf("the repository %s, not %s", recorded, d.checkout.repository)
+		otherWay = otherCluster
+	case otherProject:
+		script := d.record.data[keyScript]
+		problem = fmt.Sprintf("the folder %s of the project with the script %s, not %s",
+			folder, cli.OneLine(script), d.project.scriptInGit)
+		root, _ := git(ctx, d.project.home(), "rev-parse", "--show-toplevel") // The script is in Git.
+		otherWay = d.recordedAdvice(filepath.Join(relativePath(".", root), script))
+	default:
+		problem = fmt.Sprintf("the folder %s, not %s", folder, d.project.folder)
+		otherWay = d.recordedAdvice(d.project.script)
+	}
+	return fmt.Errorf("%s takes %s\n%s\n%s", d.target.key, problem, otherWay, d.assignmentAdvice(d.assignment(found)))
+}
+
+func (r repository) String() string {
+	if r.origin != "" {
+		return cli.OneLine(r.origin)
+	}
+	return "with the first commit " + cli.OneLine(r.firstCommit)
+}
+
+const otherCluster = "For another cluster or namespace, pass --context or --namespace."
+
+// recordedAdvice says how to deploy the recorded folder, which is relative to a script.
+func (d *deployment) recordedAdvice(script string) string {
+	recorded := d.request
+	home := manifest.RealPath(filepath.Dir(script))
+	recorded.folder = relativePath(".", filepath.Join(home, d.record.data[keyFolder]))
+	if !isFolder(recorded.folder) {
+		return "That folder is not in this checkout. " + otherCluster
+	}
+	recorded.script = ""
+	if _, err := os.Stat(script); err == nil {
+		recorded.script = script
+	}
+	return "To deploy that folder, run:\n  " + d.commandFor(recorded)
+}
+
+func (d *deployment) assignmentAdvice(command string) string {
+	return fmt.Sprintf("To assign %s to the service, run this command and deploy again. "+
+		"That deployment replaces the settings and files that the service has now:\n  %s", d.folder, command)
+}
+
+// assignment returns the command that gives the service to this deployment. A null removes its key.
+func (d *deployment) assignment(found conflict) string {
+	values := map[string]string{keyFolder: d.project.folder}
+	if found >= otherProject {
+		values[keyScript] = d.project.scriptInGit
+	}
+	if found == otherRepository { // The commits of the former repository say nothing about this one.
+		values[keyFirstCommit] = d.checkout.firstCommit
+		values[keyOrigin] = d.checkout.origin
+		values[keyCommit] = ""
+		values[keyAppliedCommit] = ""
+	}
+	data := map[string]any{}
+	for key, value := range values {
+		data[key] = value
+		if value == "" {
+			data[key] = nil
+		}
+	}
+	patch, _ := json.Marshal(map[string]any{"data": data}) // Strings can always be encoded.
+	return d.kubectl("patch", "configmap", d.target.recordName(), "--patch", string(patch))
+}
+
+// kubectl returns a command for the service's namespace.
+func (d *deployment) kubectl(arguments ...string) string {
+	return "kubectl " + cli.ShellWords(arguments...) + " --namespace " + d.target.Namespace
+}
+
+// commandFor returns the command line of a request, with the script if the request has one.
+func (d *deployment) commandFor(r request) string {
+	var variables string
+	if r.allowsOutage {
+		variables += allowOutageVariable + "=true "
+	}
+	if r.allowsOlder {
+		variables += allowOlderVariable + "=true "
+	}
+	arguments := []string{r.folder}
+	if r.isServerSide {
+		arguments = append(arguments, "--server-side")
+	}
+	if !r.isStrict {
+		arguments = append(arguments, "--strict=false")
+	}
+	if r.timeout != defaultTimeout {
+		arguments = append(arguments, "--timeout="+r.timeout.String())
+	}
+	if r.script == "" {
+		return variables + d.kubectl(append([]string{"datapower", "deploy"}, arguments...)...)
+	}
+	call := cli.ShellWords(append(callOf(r.script), arguments...)...)
+	return variables + call + d.Target.Arguments() + " --namespace " + d.target.Namespace
+}
+
+// callOf returns the words that run a script.
+func callOf(script string) []string {
+	if !strings.ContainsAny(script, `/\`) {
+		script = "./" + script
+	}
+	if info, err := os.Stat(script); err == nil && info.Mode()&0o100 == 0 {
+		return []string{"sh", script}
+	}
+	return []string{script}
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build slow
+
+package manual_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/datapower-operator/datapower-operator/test/lib/env"
+)
+
+// withOtherKinds adds a ConfigMap without a hash, a Secret and a Deployment to the overlay prod.
+const withOtherKinds = `cat >overlays/prod/kustomization.yaml <<END
+resources: [../../shop, helper.yaml]
+generatorOptions: {labels: {datapower.ibm.com/import: shop}, disableNameSuffixHash: true}
+configMapGenerator: [{name: fixed, literals: [a=b, removed=c]}]
+secretGenerator: [{name: fixed, literals: [a=hush-hush]}]
+END
+cat >overlays/prod/helper.yaml <<END
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: helper}, spec: {replicas: 0, selector: {matchLabels: {a: b}},
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a, env: [{name: OWN, value: a}]}]}}}}
+END
+`
+
+// appliedState returns the content and the field managers of the objects that the overlay prod has applied.
+func (r reader) appliedState() string {
+	const ours = `select(.subresource == null and (.manager | startswith("kubectl")))`
+	const filter = `.items[] | del(.status, (.metadata | .uid, .resourceVersion, .creationTimestamp, .generation))
+		| .metadata.managedFields |= (map(` + ours + ` | del(.time)) | sort_by(.manager))
+		| del(.metadata.annotations["deployment.kubernetes.io/revision"])`
+	state := r.run(`{ kubectl get -k overlays/prod --show-managed-fields -o json | jq '` + filter + `'
+		kubectl get configmaps -l datapower.ibm.com/import -o name; }`)
+	return strings.ReplaceAll(state, r.Namespace, "NAMESPACE")
+}
+
+// The deploy.sh of 0.7.0 is in projects that users have written, and can take turns with the command.
+func TestTheCommandAndTheScriptOfAnEarlierProjectLeaveTheSameObjects(t *testing.T) {
+	t.Parallel()
+	script, turns := newReader(shared.In(t, "pipeline-script")), newReader(shared.In(t, "pipeline-turns"))
+	for _, r := range []reader{script, turns} {
+		r.run(withoutGateways + withOtherKinds +
+			"cp " + env.File(t, "test/weekly/guides/manual/testdata/deploy-0.7.0.sh") + " shop/deploy.sh; git init -q")
+	}
+	const byScript = "sh shop/deploy.sh overlays/prod"
+	const toServerSide = "sed -i.old s/^server_side=false/server_side=true/ shop/deploy.sh\n"
+	const editByHand = `kubectl set env deployment/helper OTHERS=a
+		kubectl patch configmap fixed -p '{"data": {"a": "edited"}}'
+		`
+	for day, step := range []struct{ edit, flags, turn string }{
+		{}, {edit: editByHand}, {turn: byScript},
+		{edit: toServerSide, flags: "--server-side"},
+		{edit: "sed -i.old 's/, removed=c//' overlays/prod/kustomization.yaml\n", flags: "--server-side"},
+		{edit: editByHand, flags: "--server-side"}, {turn: byScript},
+	} {
+		if step.turn == "" {
+			step.turn = "kubectl datapower deploy overlays/prod " + step.flags
+		}
+		script.run(step.edit + commitOn(day+1) + byScript)
+		turns.run(step.edit + commitOn(day+1) + step.turn)
+		require.Equal(t, script.appliedState(), turns.appliedState(), "deployment %d", day+1)
+		head := strings.TrimSpace(turns.run("git rev-parse HEAD"))
+		assert.Regexp(t, `^\.\./overlays/prod shop/deploy.sh `+head,
+			turns.Field(shopRecord, "{.data.folder} {.data.script} {.data.commit}"))
+	}
+
+	t.Log("After the script has gone back, the commit that the command had applied no longer counts.")
+	const byCommand = "kubectl datapower deploy overlays/prod --server-side"
+	assert.Contains(t, turns.run("git checkout -q day6; ! "+byCommand+" 2>&1"), "is older")
+	turns.run("git checkout -q day4; " + byScript + "; git checkout -q day5; " + byCommand)
+}
+
+func TestTheSameCommandCompletesAnInterruptedDeployment(t *testing.T) {
+	t.Parallel()
+	for i, text := range []string{stepPlan, stepApply, " created\n", stepWait, stepRecord, stepPrune, " deleted\n"} {
+		t.Run(strings.Trim(text, "] \n"), func(t *testing.T) {
+			t.Parallel()
+			r := newReader(shared.In(t, fmt.Sprint("pipeline-interrupted-", i)))
+			r.Apply(leftOver(oldScripts, "shop") + leftOver(usedScripts, "shop"))
+			r.run(withoutGateways + "git init -q; " + commitAll)
+			_, err := r.deployWith(deployShop, killAt(text))
+			require.Error(t, err)
+
+			r.run("shop/deploy.sh && kubectl diff -k shop")
+			assert.Equal(t, strings.TrimSpace(r.run("git rev-parse HEAD")), r.Field(shopRecord, ".data.commit"))
+			assert.Nil(t, r.Get("configmap/"+oldScripts))
+			assert.Nil(t, r.Get("configmap/"+usedScripts))
+		})
+	}
+}
+
+func TestARefusedSecretStaysOutOfTheOutput(t *testing.T) {
+	t.Parallel()
+	r := newReader(shared.In(t, "pipeline-secret"))
+	r.run(withoutGateways + withOtherKinds + `shop/deploy.sh overlays/prod
+		kubectl patch secret fixed -p '{"immutable": true}'
+		sed -i.old s/hush-hush/more-hush/ overlays/prod/kustomization.yaml`)
+	printed := r.refusal("shop/deploy.sh overlays/prod")
+	assert.Contains(t, printed, "field is immutable")
+	for _, value := range []string{"hush", "aHVzaC1odXNo", "bW9yZS1odXNo"} {
+		assert.NotContains(t, printed, value)
+	}
+
+	t.Log("The validation is strict.")
+	r.run(`sed -i.old s/more-hush/hush-hush/ overlays/prod/kustomization.yaml
+		sed -i.old s/replicas/replikas/ overlays/prod/helper.yaml`)
+	assert.Contains(t, r.refusal("shop/deploy.sh overlays/prod"), `unknown field "spec.replikas"`)
+}
+
+func TestADeploymentWaitsForASoakButNotForAPerson(t *testing.T) {
+	t.Parallel()
+	f := startShop(shared.In(t, "pipeline-soak"))
+	scripts := func() string { return "configmap/" + f.Field("dp/shop", ".spec.domains[1].dpApp.local[0]") }
+	first := scripts()
+	service := filepath.Join(f.folder, "shop/datapowerservice.yaml")
+	env.EditFile(t, service, "  rolloutGate:\n", "  rolloutGate:\n    autoPromote: false\n")
+
+	printed := f.run(editScript + "git init -q; " + commitAll + "\nshop/deploy.sh 2>&1 || echo code $?")
+	assert.Regexp(t, `rollout promote shop .*\nThen deploy again.*\ncode 3`, printed)
+	assert.NotNil(t, f.Get(first))
+	assert.Equal(t, "unknown", f.Field(shopRecord, ".data.commit"))
+
+	f.run("kubectl datapower rollout promote shop; shop/deploy.sh")
+	assert.Nil(t, f.Get(first))
+	assert.NotEqual(t, "unknown", f.Field(shopRecord, ".data.commit"))
+
+	env.EditFile(t, service, "autoPromote: false", "soakSeconds: 70")
+	assert.Contains(t, f.run(editScript+"shop/deploy.sh --timeout=65s"), "soaking shop-1 until")
+}
