@@ -128,7 +128,7 @@ type DataPowerServiceSpec struct {
 	Domains []Domain `json:"domains,omitempty"`
 
 	// Peering lists gateway peerings that all pods of the service form.
-	// It enables REST management and, unless the DataPowerMonitor says otherwise, the monitoring of peerings.
+	// It enables REST management, and the operator monitors these peerings whatever the DataPowerMonitor says.
 	// Default: none.
 	// +optional
 	// +listType=map
