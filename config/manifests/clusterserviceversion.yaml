@@ -5,7 +5,7 @@ metadata:
   namespace: placeholder
   annotations:
     operators.operatorframework.io/internal-objects: '["datapowerrollouts.datapower.ibm.com"]'
-    capabilities: Seamless Upgrades # as far as docs/maintainers/capability-levels.md proves it
+    capabilities: Seamless Upgrades # as far as docs/maintainers/architecture.md proves it
     categories: Networking, Integration & Delivery, Security
     createdAt: "2026-11-21T00:00:00Z" # the time of the release, not of the build: builds are reproducible
     description: Runs IBM DataPower Gateways on Kubernetes and keeps their peering healthy.

@@ -73,9 +73,7 @@ var repositoryPath = regexp.MustCompile(
 	"`((?:api|cmd|config|docs|hack|helm-charts|helm-operator|internal|sidecar|test|tools|webhooks)/[\\w*./-]*)`")
 
 func TestPathsThatContributorsAreSentToExist(t *testing.T) {
-	for _, name := range []string{
-		"CONTRIBUTING.md", "docs/maintainers/architecture.md", "docs/maintainers/capability-levels.md",
-	} {
+	for _, name := range []string{"CONTRIBUTING.md", "docs/maintainers/architecture.md"} {
 		named := repositoryPath.FindAllStringSubmatch(read(t, filepath.Join(root, name)), -1)
 		require.NotEmpty(t, named, name)
 		for _, path := range named {

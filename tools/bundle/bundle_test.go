@@ -348,12 +348,12 @@ func TestTwoBundlesAreEqual(t *testing.T) {
 }
 
 func TestTheCapabilityLevelIsTheOneThatTheDocumentProves(t *testing.T) {
-	text, err := os.ReadFile(filepath.Join(repository, "docs", "maintainers", "capability-levels.md"))
+	text, err := os.ReadFile(filepath.Join(repository, "docs", "maintainers", "architecture.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	bundle, _ := made(t)
 	if claimed := bundle.CSV.Annotations["capabilities"]; !strings.Contains(string(text), "The bundle claims **"+claimed+"**") {
-		t.Errorf("docs/maintainers/capability-levels.md does not claim %s", claimed)
+		t.Errorf("docs/maintainers/architecture.md does not claim %s", claimed)
 	}
 }
