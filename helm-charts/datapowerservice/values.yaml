@@ -1,7 +1,15 @@
-# Values of the chart datapowerservice: the one source of defaults.
+# Values of the chart datapowerservice.
 #
 # The first sections are the spec of a DataPowerService. The operator passes the spec of a custom resource on top of
-# this file, so these values are the defaults of every new service.
+# this file, so these values are the defaults of every new service. The other defaults are in these places:
+#
+#   - The section `defaults` below has those that Helm must not merge, such as the memory limit and the probes.
+#   - The CRDs have a few, each from a marker in api/ with a constant `Default...` below its type. The debounce and the
+#     other settings of a monitor are in api/datapower/v1beta2/datapowermonitor_types.go. The rollout gate's timeout is
+#     in api/datapower/v1beta3/rolloutgate_types.go. `replicas` has both a marker and a value in this file.
+#   - A field of a list's entry or of an optional object can have its default in the template or Go code that reads it.
+#
+# "Change a default" in docs/maintainers/common-changes.md has the steps for each place. This file uses two notations:
 #
 #   null        there is no default: the object is rendered without it, or a value of `defaults` below applies
 #   (object)    free-form data: the keys below are data and not documented one by one

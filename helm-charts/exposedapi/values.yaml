@@ -1,4 +1,4 @@
-# Values of the chart exposedapi: the one source of defaults.
+# Values of the chart exposedapi. The defaults inside an optional object, such as `CORS`, are in the templates.
 #
 # The first sections are the spec of an ExposedAPI. The operator passes the spec of a custom resource on top of this
 # file; keys that are not listed here pass, too, and have no effect. `settings` are the operator's: watches.yaml fills

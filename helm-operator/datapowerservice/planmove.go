@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/move"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
@@ -35,7 +36,7 @@ func (r previewRun) prepareMove(ctx context.Context, f *forecast.Facts, isMove b
 	if err != nil {
 		return nil, err
 	}
-	old, err := foreign.Find(ctx, cluster, key, ptr.Deref(f.Service.Spec.Replicas, 1))
+	old, err := foreign.Find(ctx, cluster, key, ptr.Deref(f.Service.Spec.Replicas, v1beta3.DefaultReplicas))
 	mayNotGetPods := apierrors.IsForbidden(err) && old.Set == nil // The role of a pipeline only lists pods.
 	if err != nil && !mayNotGetPods {
 		return nil, err

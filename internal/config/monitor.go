@@ -3,6 +3,7 @@ package config
 import (
 	"k8s.io/utils/ptr"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
@@ -21,5 +22,5 @@ func (s *Service) MonitorsPeering() bool { return s.MonitorDefaults()["monitorGa
 // monitorGatewayPeering, which decides only for a service without spec.peering. Both arguments may be nil.
 func IsPeeringMonitored(service *v1beta3.DataPowerService, setting *bool) bool {
 	hasGeneratedPeering := service != nil && len(service.Spec.Peering) > 0
-	return hasGeneratedPeering || ptr.Deref(setting, false)
+	return hasGeneratedPeering || ptr.Deref(setting, v1beta2.DefaultMonitorGatewayPeering)
 }

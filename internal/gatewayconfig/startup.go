@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/command"
@@ -110,7 +111,8 @@ func (a *assembler) gatewayCommands(sources []*source) string {
 				a.quoted("snmpAgent.community", agent.Community), a.quoted("snmpAgent.allowedHosts", clients))))
 	}
 	if len(a.Spec.Peering) > 0 {
-		commands += command.Block("rest-mgmt", "admin-state enabled", "local-address 0.0.0.0 5554")
+		commands += command.Block("rest-mgmt", "admin-state enabled",
+			fmt.Sprint("local-address 0.0.0.0 ", v1beta2.DefaultRestManagementPort))
 	}
 	return commands
 }

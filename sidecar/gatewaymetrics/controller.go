@@ -54,8 +54,6 @@ const (
 	certificateTime = 30 * time.Second
 	// certificateInterval is the time between two reads of all certificates.
 	certificateInterval = time.Hour
-	// defaultInterval is that of the CRD.
-	defaultInterval = 60
 	// reconcileTime limits all of it, with the requests to the API server.
 	reconcileTime = 2 * time.Minute
 	// keptIntervals is how many intervals the metrics of a gateway outlive its last answer.
@@ -242,14 +240,14 @@ func (r *Reconciler) subject(ctx context.Context, pod *corev1.Pod) (*subject, er
 	}
 	err := r.cached.Get(ctx, owner, monitor)
 	settings := ptr.Deref(monitor.Spec.Metrics, v1beta2.GatewayMetrics{})
-	if err != nil || !ptr.Deref(settings.Enabled, false) {
+	if err != nil || !ptr.Deref(settings.Enabled, v1beta2.DefaultMetricsEnabled) {
 		return nil, client.IgnoreNotFound(err)
 	}
 	found, err := owned.Read(ctx, r.cached, r.Config, owner)
 	if err != nil || !found.HasGateway(pod) {
 		return nil, client.IgnoreNotFound(err)
 	}
-	interval := time.Duration(ptr.Deref(settings.IntervalSeconds, defaultInterval)) * time.Second
+	interval := time.Duration(ptr.Deref(settings.IntervalSeconds, v1beta2.DefaultMetricsIntervalSeconds)) * time.Second
 	return &subject{pod: pod, service: found.Service, monitor: monitor, interval: interval}, nil
 }
 

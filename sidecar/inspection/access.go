@@ -23,9 +23,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
 
-// DefaultPort is where gateways serve the REST management interface.
-const DefaultPort = 5554
-
 // Limits of the calls to a gateway. They are smaller than the client's, because the inspection waits for all gateways.
 const (
 	callTime   = 4 * time.Second
@@ -70,7 +67,8 @@ func (i *Inspector) settings(
 	ctx context.Context, service *v1beta3.DataPowerService, monitor *v1beta2.DataPowerMonitor,
 ) (to Access, problem peering.Problem) {
 	rest := ptr.Deref(monitor.Spec.RestManagement, v1beta2.RestManagement{})
-	to = Access{Port: int(ptr.Deref(rest.Port, DefaultPort)), options: i.Options, firstContact: rest.TLS == nil}
+	port := ptr.Deref(rest.Port, v1beta2.DefaultRestManagementPort)
+	to = Access{Port: int(port), options: i.Options, firstContact: rest.TLS == nil}
 	to.service, to.request = service, monitor.Annotations[datapower.InspectAnnotation]
 	to.options.Timeout, to.options.Retries = cmp.Or(i.Options.Timeout, callTime), 1
 	to.options.ActionTimeout = cmp.Or(i.Options.ActionTimeout, actionTime)

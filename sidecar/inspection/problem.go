@@ -3,11 +3,13 @@ package inspection
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
 )
@@ -70,7 +72,8 @@ var explanations = []struct {
 	{gateway.ErrCertificate, ReasonCertificateNotTrusted, "name a Secret with the gateways' CAs (ca.crt) or certificates (tls.crt) in " +
 		"spec.restManagement.tls.secretName of the DataPowerMonitor, or remove tls there for self-signed gateways"},
 	{gateway.ErrRefused, ReasonInterfaceOff, "enable rest-mgmt in the configuration of the domain default, on the port in spec.restManagement.port of " +
-		"the DataPowerMonitor (default 5554) and on an address that the operator can reach"},
+		fmt.Sprintf("the DataPowerMonitor (default %d) ", v1beta2.DefaultRestManagementPort) +
+		"and on an address that the operator can reach"},
 	{gateway.ErrNotFound, ReasonNotAuthorized, "give the operator a user with accessLevel privileged in spec.users of the DataPowerService"},
 	{gateway.ErrUnsupported, ReasonNotAuthorized, "give the operator a user with accessLevel privileged in spec.users of the DataPowerService"},
 	{gateway.ErrMalformed, peering.ReasonBadAnswer, checkRoute},

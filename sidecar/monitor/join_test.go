@@ -47,7 +47,7 @@ func TestWhenANewMemberGetsTraffic(t *testing.T) {
 			s := withNewcomer(t, test.views)
 			next := s.reconcile()
 			assert.Equal(t, test.isHeldFirst, s.isHeld())
-			assert.LessOrEqual(t, next, defaultDebounce*time.Millisecond)
+			assert.LessOrEqual(t, next, v1beta2.DefaultLifecycleDebounceMs*time.Millisecond)
 			s.podEvent()
 			s.edit(func(m *v1beta2.DataPowerMonitor) { m.Spec.LifecycleDebounceMs = new(int32(600_000)) })
 			s.after(time.Minute)

@@ -37,7 +37,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
-	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	simulator "github.com/datapower-operator/datapower-operator/test/gateway"
 	backend "github.com/datapower-operator/datapower-operator/test/gateway/peering"
 	"github.com/datapower-operator/datapower-operator/test/gateway/proxy"
@@ -209,7 +208,7 @@ func (l *lab) snapshot() []labPod {
 func (l *lab) route(endpoint string) (func(net.Conn), error) {
 	for _, pod := range l.snapshot() {
 		if pod.instance != nil && strings.HasPrefix(endpoint, pod.address+":") {
-			return pod.instance.Route(inspection.DefaultPort)
+			return pod.instance.Route(v1beta2.DefaultRestManagementPort)
 		}
 	}
 	return nil, proxy.ErrRefused

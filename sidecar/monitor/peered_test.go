@@ -146,7 +146,7 @@ func TestAnActionThatKeepsFailingDelaysNoFailoverAndNoRepair(t *testing.T) {
 	t.Run("a rollout during the debounce", func(t *testing.T) {
 		s := newSingle(t, &v1beta3.DataPowerService{}, failingRollout, ownPrimary)
 		s.r.memories.of(client.ObjectKeyFromObject(s.monitor), s.r.Clock).events.notify(noon)
-		assert.Equal(t, defaultDebounce*time.Millisecond, s.reconcile())
+		assert.Equal(t, v1beta2.DefaultLifecycleDebounceMs*time.Millisecond, s.reconcile())
 	})
 	t.Run("the settings of v1beta1 during a failover", func(t *testing.T) {
 		service := &v1beta3.DataPowerService{}

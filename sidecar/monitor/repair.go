@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
 	"github.com/datapower-operator/datapower-operator/sidecar/peering"
@@ -54,7 +55,7 @@ func (q *request) recoveryPause() time.Duration {
 	if q.plan.Leaderless || !q.isMonitored {
 		return urgentPause
 	}
-	return milliseconds(q.monitor.Spec.PeeringRecoveryCheckIntervalMs, defaultInterval)
+	return milliseconds(q.monitor.Spec.PeeringRecoveryCheckIntervalMs, v1beta2.DefaultPeeringRecoveryCheckIntervalMs)
 }
 
 // beginResets resets the peerings of one gateway, or lets the stray members of one peering rejoin together. Each reset

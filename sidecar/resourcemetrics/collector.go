@@ -33,8 +33,6 @@ const (
 	maxQuotaSeries = 4000
 	// readTimeout bounds the reads of one scrape.
 	readTimeout = 5 * time.Second
-	// defaultDebounce is what a DataPowerMonitor waits that does not say how long; the CRD fills it in.
-	defaultDebounce = 10000
 	// phaseUnknown stands for a resource without a phase.
 	phaseUnknown = "Unknown"
 )
@@ -148,7 +146,7 @@ func (c *Collector) services(metrics chan<- prometheus.Metric, services []v1beta
 func (c *Collector) monitors(metrics chan<- prometheus.Metric, monitors []v1beta2.DataPowerMonitor) {
 	count(c, metrics, "DataPowerMonitor", monitors, func(m *v1beta2.DataPowerMonitor) datapower.Phase { return m.Status.Phase })
 	for _, m := range bounded(c, metrics, "monitor_debounce_seconds", monitors, maxResources, byName[*v1beta2.DataPowerMonitor]) {
-		wait := int32(defaultDebounce)
+		wait := int32(v1beta2.DefaultLifecycleDebounceMs)
 		if m.Spec.LifecycleDebounceMs != nil {
 			wait = *m.Spec.LifecycleDebounceMs
 		}

@@ -87,6 +87,13 @@ type DataPowerMonitorSpec struct {
 	Metrics *GatewayMetrics `json:"metrics,omitempty"`
 }
 
+// These constants are the defaults in the markers of [DataPowerMonitorSpec].
+const (
+	DefaultLifecycleDebounceMs            = 10000
+	DefaultMonitorGatewayPeering          = false
+	DefaultPeeringRecoveryCheckIntervalMs = 1000
+)
+
 // GatewayMetrics says whether and how often the status of each gateway is read.
 type GatewayMetrics struct {
 	// Enabled switches the metrics of the gateways on.
@@ -101,6 +108,12 @@ type GatewayMetrics struct {
 	// +kubebuilder:validation:Maximum=3600
 	IntervalSeconds *int32 `json:"intervalSeconds,omitempty"`
 }
+
+// These constants are the defaults in the markers of [GatewayMetrics].
+const (
+	DefaultMetricsEnabled         = false
+	DefaultMetricsIntervalSeconds = 60
+)
 
 // RestManagement says how the REST management interface of every gateway of a service is reached.
 type RestManagement struct {
@@ -117,6 +130,9 @@ type RestManagement struct {
 	// +optional
 	TLS *GatewayTLS `json:"tls,omitempty"`
 }
+
+// DefaultRestManagementPort is the default in the marker of [RestManagement.Port].
+const DefaultRestManagementPort = 5554
 
 // GatewayTLS says which certificates of the gateways are trusted.
 //

@@ -41,6 +41,10 @@ type DataPowerService struct {
 	Status DataPowerServiceStatus `json:"status,omitzero"`
 }
 
+// DefaultObservedGeneration is the default in the marker of [DataPowerService.Status]. The status of every other kind
+// has the same marker.
+const DefaultObservedGeneration = -1
+
 // DataPowerServiceList is a list of DataPowerService.
 //
 // +kubebuilder:object:root=true
@@ -388,6 +392,9 @@ type DataPowerServiceSpec struct {
 	// +optional
 	JaegerTracing *JaegerTracing `json:"jaegerTracing,omitempty"`
 }
+
+// DefaultReplicas is the default in the marker of [DataPowerServiceSpec.Replicas], also in the older versions.
+const DefaultReplicas = 1
 
 // License accepts and names a licence.
 type License struct {

@@ -239,6 +239,9 @@ type HPA struct {
 	TargetMemoryUtilizationPercentage *int32 `json:"targetMemoryUtilizationPercentage,omitempty"`
 }
 
+// DefaultMinReplicas is the default in the marker of [HPA.MinReplicas].
+const DefaultMinReplicas = 1
+
 // VPA holds the settings of vertical autoscaling.
 // Its lower bounds are resources.requests.
 type VPA struct {

@@ -72,7 +72,7 @@ func OfError(err error, service *v1beta3.DataPowerService) Forecast {
 }
 
 func asksForNoGateway(service *v1beta3.DataPowerService) bool {
-	return ptr.Deref(service.Spec.Replicas, 1) == 0 || operating.Of(service.Annotations).Stop ||
+	return ptr.Deref(service.Spec.Replicas, v1beta3.DefaultReplicas) == 0 || operating.Of(service.Annotations).Stop ||
 		operating.Of(service.Annotations).Hibernate
 }
 

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
@@ -22,14 +23,15 @@ func gatewaysOf(in Input) (ready, desired int32) {
 	case in.Foreign.exists() && !foreign.WantsGateways(in.Service): // Nothing stops these gateways.
 		return in.Foreign.Serving, in.Foreign.Replicas
 	case in.Foreign.exists():
-		return in.Foreign.Serving, max(in.Foreign.Replicas, ptr.Deref(in.Service.Spec.Replicas, 1))
+		replicas := ptr.Deref(in.Service.Spec.Replicas, v1beta3.DefaultReplicas)
+		return in.Foreign.Serving, max(in.Foreign.Replicas, replicas)
 	case isAsleep(in), isStopped(in):
 		return 0, 0
 	case in.StatefulSet != nil:
 		set := in.StatefulSet
 		return rolloutstate.GatewaysAmong(set, max(set.Status.ReadyReplicas, in.orphanCount())), desiredReplicas(set)
 	}
-	return in.orphanCount(), ptr.Deref(in.Service.Spec.Replicas, 1)
+	return in.orphanCount(), ptr.Deref(in.Service.Spec.Replicas, v1beta3.DefaultReplicas)
 }
 
 // isAsleep reports whether the service hibernates, and the user has not woken it.

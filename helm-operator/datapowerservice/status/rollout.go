@@ -43,7 +43,8 @@ func rolloutOf(in Input) rollout {
 		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: %d/%d", ready, desired)}
 	}
 	if set == nil {
-		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", ptr.Deref(in.Service.Spec.Replicas, 1))}
+		replicas := ptr.Deref(in.Service.Spec.Replicas, v1beta3.DefaultReplicas)
+		return rollout{message: fmt.Sprintf("StatefulSet replicas ready: 0/%d", replicas)}
 	}
 	desired := desiredReplicas(set)
 	message := fmt.Sprintf("StatefulSet replicas ready: %d/%d",

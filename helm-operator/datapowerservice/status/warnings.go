@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
@@ -201,7 +202,8 @@ func ignoredFields(in Input) []string {
 		// The other values match what this operator does.
 		warnings = append(warnings, `spec.createServiceBinding "always" is ignored, this operator makes no DataPowerServiceBinding`)
 	}
-	if a := spec.PodAutoScaling; a != nil && a.Method == "HPA" && ptr.Deref(spec.Replicas, 1) > 1 {
+	replicas := ptr.Deref(spec.Replicas, v1beta3.DefaultReplicas)
+	if a := spec.PodAutoScaling; a != nil && a.Method == "HPA" && replicas > 1 {
 		warnings = append(warnings, "spec.replicas has no effect while spec.podAutoScaling.method is HPA")
 	}
 	if a := spec.PodAutoScaling; a != nil && a.Method == "VPA" && a.VPA != nil && a.VPA.ScalesNothing() {

@@ -55,7 +55,8 @@ func Apply(
 			errs = append(errs, admit(a, objects[i], renderedEntries(service.Name, rendered)))
 		case kind == budgetKind && a.MayHaveExtraPod:
 			objects[i] = object.DeepCopy()
-			errs = append(errs, ignoreExtraPod(a, objects[i], int(ptr.Deref(service.Spec.Replicas, 1))))
+			replicas := ptr.Deref(service.Spec.Replicas, v1beta3.DefaultReplicas)
+			errs = append(errs, ignoreExtraPod(a, objects[i], int(replicas)))
 		case kind == accountKind:
 			objects[i] = object.DeepCopy()
 			addPullSecrets(a, objects[i])

@@ -81,7 +81,8 @@ func IsHandedOver(service metav1.Object) bool {
 func OriginOf(ctx context.Context, cached, live client.Reader, service *v1beta3.DataPowerService) (Origin, error) {
 	o, err := CachedOrigin(ctx, cached, service)
 	if err == nil && o.MayHaveGateways {
-		o.Gateways, err = Find(ctx, live, client.ObjectKeyFromObject(service), ptr.Deref(service.Spec.Replicas, 1))
+		replicas := ptr.Deref(service.Spec.Replicas, v1beta3.DefaultReplicas)
+		o.Gateways, err = Find(ctx, live, client.ObjectKeyFromObject(service), replicas)
 	}
 	return o, err
 }
@@ -129,7 +130,7 @@ func has(
 // WantsGateways is false for a service that is stopped, hibernates or has 0 replicas.
 func WantsGateways(service *v1beta3.DataPowerService) bool {
 	asked := operating.Of(service.Annotations)
-	return ptr.Deref(service.Spec.Replicas, 1) > 0 && !asked.Stop && !asked.Hibernate
+	return ptr.Deref(service.Spec.Replicas, v1beta3.DefaultReplicas) > 0 && !asked.Stop && !asked.Hibernate
 }
 
 // GeneratedSecrets returns the generated Secrets whose values another operator may have chosen. IBM's operator has no

@@ -176,10 +176,10 @@ func filler(object map[string]any, d Defaults) (func(spec map[string]any), error
 
 // fillMonitor sets the defaults of a DataPowerMonitor, which are those of its schema. Times are in milliseconds.
 func fillMonitor(spec map[string]any) {
-	setDefault(spec, "lifecycleDebounceMs", int64(10000))
-	setDefault(spec, "peeringRecoveryCheckIntervalMs", int64(1000))
-	setDefault(spec, "monitorGatewayPeering", false)
+	setDefault(spec, "lifecycleDebounceMs", int64(v1beta2.DefaultLifecycleDebounceMs))
+	setDefault(spec, "peeringRecoveryCheckIntervalMs", int64(v1beta2.DefaultPeeringRecoveryCheckIntervalMs))
+	setDefault(spec, "monitorGatewayPeering", v1beta2.DefaultMonitorGatewayPeering)
 	if settings, ok := spec["restManagement"].(map[string]any); ok {
-		setDefault(settings, "port", int64(5554))
+		setDefault(settings, "port", int64(v1beta2.DefaultRestManagementPort))
 	}
 }

@@ -8,12 +8,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 )
 
-const (
-	// minimumInterval is the minimum of the monitor's intervals, in milliseconds.
-	minimumInterval = 1000
-	// defaultInterval is the default of peeringRecoveryCheckIntervalMs.
-	defaultInterval = 1000
-)
+// minimumInterval is the minimum of the monitor's intervals, in milliseconds.
+const minimumInterval = 1000
 
 // Monitor validates a DataPowerMonitor. old is nil for a creation. serviceExists says that the DataPowerService of the
 // same name already exists; it only matters for a creation. Monitor ignores objects that are being deleted, and specs
@@ -25,7 +21,8 @@ func Monitor(monitor, old *v1beta2.DataPowerMonitor, serviceExists bool) (field.
 	f := &findings{}
 	spec := monitor.Spec
 	interval := spec.PeeringRecoveryCheckIntervalMs
-	if !isTrue(spec.MonitorGatewayPeering) && interval != nil && *interval != defaultInterval {
+	hasOwnInterval := interval != nil && *interval != v1beta2.DefaultPeeringRecoveryCheckIntervalMs
+	if !isTrue(spec.MonitorGatewayPeering) && hasOwnInterval {
 		f.warn(specPath.Child("peeringRecoveryCheckIntervalMs"),
 			"has no effect without monitorGatewayPeering or spec.peering")
 	}

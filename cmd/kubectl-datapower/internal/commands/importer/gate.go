@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/backup"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/export"
@@ -20,17 +21,17 @@ import (
 const (
 	restManagement = "rest-mgmt"
 	// managementPort is the port on which the operator expects REST management.
-	managementPort = 5554
+	managementPort = v1beta2.DefaultRestManagementPort
+)
 
-	managementCommands = script.Enter + `
+var managementCommands = script.Enter + fmt.Sprintf(`
 
 # The operator needs REST management for the rollout gate, for metrics, and to quiesce a gateway.
 rest-mgmt
   admin-state enabled
-  local-address 0.0.0.0 5554
+  local-address 0.0.0.0 %d
 exit
-`
-)
+`, managementPort)
 
 // pollers says of each handler that fetches its own work whether the handler is enabled. The keys are for the report.
 type pollers map[string]bool

@@ -148,7 +148,7 @@ func (m migration) read(ctx context.Context) (found state, err error) {
 	if found.service, err = m.ReadService(ctx, m.name); err != nil {
 		return found, err
 	}
-	wanted := ptr.Deref(found.service.Spec.Replicas, 1)
+	wanted := ptr.Deref(found.service.Spec.Replicas, v1beta3.DefaultReplicas)
 	found.old, err = foreign.Find(ctx, m.Objects, client.ObjectKeyFromObject(found.service), wanted)
 	return found, err
 }

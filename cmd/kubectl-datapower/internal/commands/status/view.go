@@ -184,7 +184,7 @@ func readState(ctx context.Context, c cli.Clients, name string) (Screen, error) 
 		return Screen{}, err
 	}
 	if len(pods) == 0 || awaitsMove(svc.Status.Conditions) { // The pods of another operator lack our label.
-		wanted := ptr.Deref(svc.Spec.Replicas, 1)
+		wanted := ptr.Deref(svc.Spec.Replicas, v1beta3.DefaultReplicas)
 		old, err := foreign.Find(ctx, c.Objects, client.ObjectKeyFromObject(svc), wanted)
 		if err == nil && old.AwaitMove() {
 			pods = old.Pods
@@ -206,7 +206,7 @@ func newScreen(
 	out := Screen{
 		Service: ServiceView{
 			Namespace: svc.Namespace, Name: svc.Name, Phase: string(svc.Status.Phase), Version: svc.Spec.Version,
-			Desired: ptr.Deref(cmp.Or(svc.Status.DesiredReplicas, svc.Spec.Replicas), 1),
+			Desired: ptr.Deref(cmp.Or(svc.Status.DesiredReplicas, svc.Spec.Replicas), v1beta3.DefaultReplicas),
 			Created: svc.CreationTimestamp, Conditions: svc.Status.Conditions,
 		},
 		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
