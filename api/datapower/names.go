@@ -97,14 +97,9 @@ const PeeringStartAnnotation = "datapower.ibm.com/peering-start"
 // it.
 const GatewayAnnotation = "datapower.ibm.com/gateway"
 
-// Finalizers on custom resources.
-const (
-	// UninstallFinalizer blocks the deletion of a custom resource until its Helm release is uninstalled. The stock
-	// helm-operators use the same name, so that they can replace each other.
-	UninstallFinalizer = "helm.sdk.operatorframework.io/uninstall-release"
-	// LegacyUninstallFinalizer is the name that older helm-operators used. The operator removes it, and never adds it.
-	LegacyUninstallFinalizer = "uninstall-helm-release"
-)
+// UninstallFinalizer is on the custom resources that release 0.0.1 or a stock helm-operator has reconciled. The
+// operator adds no finalizer. It removes this one, which would block the deletion of the custom resource.
+const UninstallFinalizer = "helm.sdk.operatorframework.io/uninstall-release"
 
 // Field managers of server-side apply. Each belongs to one writer.
 const (

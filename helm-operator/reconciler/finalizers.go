@@ -20,8 +20,7 @@ func (r *Reconciler) removeFinalizers(ctx context.Context, cr *unstructured.Unst
 		return true, nil
 	}
 	patch := client.MergeFromWithOptions(cr.DeepCopy(), client.MergeFromWithOptimisticLock{})
-	removed := controllerutil.RemoveFinalizer(cr, datapower.UninstallFinalizer)
-	if legacy := controllerutil.RemoveFinalizer(cr, datapower.LegacyUninstallFinalizer); !removed && !legacy {
+	if !controllerutil.RemoveFinalizer(cr, datapower.UninstallFinalizer) {
 		return true, nil
 	}
 	if !r.watch.Selector.Matches(labels.Set(cr.GetLabels())) && !deployedByUs(cr) {

@@ -13,16 +13,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 )
 
-// Kinds that this package converts.
-const (
-	serviceKind     = "DataPowerService"
-	serviceListKind = "DataPowerServiceList"
-)
+// serviceKind is the kind that this package converts.
+const serviceKind = "DataPowerService"
 
 var (
 	// ErrUnknownVersion is returned for versions other than datapower.ibm.com/v1beta1, v1beta2 and v1beta3.
 	ErrUnknownVersion = errors.New("unknown version")
-	// ErrUnknownKind is returned for objects that are neither a DataPowerService nor a DataPowerServiceList.
+	// ErrUnknownKind is returned for objects that are not a DataPowerService.
 	ErrUnknownKind = errors.New("unknown kind")
 )
 
@@ -39,11 +36,10 @@ type Converter struct {
 	strict bool
 }
 
-// ConvertObject converts a DataPowerService or a DataPowerServiceList, as JSON, to desiredAPIVersion. The items of a
-// list may have different versions. Spec, status and metadata are optional. A result in v1beta3 always decodes into its
-// Go type: values of a wrong type, which a schema without validation lets through, are preserved in an annotation. Data
-// that does not fit into the annotations is omitted, and IncompleteAnnotation is set. It returns ErrMalformed,
-// ErrUnknownVersion or ErrUnknownKind.
+// ConvertObject converts a DataPowerService, as JSON, to desiredAPIVersion. Spec, status and metadata are optional. A
+// result in v1beta3 always decodes into its Go type: values of a wrong type, which a schema without validation lets
+// through, are preserved in an annotation. Data that does not fit into the annotations is omitted, and
+// IncompleteAnnotation is set. It returns ErrMalformed, ErrUnknownVersion or ErrUnknownKind.
 func (c Converter) ConvertObject(raw []byte, desiredAPIVersion string) ([]byte, error) {
 	to, err := versionOf(desiredAPIVersion)
 	if err != nil {
@@ -64,51 +60,17 @@ func decode(raw []byte) (map[string]any, error) {
 	return object, nil
 }
 
-// convert converts an object and may modify it.
-func (c Converter) convert(object map[string]any, to string) (out []byte, err error) {
-	switch object["kind"] {
-	case serviceKind:
-		object, err = c.service(object, to)
-	case serviceListKind:
-		object, err = c.list(object, to)
-	default:
-		return nil, fmt.Errorf("%w: want %s or %s", ErrUnknownKind, serviceKind, serviceListKind)
+// convert converts an object and may modify it. The API server sends the items of a list as single objects.
+func (c Converter) convert(object map[string]any, to string) ([]byte, error) {
+	if object["kind"] != serviceKind {
+		return nil, fmt.Errorf("%w: want %s", ErrUnknownKind, serviceKind)
 	}
+	object, err := c.service(object, to)
 	if err != nil {
 		return nil, err
 	}
 	text, err := compact(object)
 	return []byte(text), err
-}
-
-// list converts each item. An item without a version has that of the list.
-func (c Converter) list(list map[string]any, to string) (map[string]any, error) {
-	if _, err := versionOf(list["apiVersion"]); err != nil {
-		return nil, err
-	}
-	items, isList := list["items"].([]any)
-	if !isList && list["items"] != nil {
-		return nil, fmt.Errorf("%w: items is not a list", ErrMalformed)
-	}
-	for i, element := range items {
-		item, isObject := element.(map[string]any)
-		if !isObject {
-			return nil, fmt.Errorf("%w: items[%d] is not an object", ErrMalformed, i)
-		}
-		if item["apiVersion"] == nil && item["kind"] == nil {
-			item["apiVersion"], item["kind"] = list["apiVersion"], serviceKind
-		}
-		if item["kind"] != serviceKind {
-			return nil, fmt.Errorf("items[%d]: %w: want %s", i, ErrUnknownKind, serviceKind)
-		}
-		converted, err := c.service(item, to)
-		if err != nil {
-			return nil, fmt.Errorf("items[%d]: %w", i, err)
-		}
-		items[i] = converted
-	}
-	list["apiVersion"] = datapower.Group + "/" + to
-	return list, nil
 }
 
 // service converts one object and may modify it.

@@ -7,7 +7,6 @@ import (
 	"io"
 	"mime"
 	"net/http"
-	"slices"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -26,9 +25,8 @@ const maxReviewBytes = 64 << 20
 
 const reviewKind = "ConversionReview"
 
-// ReviewVersions returns the supported versions of ConversionReview, the preferred one first. They have the same
-// fields.
-func ReviewVersions() []string { return []string{"v1", "v1beta1"} }
+// ReviewVersion is the version of ConversionReview that the handler accepts.
+const ReviewVersion = "v1"
 
 // errPanic is the error that callers receive after a panic.
 var errPanic = errors.New("internal error while converting; see the log of the conversion webhook")
@@ -92,8 +90,8 @@ func readReview(w http.ResponseWriter, r *http.Request) (*apiextensionsv1.Conver
 		return nil, http.StatusBadRequest, errors.New("the body is not a ConversionReview in JSON")
 	}
 	gv := review.GroupVersionKind()
-	if gv.Group != apiextensionsv1.GroupName || gv.Kind != reviewKind || !slices.Contains(ReviewVersions(), gv.Version) {
-		return nil, http.StatusBadRequest, fmt.Errorf("want a %s of %s, version %v", reviewKind, apiextensionsv1.GroupName, ReviewVersions())
+	if gv.Group != apiextensionsv1.GroupName || gv.Kind != reviewKind || gv.Version != ReviewVersion {
+		return nil, http.StatusBadRequest, fmt.Errorf("want a %s of %s", reviewKind, apiextensionsv1.SchemeGroupVersion)
 	}
 	if review.Request == nil {
 		return nil, http.StatusBadRequest, errors.New("the ConversionReview has no request")

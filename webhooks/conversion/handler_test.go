@@ -55,25 +55,27 @@ func named(version, name string) string {
 		"resourceVersion":"7","generation":3,"finalizers":["f"],"labels":{"l":"1"},"managedFields":[{"manager":"m"}]},"spec":{"version":"10.0.0","replicas":2}}`, version, name, name)
 }
 
-func TestAReviewIsAnsweredInItsOwnVersionWithAllObjectsInTheirOrder(t *testing.T) {
-	for _, version := range conversion.ReviewVersions() {
-		answer := answerOf(t, ask(t, reviewOf(version, "v1beta3", named("v1beta1", "c"), named("v1beta2", "a"), named("v1beta3", "b")), nil))
-		assert.Equal(t, "apiextensions.k8s.io/"+version, answer.APIVersion)
-		assert.Equal(t, "Success", answer.Response.Result.Status)
-		assert.EqualValues(t, "u-1", answer.Response.UID)
-		require.Len(t, answer.Response.ConvertedObjects, 3)
-		for i, name := range []string{"c", "a", "b"} {
-			var object struct {
-				APIVersion string
-				Metadata   map[string]any
-			}
-			require.NoError(t, json.Unmarshal(answer.Response.ConvertedObjects[i].Raw, &object))
-			assert.Equal(t, "datapower.ibm.com/v1beta3", object.APIVersion)
-			delete(object.Metadata, "annotations")
-			want := map[string]any{"namespace": "ns", "name": name, "uid": "uid-of-" + name, "resourceVersion": "7", "generation": 3.0,
-				"finalizers": []any{"f"}, "labels": map[string]any{"l": "1"}, "managedFields": []any{map[string]any{"manager": "m"}}}
-			assert.Equal(t, want, object.Metadata)
+func TestAReviewIsAnsweredWithAllObjectsInTheirOrder(t *testing.T) {
+	review := reviewOf("v1", "v1beta3", named("v1beta1", "c"), named("v1beta2", "a"), named("v1beta3", "b"))
+	answer := answerOf(t, ask(t, review, nil))
+	assert.Equal(t, "apiextensions.k8s.io/v1", answer.APIVersion)
+	assert.Equal(t, "Success", answer.Response.Result.Status)
+	assert.EqualValues(t, "u-1", answer.Response.UID)
+	require.Len(t, answer.Response.ConvertedObjects, 3)
+	for i, name := range []string{"c", "a", "b"} {
+		var object struct {
+			APIVersion string
+			Metadata   map[string]any
 		}
+		require.NoError(t, json.Unmarshal(answer.Response.ConvertedObjects[i].Raw, &object))
+		assert.Equal(t, "datapower.ibm.com/v1beta3", object.APIVersion)
+		delete(object.Metadata, "annotations")
+		want := map[string]any{
+			"namespace": "ns", "name": name, "uid": "uid-of-" + name, "resourceVersion": "7", "generation": 3.0,
+			"finalizers": []any{"f"}, "labels": map[string]any{"l": "1"},
+			"managedFields": []any{map[string]any{"manager": "m"}},
+		}
+		assert.Equal(t, want, object.Metadata)
 	}
 }
 

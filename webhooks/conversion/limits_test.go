@@ -91,6 +91,7 @@ func TestMonitorSettingsThatDoNotFitAreLeftOut(t *testing.T) {
 func TestWhatCannotBeConvertedIsRefused(t *testing.T) {
 	t.Parallel()
 	v3, kind := `"apiVersion":"datapower.ibm.com/v1beta3",`, `"kind":"DataPowerService"`
+	list := `{` + v3 + `"kind":"DataPowerServiceList","items":[]}`
 	tests := map[string]struct {
 		in, to string
 		want   error
@@ -107,11 +108,7 @@ func TestWhatCannotBeConvertedIsRefused(t *testing.T) {
 		"another kind":                       {`{` + v3 + `"kind":"DataPowerMonitor"}`, "datapower.ibm.com/v1beta2", conversion.ErrUnknownKind},
 		"metadata that is no object":         {`{` + v3 + kind + `,"metadata":[]}`, "datapower.ibm.com/v1beta2", conversion.ErrMalformed},
 		"annotations that are no map":        {`{` + v3 + kind + `,"metadata":{"annotations":[]}}`, "datapower.ibm.com/v1beta2", conversion.ErrMalformed},
-		"a list of an unknown version":       {`{"apiVersion":"v1","kind":"DataPowerServiceList","items":[]}`, "datapower.ibm.com/v1beta2", conversion.ErrUnknownVersion},
-		"a list whose items are no list":     {`{` + v3 + `"kind":"DataPowerServiceList","items":{}}`, "datapower.ibm.com/v1beta2", conversion.ErrMalformed},
-		"a list with an item of another API": {`{` + v3 + `"kind":"DataPowerServiceList","items":[{` + v3 + `"kind":"X"}]}`, "datapower.ibm.com/v1beta2", conversion.ErrUnknownKind},
-		"a list with a scalar":               {`{` + v3 + `"kind":"DataPowerServiceList","items":[1]}`, "datapower.ibm.com/v1beta2", conversion.ErrMalformed},
-		"a list with an unknown version":     {`{` + v3 + `"kind":"DataPowerServiceList","items":[{"apiVersion":"x",` + kind + `}]}`, "datapower.ibm.com/v1beta2", conversion.ErrUnknownVersion},
+		"a list, which no API server passes": {list, apiVersion("v1beta2"), conversion.ErrUnknownKind},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -122,30 +119,6 @@ func TestWhatCannotBeConvertedIsRefused(t *testing.T) {
 			assert.NotContains(t, err.Error(), "secret")
 		})
 	}
-}
-
-func TestListsConvertItemByItem(t *testing.T) {
-	t.Parallel()
-	list := `{"apiVersion":"datapower.ibm.com/v1beta2","kind":"DataPowerServiceList","metadata":{"resourceVersion":"7"},"items":[
-		{"apiVersion":"datapower.ibm.com/v1beta1","kind":"DataPowerService","metadata":{"name":"a"},"spec":{"version":"10.0.0"}},
-		{"apiVersion":"datapower.ibm.com/v1beta3","kind":"DataPowerService","metadata":{"name":"b"},"spec":{"version":"10.6-lts"}},
-		{"metadata":{"name":"c"},"spec":{"version":"10.0-eus"}}]}`
-	out := convert(t, []byte(list), "v1beta3")
-	assert.Equal(t, map[string]any{"resourceVersion": "7"}, out["metadata"])
-	assert.Equal(t, "datapower.ibm.com/v1beta3", out["apiVersion"])
-	var got []any
-	for _, item := range out["items"].([]any) {
-		o := item.(map[string]any)
-		assert.Equal(t, "datapower.ibm.com/v1beta3", o["apiVersion"])
-		got = append(got, o["spec"].(map[string]any)["version"])
-	}
-	assert.Equal(t, []any{"10.0-cd", "10.6-lts", "10.0-lts"}, got)
-}
-
-func TestAListWithoutItemsConverts(t *testing.T) {
-	t.Parallel()
-	out := convert(t, []byte(`{"apiVersion":"datapower.ibm.com/v1beta1","kind":"DataPowerServiceList","items":null}`), "v1beta3")
-	assert.Equal(t, map[string]any{"apiVersion": "datapower.ibm.com/v1beta3", "kind": "DataPowerServiceList", "items": nil}, out)
 }
 
 func TestMetadataOtherThanAnnotationsStays(t *testing.T) {

@@ -227,7 +227,9 @@ func (c *Conversion) stanza(bundle []byte) *apiextensionsv1.CustomResourceConver
 	}
 	return &apiextensionsv1.CustomResourceConversion{
 		Strategy: apiextensionsv1.WebhookConverter,
-		Webhook:  &apiextensionsv1.WebhookConversion{ClientConfig: webhook, ConversionReviewVersions: conversion.ReviewVersions()},
+		Webhook: &apiextensionsv1.WebhookConversion{
+			ClientConfig: webhook, ConversionReviewVersions: []string{conversion.ReviewVersion},
+		},
 	}
 }
 

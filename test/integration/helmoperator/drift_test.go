@@ -130,7 +130,7 @@ func TestWhatAFormerVersionLeftIsTakenOver(t *testing.T) {
 			demo := env.Objects(t, demo(name))[0]
 			demo.SetNamespace(s.Namespace)
 			demo.SetAnnotations(map[string]string{"datapower.ibm.com/" + annotation: "true"})
-			demo.SetFinalizers([]string{"helm.sdk.operatorframework.io/uninstall-release", "uninstall-helm-release", "example.test/other"})
+			demo.SetFinalizers([]string{"helm.sdk.operatorframework.io/uninstall-release", "example.test/other"})
 			require.NoError(t, s.Kube.Create(t.Context(), demo))
 			s.Becomes("demo/"+name, ".metadata.finalizers[*]", "example.test/other")
 			for record, labels := range map[string]string{
