@@ -15,7 +15,7 @@ updates:
       # Version 0.21.3 needs the kube-openapi of Kubernetes 1.38.
       - dependency-name: sigs.k8s.io/kustomize/*
         versions: [">= 0.21.3"]
-      # A new minor version of Kubernetes needs matching versions of controller-runtime and Helm. See CONTRIBUTING.md.
+      # A new minor version of Kubernetes needs a matching version of controller-runtime. See tools/README.md.
       - dependency-name: k8s.io/*
         update-types: ["version-update:semver-minor"]
       - dependency-name: sigs.k8s.io/controller-runtime

@@ -108,7 +108,7 @@ func (c *clone) changeTemplate() {
 	s.Ready("gateway")
 }
 
-// addKind writes files like those of operator-sdk create api, and then follows CONTRIBUTING.md.
+// addKind writes files like those of operator-sdk create api, and then follows the maintainers' page.
 func (c *clone) addKind() {
 	c.shell(`helm create helm-charts/portal
 		cp tools/bundle/testdata/portals.yaml config/crd/bases/`)
@@ -123,7 +123,7 @@ func (c *clone) addKind() {
 		const marker = "#+kubebuilder:scaffold:"
 		env.EditFile(c, filepath.Join(c.folder, file), marker, lines+marker)
 	}
-	c.edit("CONTRIBUTING.md")
+	c.edit("docs/maintainers/common-changes.md")
 	c.shell(`make generate
 		test -e bundle/manifests/portals.datapower.ibm.com.yaml
 		make docker-build docker-push deploy IMG=$REGISTRY/datapower-operator:portal`)
