@@ -11,6 +11,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -89,7 +90,10 @@ func defaultConstants(t *testing.T) map[string]string {
 // fieldDefaults has the defaults of fields as JSON. The keys have the form of those in constantOfField.
 type fieldDefaults map[string]string
 
-// defaultsOfCRDs returns the defaults in the generated CRDs, without those that Kubernetes' own types bring along.
+// ofKubernetes matches the defaults that come from the markers of Kubernetes' own types.
+var ofKubernetes = regexp.MustCompile(`\.(name=""|grpc\.service=""|fileKeyRef\.optional=false)$`)
+
+// defaultsOfCRDs returns the defaults that the project's markers put into the generated CRDs.
 func defaultsOfCRDs(t *testing.T) fieldDefaults {
 	t.Helper()
 	defaults := fieldDefaults{}
@@ -106,10 +110,7 @@ func defaultsOfCRDs(t *testing.T) fieldDefaults {
 			}
 		}
 	}
-	maps.DeleteFunc(defaults, func(field, value string) bool {
-		isNameOfReference := strings.HasSuffix(field, ".name") && value == `""`
-		return isNameOfReference || strings.HasSuffix(field, ".fileKeyRef.optional")
-	})
+	maps.DeleteFunc(defaults, func(field, value string) bool { return ofKubernetes.MatchString(field + "=" + value) })
 	return defaults
 }
 
