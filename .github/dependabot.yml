@@ -15,6 +15,8 @@ updates:
       # Version 0.21.3 needs the kube-openapi of Kubernetes 1.38.
       - dependency-name: sigs.k8s.io/kustomize/*
         versions: [">= 0.21.3"]
+      # The test in tools/snmp needs the version of the exporter's image, which the chart's values.yaml pins.
+      - dependency-name: github.com/prometheus/snmp_exporter
       # A new minor version of Kubernetes needs matching versions of controller-runtime and Helm. See CONTRIBUTING.md.
       - dependency-name: k8s.io/*
         update-types: ["version-update:semver-minor"]

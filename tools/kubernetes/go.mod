@@ -6,7 +6,7 @@ godebug default=go1.26
 
 require (
 	go.etcd.io/etcd/server/v3 v3.7.5
-	k8s.io/kubernetes v1.37.3
+	k8s.io/kubernetes v1.37.4
 	sigs.k8s.io/kwok v0.8.0
 )
 
