@@ -13,14 +13,14 @@ fi
 
 listed=$(hack/test-rows.sh)
 rows=()
-while read -r row; do rows+=("$row"); done <<<"$listed"
+while read -r row _; do rows+=("$row"); done <<<"$listed"
 
 # clean_commit prints the commit that is checked out. It fails if the working tree has changes.
 clean_commit() { [ -z "$(git status --porcelain)" ] && git rev-parse HEAD; }
 
-# run_row ROW sets result and seconds. It stores the commit and the time of a row that passes.
+# run_row NAME sets result and seconds. It stores the commit and the time of a row that passes.
 run_row() {
-  local file=$out/${1//[ =\/]/-} begin=$SECONDS commit passed_commit
+  local file=$out/$1 begin=$SECONDS commit passed_commit
   commit=$(clean_commit) || commit=
   if [ "${RESUME:-}" = 1 ] && [ -e "$file.passed" ]; then
     read -r passed_commit seconds <"$file.passed"
@@ -30,10 +30,9 @@ run_row() {
     fi
   fi
   rm -f "$file.passed"
-  printf '\n==== make %s\n' "$1"
+  printf '\n==== make row NAME=%s\n' "$1"
   result=passed
-  # shellcheck disable=SC2086 # the arguments are words
-  make $1 2>&1 | tee "$file.log" || result=FAILED
+  make row NAME="$1" 2>&1 | tee "$file.log" || result=FAILED
   seconds=$((SECONDS - begin))
   if [ $result = passed ] && [ -n "$commit" ] && [ "$(clean_commit)" = "$commit" ]; then
     echo "$commit $seconds" >"$file.passed"
@@ -45,7 +44,7 @@ table=() failures=0
 for row in "${rows[@]}"; do
   run_row "$row"
   [ "$result" != FAILED ] || failures=$((failures + 1))
-  table+=("$(printf '%-14s %3d:%02d  make %s' "$result" $((seconds / 60)) $((seconds % 60)) "$row")")
+  table+=("$(printf '%-14s %3d:%02d  make row NAME=%s' "$result" $((seconds / 60)) $((seconds % 60)) "$row")")
 done
 
 printf '\n%-14s %6s  %s\n' RESULT MIN:S COMMAND

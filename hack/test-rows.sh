@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# test-rows.sh [PLACE...]: prints the arguments of make for each row of test-rows.txt, or for the rows of some places.
+# test-rows.sh [PLACE...]: prints the name and the arguments of make for each row of test-rows.txt, or for the rows of
+# some places.
 set -euo pipefail
 known='ci release weekly local'
 wanted=${*:-$known}
@@ -11,11 +12,11 @@ need_place() {
 }
 
 for place in $wanted; do need_place "$place"; done
-grep -vE '^[[:space:]]*(#|$)' "$(dirname "$0")/test-rows.txt" | while read -r place arguments; do
+grep -vE '^[[:space:]]*(#|$)' "$(dirname "$0")/test-rows.txt" | while read -r place name arguments; do
   need_place "$place"
   if [ -z "$arguments" ]; then
-    echo "A line of hack/test-rows.txt has only the place '$place'. Add the arguments of make." >&2
+    echo "The line '$place $name' of hack/test-rows.txt needs a place, a name and the arguments of make." >&2
     exit 2
   fi
-  if [[ " $wanted " == *" $place "* ]]; then echo "$arguments"; fi
+  if [[ " $wanted " == *" $place "* ]]; then echo "$name $arguments"; fi
 done

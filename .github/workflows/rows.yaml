@@ -23,11 +23,11 @@ jobs:
         env:
           PLACES: ${{ inputs.places }}
         run: |
-          rows=$(hack/test-rows.sh "$PLACES" | jq --raw-input --null-input --compact-output '[inputs]')
+          rows=$(hack/test-rows.sh "$PLACES" | cut -d' ' -f1 | jq --raw-input --null-input --compact-output '[inputs]')
           echo "rows=$rows" >>"$GITHUB_OUTPUT"
 
   make:
-    name: make ${{ matrix.row }}
+    name: make row NAME=${{ matrix.row }}
     needs: list
     strategy:
       fail-fast: false
@@ -41,13 +41,13 @@ jobs:
       - uses: ./.github/actions/setup
         with: # The caches of all rows would exceed GitHub's quota, and evict the caches of pull requests.
           cache: ${{ inputs.places == 'ci' && matrix.row || '' }}
-      - if: startsWith(matrix.row, 'test-') || startsWith(matrix.row, 'e2e')
+      - if: matrix.row != 'check' && matrix.row != 'lint' && matrix.row != 'macos'
         run: sudo make need-slow
       - name: Allow the network namespace of the test
-        if: matrix.row == 'test-argocd'
+        if: matrix.row == 'argocd'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make ${{ matrix.row }}
-      - if: failure() && matrix.row == 'test-fuzz'
+      - run: make row NAME=${{ matrix.row }}
+      - if: failure() && matrix.row == 'fuzz'
         uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: failing-inputs

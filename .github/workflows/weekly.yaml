@@ -24,5 +24,5 @@ jobs:
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: ./.github/actions/setup
       - shell: bash
-        run: hack/test-rows.sh local | xargs -L 1 make
+        run: hack/test-rows.sh local | cut -d' ' -f1 | xargs -I {} make row NAME={}
       - run: make e2e KUBERNETES=source

@@ -148,6 +148,11 @@ test-node: TEST_ENV =
 test-node: need-node cluster-build-node _test-runner ## The real node of the cluster tool; root on Debian
 	$(call run_tests,$(SLOW) -v,./test/weekly/node)
 
+# With the plus sign, make --dry-run prints the commands of the row.
+.PHONY: row
+row: ## Run one row of hack/test-rows.txt: NAME=peering; without NAME, list the names
+	+@hack/row.sh
+
 .PHONY: test-all
 test-all: ## Every row of hack/test-rows.txt, also after a failure, and a table of the results; root on Debian. RESUME=1 skips what has passed
 	@hack/test-all.sh

@@ -51,9 +51,7 @@ func callsIn(output []byte) []string {
 
 // A pull request takes its commands from the list of rows, so that list and .ci/run must agree.
 func TestTheRowsOfCIRunInOrderAndEndAtAFailure(t *testing.T) {
-	listed, err := exec.Command(root+"/hack/test-rows.sh", "ci").Output()
-	require.NoError(t, err)
-	want := strings.Split("need-slow\n"+strings.TrimSpace(string(listed)), "\n")
+	want := append([]string{"need-slow"}, rows(t, "ci")...)
 	assert.Equal(t, "check", want[1], "a lint error must fail the run early")
 	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
@@ -81,6 +79,36 @@ func TestTheGateEndsWithACountOfTheTestsAndTheStartOfEachFailure(t *testing.T) {
 	assert.True(t, strings.HasSuffix(string(output), end), string(output))
 }
 
+// makeRow runs the real make row. The make that the row calls is a script with the given text.
+func makeRow(t *testing.T, script string, args ...string) (string, error) {
+	t.Helper()
+	cmd := exec.Command("make", append([]string{"row"}, args...)...)
+	cmd.Dir = root
+	cmd.Env = []string{"PATH=" + folderWith(t, "make", script) + ":" + os.Getenv("PATH")}
+	output, err := cmd.CombinedOutput()
+	return string(output), err
+}
+
+func TestMakeRowRunsTheNamedRowWithAllVariablesButTheName(t *testing.T) {
+	output, err := makeRow(t, `echo "called: $*"; env`, "NAME=race", "TEST_FLAGS=-v -run A")
+	require.NoError(t, err, output)
+	assert.Contains(t, output, "called: test-race\n")
+	assert.Regexp(t, `(?m)^MAKEFLAGS=.* TEST_FLAGS=-v\\ -run\\ A$`, output)
+	assert.NotRegexp(t, `\bNAME=`, output)
+
+	_, err = makeRow(t, "exit 1", "NAME=race")
+	assert.Error(t, err, "a failing row must fail make row")
+}
+
+func TestMakeRowListsTheNamesUnlessItKnowsTheName(t *testing.T) {
+	for _, args := range [][]string{nil, {"NAME=peer"}, {"NAME=weekly"}, {"NAME=race fuzz"}} {
+		output, err := makeRow(t, "echo called", args...)
+		require.Error(t, err, args)
+		assert.Subset(t, strings.Fields(output), rowNames(t), args)
+		assert.NotContains(t, output, "called", args)
+	}
+}
+
 func TestTestAllRefusesASelectionOfTests(t *testing.T) {
 	for _, selection := range []string{"PACKAGES=./api/...", "TEST_FLAGS=-run=None"} {
 		cmd := stubbedMake(t, "hack/test-all.sh", "none")
@@ -95,6 +123,7 @@ func TestTestAllGoesOnAfterAFailureAndEndsWithATable(t *testing.T) {
 	output, err := stubbedMake(t, "hack/test-all.sh", "none").Output()
 	require.NoError(t, err)
 	rows := callsIn(output)
+	require.Len(t, rows, len(rowNames(t)))
 
 	output, err = stubbedMake(t, "hack/test-all.sh", rows[0]).Output()
 	require.Error(t, err)
@@ -109,12 +138,12 @@ func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 	for setting, resumes := range map[string]bool{
 		"COMMIT=first": true, "COMMIT=second": false, "CHANGES=main.go": false, "RESUME=": false,
 	} {
-		first := stubbedMake(t, "hack/test-all.sh", "check")
+		first := stubbedMake(t, "hack/test-all.sh", "row NAME=check")
 		output, err := first.Output()
 		require.Error(t, err)
 		want := callsIn(output)
 		if resumes {
-			want = []string{"check"}
+			want = []string{"row NAME=check"}
 		}
 
 		second := exec.Command(first.Path)

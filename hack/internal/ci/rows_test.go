@@ -178,7 +178,7 @@ func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 			needed = append(needed, variable+"="+value)
 		}
 	}
-	words := strings.Fields(printed(t, "hack/test-rows.sh"))
+	words := strings.Fields(strings.Join(rows(t), " "))
 	for _, word := range needed {
 		assert.True(t, slices.Contains(words, word), "Add a row with %s to hack/test-rows.txt.", word)
 	}
@@ -193,10 +193,32 @@ func TestTheRowsSetOnlyDocumentedVariables(t *testing.T) {
 	}
 }
 
+func TestTheRowsHaveUniqueNamesAndADescription(t *testing.T) {
+	names := slices.Sorted(slices.Values(rowNames(t)))
+	assert.Equal(t, slices.Compact(slices.Clone(names)), names, "Two rows of hack/test-rows.txt have the same name.")
+	described := printed(t, "sed", "-nE", `s/^\| ([a-z0-9-]+) \| [0-9]+ \|.*/\1/p`, "test/README.md")
+	assert.ElementsMatch(t, rowNames(t, "release", "weekly", "local"), strings.Fields(described),
+		"The table in test/README.md needs one line for each row outside the CI gate.")
+}
+
 // rows returns the arguments of make for the rows of some places, or for all rows.
 func rows(t *testing.T, places ...string) []string {
 	t.Helper()
-	return strings.Split(strings.TrimSpace(printed(t, "hack/test-rows.sh", places...)), "\n")
+	var commands []string
+	for line := range strings.Lines(printed(t, "hack/test-rows.sh", places...)) {
+		commands = append(commands, strings.Join(strings.Fields(line)[1:], " "))
+	}
+	return commands
+}
+
+// rowNames returns the names of the rows of some places, or of all rows.
+func rowNames(t *testing.T, places ...string) []string {
+	t.Helper()
+	var names []string
+	for line := range strings.Lines(printed(t, "hack/test-rows.sh", places...)) {
+		names = append(names, strings.Fields(line)[0])
+	}
+	return names
 }
 
 // plainEnvironment has Go's settings, but no variable of the make that has started this test, such as PACKAGES.

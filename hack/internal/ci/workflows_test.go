@@ -7,6 +7,7 @@ package ci_test
 import (
 	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 	"testing"
 
@@ -41,6 +42,15 @@ func TestTheRowsOfAReleaseAreTheGateAndTheInstallationOfItsFiles(t *testing.T) {
 func TestTheRowsAllRunEachWeek(t *testing.T) {
 	hosted := rows(t, jobsOf(t, "weekly.yaml")["rows"].With.Places)
 	assert.ElementsMatch(t, rows(t), slices.Concat(hosted, rows(t, "local")))
+}
+
+func TestTheRowsThatAWorkflowSelectsByNameExist(t *testing.T) {
+	workflow := printed(t, "cat", ".github/workflows/rows.yaml")
+	selections := regexp.MustCompile(`matrix\.row [!=]= '([^']*)'`).FindAllStringSubmatch(workflow, -1)
+	require.NotEmpty(t, selections)
+	for _, selection := range selections {
+		assert.Contains(t, rowNames(t), selection[1])
+	}
 }
 
 func TestAReleaseNeedsTheTagOfItsVersion(t *testing.T) {
