@@ -21,6 +21,7 @@ SLOW_clusters      = ./test/weekly/clusters/...
 SLOW_harness       = ./hack/... ./test/cluster/... ./test/e2e/gateways ./test/lib/env ./test/gateway/...
 
 # The row sentinel has a build tag of its own, because the row harness also runs the package test/gateway/peering.
+# The same tag adds the backend with real Redis to the simulator.
 ALL_SLOW_TAGS = slow,sentinel
 
 # These packages have leases, certificates or elections of seconds, so they run after the other packages of their row.

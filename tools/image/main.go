@@ -55,7 +55,7 @@ func (l *list) Set(text string) error {
 type options struct {
 	repository, output, version, name, labelsOf string
 	architectures, programs, files, writable    list
-	aliases                                     list
+	aliases, tags                               list
 	owner                                       int
 	byDigest                                    bool
 }
@@ -79,6 +79,7 @@ func run(args []string, out io.Writer) error {
 	flags.StringVar(&o.labelsOf, "labels-of", "", "file with lines key: value, which become labels, such as annotations.yaml of an OLM bundle; relative to the repository")
 	flags.Var(&o.architectures, "arch", "architectures")
 	flags.Var(&o.programs, "programs", "packages of the programs; the first is the entrypoint; empty means none")
+	flags.Var(&o.tags, "tags", "build tags of the programs")
 	flags.Var(&o.files, "files", "files and folders of the repository that are put into the root; with :name, under another name")
 	flags.Var(&o.writable, "writable", "empty folders in which any user may write")
 	flags.IntVar(&o.owner, "owner", 0, "user of the image; then only it and group 0 may write in the folders of --writable")
@@ -119,15 +120,20 @@ func run(args []string, out io.Writer) error {
 	return nil
 }
 
+// goFlags returns the variable GOFLAGS for each go command, so that the licences match the programs.
+func (o options) goFlags() string {
+	return "GOFLAGS=-mod=readonly -trimpath -gcflags=all=-dwarf=false -tags=" + strings.Join(o.tags, ",")
+}
+
 // image builds the programs for an architecture into folder and makes an image of them.
 func (o options) image(folder, arch string) (v1.Image, error) {
 	var programs []file
 	for _, pkg := range o.programs {
 		program := filepath.Join(folder, path.Base(pkg))
 		ldflags := "-s -w -buildid= -X " + versionVariable + "=" + o.version
-		build := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", ldflags, "-o", program, pkg)
+		build := exec.Command("go", "build", "-buildvcs=false", "-ldflags", ldflags, "-o", program, pkg)
 		build.Dir = o.repository
-		build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+arch, "GOFLAGS=-mod=readonly -gcflags=all=-dwarf=false")
+		build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+arch, o.goFlags())
 		if text, err := build.CombinedOutput(); err != nil {
 			return nil, fmt.Errorf("building %s for %s: %w\n%s", pkg, arch, err, text)
 		}

@@ -25,7 +25,7 @@ func (o options) notices(folder, arch string) ([]file, error) {
 	}
 	collect := exec.Command("go", append([]string{"run", noticesCommand, "-arch=" + arch}, o.programs...)...)
 	collect.Dir = o.repository
-	collect.Env = append(os.Environ(), "GOOS=", "GOARCH=", "GOFLAGS=-mod=readonly -trimpath -gcflags=all=-dwarf=false")
+	collect.Env = append(os.Environ(), "GOOS=", "GOARCH=", o.goFlags())
 	collect.Stderr = os.Stderr
 	text, err := collect.Output()
 	if err != nil {

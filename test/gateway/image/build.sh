@@ -70,4 +70,5 @@ name=$1
 shift
 IFS=,
 bin/image --repository=. --output="$archive" --arch="$(go env GOARCH)" --programs=./test/gateway/cmd/gateway \
-  --name="${name%:*}" --version="${name##*:}" --aliases="$*" --files="LICENSE,$stage:" --owner="$user" --writable="${writable[*]}"
+  --tags=sentinel --name="${name%:*}" --version="${name##*:}" --aliases="$*" \
+  --files="LICENSE,$stage:" --owner="$user" --writable="${writable[*]}"

@@ -2,6 +2,7 @@
 
 // Package peering is gateway peering for the simulator. Public records suggest that a gateway runs Redis with Sentinel, so the
 // backend [Redis] does. [Model] imitates that in memory, for fleets. One table of cases tests both.
+// [Redis] needs the build tag sentinel, because its client library is slow to compile.
 package peering
 
 import (

@@ -19,7 +19,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
 	"os/signal"
 	"syscall"
 	"time"
@@ -33,6 +32,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/load"
 	"github.com/datapower-operator/datapower-operator/test/gateway/peering"
 )
+
+// redis runs the peerings of a single gateway. It is nil without the build tag sentinel, which a fleet does not need.
+var redis peering.Backend
 
 // options are the program's flags.
 type options struct {
@@ -131,6 +133,9 @@ func runFleet(ctx context.Context, o options) (err error) {
 }
 
 func runOne(ctx context.Context, o options) (err error) {
+	if redis == nil {
+		return errors.New("a single gateway needs Redis: build this program with -tags=sentinel, or use --fleet")
+	}
 	select {
 	case <-time.After(o.bootTime):
 	case <-ctx.Done():
@@ -151,7 +156,7 @@ func runOne(ctx context.Context, o options) (err error) {
 	defer func() { err = errors.Join(err, host.Close()) }()
 	instance := host.NewInstance(gateway.InstanceOptions{
 		Name: o.name, Address: address, Files: files, Certificate: o.ownCertificate(),
-		Peering: redis(), Settings: o.settings, Dial: new(net.Dialer).DialContext,
+		Peering: redis, Settings: o.settings, Dial: new(net.Dialer).DialContext,
 	})
 	loadDomains := instance.Boot(instance.Config(), o.root, os.Stdout)
 	listeners, err := gateway.Listen(instance, "")
@@ -173,12 +178,6 @@ func runOne(ctx context.Context, o options) (err error) {
 	}
 	time.Sleep(o.stopTime)
 	return nil
-}
-
-// redis prefers the redis-server of the simulator's image, which is not in the PATH.
-func redis() peering.Redis {
-	program, _ := exec.LookPath("/opt/simulator/bin/redis-server")
-	return peering.Redis{Program: program}
 }
 
 func runLoad(ctx context.Context, arguments []string) error {
