@@ -7,10 +7,13 @@ PRODUCT_FOLDERS = api cmd helm-operator internal sidecar webhooks
 UNIT_PACKAGES   = $(PRODUCT_FOLDERS:%=./%/...) ./test/chart ./test/exposedapichart ./test/gitops ./test/guides \
 	./test/lib/histories/...
 
+# The slow row ci runs these packages whole, including their unit tests.
+CI_PACKAGES = $(patsubst %/,%,$(call folders_of,$(shell find $(PRODUCT_FOLDERS) test -name '*_ci_test.go')))
+
 # SLOW_ONLY selects one of these rows. The longest packages come first, so that no package runs alone at the end.
 SLOW_ROWS = ci guides edge-cases operators fault-samples sentinel prometheus clusters harness
 SLOW_ci   = $(addprefix ./test/integration/,rollout faults monitor product takeover exposedapi histories ...) \
-	$(call folders_of,$(shell find $(PRODUCT_FOLDERS) test -name '*_ci_test.go'))
+	$(CI_PACKAGES)
 SLOW_guides        = ./test/weekly/guides/... ./cmd/kubectl-datapower/internal/weekly/guides
 SLOW_edge-cases    = ./test/weekly/edge-cases/...
 SLOW_operators     = ./test/weekly/operators/...
@@ -63,6 +66,12 @@ slow-programs: test-programs need-slow
 .PHONY: test
 test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
 	$(call run_tests,-tags=integration,$(call expanded_if_narrowed,./test/journeys $(UNIT_PACKAGES),integration))
+
+# The first command compiles the packages that are left out, because make test must also work without the tag slow.
+.PHONY: test-quick
+test-quick: core-programs ## For the CI gate: make test without the packages that test-slow SLOW_ONLY=ci runs
+	$(GO) list -export -test -tags=integration $(CI_PACKAGES) >/dev/null
+	$(call run_tests,-tags=integration,$(filter-out $(CI_PACKAGES),$(call expanded,./test/journeys $(UNIT_PACKAGES),integration)))
 
 .PHONY: test-unit
 test-unit: _test-runner ## Run the part of make test that needs no cluster

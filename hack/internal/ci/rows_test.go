@@ -62,7 +62,8 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 	known := rows(t)
 	for command, promised := range files {
 		isCommand := func(row string) bool { return strings.HasPrefix(row+" ", command+" ") }
-		if !strings.HasPrefix(command, "bench-") && !slices.ContainsFunc(known, isCommand) {
+		needsRow := command != "test" && !strings.HasPrefix(command, "bench-") // The next test covers make test.
+		if needsRow && !slices.ContainsFunc(known, isCommand) {
 			t.Errorf("%s needs the row %q in hack/test-rows.txt.", promised[0], command)
 			continue
 		}
@@ -75,6 +76,21 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 			isPromisedOrUntagged := slices.Contains(promised, file) || !hasBuildTag(t, file)
 			assert.True(t, isPromisedOrUntagged, "make %s runs %s, whose path says otherwise.", command, file)
 		}
+	}
+}
+
+func TestTheRowsOfCIRunEachFileOfMakeTestOnce(t *testing.T) {
+	runs := map[string]int{}
+	for _, command := range []string{"test-quick", "test-slow SLOW_ONLY=ci"} {
+		require.Contains(t, rows(t, "ci"), command)
+		for _, file := range filesOf(t, command) {
+			runs[file]++
+		}
+	}
+	files := filesOf(t, "test")
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		assert.Equal(t, 1, runs[file], "The CI gate must run %s once. Check the file's build tag.", file)
 	}
 }
 
@@ -163,7 +179,7 @@ func TestTheRowsRunAtMostTwoClustersAndTimedPackagesLast(t *testing.T) {
 // Some targets and parts only run more cases of the test functions that other rows run too.
 func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 	var needed []string
-	coveredByOtherRows := []string{"test-all", "test-go", "test-programs", "test-unit"}
+	coveredByOtherRows := []string{"test", "test-all", "test-go", "test-programs", "test-unit"}
 	for _, match := range regexp.MustCompile(`(?m)^  (test\S*)`).FindAllStringSubmatch(printed(t, "make", "help"), -1) {
 		if !slices.Contains(coveredByOtherRows, match[1]) {
 			needed = append(needed, match[1])
