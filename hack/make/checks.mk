@@ -25,8 +25,8 @@ check: ## Run the linters, and check generated files and the rows of tests
 
 CHARTS = $(dir $(wildcard helm-charts/*/Chart.yaml)) config/chart
 
-# Cached findings keep their file's path, and exclusions fail on the path of another clone. So each clone has its own cache.
-LINT_CACHE = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/datapower-operator/lint-$(firstword $(shell pwd -P | cksum))
+# All clones share the linter's cache, because golangci-lint stores each path relative to its module.
+LINT_CACHE = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/datapower-operator/lint
 
 # The first configuration needs no type information, so its findings arrive within seconds.
 LINT_CONFIGS = .golangci-new.yml .golangci.yml

@@ -154,7 +154,7 @@ func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 	}
 }
 
-func TestEachCloneHasItsOwnCacheOfTheLinter(t *testing.T) {
+func TestAllClonesShareTheCacheOfTheLinter(t *testing.T) {
 	bin := folderWith(t, "golangci-lint", `echo "$GOLANGCI_LINT_CACHE"; exit 1`)
 	cacheOf := func(clone string) string {
 		repository, err := filepath.Abs(root)
@@ -168,7 +168,5 @@ func TestEachCloneHasItsOwnCacheOfTheLinter(t *testing.T) {
 		return string(output)
 	}
 	first, second := t.TempDir(), t.TempDir()
-	cache := cacheOf(first)
-	assert.Equal(t, cache, cacheOf(first))
-	assert.NotEqual(t, cache, cacheOf(second))
+	assert.Equal(t, cacheOf(first), cacheOf(second))
 }
