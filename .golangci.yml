@@ -17,6 +17,7 @@ linters:
     - funlen
     - govet
     - ineffassign
+    - modernize      # only on new lines; see the first exclusion
     - nolintlint
     - staticcheck
     - testifylint
@@ -108,6 +109,9 @@ linters:
   exclusions:
     generated: strict
     rules:
+      # make lint runs again without this rule, on the lines that are newer than MODERNIZE_SINCE in hack/make/checks.mk.
+      # To accept a finding of modernize, add a rule with its text. nolintlint would report a directive as unused.
+      - {path: ., linters: [modernize]}
       - {path: '(_test\.go|^test/|^hack/|^tools/)', linters: [bodyclose, errorlint, forbidigo, funlen, unparam]}
       # Our own deprecated fields are still validated, and users are warned.
       - {text: 'SA1019: (.github.com/datapower-operator|\w+\.(PassphraseSecret|ODTracing|JaegerTracing|VolumeMode) )', linters: [staticcheck]}

@@ -28,16 +28,23 @@ CHARTS = $(dir $(wildcard helm-charts/*/Chart.yaml)) config/chart
 # All clones share the linter's cache, because golangci-lint stores each path relative to its module.
 LINT_CACHE = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/datapower-operator/lint
 
-# The first configuration needs no type information, so its findings arrive within seconds.
-LINT_CONFIGS = .golangci-new.yml .golangci.yml
+# $(call golangci_lint,CONFIG,FLAGS) lints the main module and the tools.
+golangci_lint = $(BIN)/golangci-lint run --config="$(CURDIR)/$(1)" $(2) $(LINT_FLAGS) $(PACKAGES); \
+	for module in $(LINTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run --config="$(CURDIR)/$(1)" $(2)); done
 
+# modernize checks only the lines that are newer than this commit. The run with .golangci.yml computes and hides its
+# findings. A copy of that file without the exclusion has the same linters, so its run reads the findings from the cache.
+MODERNIZE_SINCE  = fde7dec5
+MODERNIZE_CONFIG = .golangci-modernize.yml
+
+# The first configuration needs no type information, so its findings arrive within seconds.
 .PHONY: lint
 lint: export GOLANGCI_LINT_CACHE = $(LINT_CACHE)
 lint: $(BIN)/golangci-lint $(BIN)/helm $(BIN)/shellcheck ## golangci-lint on all Go code, stricter on new code; shellcheck; helm lint
-	set -e; for config in $(LINT_CONFIGS); do \
-		$(BIN)/golangci-lint run --config="$(CURDIR)/$$config" $(LINT_FLAGS) $(PACKAGES); \
-		for module in $(LINTED_TOOLS); do (cd $$module && $(BIN)/golangci-lint run --config="$(CURDIR)/$$config"); done; \
-	done
+	set -e; $(call golangci_lint,.golangci-new.yml)
+	set -e; $(call golangci_lint,.golangci.yml)
+	set -e; trap 'rm $(MODERNIZE_CONFIG)' EXIT; grep -vF '{path: ., linters: [modernize]}' .golangci.yml >$(MODERNIZE_CONFIG); \
+		$(call golangci_lint,$(MODERNIZE_CONFIG),--new-from-rev=$(MODERNIZE_SINCE))
 	! gofmt -l tools | grep .
 	@PATH="$(BIN):$$PATH"; if command -v shellcheck >/dev/null; then shellcheck $$(git ls-files '*.sh' '*/deploy.sh.tmpl') .ci/run; \
 		else echo "SKIPPED shellcheck: it is not installed"; [ -z "$${CI:-}" ]; fi

@@ -154,19 +154,32 @@ func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 	}
 }
 
+// failingLint runs make lint in a folder, with a script in place of golangci-lint. The script must fail at some call.
+func failingLint(t *testing.T, clone, script string) string {
+	t.Helper()
+	bin := folderWith(t, "golangci-lint", script)
+	repository, err := filepath.Abs(root)
+	require.NoError(t, err)
+	cmd := exec.Command("make", "--silent", "--file="+repository+"/Makefile",
+		"--file="+repository+"/hack/make/checks.mk", "lint", "LINTED_TOOLS=", "BIN="+bin,
+		"--old-file="+bin+"/golangci-lint", "--old-file="+bin+"/helm", "--old-file="+bin+"/shellcheck")
+	cmd.Dir, cmd.Env = clone, []string{"PATH=" + os.Getenv("PATH"), "HOME=/home/user"}
+	output, err := cmd.Output()
+	require.Error(t, err, "the script ends the recipe")
+	return string(output)
+}
+
 func TestAllClonesShareTheCacheOfTheLinter(t *testing.T) {
-	bin := folderWith(t, "golangci-lint", `echo "$GOLANGCI_LINT_CACHE"; exit 1`)
-	cacheOf := func(clone string) string {
-		repository, err := filepath.Abs(root)
-		require.NoError(t, err)
-		cmd := exec.Command("make", "--silent", "--file="+repository+"/Makefile", "--file="+repository+"/hack/make/checks.mk", "lint",
-			"BIN="+bin, "--old-file="+bin+"/golangci-lint", "--old-file="+bin+"/helm", "--old-file="+bin+"/shellcheck")
-		cmd.Dir, cmd.Env = clone, []string{"PATH=" + os.Getenv("PATH"), "HOME=/home/user"}
-		output, err := cmd.Output()
-		require.Error(t, err, "the script ends the recipe")
-		require.Contains(t, string(output), "/home/user/.cache/datapower-operator/")
-		return string(output)
-	}
-	first, second := t.TempDir(), t.TempDir()
-	assert.Equal(t, cacheOf(first), cacheOf(second))
+	cache := failingLint(t, t.TempDir(), `echo "$GOLANGCI_LINT_CACHE"; exit 1`)
+	assert.Equal(t, "/home/user/.cache/datapower-operator/lint\n", cache)
+}
+
+func TestTheLinterShowsTheFindingsOfModernizeOnNewLines(t *testing.T) {
+	const exclusion = "      - {path: ., linters: [modernize]}\n"
+	config := printed(t, "cat", ".golangci.yml")
+	require.Contains(t, config, exclusion)
+	clone := folderWith(t, ".golangci.yml", config)
+	used := failingLint(t, clone, `case $3 in --new-from-rev=?*) cat "${2#--config=}"; exit 1 ;; esac`)
+	assert.Contains(t, used, strings.Replace(config, exclusion, "", 1))
+	assert.NoFileExists(t, filepath.Join(clone, ".golangci-modernize.yml"))
 }
