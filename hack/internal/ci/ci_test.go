@@ -51,9 +51,7 @@ func callsIn(output []byte) []string {
 
 // A pull request takes its commands from the list of rows, so that list and .ci/run must agree.
 func TestTheRowsOfCIRunInOrderAndEndAtAFailure(t *testing.T) {
-	listed, err := exec.Command(root+"/hack/test-rows.sh", "ci").Output()
-	require.NoError(t, err)
-	want := strings.Split("need-slow\n"+strings.TrimSpace(string(listed)), "\n")
+	want := append([]string{"need-slow"}, rows(t, "ci")...)
 	assert.Equal(t, "check", want[1], "a lint error must fail the run early")
 	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
@@ -81,6 +79,36 @@ func TestTheGateEndsWithACountOfTheTestsAndTheStartOfEachFailure(t *testing.T) {
 	assert.True(t, strings.HasSuffix(string(output), end), string(output))
 }
 
+// makeRow runs the real make row. The make that the row calls is a script with the given text.
+func makeRow(t *testing.T, script string, args ...string) (string, error) {
+	t.Helper()
+	cmd := exec.Command("make", append([]string{"row"}, args...)...)
+	cmd.Dir = root
+	cmd.Env = []string{"PATH=" + folderWith(t, "make", script) + ":" + os.Getenv("PATH")}
+	output, err := cmd.CombinedOutput()
+	return string(output), err
+}
+
+func TestMakeRowRunsTheNamedRowWithAllVariablesButTheName(t *testing.T) {
+	output, err := makeRow(t, `echo "called: $*"; env`, "NAME=race", "TEST_FLAGS=-v -run A")
+	require.NoError(t, err, output)
+	assert.Contains(t, output, "called: test-race\n")
+	assert.Regexp(t, `(?m)^MAKEFLAGS=.* TEST_FLAGS=-v\\ -run\\ A$`, output)
+	assert.NotRegexp(t, `\bNAME=`, output)
+
+	_, err = makeRow(t, "exit 1", "NAME=race")
+	assert.Error(t, err, "a failing row must fail make row")
+}
+
+func TestMakeRowListsTheNamesUnlessItKnowsTheName(t *testing.T) {
+	for _, args := range [][]string{nil, {"NAME=peer"}, {"NAME=weekly"}, {"NAME=race fuzz"}} {
+		output, err := makeRow(t, "echo called", args...)
+		require.Error(t, err, args)
+		assert.Subset(t, strings.Fields(output), rowNames(t), args)
+		assert.NotContains(t, output, "called", args)
+	}
+}
+
 func TestTestAllRefusesASelectionOfTests(t *testing.T) {
 	for _, selection := range []string{"PACKAGES=./api/...", "TEST_FLAGS=-run=None"} {
 		cmd := stubbedMake(t, "hack/test-all.sh", "none")
@@ -95,6 +123,7 @@ func TestTestAllGoesOnAfterAFailureAndEndsWithATable(t *testing.T) {
 	output, err := stubbedMake(t, "hack/test-all.sh", "none").Output()
 	require.NoError(t, err)
 	rows := callsIn(output)
+	require.Len(t, rows, len(rowNames(t)))
 
 	output, err = stubbedMake(t, "hack/test-all.sh", rows[0]).Output()
 	require.Error(t, err)
@@ -109,12 +138,12 @@ func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 	for setting, resumes := range map[string]bool{
 		"COMMIT=first": true, "COMMIT=second": false, "CHANGES=main.go": false, "RESUME=": false,
 	} {
-		first := stubbedMake(t, "hack/test-all.sh", "check")
+		first := stubbedMake(t, "hack/test-all.sh", "row NAME=check")
 		output, err := first.Output()
 		require.Error(t, err)
 		want := callsIn(output)
 		if resumes {
-			want = []string{"check"}
+			want = []string{"row NAME=check"}
 		}
 
 		second := exec.Command(first.Path)
@@ -125,21 +154,32 @@ func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 	}
 }
 
-func TestEachCloneHasItsOwnCacheOfTheLinter(t *testing.T) {
-	bin := folderWith(t, "golangci-lint", `echo "$GOLANGCI_LINT_CACHE"; exit 1`)
-	cacheOf := func(clone string) string {
-		repository, err := filepath.Abs(root)
-		require.NoError(t, err)
-		cmd := exec.Command("make", "--silent", "--file="+repository+"/Makefile", "--file="+repository+"/hack/make/checks.mk", "lint",
-			"BIN="+bin, "--old-file="+bin+"/golangci-lint", "--old-file="+bin+"/helm", "--old-file="+bin+"/shellcheck")
-		cmd.Dir, cmd.Env = clone, []string{"PATH=" + os.Getenv("PATH"), "HOME=/home/user"}
-		output, err := cmd.Output()
-		require.Error(t, err, "the script ends the recipe")
-		require.Contains(t, string(output), "/home/user/.cache/datapower-operator/")
-		return string(output)
-	}
-	first, second := t.TempDir(), t.TempDir()
-	cache := cacheOf(first)
-	assert.Equal(t, cache, cacheOf(first))
-	assert.NotEqual(t, cache, cacheOf(second))
+// failingLint runs make lint in a folder, with a script in place of golangci-lint. The script must fail at some call.
+func failingLint(t *testing.T, clone, script string) string {
+	t.Helper()
+	bin := folderWith(t, "golangci-lint", script)
+	repository, err := filepath.Abs(root)
+	require.NoError(t, err)
+	cmd := exec.Command("make", "--silent", "--file="+repository+"/Makefile",
+		"--file="+repository+"/hack/make/checks.mk", "lint", "LINTED_TOOLS=", "BIN="+bin,
+		"--old-file="+bin+"/golangci-lint", "--old-file="+bin+"/helm", "--old-file="+bin+"/shellcheck")
+	cmd.Dir, cmd.Env = clone, []string{"PATH=" + os.Getenv("PATH"), "HOME=/home/user"}
+	output, err := cmd.Output()
+	require.Error(t, err, "the script ends the recipe")
+	return string(output)
+}
+
+func TestAllClonesShareTheCacheOfTheLinter(t *testing.T) {
+	cache := failingLint(t, t.TempDir(), `echo "$GOLANGCI_LINT_CACHE"; exit 1`)
+	assert.Equal(t, "/home/user/.cache/datapower-operator/lint\n", cache)
+}
+
+func TestTheLinterShowsTheFindingsOfModernizeOnNewLines(t *testing.T) {
+	const exclusion = "      - {path: ., linters: [modernize]}\n"
+	config := printed(t, "cat", ".golangci.yml")
+	require.Contains(t, config, exclusion)
+	clone := folderWith(t, ".golangci.yml", config)
+	used := failingLint(t, clone, `case $3 in --new-from-rev=?*) cat "${2#--config=}"; exit 1 ;; esac`)
+	assert.Contains(t, used, strings.Replace(config, exclusion, "", 1))
+	assert.NoFileExists(t, filepath.Join(clone, ".golangci-modernize.yml"))
 }

@@ -62,7 +62,8 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 	known := rows(t)
 	for command, promised := range files {
 		isCommand := func(row string) bool { return strings.HasPrefix(row+" ", command+" ") }
-		if !strings.HasPrefix(command, "bench-") && !slices.ContainsFunc(known, isCommand) {
+		needsRow := command != "test" && !strings.HasPrefix(command, "bench-") // The next test covers make test.
+		if needsRow && !slices.ContainsFunc(known, isCommand) {
 			t.Errorf("%s needs the row %q in hack/test-rows.txt.", promised[0], command)
 			continue
 		}
@@ -75,6 +76,21 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 			isPromisedOrUntagged := slices.Contains(promised, file) || !hasBuildTag(t, file)
 			assert.True(t, isPromisedOrUntagged, "make %s runs %s, whose path says otherwise.", command, file)
 		}
+	}
+}
+
+func TestTheRowsOfCIRunEachFileOfMakeTestOnce(t *testing.T) {
+	runs := map[string]int{}
+	for _, command := range []string{"test-quick", "test-slow SLOW_ONLY=ci"} {
+		require.Contains(t, rows(t, "ci"), command)
+		for _, file := range filesOf(t, command) {
+			runs[file]++
+		}
+	}
+	files := filesOf(t, "test")
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		assert.Equal(t, 1, runs[file], "The CI gate must run %s once. Check the file's build tag.", file)
 	}
 }
 
@@ -163,7 +179,7 @@ func TestTheRowsRunAtMostTwoClustersAndTimedPackagesLast(t *testing.T) {
 // Some targets and parts only run more cases of the test functions that other rows run too.
 func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 	var needed []string
-	coveredByOtherRows := []string{"test-all", "test-go", "test-programs", "test-unit"}
+	coveredByOtherRows := []string{"test", "test-all", "test-go", "test-programs", "test-unit"}
 	for _, match := range regexp.MustCompile(`(?m)^  (test\S*)`).FindAllStringSubmatch(printed(t, "make", "help"), -1) {
 		if !slices.Contains(coveredByOtherRows, match[1]) {
 			needed = append(needed, match[1])
@@ -178,7 +194,7 @@ func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 			needed = append(needed, variable+"="+value)
 		}
 	}
-	words := strings.Fields(printed(t, "hack/test-rows.sh"))
+	words := strings.Fields(strings.Join(rows(t), " "))
 	for _, word := range needed {
 		assert.True(t, slices.Contains(words, word), "Add a row with %s to hack/test-rows.txt.", word)
 	}
@@ -193,10 +209,32 @@ func TestTheRowsSetOnlyDocumentedVariables(t *testing.T) {
 	}
 }
 
+func TestTheRowsHaveUniqueNamesAndADescription(t *testing.T) {
+	names := slices.Sorted(slices.Values(rowNames(t)))
+	assert.Equal(t, slices.Compact(slices.Clone(names)), names, "Two rows of hack/test-rows.txt have the same name.")
+	described := printed(t, "sed", "-nE", `s/^\| ([a-z0-9-]+) \| [0-9]+ \|.*/\1/p`, "test/README.md")
+	assert.ElementsMatch(t, rowNames(t, "release", "weekly", "local"), strings.Fields(described),
+		"The table in test/README.md needs one line for each row outside the CI gate.")
+}
+
 // rows returns the arguments of make for the rows of some places, or for all rows.
 func rows(t *testing.T, places ...string) []string {
 	t.Helper()
-	return strings.Split(strings.TrimSpace(printed(t, "hack/test-rows.sh", places...)), "\n")
+	var commands []string
+	for line := range strings.Lines(printed(t, "hack/test-rows.sh", places...)) {
+		commands = append(commands, strings.Join(strings.Fields(line)[1:], " "))
+	}
+	return commands
+}
+
+// rowNames returns the names of the rows of some places, or of all rows.
+func rowNames(t *testing.T, places ...string) []string {
+	t.Helper()
+	var names []string
+	for line := range strings.Lines(printed(t, "hack/test-rows.sh", places...)) {
+		names = append(names, strings.Fields(line)[0])
+	}
+	return names
 }
 
 // plainEnvironment has Go's settings, but no variable of the make that has started this test, such as PACKAGES.
