@@ -1710,8 +1710,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: 'Peering lists gateway peerings that all pods of the service
-          form. It enables REST management and, unless the DataPowerMonitor says otherwise,
-          the monitoring of peerings. Default: none.'
+          form. It enables REST management, and the operator monitors these peerings
+          whatever the DataPowerMonitor says. Default: none.'
         displayName: Peering
         path: peering
       - description: 'Domain of the peering: "default" or one of spec.domains.'

@@ -63,15 +63,14 @@ need-slow: ## Install the Debian packages of test-slow; needs root
 .PHONY: slow-programs
 slow-programs: test-programs need-slow
 
+# With SLOW_FOLLOWS=1, as in the CI gate, the packages that the slow row ci runs anyway are only compiled.
+TEST_PACKAGES = ./test/journeys $(UNIT_PACKAGES)
+NOT_IN_SLOW   = $(filter-out $(CI_PACKAGES),$(call expanded,$(TEST_PACKAGES),integration))
+
 .PHONY: test
 test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
-	$(call run_tests,-tags=integration,$(call expanded_if_narrowed,./test/journeys $(UNIT_PACKAGES),integration))
-
-# The first command compiles the packages that are left out, because make test must also work without the tag slow.
-.PHONY: test-quick
-test-quick: core-programs ## For the CI gate: make test without the packages that test-slow SLOW_ONLY=ci runs
-	$(GO) list -export -test -tags=integration $(CI_PACKAGES) >/dev/null
-	$(call run_tests,-tags=integration,$(filter-out $(CI_PACKAGES),$(call expanded,./test/journeys $(UNIT_PACKAGES),integration)))
+	$(if $(SLOW_FOLLOWS),$(GO) list -export -test -tags=integration $(CI_PACKAGES) >/dev/null)
+	$(call run_tests,-tags=integration,$(if $(SLOW_FOLLOWS),$(NOT_IN_SLOW),$(call expanded_if_narrowed,$(TEST_PACKAGES),integration)))
 
 .PHONY: test-unit
 test-unit: _test-runner ## Run the part of make test that needs no cluster

@@ -59,7 +59,8 @@ func isInLinkedGuide(texts map[string]string, text, file string) bool {
 func documents(t *testing.T) (paths []string) {
 	t.Helper()
 	for _, pattern := range []string{
-		"*.md", "docs/*.md", "docs/*/*.md", "config/*/*.md", "helm-charts/*/*.md", "test/*/*.md", "test/*/*/*.md", "tools/*/*.md",
+		"*.md", "docs/*.md", "docs/*/*.md", "config/*/*.md", "helm-charts/*/*.md", "hack/*.md",
+		"test/*.md", "test/*/*.md", "test/*/*/*.md", "tools/*.md", "tools/*/*.md",
 	} {
 		found, err := filepath.Glob(filepath.Join(root, pattern))
 		require.NoError(t, err)
@@ -73,7 +74,9 @@ var repositoryPath = regexp.MustCompile(
 	"`((?:api|cmd|config|docs|hack|helm-charts|helm-operator|internal|sidecar|test|tools|webhooks)/[\\w*./-]*)`")
 
 func TestPathsThatContributorsAreSentToExist(t *testing.T) {
-	for _, name := range []string{"CONTRIBUTING.md", "docs/maintainers/architecture.md"} {
+	for _, name := range []string{
+		"CONTRIBUTING.md", "docs/maintainers/architecture.md", "docs/maintainers/common-changes.md", "test/WRITING.md",
+	} {
 		named := repositoryPath.FindAllStringSubmatch(read(t, filepath.Join(root, name)), -1)
 		require.NotEmpty(t, named, name)
 		for _, path := range named {

@@ -7629,7 +7629,7 @@ spec:
               peering:
                 description: |-
                   Peering lists gateway peerings that all pods of the service form.
-                  It enables REST management and, unless the DataPowerMonitor says otherwise, the monitoring of peerings.
+                  It enables REST management, and the operator monitors these peerings whatever the DataPowerMonitor says.
                   Default: none.
                 items:
                   description: Peering is a gateway peering whose members are all

@@ -81,7 +81,7 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 
 func TestTheRowsOfCIRunEachFileOfMakeTestOnce(t *testing.T) {
 	runs := map[string]int{}
-	for _, command := range []string{"test-quick", "test-slow SLOW_ONLY=ci"} {
+	for _, command := range []string{"test SLOW_FOLLOWS=1", "test-slow SLOW_ONLY=ci"} {
 		require.Contains(t, rows(t, "ci"), command)
 		for _, file := range filesOf(t, command) {
 			runs[file]++
