@@ -27,7 +27,7 @@ func TestDefaultsAreMergedAsByHelmAndNoRenderChangesThem(t *testing.T) {
 			values := map[string]any{key: given}
 			ofHelm, err := helmTemplate(t, path, values)
 			require.NoError(t, err)
-			want, err := render.Parse(ofHelm.Manifest)
+			want, err := render.Parse(ofHelm)
 			require.NoError(t, err)
 			require.Len(t, want, 1)
 			got, err := chart.Render(request(values))

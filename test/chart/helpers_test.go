@@ -15,7 +15,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aymanbagabas/go-udiff"
+	"github.com/rogpeppe/go-internal/diff"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"helm.sh/helm/v3/pkg/chart"
@@ -238,6 +238,6 @@ func golden(t testing.TB, name, text string) {
 	}
 	want, err := os.ReadFile(path)
 	require.NoError(t, err, "run the test with -update to make it")
-	difference := udiff.Unified(path, "now", string(want), text)
+	difference := string(diff.Diff(path, want, "now", []byte(text)))
 	require.Empty(t, difference, "run the test with -update and read the difference")
 }

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aymanbagabas/go-udiff"
+	"github.com/rogpeppe/go-internal/diff"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
@@ -36,7 +36,7 @@ func requireApplied(e *env.Env, manifests, preview string) {
 			}
 		}
 		got := normalize(e, documents(applied...))
-		difference := udiff.Unified("preview", "applied", want, got)
+		difference := string(diff.Diff("preview", []byte(want), "applied", []byte(got)))
 		if difference != "" {
 			return fmt.Errorf("the preview (-) differs from the applied objects (+):\n%s", difference)
 		}

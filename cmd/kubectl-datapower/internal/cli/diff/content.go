@@ -9,7 +9,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/aymanbagabas/go-udiff"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/archive"
@@ -25,7 +24,7 @@ func Content(from, to string, before, after map[string][]byte) string {
 		if bytes.Equal(before[name], after[name]) {
 			continue
 		}
-		text := udiff.Unified(from+"/"+name, to+"/"+name, readable(name, before[name]), readable(name, after[name]))
+		text := Texts(from+"/"+name, to+"/"+name, readable(name, before[name]), readable(name, after[name]))
 		if text == "" {
 			text = fmt.Sprintf("%s/%s differs in binary data, encoding or secret values.\n", to, name)
 		}

@@ -6,8 +6,9 @@ package diff
 import (
 	"fmt"
 	"maps"
+	"strings"
 
-	"github.com/aymanbagabas/go-udiff"
+	"github.com/rogpeppe/go-internal/diff"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
@@ -29,7 +30,14 @@ func Objects(name string, before, after *unstructured.Unstructured) (string, err
 		}
 		texts[i] = string(data)
 	}
-	return udiff.Unified("live/"+name, "rendered/"+name, texts[0], texts[1]), nil
+	return Texts("live/"+name, "rendered/"+name, texts[0], texts[1]), nil
+}
+
+// Texts returns the unified diff of two texts, "" for no difference.
+func Texts(from, to, before, after string) string {
+	unified := diff.Diff(from, []byte(before), to, []byte(after))
+	_, withoutCommand, _ := strings.Cut(string(unified), "\n") // The first line repeats the two names.
+	return withoutCommand
 }
 
 // Plain removes the fields that the API server sets, and the owner labels and reference of the operator. It hides

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aymanbagabas/go-udiff"
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/diff"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice"
 	"github.com/datapower-operator/datapower-operator/helm-operator/reconciler/references"
@@ -307,7 +307,7 @@ func diffSpecs(live, after v1beta3.DataPowerServiceSpec, title string) (string, 
 		}
 		texts[i] = string(data)
 	}
-	return udiff.Unified("live", title, texts[0], texts[1]), nil
+	return diff.Texts("live", title, texts[0], texts[1]), nil
 }
 
 // withoutHeaderValues returns a copy of a spec without the values of the requests' headers, which may be credentials.
