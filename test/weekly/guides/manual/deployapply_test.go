@@ -6,6 +6,7 @@ package manual_test
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -132,4 +133,27 @@ func TestADeploymentWaitsForASoakButNotForAPerson(t *testing.T) {
 
 	env.EditFile(t, service, "autoPromote: false", "soakSeconds: 70")
 	assert.Contains(t, f.run(editScript+"shop/deploy.sh --timeout=65s"), "soaking shop-1 until")
+}
+
+func TestAHandWrittenFolderThatWasAppliedOnTheServerLosesARemovedField(t *testing.T) {
+	t.Parallel()
+	r := newReader(shared.In(t, "pipeline-by-hand"))
+	const kustomization = `{resources: [service.yaml], labels: [{pairs: {datapower.ibm.com/import: own}}],
+		configMapGenerator: [{name: notes, literals: [a=first]}]}`
+	require.NoError(t, os.WriteFile(filepath.Join(r.folder, "kustomization.yaml"),
+		[]byte(strings.ReplaceAll(kustomization, "\t", " ")), 0o600))
+	write := func(spec ...string) {
+		service := env.Service("gw", append(spec, "replicas: 0")...)
+		require.NoError(t, os.WriteFile(filepath.Join(r.folder, "service.yaml"), []byte(service), 0o600))
+	}
+	write("env: [{name: REMOVED, value: a}]")
+	r.run("kubectl apply --server-side -k .; sed -i s/first/second/ kustomization.yaml")
+	write()
+
+	const deploy = "kubectl datapower deploy --strict=false"
+	r.run(advisedCommands(r.refusal(deploy))[0])
+	commands := advisedCommands(r.refusal(deploy))
+	require.Len(t, commands, 1)
+	assert.Regexp(t, `configmap "notes-\w+" deleted`, r.run(commands[0]))
+	assert.Empty(t, r.Field("dp/gw", ".spec.env"))
 }

@@ -34,6 +34,7 @@ func TestAnOlderCommitDoesNotReplaceANewerRelease(t *testing.T) {
 	r.run("echo '// Not committed.' >>shallow/shop/domains/shop/scripts/hello.js")
 	assert.Contains(t, r.refusal("shallow/shop/deploy.sh"), "is older")
 	assert.Contains(t, r.refusal("ALLOW_OLDER=yes full/shop/deploy.sh"), "set it to true or false")
+	assert.Contains(t, r.refusal("GIT_TEST_ASSUME_DIFFERENT_OWNER=1 full/shop/deploy.sh"), "safe.directory")
 	assert.Equal(t, before, generation())
 
 	t.Log("The printed command goes back.")
@@ -78,4 +79,22 @@ func TestAServiceTakesOnlyItsOwnRepository(t *testing.T) {
 	r.run(commands[0])
 	assert.Contains(t, r.refusal("first/shop/deploy.sh"), "takes the repository team/second, not moved/first")
 	r.run("second/shop/deploy.sh")
+}
+
+func TestASuccessDoesNotTakeBackWhatWasRecordedDuringItsRollout(t *testing.T) {
+	t.Parallel()
+	r := newReader(shared.In(t, "pipeline-overtaken"))
+	r.run(withoutGateways + withOtherKinds + "git init -q\n" + commitOn(1))
+	const deployProd = deployShop + " overlays/prod"
+	printed, err := r.deployWith(deployProd, at(stepWait, func() { // A Secret does not raise the generation.
+		r.run("sed -i s/hush-hush/more-hush/ overlays/prod/kustomization.yaml; " + commitAll + "; " + deployProd)
+	}))
+	require.Error(t, err)
+	assert.Contains(t, printed, "another change has replaced")
+	assert.Equal(t, strings.TrimSpace(r.run("git rev-parse HEAD")), r.Field(shopRecord, ".data.commit"))
+
+	r.mustDeployWith(deployProd, at(stepWait, func() {
+		r.Patch(shopRecord, `{"data": {"script": "other/deploy.sh", "commit": null}}`)
+	}))
+	assert.Equal(t, "other/deploy.sh", r.Field(shopRecord, "{.data.script}{.data.commit}"))
 }

@@ -85,6 +85,13 @@ func MethodOf(live *unstructured.Unstructured, ofService *Method) Method {
 	return Method{OwnedFields, updater}
 }
 
+// NeedsServerSide reports whether only a server-side apply can remove the fields that kubectl has set. A plain apply
+// needs the annotation last-applied-configuration for that. live may be nil.
+func NeedsServerSide(live *unstructured.Unstructured) bool {
+	isByKubectl := MethodOf(live, nil) == Method{ServerSide, serverSideManager}
+	return isByKubectl && live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] == ""
+}
+
 // hasReturnedToClientSide reports whether a plain kubectl apply has followed kubectl's last server-side apply. The
 // server-side manager then still owns each field whose value has not changed since.
 func hasReturnedToClientSide(live *unstructured.Unstructured, applier string) bool {

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/cli-runtime/pkg/resource"
@@ -19,7 +18,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/kubectl/pkg/cmd/apply"
 	cmdutil "k8s.io/kubectl/pkg/cmd/util"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
@@ -72,14 +70,9 @@ func (t target) isApplied(ctx context.Context) (bool, error) {
 }
 
 func (t target) staysUnchanged(ctx context.Context, dryRun *apply.ApplyOptions, o object) (bool, error) {
-	before := &unstructured.Unstructured{}
-	before.SetGroupVersionKind(o.GroupVersionKind())
-	err := t.Objects.Get(ctx, client.ObjectKeyFromObject(o), before)
-	if apierrors.IsNotFound(err) {
-		return false, nil
-	}
-	if err != nil {
-		return false, fmt.Errorf("read %s %s: %w", o.GetKind(), o.GetName(), err)
+	before, err := t.readLive(ctx, o)
+	if before == nil {
+		return false, err
 	}
 	after, err := t.send(dryRun, o)
 	if err != nil {

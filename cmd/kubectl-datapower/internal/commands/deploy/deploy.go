@@ -6,8 +6,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"runtime/debug"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/rollout"
@@ -31,8 +34,9 @@ type deployment struct {
 	// plan sets these fields.
 	target target
 	record record
-	// isOlder is true for an older commit that passes only because it changes no object.
-	isOlder bool
+	// onlyWatches is true for an older commit that passes because it changes no object. Such a run writes nothing
+	// but the deletions.
+	onlyWatches bool
 
 	// apply sets these fields. outdated has the older versions of the folder's ConfigMaps.
 	generation int64
@@ -40,6 +44,7 @@ type deployment struct {
 }
 
 func (d *deployment) run(ctx context.Context) error {
+	collectLessOften()
 	steps := []struct {
 		name string
 		run  func(context.Context) error
@@ -57,11 +62,23 @@ func (d *deployment) run(ctx context.Context) error {
 	return nil
 }
 
+// collectLessOften saves about a fifth of the CPU time. Near the soft limit, Go collects garbage as often as needed.
+func collectLessOften() {
+	const percent, softLimit = 400, 512 << 20
+	if os.Getenv("GOGC")+os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetGCPercent(percent)
+		debug.SetMemoryLimit(softLimit)
+	}
+}
+
 func (d *deployment) lint(ctx context.Context) (err error) {
 	if !manifest.IsKustomization(d.folder) {
 		return fmt.Errorf("%s has no kustomization.yaml: name the folder of the project or of an overlay", d.folder)
 	}
-	d.checkout = readCheckout(ctx, d.folder)
+	d.checkout, err = readCheckout(ctx, d.folder)
+	if err != nil {
+		return err
+	}
 	d.built, err = lint.Folder(d.Options, d.folder, d.isStrict)
 	if err != nil {
 		return err
@@ -83,8 +100,15 @@ func (d *deployment) plan(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := d.checkOwner(ctx); err != nil {
+	service, err := d.target.readLive(ctx, d.target.service)
+	if err != nil {
 		return err
+	}
+	if err := d.checkOwner(ctx, service != nil); err != nil {
+		return err
+	}
+	if !d.isServerSide && dryrun.NeedsServerSide(service) {
+		return d.methodRefusal()
 	}
 	if err := d.checkOrder(ctx); err != nil {
 		return err
@@ -117,7 +141,7 @@ func (d *deployment) apply(ctx context.Context) error {
 		return err
 	}
 	d.outdated = olderVersions(live, d.target.objects)
-	if d.isOlder { // An apply could only take back a deployment that has begun since the check.
+	if d.onlyWatches { // An apply could only take back a deployment that has begun since the check.
 		fmt.Fprintln(d.Out, "The cluster already has the objects of this older commit.")
 		return nil
 	}
@@ -141,6 +165,10 @@ func (d *deployment) wait(ctx context.Context) error {
 	if err != nil || service.Generation == d.generation {
 		return err
 	}
+	return d.checkNotReplaced(ctx)
+}
+
+func (d *deployment) checkNotReplaced(ctx context.Context) error {
 	isApplied, err := d.target.isApplied(ctx)
 	if err != nil || isApplied {
 		return err

@@ -13,6 +13,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 )
 
 const (
@@ -23,9 +26,8 @@ const (
 // checkout is what Git knows about the deployed folder.
 type checkout struct {
 	folder string
-	// commit is empty without Git, and failure then has the reason.
-	commit  string
-	failure error
+	// commit is empty without Git.
+	commit string
 	// time is the committer's time.
 	time    time.Time
 	isDirty bool
@@ -35,24 +37,54 @@ type checkout struct {
 // repository identifies a repository in any of its clones. An unknown value is empty.
 type repository struct{ firstCommit, origin string }
 
-func readCheckout(ctx context.Context, folder string) checkout {
+// readCheckout fails if Git cannot read an existing repository, because the guards would otherwise be left out.
+func readCheckout(ctx context.Context, folder string) (checkout, error) {
 	c := checkout{folder: folder}
-	head, err := git(ctx, folder, "rev-list", "--max-count=1", "--timestamp", "HEAD", "--")
-	if err != nil {
-		c.failure = err
-		return c
+	if !isInRepository(folder) {
+		return c, nil
 	}
-	timestamp, commit, _ := strings.Cut(head, " ")
-	seconds, _ := strconv.ParseInt(timestamp, 10, 64) // Git prints a number.
+	commit, err := git(ctx, folder, "rev-list", "--max-count=1", "--ignore-missing", "HEAD", "--")
+	if err != nil && !errors.Is(err, exec.ErrNotFound) {
+		return c, fmt.Errorf("%w, because Git cannot read the repository of %s: %w", ErrRefused, folder, err)
+	}
+	if commit == "" { // Git is not installed, or the repository has no commit yet.
+		return c, nil
+	}
 	c.commit = commit
-	c.time = time.Unix(seconds, 0)
+	c.time = c.timeOf(ctx, commit)
 
 	address, _ := git(ctx, folder, "remote", "get-url", "origin") // A repository need not have this remote.
 	c.origin = pathOfRemote(address)
 	if isShallow, _ := git(ctx, folder, "rev-parse", "--is-shallow-repository"); isShallow == "false" {
 		c.firstCommit, _ = git(ctx, folder, "rev-list", "--first-parent", "--max-parents=0", "HEAD", "--")
 	}
-	return c
+	return c, nil
+}
+
+// isInRepository does not ask Git, because Git fails in the same way for a repository that it cannot read.
+func isInRepository(folder string) bool {
+	for folder = manifest.RealPath(folder); ; folder = filepath.Dir(folder) {
+		if _, err := os.Lstat(filepath.Join(folder, ".git")); err == nil {
+			return true
+		}
+		if filepath.Dir(folder) == folder {
+			return os.Getenv("GIT_DIR") != ""
+		}
+	}
+}
+
+// timeOf returns the committer's time of a commit, or zero if the clone lacks that commit.
+func (c checkout) timeOf(ctx context.Context, commit string) time.Time {
+	if !commitID.MatchString(commit) {
+		return time.Time{}
+	}
+	line, _ := git(ctx, c.folder, "rev-list", "--max-count=1", "--timestamp", commit, "--")
+	timestamp, _, _ := strings.Cut(line, " ")
+	seconds, err := strconv.ParseInt(timestamp, 10, 64)
+	if err != nil {
+		return time.Time{}
+	}
+	return time.Unix(seconds, 0)
 }
 
 // describe returns the commit as the record and the last line show it.
@@ -87,11 +119,7 @@ var commitID = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
 
 // has reports whether the clone has a commit.
 func (c checkout) has(ctx context.Context, commit string) bool {
-	if !commitID.MatchString(commit) {
-		return false
-	}
-	_, err := git(ctx, c.folder, "cat-file", "-e", commit+"^{commit}")
-	return err == nil
+	return c.commit != "" && !c.timeOf(ctx, commit).IsZero()
 }
 
 // ancestry is how the checkout's commit is related to another one.
@@ -157,8 +185,7 @@ func git(ctx context.Context, folder string, arguments ...string) (string, error
 	command.Env = append(os.Environ(), "GIT_OPTIONAL_LOCKS=0", "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=")
 	output, err := command.Output()
 	if exit, hasRun := errors.AsType[*exec.ExitError](err); hasRun {
-		reason, _, _ := strings.Cut(string(exit.Stderr), "\n")
-		return "", fmt.Errorf("git: %s", strings.TrimPrefix(reason, "fatal: "))
+		return "", errors.New(cli.Printable(strings.TrimSpace(string(exit.Stderr))))
 	}
 	return strings.TrimSuffix(string(output), "\n"), err
 }

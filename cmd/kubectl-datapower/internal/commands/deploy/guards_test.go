@@ -65,6 +65,7 @@ func TestTheOrderOfACommit(t *testing.T) {
 	failed := record{}.deployed(first).started(third)
 	dirty := record{}.deployed(checkout{commit: monday, isDirty: true}).started(third)
 	future := record{}.deployed(committed(tuesday, -100))
+	forged := record{}.with(map[string]string{keyCommit: "--all"})
 	byScript := map[string]string{keyCommit: monday}
 	for name, c := range map[string]struct {
 		record
@@ -86,9 +87,9 @@ func TestTheOrderOfACommit(t *testing.T) {
 		"after a deployment without Git":  {released.deployed(checkout{}), first, ancestor, older},
 		"after a script has gone back":    {record{}.deployed(third).with(byScript), second, unrelated, unordered},
 		"an ancestor of a script's value": {record{}.with(byScript), second, ancestor, older},
-		"a value that is no commit":       {record{}.with(map[string]string{keyCommit: "--all"}), first, unrelated, notOlder},
+		"a value that is no commit":       {forged, first, unrelated, notOlder},
 	} {
-		assert.Equal(t, c.want, c.orderOf(c.checkout, c.ancestry), name)
+		assert.Equal(t, c.want, c.orderOf(c.checkout, c.newest(), c.ancestry), name)
 	}
 }
 

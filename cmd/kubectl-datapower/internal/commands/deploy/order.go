@@ -6,8 +6,6 @@ import (
 	"context"
 	"fmt"
 	"time"
-
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 )
 
 // This file decides whether a commit may replace the deployed one.
@@ -46,10 +44,9 @@ const (
 	unordered
 )
 
-// orderOf places a commit, given its ancestry in relation to [record.newest]. Ancestry comes first, because a clock can
-// be slow. The time decides after a squash merge, and in a shallow clone.
-func (r record) orderOf(c checkout, related ancestry) order {
-	newest := r.newest()
+// orderOf places a commit, given its ancestry in relation to the newest release. Ancestry comes first, because a clock
+// can be slow. The time decides after a squash merge, and in a shallow clone.
+func (r record) orderOf(c checkout, newest release, related ancestry) order {
 	isRepetition := c.commit == newest.commit || c.commit == r.lastSuccess()
 	switch {
 	case newest.commit == "", isRepetition, related == descendant:
@@ -66,20 +63,22 @@ func (r record) orderOf(c checkout, related ancestry) order {
 
 func (d *deployment) checkOrder(ctx context.Context) (err error) {
 	if d.checkout.commit == "" {
-		fmt.Fprintf(d.Out, "Not checked: the repository and the age of the commit (%s)\n",
-			cli.OneLine(d.checkout.failure.Error()))
+		fmt.Fprintln(d.Out, "Not checked: the repository and the age of the commit, because Git reports no commit")
 		return nil
 	}
 	newest := d.record.newest()
-	switch d.record.orderOf(d.checkout, d.checkout.ancestryOf(ctx, newest.commit)) {
+	if newest.time.IsZero() { // A script has recorded only the commit.
+		newest.time = d.checkout.timeOf(ctx, newest.commit)
+	}
+	switch d.record.orderOf(d.checkout, newest, d.checkout.ancestryOf(ctx, newest.commit)) {
 	case unordered:
 		fmt.Fprintf(d.Out, "Not checked: the age of the commit, because Git cannot compare it with %s\n", newest.commit)
 	case older:
 		if d.allowsOlder {
 			return nil
 		}
-		d.isOlder, err = d.target.isApplied(ctx)
-		if err == nil && !d.isOlder {
+		d.onlyWatches, err = d.target.isApplied(ctx)
+		if err == nil && !d.onlyWatches {
 			return d.olderRefusal(newest)
 		}
 	case notOlder:

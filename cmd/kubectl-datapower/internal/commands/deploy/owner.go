@@ -4,13 +4,12 @@ package deploy
 
 import (
 	"context"
-
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"fmt"
 )
 
 // This file decides whether a service may be deployed from a folder.
 
-// conflict is the widest difference between a deployment and the record.
+// conflict is the widest difference between a deployment and the record. Each constant is wider than those above it.
 type conflict int
 
 const (
@@ -23,9 +22,8 @@ const (
 // conflictWith compares a deployment with a record that has a folder. hasLastSuccess says whether the clone has the
 // recorded commit.
 func (r record) conflictWith(p project, own repository, hasLastSuccess bool) conflict {
-	recorded := repository{r.data[keyFirstCommit], r.data[keyOrigin]}
 	switch {
-	case !hasLastSuccess && own.isOtherThan(recorded):
+	case !hasLastSuccess && own.isOtherThan(r.repository()):
 		return otherRepository
 	case differ(r.data[keyScript], p.scriptInGit):
 		return otherProject
@@ -38,29 +36,32 @@ func (r record) conflictWith(p project, own repository, hasLastSuccess bool) con
 // isOtherThan is false if one value matches, because a repository can move, and its history can be rewritten.
 func (r repository) isOtherThan(other repository) bool {
 	oneDiffers := differ(r.firstCommit, other.firstCommit) || differ(r.origin, other.origin)
-	oneMatches := match(r.firstCommit, other.firstCommit) || match(r.origin, other.origin)
-	return oneDiffers && !oneMatches
+	return oneDiffers && !r.matches(other)
+}
+
+func (r repository) matches(other repository) bool {
+	return match(r.firstCommit, other.firstCommit) || match(r.origin, other.origin)
 }
 
 // differ and match are both false if a value is unknown.
 func differ(a, b string) bool { return a != "" && b != "" && a != b }
 func match(a, b string) bool  { return a != "" && a == b }
 
-func (d *deployment) checkOwner(ctx context.Context) error {
+func (d *deployment) checkOwner(ctx context.Context, serviceExists bool) error {
 	if d.record.data[keyFolder] == "" {
-		_, err := d.target.ReadService(ctx, d.target.key.Name)
-		switch {
-		case apierrors.IsNotFound(err):
-			return nil
-		case err != nil:
-			return err
+		if serviceExists {
+			return d.unrecordedRefusal()
 		}
-		return d.unrecordedRefusal()
-	}
-	hasLastSuccess := d.checkout.has(ctx, d.record.lastSuccess())
-	found := d.record.conflictWith(d.project, d.checkout.repository, hasLastSuccess)
-	if found == noConflict {
 		return nil
 	}
-	return d.conflictRefusal(ctx, found)
+	hasLastSuccess := d.checkout.has(ctx, d.record.lastSuccess())
+	if found := d.record.conflictWith(d.project, d.checkout.repository, hasLastSuccess); found != noConflict {
+		return d.conflictRefusal(ctx, found)
+	}
+	isRecognized := hasLastSuccess || d.checkout.matches(d.record.repository())
+	hasCommits := d.checkout.commit != "" && commitID.MatchString(d.record.lastSuccess())
+	if hasCommits && !isRecognized {
+		fmt.Fprintln(d.Out, "Not checked: the repository, because this clone and the record have no value to compare")
+	}
+	return nil
 }

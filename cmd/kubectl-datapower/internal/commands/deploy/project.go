@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/domainfiles"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
@@ -45,7 +47,7 @@ func findProject(ctx context.Context, r request, built []manifest.Object) (proje
 	p.folder = filepath.ToSlash(relativePath(p.home(), r.folder))
 
 	labelOfScript := labelOf(p.home())
-	p.label = cmp.Or(labelOfScript, labelOf(p.service.Home()))
+	p.label = cmp.Or(labelOfScript, labelOf(p.service.Home()), onlyLabelIn(built))
 	isOfProject := func(object manifest.Object) bool {
 		return isConfigMap(object.Unstructured) && object.GetLabels()[domainfiles.Label] == p.label
 	}
@@ -64,6 +66,20 @@ func labelOf(folder string) string {
 		return ""
 	}
 	return layer.GeneratorOptions.Labels[domainfiles.Label]
+}
+
+// onlyLabelIn returns the project label of the built ConfigMaps, unless they belong to several projects.
+func onlyLabelIn(built []manifest.Object) string {
+	labels := sets.New[string]()
+	for _, object := range built {
+		if label := object.GetLabels()[domainfiles.Label]; label != "" && isConfigMap(object.Unstructured) {
+			labels.Insert(label)
+		}
+	}
+	if labels.Len() != 1 {
+		return ""
+	}
+	return sets.List(labels)[0]
 }
 
 // relativePath returns the path from one folder to another, without symbolic links.

@@ -19,6 +19,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/domainfiles"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 )
 
@@ -41,6 +42,10 @@ func olderVersions(live configMaps, built []object) []string {
 
 // prune deletes the older versions of the folder's ConfigMaps, unless a service names them.
 func (d *deployment) prune(ctx context.Context) error {
+	if d.target.label == "" {
+		fmt.Fprintf(d.Out, "Old ConfigMaps stay, because the project's ConfigMaps share no label %s.\n",
+			domainfiles.Label)
+	}
 	if len(d.outdated) == 0 {
 		return nil
 	}

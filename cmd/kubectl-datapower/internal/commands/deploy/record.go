@@ -49,6 +49,8 @@ type record struct {
 // lastSuccess returns the commit of the last success, without the mark of edits.
 func (r record) lastSuccess() string { return strings.TrimSuffix(r.data[keyCommit], dirtySuffix) }
 
+func (r record) repository() repository { return repository{r.data[keyFirstCommit], r.data[keyOrigin]} }
+
 // entriesAtStart returns what to record before the apply.
 func (r record) entriesAtStart(p project, c checkout, now time.Time) map[string]string {
 	entries := map[string]string{keyFolder: p.folder}
@@ -97,48 +99,46 @@ func (t target) readRecord(ctx context.Context) (record, error) {
 	return record{stored.Data, stored.ResourceVersion}, nil
 }
 
-// recordStart fails if the record has changed since the guards have read it.
 func (d *deployment) recordStart(ctx context.Context) error {
-	err := d.writeRecord(ctx, d.record.entriesAtStart(d.project, d.checkout, d.Clock.Now()), d.record.version)
-	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("%w, because another deployment of %s has begun: deploy again when it has ended",
-			ErrRefused, d.target.key)
-	}
-	return err
+	return d.writeRecord(ctx, d.record.entriesAtStart(d.project, d.checkout, d.Clock.Now()))
 }
 
-func (d *deployment) recordSuccess(ctx context.Context) (err error) {
-	if d.isOlder {
-		fmt.Fprintln(d.Out, "The record keeps the newer commit.")
-		return nil
-	}
-	d.record, err = d.target.readRecord(ctx) // A person may have assigned other values during the rollout.
+// recordSuccess leaves the record alone if a later deployment or a person has changed it during the rollout.
+func (d *deployment) recordSuccess(ctx context.Context) error {
+	current, err := d.target.readRecord(ctx)
 	if err != nil {
 		return err
 	}
-	entries := d.record.entriesAtSuccess(d.project, d.checkout)
-	if d.record.data[keyFolder] == "" {
-		entries[keyFolder] = d.project.folder
+	if !d.onlyWatches && maps.Equal(current.data, d.record.data) {
+		d.record = current
+		return d.writeRecord(ctx, current.entriesAtSuccess(d.project, d.checkout))
 	}
-	return d.writeRecord(ctx, entries, "")
+	if err := d.checkNotReplaced(ctx); err != nil {
+		return err
+	}
+	fmt.Fprintln(d.Out, "The record stays as it is, because it describes a newer deployment.")
+	return nil
 }
 
-// writeRecord adds entries to the record. With a version, it fails unless the record still has that version. The field
+// writeRecord adds entries to the record, unless the record has changed since the command has read it. The field
 // managers are those of the kubectl commands with which people write the record.
-func (d *deployment) writeRecord(ctx context.Context, entries map[string]string, version string) error {
+func (d *deployment) writeRecord(ctx context.Context, entries map[string]string) (err error) {
 	stored := d.target.recordObject()
-	var err error
 	if d.record.version == "" {
 		stored.Data = entries
 		err = d.target.Objects.Create(ctx, stored, client.FieldOwner("kubectl-create"))
 	} else {
-		change := corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{ResourceVersion: version}, Data: entries}
+		change := corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{ResourceVersion: d.record.version}, Data: entries}
 		patch, _ := json.Marshal(change) // Strings can always be encoded.
 		err = d.target.Objects.Patch(ctx, stored, client.RawPatch(types.MergePatchType, patch),
 			client.FieldOwner("kubectl-patch"))
 	}
+	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
+		return fmt.Errorf("another deployment of %s has begun: deploy again when it has ended", d.target.key)
+	}
 	if err != nil {
 		return fmt.Errorf("write ConfigMap %s: %w", stored.Name, err)
 	}
+	d.record = record{stored.Data, stored.ResourceVersion}
 	return nil
 }

@@ -34,6 +34,13 @@ func (d *deployment) blockedRefusal() error {
 		ErrRefused, apply, d.kubectl("datapower", "status", d.target.key.Name))
 }
 
+func (d *deployment) methodRefusal() error {
+	onServer := d.request
+	onServer.isServerSide = true
+	return fmt.Errorf("%w, because %s was applied on the server, so a plain apply would not remove any field. "+
+		"Run:\n  %s", ErrRefused, d.target.key, d.commandFor(onServer))
+}
+
 func (d *deployment) olderRefusal(newest release) error {
 	intended := d.request
 	intended.allowsOlder = true
@@ -55,9 +62,11 @@ func (d *deployment) conflictRefusal(ctx context.Context, found conflict) error 
 	var problem, otherWay string
 	switch found {
 	case otherRepository:
-		recorded := repository{d.record.data[keyFirstCommit], d.record.data[keyOrigin]}
-		problem = fmt.Sprintf("the repository %s, not %s", recorded, d.checkout.repository)
+		problem = fmt.Sprintf("the repository %s, not %s", d.record.repository(), d.checkout.repository)
 		otherWay = otherCluster
+		if d.checkout.firstCommit == "" {
+			otherWay += " If this is a shallow clone of that repository, run git fetch --unshallow, and deploy again."
+		}
 	case otherProject:
 		script := d.record.data[keyScript]
 		problem = fmt.Sprintf("the folder %s of the project with the script %s, not %s",
@@ -83,6 +92,8 @@ const otherCluster = "For another cluster or namespace, pass --context or --name
 // recordedAdvice says how to deploy the recorded folder, which is relative to a script.
 func (d *deployment) recordedAdvice(script string) string {
 	recorded := d.request
+	recorded.allowsOutage = false // The user has allowed these for another folder.
+	recorded.allowsOlder = false
 	home := manifest.RealPath(filepath.Dir(script))
 	recorded.folder = relativePath(".", filepath.Join(home, d.record.data[keyFolder]))
 	if !isFolder(recorded.folder) {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
@@ -25,6 +26,8 @@ type target struct {
 	cli.Clients
 	key     client.ObjectKey
 	objects []object
+	// service is one of the objects.
+	service object
 	// label is [project.label].
 	label        string
 	isServerSide bool
@@ -54,6 +57,9 @@ func newTarget(o cli.Options, built []manifest.Object, p project, isServerSide b
 			return target{}, fmt.Errorf("%s: %s %s: %w", file.Field("").File, file.GetKind(), file.GetName(), err)
 		}
 		t.objects = append(t.objects, placed)
+		if chart.IsService(placed.Unstructured) {
+			t.service = placed
+		}
 	}
 	return t, nil
 }
@@ -80,6 +86,19 @@ func (t target) place(file manifest.Object) (object, error) {
 	}
 	placed.SetNamespace(t.Namespace)
 	return placed, nil
+}
+
+// readLive returns nil if the cluster lacks the object.
+func (t target) readLive(ctx context.Context, o object) (*unstructured.Unstructured, error) {
+	live := &unstructured.Unstructured{}
+	live.SetGroupVersionKind(o.GroupVersionKind())
+	switch err := t.Objects.Get(ctx, client.ObjectKeyFromObject(o), live); {
+	case apierrors.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("read %s %s: %w", o.GetKind(), o.GetName(), err)
+	}
+	return live, nil
 }
 
 func isConfigMap(u *unstructured.Unstructured) bool {

@@ -58,7 +58,8 @@ func TestASoakDoesNotCountAgainstTheTimeoutOfADeployment(t *testing.T) {
 		u := verifying(t, v1beta3.RolloutGate{SoakSeconds: new(int32(600))}, datapower.ReasonSoaking)
 		o := cli.Options{IOStreams: genericiooptions.NewTestIOStreamsDiscard()}
 		c := cli.Clients{Objects: u.Cluster(), Namespace: "prod"}
-		require.ErrorIs(t, WatchDeployment(t.Context(), o, c, "gw", time.Minute), ErrTimeout, "no sidecar ends the soak")
+		err := WatchDeployment(t.Context(), o, c, "gw", time.Minute)
+		require.ErrorIs(t, err, ErrTimeout, "No sidecar ends the soak.")
 		assert.Equal(t, 11*time.Minute, time.Since(start))
 	})
 }
