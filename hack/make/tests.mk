@@ -65,11 +65,12 @@ slow-programs: test-programs need-slow
 
 # With SLOW_FOLLOWS=1, as in the CI gate, the packages that the slow row ci runs anyway are only compiled.
 TEST_PACKAGES = ./test/journeys $(UNIT_PACKAGES)
-NOT_IN_SLOW   = $(filter-out $(CI_PACKAGES),$(call expanded,$(TEST_PACKAGES),integration))
+LEFT_TO_SLOW  = $(and $(SLOW_FOLLOWS),$(filter ./...,$(PACKAGES)),$(CI_PACKAGES))
+NOT_IN_SLOW   = $(filter-out $(LEFT_TO_SLOW),$(call expanded,$(TEST_PACKAGES),integration))
 
 .PHONY: test
 test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
-	$(if $(SLOW_FOLLOWS),$(GO) list -export -test -tags=integration $(CI_PACKAGES) >/dev/null)
+	$(if $(LEFT_TO_SLOW),$(GO) list -export -test -tags=integration $(LEFT_TO_SLOW) >/dev/null)
 	$(call run_tests,-tags=integration,$(if $(SLOW_FOLLOWS),$(NOT_IN_SLOW),$(call expanded_if_narrowed,$(TEST_PACKAGES),integration)))
 
 .PHONY: test-unit

@@ -131,7 +131,8 @@ type RestManagement struct {
 	TLS *GatewayTLS `json:"tls,omitempty"`
 }
 
-// DefaultRestManagementPort is the default in the marker of [RestManagement.Port].
+// DefaultRestManagementPort is the default in the marker of [RestManagement.Port]. It must stay the firmware's own
+// default, which the chart and the checks of ports name too.
 const DefaultRestManagementPort = 5554
 
 // GatewayTLS says which certificates of the gateways are trusted.

@@ -3,6 +3,7 @@ package validation
 import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
@@ -22,7 +23,8 @@ func Monitor(monitor, old *v1beta2.DataPowerMonitor, serviceExists bool) (field.
 	spec := monitor.Spec
 	interval := spec.PeeringRecoveryCheckIntervalMs
 	hasOwnInterval := interval != nil && *interval != v1beta2.DefaultPeeringRecoveryCheckIntervalMs
-	if !isTrue(spec.MonitorGatewayPeering) && hasOwnInterval {
+	isMonitored := ptr.Deref(spec.MonitorGatewayPeering, v1beta2.DefaultMonitorGatewayPeering)
+	if !isMonitored && hasOwnInterval {
 		f.warn(specPath.Child("peeringRecoveryCheckIntervalMs"),
 			"has no effect without monitorGatewayPeering or spec.peering")
 	}
