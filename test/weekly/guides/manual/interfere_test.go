@@ -85,8 +85,8 @@ func (r reader) deployWith(commands string, i interference) (string, error) {
 	case <-isDue:
 		i.action(cmd.Process)
 		resume()
-	case <-ended:
-		r.Fatalf("The command has sent no request after %q:\n%s", i.after, env.ReadFile(r, output))
+	case err := <-ended:
+		r.Fatalf("The command ended (%v) with no request after %q:\n%s", err, i.after, env.ReadFile(r, output))
 	}
 	err := <-ended
 	return env.ReadFile(r, output), err

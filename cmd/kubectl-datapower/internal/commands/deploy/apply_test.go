@@ -76,7 +76,8 @@ func TestAFailedApplyQuotesNoObject(t *testing.T) {
 			_, _ = io.WriteString(w, body)
 		}))
 		t.Cleanup(server.Close)
-		secret := objectOf(t, "{apiVersion: v1, kind: Secret, metadata: {name: keys, namespace: prod}, data: {a: bmV3}}")
+		secret := objectOf(t, "{apiVersion: v1, kind: Secret, metadata: {name: keys}, data: {a: bmV3}}")
+		secret.SetNamespace("prod")
 		secret.mapping = &meta.RESTMapping{
 			Resource: corev1.SchemeGroupVersion.WithResource("secrets"), GroupVersionKind: secret.GroupVersionKind(),
 			Scope: meta.RESTScopeNamespace,
@@ -85,7 +86,8 @@ func TestAFailedApplyQuotesNoObject(t *testing.T) {
 		flags.KubeConfig = new(os.DevNull)
 		flags.APIServer = &server.URL
 		to := target{Clients: cli.Clients{Config: &rest.Config{Host: server.URL}}, objects: []object{secret}}
-		to.options = cli.Options{IOStreams: genericiooptions.NewTestIOStreamsDiscard(), Target: cli.Target{Flags: flags}}
+		to.options.IOStreams = genericiooptions.NewTestIOStreamsDiscard()
+		to.options.Target.Flags = flags
 
 		_, err := to.apply(nil)
 		assert.EqualError(t, err, "the API server refuses Secret prod/keys: "+want)

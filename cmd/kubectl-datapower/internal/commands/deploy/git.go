@@ -150,7 +150,8 @@ func (c checkout) ancestryOf(ctx context.Context, other string) ancestry {
 
 // pathInGit returns the path of a file in its repository. The path is empty without Git, or if Git ignores the file.
 func pathInGit(ctx context.Context, file string) string {
-	folder, name := filepath.Dir(file), filepath.Base(file)
+	folder := filepath.Dir(file)
+	name := filepath.Base(file)
 	prefix, err := git(ctx, folder, "rev-parse", "--show-prefix")
 	if err != nil {
 		return ""

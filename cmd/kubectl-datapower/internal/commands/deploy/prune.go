@@ -26,7 +26,8 @@ import (
 // olderVersions returns the live ConfigMaps whose names differ from that of a built one only in Kustomize's hash. Call
 // it before the apply, because a ConfigMap that appears later may belong to another deployment.
 func olderVersions(live configMaps, built []object) []string {
-	names, stems := sets.New[string](), sets.New[string]()
+	names := sets.New[string]()
+	stems := sets.New[string]()
 	for _, o := range built {
 		if stem, isHashed := manifest.CutHash(o.GetName()); isHashed && isConfigMap(o.Unstructured) {
 			names.Insert(o.GetName())
