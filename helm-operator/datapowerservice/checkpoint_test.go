@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -68,7 +67,7 @@ func TestACheckpointWithoutTheSealIsNotUsed(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(record.Checkpoint), "gw-rev-")
 	record.Checkpoint = []byte(strings.ReplaceAll(string(record.Checkpoint), "gw-rev-", "forged-"))
-	stored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: revision.RecordName("gw")}}
+	stored := &corev1.ConfigMap{Namespace: "prod", Name: revision.RecordName("gw")}
 	require.NoError(t, n.api.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
 	stored.BinaryData[rolloutrecord.RecordKey], err = record.Encode()
 	require.NoError(t, err)

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/helm-operator/kind"
@@ -125,7 +124,7 @@ func TestWithoutPodsOnlyVolumesHoldAService(t *testing.T) {
 		record, err := rolloutrecord.Record{Stable: new(rolloutrecord.NewRevision(template))}.Encode()
 		require.NoError(t, err)
 		n.put(&corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: revision.RecordName("gw")},
+			Namespace: "prod", Name: revision.RecordName("gw"),
 			BinaryData: map[string][]byte{rolloutrecord.RecordKey: record},
 		})
 		n.replace(0, "")
@@ -174,7 +173,7 @@ func TestTheAdviceForManyLostSecretsMakesProgress(t *testing.T) {
 
 func TestTheHashKeyReturnsFirstIfTheRecordNeedsIt(t *testing.T) {
 	n, generated := withGenerated(t, "")
-	n.put(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: revision.RecordName("gw")}})
+	n.put(&corev1.ConfigMap{Namespace: "prod", Name: revision.RecordName("gw")})
 	restored, err := n.lose("gw-a-b-password", "gw-hash-key")
 	require.ErrorIs(t, err, kind.ErrBusy)
 	assert.Equal(t, secrets{"gw-hash-key": generated["gw-hash-key"]}, restored)

@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -57,7 +56,7 @@ func (c *Cluster) CorrectRoutes(mgr manager.Manager) error {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	later := handler.TypedFuncs[string, reconcile.Request]{
 		GenericFunc: func(_ context.Context, e event.TypedGenericEvent[string], q queue) {
-			q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: e.Object}}, correctionDelay)
+			q.AddAfter(reconcile.Request{Namespace: e.Object}, correctionDelay)
 		},
 	}
 	return builder.ControllerManagedBy(mgr).Named("exposedapi-corrector").
@@ -164,7 +163,7 @@ func (c *corrector) forbidsAliases(owner oda.Key) bool {
 // keepOnly replaces the rules of a VirtualService. It fails if the VirtualService has changed since it was read.
 func (c *corrector) keepOnly(ctx context.Context, vs *unstructured.Unstructured, rules []any) error {
 	if len(rules) == 0 {
-		unchanged := client.Preconditions{UID: ptr.To(vs.GetUID()), ResourceVersion: ptr.To(vs.GetResourceVersion())}
+		unchanged := client.Preconditions{UID: new(vs.GetUID()), ResourceVersion: new(vs.GetResourceVersion())}
 		return c.cluster.client.Delete(ctx, vs, unchanged)
 	}
 	changed := vs.DeepCopy()

@@ -118,7 +118,7 @@ func heldPrimaryIsReplaced(l *lab) {
 	for ordinal := range l.pods {
 		annotate(labPodOf(ordinal), revision.PeeringsAnnotation, "default/sessions")
 	}
-	service := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "gw"}}
+	service := &v1beta3.DataPowerService{Namespace: "ns", Name: "gw"}
 	annotate(service, datapower.PauseAnnotation, "true")
 	address := l.snapshot()[0].address
 	l.kill(0)

@@ -150,7 +150,7 @@ func doubts() map[string]doubt {
 	const root = "/opt/ibm/datapower/"
 	running := func(command string, excuses ...string) doubt {
 		spec := fmt.Sprintf("initCmds: [%q]", command)
-		return doubt{part: part{spec: spec}, excuses: append(excuses, isMissing, isPlaceholder)}
+		return doubt{spec: spec, excuses: append(excuses, isMissing, isPlaceholder)}
 	}
 	repeated := func(format string) (commands string) {
 		var all strings.Builder

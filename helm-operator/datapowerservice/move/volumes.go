@@ -123,14 +123,15 @@ func mountsOf(container corev1.Container, volume string) (found []mount) {
 func describe(uses map[string]use) string {
 	var texts []string
 	for _, volume := range slices.Sorted(maps.Keys(uses)) {
-		text := uses[volume].claim + " as volume " + volume
+		var text strings.Builder
+		text.WriteString(uses[volume].claim + " as volume " + volume)
 		for _, one := range uses[volume].mounts {
-			text += " at " + one.path
+			text.WriteString(" at " + one.path)
 			if one.subPath != "" {
-				text += " with the subPath " + one.subPath
+				text.WriteString(" with the subPath " + one.subPath)
 			}
 		}
-		texts = append(texts, text)
+		texts = append(texts, text.String())
 	}
 	return cmp.Or(strings.Join(texts, " and "), "none")
 }

@@ -26,7 +26,7 @@ func TestALabelOnTheRecordFreesNoPlace(t *testing.T) {
 	require.NoError(t, v1beta3.AddToScheme(scheme))
 	holder := &v1beta3.DataPowerService{ObjectMeta: metav1.ObjectMeta{Namespace: "a", Name: "gw"}}
 	holder.Status.SiteChange = string(rolloutstate.PlaceHeld)
-	unlabelled := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "a", Name: revision.RecordName("gw")}}
+	unlabelled := &corev1.ConfigMap{Namespace: "a", Name: revision.RecordName("gw")}
 	site := places.New(fake.NewClientBuilder().WithScheme(scheme).WithObjects(holder, unlabelled).Build(),
 		&config.Service{Values: map[string]any{"siteChanges": map[string]any{"maxConcurrent": 1}}})
 	grants := func() bool {

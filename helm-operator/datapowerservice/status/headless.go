@@ -33,7 +33,7 @@ func (r *Reporter) headlessWarning(ctx context.Context, svc *v1beta3.DataPowerSe
 	if err := r.Cached.Get(ctx, name, cached); err != nil || apply.RelationOf(cached, svc.UID) != apply.Ours {
 		return "", client.IgnoreNotFound(err)
 	}
-	key := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: v1beta3.KindSecret}}
+	key := &metav1.PartialObjectMetadata{APIVersion: "v1", Kind: v1beta3.KindSecret}
 	err := r.Cached.Get(ctx, client.ObjectKey{Namespace: svc.Namespace, Name: revision.HashKeyName(svc.Name)}, key)
 	if err != nil || !cached.CreationTimestamp.Before(&key.CreationTimestamp) {
 		return "", client.IgnoreNotFound(err)

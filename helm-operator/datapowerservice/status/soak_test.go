@@ -57,7 +57,7 @@ func TestASoakNamesWaitingSecretsAndTheCertificatesOfItsCanary(t *testing.T) {
 	in := healthy(t, soaking)
 	in.Record.Stable = &rolloutrecord.Revision{Secrets: map[string]string{"tls": "a", "admin": "a"}}
 	in.Record.Desired.Secrets = map[string]string{"tls": "b", "admin": "a"}
-	in.Record.Desired.Certificates = []certificate.Use{{Period: certificate.Period{NotAfter: epoch.Unix()}}}
+	in.Record.Desired.Certificates = []certificate.Use{{NotAfter: epoch.Unix()}}
 	warnings := Compute(in).Warnings
 	require.Len(t, warnings, 2)
 	assert.Equal(t, datapower.WarningCertificateExpired, warnings[0].Kind)

@@ -63,7 +63,7 @@ func readCopies(rules []rule, of oda.Route) []copied {
 		if !r.isCopyIn(of) {
 			continue
 		}
-		c := copied{nested: nested{route: oda.Route{Path: r.path()}, target: r.target}}
+		c := copied{route: oda.Route{Path: r.path()}, target: r.target}
 		_, isShield := readShield(r)
 		for _, m := range r.matches {
 			if m.uri.exact+m.uri.prefix != "" {

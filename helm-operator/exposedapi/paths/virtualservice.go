@@ -59,7 +59,7 @@ func readAs(owner oda.Key, vs *unstructured.Unstructured) virtualService {
 			}
 			c := claim{
 				Key: key, created: out.created, routed: true, existing: true, foreign: owner == oda.Key{},
-				Route:  oda.Route{Gateway: oda.QualifiedGateway(gateway, vs.GetNamespace()), Hosts: hosts},
+				Gateway: oda.QualifiedGateway(gateway, vs.GetNamespace()), Hosts: hosts,
 				target: r.target, isClosed: r.isRefusal && owner != oda.Key{},
 			}
 			out.claims = append(out.claims, claimsOfRule(c, r, gateway)...)

@@ -151,7 +151,7 @@ func TestWhichPodIsReplacedForWhichMember(t *testing.T) {
 		decideAll(pods, epoch)
 		var want *Replacement
 		if c.member != "" {
-			want = &Replacement{Hold: Hold{Peering: "b", Member: c.member}, Pod: "0", Due: epoch.Add(HoldTime)}
+			want = &Replacement{Peering: "b", Member: c.member, Pod: "0", Due: epoch.Add(HoldTime)}
 		}
 		assert.Equal(t, want, NextReplacement(pods, rolloutstate.Plan{}, epoch), name)
 	}

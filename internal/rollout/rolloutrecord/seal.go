@@ -12,7 +12,7 @@ import (
 // user who may only write ConfigMaps cannot compute the seal.
 func Seal(record []byte, service, key string) string {
 	return revision.Packer{Service: service, Key: []byte(key)}.Seal(revision.Object{
-		Ref:  revision.Ref{Kind: revision.ConfigMap, Name: revision.RecordName(service)},
+		Kind: revision.ConfigMap, Name: revision.RecordName(service),
 		Data: map[string][]byte{RecordKey: record},
 	})
 }

@@ -18,8 +18,6 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
-
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 )
 
 func objectOf(t *testing.T, text string) object {
@@ -85,7 +83,7 @@ func TestAFailedApplyQuotesNoObject(t *testing.T) {
 		flags := genericclioptions.NewConfigFlags(false)
 		flags.KubeConfig = new(os.DevNull)
 		flags.APIServer = &server.URL
-		to := target{Clients: cli.Clients{Config: &rest.Config{Host: server.URL}}, objects: []object{secret}}
+		to := target{Config: &rest.Config{Host: server.URL}, objects: []object{secret}}
 		to.options.IOStreams = genericiooptions.NewTestIOStreamsDiscard()
 		to.options.Target.Flags = flags
 

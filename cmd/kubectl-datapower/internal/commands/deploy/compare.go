@@ -30,10 +30,8 @@ func (c configMaps) hasContentOf(o object) bool {
 	annotations := maps.Clone(live.Annotations)
 	delete(annotations, corev1.LastAppliedConfigAnnotation)
 	return equality.Semantic.DeepEqual(built, corev1.ConfigMap{
-		TypeMeta: built.TypeMeta,
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: live.Namespace, Name: live.Name, Labels: live.Labels, Annotations: annotations,
-		},
+		TypeMeta:  built.TypeMeta,
+		Namespace: live.Namespace, Name: live.Name, Labels: live.Labels, Annotations: annotations,
 		Data: live.Data, BinaryData: live.BinaryData, Immutable: live.Immutable,
 	})
 }

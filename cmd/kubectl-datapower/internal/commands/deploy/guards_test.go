@@ -54,7 +54,7 @@ func TestAnotherRepositoryDiffersInOneValueAndMatchesInNone(t *testing.T) {
 }
 
 func TestASuccessFillsInOnlyTheEmptyValuesOfTheRepository(t *testing.T) {
-	r := record{}.deployed(checkout{commit: monday, repository: repository{origin: "team/shop"}})
+	r := record{}.deployed(checkout{commit: monday, origin: "team/shop"})
 	r = r.deployed(checkout{commit: tuesday, repository: repository{monday, "fork/shop"}})
 	assert.Equal(t, []string{monday, "team/shop"}, []string{r.data[keyFirstCommit], r.data[keyOrigin]})
 }

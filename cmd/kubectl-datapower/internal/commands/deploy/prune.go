@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -67,7 +66,7 @@ func (d *deployment) prune(ctx context.Context) error {
 		if isNamed {
 			continue
 		}
-		old := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: d.target.Namespace, Name: name}}
+		old := &corev1.ConfigMap{Namespace: d.target.Namespace, Name: name}
 		if err := d.target.Objects.Delete(ctx, old); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("delete ConfigMap %s: %w", name, err)
 		}

@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -88,7 +87,7 @@ func (r record) entriesAtSuccess(p project, c checkout) map[string]string {
 func (t target) recordName() string { return t.key.Name + "-deploy-record" }
 
 func (t target) recordObject() *corev1.ConfigMap {
-	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: t.Namespace, Name: t.recordName()}}
+	return &corev1.ConfigMap{Namespace: t.Namespace, Name: t.recordName()}
 }
 
 func (t target) readRecord(ctx context.Context) (record, error) {
@@ -128,7 +127,7 @@ func (d *deployment) writeRecord(ctx context.Context, entries map[string]string)
 		stored.Data = entries
 		err = d.target.Objects.Create(ctx, stored, client.FieldOwner("kubectl-create"))
 	} else {
-		change := corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{ResourceVersion: d.record.version}, Data: entries}
+		change := corev1.ConfigMap{ResourceVersion: d.record.version, Data: entries}
 		patch, _ := json.Marshal(change) // Strings can always be encoded.
 		err = d.target.Objects.Patch(ctx, stored, client.RawPatch(types.MergePatchType, patch),
 			client.FieldOwner("kubectl-patch"))

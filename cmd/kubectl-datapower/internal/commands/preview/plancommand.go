@@ -92,7 +92,7 @@ func runPlan(ctx context.Context, o cli.Options, flags planFlags) error {
 func PlanOfMove(
 	ctx context.Context, o cli.Options, name, operatorNamespace string,
 ) (_ datapowerservice.Forecast, assumptions []string, _ error) {
-	flags := planFlags{name: name, isMove: true, renderFlags: renderFlags{operator: operatorNamespace}}
+	flags := planFlags{name: name, isMove: true, operator: operatorNamespace}
 	r, err := makeReport(ctx, o, flags)
 	if err != nil {
 		return datapowerservice.Forecast{}, nil, err
