@@ -44,8 +44,7 @@ func TestThePreviewOfEverySampleIsWhatTheOperatorApplies(t *testing.T) {
 			"domains: [{name: shop}, {name: shop}]"),
 		"nested-paths": documents(env.ExposedAPI("a", "/shop"), env.ExposedAPI("b", "/shop/orders")),
 		"metrics-of-a-gateway": documents(env.Service("gw", "expose: {ports: [{name: web, port: 8080}]}"),
-			env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics", "implementation: gw",
-				"segment: coreFunction")),
+			env.ExposedAPI("metrics", "/metrics", "apiType: openmetrics", "implementation: gw")),
 	}
 	for _, pattern := range []string{"kustomization.yaml", "*/kustomization.yaml"} {
 		found, err := filepath.Glob(env.File(t, "config/samples", pattern))
