@@ -62,7 +62,7 @@ func (d *deployment) run(ctx context.Context) error {
 	return nil
 }
 
-// collectLessOften saves about a fifth of the CPU time. Near the soft limit, Go collects garbage as often as needed.
+// collectLessOften trades memory for CPU time. Near the soft limit, Go collects garbage as often as needed.
 func collectLessOften() {
 	const percent, softLimit = 400, 512 << 20
 	if os.Getenv("GOGC")+os.Getenv("GOMEMLIMIT") == "" {
