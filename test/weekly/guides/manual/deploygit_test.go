@@ -45,13 +45,13 @@ func TestAnOlderCommitDoesNotReplaceANewerRelease(t *testing.T) {
 
 	t.Log("A descendant from a slow clock passes, and so does an older commit that changes no object.")
 	r.run("cd full; git checkout -q day3; shop/deploy.sh\n" + commitOn(2) + "shop/deploy.sh")
-	r.run("cd full; touch notes.txt; git add .; " + commit + "; shop/deploy.sh")
+	r.run("cd full; touch notes.txt; git add .; " + commit + "; git tag notes; shop/deploy.sh")
 	recorded := r.Field(shopRecord, ".data")
 	r.run("cd full; git checkout -q day2; shop/deploy.sh")
 	assert.Equal(t, recorded, r.Field(shopRecord, ".data"))
 
 	t.Log("A commit counts from its apply, but the last successful commit still passes.")
-	r.run("cd full\n" + commitOn(4) + "shop/deploy.sh\n" + commitOn(5) + commitOn(6))
+	r.run("cd full; git checkout -q notes\n" + commitOn(4) + "shop/deploy.sh\n" + commitOn(5) + commitOn(6))
 	_, err := r.deployWith("cd full; "+deployShop, killAt(stepWait))
 	require.Error(t, err)
 	assert.Contains(t, r.run("cd full; git checkout -q day5; ! shop/deploy.sh 2>&1"), "is older")
