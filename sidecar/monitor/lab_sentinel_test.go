@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -153,7 +154,8 @@ func (l *lab) setUpOperator(tunnel *url.URL) {
 
 // operate is the controller's worker.
 func (l *lab) operate() {
-	for health := ""; ; {
+	var health, stop string
+	for {
 		request, stopped := l.queue.Get()
 		if stopped {
 			return
@@ -170,7 +172,26 @@ func (l *lab) operate() {
 			health = now
 			l.note("%s", health)
 		}
+		if now := l.stopOfRollout(); now != stop && now != "" {
+			stop = now
+			l.note("the rollout has stopped: %s", stop)
+		}
 	}
+}
+
+// stopOfRollout returns the message of a stopped rollout, or "". The event for it comes from the helm-operator, which
+// the lab does not run.
+func (l *lab) stopOfRollout() string {
+	rollouts := &v1beta1.DataPowerRolloutList{}
+	assert.NoError(l, l.r.Client.List(context.Background(), rollouts))
+	for _, rollout := range rollouts.Items {
+		step := meta.FindStatusCondition(rollout.Status.Conditions, datapower.ConditionProgressing)
+		isStopped := step != nil && step.Status == metav1.ConditionFalse && !rollout.Status.WorkComplete
+		if isStopped {
+			return step.Message
+		}
+	}
+	return ""
 }
 
 func (l *lab) note(format string, arguments ...any) {
