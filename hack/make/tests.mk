@@ -69,7 +69,7 @@ LEFT_TO_SLOW  = $(and $(SLOW_FOLLOWS),$(filter ./...,$(PACKAGES)),$(CI_PACKAGES)
 NOT_IN_SLOW   = $(filter-out $(LEFT_TO_SLOW),$(call expanded,$(TEST_PACKAGES),integration))
 
 .PHONY: test
-test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v
+test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... TEST_FLAGS=-v; SLOW_FOLLOWS=1 is for the CI gate
 	$(if $(LEFT_TO_SLOW),$(GO) list -export -test -tags=integration $(LEFT_TO_SLOW) >/dev/null)
 	$(call run_tests,-tags=integration,$(if $(SLOW_FOLLOWS),$(NOT_IN_SLOW),$(call expanded_if_narrowed,$(TEST_PACKAGES),integration)))
 
