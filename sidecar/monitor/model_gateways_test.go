@@ -41,6 +41,8 @@ type container struct {
 	isolatedSince int
 	// disabledByPerson is true while a person keeps the first peering disabled.
 	disabledByPerson bool
+	// isOverruled is true once the operator has enabled that peering again. A later reset then takes nothing back.
+	isOverruled bool
 	// sign is the last sign for this container.
 	sign peeringstart.Sign
 }
@@ -100,6 +102,7 @@ func (w *world) runGateway(pod *modelPod) {
 	}
 	if isDisabled := w.suffers(disabledMember, pod.ordinal); c.members != nil && isDisabled != c.disabledByPerson {
 		c.disabledByPerson = isDisabled
+		c.isOverruled = false
 		w.judge.groups[w.peerings()[0]].personSwitches(c)
 		w.setAdminState(c, w.peerings()[0], !isDisabled)
 	}

@@ -196,7 +196,7 @@ func (j *judge) beforeDeletion(pod *modelPod) {
 func (j *judge) beforeAdminState(pod *modelPod, name string, isEnabled bool) {
 	g := j.groups[name]
 	if isEnabled {
-		isPersons := pod.container.disabledByPerson && name == j.peerings()[0]
+		isPersons := pod.container.disabledByPerson && !pod.container.isOverruled && name == j.peerings()[0]
 		// A new sidecar cannot know whether its predecessor has finished a recorded reset.
 		disabled, wasReset := g.disabledByOperator[pod.container]
 		mayBeUnfinished := wasReset && disabled <= j.sidecarStarted
@@ -204,6 +204,9 @@ func (j *judge) beforeAdminState(pod *modelPod, name string, isEnabled bool) {
 		isRefounding := g.refounded > 0 && j.now-g.refounded <= 2*promotionTime
 		j.require(!isPersons || mayBeUnfinished || isRefounding,
 			"quiet: the operator enabled %s in %s, which a person has disabled", name, pod.name())
+		if isPersons {
+			pod.container.isOverruled = true
+		}
 		return
 	}
 	g.disabledByOperator[pod.container] = j.now
