@@ -73,11 +73,12 @@ func TestAServiceTakesOnlyItsOwnRepository(t *testing.T) {
 	assert.Equal(t, "team/first", r.Field(shopRecord, ".data.origin"))
 
 	refusal := r.refusal("second/shop/deploy.sh")
-	assert.Contains(t, refusal, "takes the repository team/first, not team/second")
+	assert.Contains(t, refusal, "takes the repository team/first, not the repository team/second")
 	commands := advisedCommands(refusal)
 	require.Len(t, commands, 1)
 	r.run(commands[0])
-	assert.Contains(t, r.refusal("first/shop/deploy.sh"), "takes the repository team/second, not moved/first")
+	assert.Contains(t, r.refusal("first/shop/deploy.sh"),
+		"takes the repository team/second, not the repository moved/first")
 	r.run("second/shop/deploy.sh")
 }
 

@@ -62,7 +62,8 @@ func (d *deployment) conflictRefusal(ctx context.Context, found conflict) error 
 	var problem, otherWay string
 	switch found {
 	case otherRepository:
-		problem = fmt.Sprintf("the repository %s, not %s", d.record.repository(), d.checkout.repository)
+		problem = fmt.Sprintf("the repository %s, not the repository %s",
+			d.record.repository(), d.checkout.repository)
 		otherWay = otherCluster
 		if d.checkout.firstCommit == "" {
 			otherWay += " If this is a shallow clone of that repository, run git fetch --unshallow, and deploy again."
