@@ -34,8 +34,8 @@ type deployment struct {
 	// plan sets these fields.
 	target target
 	record record
-	// onlyWatches is true for an older commit that passes because it changes no object. Such a run writes nothing
-	// but the deletions.
+	// onlyWatches is true for an older commit that passes because it changes no object. Such a run applies and
+	// records nothing, but it still deletes the old ConfigMaps.
 	onlyWatches bool
 
 	// apply sets these fields. outdated has the older versions of the folder's ConfigMaps.

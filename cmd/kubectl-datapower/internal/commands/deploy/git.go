@@ -126,7 +126,7 @@ func (c checkout) has(ctx context.Context, commit string) bool {
 type ancestry int
 
 const (
-	// unrelated means that Git cannot tell, because the clone lacks commits, or the two are on different branches.
+	// unrelated means that Git finds no ancestry. The clone lacks commits, or the two are on different branches.
 	unrelated ancestry = iota
 	ancestor
 	descendant
