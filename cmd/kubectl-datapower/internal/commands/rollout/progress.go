@@ -22,6 +22,7 @@ const (
 	notApplied = "the operator has not applied the latest change yet"
 	notRetried = "the operator has not begun to repeat the check yet"
 	hibernates = "to continue, remove the annotation " + datapower.HibernateAnnotation
+	endPause   = "to continue, remove the annotation " + datapower.PauseAnnotation
 )
 
 type state int
@@ -100,8 +101,11 @@ func awaitedMove(r revisions.Revisions) *metav1.Condition {
 	return pending
 }
 
-// whyNotApplied names what the operator waits for, such as a PVC, if the operator has already seen the present spec.
+// whyNotApplied names what the operator waits for, such as the end of a pause or a PVC.
 func whyNotApplied(r revisions.Revisions) string {
+	if operating.Of(r.Service.Annotations).Pause.Active() {
+		return notApplied + ": " + endPause
+	}
 	deployed := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionDeployed)
 	isCurrent := deployed != nil && deployed.ObservedGeneration >= r.Service.Generation
 	if isCurrent && deployed.Status == metav1.ConditionFalse {

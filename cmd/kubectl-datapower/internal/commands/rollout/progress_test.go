@@ -187,3 +187,19 @@ func TestRolloutStatusSaysWhyTheOperatorWaitsWithASpec(t *testing.T) {
 		assert.Contains(t, u.Out.String(), "Reason    "+reason+"\n")
 	}
 }
+
+// The command keeps waiting, because a pause with a duration ends by itself.
+func TestAnEditOfTheSpecThatWaitsForAPauseNamesThePause(t *testing.T) {
+	for pause, want := range map[string]string{
+		"false": notApplied,
+		"true":  notApplied + ": to continue, remove the annotation datapower.ibm.com/pause",
+	} {
+		s := Running(2, "True")
+		s.Generation++
+		s.Annotations = map[string]string{datapower.PauseAnnotation: pause}
+		u := newTerminal(t, s, StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType))
+		require.NoError(t, u.Run("rollout", "status", "gw"))
+		assert.Contains(t, u.Out.String(), "prod/gw: in progress\n")
+		assert.Contains(t, strings.Join(strings.Fields(u.Out.String()), " "), "Reason "+want+" Revision")
+	}
+}

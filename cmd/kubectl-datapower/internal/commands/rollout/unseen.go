@@ -115,7 +115,7 @@ func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions
 	}
 	reason := notApplied + " (" + found.unseen + ")"
 	if asked.Pause.Active() {
-		reason += ": to continue, remove the annotation " + datapower.PauseAnnotation
+		reason += ": " + endPause
 		return progress{state: statePaused, stopName: datapower.WarningReconciliationPaused, reason: reason}, nil
 	}
 	return progress{state: stateInProgress, reason: reason}, nil
