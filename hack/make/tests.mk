@@ -41,6 +41,11 @@ EXTENDED_uploads      = ./sidecar/mustgather
 EXTENDED_kubescore    = ./test/weekly/extended/kubescore
 EXTENDED_cluster-tool = ./test/weekly/extended/cluster-tool ./test/cluster/binaries ./test/cluster/cmd/cluster
 
+# Only these rows need a further program, and each program takes minutes to compile.
+PROGRAM_uploads   = $(BIN)/versitygw
+PROGRAM_kubescore = $(BIN)/kube-score
+EXTENDED_PROGRAMS = $(foreach row,$(or $(EXTENDED_ONLY),$(EXTENDED_ROWS)),$(PROGRAM_$(row)))
+
 # The race detector tests each package that starts goroutines or synchronises with them.
 CONCURRENT_PACKAGES = $(call folders_of,$(shell grep -rlE --include='*.go' --exclude='*_test.go' \
 	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' $(PRODUCT_FOLDERS) hack test))
@@ -86,7 +91,7 @@ test-slow: slow-programs ## Run the slow tests; installs Debian packages as root
 
 .PHONY: test-extended
 test-extended: ROW = $(foreach row,$(call one_of,EXTENDED_ONLY,$(EXTENDED_ROWS)),$(EXTENDED_$(row)))
-test-extended: slow-programs $(BIN)/kube-score $(BIN)/versitygw ## The longest tests; EXTENDED_ONLY=takeover|plan|volumes|uploads|kubescore|cluster-tool
+test-extended: slow-programs $(EXTENDED_PROGRAMS) ## The longest tests; EXTENDED_ONLY=takeover|plan|volumes|uploads|kubescore|cluster-tool
 	$(call run_tests,-tags=extended -p=2 -timeout=120m,$(call expanded_if_narrowed,$(ROW),extended))
 
 .PHONY: test-tools
