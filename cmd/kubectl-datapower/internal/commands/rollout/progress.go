@@ -4,6 +4,7 @@ package rollout
 
 import (
 	"cmp"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,13 +17,13 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
+	"github.com/datapower-operator/datapower-operator/internal/service/reasons"
 )
 
 const (
 	notApplied = "the operator has not applied the latest change yet"
 	notRetried = "the operator has not begun to repeat the check yet"
 	hibernates = "to continue, remove the annotation " + datapower.HibernateAnnotation
-	endPause   = "to continue, remove the annotation " + datapower.PauseAnnotation
 )
 
 type state int
@@ -73,6 +74,8 @@ func progressOf(r revisions.Revisions) progress {
 		return stoppedBy(stateStopped, refusal.Reason, refusal.Message)
 	case operating.Of(r.Service.Annotations).Hibernate:
 		return stoppedBy(statePaused, datapower.ReasonHibernated, hibernates)
+	case awaitsEndOfPause(r):
+		return progress{state: stateInProgress, reason: notApplied + ". " + pauseAdvice(r)}
 	case !r.Applied() && meta.IsStatusConditionTrue(r.Service.Status.Conditions, datapower.ConditionError):
 		problem := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionError)
 		return progress{state: stateInProgress, reason: notApplied + ": " + problem.Message}
@@ -101,11 +104,20 @@ func awaitedMove(r revisions.Revisions) *metav1.Condition {
 	return pending
 }
 
-// whyNotApplied names what the operator waits for, such as the end of a pause or a PVC.
+// awaitsEndOfPause reports whether a pause keeps the operator from deploying the present spec.
+func awaitsEndOfPause(r revisions.Revisions) bool {
+	isDeployed := r.Applied() || r.AwaitsKubernetes()
+	return !isDeployed && operating.Of(r.Service.Annotations).Pause.Active()
+}
+
+// pauseAdvice returns a sentence that ends with the command that ends the pause.
+func pauseAdvice(r revisions.Revisions) string {
+	step := reasons.NextStep("", datapower.WarningReconciliationPaused)
+	return strings.ReplaceAll(step, "NAME", r.Service.Name+" -n "+r.Service.Namespace)
+}
+
+// whyNotApplied names what the operator waits for, such as a PVC, if the operator has already seen the present spec.
 func whyNotApplied(r revisions.Revisions) string {
-	if operating.Of(r.Service.Annotations).Pause.Active() {
-		return notApplied + ": " + endPause
-	}
 	deployed := meta.FindStatusCondition(r.Service.Status.Conditions, datapower.ConditionDeployed)
 	isCurrent := deployed != nil && deployed.ObservedGeneration >= r.Service.Generation
 	if isCurrent && deployed.Status == metav1.ConditionFalse {

@@ -189,17 +189,29 @@ func TestRolloutStatusSaysWhyTheOperatorWaitsWithASpec(t *testing.T) {
 }
 
 // The command keeps waiting, because a pause with a duration ends by itself.
-func TestAnEditOfTheSpecThatWaitsForAPauseNamesThePause(t *testing.T) {
-	for pause, want := range map[string]string{
-		"false": notApplied,
-		"true":  notApplied + ": to continue, remove the annotation datapower.ibm.com/pause",
+func TestAPauseIsNamedOnlyIfItDelaysAnEditOfTheSpec(t *testing.T) {
+	const paused = notApplied + ". End the pause: kubectl annotate dp gw -n prod datapower.ibm.com/pause-"
+	for name, c := range map[string]struct {
+		pause, hasError string
+		isDeployed      bool
+		want            string
+	}{
+		"no pause":                       {"false", "False", false, notApplied},
+		"a pause":                        {"true", "False", false, paused},
+		"a pause after an error":         {"true", "True", false, paused},
+		"a pause after the spec's apply": {"true", "False", true, notApplied},
 	} {
-		s := Running(2, "True")
-		s.Generation++
-		s.Annotations = map[string]string{datapower.PauseAnnotation: pause}
-		u := newTerminal(t, s, StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType))
-		require.NoError(t, u.Run("rollout", "status", "gw"))
-		assert.Contains(t, u.Out.String(), "prod/gw: in progress\n")
-		assert.Contains(t, strings.Join(strings.Fields(u.Out.String()), " "), "Reason "+want+" Revision")
+		s, set := Running(2, "True"), StatefulSet("gw-2", appsv1.OnDeleteStatefulSetStrategyType)
+		s.Annotations = map[string]string{datapower.PauseAnnotation: c.pause}
+		s.Status.Conditions = append(s.Status.Conditions,
+			metav1.Condition{Type: datapower.ConditionError, Status: metav1.ConditionStatus(c.hasError)})
+		if c.isDeployed {
+			set.Generation = set.Status.ObservedGeneration + 1
+		} else {
+			s.Generation++
+		}
+		u := newTerminal(t, s, set)
+		require.NoError(t, u.Run("rollout", "status", "gw"), name)
+		assert.Contains(t, u.Out.String(), "prod/gw: in progress\nReason    "+c.want+"\n", name)
 	}
 }

@@ -115,7 +115,7 @@ func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions
 	}
 	reason := notApplied + " (" + found.unseen + ")"
 	if asked.Pause.Active() {
-		reason += ": " + endPause
+		reason += ". " + pauseAdvice(r)
 		return progress{state: statePaused, stopName: datapower.WarningReconciliationPaused, reason: reason}, nil
 	}
 	return progress{state: stateInProgress, reason: reason}, nil
