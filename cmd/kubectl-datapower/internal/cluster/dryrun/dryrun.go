@@ -53,12 +53,12 @@ func (a Applier) Apply(ctx context.Context, file *unstructured.Unstructured, ofS
 	}
 	found := MethodOf(r.Live, ofService)
 	r.Method = a.Flags.override(found)
-	if found.Strategy != ClientSide && found.manager() != r.Method.manager() {
+	if found.Strategy != ClientSide && found.FieldManager() != r.Method.FieldManager() {
 		r.Assumption = fmt.Sprintf("the field manager %q applies the files in place of %q: see --field-manager",
-			r.Method.manager(), found.manager())
+			r.Method.FieldManager(), found.FieldManager())
 	}
 	if r.Live != nil && r.Method.Strategy == OwnedFields {
-		r.Drifted = driftedFields(r.Live, file, r.Method.manager())
+		r.Drifted = driftedFields(r.Live, file, r.Method.FieldManager())
 	}
 	r.Stored = asSent(file, r.Live)
 	if err := a.send(ctx, &r); err != nil {
@@ -73,7 +73,7 @@ func (a Applier) Apply(ctx context.Context, file *unstructured.Unstructured, ofS
 // send replaces the file in r.Stored by the response.
 func (a Applier) send(ctx context.Context, r *Result) error {
 	method := r.Method
-	owner := client.FieldOwner(method.manager())
+	owner := client.FieldOwner(method.FieldManager())
 	if previous := migratedManager(r.Live, method); previous != "" {
 		method = Method{OwnedFields, previous}
 	}
@@ -91,7 +91,7 @@ func (a Applier) send(ctx context.Context, r *Result) error {
 		}
 	case OwnedFields:
 		r.Assumption = fmt.Sprintf("the apply removes the fields of the field manager %q that the files lack",
-			method.manager())
+			method.FieldManager())
 	}
 	if r.Live == nil {
 		return a.Client.Create(ctx, r.Stored, client.DryRunAll, owner, strict)
@@ -109,7 +109,7 @@ func migratedManager(live *unstructured.Unstructured, method Method) string {
 	if live == nil || method.Strategy != ServerSide {
 		return ""
 	}
-	if deployerOf(live, metav1.ManagedFieldsOperationApply) == method.manager() {
+	if deployerOf(live, metav1.ManagedFieldsOperationApply) == method.FieldManager() {
 		return ""
 	}
 	return annotationManager(live)

@@ -42,7 +42,8 @@ type Method struct {
 	Manager string
 }
 
-func (m Method) manager() string {
+// FieldManager returns the name with which the tool writes.
+func (m Method) FieldManager() string {
 	if m.Strategy == ServerSide {
 		return cmp.Or(m.Manager, serverSideManager)
 	}

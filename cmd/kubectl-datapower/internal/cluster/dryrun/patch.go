@@ -24,7 +24,7 @@ func threeWayPatch(live, file *unstructured.Unstructured, method Method) ([]byte
 	previous := []byte(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation])
 	var previousErr error
 	if method.Strategy == OwnedFields {
-		previous, previousErr = json.Marshal(ownedBy(method.manager(), live))
+		previous, previousErr = json.Marshal(OwnedBy(method.FieldManager(), live))
 		file = withSharedMaps(file, live)
 	}
 	modified, modifiedErr := file.MarshalJSON()
@@ -39,8 +39,8 @@ func threeWayPatch(live, file *unstructured.Unstructured, method Method) ([]byte
 	return patch, nil
 }
 
-// ownedBy returns the part of an object that a field manager has set. As in a merge patch, a list counts as one value.
-func ownedBy(manager string, live *unstructured.Unstructured) map[string]any {
+// OwnedBy returns the part of an object that a field manager has set. As in a merge patch, a list counts as one value.
+func OwnedBy(manager string, live *unstructured.Unstructured) map[string]any {
 	owned := map[string]any{}
 	for _, entry := range live.GetManagedFields() {
 		if entry.Manager == manager {
@@ -87,7 +87,7 @@ func withSharedMaps(file, live *unstructured.Unstructured) *unstructured.Unstruc
 
 // driftedFields returns the paths of the spec's fields that differ from the file, and that only other managers own.
 func driftedFields(live, file *unstructured.Unstructured, manager string) [][]string {
-	return driftBelow([]string{"spec"}, live.Object["spec"], file.Object["spec"], ownedBy(manager, live)["spec"])
+	return driftBelow([]string{"spec"}, live.Object["spec"], file.Object["spec"], OwnedBy(manager, live)["spec"])
 }
 
 func driftBelow(path []string, live, file, owned any) (drifted [][]string) {

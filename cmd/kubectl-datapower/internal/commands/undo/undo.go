@@ -215,8 +215,8 @@ func (u *undo) noteCircumstances() {
 			"Revert the commit, or suspend the Kustomization first.")
 	}
 	if u.Service.Annotations[tracking.ArgoCD] != "" {
-		u.notes = append(u.notes, "Argo CD manages this service. Its next sync repeats the change, except that it "+
-			"does not remove a restored field that Git lacks. Revert the commit instead.")
+		u.notes = append(u.notes, "Argo CD manages this service. Its next sync repeats the change. "+
+			"Revert the commit instead.")
 	}
 }
 

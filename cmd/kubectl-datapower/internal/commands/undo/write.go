@@ -7,13 +7,20 @@ import (
 	"errors"
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/interrupt"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/ownership"
 )
 
 var errEditedMeanwhile = errors.New("the object has changed since the command read it: repeat the command")
@@ -41,13 +48,41 @@ func (u *undo) carryOut(ctx context.Context, c cli.Clients) error {
 	if err := u.write(ctx, c.Objects); err != nil {
 		return fmt.Errorf("%w: %w", err, u.mayBeIncomplete())
 	}
+	if err := u.handOver(ctx, c.Objects); err != nil {
+		return fmt.Errorf("%s is restored, but your next deployment may keep restored fields that its files lack: %w",
+			u.target.title, err)
+	}
 	return nil
 }
 
+// handOver gives what the undo has written to the tool that deploys each object, so that the files win again at the
+// next apply. The objects show that tool as they were before the undo, which may have taken all of the tool's fields.
+func (u *undo) handOver(ctx context.Context, objects client.Client) error {
+	service := managedAs(chart.Kind, u.Service)
+	ofService := dryrun.MethodOf(service, nil)
+	var failures []error
+	for _, one := range u.restores {
+		configMap := managedAs(corev1.SchemeGroupVersion.WithKind(v1beta3.KindConfigMap), one.Live)
+		failures = append(failures, ownership.HandOver(ctx, objects, configMap, dryrun.MethodOf(configMap, &ofService)))
+	}
+	if u.after != u.Service {
+		failures = append(failures, ownership.HandOver(ctx, objects, service, ofService))
+	}
+	return errors.Join(failures...)
+}
+
+// managedAs returns the part of an object that names the object, and that shows how it was deployed.
+func managedAs(kind schema.GroupVersionKind, object metav1.Object) *unstructured.Unstructured {
+	out := &unstructured.Unstructured{}
+	out.SetGroupVersionKind(kind)
+	out.SetNamespace(object.GetNamespace())
+	out.SetName(object.GetName())
+	out.SetAnnotations(object.GetAnnotations())
+	out.SetManagedFields(object.GetManagedFields())
+	return out
+}
+
 // write changes the ConfigMaps first, because the spec may name one that was deleted.
-//
-// Unlike an annotation, these writes keep the field manager kubectl-datapower. Flux restores the fields that are in Git
-// under any manager. Under another manager, only the remaining fields would survive, and Git could never remove them.
 func (u *undo) write(ctx context.Context, objects client.Client) error {
 	for _, one := range u.restores {
 		err := one.Write(ctx, objects)
