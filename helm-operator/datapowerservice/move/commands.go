@@ -9,7 +9,7 @@ import (
 	"unicode/utf16"
 )
 
-const belongsInGit = "Make the same change in Git, or the next apply takes it back."
+const belongsInGit = "Make the same change in Git, so that your files describe the service."
 
 // target returns the name and the namespace flag for a command.
 func (m *Move) target() string { return m.service.Name + " -n " + m.service.Namespace }
