@@ -33,14 +33,44 @@ func Read(ctx context.Context, c cli.Clients, name string) (Revisions, error) {
 	if err != nil {
 		return Revisions{}, err
 	}
-	set, list := &appsv1.StatefulSet{}, &v1beta1.DataPowerRolloutList{}
+	set := &appsv1.StatefulSet{}
 	if err := client.IgnoreNotFound(c.Objects.Get(ctx, client.ObjectKeyFromObject(service), set)); err != nil {
 		return Revisions{}, fmt.Errorf("read StatefulSet %s/%s: %w", c.Namespace, name, err)
 	}
-	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
-		return Revisions{}, fmt.Errorf("list DataPowerRollouts in %s: %w", c.Namespace, err)
+	rollouts, err := ReadRollouts(ctx, c, service)
+	if err != nil {
+		return Revisions{}, err
 	}
-	return Revisions{service, rolloutstate.TowardsDesired(set, nil), rolloutstate.History(service, list.Items)}, nil
+	return Revisions{service, rolloutstate.TowardsDesired(set, nil), rollouts}, nil
+}
+
+// ReadRollouts returns the rollouts of a service, the newest first.
+func ReadRollouts(
+	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService,
+) ([]v1beta1.DataPowerRollout, error) {
+	list := &v1beta1.DataPowerRolloutList{}
+	if err := c.Objects.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
+		return nil, fmt.Errorf("list DataPowerRollouts in %s: %w", c.Namespace, err)
+	}
+	return rolloutstate.History(service, list.Items), nil
+}
+
+// Names returns the names of the stable and the desired revision. A name is empty if it is unknown.
+func Names(set *appsv1.StatefulSet) (stable, desired string) {
+	if plan := rolloutstate.PlanOf(set); plan.HasState() {
+		return plan.Stable, plan.Desired
+	}
+	return set.Status.CurrentRevision, set.Status.UpdateRevision
+}
+
+// NewestOfUser returns the name of the revision that has the user's latest change. That is the desired revision, unless
+// the desired revision is a site change that waits.
+func NewestOfUser(set *appsv1.StatefulSet) string {
+	stable, desired := Names(set)
+	if rolloutstate.PlanOf(set).State == rolloutstate.Waiting {
+		return stable
+	}
+	return desired
 }
 
 // Manual reports whether the user sets the partition, in the spec or through the operator's chart values.

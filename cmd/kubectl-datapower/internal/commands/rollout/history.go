@@ -14,6 +14,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
@@ -42,7 +43,9 @@ type RevisionView struct {
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
 	Version string `json:"version,omitempty"`
-	Cause   string `json:"cause,omitempty"`
+	// Commit is the commit that deploy has recorded for the revision.
+	Commit string `json:"commit,omitempty"`
+	Cause  string `json:"cause,omitempty"`
 	// Restorable is nil if the user may not read the revision's spec and ConfigMaps.
 	Restorable *bool `json:"restorable,omitempty"`
 }
@@ -58,7 +61,7 @@ func newHistory(o cli.Options) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		history := historyOf(r, restorableOf(ctx, c, r))
+		history := historyOf(r, restorableOf(ctx, c, r), releases.Read(ctx, c, name))
 		if output == "json" {
 			return cli.WriteJSON(o.Out, history)
 		}
@@ -69,7 +72,7 @@ func newHistory(o cli.Options) *cobra.Command {
 	return cmd
 }
 
-func historyOf(r revisions.Revisions, restorable map[string]*bool) History {
+func historyOf(r revisions.Revisions, restorable map[string]*bool, deployed releases.List) History {
 	history := History{Revisions: []RevisionView{}}
 	for _, rollout := range slices.Backward(r.Rollouts) {
 		state, why := stateOf(r, &rollout)
@@ -77,6 +80,7 @@ func historyOf(r revisions.Revisions, restorable map[string]*bool) History {
 			Revision: rolloutstate.Number(&rollout), Name: rollout.Name, Complete: rollout.Status.WorkComplete,
 			Created: rollout.CreationTimestamp, State: state, Reason: why.reason, Message: why.message,
 			Version:    rollout.Labels[datapower.VersionLabel],
+			Commit:     deployed.CommitOf(rollout.Name),
 			Cause:      rolloutstate.CleanCause(rollout.Annotations[datapower.CauseAnnotation]),
 			Restorable: restorable[rollout.Name],
 		})
@@ -90,7 +94,7 @@ func (h History) write(o cli.Options) {
 		fmt.Fprintf(o.Out, "No revisions. %s. rollout undo needs no number.\n", whenRecorded)
 		return
 	}
-	const columns = "REVISION\tNAME\tCOMPLETE\tAGE\tSTATE\tREASON\tVERSION\tCAUSE\tRESTORABLE"
+	const columns = "REVISION\tNAME\tCOMPLETE\tAGE\tSTATE\tREASON\tVERSION\tCOMMIT\tCAUSE\tRESTORABLE"
 	cli.Table(o.Out, columns, func(row func(...any)) {
 		for _, r := range h.Revisions {
 			restorable := "unknown"
@@ -98,7 +102,8 @@ func (h History) write(o cli.Options) {
 				restorable = strconv.FormatBool(*r.Restorable)
 			}
 			row(r.Revision, r.Name, r.Complete, cli.Age(r.Created, o.Clock.Now()), r.State,
-				cli.Dash(cli.OneLine(r.Reason)), cli.Dash(r.Version), cli.Dash(r.Cause), restorable)
+				cli.Dash(cli.OneLine(r.Reason)), cli.Dash(r.Version), cli.Dash(releases.Short(r.Commit)),
+				cli.Dash(r.Cause), restorable)
 		}
 	})
 	for _, r := range h.Revisions {
@@ -134,10 +139,7 @@ type explanation struct{ reason, message string }
 // stateOf returns the state of one revision.
 func stateOf(r revisions.Revisions, rollout *v1beta1.DataPowerRollout) (rolloutstate.State, explanation) {
 	plan, verdict := rolloutstate.PlanOf(r.Set), rolloutstate.VerdictOf(rollout)
-	stable, desired := plan.Stable, plan.Desired
-	if !plan.HasState() {
-		stable, desired = r.Set.Status.CurrentRevision, r.Set.Status.UpdateRevision
-	}
+	stable, desired := revisions.Names(r.Set)
 	switch {
 	case rollout.Name == stable && rollout.Name == desired:
 		return rolloutstate.Stable, waitsFor(rollout)

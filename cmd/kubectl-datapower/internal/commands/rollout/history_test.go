@@ -10,10 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
 )
@@ -71,7 +73,7 @@ func TestTheHistoryShowsWhichRevisionsAreStableOrRejected(t *testing.T) {
 			require.NoError(t, u.Run("rollout", "history", "gw"))
 			var got []string
 			for _, line := range strings.Split(strings.TrimSpace(u.Out.String()), "\n")[1:] {
-				got = append(got, strings.TrimSuffix(strings.Join(strings.Fields(line)[4:], " "), " - - true"))
+				got = append(got, strings.TrimSuffix(strings.Join(strings.Fields(line)[4:], " "), " - - - true"))
 			}
 			assert.Equal(t, c.want, got)
 		})
@@ -87,13 +89,17 @@ func TestTheHistoryListsTheRolloutsOfTheService(t *testing.T) {
 	assert.Contains(t, u.Out.String(), whenRecorded)
 }
 
-func TestTheHistoryNamesTheVersionAndTheCause(t *testing.T) {
+func TestTheHistoryNamesTheVersionTheCommitAndTheCause(t *testing.T) {
 	rollout := Rollout(1, true)
 	metav1.SetMetaDataLabel(&rollout.ObjectMeta, datapower.VersionLabel, "10.6.0.11")
 	rollout.Annotations[datapower.CauseAnnotation] = "shop-local/hello.js\x1b[2J"
-	u := newTerminal(t, Service(), StatefulSet("gw-1", appsv1.OnDeleteStatefulSetStrategyType), rollout)
+	deployed := releases.List{}.With(strings.Repeat("c0", 20), "gw-1", true)
+	record := &corev1.ConfigMap{
+		Namespace: "prod", Name: "gw-deploy-record", Data: map[string]string{releases.Key: deployed.Encode()},
+	}
+	u := newTerminal(t, Service(), StatefulSet("gw-1", appsv1.OnDeleteStatefulSetStrategyType), rollout, record)
 	require.NoError(t, u.Run("rollout", "history", "gw"))
-	assert.Contains(t, u.Out.String(), "10.6.0.11   shop-local/hello.js [2J   true\n")
+	assert.Contains(t, u.Out.String(), "10.6.0.11   c0c0c0c0c0c0   shop-local/hello.js [2J   true\n")
 }
 
 func TestTheHistoryShowsWhichRevisionsCanBeRestored(t *testing.T) {
