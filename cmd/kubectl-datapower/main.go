@@ -46,12 +46,13 @@ func run() int {
 	plugin.AddConnectionFlags(cmd, flags)
 	cmd.SetArgs(plugin.Arguments(os.Args))
 	if err := interrupt.Run(context.Background(), signals, cmd.ExecuteContext); err != nil {
+		if errors.Is(err, cli.ErrSoaking) { // Nothing has failed.
+			fmt.Fprintln(target.Writer(os.Stderr), "Waiting:", err)
+			return 3
+		}
 		fmt.Fprintln(target.Writer(os.Stderr), "Error:", err)
 		if errors.Is(err, cli.ErrUsage) {
 			return 2
-		}
-		if errors.Is(err, cli.ErrSoaking) {
-			return 3
 		}
 		return 1
 	}

@@ -33,7 +33,7 @@ func soakStepOf(service *v1beta3.DataPowerService, current *v1beta1.DataPowerRol
 	if !soak.HasBegun() {
 		return Step{}
 	}
-	reason, message := plan.DescribeSoak(soak, service)
+	reason, message := plan.DescribeSoak(soak, rolloutstate.Number(current), service)
 	return Step{Ordinal: current.Spec.NextPartition, Reason: reason, Message: message}
 }
 

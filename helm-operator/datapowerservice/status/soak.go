@@ -29,21 +29,30 @@ func soakProblems(in Input) (found problems) {
 	if !isSoaking(in) {
 		return nil
 	}
-	plan := planOf(in)
-	soak := rolloutstate.SoakOf(unfinishedRollout(in, plan))
-	reason, message := plan.DescribeSoak(soak, in.Service)
-	if soak.HasBegun() && reason == datapower.ReasonAwaitingPromotion {
-		found = problems{{
-			severity: severityWarning, kind: datapower.WarningPromotionOverdue,
-			cause:   "the change has waited for more than a day: " + message,
-			mayPass: true, waitUntil: soak.Since.Add(promotionPatience),
-		}}
-	}
+	found = overduePromotion(in)
 	if names := changedSecrets(in); names != "" {
 		message := "the new content of Secret " + names + " reaches only the canary until the soak ends"
 		found = append(found, warn(datapower.WarningRenewalWaits, message)...)
 	}
 	return found
+}
+
+func overduePromotion(in Input) problems {
+	plan := planOf(in)
+	rollout := unfinishedRollout(in, plan)
+	soak := rolloutstate.SoakOf(rollout)
+	if !soak.HasBegun() {
+		return nil
+	}
+	reason, message := plan.DescribeSoak(soak, rolloutstate.Number(rollout), in.Service)
+	if reason != datapower.ReasonAwaitingPromotion {
+		return nil
+	}
+	return problems{{
+		severity: severityWarning, kind: datapower.WarningPromotionOverdue,
+		cause:   "the change has waited for more than a day: " + message,
+		mayPass: true, waitUntil: soak.Since.Add(promotionPatience),
+	}}
 }
 
 // withoutTraffic adds to the step of a soak that the client Service does not select the canary, if that is the case.

@@ -43,7 +43,7 @@ func TestAPromotionWaitsForTheEndOfAPausedReconciliation(t *testing.T) {
 }
 
 func TestTheStepOfASoakHasItsEndOrItsCommands(t *testing.T) {
-	const commands = ": run kubectl datapower rollout promote gw -n prod, " +
+	const commands = ": run kubectl datapower rollout promote gw -n prod --revision=7, " +
 		"or take the change back with kubectl datapower rollout undo gw -n prod"
 	const waits = "AwaitingPromotion: soaking gw-2 until you promote the change"
 	const paused = "AwaitingPromotion: soaking gw-2 at least until the pause ends: "
@@ -62,7 +62,7 @@ func TestTheStepOfASoakHasItsEndOrItsCommands(t *testing.T) {
 		{v1beta3.RolloutGate{}, "", "", ends},
 	} {
 		service := &metav1.ObjectMeta{Namespace: "prod", Name: "gw", Annotations: map[string]string{c.key: c.value}}
-		reason, message := soakingPlan(c.gate).DescribeSoak(soak, service)
+		reason, message := soakingPlan(c.gate).DescribeSoak(soak, 7, service)
 		assert.Equal(t, c.want, reason+": "+message)
 	}
 }

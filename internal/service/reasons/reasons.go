@@ -8,6 +8,7 @@ import (
 	"cmp"
 	_ "embed" // for the catalogue
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -21,6 +22,7 @@ const Separator = "; "
 const (
 	undo    = "undo"
 	correct = "correctNamed"
+	promote = "promote"
 	unknown = "followMessage"
 )
 
@@ -80,6 +82,17 @@ func UndoFirst(steps string) string {
 func WithoutUndo(steps, replacement string) string {
 	c, _ := Load()
 	return strings.ReplaceAll(steps, c.Steps[undo], cmp.Or(replacement, c.Steps[correct]))
+}
+
+// WithRevision returns next steps whose promotion names the soaking revision. If the number is unknown and therefore 0,
+// the step gives way to the command that finds the number.
+func WithRevision(steps string, number int64) string {
+	if number != 0 {
+		return strings.ReplaceAll(steps, "NUMBER", strconv.FormatInt(number, 10))
+	}
+	c, _ := Load()
+	const find = "Find the command that promotes the change: kubectl datapower rollout status NAME"
+	return strings.ReplaceAll(steps, c.Steps[promote], find)
 }
 
 // WithUndoFlag returns next steps whose undo has a flag.

@@ -1,7 +1,8 @@
 # The catalogue of reasons. A test requires a row for each constant in api/. After an edit, run make generate.
 #
 # A command ends its step, so that users can paste it. NAME stands for a service with its namespace flag, and SELECTOR
-# for the labels of its pods with that flag. A row without "next" needs no action.
+# for the labels of its pods with that flag. NUMBER is the number of the soaking revision. A row without "next" needs no
+# action.
 steps:
   acceptLicense: "Read the licence, and accept it in spec.license.license with: kubectl edit dp NAME"
   addNode: "Add a node that fits, or change the pods' resources or placement with: kubectl edit dp NAME"
@@ -40,7 +41,7 @@ steps:
   installPrometheus: Install the Prometheus operator, or choose another kind of metrics in the operator's settings.
   migrate: "Move the gateways to this operator: kubectl datapower migrate NAME"
   monitorPeering: "To keep the data, set spec.monitorGatewayPeering to true with: kubectl edit dpm NAME"
-  promote: "Promote the change: kubectl datapower rollout promote NAME"
+  promote: "Promote the change: kubectl datapower rollout promote NAME --revision=NUMBER"
   readExit: "Read why the container exits: kubectl datapower logs --previous NAME"
   readLogs: "Read the logs of the gateways: kubectl datapower logs NAME"
   readOperator: Read the logs of the operator's pod, and correct what the message names.

@@ -59,7 +59,7 @@ func TestEachCommandCanBePasted(t *testing.T) {
 		assert.NotContains(t, step, Separator, name)
 		_, command, hasCommand := strings.Cut(step, "kubectl ")
 		if hasCommand {
-			assert.Regexp(t, `^[a-z -]+ (NAME|SELECTOR)( [a-z0-9./=-]*[a-z0-9-])?$`, command, name)
+			assert.Regexp(t, `^[a-z -]+ (NAME|SELECTOR)( [a-z0-9./=-]*[a-z0-9-]| --revision=NUMBER)?$`, command, name)
 		}
 	}
 }

@@ -41,7 +41,7 @@ var examples = map[string][]string{
 	"rollout accept":  {"rollout accept shop"},
 	"rollout history": {"rollout history shop"},
 	"rollout pause":   {"rollout pause shop"},
-	"rollout promote": {"rollout promote shop"},
+	"rollout promote": {"rollout promote shop --revision=3"},
 	"rollout restart": {"rollout restart shop"},
 	"rollout resume":  {"rollout resume shop"},
 	"rollout retry":   {"rollout retry shop"},

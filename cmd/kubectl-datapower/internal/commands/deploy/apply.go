@@ -3,10 +3,8 @@
 package deploy
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 
@@ -19,66 +17,28 @@ import (
 	"k8s.io/kubectl/pkg/cmd/apply"
 	cmdutil "k8s.io/kubectl/pkg/cmd/util"
 
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 )
 
 // This file applies objects with kubectl's own code, so that kubectl apply and this command can take turns.
 
-// apply applies the objects in the order of the build, and returns the service's generation. It stops at the first
-// failure, so a service never gets the name of a ConfigMap that the API server has refused.
-func (t target) apply(live configMaps) (generation int64, _ error) {
+// apply applies the objects in the order of the build. It stops at the first failure, so a service never gets the name
+// of a ConfigMap that the API server has refused.
+func (t target) apply(live configMaps) error {
 	kubectl, err := t.kubectlApply(t.options.IOStreams, "none")
 	if err != nil {
-		return 0, err
+		return err
 	}
 	for _, o := range t.objects {
 		if live.hasContentOf(o) && wasAppliedAs(live[o.GetName()], o, kubectl) {
 			fmt.Fprintf(t.options.Out, "configmap/%s unchanged\n", o.GetName())
 			continue
 		}
-		stored, err := t.send(kubectl, o)
-		if err != nil {
-			return 0, err
-		}
-		if chart.IsService(stored) {
-			generation = stored.GetGeneration()
+		if _, err := t.send(kubectl, o); err != nil {
+			return err
 		}
 	}
-	return generation, nil
-}
-
-// isApplied reports whether an apply would change no object, as kubectl diff does.
-func (t target) isApplied(ctx context.Context) (bool, error) {
-	kubectl, err := t.kubectlApply(genericiooptions.IOStreams{Out: io.Discard, ErrOut: io.Discard}, "server")
-	if err != nil {
-		return false, err
-	}
-	live, err := t.listConfigMaps(ctx)
-	if err != nil {
-		return false, err
-	}
-	for _, o := range t.objects {
-		if live.hasContentOf(o) {
-			continue
-		}
-		if isUnchanged, err := t.staysUnchanged(ctx, kubectl, o); !isUnchanged {
-			return false, err
-		}
-	}
-	return true, nil
-}
-
-func (t target) staysUnchanged(ctx context.Context, dryRun *apply.ApplyOptions, o object) (bool, error) {
-	before, err := t.readLive(ctx, o)
-	if before == nil {
-		return false, err
-	}
-	after, err := t.send(dryRun, o)
-	if err != nil {
-		return false, err
-	}
-	return haveSameContent(before, after), nil
+	return nil
 }
 
 // kubectlApply returns kubectl's apply with its defaults, which include the field managers and strict validation.
@@ -91,7 +51,7 @@ func (t target) kubectlApply(streams genericiooptions.IOStreams, dryRun string) 
 		"--filename=-", // kubectl needs a source, but each call of send replaces it.
 		"--dry-run=" + dryRun,
 		"--server-side=" + isServerSide,
-		"--force-conflicts=" + isServerSide, // rollout undo becomes the manager of the fields that it restores.
+		"--force-conflicts=" + isServerSide, // The files win over an edit by hand.
 		"--openapi-patch=false",             // kubectl would parse the cluster's schema again for each ConfigMap.
 	})
 	if err != nil {

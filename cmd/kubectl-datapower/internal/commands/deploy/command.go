@@ -5,6 +5,7 @@
 //
 // The ConfigMap SERVICE-deploy-record says from where a service was deployed. Two pure guards read that record:
 // [record.conflictWith] refuses another folder, project or repository, and [record.orderOf] refuses an older commit.
+// The record also has the revisions of the last commits, which the package releases reads.
 //
 // Each step can be repeated, so the same command completes a deployment that was interrupted.
 package deploy
@@ -35,6 +36,8 @@ type request struct {
 	script                 string
 	isServerSide, isStrict bool
 	timeout                time.Duration
+	// promotes is true if the command approves a change that an earlier run has applied.
+	promotes bool
 
 	allowsOutage, allowsOlder bool
 }
@@ -53,9 +56,12 @@ A service takes only the folder and the repository from which it was deployed, s
 The command also refuses an outage, such as a closed port, and a commit that is older than the deployed one.
 To deploy these on purpose, set ALLOW_OUTAGE=true or ALLOW_OLDER=true for one run.
 
-The exit code is 3 if a person must promote the change. Run the command again after the promotion.`,
+The exit code is 3 if a person must approve the change. The same command with --promote is that approval. It applies
+nothing, and fails unless the service and its ConfigMaps still match the folder. It then ends the soak, waits, records
+and prunes.`,
 		Example: `  kubectl datapower deploy shop
-  kubectl datapower deploy overlays/prod --context prod`,
+  kubectl datapower deploy overlays/prod --context prod
+  kubectl datapower deploy overlays/prod --context prod --promote`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := r.complete(args); err != nil {
@@ -68,6 +74,7 @@ The exit code is 3 if a person must promote the change. Run the command again af
 	cmd.Flags().StringVar(&r.script, "script", "", "path of the deploy.sh that calls this command")
 	cmd.Flags().BoolVar(&r.isServerSide, "server-side", false,
 		"apply on the server, for ConfigMaps that are too large for a plain apply")
+	cmd.Flags().BoolVar(&r.promotes, "promote", false, "apply nothing, and promote the folder's change when it soaks")
 	cmd.Flags().BoolVar(&r.isStrict, "strict", true, "fail on the warnings of lint too")
 	cmd.Flags().DurationVar(&r.timeout, "timeout", defaultTimeout,
 		"fail if the rollout takes longer, without the time of a soak; 0 means no limit")

@@ -3,6 +3,8 @@
 package deploy
 
 import (
+	"context"
+	"io"
 	"maps"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,11 +12,108 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/kubectl/pkg/cmd/apply"
 	"k8s.io/kubectl/pkg/util"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/chart"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/ownership"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // This file compares built objects with live ones. A hash in a name proves nothing, because anyone can edit the data.
+
+// comparison is what an apply would do.
+type comparison struct {
+	// changed names the first object that the apply would change. It is empty if there is none.
+	changed string
+	// leftovers has the results of [ownership.Leftovers]. It is complete only if the apply would change no object.
+	leftovers []string
+}
+
+// compareService compares the service and the ConfigMaps that the live service uses. The folder's other objects do not
+// count, because they are no part of the service's revision, and a Job may even delete itself.
+func (t target) compareService(ctx context.Context, live *v1beta3.DataPowerService) (comparison, error) {
+	used := sets.New[string]()
+	for _, ref := range revisions.ConfigMapsOf(live) {
+		used.Insert(ref.Name)
+	}
+	own := []object{t.service}
+	for _, o := range t.objects {
+		if isConfigMap(o.Unstructured) && used.Has(o.GetName()) {
+			own = append(own, o)
+		}
+	}
+	return t.compare(ctx, own)
+}
+
+// planIfApplied returns the plan of the rollout if the service already has the change of the folder. It only selects an
+// advice, so a failure counts as a difference.
+func (t target) planIfApplied(ctx context.Context) (_ rolloutstate.Plan, isApplied bool) {
+	r, err := revisions.Read(ctx, t.Clients, t.key.Name)
+	if err != nil {
+		return rolloutstate.Plan{}, false
+	}
+	found, err := t.compareService(ctx, r.Service)
+	return rolloutstate.PlanOf(r.Set), err == nil && found.changed == ""
+}
+
+// compare finds out whether an apply would change one of the objects, as kubectl diff does.
+func (t target) compare(ctx context.Context, objects []object) (found comparison, _ error) {
+	dryRun, err := t.kubectlApply(genericiooptions.IOStreams{Out: io.Discard, ErrOut: io.Discard}, "server")
+	if err != nil {
+		return found, err
+	}
+	configMaps, err := t.listConfigMaps(ctx)
+	if err != nil {
+		return found, err
+	}
+	for _, o := range objects {
+		if configMaps.hasContentOf(o) {
+			continue
+		}
+		live, err := t.readUnchanged(ctx, dryRun, o)
+		if live == nil {
+			return comparison{changed: cli.OneLine(o.GetKind() + " " + o.GetName())}, err
+		}
+		found.leftovers = append(found.leftovers, ownership.Leftovers(live, o.Unstructured)...)
+	}
+	return found, nil
+}
+
+// readUnchanged returns the live object, or nil if an apply would change or create the object.
+func (t target) readUnchanged(
+	ctx context.Context, dryRun *apply.ApplyOptions, o object,
+) (*unstructured.Unstructured, error) {
+	const tries = 5
+	for range tries { // The operator may remove an annotation between the two requests.
+		before, err := t.readLive(ctx, o)
+		if before == nil || t.hidesRemovals(before) {
+			return nil, err
+		}
+		after, err := t.send(dryRun, o)
+		switch {
+		case err != nil:
+			return nil, err
+		case haveSameContent(before, after):
+			return before, nil
+		case before.GetResourceVersion() == after.GetResourceVersion():
+			return nil, nil
+		}
+	}
+	return nil, nil
+}
+
+// hidesRemovals reports whether the apply would be a service's first one on the server. Its dry run removes no field of
+// the plain applies before it.
+func (t target) hidesRemovals(live *unstructured.Unstructured) bool {
+	return t.isServerSide && chart.IsService(live) && dryrun.MethodOf(live, nil).Strategy == dryrun.ClientSide
+}
 
 // hasContentOf reports whether an object is a ConfigMap whose data, labels and annotations equal the live ones. It is
 // false if the object has any further field.
@@ -50,10 +149,16 @@ func isApplyOf(entry metav1.ManagedFieldsEntry, manager string) bool {
 	return entry.Manager == manager && entry.Operation == metav1.ManagedFieldsOperationApply
 }
 
-// haveSameContent ignores the status, and the bookkeeping of the API server and of kubectl. It changes the objects.
-func haveSameContent(a, b *unstructured.Unstructured) bool {
+// haveSameContent ignores the status, and the bookkeeping of the API server and of kubectl. It also ignores the replicas
+// after kubectl scale, because scaling replaces no release.
+func haveSameContent(live, applied *unstructured.Unstructured) bool {
+	a := live.DeepCopy()
+	b := applied.DeepCopy()
 	for _, u := range []*unstructured.Unstructured{a, b} {
 		delete(u.Object, "status")
+		if ownership.IsScaled(live) {
+			unstructured.RemoveNestedField(u.Object, "spec", "replicas")
+		}
 		for _, field := range []string{"managedFields", "resourceVersion", "generation"} {
 			unstructured.RemoveNestedField(u.Object, "metadata", field)
 		}

@@ -13,7 +13,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/lint"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/preview"
-	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/rollout"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 	"github.com/datapower-operator/datapower-operator/helm-operator/datapowerservice/forecast"
 )
@@ -31,27 +30,37 @@ type deployment struct {
 	built    []manifest.Object
 	project  project
 
-	// plan sets these fields.
+	// checkGuards sets these fields.
 	target target
 	record record
-	// onlyWatches is true for an older commit that passes because it changes no object. Such a run applies and
-	// records nothing, but it still deletes the old ConfigMaps.
-	onlyWatches bool
+	// stable is the result of [target.readStable]. It is empty if the commit is the newest one.
+	stable string
+	// recordsNothing is true for an older commit that passes because it changes no object. Such a run applies and
+	// records nothing, but it still promotes, and deletes the old ConfigMaps.
+	recordsNothing bool
 
-	// apply sets these fields. outdated has the older versions of the folder's ConfigMaps.
-	generation int64
-	outdated   []string
+	// begin sets outdated, which has the older versions of the folder's ConfigMaps.
+	outdated []string
+	// wait sets revision, which is [rollout.Outcome.Revision].
+	revision string
+}
+
+type step struct {
+	name string
+	run  func(context.Context) error
+}
+
+func (d *deployment) steps() []step {
+	first := []step{{"lint", d.lint}, {"plan", d.plan}, {"apply", d.apply}}
+	if d.promotes {
+		first = []step{{"lint", d.lint}, {"compare", d.checkApproval}}
+	}
+	return append(first, step{"wait", d.wait}, step{"record", d.recordSuccess}, step{"prune", d.prune})
 }
 
 func (d *deployment) run(ctx context.Context) error {
 	collectLessOften()
-	steps := []struct {
-		name string
-		run  func(context.Context) error
-	}{
-		{"lint", d.lint}, {"plan", d.plan}, {"apply", d.apply},
-		{"wait", d.wait}, {"record", d.recordSuccess}, {"prune", d.prune},
-	}
+	steps := d.steps()
 	for i, step := range steps {
 		fmt.Fprintf(d.Out, "[%d/%d] %s\n", i+1, len(steps), step.name)
 		if err := step.run(ctx); err != nil {
@@ -91,7 +100,8 @@ func (d *deployment) lint(ctx context.Context) (err error) {
 	return nil
 }
 
-func (d *deployment) plan(ctx context.Context) (err error) {
+// checkGuards connects to the cluster, and checks the folder and the commit against the record.
+func (d *deployment) checkGuards(ctx context.Context) (err error) {
 	d.target, err = newTarget(d.Options, d.built, d.project, d.isServerSide)
 	if err != nil {
 		return err
@@ -110,17 +120,21 @@ func (d *deployment) plan(ctx context.Context) (err error) {
 	if !d.isServerSide && dryrun.NeedsServerSide(service) {
 		return d.methodRefusal()
 	}
-	if err := d.checkOrder(ctx); err != nil {
+	return d.checkOrder(ctx)
+}
+
+func (d *deployment) plan(ctx context.Context) error {
+	if err := d.checkGuards(ctx); err != nil {
 		return err
 	}
 	effect, err := preview.PlanOfFiles(ctx, d.Options, d.target.Clients, d.built, d.isServerSide)
 	if err != nil {
 		return err
 	}
-	return d.checkEffect(effect)
+	return d.checkEffect(ctx, effect)
 }
 
-func (d *deployment) checkEffect(effect string) error {
+func (d *deployment) checkEffect(ctx context.Context, effect string) error {
 	switch effect {
 	case forecast.Nothing, forecast.Update, forecast.Restart:
 		return nil
@@ -130,49 +144,29 @@ func (d *deployment) checkEffect(effect string) error {
 		}
 		return d.outageRefusal()
 	case forecast.Blocked:
-		return d.blockedRefusal()
+		return d.blockedRefusal(ctx)
 	}
 	return fmt.Errorf("%w. Correct the cause that the plan names, and deploy again", ErrRefused)
 }
 
-func (d *deployment) apply(ctx context.Context) error {
+// begin notes the old ConfigMaps, and records the commit. It returns the project's live ConfigMaps.
+func (d *deployment) begin(ctx context.Context) (configMaps, error) {
 	live, err := d.target.listConfigMaps(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	d.outdated = olderVersions(live, d.target.objects)
-	if d.onlyWatches { // An apply could only take back a deployment that has begun since the check.
+	if d.recordsNothing {
 		fmt.Fprintln(d.Out, "The cluster already has the objects of this older commit.")
-		return nil
+		return live, nil
 	}
-	if err := d.recordStart(ctx); err != nil {
-		return err
-	}
-	d.generation, err = d.target.apply(live)
-	return err
+	return live, d.recordStart(ctx)
 }
 
-func (d *deployment) wait(ctx context.Context) error {
-	err := rollout.WatchDeployment(ctx, d.Options, d.target.Clients, d.target.key.Name, d.timeout)
-	if errors.Is(err, cli.ErrSoaking) {
-		return fmt.Errorf("%w\nThen deploy again, which records the commit and deletes the old ConfigMaps", err)
-	}
-	if err != nil {
+func (d *deployment) apply(ctx context.Context) error {
+	live, err := d.begin(ctx)
+	if err != nil || d.recordsNothing { // An apply could only take back a deployment that has begun since the check.
 		return err
 	}
-	// The wait follows the newest change, so its success may be that of another deployment.
-	service, err := d.target.ReadService(ctx, d.target.key.Name)
-	if err != nil || service.Generation == d.generation {
-		return err
-	}
-	return d.checkNotReplaced(ctx)
-}
-
-func (d *deployment) checkNotReplaced(ctx context.Context) error {
-	isApplied, err := d.target.isApplied(ctx)
-	if err != nil || isApplied {
-		return err
-	}
-	return fmt.Errorf("another change has replaced this deployment of %s: deploy again if %s should run there",
-		d.target.key, d.folder)
+	return d.target.apply(live)
 }

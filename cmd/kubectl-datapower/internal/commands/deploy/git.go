@@ -15,13 +15,11 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
 )
 
-const (
-	unknownCommit = "unknown"
-	dirtySuffix   = "-dirty"
-)
+const unknownCommit = "unknown"
 
 // checkout is what Git knows about the deployed folder.
 type checkout struct {
@@ -31,6 +29,8 @@ type checkout struct {
 	// time is the committer's time.
 	time    time.Time
 	isDirty bool
+	// isShallow is true if the clone may lack the ancestry between its commits.
+	isShallow bool
 	repository
 }
 
@@ -55,7 +55,9 @@ func readCheckout(ctx context.Context, folder string) (checkout, error) {
 
 	address, _ := git(ctx, folder, "remote", "get-url", "origin") // A repository need not have this remote.
 	c.origin = pathOfRemote(address)
-	if isShallow, _ := git(ctx, folder, "rev-parse", "--is-shallow-repository"); isShallow == "false" {
+	isShallow, _ := git(ctx, folder, "rev-parse", "--is-shallow-repository")
+	c.isShallow = isShallow != "false"
+	if !c.isShallow {
 		c.firstCommit, _ = git(ctx, folder, "rev-list", "--first-parent", "--max-parents=0", "HEAD", "--")
 	}
 	return c, nil
@@ -75,7 +77,7 @@ func isInRepository(folder string) bool {
 
 // timeOf returns the committer's time of a commit, or zero if the clone lacks that commit.
 func (c checkout) timeOf(ctx context.Context, commit string) time.Time {
-	if !commitID.MatchString(commit) {
+	if !releases.IsCommitID(commit) {
 		return time.Time{}
 	}
 	line, _ := git(ctx, c.folder, "rev-list", "--max-count=1", "--timestamp", commit, "--")
@@ -93,7 +95,7 @@ func (c checkout) describe() string {
 	case c.commit == "":
 		return unknownCommit
 	case c.isDirty:
-		return c.commit + dirtySuffix
+		return c.commit + releases.DirtySuffix
 	}
 	return c.commit
 }
@@ -114,9 +116,6 @@ func (c checkout) hasEdits(ctx context.Context, folders ...string) bool {
 	return false
 }
 
-// commitID matches a full SHA-1 or SHA-256. Nothing else from the record may become an argument of Git.
-var commitID = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
-
 // has reports whether the clone has a commit.
 func (c checkout) has(ctx context.Context, commit string) bool {
 	return c.commit != "" && !c.timeOf(ctx, commit).IsZero()
@@ -126,10 +125,12 @@ func (c checkout) has(ctx context.Context, commit string) bool {
 type ancestry int
 
 const (
-	// unrelated means that Git finds no ancestry. The clone lacks commits, or the two are on different branches.
+	// unrelated means that the clone cannot tell, because it lacks the other commit or is shallow.
 	unrelated ancestry = iota
 	ancestor
 	descendant
+	// diverged means that each of the two commits lacks the other one.
+	diverged
 )
 
 func (c checkout) ancestryOf(ctx context.Context, other string) ancestry {
@@ -144,8 +145,10 @@ func (c checkout) ancestryOf(ctx context.Context, other string) ancestry {
 		return descendant
 	case precedes(c.commit, other):
 		return ancestor
+	case c.isShallow:
+		return unrelated
 	}
-	return unrelated
+	return diverged
 }
 
 // pathInGit returns the path of a file in its repository. The path is empty without Git, or if Git ignores the file.

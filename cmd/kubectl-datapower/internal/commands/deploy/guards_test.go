@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 )
 
 var (
@@ -24,9 +26,14 @@ func (r record) with(entries map[string]string) record {
 	return record{data: data}
 }
 
-func (r record) started(c checkout) record   { return r.with(r.entriesAtStart(shop, c, noon)) }
-func (r record) succeeded(c checkout) record { return r.with(r.entriesAtSuccess(shop, c)) }
-func (r record) deployed(c checkout) record  { return r.started(c).succeeded(c) }
+func (r record) started(c checkout, stable string) record {
+	return r.with(r.entriesAtStart(shop, c, stable, noon))
+}
+
+func (r record) deployed(c checkout) record {
+	r = r.started(c, "earlier")
+	return r.with(r.entriesAtEnd(shop, c, ending{hasSucceeded: true}))
+}
 
 func committed(commit string, hoursAgo time.Duration) checkout {
 	return checkout{commit: commit, time: noon.Add(-hoursAgo * time.Hour)}
@@ -62,41 +69,84 @@ func TestASuccessFillsInOnlyTheEmptyValuesOfTheRepository(t *testing.T) {
 func TestTheOrderOfACommit(t *testing.T) {
 	first, second, third := committed(monday, 3), committed(tuesday, 2), committed(wednesday, 1)
 	released := record{}.deployed(second)
-	failed := record{}.deployed(first).started(third)
-	dirty := record{}.deployed(checkout{commit: monday, isDirty: true}).started(third)
 	future := record{}.deployed(committed(tuesday, -100))
+	followed := record{}.deployed(third).deployed(second)
+	byScript := record{}.with(map[string]string{keyCommit: wednesday})
 	forged := record{}.with(map[string]string{keyCommit: "--all"})
-	byScript := map[string]string{keyCommit: monday}
 	for name, c := range map[string]struct {
 		record
 		checkout
 		ancestry
 		want order
 	}{
-		"a first deployment":              {record{}, first, unrelated, notOlder},
-		"the same commit":                 {released, second, descendant, notOlder},
-		"an ancestor":                     {released, first, ancestor, older},
-		"an ancestor from a fast clock":   {released, committed(monday, 0), ancestor, older},
-		"a descendant from a slow clock":  {released, committed(wednesday, 9), descendant, notOlder},
-		"an earlier time":                 {released, first, unrelated, older},
-		"a later time":                    {released, third, unrelated, notOlder},
-		"after a commit from the future":  {future, committed(wednesday, -1), unrelated, notOlder},
-		"before a failed commit":          {failed, second, ancestor, older},
-		"the last success":                {failed, first, ancestor, notOlder},
-		"the last success with edits":     {dirty, first, ancestor, notOlder},
-		"after a deployment without Git":  {released.deployed(checkout{}), first, ancestor, older},
-		"after a script has gone back":    {record{}.deployed(third).with(byScript), second, unrelated, unordered},
-		"an ancestor of a script's value": {record{}.with(byScript), second, ancestor, older},
-		"a value that is no commit":       {forged, first, unrelated, notOlder},
+		"a first deployment":              {record{}, first, unrelated, inOrder},
+		"an ancestor":                     {released, first, ancestor, olderThanNewest},
+		"an ancestor from a fast clock":   {released, committed(monday, 0), ancestor, olderThanNewest},
+		"a descendant from a slow clock":  {released, committed(wednesday, 9), descendant, inOrder},
+		"an earlier time":                 {released, first, unrelated, olderThanNewest},
+		"a later time":                    {released, third, unrelated, inOrder},
+		"an earlier time on a branch":     {released, first, diverged, lacksNewest},
+		"a later time on a branch":        {released, third, diverged, lacksNewest},
+		"a success on a branch":           {followed, third, diverged, replaced},
+		"a success with a later time":     {followed, third, unrelated, replaced},
+		"a success that is a descendant":  {followed, third, descendant, inOrder},
+		"a success of an earlier record":  {byScript.deployed(second), third, diverged, replaced},
+		"after a commit from the future":  {future, committed(wednesday, -1), unrelated, inOrder},
+		"after a deployment without Git":  {released.deployed(checkout{}), first, ancestor, olderThanNewest},
+		"a script's value without a time": {byScript, second, unrelated, unordered},
+		"an ancestor of a script's value": {byScript, second, ancestor, olderThanNewest},
+		"a value that is no commit":       {forged, first, unrelated, inOrder},
 	} {
-		assert.Equal(t, c.want, c.orderOf(c.checkout, c.newest(), c.ancestry), name)
+		s := standing{newest: c.newest(), toNewest: c.ancestry, toSuccess: c.ancestry, stable: "newest"}
+		assert.Equal(t, c.want, c.orderOf(c.checkout, s), name)
 	}
+}
+
+func TestTheLastSuccessPassesUntilALaterRevisionIsStable(t *testing.T) {
+	first, second, third := committed(monday, 3), committed(tuesday, 2), committed(wednesday, 1)
+	released := record{}.deployed(first)
+	dirty := record{}.deployed(checkout{commit: monday, isDirty: true})
+	withoutNote := record{}.with(map[string]string{keyCommit: monday, keyAppliedCommit: tuesday})
+	for name, c := range map[string]struct {
+		record
+		stable string
+		want   order
+	}{
+		"after a failure":                {released.started(second, "a"), "a", inOrder},
+		"with uncommitted edits":         {dirty.started(second, "a"), "a", inOrder},
+		"after two failures":             {released.started(second, "a").started(third, "a"), "a", inOrder},
+		"after a promotion":              {released.started(second, "a"), "b", olderThanNewest},
+		"after a promotion and a rerun":  {released.started(second, "a").started(second, "b"), "b", olderThanNewest},
+		"after a promotion and a merge":  {released.started(second, "a").started(third, "b"), "b", olderThanNewest},
+		"a record without the note":      {withoutNote, "b", olderThanNewest},
+		"such a record after a merge":    {withoutNote.started(third, "b"), "b", olderThanNewest},
+		"a service that has had no pods": {released.started(second, "none"), "none", inOrder},
+	} {
+		s := standing{newest: c.newest(), toNewest: ancestor, toSuccess: descendant, stable: c.stable}
+		assert.Equal(t, c.want, c.orderOf(first, s), name)
+	}
+}
+
+func TestAnAncestorOfTheLastSuccessIsRefusedAfterAFailedWayBack(t *testing.T) {
+	r := record{}.deployed(committed(wednesday, 1)).started(committed(monday, 3), "a")
+	s := standing{newest: r.newest(), toNewest: descendant, toSuccess: ancestor, stable: "a"}
+	assert.Equal(t, olderThanSuccess, r.orderOf(committed(tuesday, 2), s))
+}
+
+func TestAnUnfinishedDeploymentRecordsItsRevisionButNoSuccess(t *testing.T) {
+	c := committed(tuesday, 1)
+	started := record{}.deployed(committed(monday, 2)).started(c, "a")
+	r := started.with(started.entriesAtEnd(shop, c, ending{revision: "shop-b"}))
+	assert.Equal(t, monday, r.lastSuccess())
+	assert.Equal(t, tuesday, releases.Decode(r.data[releases.Key]).CommitOf("shop-b"))
+	assert.False(t, r.releases().HasSucceeded(tuesday))
+	assert.True(t, r.describesSameDeployment(started), "An approval that has begun earlier must record its success.")
 }
 
 func TestARepetitionDoesNotAdvanceTheTimeOfACommitFromTheFuture(t *testing.T) {
 	c := committed(tuesday, -100)
 	r := record{}.deployed(c)
-	assert.Equal(t, noon, r.with(r.entriesAtStart(shop, c, noon.Add(time.Hour))).newest().time)
+	assert.Equal(t, noon, r.with(r.entriesAtStart(shop, c, "", noon.Add(time.Hour))).newest().time)
 }
 
 func TestThePathOfARemoteHasNeitherHostNorLogin(t *testing.T) {

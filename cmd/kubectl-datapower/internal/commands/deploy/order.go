@@ -6,6 +6,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 )
 
 // This file decides whether a commit may replace the deployed one.
@@ -16,72 +18,121 @@ type release struct {
 	time   time.Time
 }
 
-// hasAppliedCommit reports whether the keys of the applied commit exist, and no script has recorded another commit.
-func (r record) hasAppliedCommit() bool {
-	applied := r.data[keyAppliedCommit]
-	isCurrent := r.lastSuccess() == r.data[keyAppliedBeside] || r.lastSuccess() == applied
-	return commitID.MatchString(applied) && isCurrent
-}
-
-// newest returns the release that an older commit must not replace. Its commit is empty if there is none.
+// newest returns the commit that was applied last. Its commit is empty if there is none.
 func (r record) newest() release {
-	if r.hasAppliedCommit() {
+	if applied := r.data[keyAppliedCommit]; releases.IsCommitID(applied) {
 		committed, _ := time.Parse(time.RFC3339, r.data[keyAppliedTime]) // An invalid time counts as unknown.
-		return release{r.data[keyAppliedCommit], committed}
+		return release{applied, committed}
 	}
-	if commitID.MatchString(r.lastSuccess()) {
+	if releases.IsCommitID(r.lastSuccess()) {
 		return release{commit: r.lastSuccess()}
 	}
 	return release{}
 }
 
-// order is the place of a commit in relation to the newest release.
+// order is the place of a commit among the recorded ones.
 type order int
 
 const (
-	notOlder order = iota
-	older
-	unordered
+	// These commits pass.
+	inOrder     order = iota
+	lacksNewest       // The commit is on another branch than the newest one.
+	unordered         // Neither Git nor the clock can compare the commit with the newest one.
+
+	// These commits are refused.
+	olderThanNewest
+	olderThanSuccess
+	replaced // The commit has succeeded before, and another one has followed.
 )
 
-// orderOf places a commit, given its ancestry in relation to the newest release. Ancestry comes first, because a clock
-// can be slow. The time decides after a squash merge, and in a shallow clone.
-func (r record) orderOf(c checkout, newest release, related ancestry) order {
-	isRepetition := c.commit == newest.commit || c.commit == r.lastSuccess()
-	switch {
-	case newest.commit == "", isRepetition, related == descendant:
-		return notOlder
-	case related == ancestor:
-		return older
-	case newest.time.IsZero():
-		return unordered
-	case c.time.Before(newest.time):
-		return older
-	}
-	return notOlder
+func (o order) isRefused() bool { return o >= olderThanNewest }
+
+// standing is what Git and the cluster say about a commit that is not the newest one.
+type standing struct {
+	newest release
+	// toNewest and toSuccess relate the commit to the newest one, and to the last success.
+	toNewest, toSuccess ancestry
+	// stable is the result of [target.readStable].
+	stable string
 }
 
-func (d *deployment) checkOrder(ctx context.Context) (err error) {
-	if d.checkout.commit == "" {
+// orderOf has the rules for a commit that is not the newest one. The first rule that fits decides. Ancestry comes before
+// the time, because a clock can be slow.
+func (r record) orderOf(c checkout, s standing) order {
+	isStillStable := c.commit == r.lastSuccess() && s.stable == r.data[keyStableAtSuccess]
+	switch {
+	case s.newest.commit == "", isStillStable:
+		return inOrder
+	case s.toNewest == ancestor:
+		return olderThanNewest
+	case s.toSuccess == ancestor:
+		return olderThanSuccess
+	case s.toNewest == descendant:
+		return inOrder
+	case r.releases().HasSucceeded(c.commit):
+		return replaced
+	case s.toNewest == diverged: // A squash merge looks the same, so the commit passes.
+		return lacksNewest
+	case s.newest.time.IsZero():
+		return unordered
+	case c.time.Before(s.newest.time):
+		return olderThanNewest
+	}
+	return inOrder
+}
+
+func (d *deployment) readStanding(ctx context.Context) (s standing, err error) {
+	s.newest = d.record.newest()
+	if s.newest.time.IsZero() { // A script has recorded only the commit.
+		s.newest.time = d.checkout.timeOf(ctx, s.newest.commit)
+	}
+	s.toNewest = d.checkout.ancestryOf(ctx, s.newest.commit)
+	s.toSuccess = s.toNewest
+	if d.record.lastSuccess() != s.newest.commit {
+		s.toSuccess = d.checkout.ancestryOf(ctx, d.record.lastSuccess())
+	}
+	s.stable, err = d.target.readStable(ctx)
+	return s, err
+}
+
+func (d *deployment) checkOrder(ctx context.Context) error {
+	switch d.checkout.commit {
+	case "":
 		fmt.Fprintln(d.Out, "Not checked: the repository and the age of the commit, because Git reports no commit")
 		return nil
+	case d.record.newest().commit:
+		return nil
 	}
-	newest := d.record.newest()
-	if newest.time.IsZero() { // A script has recorded only the commit.
-		newest.time = d.checkout.timeOf(ctx, newest.commit)
+	s, err := d.readStanding(ctx)
+	if err != nil {
+		return err
 	}
-	switch d.record.orderOf(d.checkout, newest, d.checkout.ancestryOf(ctx, newest.commit)) {
-	case unordered:
-		fmt.Fprintf(d.Out, "Not checked: the age of the commit, because Git cannot compare it with %s\n", newest.commit)
-	case older:
-		if d.allowsOlder {
-			return nil
-		}
-		d.onlyWatches, err = d.target.isApplied(ctx)
-		if err == nil && !d.onlyWatches {
-			return d.olderRefusal(newest)
-		}
-	case notOlder:
+	d.stable = s.stable
+	found := d.record.orderOf(d.checkout, s)
+	switch {
+	case found == lacksNewest:
+		fmt.Fprintf(d.Out, "This commit lacks the deployed commit %s, and takes back what only that commit has.\n",
+			s.newest.commit)
+	case found == unordered:
+		fmt.Fprintf(d.Out, "Not checked: the age of the commit, because Git cannot compare it with %s\n",
+			s.newest.commit)
+	case found.isRefused() && !d.allowsOlder:
+		return d.checkUnchanged(ctx, found)
 	}
-	return err
+	return nil
+}
+
+// checkUnchanged lets a refused commit pass if an apply would change no object.
+func (d *deployment) checkUnchanged(ctx context.Context, refused order) error {
+	found, err := d.target.compare(ctx, d.target.objects)
+	switch {
+	case err != nil:
+		return err
+	case found.changed == "":
+		d.recordsNothing = true
+		return nil
+	case d.promotes:
+		return d.approvalRefusal(found.changed)
+	}
+	return d.olderRefusal(refused)
 }

@@ -5,6 +5,8 @@ package deploy
 import (
 	"context"
 	"fmt"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 )
 
 // This file decides whether a service may be deployed from a folder.
@@ -59,7 +61,7 @@ func (d *deployment) checkOwner(ctx context.Context, serviceExists bool) error {
 		return d.conflictRefusal(ctx, found)
 	}
 	isRecognized := hasLastSuccess || d.checkout.matches(d.record.repository())
-	hasCommits := d.checkout.commit != "" && commitID.MatchString(d.record.lastSuccess())
+	hasCommits := d.checkout.commit != "" && releases.IsCommitID(d.record.lastSuccess())
 	if hasCommits && !isRecognized {
 		fmt.Fprintln(d.Out, "Not checked: the repository, because this clone and the record have no value to compare")
 	}

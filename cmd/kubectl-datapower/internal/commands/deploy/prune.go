@@ -49,7 +49,7 @@ func (d *deployment) prune(ctx context.Context) error {
 	if len(d.outdated) == 0 {
 		return nil
 	}
-	if isApplied, err := d.target.isApplied(ctx); !isApplied {
+	if found, err := d.target.compare(ctx, d.target.objects); err != nil || found.changed != "" {
 		reason := "the cluster no longer matches " + d.folder
 		if err != nil {
 			reason = "the comparison with the cluster has failed: " + err.Error()

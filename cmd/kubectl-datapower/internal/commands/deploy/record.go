@@ -6,15 +6,19 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
 )
 
 // These keys say from where the service was deployed. The deploy.sh of 0.7.0 reads and writes the first three too.
@@ -33,10 +37,12 @@ const (
 const (
 	keyAppliedCommit = "appliedCommit"
 	keyAppliedTime   = "appliedTime"
-	// keyAppliedBeside is the value of keyCommit that the command has last seen or written. Another value shows that a
-	// script has deployed since, which knows none of these keys.
-	keyAppliedBeside = "appliedBeside"
+	// keyStableAtSuccess identifies the revision that was stable when another commit first followed the last success.
+	keyStableAtSuccess = "stableAtSuccess"
 )
+
+// errOvertaken is returned if the record has changed between a read and a write.
+var errOvertaken = errors.New("another deployment")
 
 // record is the ConfigMap SERVICE-deploy-record. A tenant can edit it, so its values are input.
 type record struct {
@@ -46,18 +52,40 @@ type record struct {
 }
 
 // lastSuccess returns the commit of the last success, without the mark of edits.
-func (r record) lastSuccess() string { return strings.TrimSuffix(r.data[keyCommit], dirtySuffix) }
+func (r record) lastSuccess() string { return releases.ID(r.data[keyCommit]) }
+
+// releases includes the last success, which a script or format 12 records only under [keyCommit].
+func (r record) releases() releases.List {
+	list := releases.Decode(r.data[releases.Key])
+	if !releases.IsCommitID(r.lastSuccess()) || list.HasSucceeded(r.lastSuccess()) {
+		return list
+	}
+	return list.With(r.data[keyCommit], "", true)
+}
+
+// describesSameDeployment ignores the releases, which another run of the same commit may have extended.
+func (r record) describesSameDeployment(other record) bool {
+	own := maps.Clone(r.data)
+	others := maps.Clone(other.data)
+	delete(own, releases.Key)
+	delete(others, releases.Key)
+	return maps.Equal(own, others)
+}
 
 func (r record) repository() repository { return repository{r.data[keyFirstCommit], r.data[keyOrigin]} }
 
-// entriesAtStart returns what to record before the apply.
-func (r record) entriesAtStart(p project, c checkout, now time.Time) map[string]string {
+// entriesAtStart returns what to record before the apply. stable is the result of [target.readStable].
+func (r record) entriesAtStart(p project, c checkout, stable string, now time.Time) map[string]string {
 	entries := map[string]string{keyFolder: p.folder}
 	if c.commit == "" {
 		return entries
 	}
-	entries[keyAppliedBeside] = r.lastSuccess()
-	if newest := r.newest(); newest.commit == c.commit && !newest.time.IsZero() {
+	newest := r.newest()
+	followsSuccess := newest.commit == r.lastSuccess() && newest.commit != c.commit
+	if followsSuccess {
+		entries[keyStableAtSuccess] = stable
+	}
+	if newest.commit == c.commit && !newest.time.IsZero() {
 		return entries // A time from the future would otherwise advance with each repetition.
 	}
 	committed := c.time
@@ -69,22 +97,34 @@ func (r record) entriesAtStart(p project, c checkout, now time.Time) map[string]
 	return entries
 }
 
-// entriesAtSuccess returns what to record after the rollout. The repository's values are only filled in.
-func (r record) entriesAtSuccess(p project, c checkout) map[string]string {
-	entries := map[string]string{
-		keyCommit:      c.describe(),
-		keyScript:      p.scriptInGit,
-		keyFirstCommit: cmp.Or(r.data[keyFirstCommit], c.firstCommit),
-		keyOrigin:      cmp.Or(r.data[keyOrigin], c.origin),
+// ending is the result of the wait for a deployment that the cluster still has.
+type ending struct {
+	// revision is empty if the name is unknown.
+	revision     string
+	hasSucceeded bool
+}
+
+// entriesAtEnd returns what to record after the wait. The repository's values are only filled in.
+func (r record) entriesAtEnd(p project, c checkout, end ending) map[string]string {
+	entries := map[string]string{}
+	list := r.releases()
+	if c.commit != "" {
+		list = list.With(c.describe(), end.revision, end.hasSucceeded)
 	}
-	if r.hasAppliedCommit() {
-		entries[keyAppliedBeside] = cmp.Or(c.commit, unknownCommit)
+	if len(list) > 0 {
+		entries[releases.Key] = list.Encode()
+	}
+	if end.hasSucceeded {
+		entries[keyCommit] = c.describe()
+		entries[keyScript] = p.scriptInGit
+		entries[keyFirstCommit] = cmp.Or(r.data[keyFirstCommit], c.firstCommit)
+		entries[keyOrigin] = cmp.Or(r.data[keyOrigin], c.origin)
 	}
 	maps.DeleteFunc(entries, func(_, value string) bool { return value == "" })
 	return entries
 }
 
-func (t target) recordName() string { return t.key.Name + "-deploy-record" }
+func (t target) recordName() string { return releases.RecordName(t.key.Name) }
 
 func (t target) recordObject() *corev1.ConfigMap {
 	return &corev1.ConfigMap{Namespace: t.Namespace, Name: t.recordName()}
@@ -98,24 +138,51 @@ func (t target) readRecord(ctx context.Context) (record, error) {
 	return record{stored.Data, stored.ResourceVersion}, nil
 }
 
-func (d *deployment) recordStart(ctx context.Context) error {
-	return d.writeRecord(ctx, d.record.entriesAtStart(d.project, d.checkout, d.Clock.Now()))
+// readStable identifies the service's stable revision by its hash, which a restart or a restore does not change.
+func (t target) readStable(ctx context.Context) (string, error) {
+	rollouts, err := rolloutrecord.ReadRecord(ctx, t.Objects, t.key, "")
+	if err != nil || rollouts.Stable == nil {
+		return "none", client.IgnoreNotFound(err)
+	}
+	return rollouts.Stable.Hash, nil
 }
 
-// recordSuccess leaves the record alone if a later deployment or a person has changed it during the rollout.
+func (d *deployment) recordStart(ctx context.Context) error {
+	return d.writeRecord(ctx, d.record.entriesAtStart(d.project, d.checkout, d.stable, d.Clock.Now()))
+}
+
+// recordEnd leaves the record alone if a later deployment or a person has changed it during the rollout.
+func (d *deployment) recordEnd(ctx context.Context, end ending) (isRecorded bool, _ error) {
+	if d.recordsNothing {
+		return false, nil
+	}
+	isOvertaken := func(err error) bool { return errors.Is(err, errOvertaken) }
+	err := retry.OnError(retry.DefaultRetry, isOvertaken, func() error {
+		current, err := d.target.readRecord(ctx)
+		isRecorded = err == nil && current.describesSameDeployment(d.record)
+		if !isRecorded {
+			return err
+		}
+		d.record = current
+		return d.writeRecord(ctx, current.entriesAtEnd(d.project, d.checkout, end))
+	})
+	return isRecorded, err
+}
+
 func (d *deployment) recordSuccess(ctx context.Context) error {
-	current, err := d.target.readRecord(ctx)
+	isRecorded, err := d.recordEnd(ctx, ending{d.revision, true})
+	if err != nil || isRecorded {
+		return err
+	}
+	// The other deployment may have changed an object that the service does not name.
+	found, err := d.target.compare(ctx, d.target.objects)
 	if err != nil {
 		return err
 	}
-	if !d.onlyWatches && maps.Equal(current.data, d.record.data) {
-		d.record = current
-		return d.writeRecord(ctx, current.entriesAtSuccess(d.project, d.checkout))
+	if found.changed != "" {
+		return d.replacedError(found.changed)
 	}
-	if err := d.checkNotReplaced(ctx); err != nil {
-		return err
-	}
-	fmt.Fprintln(d.Out, "The record stays as it is, because it describes a newer deployment.")
+	fmt.Fprintln(d.Out, "The record stays as it is, because it describes another deployment of the same objects.")
 	return nil
 }
 
@@ -133,7 +200,7 @@ func (d *deployment) writeRecord(ctx context.Context, entries map[string]string)
 			client.FieldOwner("kubectl-patch"))
 	}
 	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("another deployment of %s has begun: deploy again when it has ended", d.target.key)
+		return fmt.Errorf("%w of %s has begun: deploy again when it has ended", errOvertaken, d.target.key)
 	}
 	if err != nil {
 		return fmt.Errorf("write ConfigMap %s: %w", stored.Name, err)

@@ -11,7 +11,9 @@ import (
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // This file words the refusals. Each one ends with commands that can be pasted. The writer of the messages adds the
@@ -24,14 +26,26 @@ func (d *deployment) outageRefusal() error {
 		ErrRefused, d.commandFor(intended))
 }
 
-func (d *deployment) blockedRefusal() error {
+// blockedRefusal does not advise an apply if the cluster already has the change, as in a repeated job.
+func (d *deployment) blockedRefusal(ctx context.Context) error {
+	status := d.kubectl("datapower", "status", d.target.key.Name)
+	plan, isApplied := d.target.planIfApplied(ctx)
+	switch {
+	case isApplied && plan.State == rolloutstate.Rejected && plan.Policy.Gate != nil:
+		return fmt.Errorf("%w, because the rollout gate has already rejected this change. Correct the change.\n"+
+			"If the cause was temporary, repeat the check, and wait for its result:\n  %s\n  %s",
+			ErrRefused, d.kubectl("datapower", "rollout", "retry", d.target.key.Name), d.commandFor(d.request))
+	case isApplied:
+		return fmt.Errorf("%w, because the service already has this change, which is stopped. "+
+			"The status shows the next step:\n  %s", ErrRefused, status)
+	}
 	apply := d.kubectl("apply", "--kustomize", d.folder)
 	if d.isServerSide {
 		apply += " --server-side --force-conflicts"
 	}
 	return fmt.Errorf("%w. Correct the cause that the plan names.\n"+
 		"If the blocked change is intended, apply it by hand. The status then shows the next step:\n  %s\n  %s",
-		ErrRefused, apply, d.kubectl("datapower", "status", d.target.key.Name))
+		ErrRefused, apply, status)
 }
 
 func (d *deployment) methodRefusal() error {
@@ -41,12 +55,43 @@ func (d *deployment) methodRefusal() error {
 		"Run:\n  %s", ErrRefused, d.target.key, d.commandFor(onServer))
 }
 
-func (d *deployment) olderRefusal(newest release) error {
+func (d *deployment) olderRefusal(found order) error {
+	relation := "is older than the commit " + d.record.newest().commit
+	if found == olderThanSuccess {
+		relation = "is older than the commit " + d.record.lastSuccess()
+	}
+	if found == replaced {
+		relation = "was deployed before the commit " + d.record.newest().commit
+	}
 	intended := d.request
 	intended.allowsOlder = true
-	return fmt.Errorf("%w, because the commit %s is older than the commit %s, which %s has got.\n"+
+	return fmt.Errorf("%w, because the commit %s %s, which %s has got.\n"+
 		"Deploy a newer commit. If you intend to go back, run:\n  %s",
-		ErrRefused, d.checkout.commit, newest.commit, d.target.key, d.commandFor(intended))
+		ErrRefused, d.checkout.commit, relation, d.target.key, d.commandFor(intended))
+}
+
+// approvalRefusal is for a promotion of a folder that the cluster lacks. changed is [comparison.changed].
+func (d *deployment) approvalRefusal(changed string) error {
+	return fmt.Errorf("nothing is promoted, because %s differs from the folder %s. "+
+		"The folder was not deployed, or another change has replaced it.\n"+
+		"To see which commit %s has, run:\n  %s",
+		changed, d.folder, d.target.key, d.kubectl("datapower", "rollout", "history", d.target.key.Name))
+}
+
+func (d *deployment) replacedError(changed string) error {
+	return fmt.Errorf("another change has replaced this deployment of %s, because %s differs from the folder: "+
+		"deploy again if %s should run there", d.target.key, changed, d.folder)
+}
+
+// withApproval adds the command that promotes the folder's change. That command applies nothing, so it needs neither
+// of the variables that allow an apply.
+func (d *deployment) withApproval(soaking error) error {
+	approval := d.request
+	approval.promotes = true
+	approval.allowsOutage = false
+	approval.allowsOlder = false
+	return fmt.Errorf("%w\nTo promote this change and finish the deployment, run this command in the same checkout:"+
+		"\n  %s", soaking, d.commandFor(approval))
 }
 
 func (d *deployment) unrecordedRefusal() error {
@@ -123,6 +168,8 @@ func (d *deployment) assignment(found conflict) string {
 		values[keyOrigin] = d.checkout.origin
 		values[keyCommit] = ""
 		values[keyAppliedCommit] = ""
+		values[keyStableAtSuccess] = ""
+		values[releases.Key] = ""
 	}
 	data := map[string]any{}
 	for key, value := range values {
@@ -150,6 +197,9 @@ func (d *deployment) commandFor(r request) string {
 		variables += allowOlderVariable + "=true "
 	}
 	arguments := []string{r.folder}
+	if r.promotes {
+		arguments = append(arguments, "--promote")
+	}
 	if r.isServerSide {
 		arguments = append(arguments, "--server-side")
 	}

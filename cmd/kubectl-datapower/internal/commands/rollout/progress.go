@@ -34,13 +34,14 @@ const (
 	statePaused
 	stateStopped
 	stateComplete
-	statePartial // The rollout has done what the spec permits, but pods of another operator remain.
-	stateSoaking // The canary serves clients, and the command does not wait for the end.
+	statePartial   // The rollout has done what the spec permits, but pods of another operator remain.
+	stateSoaking   // The canary serves clients, and the command does not wait for the end.
+	stateTakenBack // The edit that the command has waited for is no longer wanted.
 )
 
 // String calls a paused rollout stopped too. Only the reason and the exit code differ.
 func (s state) String() string {
-	return [...]string{"in progress", "stopped", "stopped", "complete", "paused", "soaking"}[s]
+	return [...]string{"in progress", "stopped", "stopped", "complete", "paused", "soaking", "taken back"}[s]
 }
 
 // progress says how far a rollout is.
@@ -55,6 +56,8 @@ type progress struct {
 	awaitsOnlySite bool
 	// unchecked names the inputs whose changes the command cannot notice.
 	unchecked []string
+	// isSeen is true if the command has found no annotation or input that is newer than the status.
+	isSeen bool
 	// isCurrent is true if the status provably describes the present annotations and inputs.
 	isCurrent bool
 }

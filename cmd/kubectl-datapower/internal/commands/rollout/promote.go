@@ -12,18 +12,21 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
-// ErrNotPromotable is returned when no canary soaks.
+// ErrNotPromotable is returned when no canary soaks, or the canary has another revision than the named one.
 var ErrNotPromotable = errors.New("nothing to promote")
 
 func newPromote(o cli.Options) *cobra.Command {
 	const short = "End the soak of a change, and replace the other gateways after a last check"
-	return o.Command("promote NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
+	var number int64
+	var cmd *cobra.Command
+	cmd = o.Command("promote NAME", short, func(ctx context.Context, c cli.Clients, name string) error {
 		r, err := revisions.Read(ctx, c, name)
 		if err != nil {
 			return err
@@ -34,13 +37,30 @@ func newPromote(o cli.Options) *cobra.Command {
 			return fmt.Errorf("%w, because no canary soaks: the rollout is %s: %s",
 				ErrNotPromotable, p.state, cli.OneLine(p.reason))
 		}
-		if err := c.Annotate(ctx, r.Service, datapower.PromoteRevisionAnnotation, soaking.Name); err != nil {
+		if cmd.Flags().Changed("revision") && number != rolloutstate.Number(soaking) {
+			return fmt.Errorf("%w, because revision %d soaks, and not revision %d: to see both changes, run %s",
+				ErrNotPromotable, rolloutstate.Number(soaking), number, rolloutstate.Command("history", r.Service))
+		}
+		promoted, err := promote(ctx, c, r.Service, soaking)
+		if err != nil {
 			return err
 		}
-		fmt.Fprintf(o.Out, "Revision %d of %s/%s is promoted if its canary passes a last check. %s\n",
-			rolloutstate.Number(soaking), c.Namespace, name, revisions.NextStep(r.Service))
+		fmt.Fprintln(o.Out, promoted, revisions.NextStep(r.Service))
 		return nil
 	})
+	cmd.Flags().Int64Var(&number, "revision", 0, "fail unless this revision of rollout history soaks")
+	return cmd
+}
+
+// promote ends the soak of exactly one revision, and returns a sentence that says so.
+func promote(
+	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService, soaking *v1beta1.DataPowerRollout,
+) (string, error) {
+	if err := c.Annotate(ctx, service, datapower.PromoteRevisionAnnotation, soaking.Name); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("Revision %d of %s/%s is promoted if its canary passes a last check.",
+		rolloutstate.Number(soaking), service.Namespace, service.Name), nil
 }
 
 // soakingRollout returns the rollout whose canary serves clients, or nil. A newer spec may still be undeployed.
@@ -82,7 +102,7 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 	if isKnown && !isTooLong {
 		return p
 	}
-	reason, message := plan.DescribeSoak(soak, r.Service)
+	reason, message := plan.DescribeSoak(soak, rolloutstate.Number(soaking), r.Service)
 	step := r.Service.Status.Step
 	if step != nil && step.Reason == reason { // The step may add that the canary gets no traffic.
 		message = step.Message
@@ -92,16 +112,19 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 	return ended
 }
 
-// soakError ends with the command that continues the rollout.
-func soakError(r reading) error {
-	promote := rolloutstate.Command("promote", r.Service)
+// soakError ends with the command that continues the rollout. A deployment adds its own command for the promotion.
+func (f statusFlags) soakError(r reading) error {
 	isPaused := operating.Of(r.Service.Annotations).Pause.Active()
-	switch {
-	case r.stopName != datapower.ReasonAwaitingPromotion:
-		return fmt.Errorf("%w, and the soak outlasts --timeout: wait for its end, or run %s", cli.ErrSoaking, promote)
-	case rolloutstate.PlanOf(r.Set).Policy.NeedsPromotion() && !isPaused:
-		return fmt.Errorf("%w, and waits for you: to continue, run %s", cli.ErrSoaking, promote)
+	needsPromotion := rolloutstate.PlanOf(r.Set).Policy.NeedsPromotion() && !isPaused
+	if r.stopName == datapower.ReasonAwaitingPromotion && !needsPromotion { // The reason says how to end the pause.
+		return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
 	}
-	// The reason says how to end the pause.
-	return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
+	if f.deployment != nil {
+		return fmt.Errorf("%w, and waits for your approval", cli.ErrSoaking)
+	}
+	command := rolloutstate.PromoteCommand(rolloutstate.Number(soakingRollout(r.Revisions)), r.Service)
+	if r.stopName == datapower.ReasonAwaitingPromotion {
+		return fmt.Errorf("%w, and waits for you: to continue, run %s", cli.ErrSoaking, command)
+	}
+	return fmt.Errorf("%w, and the soak outlasts --timeout: wait for its end, or run %s", cli.ErrSoaking, command)
 }

@@ -76,6 +76,16 @@ func compareWithStatus(ctx context.Context, c cli.Clients, r revisions.Revisions
 	return compareConfigMaps(ctx, c, r, append(result.unchecked, unlisted)...)
 }
 
+// describesPresent reports whether the operator has deployed the present spec, annotations and inputs of a service.
+func describesPresent(ctx context.Context, c cli.Clients, r revisions.Revisions) (bool, error) {
+	isDeployed := r.Applied() || r.AwaitsKubernetes()
+	if !isDeployed || r.Failure() != nil {
+		return false, nil
+	}
+	found, err := compareWithStatus(ctx, c, r)
+	return err == nil && found.unseen == "", err
+}
+
 // compareConfigMaps compares the content of the ConfigMaps with the deployed revision. It needs no status.
 func compareConfigMaps(
 	ctx context.Context, c cli.Clients, r revisions.Revisions, unchecked ...string,
@@ -109,6 +119,7 @@ func withUnseenChanges(ctx context.Context, c cli.Clients, r revisions.Revisions
 		return progress{state: stateInProgress}, err
 	}
 	if found.unseen == "" {
+		p.isSeen = true
 		p.isCurrent = len(found.unchecked) == 0
 		p.unchecked = append(found.unchecked, ignoredFields(asked.IgnoreDrift)...)
 		return p, nil

@@ -205,6 +205,7 @@ func stepFor(s Screen, p ProblemView, isFirst bool) string {
 			"Otherwise: " + step
 	}
 	step = withWayBack(step, s)
+	step = reasons.WithRevision(step, s.soakingNumber)
 	name := s.Service.Name + " -n " + s.Service.Namespace
 	return strings.NewReplacer("NAME", name, "SELECTOR", datapower.ServiceLabel+"="+name).Replace(step)
 }

@@ -130,11 +130,23 @@ func rolloutLines(s Screen) []line {
 	case s.Cause != "":
 		lines = append(lines, newLine("Change", 0, s.Cause))
 	}
+	lines = append(lines, commitLines(s)...)
 	if s.Step != nil {
 		lines = append(lines, stepLines(s)...)
 	}
 	if s.looksFine() && s.canBeTested() {
 		lines = append(lines, newLine("Responses", 0, "not checked: run "+testCommand(s)))
+	}
+	return lines
+}
+
+// commitLines name the commit of the newest revision, and that of the stable revision if it is another commit.
+func commitLines(s Screen) (lines []line) {
+	if s.Commit != "" {
+		lines = append(lines, newLine("Commit", 0, s.Commit))
+	}
+	if s.StableCommit != "" && s.StableCommit != s.Commit {
+		lines = append(lines, newLine("Stable", 0, "commit "+s.StableCommit))
 	}
 	return lines
 }

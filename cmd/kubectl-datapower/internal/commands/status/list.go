@@ -135,7 +135,7 @@ func readAll(ctx context.Context, c cli.Clients) ([]Screen, error) {
 	for key, service := range byKey(services.Items) {
 		set := cmp.Or(setOf[key], &appsv1.StatefulSet{})
 		front := cmp.Or(frontOf[key], &corev1.Service{})
-		screens = append(screens, newScreen(service, monitorOf[key], podsOf[key], set, front))
+		screens = append(screens, newScreen(service, monitorOf[key], podsOf[key], set, front, 0))
 	}
 	return screens, nil
 }

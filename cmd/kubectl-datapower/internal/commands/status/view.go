@@ -23,6 +23,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/releases"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
@@ -40,6 +42,9 @@ type Screen struct {
 	Rollout string `json:"rollout,omitempty"`
 	// Revision is the newest revision of the pods, if it is known.
 	Revision string `json:"revision,omitempty"`
+	// Commit and StableCommit are the commits that deploy has recorded for the newest and for the stable revision.
+	Commit       string `json:"commit,omitempty"`
+	StableCommit string `json:"stableCommit,omitempty"`
 	// Cause is that of the newest change.
 	Cause string `json:"cause,omitempty"`
 	// Step and Canary are those of the service's status.
@@ -53,6 +58,8 @@ type Screen struct {
 	Object *v1beta3.DataPowerService `json:"-"`
 	plan   rolloutstate.Plan
 	shown  shownText
+	// soakingNumber is the number of the soaking revision. It is 0 without a soak, or if the number is unknown.
+	soakingNumber int64
 }
 
 // ServiceView is the summary of a DataPowerService.
@@ -195,13 +202,32 @@ func readState(ctx context.Context, c cli.Clients, name string) (Screen, error) 
 	_ = c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), set)
 	front := &corev1.Service{}
 	_ = c.Objects.Get(ctx, client.ObjectKeyFromObject(svc), front)
-	return newScreen(svc, monitor, pods, set, front), nil
+	out := newScreen(svc, monitor, pods, set, front, readSoakingNumber(ctx, c, svc, set))
+	deployed := releases.Read(ctx, c, name)
+	out.Commit = deployed.CommitOf(revisions.NewestOfUser(set))
+	stable, _ := revisions.Names(set)
+	out.StableCommit = deployed.CommitOf(stable)
+	return out, nil
+}
+
+// readSoakingNumber returns [Screen.soakingNumber]. The screen needs no permission for DataPowerRollouts.
+func readSoakingNumber(
+	ctx context.Context, c cli.Clients, svc *v1beta3.DataPowerService, set *appsv1.StatefulSet,
+) int64 {
+	if svc.Status.RolloutState != string(rolloutstate.Soaking) {
+		return 0
+	}
+	rollouts, _ := revisions.ReadRollouts(ctx, c, svc)
+	if len(rollouts) == 0 || rollouts[0].Name != rolloutstate.PlanOf(set).Desired {
+		return 0
+	}
+	return rolloutstate.Number(&rollouts[0])
 }
 
 // newScreen summarises the objects of a service. The monitor may be nil, and set and front may be empty.
 func newScreen(
 	svc *v1beta3.DataPowerService, monitor *v1beta2.DataPowerMonitor, pods []corev1.Pod, set *appsv1.StatefulSet,
-	front *corev1.Service,
+	front *corev1.Service, soakingNumber int64,
 ) Screen {
 	out := Screen{
 		Service: ServiceView{
@@ -212,6 +238,8 @@ func newScreen(
 		Rollout: svc.Status.RolloutState, Pods: []PodView{}, Events: []EventView{},
 		Peering: peeringOf(svc, monitor), Object: svc, Step: svc.Status.Step, Canary: svc.Status.Canary,
 		Cause: rolloutstate.CleanCause(ptr.Deref(svc.Status.Change, v1beta3.Change{}).Cause),
+
+		soakingNumber: soakingNumber,
 	}
 	// An autoscaler or a stop overrides the spec, and an earlier operator does not report the desired gateways.
 	if set.Name != "" {
