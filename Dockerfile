@@ -14,7 +14,7 @@ COPY internal internal
 COPY sidecar sidecar
 COPY webhooks webhooks
 ARG TARGETARCH
-ARG VERSION=0.8.0
+ARG VERSION=0.9.0
 ENV CGO_ENABLED=0 GOFLAGS="-trimpath -buildvcs=false -gcflags=all=-dwarf=false"
 RUN GOARCH=$TARGETARCH go build -o /out/ \
       -ldflags "-s -w -buildid= -X github.com/datapower-operator/datapower-operator/internal/program/version.linked=$VERSION" \
@@ -26,7 +26,7 @@ COPY helm-charts /files/helm-charts
 RUN chmod -R a+rX /files
 
 FROM scratch
-ARG VERSION=0.8.0
+ARG VERSION=0.9.0
 LABEL org.opencontainers.image.version=$VERSION
 COPY --from=build /out/ /
 COPY --from=build /files/ /

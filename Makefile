@@ -15,7 +15,7 @@ export CGO_ENABLED ?= 0
 # Targets that share packages use the same flags, or Go compiles them again. Programs are stripped, so DWARF is wasted work.
 export GOFLAGS := $(filter-out -trimpath -gcflags=all=-dwarf=false,$(GOFLAGS)) -trimpath -gcflags=all=-dwarf=false
 
-VERSION     ?= 0.8.0
+VERSION     ?= 0.9.0
 # IMAGE_TAG_BASE ?= registry.example.com/team/datapower-operator
 IMAGE_ARCH  ?= amd64,arm64
 BIN         := $(CURDIR)/bin

@@ -14,4 +14,4 @@ resources:
 images:
   - name: datapower-operator
     newName: datapower-operator
-    newTag: 0.8.0
+    newTag: 0.9.0

@@ -46,7 +46,7 @@ spec:
                 labelSelector: {matchLabels: {app.kubernetes.io/name: datapower-operator}}
       containers:
         - name: helm-operator
-          image: datapower-operator:0.8.0
+          image: datapower-operator:0.9.0
           imagePullPolicy: IfNotPresent
           command: [/helm-operator]
           # Optional settings of both programs, see docs/install.md.
@@ -85,7 +85,7 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
         - name: sidecar
-          image: datapower-operator:0.8.0
+          image: datapower-operator:0.9.0
           imagePullPolicy: IfNotPresent
           command: [/sidecar]
           envFrom: *settings

@@ -11,7 +11,7 @@ kind: CatalogSource
 metadata: {name: datapower, namespace: olm} # on OpenShift: openshift-marketplace
 spec:
   sourceType: grpc
-  image: registry.example.com/datapower-operator-catalog:0.8.0
+  image: registry.example.com/datapower-operator-catalog:0.9.0
   grpcPodConfig:
     securityContextConfig: restricted
     extractContent: {catalogDir: /configs, cacheDir: /cache}

@@ -17,7 +17,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:path=datapowermustgathers,singular=datapowermustgather,shortName=dpmg,scope=Namespaced,categories={all,apic,integration,cp4i}
 // +kubebuilder:metadata:labels={"app.kubernetes.io/instance=datapower-operator","app.kubernetes.io/managed-by=datapower-operator","app.kubernetes.io/name=datapowermustgathers.datapower.ibm.com"}
-// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.8.0"
+// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.9.0"
 // +kubebuilder:printcolumn:name="Service_Name",type=string,JSONPath=`.spec.serviceName`,description="The DataPowerService"
 // +kubebuilder:printcolumn:name="Available",type=integer,JSONPath=`.status.availableCount`,description="Number of archives that can be fetched"
 // +kubebuilder:printcolumn:name=Collected,type=string,JSONPath=`.status.conditions[?(@.type=="Collected")].status`,description="Whether the archive of the present spec is complete",priority=1

@@ -14,7 +14,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:path=datapowermustgathermanagers,singular=datapowermustgathermanager,shortName=dpmgm,scope=Namespaced,categories={all,apic,integration,cp4i}
 // +kubebuilder:metadata:labels={"app.kubernetes.io/instance=datapower-operator","app.kubernetes.io/managed-by=datapower-operator","app.kubernetes.io/name=datapowermustgathermanagers.datapower.ibm.com"}
-// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.8.0"
+// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.9.0"
 // +kubebuilder:printcolumn:name="Service_Name",type=string,JSONPath=`.spec.serviceName`,description="The DataPowerService"
 type DataPowerMustGatherManager struct {
 	metav1.TypeMeta `json:",inline"`

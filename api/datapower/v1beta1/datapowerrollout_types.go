@@ -18,7 +18,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:path=datapowerrollouts,singular=datapowerrollout,shortName=dpr,scope=Namespaced,categories={all,apic,integration,cp4i}
 // +kubebuilder:metadata:labels={"app.kubernetes.io/instance=datapower-operator","app.kubernetes.io/managed-by=datapower-operator","app.kubernetes.io/name=datapowerrollouts.datapower.ibm.com"}
-// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.8.0"
+// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.9.0"
 // +kubebuilder:printcolumn:name="Next Partition",type=integer,JSONPath=`.spec.nextPartition`,description="Ordinal of the gateway that is replaced next"
 // +kubebuilder:printcolumn:name="Ready Partition",type=integer,JSONPath=`.status.readyPartition`,description="Gateways from this ordinal on may restart"
 // +kubebuilder:printcolumn:name="Work In-Progress",type=boolean,JSONPath=`.status.workInProgress`,description="Whether gateways are being replaced"

@@ -17,7 +17,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:path=datapowermonitors,singular=datapowermonitor,shortName=dpm,scope=Namespaced,categories={all,apic,integration,cp4i}
 // +kubebuilder:metadata:labels={"app.kubernetes.io/instance=datapower-operator","app.kubernetes.io/managed-by=datapower-operator","app.kubernetes.io/name=datapowermonitors.datapower.ibm.com"}
-// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.8.0"
+// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.9.0"
 // +kubebuilder:printcolumn:name=Phase,type=string,JSONPath=`.status.phase`,description="Pending, Running or Failed"
 // +kubebuilder:printcolumn:name="Last Event",type=string,JSONPath=`.status.lastEvent`,description="When the last pod event was seen, blank when there is nothing to do"
 // +kubebuilder:printcolumn:name="Work Pending",type=boolean,JSONPath=`.status.workPending`,description="Whether events wait for lifecycleDebounceMs to pass"

@@ -15,7 +15,7 @@ import (
 // +kubebuilder:subresource:scale:specpath=.spec.replicas,statuspath=.status.replicas,selectorpath=.status.labelSelector
 // +kubebuilder:resource:path=datapowerservices,singular=datapowerservice,shortName=dp,scope=Namespaced,categories={all,apic,integration,cp4i}
 // +kubebuilder:metadata:labels={"app.kubernetes.io/instance=datapower-operator","app.kubernetes.io/managed-by=datapower-operator","app.kubernetes.io/name=datapowerservices.datapower.ibm.com"}
-// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.8.0"
+// +kubebuilder:metadata:annotations="datapower.ibm.com/operator-version=0.9.0"
 // +kubebuilder:printcolumn:name=Phase,type=string,JSONPath=`.status.phase`,description="Pending, Running or Failed"
 // +kubebuilder:printcolumn:name=Ready,type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`,description="Whether all wanted pods are ready"
 // +kubebuilder:printcolumn:name=Summary,type=string,JSONPath=`.status.summary`,description="The cause of the first problem, or the number of ready pods"

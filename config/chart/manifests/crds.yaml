@@ -3,7 +3,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    datapower.ibm.com/operator-version: 0.8.0
+    datapower.ibm.com/operator-version: 0.9.0
   labels:
     app.kubernetes.io/instance: datapower-operator
     app.kubernetes.io/managed-by: datapower-operator
@@ -385,7 +385,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    datapower.ibm.com/operator-version: 0.8.0
+    datapower.ibm.com/operator-version: 0.9.0
   labels:
     app.kubernetes.io/instance: datapower-operator
     app.kubernetes.io/managed-by: datapower-operator
@@ -671,7 +671,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    datapower.ibm.com/operator-version: 0.8.0
+    datapower.ibm.com/operator-version: 0.9.0
   labels:
     app.kubernetes.io/instance: datapower-operator
     app.kubernetes.io/managed-by: datapower-operator
@@ -1026,7 +1026,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    datapower.ibm.com/operator-version: 0.8.0
+    datapower.ibm.com/operator-version: 0.9.0
   labels:
     app.kubernetes.io/instance: datapower-operator
     app.kubernetes.io/managed-by: datapower-operator
@@ -1290,7 +1290,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    datapower.ibm.com/operator-version: 0.8.0
+    datapower.ibm.com/operator-version: 0.9.0
   labels:
     app.kubernetes.io/instance: datapower-operator
     app.kubernetes.io/managed-by: datapower-operator

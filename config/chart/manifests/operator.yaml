@@ -79,7 +79,7 @@ spec:
         - configMapRef:
             name: datapower-operator-settings
             optional: true
-        image: datapower-operator:0.8.0
+        image: datapower-operator:0.9.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
           httpGet:
@@ -149,7 +149,7 @@ spec:
         - configMapRef:
             name: datapower-operator-settings
             optional: true
-        image: datapower-operator:0.8.0
+        image: datapower-operator:0.9.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
           httpGet:

@@ -15,7 +15,7 @@ import (
 )
 
 // declared is the VERSION of the Makefile, for builds without make.
-const declared = "0.8.0"
+const declared = "0.9.0"
 
 // linked is set through the linker by the Makefile, the Dockerfile, tools/image and hack/krew/package.sh.
 var linked string
