@@ -128,6 +128,9 @@ func noteCause(r Record, before Record) Record {
 	editsCandidate := r.HasCandidate() && r.Desired.Hash != r.Stable.Hash && editsSpec(before.Desired, r.Desired)
 	switch {
 	case r.Desired.Hash == before.Desired.Hash && !editsCandidate:
+	case isReturning(r):
+		r.Cause = "return: " + CauseOf(*r.Stable, r.Desired)
+		r.HasEdit = true
 	case r.HasCandidate():
 		r.Cause = CauseOf(*r.Stable, r.Desired)
 		r.HasEdit = isUndoable(*r.Stable, r.Desired)

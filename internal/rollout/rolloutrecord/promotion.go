@@ -105,7 +105,7 @@ func hasWorked(r Record, o Observation) bool {
 	case r.Stable == nil: // There is nothing to go back to on the first installation.
 		return true
 	case r.Policy.Gate != nil: // The user has undone a rollout that had not reached all pods yet.
-		return wasStable(r, name)
+		return wasStable(r, name) && !needsSoak(r)
 	}
 	// Kubernetes advances its current revision when all pods are ready, and a pod may have failed since.
 	isCurrent := o.Set != nil && o.Set.Current == name

@@ -26,6 +26,8 @@ type Record struct {
 	// Previous is the revision that was stable before the last edit of the spec or of a ConfigMap, or nil. Its
 	// ConfigMaps are kept for rollout undo.
 	Previous *Revision `json:"previous,omitempty"`
+	// PreviousMark says whether going to Previous is a return.
+	PreviousMark Mark `json:"previousMark,omitempty"`
 	// Replaced has the name, the hash and the support of the revision that was stable before Stable. It is nil if that
 	// revision is Previous, so only a renewal or a site change sets it. A restore into another namespace empties it.
 	Replaced *Revision `json:"replaced,omitempty"`

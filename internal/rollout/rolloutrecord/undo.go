@@ -101,6 +101,7 @@ func retireStable(r Record) Record {
 	case r.Stable == nil:
 	case r.Stable.Hash == r.Desired.Hash: // kubectl rollout restart renames a template without changing it.
 	case isUndoable(*r.Stable, r.Desired):
+		r.PreviousMark = markOfStable(r)
 		r.Previous = r.Stable
 		r.Replaced = nil
 	default:

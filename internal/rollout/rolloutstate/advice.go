@@ -26,6 +26,10 @@ const (
 	BySite    WayBack = "Site"
 	// BySecretsOrSite is for a change that is both, or of which the record does not say which of the two it is.
 	BySecretsOrSite WayBack = "SecretsOrSite"
+	// AfterReturn is for a return, both before and after that return has become stable. No undo is advised, because an
+	// undo would restore the release that the user has left. A return that has left no gateway serving has the way
+	// back of an edit.
+	AfterReturn WayBack = "AfterReturn"
 	// NoWayBack is for a first installation, a restart, and a change whose earlier spec is unknown.
 	NoWayBack WayBack = "None"
 )
@@ -33,7 +37,7 @@ const (
 // ToPrevious is the flag with which rollout undo takes back an edit that has become stable.
 const ToPrevious = "--to-revision=previous"
 
-// UndoCommand returns the command that takes the change back. It is empty if no undo can do that.
+// UndoCommand returns the command that takes the change back. It is empty if no undo can or should do that.
 func (p Plan) UndoCommand(service metav1.Object) string {
 	switch p.WayBack {
 	case ByUndo:

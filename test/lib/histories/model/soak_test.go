@@ -178,7 +178,7 @@ func TestASoakEndsAsItsEventsDemand(t *testing.T) {
 		"supervised: values/quiet":                                    stable,
 		"supervised: good-file/quiet undo/quiet":                      stable,
 		"supervised: good-file/quiet promote/quiet":                   stable,
-		"supervised: good-file/quiet promote/quiet undo/quiet":        soaking,
+		"supervised: good-file/quiet promote/quiet undo/quiet":        stable,
 		"supervised: good-file/quiet lasting-fault/now promote/quiet": rejected,
 
 		"supervised: good-file/quiet short-fault/quiet short-fault/quiet short-fault/quiet": soaking,
