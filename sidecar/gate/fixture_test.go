@@ -111,6 +111,9 @@ func noRollout(s *scene) { s.Rollout = nil }
 func parallel(s *scene)  { s.Set.Spec.PodManagementPolicy = appsv1.ParallelPodManagement }
 func retried(s *scene)   { s.Plan.Policy.Retry = "1" }
 
+// tolerated is the plan of a return that brings back only what has served before.
+func tolerated(s *scene) { s.Plan.ToleratesObjectsDown = true }
+
 func extraPod(s *scene) {
 	s.Plan.ExtraPod = 1
 	s.Plan.Policy.Surge = true

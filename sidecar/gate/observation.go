@@ -47,7 +47,8 @@ type Reading struct {
 	ObjectsDown string
 	// IsUncompared is true if the old gateways have no REST management, so the objects may be down on them too.
 	IsUncompared bool
-	// ClosedPorts are the target ports of spec.expose on which only the old gateway listens.
+	// ClosedPorts are the target ports of spec.expose on which only the old gateway listens. If objects are down and
+	// the plan tolerates that, they are all target ports on which the updated gateway does not listen.
 	ClosedPorts []int32
 	// Unjoined says why the updated gateway is not in the running group of a peering.
 	Unjoined string

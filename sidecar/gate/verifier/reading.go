@@ -99,8 +99,22 @@ func readObjects(ctx context.Context, g Gateways, pod *corev1.Pod, check objects
 	for _, domain := range g.Service.Spec.Domains {
 		check.Domains = append(check.Domains, domain.Name)
 	}
-	settings := cmp.Or(rolloutstate.PlanOf(g.Set).Policy.Gate, g.Service.Spec.RolloutGate, &v1beta3.RolloutGate{})
+	plan := rolloutstate.PlanOf(g.Set)
+	settings := cmp.Or(plan.Policy.Gate, g.Service.Spec.RolloutGate, &v1beta3.RolloutGate{})
 	check.Ignore = settings.Ignore
+	found := compareWithBaselines(ctx, g, check, updated, isHeld)
+	// If no old gateway has a port, only an object that is down shows that the port's listener has failed.
+	mayHideClosedPort := isHeld && plan.ToleratesObjectsDown && len(found.down) > 0
+	if mayHideClosedPort {
+		found.ClosedPorts = objectstatus.PortCheck{Updated: updated, Ports: plan.Policy.Ports}.Missing(ctx)
+	}
+	return found
+}
+
+// compareWithBaselines runs a check against the first usable old gateway, or else without an old gateway.
+func compareWithBaselines(
+	ctx context.Context, g Gateways, check objectstatus.Check, updated *gateway.Client, isHeld bool,
+) reading {
 	old := baselines(g)
 	for _, other := range old {
 		found, isUsable := compare(ctx, g, check, updated, other, isHeld)

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"strings"
+	"path"
 	"testing"
 	"time"
 
@@ -26,13 +26,20 @@ import (
 // gatewayWithHandler returns the client of a gateway whose only object has the given operational state.
 func gatewayWithHandler(t *testing.T, state string) *gateway.Client {
 	t.Helper()
+	const handler = `{"Class":"HTTPSourceProtocolHandler","Name":"web","AdminState":"enabled","OpState":%q}`
+	return gatewayAnswering(t, map[string]string{"ObjectStatus": fmt.Sprintf(handler, state)})
+}
+
+// gatewayAnswering returns the client of a gateway that has one row for each of some status providers.
+func gatewayAnswering(t *testing.T, rows map[string]string) *gateway.Client {
+	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !strings.HasSuffix(r.URL.Path, "/ObjectStatus") {
+		provider := path.Base(r.URL.Path)
+		if rows[provider] == "" {
 			_, _ = fmt.Fprint(w, `{"domain":[{"name":"default"}]}`)
 			return
 		}
-		_, _ = fmt.Fprintf(w, `{"ObjectStatus":[
-			{"Class":"HTTPSourceProtocolHandler","Name":"web","AdminState":"enabled","OpState":%q}]}`, state)
+		_, _ = fmt.Fprintf(w, `{%q:[%s]}`, provider, rows[provider])
 	}))
 	t.Cleanup(server.Close)
 	connection, err := gateway.New(gateway.Options{
