@@ -83,7 +83,7 @@ func rolloutOf(in Input) rollout {
 		// No outdated pod is left while the last gateway is being replaced.
 		isUnfinished := in.Record.HasCandidate() || set.Status.CurrentRevision != set.Status.UpdateRevision
 		isDue := target == desired && written.State != rolloutstate.Waiting
-		return rollout{updating: isUnfinished && isDue, message: message}
+		return rollout{changing: refusesOnlyStable(in), updating: isUnfinished && isDue, message: message}
 	case isSoaking(in), written.State == rolloutstate.Verifying && written.NeedsSoak(): // The only gateway soaks.
 		return rollout{changing: true, updating: true, message: message + ", the change is not promoted yet"}
 	case set.Status.UpdatedReplicas < target && readyPods(in) < desired:

@@ -67,6 +67,7 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 	hasFailedPod := slices.ContainsFunc(lasting, func(p problem) bool { return p.place != "" })
 	isHeldUp := len(stop) > 0 || (r.updating && hasFailedPod && len(pause) == 0)
 	showsStep := pending != explanation{} && r.step != nil && len(found.with(severityWaiting)) == 0
+	showsSoak := showsStep && datapower.IsSoakReason(r.step.Reason) // Alerts and Argo CD need the reason of a soak.
 	switch {
 	case len(stop) > 0 && lasting.first().isCryptoError(): // That error does not explain the stop.
 		return updateFailed, explanation{stop[0].reason, stop[0].cause}
@@ -82,9 +83,11 @@ func assess(in Input, r rollout, found problems, pending explanation) (situation
 		return heldUp, explanation{stop[0].reason, stop[0].cause}
 	case len(pause) > 0:
 		return converging, pause.explain()
+	case len(faults) > 0 && showsSoak:
+		return recovering, explanation{r.step.Reason, r.step.Message}
 	case len(faults) > 0:
 		return recovering, pending
-	case showsStep && datapower.IsSoakReason(r.step.Reason): // Alerts and Argo CD recognise a soak by this reason.
+	case showsSoak:
 		return converging, explanation{r.step.Reason, r.step.Message}
 	case showsStep:
 		return converging, explanation{pending.reason, r.step.Message}
