@@ -82,7 +82,7 @@ func (c *Checker) judgeChange(version Version) {
 	c.lostGate = false
 	isByUser := version.User != c.desired.User
 	if isByUser {
-		c.noteEdit()
+		c.noteEdit(version.User)
 	}
 	takesRejectionBack := isByUser && c.rejected != nil
 	wasAtRest := (c.desired == c.stable || c.mustWait) && c.replicas > 0 && c.allReadyWith(c.stable, 0) &&

@@ -12,6 +12,8 @@ type soaks struct {
 	soaking map[Version]time.Time
 	// promoted has the versions whose soak the user may have ended.
 	promoted map[Version]bool
+	// owesSoak is true from an [ordinaryEdit] until the first admission of that edit.
+	owesSoak bool
 }
 
 // SoakLasts records spec.rolloutGate.soakSeconds.
@@ -26,6 +28,9 @@ func (c *Checker) PodSoaks(ordinal int, at time.Time) {
 	}
 	if !c.shape.Soaks() {
 		c.violate(Safe, "unasked-soak", "pod %d soaks, although the service has no soak", ordinal)
+	}
+	if c.lastEdit == returnEdit && c.isLastEdit(p.version) {
+		c.violate(Undoable, "soaked-return", "pod %d soaks, although %s is a return", ordinal, p.version.Name)
 	}
 	p.hasSoaked = true
 	if !c.isSoaking(p.version) {
@@ -49,6 +54,9 @@ func (c *Checker) PodAdmitted(ordinal int, at time.Time) {
 		return
 	}
 	c.judgeSoak(p.version, at)
+	if c.isLastEdit(p.version) {
+		c.owesSoak = false
+	}
 	if c.isSoaking(p.version) {
 		c.trust(p.version)
 	}
@@ -56,10 +64,11 @@ func (c *Checker) PodAdmitted(ordinal int, at time.Time) {
 	p.hasSoaked = false
 }
 
-// judgeSoak checks that an edit is admitted only after its soak.
+// judgeSoak checks that an edit is admitted only after its soak. That includes the release that a return has replaced.
 func (c *Checker) judgeSoak(version Version, at time.Time) {
 	isNewEdit := c.hasStable() && !c.trustsUsersPart(version.User)
-	if !c.shape.Soaks() || !isNewEdit || !version.Gated || c.promoted[version] {
+	mustSoak := isNewEdit || (c.owesSoak && c.isLastEdit(version))
+	if !c.shape.Soaks() || !mustSoak || !version.Gated || c.promoted[version] {
 		return
 	}
 	since, hasSoaked := c.soaking[version]

@@ -11,6 +11,50 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/lib/histories"
 )
 
+func TestTheCheckerKnowsWhichUndoMustSoak(t *testing.T) {
+	type change struct {
+		name  string
+		soaks bool
+	}
+	for _, c := range []struct {
+		undos []change
+		rule  string
+	}{
+		{[]change{{"good", false}, {"bad", true}, {"good", false}}, ""},
+		{[]change{{"good", true}}, "soaked-return"},
+		{[]change{{"good", false}, {"bad", false}}, "no-soak"},
+	} {
+		checker := histories.NewChecker(histories.Shape{Replicas: 1, Gate: true, Supervised: true}, time.Second)
+		var now time.Duration
+		release := func(kind histories.Kind, to change) {
+			version := histories.Version{Name: to.name, User: to.name, Gated: true}
+			checker.Expect(kind)
+			checker.Desire(version)
+			checker.PodDeleted(0, true)
+			checker.PodCreated(0, version)
+			if to.soaks {
+				checker.PodSoaks(0, time.Time{})
+				checker.Expect(histories.Promote)
+				checker.Promote()
+			}
+			checker.PodAdmitted(0, time.Time{})
+			checker.PodReady(0, true)
+			now += time.Minute
+			checker.Advance(now)
+		}
+		release(histories.GoodFile, change{"good", false})
+		release(histories.GoodFile, change{"bad", true})
+		for _, undo := range c.undos {
+			release(histories.Undo, undo)
+		}
+		rules := ""
+		for _, violation := range checker.Violations() {
+			rules += violation.Rule
+		}
+		assert.Equal(t, c.rule, rules)
+	}
+}
+
 func TestTheCheckerFindsEachWayAroundASoak(t *testing.T) {
 	start := time.Unix(0, 0)
 	soak := func(c *histories.Checker) {

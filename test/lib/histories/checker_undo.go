@@ -2,6 +2,8 @@
 
 package histories
 
+import "maps"
+
 // undos is what the checker knows about the result that an undo must have.
 type undos struct {
 	// beforeEdit is the user's part that all gateways ran before the last edit. It is empty if the operator need not
@@ -11,7 +13,18 @@ type undos struct {
 	mustRestore string
 	// wasHindered is true once an event may have kept the operator from deploying a change.
 	wasHindered bool
+	// lastEdit is the kind of the edit that has led to the desired user's part.
+	lastEdit editKind
 }
+
+// editKind says whether an edit has to soak.
+type editKind int
+
+const (
+	unknownEdit  editKind = iota // The edit may or may not be a return.
+	ordinaryEdit                 // The edit must soak, and an undo of that edit is a return.
+	returnEdit                   // The edit must not soak, and an undo of that edit is an ordinary edit.
+)
 
 // expectForUndo notes which events leave the last edit undoable.
 func (c *Checker) expectForUndo(kind Kind) {
@@ -24,7 +37,7 @@ func (c *Checker) expectForUndo(kind Kind) {
 		if c.isSettled() {
 			c.mustRestore = c.beforeEdit
 		}
-	case Prune, Scale, DeletePod, KillHelmOperator, KillSidecar:
+	case Prune, Promote, Scale, DeletePod, KillHelmOperator, KillSidecar:
 	default:
 		if !isSiteEvent {
 			c.beforeEdit = ""
@@ -41,12 +54,39 @@ func (c *Checker) isSettled() bool {
 }
 
 // noteEdit is called before the desired version gets another user's part.
-func (c *Checker) noteEdit() {
+func (c *Checker) noteEdit(user string) {
+	c.lastEdit = c.kindOfEdit(user)
 	c.beforeEdit = ""
 	if c.isSettled() {
 		c.beforeEdit = c.desired.User
 	}
+	c.owesSoak = c.lastEdit == ordinaryEdit
+	if c.owesSoak { // An earlier approval of the same user's part does not count.
+		maps.DeleteFunc(c.promoted, func(version Version, _ bool) bool { return version.User == user })
+	}
 }
+
+// kindOfEdit classifies the edit that leads to a user's part.
+func (c *Checker) kindOfEdit(user string) editKind {
+	undoesLastEdit := user == c.beforeEdit
+	switch {
+	case !c.isSettled():
+		return unknownEdit
+	case undoesLastEdit && c.lastEdit == ordinaryEdit:
+		return returnEdit
+	case undoesLastEdit && c.lastEdit == returnEdit, !c.trustsUsersPart(user):
+		return ordinaryEdit
+	}
+	return unknownEdit
+}
+
+// isLastEdit reports whether a version has the result of the last edit, and no later event has blurred that edit.
+func (c *Checker) isLastEdit(version Version) bool {
+	return c.beforeEdit != "" && version.User == c.desired.User
+}
+
+// MayHaveBeenStable reports whether the operator may have promoted the user's part of a version.
+func (c *Checker) MayHaveBeenStable(version Version) bool { return c.trustsUsersPart(version.User) }
 
 // Undo records a successful undo. Call it after [Checker.Desire].
 func (c *Checker) Undo() {

@@ -124,6 +124,10 @@ func (s *system) checkPass(o gate.Observation, canary *pod) {
 	if soak.HasBegun() && len(gate.OldGateways(o.Set, o.Pods)) == 0 {
 		return // Only the checks before the soak were possible.
 	}
+	if o.Plan.ToleratesObjectsDown {
+		require.True(s.t, s.checker.MayHaveBeenStable(canary.inputs.version()), "only a return may bring a flaw back")
+		return
+	}
 	require.Empty(s.t, s.read(canary).ObjectsDown, "the gate has passed a new flaw")
 }
 
@@ -183,6 +187,14 @@ func TestASoakEndsAsItsEventsDemand(t *testing.T) {
 
 		"supervised: good-file/quiet short-fault/quiet short-fault/quiet short-fault/quiet": soaking,
 		"supervised: good-file/quiet crash-canary/now promote/quiet retry/quiet":            soaking,
+
+		// The second undo brings back the release that the return has replaced.
+		"supervised: good-file/quiet promote/quiet undo/quiet undo/quiet":                          soaking,
+		"supervised: good-file/quiet promote/quiet undo/ready undo/quiet":                          soaking,
+		"supervised: good-file/quiet promote/quiet undo/ready undo/quiet promote/quiet":            stable,
+		"supervised: good-file/quiet promote/quiet undo/quiet undo/quiet promote/quiet undo/quiet": stable,
+		// The return brings back an object that is down.
+		"supervised: bad-file/quiet accept/quiet good-file/quiet fix-file/quiet promote/quiet undo/quiet": stable,
 	} {
 		for _, shape := range []string{"replicas=3 gate requests exposed ", "replicas=1 gate surge "} {
 			for seed := range uint64(3) {
