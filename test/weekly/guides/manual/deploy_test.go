@@ -98,12 +98,13 @@ func TestThePipelineRecordsTheCommitAndDeletesOnlyItsOwnUnusedConfigMaps(t *test
 	dev.run(`echo 'session.output.write("wrong");' >shop/domains/shop/scripts/hello.js`)
 	assert.Contains(t, dev.refusal("dash shop/deploy.sh overlays/prod"), "RequestFailed")
 	rejected := scripts()
+	assert.Contains(t, advisedCommands(dev.refusal("dash shop/deploy.sh overlays/prod"))[0], "rollout retry shop")
 	assert.NotNil(t, prod.Get("configmap/"+first), "A failed deployment must delete nothing.")
 	assert.Equal(t, head, prod.Field(shopRecord, ".data.commit"))
 
-	// The original script needs no rollout. The label imitates somebody else's change during the wait.
+	// The original script needs no rollout. The label imitates somebody else's change after the wait.
 	dev.run("git checkout -q shop; touch shop/notes.txt")
-	relabel := at(stepWait, func() { prod.Kubectl("label", "configmap", first, "datapower.ibm.com/import-") })
+	relabel := at(stepRecord, func() { prod.Kubectl("label", "configmap", first, "datapower.ibm.com/import-") })
 	assert.Contains(t, dev.mustDeployWith("exec dash shop/deploy.sh overlays/prod/", relabel), "old ConfigMaps stay")
 	assert.NotNil(t, prod.Get("configmap/"+rejected))
 	assert.Equal(t, head+"-dirty", prod.Field(shopRecord, ".data.commit"))

@@ -71,10 +71,12 @@ func TestTheCommandAndTheScriptOfAnEarlierProjectLeaveTheSameObjects(t *testing.
 			turns.Field(shopRecord, "{.data.folder} {.data.script} {.data.commit}"))
 	}
 
-	t.Log("After the script has gone back, the commit that the command had applied no longer counts.")
+	t.Log("The commits that the script and the command have recorded both keep their protection.")
 	const byCommand = "kubectl datapower deploy overlays/prod --server-side"
-	assert.Contains(t, turns.run("git checkout -q day6; ! "+byCommand+" 2>&1"), "is older")
-	turns.run("git checkout -q day4; " + byScript + "; git checkout -q day5; " + byCommand)
+	turns.run(commitOn(8) + byScript)
+	assert.Contains(t, turns.run("git checkout -q day7; ! "+byCommand+" 2>&1"), "is older")
+	turns.run("git checkout -q day4; " + byScript)
+	assert.Contains(t, turns.run("git checkout -q day5; ! "+byCommand+" 2>&1"), "is older")
 }
 
 func TestTheSameCommandCompletesAnInterruptedDeployment(t *testing.T) {
@@ -122,14 +124,24 @@ func TestADeploymentWaitsForASoakButNotForAPerson(t *testing.T) {
 	service := filepath.Join(f.folder, "shop/datapowerservice.yaml")
 	env.EditFile(t, service, "  rolloutGate:\n", "  rolloutGate:\n    autoPromote: false\n")
 
-	printed := f.run(editScript + "git init -q; " + commitAll + "\nshop/deploy.sh 2>&1 || echo code $?")
-	assert.Regexp(t, `rollout promote shop .*\nThen deploy again.*\ncode 3`, printed)
+	printed := f.run(editScript + "git init -q; " + commitAll +
+		"\nALLOW_OLDER=true ALLOW_OUTAGE=true shop/deploy.sh 2>&1 || echo code $?")
+	approval := "shop/deploy.sh shop --promote --namespace " + f.Namespace
+	assert.Contains(t, printed, "\n  "+approval+"\ncode 3")
+	assert.NotContains(t, printed, "Error")
+	head := strings.TrimSpace(f.run("git rev-parse HEAD"))
+	assert.Regexp(t, "Commit +"+head+"(?s:.*)rollout promote shop -n \\S+ --revision=2\n",
+		f.run("kubectl datapower status shop"))
 	assert.NotNil(t, f.Get(first))
 	assert.Equal(t, "unknown", f.Field(shopRecord, ".data.commit"))
 
-	f.run("kubectl datapower rollout promote shop; shop/deploy.sh")
+	t.Log("An approval of other files promotes nothing, and scaling is no other change.")
+	assert.Contains(t, f.run(editScript+"! "+approval+" 2>&1; git checkout -q ."), "nothing is promoted")
+	f.run("kubectl scale dp shop --replicas=2; " + approval)
+	assert.Equal(t, "2", f.Field("dp/shop", ".spec.replicas"))
 	assert.Nil(t, f.Get(first))
-	assert.NotEqual(t, "unknown", f.Field(shopRecord, ".data.commit"))
+	assert.Equal(t, head, f.Field(shopRecord, ".data.commit"))
+	f.run("kubectl scale dp shop --replicas=1")
 
 	env.EditFile(t, service, "autoPromote: false", "soakSeconds: 70")
 	assert.Contains(t, f.run(editScript+"shop/deploy.sh --timeout=65s"), "soaking shop-1 until")

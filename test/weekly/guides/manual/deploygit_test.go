@@ -99,3 +99,19 @@ func TestASuccessDoesNotTakeBackWhatWasRecordedDuringItsRollout(t *testing.T) {
 	}))
 	assert.Equal(t, "other/deploy.sh", r.Field(shopRecord, "{.data.script}{.data.commit}"))
 }
+
+func TestBranchesAreOrderedByAncestryAndSuccessAndByTheClockOnlyInAShallowClone(t *testing.T) {
+	t.Parallel()
+	r := newReader(shared.In(t, "pipeline-branches"))
+	r.run("mkdir full; cd full\n" + withoutGateways + "git init -q\n" + commitOn(1) + commitOn(5) + "shop/deploy.sh")
+	deployed := strings.TrimSpace(r.run("git -C full rev-parse day5"))
+	r.run("cd full; git checkout -q day1; echo '# A hotfix.' >>shop/domains/shop/shop.cfg\n" + commitOn(3))
+
+	t.Log("A reused shallow clone has both commits, but not their ancestry.")
+	r.run(`git clone -q --depth 1 --branch day5 "file://$PWD/full" shallow
+		cd shallow; git fetch -q --depth 1 origin day3; git checkout -q FETCH_HEAD`)
+	assert.Contains(t, r.refusal("shallow/shop/deploy.sh"), "is older than the commit "+deployed)
+
+	assert.Contains(t, r.run("full/shop/deploy.sh"), "This commit lacks the deployed commit "+deployed)
+	assert.Contains(t, r.run("cd full; git checkout -q day5; ! shop/deploy.sh 2>&1"), "was deployed before")
+}

@@ -145,6 +145,23 @@ func (u *undo) targetOf(known rolloutrecord.Revision) undoTarget {
 	return t
 }
 
+// noteSoak says that the gateways do not all go back at once, which a person in an emergency has to know.
+func (u *undo) noteSoak() {
+	if u.Record == nil || u.Record.Stable == nil || !u.Record.Policy.AsksForSoak() {
+		return
+	}
+	if u.target.Hash == u.Record.Stable.Hash || u.Record.IsReturn(u.target.Revision) {
+		return
+	}
+	soaks := "soaks"
+	if u.target.Hash == "" { // The record lacks the target, which may differ from a recorded revision only in a Secret.
+		soaks = "may soak"
+	}
+	u.notes = append(u.notes, fmt.Sprintf("This undo %s like an edit, because the operator has not marked %s as the "+
+		"way back. To get the command that promotes it, run %s --timeout=10m",
+		soaks, u.target.title, rolloutstate.Command("status", u.Service)))
+}
+
 // The consequences of an undo for the gateways. Each one completes the sentence "This changes the spec, and ...".
 const (
 	replacesGateways = "replaces gateways"
