@@ -49,6 +49,13 @@
 // meanwhile, so every other pod still starts from the stable revision, and a ready pod does not prove a promotion.
 // [Pod.MayBeDiscarded] says when a rejected or superseded canary goes.
 //
+// # A return
+//
+// The record marks the previous revision as a way back, unless a return has replaced that revision. A return is a
+// candidate with the pod fields and the ConfigMaps of a marked revision. It does not soak, and its plan has the way
+// back [AfterReturn]. If a return has that revision's Secrets and adds no mistake, [Plan.ToleratesObjectsDown] is true.
+// Going to a previous revision without the mark is an ordinary edit.
+//
 // # The last gateway
 //
 // Under the policy Parallel, Kubernetes' own rolling update deletes the highest pod without looking at the others. If
