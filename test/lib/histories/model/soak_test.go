@@ -222,3 +222,21 @@ func TestASupersededCanaryViolatesNoProperty(t *testing.T) {
 		}
 	}
 }
+
+// Drawn histories rarely have two undos in a row. So this test puts a return in front of each history that has a soak,
+// and then brings the replaced release back while some of its gateways may still serve.
+func TestAReleaseThatComesBackAfterAReturnViolatesNoProperty(t *testing.T) {
+	for seed := *first; seed < *first+*count; seed++ {
+		h := histories.Generate(seed)
+		if !h.Shape.Soaks() {
+			continue
+		}
+		waits := []histories.Wait{histories.UntilReady, histories.UntilQuiet}
+		h.Events = slices.Insert(h.Events, 0,
+			histories.Event{Kind: histories.GoodFile, Wait: histories.UntilQuiet},
+			histories.Event{Kind: histories.Promote, Wait: histories.UntilQuiet},
+			histories.Event{Kind: histories.Undo, Wait: waits[seed%2]},
+			histories.Event{Kind: histories.Undo, Wait: histories.UntilReady})
+		require.Empty(t, run(t, h, seed).report(), "-first-seed=%d -history='%s'", seed, h)
+	}
+}
