@@ -77,6 +77,41 @@ func TestASoakWaitsForAPersonWhoPromotesOrUndoes(t *testing.T) {
 	assert.NotContains(t, s.There("dp/gw").GetAnnotations(), datapower.PromoteRevisionAnnotation)
 }
 
+func TestAReturnNeedsNoPromotionButTheReleaseThatItHasReplacedDoes(t *testing.T) {
+	s := shared.Start(t, "soak-return", supervised, "replicas: 2", exposed)
+	good := s.Desired()
+	bad := soaks(s, "bad")
+	s.Plugin("promote gw", 0)
+	s.Plugin("status gw --timeout=3m", 0)
+
+	s.Plugin("undo gw --yes --to-revision=previous", 0)
+	s.Plugin("status gw --timeout=3m", 0)
+	s.Runs(good)
+	assert.Equal(t, "return: shop/b.cfg", s.Field("dp/gw", ".status.change.cause"))
+
+	assert.Equal(t, bad, soaks(s, "bad"))
+}
+
+func TestTheCorrectionOfAReleaseThatCannotStartWaitsForItsPromotion(t *testing.T) {
+	s := shared.Start(t, "soak-correction", supervised, "replicas: 2")
+	s.Kubectl("create", "serviceaccount", "old")
+	awaitsPromotion(s, s.Change("dp/gw", `{"spec": {"serviceAccountName": "old"}}`))
+	s.Plugin("promote gw", 0)
+	s.Plugin("status gw --timeout=3m", 0)
+	s.Delete("serviceaccount/old")
+	s.Delete("pod/gw-0")
+	s.Delete("pod/gw-1")
+	s.Says("dp/gw", "Stalled", "True FailedCreate")
+
+	corrected := s.Change("dp/gw", `{"spec": {"serviceAccountName": null, "env": [{"name": "TZ", "value": "UTC"}]}}`)
+	s.Plugin("status gw --timeout=3m", 3)
+	s.Says("dp/gw", "Error", "True FailedCreate")
+	awaitsPromotion(s, corrected)
+	s.Plugin("promote gw", 0)
+	s.Plugin("status gw --timeout=3m", 0)
+	s.Runs(corrected)
+}
+
 func TestAnEditOfTheGateEndsASoakWithoutANewCanary(t *testing.T) {
 	s := shared.Start(t, "soak-timed", "rolloutGate: {soakSeconds: 3600}", "replicas: 1",
 		"updateStrategy: {mode: automatic, maxSurge: 1}")
