@@ -1862,7 +1862,8 @@ spec:
         path: rolloutGate
       - description: AutoPromote is true if it is absent. With false, the updated
           gateway of an edit serves clients until you run kubectl datapower rollout
-          promote, and soakSeconds has no effect.
+          promote, and soakSeconds has no effect. A return to the previous release
+          needs no promotion.
         displayName: Auto Promote
         path: rolloutGate.autoPromote
         x-descriptors:
@@ -1988,7 +1989,8 @@ spec:
         - urn:alm:descriptor:io.kubernetes:Secret
       - description: SoakSeconds is how long the updated gateway serves clients before
           the other gateways are replaced. Only an edit of the spec or of a ConfigMap
-          soaks. If the field is absent or 0, no time has to pass.
+          soaks, and a return to the previous release does not. If the field is absent
+          or 0, no time has to pass.
         displayName: Soak Seconds
         path: rolloutGate.soakSeconds
         x-descriptors:

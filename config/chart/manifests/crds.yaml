@@ -8120,6 +8120,7 @@ spec:
                     description: |-
                       AutoPromote is true if it is absent. With false, the updated gateway of an edit serves clients until you run
                       kubectl datapower rollout promote, and soakSeconds has no effect.
+                      A return to the previous release needs no promotion.
                     type: boolean
                   ignore:
                     description: Ignore selects the objects that the rollout gate
@@ -8303,7 +8304,8 @@ spec:
                   soakSeconds:
                     description: |-
                       SoakSeconds is how long the updated gateway serves clients before the other gateways are replaced.
-                      Only an edit of the spec or of a ConfigMap soaks. If the field is absent or 0, no time has to pass.
+                      Only an edit of the spec or of a ConfigMap soaks, and a return to the previous release does not.
+                      If the field is absent or 0, no time has to pass.
                     format: int32
                     maximum: 86400
                     minimum: 0
