@@ -57,7 +57,7 @@ func TestASoakWaitsForAPersonWhoPromotesOrUndoes(t *testing.T) {
 	plugin := filepath.Join(env.NeedPrograms(s), "kubectl-datapower")
 	view, err := s.Exec(exec.CommandContext(s.Context(), plugin, "status", "gw", "-n", s.Namespace), "")
 	require.NoError(t, err)
-	assert.Regexp(t, `(?m)^Next step .* kubectl datapower rollout promote gw -n \S+$`, view)
+	assert.Regexp(t, `(?m)^Next step .* kubectl datapower rollout promote gw -n \S+ --revision=2$`, view)
 	assert.NotContains(t, view, "Problem")
 	t.Log(view)
 

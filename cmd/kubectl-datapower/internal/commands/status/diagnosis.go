@@ -217,7 +217,8 @@ func withWayBack(steps string, s Screen) string {
 	switch {
 	case restore != "":
 		return reasons.WithoutUndo(steps, "To let the operator restore the earlier content, run: "+restore)
-	case plan.Verdict.FirstInstallation, plan.WayBack == rolloutstate.NoWayBack:
+	case plan.Verdict.FirstInstallation, plan.WayBack == rolloutstate.NoWayBack,
+		plan.WayBack == rolloutstate.AfterReturn:
 		return reasons.WithoutUndo(steps, "")
 	case plan.WayBack == rolloutstate.ByUndo:
 		return steps

@@ -197,6 +197,7 @@ func TestNoNextStepAdvisesAnUndoThatWouldBeRefused(t *testing.T) {
 	for wayBack, want := range map[rolloutstate.WayBack]string{
 		rolloutstate.BySecrets: "restore the earlier content of Secret tls", rolloutstate.BySite: "chart values",
 		rolloutstate.BySecretsOrSite: "Secrets or the chart values", rolloutstate.NoWayBack: "Correct",
+		rolloutstate.AfterReturn: "Correct",
 	} {
 		screen := Screen{Object: Service(), plan: rolloutstate.Plan{WayBack: wayBack, Cause: "Secret tls"}}
 		assert.Contains(t, stepFor(screen, ProblemView{Reason: datapower.ReasonRequestFailed}, true), want)
