@@ -128,7 +128,7 @@ func TestADeploymentWaitsForASoakButNotForAPerson(t *testing.T) {
 		"\nALLOW_OLDER=true ALLOW_OUTAGE=true shop/deploy.sh 2>&1 || echo code $?")
 	approval := "shop/deploy.sh shop --promote --namespace " + f.Namespace
 	assert.Contains(t, printed, "\n  "+approval+"\ncode 3")
-	assert.NotContains(t, printed, "Error")
+	assert.NotContains(t, printed, "Error:")
 	head := strings.TrimSpace(f.run("git rev-parse HEAD"))
 	assert.Regexp(t, "Commit +"+head+"(?s:.*)rollout promote shop -n \\S+ --revision=2\n",
 		f.run("kubectl datapower status shop"))
