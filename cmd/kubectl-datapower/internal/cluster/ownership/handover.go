@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 )
 
@@ -49,9 +50,10 @@ func HandOver(ctx context.Context, objects client.Client, object *unstructured.U
 		if err != nil {
 			return err
 		}
-		// The writer becomes the manager of a changed annotation, and kubectl takes that manager for the deploying tool.
+		// The writer becomes the manager of a changed annotation, and kubectl takes that manager for the deployer.
 		writer := client.FieldOwner(to.FieldManager())
-		return objects.Patch(ctx, after, client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{}), writer)
+		patch := client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{})
+		return objects.Patch(ctx, after, patch, writer)
 	})
 	if err != nil {
 		return fmt.Errorf("hand %s %s to the field manager %s: %w",
@@ -63,7 +65,7 @@ func HandOver(ctx context.Context, objects client.Client, object *unstructured.U
 // handedOver returns a copy of an object in which a tool has the fields of the undo.
 func handedOver(live *unstructured.Unstructured, to dryrun.Method) (*unstructured.Unstructured, error) {
 	after := live.DeepCopy()
-	after.SetManagedFields(withRestoredFields(live.GetManagedFields(), to))
+	after.SetManagedFields(withRestoredFields(live, to))
 	applied := live.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
 	if applied == "" && to.Strategy == dryrun.ServerSide {
 		return after, nil
@@ -79,11 +81,15 @@ func handedOver(live *unstructured.Unstructured, to dryrun.Method) (*unstructure
 	return after, err
 }
 
-// annotations stay with the plugin, because migrate writes one under the same name as the undo.
-var annotations = fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations"))
+// keepsAnnotations reports whether an object's annotations stay with the plugin. The command migrate annotates services
+// under the same name as the undo, and the next apply must not remove that annotation.
+func keepsAnnotations(live *unstructured.Unstructured) bool {
+	return live.GetKind() != v1beta3.KindConfigMap
+}
 
 // withRestoredFields moves the fields of the undo's entry to the entry of a tool.
-func withRestoredFields(entries []metav1.ManagedFieldsEntry, to dryrun.Method) []metav1.ManagedFieldsEntry {
+func withRestoredFields(live *unstructured.Unstructured, to dryrun.Method) []metav1.ManagedFieldsEntry {
+	entries := live.GetManagedFields()
 	from := indexOf(entries, datapower.UndoFieldManager, metav1.ManagedFieldsOperationUpdate)
 	if from < 0 {
 		return entries
@@ -93,7 +99,10 @@ func withRestoredFields(entries []metav1.ManagedFieldsEntry, to dryrun.Method) [
 		operation = metav1.ManagedFieldsOperationApply
 	}
 	written := fieldsOf(entries[from])
-	restored := written.RecursiveDifference(annotations)
+	restored := written
+	if keepsAnnotations(live) {
+		restored = written.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations")))
+	}
 	entries[from] = withFields(entries[from], written.Difference(restored)) // The API server drops an empty entry.
 
 	if at := indexOf(entries, to.FieldManager(), operation); at >= 0 {
@@ -110,7 +119,9 @@ func withRestoredFields(entries []metav1.ManagedFieldsEntry, to dryrun.Method) [
 // only the keys, and the values could exceed the size of an annotation.
 func restoredContent(live *unstructured.Unstructured) []byte {
 	restored := dryrun.OwnedBy(datapower.UndoFieldManager, live.DeepCopy())
-	unstructured.RemoveNestedField(restored, "metadata", "annotations")
+	if keepsAnnotations(live) {
+		unstructured.RemoveNestedField(restored, "metadata", "annotations")
+	}
 	for _, field := range []string{"data", "binaryData"} {
 		values, _ := restored[field].(map[string]any)
 		for key := range values {

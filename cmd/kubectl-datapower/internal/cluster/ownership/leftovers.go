@@ -18,8 +18,8 @@ import (
 // manualManagers are the field managers of the commands with which a person edits an object.
 var manualManagers = []string{"kubectl-edit", "kubectl-patch", datapower.UndoFieldManager}
 
-// Leftovers names the fields of a spec and the keys of a ConfigMap that a person has set, and that a file lacks. A field
-// looks like spec.env, and a key like scripts/hello.js.
+// Leftovers names the fields of a spec and the keys of a ConfigMap that a person has set, and that a file lacks.
+// A field looks like spec.env, and a key like scripts/hello.js.
 func Leftovers(live, file *unstructured.Unstructured) []string {
 	names := sets.New[string]()
 	for _, entry := range live.GetManagedFields() {
@@ -54,8 +54,8 @@ func nameOf(object *unstructured.Unstructured, path fieldpath.Path) string {
 	return ""
 }
 
-// firstAbsent returns a path up to the first element that a file lacks, or nil if the file has the whole path. The result
-// goes beyond a top field such as data.
+// firstAbsent returns a path up to the first element that a file lacks, or nil if the file has the whole path.
+// The result goes beyond a top field such as data.
 func firstAbsent(path fieldpath.Path, file any) fieldpath.Path {
 	for at, element := range path {
 		file = childOf(file, element)

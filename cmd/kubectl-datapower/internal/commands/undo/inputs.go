@@ -42,7 +42,7 @@ func (u *undo) addInputs(ctx context.Context, c cli.Clients, snapshot *revision.
 	if u.restores, err = revisions.RestoresOf(ctx, c, u.after, snapshot); err != nil {
 		return err
 	}
-	if err := u.addProjectLabels(ctx, c); err != nil {
+	if err := u.addProjectMetadata(ctx, c); err != nil {
 		return err
 	}
 	if err := u.addConfigMapDiffs(ctx, c); err != nil {
@@ -66,9 +66,10 @@ func secretsDiffer(a, b *revision.Snapshot) bool {
 	return false
 }
 
-// addProjectLabels gives each deleted ConfigMap the project label of the ConfigMap that has replaced it. Without the
-// label, deploy.sh would never delete the restored ConfigMap again.
-func (u *undo) addProjectLabels(ctx context.Context, c cli.Clients) error {
+// addProjectMetadata gives each deleted ConfigMap of a project the labels and annotations of the ConfigMap that has
+// replaced it. Without them, deploy would never delete the restored ConfigMap, and would find that it differs from the
+// files of its own commit.
+func (u *undo) addProjectMetadata(ctx context.Context, c cli.Clients) error {
 	for _, restore := range u.restores {
 		name := manifest.Predecessor(u.Service, restore.Live.Name)
 		isDeleted := restore.Live.ResourceVersion == ""
@@ -80,8 +81,10 @@ func (u *undo) addProjectLabels(ctx context.Context, c cli.Clients) error {
 		if client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("read ConfigMap %s: %w", name, err)
 		}
-		if project := present.Labels[domainfiles.Label]; project != "" {
-			restore.Live.Labels = map[string]string{domainfiles.Label: project}
+		if present.Labels[domainfiles.Label] != "" {
+			delete(present.Annotations, corev1.LastAppliedConfigAnnotation)
+			restore.Live.Labels = present.Labels
+			restore.Live.Annotations = present.Annotations
 		}
 	}
 	return nil

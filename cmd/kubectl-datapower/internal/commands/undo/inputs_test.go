@@ -80,12 +80,15 @@ func TestARestoredConfigMapStaysInItsProject(t *testing.T) {
 	kept := &corev1.ConfigMap{ObjectMeta: OwnedByService(parts[0].Name), BinaryData: parts[0].Data}
 	successor := &corev1.ConfigMap{ObjectMeta: OwnedByService(present)}
 	successor.Labels = map[string]string{domainfiles.Label: "shop", "other": "label"}
+	successor.Annotations = map[string]string{"other": "annotation", corev1.LastAppliedConfigAnnotation: present}
 
 	u := shop.Deploy("extraExe: ["+present+"]").Promote().Terminal(newTerminal, kept, successor)
 	require.NoError(t, u.Run(toPrevious...))
 	restored := &corev1.ConfigMap{}
 	require.NoError(t, u.Objects.Get(t.Context(), client.ObjectKey{Namespace: "prod", Name: pruned}, restored))
-	assert.Equal(t, map[string]string{domainfiles.Label: "shop"}, restored.Labels)
+	assert.Equal(t, successor.Labels, restored.Labels)
+	assert.Equal(t, "annotation", restored.Annotations["other"])
+	assert.NotContains(t, restored.Annotations[corev1.LastAppliedConfigAnnotation], present)
 }
 
 func TestThereIsNothingToUndoAfterOnlyRenewals(t *testing.T) {

@@ -153,13 +153,15 @@ func (u *undo) noteSoak() {
 	if u.target.Hash == u.Record.Stable.Hash || u.Record.IsReturn(u.target.Revision) {
 		return
 	}
-	soaks := "soaks"
-	if u.target.Hash == "" { // The record lacks the target, which may differ from a recorded revision only in a Secret.
-		soaks = "may soak"
+	note := "This undo soaks like an edit, because the operator has not recorded %s as a way back."
+	switch {
+	case u.target.Hash == "": // The record lacks the target, which may differ from a recorded one only in a Secret.
+		note = "This undo may soak like an edit, because %s is older than the previous release."
+	case u.Record.PreviousMark == rolloutrecord.MarkTakenBack:
+		note = "This undo soaks like an edit, because a return has replaced %s."
 	}
-	u.notes = append(u.notes, fmt.Sprintf("This undo %s like an edit, because the operator has not marked %s as the "+
-		"way back. To get the command that promotes it, run %s --timeout=10m",
-		soaks, u.target.title, rolloutstate.Command("status", u.Service)))
+	status := rolloutstate.Command("status", u.Service) + " --timeout=10m"
+	u.notes = append(u.notes, fmt.Sprintf(note, u.target.title)+" To get the command that promotes it, run "+status)
 }
 
 // The consequences of an undo for the gateways. Each one completes the sentence "This changes the spec, and ...".
