@@ -21,7 +21,7 @@ const (
 		sed -i 's|^  - domains/shop/scripts/hello.js|&\n  - domains/shop/scripts/old.js|' kustomization.yaml; cd ..
 		`
 	withoutWorkaround = "mv datapowerservice.yaml kustomization.yaml shop; rm shop/domains/shop/scripts/old.js\n"
-	withFixedNames    = "sed -i 's/^generatorOptions:$/&\\n  disableNameSuffixHash: true/' {.,shop}/kustomization.yaml\n"
+	withFixedNames    = "sed -i '/^generatorOptions:/a\\  disableNameSuffixHash: true' {.,shop}/kustomization.yaml\n"
 	undoRelease       = "kubectl datapower rollout undo shop --to-revision=previous --yes\n" +
 		"kubectl datapower rollout status shop --timeout=5m\n"
 )
@@ -62,12 +62,13 @@ func TestAConfigMapThatAnUndoHasCreatedAgainBelongsToTheProject(t *testing.T) {
 	t.Parallel()
 	f := startShop(shared.In(t, "pipeline-undo-pruned"))
 	first := "configmap/" + f.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")
-	f.run("cp -r shop earlier\n" + editScript + "shop/deploy.sh")
+	f.run("git init -q\n" + commitOn(1) + commitOn(2) + "shop/deploy.sh")
 	assert.Nil(t, f.Get(first))
 
 	f.run(undoRelease)
-	assert.NotContains(t, f.run("kubectl apply -k earlier --dry-run=server 2>&1"), "Warning")
-	f.run("shop/deploy.sh")
+	assert.Contains(t, f.run("git checkout -q day1; shop/deploy.sh"), "already has the objects of this older commit")
+	assert.NotContains(t, f.run("kubectl apply -k shop 2>&1"), "Warning")
+	f.run("git checkout -q day2; shop/deploy.sh")
 	assert.Nil(t, f.Get(first))
 }
 
@@ -77,9 +78,9 @@ func TestADeploymentNamesWhatAPersonHasAddedAndRemovesNothingItself(t *testing.T
 	r.run(withoutGateways + "shop/deploy.sh --server-side")
 	scripts := r.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")
 	r.run(`kubectl patch configmap ` + scripts + ` -p '{"data": {"patched.js": "var patched;"}}'
-		KUBE_EDITOR="sed -i 's/^  users:$/&\n  - {name: eve, accessLevel: privileged, passwordSecret: shop-user-admin}/'" \
-			kubectl edit dp shop`)
+		eve='{name: eve, accessLevel: privileged, passwordSecret: shop-user-admin}'
+		KUBE_EDITOR="sed -i 's/^  users:$/&\n  - $eve/'" kubectl edit dp shop`)
 	assert.Contains(t, r.run("shop/deploy.sh --server-side"),
-		"these stay: "+`spec.users[name="eve"], `+scripts+"/patched.js\n")
+		"not removed: "+`spec.users[name="eve"], `+scripts+"/patched.js\n")
 	assert.Contains(t, r.Field("dp/shop", ".spec.users[*].name"), "eve")
 }

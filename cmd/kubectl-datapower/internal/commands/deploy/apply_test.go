@@ -87,7 +87,7 @@ func TestAFailedApplyQuotesNoObject(t *testing.T) {
 		to.options.IOStreams = genericiooptions.NewTestIOStreamsDiscard()
 		to.options.Target.Flags = flags
 
-		err = to.apply(nil)
+		err := to.apply(nil)
 		assert.EqualError(t, err, "the API server refuses Secret prod/keys: "+want)
 	}
 }

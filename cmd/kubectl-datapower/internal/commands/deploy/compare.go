@@ -23,7 +23,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/ownership"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
-	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // This file compares built objects with live ones. A hash in a name proves nothing, because anyone can edit the data.
@@ -32,13 +31,13 @@ import (
 type comparison struct {
 	// changed names the first object that the apply would change. It is empty if there is none.
 	changed string
-	// leftovers has the results of [ownership.Leftovers]. It is complete only if the apply would change no object.
+	// leftovers has the results of [ownership.Leftovers]. It is empty if the apply would change an object.
 	leftovers []string
 }
 
-// compareService compares the service and the ConfigMaps that the live service uses. The folder's other objects do not
-// count, because they are no part of the service's revision, and a Job may even delete itself.
-func (t target) compareService(ctx context.Context, live *v1beta3.DataPowerService) (comparison, error) {
+// objectsOf returns the folder's service, and its ConfigMaps that the live service uses. The other objects are no part
+// of the service's revision, and a Job may even delete itself.
+func (t target) objectsOf(live *v1beta3.DataPowerService) []object {
 	used := sets.New[string]()
 	for _, ref := range revisions.ConfigMapsOf(live) {
 		used.Insert(ref.Name)
@@ -49,18 +48,7 @@ func (t target) compareService(ctx context.Context, live *v1beta3.DataPowerServi
 			own = append(own, o)
 		}
 	}
-	return t.compare(ctx, own)
-}
-
-// planIfApplied returns the plan of the rollout if the service already has the change of the folder. It only selects an
-// advice, so a failure counts as a difference.
-func (t target) planIfApplied(ctx context.Context) (_ rolloutstate.Plan, isApplied bool) {
-	r, err := revisions.Read(ctx, t.Clients, t.key.Name)
-	if err != nil {
-		return rolloutstate.Plan{}, false
-	}
-	found, err := t.compareService(ctx, r.Service)
-	return rolloutstate.PlanOf(r.Set), err == nil && found.changed == ""
+	return own
 }
 
 // compare finds out whether an apply would change one of the objects, as kubectl diff does.

@@ -43,6 +43,8 @@ type deployment struct {
 	outdated []string
 	// wait sets revision, which is [rollout.Outcome.Revision].
 	revision string
+	// leftovers is what [deployment.compareService] has printed last.
+	leftovers string
 }
 
 type step struct {

@@ -112,15 +112,15 @@ func TestTheLastSuccessPassesUntilALaterRevisionIsStable(t *testing.T) {
 		stable string
 		want   order
 	}{
-		"after a failure":                {released.started(second, "a"), "a", inOrder},
-		"with uncommitted edits":         {dirty.started(second, "a"), "a", inOrder},
-		"after two failures":             {released.started(second, "a").started(third, "a"), "a", inOrder},
+		"after a failure":                {released.started(second, "a"), "a", lacksNewest},
+		"with uncommitted edits":         {dirty.started(second, "a"), "a", lacksNewest},
+		"after two failures":             {released.started(second, "a").started(third, "a"), "a", lacksNewest},
 		"after a promotion":              {released.started(second, "a"), "b", olderThanNewest},
 		"after a promotion and a rerun":  {released.started(second, "a").started(second, "b"), "b", olderThanNewest},
 		"after a promotion and a merge":  {released.started(second, "a").started(third, "b"), "b", olderThanNewest},
 		"a record without the note":      {withoutNote, "b", olderThanNewest},
 		"such a record after a merge":    {withoutNote.started(third, "b"), "b", olderThanNewest},
-		"a service that has had no pods": {released.started(second, "none"), "none", inOrder},
+		"a service that has had no pods": {released.started(second, "none"), "none", lacksNewest},
 	} {
 		s := standing{newest: c.newest(), toNewest: ancestor, toSuccess: descendant, stable: c.stable}
 		assert.Equal(t, c.want, c.orderOf(first, s), name)

@@ -12,22 +12,22 @@ import (
 
 // This file decides whether a commit may replace the deployed one.
 
-// release is a commit that was applied. Its time is zero if the record lacks it.
-type release struct {
+// appliedCommit is a commit that was applied. Its time is zero if the record lacks it.
+type appliedCommit struct {
 	commit string
 	time   time.Time
 }
 
 // newest returns the commit that was applied last. Its commit is empty if there is none.
-func (r record) newest() release {
+func (r record) newest() appliedCommit {
 	if applied := r.data[keyAppliedCommit]; releases.IsCommitID(applied) {
 		committed, _ := time.Parse(time.RFC3339, r.data[keyAppliedTime]) // An invalid time counts as unknown.
-		return release{applied, committed}
+		return appliedCommit{applied, committed}
 	}
 	if releases.IsCommitID(r.lastSuccess()) {
-		return release{commit: r.lastSuccess()}
+		return appliedCommit{commit: r.lastSuccess()}
 	}
-	return release{}
+	return appliedCommit{}
 }
 
 // order is the place of a commit among the recorded ones.
@@ -36,7 +36,7 @@ type order int
 const (
 	// These commits pass.
 	inOrder     order = iota
-	lacksNewest       // The commit is on another branch than the newest one.
+	lacksNewest       // The commit is the last success, or is on another branch than the newest commit.
 	unordered         // Neither Git nor the clock can compare the commit with the newest one.
 
 	// These commits are refused.
@@ -49,20 +49,24 @@ func (o order) isRefused() bool { return o >= olderThanNewest }
 
 // standing is what Git and the cluster say about a commit that is not the newest one.
 type standing struct {
-	newest release
+	newest appliedCommit
 	// toNewest and toSuccess relate the commit to the newest one, and to the last success.
 	toNewest, toSuccess ancestry
 	// stable is the result of [target.readStable].
 	stable string
 }
 
-// orderOf has the rules for a commit that is not the newest one. The first rule that fits decides. Ancestry comes before
-// the time, because a clock can be slow.
+// orderOf has the rules for a commit that is not the newest one. The first rule that fits decides. Ancestry comes
+// before the time, because a clock can be slow.
 func (r record) orderOf(c checkout, s standing) order {
-	isStillStable := c.commit == r.lastSuccess() && s.stable == r.data[keyStableAtSuccess]
+	isStillStable := c.commit == r.lastSuccess() && s.stable == r.data[keyStableAtNextApply]
 	switch {
-	case s.newest.commit == "", isStillStable:
+	case s.newest.commit == "":
 		return inOrder
+	case isStillStable && s.toNewest == descendant:
+		return inOrder
+	case isStillStable:
+		return lacksNewest
 	case s.toNewest == ancestor:
 		return olderThanNewest
 	case s.toSuccess == ancestor:

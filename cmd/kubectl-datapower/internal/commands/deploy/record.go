@@ -37,8 +37,8 @@ const (
 const (
 	keyAppliedCommit = "appliedCommit"
 	keyAppliedTime   = "appliedTime"
-	// keyStableAtSuccess identifies the revision that was stable when another commit first followed the last success.
-	keyStableAtSuccess = "stableAtSuccess"
+	// keyStableAtNextApply identifies the revision that was stable at the first apply after the last success.
+	keyStableAtNextApply = "stableAtNextApply"
 )
 
 // errOvertaken is returned if the record has changed between a read and a write.
@@ -83,7 +83,7 @@ func (r record) entriesAtStart(p project, c checkout, stable string, now time.Ti
 	newest := r.newest()
 	followsSuccess := newest.commit == r.lastSuccess() && newest.commit != c.commit
 	if followsSuccess {
-		entries[keyStableAtSuccess] = stable
+		entries[keyStableAtNextApply] = stable
 	}
 	if newest.commit == c.commit && !newest.time.IsZero() {
 		return entries // A time from the future would otherwise advance with each repetition.

@@ -29,10 +29,11 @@ func (d *deployment) outageRefusal() error {
 // blockedRefusal does not advise an apply if the cluster already has the change, as in a repeated job.
 func (d *deployment) blockedRefusal(ctx context.Context) error {
 	status := d.kubectl("datapower", "status", d.target.key.Name)
-	plan, isApplied := d.target.planIfApplied(ctx)
+	plan, isApplied := d.planIfApplied(ctx)
 	switch {
 	case isApplied && plan.State == rolloutstate.Rejected && plan.Policy.Gate != nil:
-		return fmt.Errorf("%w, because the rollout gate has already rejected this change. Correct the change.\n"+
+		return fmt.Errorf("%w, because the rollout gate has already rejected this change. "+
+			"Correct the change, or take it back.\n"+
 			"If the cause was temporary, repeat the check, and wait for its result:\n  %s\n  %s",
 			ErrRefused, d.kubectl("datapower", "rollout", "retry", d.target.key.Name), d.commandFor(d.request))
 	case isApplied:
@@ -65,7 +66,7 @@ func (d *deployment) olderRefusal(found order) error {
 	}
 	intended := d.request
 	intended.allowsOlder = true
-	return fmt.Errorf("%w, because the commit %s %s, which %s has got.\n"+
+	return fmt.Errorf("%w, because the commit %s %s, which was applied to %s.\n"+
 		"Deploy a newer commit. If you intend to go back, run:\n  %s",
 		ErrRefused, d.checkout.commit, relation, d.target.key, d.commandFor(intended))
 }
@@ -80,7 +81,7 @@ func (d *deployment) approvalRefusal(changed string) error {
 
 func (d *deployment) replacedError(changed string) error {
 	return fmt.Errorf("another change has replaced this deployment of %s, because %s differs from the folder: "+
-		"deploy again if %s should run there", d.target.key, changed, d.folder)
+		"deploy again if the folder %s should run there", d.target.key, changed, d.folder)
 }
 
 // withApproval adds the command that promotes the folder's change. That command applies nothing, so it needs neither
@@ -168,7 +169,7 @@ func (d *deployment) assignment(found conflict) string {
 		values[keyOrigin] = d.checkout.origin
 		values[keyCommit] = ""
 		values[keyAppliedCommit] = ""
-		values[keyStableAtSuccess] = ""
+		values[keyStableAtNextApply] = ""
 		values[releases.Key] = ""
 	}
 	data := map[string]any{}

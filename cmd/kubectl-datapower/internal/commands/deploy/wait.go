@@ -10,7 +10,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/rollout"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
 // This file waits for the folder's own change, and promotes it. A rollout follows whichever change is the newest, so
@@ -34,11 +36,11 @@ func (d *deployment) checkApproval(ctx context.Context) error {
 
 // checkIsApproved fails unless the service has the change of the folder.
 func (d *deployment) checkIsApproved(ctx context.Context, service *v1beta3.DataPowerService) error {
-	found, err := d.target.compareService(ctx, service)
-	if err != nil || found.changed == "" {
+	changed, err := d.compareService(ctx, service)
+	if err != nil || changed == "" {
 		return err
 	}
-	return d.approvalRefusal(found.changed)
+	return d.approvalRefusal(changed)
 }
 
 func (d *deployment) wait(ctx context.Context) error {
@@ -47,7 +49,7 @@ func (d *deployment) wait(ctx context.Context) error {
 		watch.CheckApproval = d.checkIsApproved
 	}
 	outcome, failure := watch.Watch(ctx, d.Options, d.target.Clients, d.target.key.Name)
-	if outcome.Service == nil {
+	if outcome.Service == nil || errors.Is(failure, rollout.ErrTakenBack) {
 		return failure
 	}
 	if err := d.checkNotReplaced(ctx, outcome.Service); err != nil {
@@ -66,18 +68,34 @@ func (d *deployment) wait(ctx context.Context) error {
 	return failure
 }
 
-// checkNotReplaced fails unless the service has the change of the folder. It names what the service has in addition.
+// checkNotReplaced fails unless the service has the change of the folder.
 func (d *deployment) checkNotReplaced(ctx context.Context, service *v1beta3.DataPowerService) error {
-	found, err := d.target.compareService(ctx, service)
-	if err != nil {
+	changed, err := d.compareService(ctx, service)
+	if err != nil || changed == "" {
 		return err
 	}
-	if found.changed != "" {
-		return d.replacedError(found.changed)
+	return d.replacedError(changed)
+}
+
+// planIfApplied returns the plan of the rollout if the service already has the change of the folder. It only selects an
+// advice, so a failure counts as a difference.
+func (d *deployment) planIfApplied(ctx context.Context) (_ rolloutstate.Plan, isApplied bool) {
+	r, err := revisions.Read(ctx, d.target.Clients, d.target.key.Name)
+	if err != nil {
+		return rolloutstate.Plan{}, false
 	}
-	if len(found.leftovers) > 0 {
-		fmt.Fprintf(d.Out, "The folder lacks what an edit by hand or an earlier undo has set, so these stay: %s\n",
-			cli.OneLine(strings.Join(found.leftovers, ", ")))
+	changed, err := d.compareService(ctx, r.Service)
+	return rolloutstate.PlanOf(r.Set), err == nil && changed == ""
+}
+
+// compareService returns [comparison.changed] for the service and its ConfigMaps. It prints once what these objects
+// have in addition to the folder.
+func (d *deployment) compareService(ctx context.Context, live *v1beta3.DataPowerService) (changed string, _ error) {
+	found, err := d.target.compare(ctx, d.target.objectsOf(live))
+	leftovers := cli.OneLine(strings.Join(found.leftovers, ", "))
+	if leftovers != "" && leftovers != d.leftovers {
+		fmt.Fprintln(d.Out, "Not in the folder, but set by hand or by an earlier undo, and not removed:", leftovers)
+		d.leftovers = leftovers
 	}
-	return nil
+	return found.changed, err
 }

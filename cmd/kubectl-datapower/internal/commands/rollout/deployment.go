@@ -16,8 +16,8 @@ import (
 type Deployment struct {
 	// Timeout does not include a soak. 0 means no limit.
 	Timeout time.Duration
-	// CheckApproval is nil unless the deployment promotes its change. It is called when the present spec and inputs of a
-	// service soak, and must fail unless they are the approved ones.
+	// CheckApproval is nil unless the deployment promotes its change. It is called when the present spec and inputs
+	// of a service soak, and must fail unless they are the approved ones.
 	CheckApproval func(context.Context, *v1beta3.DataPowerService) error
 }
 
@@ -39,8 +39,8 @@ func (d Deployment) Watch(ctx context.Context, o cli.Options, c cli.Clients, nam
 		defer cancel()
 	}
 	last, err := flags.follow(limited, o, c, name)
-	hasFailed := last.state == stateInProgress && !hasTimedOut(limited)
-	if last.Service == nil || last.isOutdated || hasFailed {
+	wasInterrupted := last.state == stateInProgress && !hasTimedOut(limited)
+	if last.Service == nil || last.isOutdated || wasInterrupted {
 		return Outcome{}, err
 	}
 	if last.state == stateInProgress { // Only a reading that can end the wait is compared with the inputs.
@@ -67,8 +67,8 @@ func (d *Deployment) awaitsApproval(r reading) bool {
 // approve promotes the soaking revision if that revision is the approved change. It does nothing while an earlier
 // change still soaks, because the operator has not seen the present inputs.
 func (d *Deployment) approve(ctx context.Context, o cli.Options, c cli.Clients, r revisions.Revisions) error {
-	isCurrent, err := describesPresent(ctx, c, r)
-	if !isCurrent {
+	isSeen, err := describesPresent(ctx, c, r)
+	if !isSeen {
 		return err
 	}
 	if err := d.CheckApproval(ctx, r.Service); err != nil {

@@ -58,7 +58,7 @@ type progress struct {
 	unchecked []string
 	// isSeen is true if the command has found no annotation or input that is newer than the status.
 	isSeen bool
-	// isCurrent is true if the status provably describes the present annotations and inputs.
+	// isCurrent is true if, in addition, the command could read all inputs.
 	isCurrent bool
 }
 

@@ -114,10 +114,11 @@ func TestADeploymentPromotesOnlyAnApprovedChangeThatTheOperatorHasSeen(t *testin
 				require.NoError(t, u.Objects.Update(t.Context(), s))
 			}
 			checks := 0
-			d := Deployment{Timeout: time.Minute, CheckApproval: func(context.Context, *v1beta3.DataPowerService) error {
+			d := Deployment{Timeout: time.Minute}
+			d.CheckApproval = func(context.Context, *v1beta3.DataPowerService) error {
 				checks++
 				return c.refusal
-			}}
+			}
 			o := cli.Options{IOStreams: genericiooptions.NewTestIOStreamsDiscard()}
 			_, err := d.Watch(t.Context(), o, cli.Clients{Objects: u.Cluster(), Namespace: "prod"}, "gw")
 			require.ErrorIs(t, err, cmp.Or(c.refusal, ErrTimeout), name) // No sidecar ends the soak.

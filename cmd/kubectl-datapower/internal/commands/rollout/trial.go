@@ -20,13 +20,13 @@ var ErrTakenBack = errors.New("the change was taken back")
 type trial struct {
 	// before is the revision that the edit replaces. It is nil until the watch has seen an edit.
 	before *rolloutrecord.Revision
-	// examined is the service's resourceVersion at the last reading of the rollout record. The operator writes the status
-	// after each change of the desired revision.
+	// examined is the service's resourceVersion at the last reading of the rollout record. The operator writes the
+	// status after each change of the desired revision.
 	examined string
 }
 
-// judge returns the progress of a reading, or the end of the watch if the edit was taken back.
-func (t *trial) judge(ctx context.Context, c cli.Clients, r reading) (progress, error) {
+// observe returns the progress of a reading, or the end of the watch if the edit was taken back.
+func (t *trial) observe(ctx context.Context, c cli.Clients, r reading) (progress, error) {
 	p := r.progress
 	if r.Service.ResourceVersion == t.examined {
 		return p, nil
@@ -42,8 +42,8 @@ func (t *trial) judge(ctx context.Context, c cli.Clients, r reading) (progress, 
 		return progress{state: stateTakenBack, reason: "an undo or a revert has taken the edit back"}, nil
 	case t.before == nil && record.HasUnstableEdit():
 		// Just after an undo or a revert, the record still has the edit that was taken back.
-		isCurrent, err := describesPresent(ctx, c, r.Revisions)
-		if !isCurrent {
+		isSeen, err := describesPresent(ctx, c, r.Revisions)
+		if !isSeen {
 			return p, err
 		}
 		t.before = record.Stable

@@ -36,7 +36,8 @@ func (m moment) writeTo(t *testing.T, u *Terminal) {
 	data, err := rolloutrecord.Record{Stable: &m.stable, Desired: m.desired}.Encode()
 	require.NoError(t, err)
 	require.NoError(t, u.Objects.Update(t.Context(), &corev1.ConfigMap{
-		Namespace: "prod", Name: revision.RecordName("gw"), BinaryData: map[string][]byte{rolloutrecord.RecordKey: data},
+		Namespace: "prod", Name: revision.RecordName("gw"),
+		BinaryData: map[string][]byte{rolloutrecord.RecordKey: data},
 	}))
 	s := ServiceOf(t, u)
 	s.Status.ObservedVersions = map[string]string{"ConfigMap/scripts": ""}

@@ -66,7 +66,7 @@ func (w *watcher) poll(ctx context.Context) (bool, error) {
 	}
 	w.note(next)
 	if w.deployment.awaitsApproval(next) {
-		w.last.state = stateInProgress
+		w.last.state = stateInProgress // The soak does not wait for a person, and so is no result of this command.
 		return false, w.deployment.approve(ctx, w.options, w.clients, next.Revisions)
 	}
 	isFinal := next.hasEnded() || next.rejects(w.watched) || next.hasVerdict()
@@ -93,7 +93,7 @@ func (w *watcher) read(ctx context.Context) (reading, error) {
 	if err != nil || !w.watch {
 		return r, err
 	}
-	r.progress, err = w.trial.judge(limited, w.clients, r)
+	r.progress, err = w.trial.observe(limited, w.clients, r)
 	return r, err
 }
 
