@@ -21,12 +21,20 @@ import (
 // The function handle gets each request. The handler apiServer forwards a request as the [Operator].
 func (e *Env) Intercept(handle func(w http.ResponseWriter, r *http.Request, apiServer http.Handler)) string {
 	e.Helper()
+	operator, err := e.Cluster.RESTConfigFor(Operator, e.operatorGroup(datapower.DefaultOperatorNamespace))
+	require.NoError(e, err)
+	return e.InterceptAs(operator, handle)
+}
+
+// InterceptAs is [Env.Intercept] for another user, such as the administrator of [Env.Config].
+func (e *Env) InterceptAs(
+	user *rest.Config, handle func(w http.ResponseWriter, r *http.Request, apiServer http.Handler),
+) string {
+	e.Helper()
 	target, err := url.Parse(e.Config.Host)
 	require.NoError(e, err)
 	apiServer := httputil.NewSingleHostReverseProxy(target)
-	operator, err := e.Cluster.RESTConfigFor(Operator, e.operatorGroup(datapower.DefaultOperatorNamespace))
-	require.NoError(e, err)
-	apiServer.Transport, err = rest.TransportFor(operator)
+	apiServer.Transport, err = rest.TransportFor(user)
 	require.NoError(e, err)
 	apiServer.ErrorLog = log.New(io.Discard, "", 0)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
