@@ -77,7 +77,7 @@ metadata:
       ]
     capabilities: Seamless Upgrades
     categories: Networking, Integration & Delivery, Security
-    containerImage: datapower-operator:0.8.0
+    containerImage: datapower-operator:0.9.0
     createdAt: "2026-11-21T00:00:00Z"
     description: Runs IBM DataPower Gateways on Kubernetes and keeps their peering
       healthy.
@@ -88,7 +88,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: <0.8.0
+    olm.skipRange: <0.9.0
     operatorframework.io/suggested-namespace: datapower-system
     operatorframework.io/suggested-namespace-template: '{"apiVersion":"v1","kind":"Namespace","metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"},"name":"datapower-system"}}'
     operators.operatorframework.io/internal-objects: '["datapowerrollouts.datapower.ibm.com"]'
@@ -99,7 +99,7 @@ metadata:
     operatorframework.io/arch.amd64: supported
     operatorframework.io/arch.arm64: supported
     operatorframework.io/os.linux: supported
-  name: datapower-operator.v0.8.0
+  name: datapower-operator.v0.9.0
   namespace: placeholder
 spec:
   customresourcedefinitions:
@@ -1862,7 +1862,8 @@ spec:
         path: rolloutGate
       - description: AutoPromote is true if it is absent. With false, the updated
           gateway of an edit serves clients until you run kubectl datapower rollout
-          promote, and soakSeconds has no effect.
+          promote, and soakSeconds has no effect. A return to the previous release
+          needs no promotion.
         displayName: Auto Promote
         path: rolloutGate.autoPromote
         x-descriptors:
@@ -1988,7 +1989,8 @@ spec:
         - urn:alm:descriptor:io.kubernetes:Secret
       - description: SoakSeconds is how long the updated gateway serves clients before
           the other gateways are replaced. Only an edit of the spec or of a ConfigMap
-          soaks. If the field is absent or 0, no time has to pass.
+          soaks, and a return to the previous release does not. If the field is absent
+          or 0, no time has to pass.
         displayName: Soak Seconds
         path: rolloutGate.soakSeconds
         x-descriptors:
@@ -2837,7 +2839,7 @@ spec:
                 - configMapRef:
                     name: datapower-operator-settings
                     optional: true
-                image: datapower-operator:0.8.0
+                image: datapower-operator:0.9.0
                 imagePullPolicy: IfNotPresent
                 livenessProbe:
                   httpGet:
@@ -2909,7 +2911,7 @@ spec:
                 - configMapRef:
                     name: datapower-operator-settings
                     optional: true
-                image: datapower-operator:0.8.0
+                image: datapower-operator:0.9.0
                 imagePullPolicy: IfNotPresent
                 livenessProbe:
                   httpGet:
@@ -3450,4 +3452,4 @@ spec:
   provider:
     name: DataPower operator project
     url: https://github.com/datapower-operator/datapower-operator
-  version: 0.8.0
+  version: 0.9.0

@@ -124,6 +124,10 @@ func (s *system) checkPass(o gate.Observation, canary *pod) {
 	if soak.HasBegun() && len(gate.OldGateways(o.Set, o.Pods)) == 0 {
 		return // Only the checks before the soak were possible.
 	}
+	if o.Plan.ToleratesObjectsDown {
+		require.True(s.t, s.checker.MayHaveBeenStable(canary.inputs.version()), "only a return may bring a flaw back")
+		return
+	}
 	require.Empty(s.t, s.read(canary).ObjectsDown, "the gate has passed a new flaw")
 }
 
@@ -178,11 +182,19 @@ func TestASoakEndsAsItsEventsDemand(t *testing.T) {
 		"supervised: values/quiet":                                    stable,
 		"supervised: good-file/quiet undo/quiet":                      stable,
 		"supervised: good-file/quiet promote/quiet":                   stable,
-		"supervised: good-file/quiet promote/quiet undo/quiet":        soaking,
+		"supervised: good-file/quiet promote/quiet undo/quiet":        stable,
 		"supervised: good-file/quiet lasting-fault/now promote/quiet": rejected,
 
 		"supervised: good-file/quiet short-fault/quiet short-fault/quiet short-fault/quiet": soaking,
 		"supervised: good-file/quiet crash-canary/now promote/quiet retry/quiet":            soaking,
+
+		// The second undo brings back the release that the return has replaced.
+		"supervised: good-file/quiet promote/quiet undo/quiet undo/quiet":                          soaking,
+		"supervised: good-file/quiet promote/quiet undo/ready undo/quiet":                          soaking,
+		"supervised: good-file/quiet promote/quiet undo/ready undo/quiet promote/quiet":            stable,
+		"supervised: good-file/quiet promote/quiet undo/quiet undo/quiet promote/quiet undo/quiet": stable,
+		// The return brings back an object that is down.
+		"supervised: bad-file/quiet accept/quiet good-file/quiet fix-file/quiet promote/quiet undo/quiet": stable,
 	} {
 		for _, shape := range []string{"replicas=3 gate requests exposed ", "replicas=1 gate surge "} {
 			for seed := range uint64(3) {
@@ -208,5 +220,23 @@ func TestASupersededCanaryViolatesNoProperty(t *testing.T) {
 			require.NoError(t, err)
 			require.Empty(t, run(t, h, seed).report(), "-first-seed=%d -history='%s'", seed, h)
 		}
+	}
+}
+
+// Drawn histories rarely have two undos in a row. So this test puts a return in front of each history that has a soak,
+// and then brings the replaced release back while some of its gateways may still serve.
+func TestAReleaseThatComesBackAfterAReturnViolatesNoProperty(t *testing.T) {
+	for seed := *first; seed < *first+*count; seed++ {
+		h := histories.Generate(seed)
+		if !h.Shape.Soaks() {
+			continue
+		}
+		waits := []histories.Wait{histories.UntilReady, histories.UntilQuiet}
+		h.Events = slices.Insert(h.Events, 0,
+			histories.Event{Kind: histories.GoodFile, Wait: histories.UntilQuiet},
+			histories.Event{Kind: histories.Promote, Wait: histories.UntilQuiet},
+			histories.Event{Kind: histories.Undo, Wait: waits[seed%2]},
+			histories.Event{Kind: histories.Undo, Wait: histories.UntilReady})
+		require.Empty(t, run(t, h, seed).report(), "-first-seed=%d -history='%s'", seed, h)
 	}
 }
