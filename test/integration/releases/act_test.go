@@ -139,8 +139,18 @@ func (h *history) keepApproval(c commit, checkout, output string) {
 	})
 }
 
-func (h *history) approveFolder() {
-	a := drawRecent(h, h.approvals)
+func (h *history) approveFolder() { h.runByFolder(drawRecent(h, h.approvals)) }
+func (h *history) approveNumber() { h.runByNumber(drawRecent(h, h.approvals)) }
+
+// mergeBeforeApproval lets the next commit replace the canary before the person runs either approval.
+func (h *history) mergeBeforeApproval() {
+	late := h.approvals[len(h.approvals)-1]
+	h.mergeGood()
+	h.runByFolder(late)
+	h.runByNumber(late)
+}
+
+func (h *history) runByFolder(a approval) {
 	h.note("   the approval is for commit %d", a.commit.number)
 	before := h.now
 	verdict := h.verdictOn(a.commit)
@@ -153,8 +163,7 @@ func (h *history) approveFolder() {
 	}
 }
 
-func (h *history) approveNumber() {
-	a := drawRecent(h, h.approvals)
+func (h *history) runByNumber(a approval) {
 	h.note("   the approval is for commit %d", a.commit.number)
 	before := h.now
 	isOwnRevision := h.desiredRow().Revision == a.number

@@ -42,6 +42,7 @@ var events = []event{
 	{"an old job again", func(h *history) int { return when(len(h.commits) > 1, 3) }, (*history).repeatOldJob},
 	{"an approval with deploy --promote", approvalWeight, (*history).approveFolder},
 	{"an approval with rollout promote", approvalWeight, (*history).approveNumber},
+	{"a commit just before an approval", overtakingWeight, (*history).mergeBeforeApproval},
 	{"an undo", func(h *history) int { return when(h.now.hasEditOnTrial(), 3) }, (*history).undo},
 	{"an undo to the previous release", func(h *history) int { return when(h.hasPrevious(), 4) }, (*history).goBack},
 	{"an undo while a job waits", func(*history) int { return 1 }, (*history).undoDuringJob},
@@ -54,6 +55,8 @@ func approvalWeight(h *history) int {
 	}
 	return 1 + when(h.now.isSoaking(), 4)
 }
+
+func overtakingWeight(h *history) int { return when(len(h.approvals) > 0 && h.now.isSoaking(), 5) }
 
 func when(condition bool, weight int) int {
 	if condition {

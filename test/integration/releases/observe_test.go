@@ -104,13 +104,19 @@ func (o observation) String() string {
 		o.service.Status.RolloutState, o.objects.release(), o.running)
 }
 
-// observe reads the service first, so that the other objects are at least as new as its status.
-func (h *history) observe() observation {
-	key := client.ObjectKey{Namespace: h.Namespace, Name: "shop"}
-	o := observation{service: &v1beta3.DataPowerService{}}
-	require.NoError(h, h.Kube.Get(h.Context(), key, o.service))
+func (h *history) readService() *v1beta3.DataPowerService {
+	s := &v1beta3.DataPowerService{}
+	require.NoError(h, h.Kube.Get(h.Context(), client.ObjectKey{Namespace: h.Namespace, Name: "shop"}, s))
+	return s
+}
+
+func (h *history) observe() observation { return h.observeWith(h.readService()) }
+
+// observeWith reads the other objects after the service, so that they are at least as new as its status.
+func (h *history) observeWith(s *v1beta3.DataPowerService) observation {
+	o := observation{service: s}
 	set := &appsv1.StatefulSet{}
-	require.NoError(h, h.Kube.Get(h.Context(), key, set))
+	require.NoError(h, h.Kube.Get(h.Context(), client.ObjectKeyFromObject(s), set))
 	o.plan = rolloutstate.PlanOf(set)
 	var err error
 	o.pods, err = gatewaypod.OfSet(h.Context(), h.Kube, set)
@@ -133,15 +139,22 @@ func (h *history) observe() observation {
 	return o
 }
 
-// awaitRest waits until only a person could change the service: a revision is stable, soaks or is rejected.
+var restingStates = []rolloutstate.State{rolloutstate.Stable, rolloutstate.Soaking, rolloutstate.Rejected}
+
+// awaitRest waits until only a person could change the service.
 func (h *history) awaitRest() (o observation) {
 	h.Until("the service is at rest", func() (err error) {
-		o = h.observe()
+		o = observation{service: h.readService()}
+		inProgress := fmt.Errorf("the rollout is %s: %s", o.service.Status.RolloutState, o.service.Status.Summary)
+		if !slices.ContainsFunc(restingStates, o.is) { // Most polls end here, after one request.
+			return inProgress
+		}
 		if !h.hasCurrentStatus(o.service) {
 			return errors.New("the status describes an earlier spec or earlier inputs")
 		}
+		o = h.observeWith(o.service)
 		if !o.isAtRest() {
-			return fmt.Errorf("the rollout is %s: %s", o.service.Status.RolloutState, o.service.Status.Summary)
+			return inProgress
 		}
 		if o.mayBeRejectedByHaste() {
 			h.run(h.repository, h.rollout("retry"))
