@@ -142,12 +142,14 @@ func (h *history) keepApproval(c commit, checkout, output string) {
 func (h *history) approveFolder() { h.runByFolder(drawRecent(h, h.approvals)) }
 func (h *history) approveNumber() { h.runByNumber(drawRecent(h, h.approvals)) }
 
-// mergeBeforeApproval lets the next commit replace the canary before the person runs either approval.
+// mergeBeforeApproval lets the next commit replace the canary before the person runs either approval. The
+// person then approves the newest canary.
 func (h *history) mergeBeforeApproval() {
 	late := h.approvals[len(h.approvals)-1]
 	h.mergeGood()
 	h.runByFolder(late)
 	h.runByNumber(late)
+	h.runByNumber(h.approvals[len(h.approvals)-1])
 }
 
 func (h *history) runByFolder(a approval) {
