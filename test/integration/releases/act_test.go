@@ -153,6 +153,7 @@ func (h *history) mergeBeforeApproval() {
 }
 
 func (h *history) runByFolder(a approval) {
+	h.cover(approvalByFolder)
 	h.note("   the approval is for commit %d", a.commit.number)
 	before := h.now
 	verdict := h.verdictOn(a.commit)
@@ -166,6 +167,7 @@ func (h *history) runByFolder(a approval) {
 }
 
 func (h *history) runByNumber(a approval) {
+	h.cover(approvalByNumber)
 	h.note("   the approval is for commit %d", a.commit.number)
 	before := h.now
 	isOwnRevision := h.desiredRow().Revision == a.number

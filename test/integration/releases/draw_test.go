@@ -34,14 +34,20 @@ type event struct {
 	act    func(*history)
 }
 
+// These events are also a part of [history.mergeBeforeApproval].
+const (
+	approvalByFolder = "an approval with deploy --promote"
+	approvalByNumber = "an approval with rollout promote"
+)
+
 var events = []event{
 	{"a good commit", func(*history) int { return 4 }, (*history).mergeGood},
 	{"a bad commit", func(*history) int { return 2 }, (*history).mergeBad},
 	{"a revert", func(h *history) int { return when(len(h.commits) > 1, 2) }, (*history).revert},
 	{"the newest job again", func(h *history) int { return 1 + when(h.wasUndone, 4) }, (*history).repeatNewestJob},
 	{"an old job again", func(h *history) int { return when(len(h.commits) > 1, 3) }, (*history).repeatOldJob},
-	{"an approval with deploy --promote", approvalWeight, (*history).approveFolder},
-	{"an approval with rollout promote", approvalWeight, (*history).approveNumber},
+	{approvalByFolder, approvalWeight, (*history).approveFolder},
+	{approvalByNumber, approvalWeight, (*history).approveNumber},
 	{"a commit just before an approval", overtakingWeight, (*history).mergeBeforeApproval},
 	{"an undo", func(h *history) int { return when(h.now.hasEditOnTrial(), 3) }, (*history).undo},
 	{"an undo to the previous release", func(h *history) int { return when(h.hasPrevious(), 4) }, (*history).goBack},
