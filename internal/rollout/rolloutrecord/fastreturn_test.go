@@ -52,6 +52,10 @@ func TestOnlyAReturnToAWayBackSkipsTheSoak(t *testing.T) {
 	renewedGood := release("good", "new")
 	mistaken := good
 	mistaken.Mistakes = []Mistake{{ID: "added"}}
+	onOtherSite := release("good", "old")
+	onOtherSite.Name = "on another site"
+	onOtherSite.Hash = onOtherSite.Name
+	onOtherSite.Site = "other"
 	releases := func(revisions ...Revision) func(*service) {
 		return func(s *service) {
 			for _, revision := range revisions {
@@ -68,6 +72,7 @@ func TestOnlyAReturnToAWayBackSkipsTheSoak(t *testing.T) {
 		"a return":                {releases(), good, true, true},
 		"after a renewal":         {releases(release("bad", "new")), renewedGood, true, false},
 		"with an added mistake":   {releases(), mistaken, true, false},
+		"with a site change":      {releases(), onOtherSite, true, false},
 		"instead of a later edit": {func(s *service) { s.tries(release("next", "old")) }, good, true, true},
 		"after a second edit":     {releases(good, bad), good, true, true},
 		"another edit":            {releases(), release("next", "old"), false, false},
@@ -94,6 +99,37 @@ func TestOnlyAReturnToAWayBackSkipsTheSoak(t *testing.T) {
 		} else {
 			assert.Equal(t, "ConfigMap shop", plan.Cause, name)
 		}
+	}
+}
+
+// The webhook writes defaults only into a new service. So a revert removes a field that the earlier spec had.
+func TestADefaultThatARevertRemovesIsNoEdit(t *testing.T) {
+	with := func(secret, spec, pullPolicy string) Revision {
+		r := release("good", secret)
+		r.Spec = []byte(spec)
+		r.SiteFields = SiteFieldsOf(map[string]any{"debug": false})
+		container := `{"name": "datapower", "imagePullPolicy": "` + pullPolicy + `"}`
+		r.Template = []byte(`{"spec": {"containers": [` + container + `]}}`)
+		return r
+	}
+	const defaulted = `{"debug": false, "imagePullPolicy": "IfNotPresent"}`
+	for name, c := range map[string]struct {
+		earlier, target Revision
+		isBack          bool
+	}{
+		"the same template":      {with("old", `{"healthCheck": {}}`, "Never"), with("old", "{}", "Never"), true},
+		"after a renewal":        {with("old", defaulted, "IfNotPresent"), with("new", "{}", "IfNotPresent"), true},
+		"an undo restores them":  {with("old", "{}", "IfNotPresent"), with("new", defaulted, "IfNotPresent"), true},
+		"debug is switched on":   {with("old", "{}", "Never"), with("new", `{"debug": true}`, "Never"), false},
+		"debug is switched off":  {with("old", `{"debug": true}`, "Never"), with("new", "{}", "Never"), false},
+		"another policy":         {with("old", defaulted, "IfNotPresent"), with("new", "{}", "Always"), false},
+		"a field without a hash": {with("old", `{"initCmds": ["a"]}`, "Never"), with("new", "{}", "Never"), false},
+	} {
+		bad := release("bad", "old")
+		r := Record{Previous: &c.earlier, PreviousMark: MarkWayBack, Stable: &bad, Desired: c.target}
+		assert.Equal(t, c.isBack, r.IsReturn(c.target), name)
+		assert.Equal(t, c.isBack, r.IsBackAt(c.earlier), name)
+		assert.Equal(t, !c.isBack, Record{Stable: &c.earlier, Desired: c.target}.HasUnstableEdit(), name)
 	}
 }
 

@@ -32,10 +32,24 @@ func SiteFieldsOf(values map[string]any) map[string]string {
 	for field, value := range fields {
 		isSet := value != nil || defaults[field] != nil
 		if isSet && needsSiteHash(field) {
-			hashes[field] = datapower.ShortHash(fmt.Sprint(value, defaults[field]))
+			hashes[field] = siteHash(value, defaults[field])
 		}
 	}
 	return hashes
+}
+
+func siteHash(value, defaults any) string { return datapower.ShortHash(fmt.Sprint(value, defaults)) }
+
+// spellsOutDefault reports whether one revision's spec sets a field to the value that another one gets by default.
+func spellsOutDefault(field string, explicit, implicit Revision) bool {
+	if podFieldsOf(implicit)[field] != nil {
+		return false
+	}
+	if slices.Contains(copiedFields, field) {
+		inPod := copiedFieldsOf(implicit)[field]
+		return inPod != nil && reflect.DeepEqual(inPod, copiedFieldsOf(explicit)[field])
+	}
+	return implicit.SiteFields[field] == siteHash(podFieldsOf(explicit)[field], nil)
 }
 
 func needsSiteHash(field string) bool {

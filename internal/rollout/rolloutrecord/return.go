@@ -26,11 +26,10 @@ const (
 //
 // The result is false for the stable revision, which needs no trial. Any other target is an ordinary edit.
 func (r Record) IsReturn(target Revision) bool {
-	if r.Stable == nil || r.PreviousMark != MarkWayBack {
+	if r.Stable == nil || r.Previous == nil || r.PreviousMark != MarkWayBack {
 		return false
 	}
-	r.Desired = target
-	return isUndoable(*r.Stable, target) && returnsToPrevious(r)
+	return isUndoable(*r.Stable, target) && restores(*r.Previous, target)
 }
 
 // isReturning reports whether the candidate is a return.
@@ -51,7 +50,8 @@ func toleratesObjectsDown(r Record) bool {
 		return false
 	}
 	hasSameSecrets := len(changedInputs(*r.Previous, r.Desired, revision.Secret)) == 0
-	return hasSameSecrets && len(addedMistakes(r)) == 0
+	isUntried := r.HasSitePart() || r.Previous.Firmware() != r.Desired.Firmware()
+	return hasSameSecrets && !isUntried && len(addedMistakes(r)) == 0
 }
 
 // advisedWayBack is [wayBackOf], but it advises the undo of a return only if that return has caused an outage.

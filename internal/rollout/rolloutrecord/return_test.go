@@ -28,7 +28,12 @@ func returning() Record {
 
 func TestAReturnBringsBackOnlyTheMistakesOfThePreviousRevision(t *testing.T) {
 	unlisted := func(r *Record) { r.Previous.Mistakes = nil }
-	withSpec := func(spec string) func(*Record) { return func(r *Record) { r.Desired.Spec = []byte(spec) } }
+	withSpec := func(spec string) func(*Record) {
+		return func(r *Record) {
+			r.Desired.Spec = []byte(spec)
+			r.Desired.Hash = "with " + spec
+		}
+	}
 	doubting := func(name string) func(*Record) {
 		return func(r *Record) {
 			unlisted(r)

@@ -84,15 +84,23 @@ func isUndoable(before, after Revision) bool {
 	return !haveSpecs(before, after) || podFieldsDiffer(before, after) || configMapsDiffer(before, after)
 }
 
-// returnsToPrevious reports whether the desired revision has the pod fields and the ConfigMaps of the previous one. An
-// undo may have written the exact version for a channel.
-func returnsToPrevious(r Record) bool {
-	if r.Previous == nil || !haveSpecs(*r.Previous, r.Desired) || configMapsDiffer(*r.Previous, r.Desired) {
+// returnsToPrevious reports whether the desired revision has the pod fields and the ConfigMaps of the previous one.
+func returnsToPrevious(r Record) bool { return r.Previous != nil && restores(*r.Previous, r.Desired) }
+
+// restores reports whether a target has the pod fields and the ConfigMaps of an earlier revision. An undo may have
+// written the exact version for a channel, and a revert may have removed a default that the webhook had written.
+func restores(earlier, target Revision) bool {
+	if !haveSpecs(earlier, target) || configMapsDiffer(earlier, target) {
 		return false
 	}
-	hasSameVersion := haveSameFirmware(*r.Previous, r.Desired) || ownSpec(r.Desired).Version == r.Previous.Firmware()
-	differs := func(field string) bool { return field != "version" || !hasSameVersion }
-	return !slices.ContainsFunc(editedFields(*r.Previous, r.Desired), differs)
+	hasSameVersion := haveSameFirmware(earlier, target) || ownSpec(target).Version == earlier.Firmware()
+	differs := func(field string) bool {
+		if field == "version" {
+			return !hasSameVersion
+		}
+		return !spellsOutDefault(field, earlier, target) && !spellsOutDefault(field, target, earlier)
+	}
+	return earlier.Hash == target.Hash || !slices.ContainsFunc(editedFields(earlier, target), differs)
 }
 
 // retireStable remembers the stable revision before a promotion replaces it.

@@ -6,12 +6,9 @@ package rolloutrecord
 // not show that, because a renewal or a site change gives the earlier spec and ConfigMaps a new name.
 
 // HasUnstableEdit reports whether the candidate has an edit of the spec or of a ConfigMap.
-func (r Record) HasUnstableEdit() bool {
-	return r.HasBegunChange() && isUndoable(*r.Stable, r.Desired)
-}
+func (r Record) HasUnstableEdit() bool { return r.HasBegunChange() && !r.IsBackAt(*r.Stable) }
 
 // IsBackAt reports whether the desired revision has the pod fields and the ConfigMaps of an earlier revision.
 func (r Record) IsBackAt(earlier Revision) bool {
-	r.Previous = &earlier
-	return !isUndoable(earlier, r.Desired) || returnsToPrevious(r)
+	return !isUndoable(earlier, r.Desired) || restores(earlier, r.Desired)
 }
