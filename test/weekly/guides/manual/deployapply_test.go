@@ -75,6 +75,7 @@ func TestTheCommandAndTheScriptOfAnEarlierProjectLeaveTheSameObjects(t *testing.
 	const byCommand = "kubectl datapower deploy overlays/prod --server-side"
 	turns.run(commitOn(8) + byScript)
 	assert.Contains(t, turns.run("git checkout -q day7; ! "+byCommand+" 2>&1"), "is older")
+	assert.Contains(t, turns.run("git checkout -q day6; ! "+byCommand+" 2>&1"), "is older")
 	turns.run("git checkout -q day4; " + byScript)
 	assert.Contains(t, turns.run("git checkout -q day5; ! "+byCommand+" 2>&1"), "is older")
 }

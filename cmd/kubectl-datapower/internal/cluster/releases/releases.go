@@ -87,7 +87,7 @@ func (l List) Encode() string {
 func (l List) With(commit, revision string, hasSucceeded bool) List {
 	newest := Release{Commit: commit}
 	others := slices.Clone(l)
-	if at := slices.IndexFunc(l, func(r Release) bool { return r.Commit == commit }); at >= 0 {
+	if at := l.indexOf(commit); at >= 0 {
 		newest = l[at]
 		others = slices.Delete(others, at, at+1)
 	}
@@ -110,6 +110,18 @@ func (l List) CommitOf(revision string) string {
 		return ""
 	}
 	return l[at].Commit
+}
+
+// RevisionsOf returns [Release.Revisions] of a commit.
+func (l List) RevisionsOf(commit string) []string {
+	if at := l.indexOf(commit); at >= 0 {
+		return l[at].Revisions
+	}
+	return nil
+}
+
+func (l List) indexOf(commit string) int {
+	return slices.IndexFunc(l, func(r Release) bool { return r.Commit == commit })
 }
 
 // HasSucceeded reports whether a deployment of the commit with an ID has succeeded, with or without uncommitted edits.

@@ -38,10 +38,7 @@ type comparison struct {
 // objectsOf returns the folder's service, and its ConfigMaps that the live service uses. The other objects are no part
 // of the service's revision, and a Job may even delete itself.
 func (t target) objectsOf(live *v1beta3.DataPowerService) []object {
-	used := sets.New[string]()
-	for _, ref := range revisions.ConfigMapsOf(live) {
-		used.Insert(ref.Name)
-	}
+	used := configMapNamesOf(live)
 	own := []object{t.service}
 	for _, o := range t.objects {
 		if isConfigMap(o.Unstructured) && used.Has(o.GetName()) {
@@ -49,6 +46,20 @@ func (t target) objectsOf(live *v1beta3.DataPowerService) []object {
 		}
 	}
 	return own
+}
+
+// lacksConfigMapOf reports whether the live service uses a ConfigMap that is not in the folder.
+func (t target) lacksConfigMapOf(live *v1beta3.DataPowerService) bool {
+	inFolder := t.objectsOf(live)[1:]
+	return len(inFolder) < configMapNamesOf(live).Len()
+}
+
+func configMapNamesOf(service *v1beta3.DataPowerService) sets.Set[string] {
+	names := sets.New[string]()
+	for _, ref := range revisions.ConfigMapsOf(service) {
+		names.Insert(ref.Name)
+	}
+	return names
 }
 
 // compare finds out whether an apply would change one of the objects, as kubectl diff does.
@@ -88,7 +99,7 @@ func (t target) readUnchanged(
 		switch {
 		case err != nil:
 			return nil, err
-		case haveSameContent(before, after):
+		case t.haveSameContent(before, after):
 			return before, nil
 		case before.GetResourceVersion() == after.GetResourceVersion():
 			return nil, nil
@@ -137,14 +148,13 @@ func isApplyOf(entry metav1.ManagedFieldsEntry, manager string) bool {
 	return entry.Manager == manager && entry.Operation == metav1.ManagedFieldsOperationApply
 }
 
-// haveSameContent ignores the status, and the bookkeeping of the API server and of kubectl. It also ignores the replicas
-// after kubectl scale, because scaling replaces no release.
-func haveSameContent(live, applied *unstructured.Unstructured) bool {
+// haveSameContent ignores the status, and the bookkeeping of the API server and of kubectl.
+func (t target) haveSameContent(live, applied *unstructured.Unstructured) bool {
 	a := live.DeepCopy()
 	b := applied.DeepCopy()
 	for _, u := range []*unstructured.Unstructured{a, b} {
 		delete(u.Object, "status")
-		if ownership.IsScaled(live) {
+		if ownership.IsScaled(live) && !t.countsScaling {
 			unstructured.RemoveNestedField(u.Object, "spec", "replicas")
 		}
 		for _, field := range []string{"managedFields", "resourceVersion", "generation"} {

@@ -43,7 +43,7 @@ type deployment struct {
 	outdated []string
 	// wait sets revision, which is [rollout.Outcome.Revision].
 	revision string
-	// leftovers is what [deployment.compareService] has printed last.
+	// leftovers has the result of the last call of [deployment.compare].
 	leftovers string
 }
 

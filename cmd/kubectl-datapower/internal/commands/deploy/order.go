@@ -47,7 +47,7 @@ const (
 
 func (o order) isRefused() bool { return o >= olderThanNewest }
 
-// standing is what Git and the cluster say about a commit that is not the newest one.
+// standing is what Git and the cluster say about a commit.
 type standing struct {
 	newest appliedCommit
 	// toNewest and toSuccess relate the commit to the newest one, and to the last success.
@@ -56,7 +56,7 @@ type standing struct {
 	stable string
 }
 
-// orderOf has the rules for a commit that is not the newest one. The first rule that fits decides. Ancestry comes
+// orderOf has the rules for a commit that may not be the newest one. The first rule that fits decides. Ancestry comes
 // before the time, because a clock can be slow.
 func (r record) orderOf(c checkout, s standing) order {
 	isStillStable := c.commit == r.lastSuccess() && s.stable == r.data[keyStableAtNextApply]
@@ -100,11 +100,11 @@ func (d *deployment) readStanding(ctx context.Context) (s standing, err error) {
 }
 
 func (d *deployment) checkOrder(ctx context.Context) error {
-	switch d.checkout.commit {
-	case "":
+	if d.checkout.commit == "" {
 		fmt.Fprintln(d.Out, "Not checked: the repository and the age of the commit, because Git reports no commit")
 		return nil
-	case d.record.newest().commit:
+	}
+	if d.checkout.commit == d.record.newest().commit && !d.record.hasUnlistedSuccess() {
 		return nil
 	}
 	s, err := d.readStanding(ctx)
@@ -128,7 +128,9 @@ func (d *deployment) checkOrder(ctx context.Context) error {
 
 // checkUnchanged lets a refused commit pass if an apply would change no object.
 func (d *deployment) checkUnchanged(ctx context.Context, refused order) error {
-	found, err := d.target.compare(ctx, d.target.objects)
+	exact := d.target
+	exact.countsScaling = !d.promotes // The run would otherwise report replicas that it has not applied.
+	found, err := exact.compare(ctx, exact.objects)
 	switch {
 	case err != nil:
 		return err

@@ -54,13 +54,20 @@ type record struct {
 // lastSuccess returns the commit of the last success, without the mark of edits.
 func (r record) lastSuccess() string { return releases.ID(r.data[keyCommit]) }
 
-// releases includes the last success, which a script or format 12 records only under [keyCommit].
+// hasUnlistedSuccess reports whether a script or format 12 has recorded the last success. That success may be newer
+// than [keyAppliedCommit].
+func (r record) hasUnlistedSuccess() bool {
+	isListed := releases.Decode(r.data[releases.Key]).HasSucceeded(r.lastSuccess())
+	return releases.IsCommitID(r.lastSuccess()) && !isListed
+}
+
+// releases always includes the last success.
 func (r record) releases() releases.List {
 	list := releases.Decode(r.data[releases.Key])
-	if !releases.IsCommitID(r.lastSuccess()) || list.HasSucceeded(r.lastSuccess()) {
-		return list
+	if r.hasUnlistedSuccess() {
+		return list.With(r.data[keyCommit], "", true)
 	}
-	return list.With(r.data[keyCommit], "", true)
+	return list
 }
 
 // describesSameDeployment ignores the releases, which another run of the same commit may have extended.

@@ -79,6 +79,15 @@ func (d *deployment) approvalRefusal(changed string) error {
 		changed, d.folder, d.target.key, d.kubectl("datapower", "rollout", "history", d.target.key.Name))
 }
 
+func (d *deployment) laterRevisionRefusal() error {
+	again := d.request
+	again.promotes = false
+	return fmt.Errorf("nothing is promoted, because another revision soaks than the one that this commit's job has "+
+		"deployed. The service has settings or files that the folder lacks, and someone may have edited them.\n"+
+		"Read the cause of that revision. If you approve it too, deploy again, and repeat the approval:\n  %s\n  %s",
+		d.kubectl("datapower", "rollout", "history", d.target.key.Name), d.commandFor(again))
+}
+
 func (d *deployment) replacedError(changed string) error {
 	return fmt.Errorf("another change has replaced this deployment of %s, because %s differs from the folder: "+
 		"deploy again if the folder %s should run there", d.target.key, changed, d.folder)

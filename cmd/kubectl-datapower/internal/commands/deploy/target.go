@@ -32,6 +32,9 @@ type target struct {
 	label        string
 	isServerSide bool
 	options      cli.Options
+	// countsScaling is true if the result of kubectl scale is a difference. Normally it is not, because scaling
+	// replaces no release.
+	countsScaling bool
 }
 
 // object is a copy of a built object, with its namespace.

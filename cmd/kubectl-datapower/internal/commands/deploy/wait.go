@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
@@ -27,16 +28,35 @@ func (d *deployment) checkApproval(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := d.checkIsApproved(ctx, service); err != nil {
+	objects := d.target.objectsOf(service)
+	if d.checkout.commit != d.record.newest().commit { // The record must not get a commit that was never applied.
+		objects = d.target.objects
+	}
+	if err := d.checkIsApproved(ctx, objects); err != nil {
 		return err
 	}
 	_, err = d.begin(ctx)
 	return err
 }
 
-// checkIsApproved fails unless the service has the change of the folder.
-func (d *deployment) checkIsApproved(ctx context.Context, service *v1beta3.DataPowerService) error {
-	changed, err := d.compareService(ctx, service)
+// checkSoakingRevision fails unless the soaking revision is the change of the folder. If the service has content that
+// the folder lacks, only the revision's name shows that nobody has edited that content since the commit's job.
+func (d *deployment) checkSoakingRevision(ctx context.Context, soaking rollout.Outcome) error {
+	if err := d.checkIsApproved(ctx, d.target.objectsOf(soaking.Service)); err != nil {
+		return err
+	}
+	recorded := d.record.releases().RevisionsOf(d.checkout.describe())
+	isOtherRevision := len(recorded) > 0 && !slices.Contains(recorded, soaking.Revision)
+	hasOtherContent := d.leftovers != "" || d.target.lacksConfigMapOf(soaking.Service)
+	if isOtherRevision && hasOtherContent {
+		return d.laterRevisionRefusal()
+	}
+	return nil
+}
+
+// checkIsApproved fails unless the cluster has these objects of the folder.
+func (d *deployment) checkIsApproved(ctx context.Context, objects []object) error {
+	changed, err := d.compare(ctx, objects)
 	if err != nil || changed == "" {
 		return err
 	}
@@ -46,7 +66,7 @@ func (d *deployment) checkIsApproved(ctx context.Context, service *v1beta3.DataP
 func (d *deployment) wait(ctx context.Context) error {
 	watch := rollout.Deployment{Timeout: d.timeout}
 	if d.promotes {
-		watch.CheckApproval = d.checkIsApproved
+		watch.CheckApproval = d.checkSoakingRevision
 	}
 	outcome, failure := watch.Watch(ctx, d.Options, d.target.Clients, d.target.key.Name)
 	if outcome.Service == nil || errors.Is(failure, rollout.ErrTakenBack) {
@@ -70,7 +90,7 @@ func (d *deployment) wait(ctx context.Context) error {
 
 // checkNotReplaced fails unless the service has the change of the folder.
 func (d *deployment) checkNotReplaced(ctx context.Context, service *v1beta3.DataPowerService) error {
-	changed, err := d.compareService(ctx, service)
+	changed, err := d.compare(ctx, d.target.objectsOf(service))
 	if err != nil || changed == "" {
 		return err
 	}
@@ -84,18 +104,17 @@ func (d *deployment) planIfApplied(ctx context.Context) (_ rolloutstate.Plan, is
 	if err != nil {
 		return rolloutstate.Plan{}, false
 	}
-	changed, err := d.compareService(ctx, r.Service)
+	changed, err := d.compare(ctx, d.target.objectsOf(r.Service))
 	return rolloutstate.PlanOf(r.Set), err == nil && changed == ""
 }
 
-// compareService returns [comparison.changed] for the service and its ConfigMaps. It prints once what these objects
-// have in addition to the folder.
-func (d *deployment) compareService(ctx context.Context, live *v1beta3.DataPowerService) (changed string, _ error) {
-	found, err := d.target.compare(ctx, d.target.objectsOf(live))
+// compare returns [comparison.changed]. It prints once what the objects have in addition to the folder.
+func (d *deployment) compare(ctx context.Context, objects []object) (changed string, _ error) {
+	found, err := d.target.compare(ctx, objects)
 	leftovers := cli.OneLine(strings.Join(found.leftovers, ", "))
 	if leftovers != "" && leftovers != d.leftovers {
 		fmt.Fprintln(d.Out, "Not in the folder, but set by hand or by an earlier undo, and not removed:", leftovers)
-		d.leftovers = leftovers
 	}
+	d.leftovers = leftovers
 	return found.changed, err
 }

@@ -18,10 +18,10 @@ type Deployment struct {
 	Timeout time.Duration
 	// CheckApproval is nil unless the deployment promotes its change. It is called when the present spec and inputs
 	// of a service soak, and must fail unless they are the approved ones.
-	CheckApproval func(context.Context, *v1beta3.DataPowerService) error
+	CheckApproval func(context.Context, Outcome) error
 }
 
-// Outcome is what the wait of a deployment has seen last.
+// Outcome is what the wait of a deployment has seen.
 type Outcome struct {
 	// Service is nil if the wait has no reading to report.
 	Service *v1beta3.DataPowerService
@@ -71,10 +71,11 @@ func (d *Deployment) approve(ctx context.Context, o cli.Options, c cli.Clients, 
 	if !isSeen {
 		return err
 	}
-	if err := d.CheckApproval(ctx, r.Service); err != nil {
+	soaking := soakingRollout(r)
+	if err := d.CheckApproval(ctx, Outcome{r.Service, soaking.Name}); err != nil {
 		return err
 	}
-	promoted, err := promote(ctx, c, r.Service, soakingRollout(r))
+	promoted, err := promote(ctx, c, r.Service, soaking)
 	if err != nil {
 		return err
 	}

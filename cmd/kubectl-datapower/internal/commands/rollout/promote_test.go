@@ -115,7 +115,7 @@ func TestADeploymentPromotesOnlyAnApprovedChangeThatTheOperatorHasSeen(t *testin
 			}
 			checks := 0
 			d := Deployment{Timeout: time.Minute}
-			d.CheckApproval = func(context.Context, *v1beta3.DataPowerService) error {
+			d.CheckApproval = func(context.Context, Outcome) error {
 				checks++
 				return c.refusal
 			}
