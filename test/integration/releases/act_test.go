@@ -143,13 +143,16 @@ func (h *history) approveFolder() { h.runByFolder(drawRecent(h, h.approvals)) }
 func (h *history) approveNumber() { h.runByNumber(drawRecent(h, h.approvals)) }
 
 // mergeBeforeApproval lets the next commit replace the canary before the person runs either approval. The
-// person then approves the newest canary.
+// person then approves the newest canary by its number, which records no success, and repeats the last successful job.
 func (h *history) mergeBeforeApproval() {
 	late := h.approvals[len(h.approvals)-1]
 	h.mergeGood()
 	h.runByFolder(late)
 	h.runByNumber(late)
 	h.runByNumber(h.approvals[len(h.approvals)-1])
+	lastSuccess := h.commits[h.numberOf(h.now.record[keySuccess])]
+	h.note("   commit %d runs again", lastSuccess.number)
+	h.deploy(lastSuccess, lastSuccess.checkout)
 }
 
 func (h *history) runByFolder(a approval) {

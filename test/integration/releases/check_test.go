@@ -20,6 +20,7 @@ const (
 	rejection          = "the rollout gate rejects a commit"
 	refusedOldJob      = "an old job is refused"
 	repeatedSuccess    = "the last success passes after a later commit"
+	overtakenSuccess   = "the last success is refused after a later commit has become stable"
 	promotedFolder     = "deploy --promote promotes its commit"
 	promotedNumber     = "rollout promote promotes its revision"
 	lateFolderApproval = "deploy --promote meets the soak of another commit"
@@ -31,8 +32,8 @@ const (
 
 func situations() []string {
 	return []string{
-		rejection, refusedOldJob, repeatedSuccess, promotedFolder, promotedNumber, lateFolderApproval,
-		lateNumberApproval, fastReturn, removalPlain, removalServerSide,
+		rejection, refusedOldJob, repeatedSuccess, overtakenSuccess, promotedFolder, promotedNumber,
+		lateFolderApproval, lateNumberApproval, fastReturn, removalPlain, removalServerSide,
 	}
 }
 
@@ -80,6 +81,9 @@ func (h *history) checkJob(c commit, v verdict, before observation, code int) {
 	switch {
 	case v == refused || (v == either && wasRefused):
 		h.cover(refusedOldJob)
+		if v == refused && c.id == before.record[keySuccess] {
+			h.cover(overtakenSuccess)
+		}
 		assert.Equal(h, failed, code, "An old job is refused.")
 		assert.Equal(h, before.objects, h.now.objects, "An old job changes no object.")
 		assert.Equal(h, before.record, h.now.record, "An old job records nothing.")
