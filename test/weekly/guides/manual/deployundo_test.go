@@ -62,7 +62,7 @@ func TestAConfigMapThatAnUndoHasCreatedAgainBelongsToTheProject(t *testing.T) {
 	t.Parallel()
 	f := startShop(shared.In(t, "pipeline-undo-pruned"))
 	first := "configmap/" + f.Field("dp/shop", ".spec.domains[1].dpApp.local[0]")
-	f.run("git init -q\n" + commitOn(1) + commitOn(2) + "shop/deploy.sh")
+	f.run("git init -q; " + commitAll + "; git tag day1\n" + commitOn(2) + "shop/deploy.sh")
 	assert.Nil(t, f.Get(first))
 
 	f.run(undoRelease)
