@@ -86,9 +86,7 @@ back.
 Settings that restart no gateway stay, for example replicas and expose, unless the operator has refused them. The
 requests of the rollout gate go back with the revision. If a channel may give another firmware now, the command writes
 the exact version. Secrets and chart values are not restored. Your next apply removes each restored field and key that
-your files lack.
-
-A return to the previous release does not soak. If the undo soaks like an ordinary edit, the command says so.
+your files lack. A return to the previous release does not soak. If the undo does soak, the command says so.
 
 The command shows the difference, and asks first. It names the ports that will close, and the objects that will be
 deleted. If the revision cannot be restored, or if another service uses a ConfigMap that would change, the command
