@@ -84,8 +84,8 @@ func (w *watcher) read(ctx context.Context) (reading, error) {
 	if err != nil {
 		return reading{}, err
 	}
-	r := reading{Revisions: found}
-	r.progress = withLongSoak(ctx, found, progressOf(found)) // Only the deadline of the command limits a soak.
+	// Only the deadline of the command limits a soak.
+	r := reading{Revisions: found, progress: withLongSoak(ctx, found, progressOf(found))}
 	if w.ignoreSiteChange && r.awaitsOnlySite {
 		r.progress = completed(found)
 	}
