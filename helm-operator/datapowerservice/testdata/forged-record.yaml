@@ -59,6 +59,7 @@ stable: &revision
     lastService: *binding
 desired: *revision
 previous: *revision
+previousMark: foreign
 replaced: *revision
 superseded: [*revision]
 arranged:
