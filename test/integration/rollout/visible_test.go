@@ -111,7 +111,7 @@ func TestAGoodARejectedAndAPausedChangeAreVisible(t *testing.T) {
 	assert.NotRegexp(t, fault, rows.until("Running +True .* Stable"))
 	assert.NotRegexp(t, fault, frames.until("Rollout +Stable"))
 	s.Event("gw", "ChangeDetected", "script/greeter.js")
-	assert.Regexp(t, good+` .* 10\.6\.0\.\d+ +script/greeter.js`, s.Plugin("history gw", 0))
+	assert.Regexp(t, good+` .* 10\.6\.0\.\d+ +- +script/greeter.js`, s.Plugin("history gw", 0))
 
 	s.Edit("script", "greeter.js", config.Script("wrong"))
 	assert.NotRegexp(t, fault, rows.until("checking gw-3"))
