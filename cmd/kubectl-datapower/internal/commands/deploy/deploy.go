@@ -33,7 +33,7 @@ type deployment struct {
 	// checkGuards sets these fields.
 	target target
 	record record
-	// stable is the result of [target.readStable]. It is empty if the commit is the newest one.
+	// stable is the result of [target.readStable]. It is empty if no rule has needed it.
 	stable string
 	// recordsNothing is true for an older commit that passes because it changes no object. Such a run applies and
 	// records nothing, but it still promotes, and deletes the old ConfigMaps.

@@ -125,7 +125,7 @@ func (c checkout) has(ctx context.Context, commit string) bool {
 type ancestry int
 
 const (
-	// unrelated means that the clone cannot tell, because it lacks the other commit or is shallow.
+	// unrelated means that the ancestry is unknown, because the clone lacks the other commit or is shallow.
 	unrelated ancestry = iota
 	ancestor
 	descendant

@@ -54,8 +54,8 @@ type record struct {
 // lastSuccess returns the commit of the last success, without the mark of edits.
 func (r record) lastSuccess() string { return releases.ID(r.data[keyCommit]) }
 
-// hasUnlistedSuccess reports whether a script or format 12 has recorded the last success. That success may be newer
-// than [keyAppliedCommit].
+// hasUnlistedSuccess reports whether the releases lack the last success, as in format 12 or after a script. Such a
+// success may be newer than [keyAppliedCommit].
 func (r record) hasUnlistedSuccess() bool {
 	isListed := releases.Decode(r.data[releases.Key]).HasSucceeded(r.lastSuccess())
 	return releases.IsCommitID(r.lastSuccess()) && !isListed
@@ -70,7 +70,8 @@ func (r record) releases() releases.List {
 	return list
 }
 
-// describesSameDeployment ignores the releases, which another run of the same commit may have extended.
+// describesSameDeployment reports whether two records are equal, apart from the releases. Another run of the same
+// commit may have extended the releases.
 func (r record) describesSameDeployment(other record) bool {
 	own := maps.Clone(r.data)
 	others := maps.Clone(other.data)

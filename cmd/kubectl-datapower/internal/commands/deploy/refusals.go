@@ -82,9 +82,10 @@ func (d *deployment) approvalRefusal(changed string) error {
 func (d *deployment) laterRevisionRefusal() error {
 	again := d.request
 	again.promotes = false
-	return fmt.Errorf("nothing is promoted, because another revision soaks than the one that this commit's job has "+
+	return fmt.Errorf("nothing is promoted, because the soaking revision is not the one that this commit's job has "+
 		"deployed. The service has settings or files that the folder lacks, and someone may have edited them.\n"+
-		"Read the cause of that revision. If you approve it too, deploy again, and repeat the approval:\n  %s\n  %s",
+		"Read the cause of the soaking revision. "+
+		"If you approve that revision too, deploy again, and repeat the approval:\n  %s\n  %s",
 		d.kubectl("datapower", "rollout", "history", d.target.key.Name), d.commandFor(again))
 }
 

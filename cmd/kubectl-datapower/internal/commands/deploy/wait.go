@@ -40,7 +40,7 @@ func (d *deployment) checkApproval(ctx context.Context) error {
 }
 
 // checkSoakingRevision fails unless the soaking revision is the change of the folder. If the service has content that
-// the folder lacks, only the revision's name shows that nobody has edited that content since the commit's job.
+// the folder lacks, only the revision's name shows that this content is unchanged since the commit's job.
 func (d *deployment) checkSoakingRevision(ctx context.Context, soaking rollout.Outcome) error {
 	if err := d.checkIsApproved(ctx, d.target.objectsOf(soaking.Service)); err != nil {
 		return err
