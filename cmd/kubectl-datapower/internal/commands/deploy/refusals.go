@@ -73,10 +73,10 @@ func (d *deployment) olderRefusal(found order) error {
 
 // approvalRefusal is for a promotion of a folder that the cluster lacks. changed is [comparison.changed].
 func (d *deployment) approvalRefusal(changed string) error {
-	return fmt.Errorf("nothing is promoted, because %s differs from the folder %s. "+
+	return fmt.Errorf("nothing is promoted, because %s differs from the folder. "+
 		"The folder was not deployed, or another change has replaced it.\n"+
 		"To see which commit %s has, run:\n  %s",
-		changed, d.folder, d.target.key, d.kubectl("datapower", "rollout", "history", d.target.key.Name))
+		changed, d.target.key, d.kubectl("datapower", "rollout", "history", d.target.key.Name))
 }
 
 func (d *deployment) laterRevisionRefusal() error {
