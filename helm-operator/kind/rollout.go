@@ -53,6 +53,8 @@ type Staging struct {
 	Busy bool
 	// IsCurrent is true if the recorded change was made from the present inputs.
 	IsCurrent bool
+	// IsRefused is true if the last attempt to deploy the present inputs was refused or blocked.
+	IsRefused bool
 	// Ignored are the rules of the watch and of the annotation ignore-drift.
 	Ignored apply.Ignored
 	// Unedited reports whether an object still has the spec that the reconciler wrote or checked last.

@@ -27,6 +27,8 @@ func (q *request) advance(ctx context.Context, s state, res result) result {
 	staging := q.staging(ctx)
 	staging.Busy = res.outcome == busy
 	staging.IsCurrent = res.outcome == applied
+	wasRefused := !staging.Deployed && res.outcome != applied // The conditions still have the earlier outcome.
+	staging.IsRefused = res.outcome == refused || res.outcome == blocked || wasRefused
 	step, err := q.run.NextStep(ctx, staging)
 	switch err = errors.Join(err, q.takeStep(ctx, step)); {
 	case errors.Is(err, apply.ErrFormerOwner):

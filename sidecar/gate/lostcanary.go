@@ -20,7 +20,7 @@ import (
 // followCanary in the package rolloutrecord is not enough, because an autoscaler can remove the pod before the
 // helm-operator has seen the failure. The last gateway would then be deleted, and return as the next canary.
 func (t *trial) lostCanary() rolloutstate.Pod {
-	if t.canary != nil || !t.hasUndecidedCandidate() {
+	if t.canary != nil || !t.Plan.HasTrial() || !t.lacksVerdict() {
 		return rolloutstate.Pod{}
 	}
 	if rolloutstate.SoakOf(t.Rollout).HasBegunUnder(t.Plan.Policy) {
@@ -38,13 +38,6 @@ func (t *trial) lostCanary() rolloutstate.Pod {
 	}
 	reason, message := t.reportedFailure(reported.Checks)
 	return rolloutstate.Pod{Name: reported.Pod, GateReason: reason, GateMessage: message}
-}
-
-// hasUndecidedCandidate reports whether a change lacks its verdict. That is also true while its rollout is paused.
-func (o Observation) hasUndecidedCandidate() bool {
-	isUndecided := o.Plan.State == rolloutstate.Verifying || o.Plan.State == rolloutstate.Paused
-	isGatedChange := !o.Plan.FirstInstallation && o.Plan.Desired != o.Plan.Stable && o.Plan.Policy.Gate != nil
-	return isGatedChange && isUndecided && o.lacksVerdict()
 }
 
 // reportedFailure returns the failure that the rollout still has of a canary that is gone, or empty strings.

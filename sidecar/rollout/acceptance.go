@@ -16,8 +16,8 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
-// expireAcceptance removes the user's acceptance and promotion of a revision when the rollout of another one begins.
-// Revisions are named by their content, so the same mistake would otherwise pass unchecked whenever it returns.
+// expireAcceptance removes the user's acceptance, promotion and abort of a revision when the rollout of another one
+// begins. Revisions are named by their content, so the annotation would otherwise apply whenever the revision returns.
 func (r *Roller) expireAcceptance(
 	ctx context.Context, service *v1beta3.DataPowerService, set *appsv1.StatefulSet,
 ) error {
@@ -30,10 +30,13 @@ func (r *Roller) expireAcceptance(
 	if !slices.Contains(current, asked.PromoteRevision) {
 		expired = append(expired, datapower.PromoteRevisionAnnotation)
 	}
+	if !slices.Contains(current, asked.AbortRevision) {
+		expired = append(expired, datapower.AbortRevisionAnnotation)
+	}
 	return r.removeAnnotations(ctx, service, expired...)
 }
 
-// removeAnnotations removes annotations with which the user has let a revision go on.
+// removeAnnotations removes annotations with which the user has decided about a revision.
 func (r *Roller) removeAnnotations(ctx context.Context, service *v1beta3.DataPowerService, keys ...string) error {
 	if len(keys) == 0 {
 		return nil
@@ -47,7 +50,7 @@ func (r *Roller) removeAnnotations(ctx context.Context, service *v1beta3.DataPow
 		return fmt.Errorf("remove annotation %s: %w", strings.Join(keys, " and "), err)
 	}
 	if err != nil { // a policy that guards the service must not stop its rollouts
-		r.Log.Error(err, "Failed to remove an expired acceptance or promotion",
+		r.Log.Error(err, "Failed to remove an expired acceptance, promotion or abort",
 			"Service.Name", service.Name, "Service.Namespace", service.Namespace)
 	}
 	return nil

@@ -14,15 +14,17 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 )
 
-// removeRetriedVerdict removes a rejection that a retry has ended. Call it after the status is written, because readers
-// distrust the status of a rollout that still has such a verdict.
-func (r *Roller) removeRetriedVerdict(
-	ctx context.Context, current *v1beta1.DataPowerRollout, policy rolloutstate.Policy,
+// removeEndedVerdict removes a rejection that a retry has ended, and a pass that the plan overrules. Call it after the
+// status is written, because readers distrust the status of a rollout that still has such a verdict.
+func (r *Roller) removeEndedVerdict(
+	ctx context.Context, service *v1beta3.DataPowerService, current *v1beta1.DataPowerRollout, plan rolloutstate.Plan,
 ) error {
-	if !rolloutstate.VerdictOf(current).IsRetried(policy) {
+	verdict := rolloutstate.VerdictOf(current)
+	if !verdict.IsRetried(plan.Policy) && !plan.Overrules(verdict, service) {
 		return nil
 	}
 	path := "/metadata/annotations/" + strings.ReplaceAll(datapower.VerdictAnnotation, "/", "~1")

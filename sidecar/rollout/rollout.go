@@ -303,5 +303,5 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 	if err := r.expirePromotion(ctx, service, state.Plan); err != nil {
 		return err
 	}
-	return r.removeRetriedVerdict(ctx, current, state.Plan.Policy)
+	return r.removeEndedVerdict(ctx, service, current, state.Plan)
 }

@@ -56,10 +56,15 @@ func holdsUpgrade(current *v1beta1.DataPowerRollout, step Step, now time.Time) b
 	return !datapower.IsSoakReason(step.Reason) && now.Sub(start) < holdTime
 }
 
-// expirePromotion removes the user's promotion, so that a retry of a rejected change soaks again.
+// expirePromotion removes the user's promotion and abort of a rejected change, so that a retry soaks again.
 func (r *Roller) expirePromotion(ctx context.Context, service *v1beta3.DataPowerService, plan rolloutstate.Plan) error {
-	if plan.State != rolloutstate.Rejected || operating.Of(service.Annotations).PromoteRevision == "" {
-		return nil
+	asked := operating.Of(service.Annotations)
+	var expired []string
+	if plan.State == rolloutstate.Rejected && asked.PromoteRevision != "" {
+		expired = append(expired, datapower.PromoteRevisionAnnotation)
 	}
-	return r.removeAnnotations(ctx, service, datapower.PromoteRevisionAnnotation)
+	if plan.Verdict.IsAborted() && asked.AbortRevision != "" {
+		expired = append(expired, datapower.AbortRevisionAnnotation)
+	}
+	return r.removeAnnotations(ctx, service, expired...)
 }

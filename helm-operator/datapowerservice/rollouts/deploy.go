@@ -63,6 +63,7 @@ func (s *Stager) stage(ctx context.Context, in kind.Staging, d Deployment) (Stag
 	if workloadIn(d.Rendered, in.Resource.GetName()) < 0 { // An administrator's copy of the chart may use another name.
 		return Staged{Objects: d.Rendered}, nil
 	}
+	in.IsRefused = !d.isCurrent()
 	if err := s.Load(ctx, in); err != nil { // The key of a new service did not exist at the first attempt.
 		return Staged{}, err
 	}

@@ -52,15 +52,19 @@ func (s *Stager) observe(
 	ctx context.Context, in kind.Staging, set *appsv1.StatefulSet,
 ) (rolloutrecord.Record, rolloutrecord.Observation, error) {
 	cr := in.Resource
-	record, annotations := s.recordFor(in, set), cr.GetAnnotations()
+	record := s.recordFor(in, set)
+	asked := operating.Of(cr.GetAnnotations())
 	o := rolloutrecord.Observation{
 		Service:  cr.GetName(),
-		Paused:   operating.Of(annotations).PauseRollout,
-		Accepted: operating.Of(annotations).AcceptRevision,
+		Paused:   asked.PauseRollout,
+		Accepted: asked.AcceptRevision,
+		Promoted: asked.PromoteRevision,
+		Aborted:  asked.AbortRevision,
 		Retry:    rolloutstate.RequestedRetry(cr),
 		Now:      time.Now(),
 	}
-	o.AllowsPeeringLoss = operating.Of(annotations).AllowPeeringLoss
+	o.AllowsPeeringLoss = asked.AllowPeeringLoss
+	o.IsSpecRefused = in.IsRefused
 	if set != nil {
 		o.IsRefused, o.RefusedSince = refusalIn(in.Objects.Conditions())
 		o.Set = rolloutrecord.SetOf(set)

@@ -132,7 +132,7 @@ func problemsOf(in Input, r rollout) (found, mayPass problems) {
 		sidecarWarnings(in, halts),
 		warn(datapower.WarningCRD, slices.Concat(foreignDefinitions(in), missingKinds(in))...),
 		held.with(severityWarning), pauseWarnings(in, halts), siteObstacleWarnings(in),
-		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...), soakProblems(in),
+		warn(datapower.WarningRolloutStopped, waitingSecrets(in)...), soakProblems(in), outdatedGateways(in),
 		warn(datapower.WarningInsecure, slices.Concat(advisories(in), peeringWarnings(in), cryptoWarnings(in))...),
 		warn(datapower.WarningConfiguration,
 			slices.Concat(firmwareWarnings(in), ignoredFields(in), surgeWarnings(in), versionWarnings(in),

@@ -3,6 +3,8 @@
 package status
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -10,6 +12,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/traffic"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
 
 // promotionPatience is how long a soak may wait for a person without a warning.
@@ -53,6 +56,29 @@ func overduePromotion(in Input) problems {
 		cause:   "the change has waited for more than a day: " + message,
 		mayPass: true, waitUntil: soak.Since.Add(promotionPatience),
 	}}
+}
+
+// outdatedGateways names the gateways that an earlier rollout has not reached, while the gate holds a newer change.
+func outdatedGateways(in Input) problems {
+	plan := planOf(in)
+	holdsNewerChange := plan.Policy.Gate != nil && plan.HoldsChange() && plan.Desired != plan.Stable
+	if !holdsNewerChange || plan.Stable == "" {
+		return nil
+	}
+	var names []string
+	for i := range in.Pods {
+		pod := rolloutstate.PodOf(&in.Pods[i])
+		isAdmitted := !pod.Soaks && !pod.GateClosed && !pod.Terminating
+		if isAdmitted && pod.Revision != plan.Stable && pod.Revision != plan.Desired {
+			names = append(names, pod.Name)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	slices.Sort(names)
+	return warn(datapower.WarningGatewaysOutdated, "these gateways are older than the stable revision, and stay so "+
+		"until the newer change is promoted or taken back: "+strings.Join(text.First(names, maxNamed), ", "))
 }
 
 // withoutTraffic adds to the step of a soak that the client Service does not select the canary, if that is the case.

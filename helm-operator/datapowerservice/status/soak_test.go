@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/gatewayconfig/certificate"
@@ -71,4 +72,13 @@ func TestTheStepSaysIfTheServiceDoesNotSelectTheCanary(t *testing.T) {
 	assert.Contains(t, Compute(in).Step.Message, "the canary gets no traffic")
 	in.Record.Arranged.IsNarrowed = true // The Service is about to widen.
 	assert.Equal(t, "soaking gw-2", Compute(in).Step.Message)
+}
+
+func TestAHeldChangeNamesTheGatewaysThatLackTheStableRevision(t *testing.T) {
+	in := healthy(t, soaking)
+	in.Pods[0].Labels = map[string]string{appsv1.ControllerRevisionHashLabelKey: "gw-older"}
+	warnings := Compute(in).Warnings
+	require.Len(t, warnings, 1)
+	assert.Equal(t, datapower.WarningGatewaysOutdated, warnings[0].Kind)
+	assert.Regexp(t, ": gw-0$", warnings[0].Message)
 }

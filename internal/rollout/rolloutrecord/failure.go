@@ -13,8 +13,7 @@ func followCanary(r Record, o Observation) Record {
 	if r.Policy.Gate == nil || !r.HasCandidate() || r.Rejection.Under(r.Policy).Rejected() {
 		return r
 	}
-	hasSoaked := o.VerdictFor == r.Desired.Name && o.Soak.HasBegunUnder(r.Policy)
-	if last.Rejected() && !hasSoaked && !rolloutstate.AnyRuns(o.Pods, r.Desired.Name) {
+	if last.Rejected() && !hasSoaked(r, o) && !rolloutstate.AnyRuns(o.Pods, r.Desired.Name) {
 		r.Rejection = last
 	}
 	for _, pod := range o.Pods {

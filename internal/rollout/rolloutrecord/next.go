@@ -94,6 +94,7 @@ func observe(before Record, o Observation) Record {
 	r = explainRestart(r, before, o)
 	r = refreshStable(r)
 	r = forgetTrial(r, o)
+	r = abort(r, o)
 	r = promote(r, o)
 	r = followCanary(r, o)
 	r = giveUpGroups(r, o)

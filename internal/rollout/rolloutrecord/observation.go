@@ -24,6 +24,10 @@ type Observation struct {
 	Paused bool
 	// Accepted is the name or the hash of the revision that the user has accepted, or empty.
 	Accepted string
+	// Promoted and Aborted are the names of the revisions that the user has promoted and aborted, or empty.
+	Promoted, Aborted string
+	// IsSpecRefused is true if the operator cannot deploy the present spec or inputs.
+	IsSpecRefused bool
 	// Retry is the [rolloutstate.RequestedRetry] of the service.
 	Retry string
 	// AllowsPeeringLoss is true if the service has the annotation datapower.ibm.com/allow-peering-loss.

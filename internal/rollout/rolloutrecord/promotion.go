@@ -51,7 +51,9 @@ func promote(r Record, o Observation) Record {
 	if verdict.Rejected() && !r.Rejection.Under(r.Policy).Rejected() {
 		r.Rejection = verdict
 	}
-	if verdict.Passed || accepted || hasWorked(r, o) {
+	isHeld := verdict.SoakEnded != 0 && holdsSoak(r, o)
+	isProven := (verdict.Passed && !isHeld) || hasWorked(r, o)
+	if accepted || (isProven && !isAborted(r)) {
 		r = retireStable(r)
 		r.Stable = new(r.Desired)
 		r.Rejection = rolloutstate.Verdict{}

@@ -17,6 +17,9 @@ import (
 // rejection, so the next site change tries the user's change again, as long as there is a gate.
 // [Record.UnderRecheck] has the rejection meanwhile.
 func keepRejection(r Record, before Record, o Observation) Record {
+	if isAborted(before) {
+		return keepAbort(r, before, o)
+	}
 	hasSameUsersChange := r.HasCandidate() && !SameUsersPart(*r.Stable, r.Desired) &&
 		!isUsersChange(before.Desired, r.Desired)
 	if !hasSameUsersChange {
@@ -36,14 +39,20 @@ func keepRejection(r Record, before Record, o Observation) Record {
 		r.Rejection.LacksRoom = r.Rejection.LacksRoom && r.Policy.Surge // The loss of the extra pod is no correction.
 		return r
 	}
-	if r.Policy.Gate != nil && before.Policy.Gate == nil {
-		r.Policy.Retry = o.Retry // An old annotation must not count as a new retry when the gate returns.
-	}
+	r = withoutOldRetry(r, before, o)
 	if !stillApplies { // A verdict holds only under the settings that it names, so it gets the new ones.
 		verdict = r.Policy.Reject(verdict.Reason, verdict.Message)
 	}
 	verdict.IsKept = true
 	r.Rejection = verdict
+	return r
+}
+
+// withoutOldRetry keeps an old annotation from counting as a new retry when the gate returns.
+func withoutOldRetry(r Record, before Record, o Observation) Record {
+	if r.Policy.Gate != nil && before.Policy.Gate == nil {
+		r.Policy.Retry = o.Retry
+	}
 	return r
 }
 

@@ -49,10 +49,10 @@ func (p Plan) UndoCommand(service metav1.Object) string {
 	}
 }
 
-// ObstacleAdvice says why a site change cannot begin, and how the user can override that. It is empty without an
-// [Plan.Obstacle].
+// ObstacleAdvice says why a site change cannot begin, and how the user can override that. It is empty unless a
+// site change waits for a [Plan.Obstacle].
 func (p Plan) ObstacleAdvice(service metav1.Object) string {
-	if !p.Obstacle.Rejected() {
+	if p.State != Waiting || !p.Obstacle.Rejected() {
 		return ""
 	}
 	return "a site change cannot begin: " + p.Obstacle.Message + "; to override this check, run " +

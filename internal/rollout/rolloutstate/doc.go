@@ -47,7 +47,17 @@
 // If [Plan.NeedsSoak] is true, step 4 has a last part. The sidecar stores a [Soak] on the DataPowerRollout, and opens
 // the canary's readiness gate with the reason Soaking. The verdict follows at [Plan.SoakEnd]. The plan stays Verifying
 // meanwhile, so every other pod still starts from the stable revision, and a ready pod does not prove a promotion.
-// [Pod.MayBeDiscarded] says when a rejected or superseded canary goes.
+// [Plan.SoakEnding] says what else can keep a soak from ending, and [Pod.MayBeDiscarded] says when a canary goes that
+// will not be promoted.
+//
+// If a scale-down removes a soaking canary and leaves one gateway, the candidate is Blocked. The next canary would
+// otherwise get all clients.
+//
+// # An abort
+//
+// The user aborts a trial with an annotation that names the candidate. The helm-operator records that as a rejection,
+// even if the candidate has just passed. The sidecar then saves the canary's log, and removes the annotation. If the
+// candidate has an edit, the rejection outlasts renewals, site changes and edits of the gate.
 //
 // # A return
 //

@@ -45,15 +45,16 @@ func TestAPromotionWaitsForTheEndOfAPausedReconciliation(t *testing.T) {
 func TestTheStepOfASoakHasItsEndOrItsCommands(t *testing.T) {
 	const commands = ": run kubectl datapower rollout promote gw -n prod --revision=7, " +
 		"or take the change back with kubectl datapower rollout undo gw -n prod"
-	const waits = "AwaitingPromotion: soaking gw-2 until you promote the change"
-	const paused = "AwaitingPromotion: soaking gw-2 at least until the pause ends: "
+	const soaking = "soaking gw-2 since 2026-01-02T03:00:00Z"
+	const waits = "AwaitingPromotion: " + soaking + " until you promote the change"
+	const paused = "AwaitingPromotion: " + soaking + " at least until the pause ends: "
 	const ends = "Soaking: checking gw-2 before the promotion"
 	soak := Soak{Pod: "gw-2", Since: time.Date(2026, 1, 2, 3, 0, 0, 0, time.UTC)}
 	for _, c := range []struct {
 		gate             v1beta3.RolloutGate
 		key, value, want string
 	}{
-		{timed, "", "", "Soaking: soaking gw-2 until 2026-01-02T03:10:00Z"},
+		{timed, "", "", "Soaking: " + soaking + " until 2026-01-02T03:10:00Z"},
 		{timed, datapower.PauseRolloutAnnotation, "true", paused + "run kubectl datapower rollout resume gw -n prod"},
 		{timed, datapower.PauseAnnotation, "true", paused + "remove the annotation " + datapower.PauseAnnotation},
 		{supervised, "", "", waits + commands},
@@ -92,7 +93,33 @@ func TestASoakingCanaryIsDiscardedOnlyIfOtherGatewaysTakeItsClients(t *testing.T
 		assert.Equal(t, c.ifRejected, len(plan.Discards("new", c.pods, 3)) == 1, name)
 		plan.State, plan.Desired = Verifying, "newer"
 		assert.Equal(t, c.ifSuperseded, len(plan.Discards("newer", c.pods, 3)) == 1, name)
+		plan.IsEdit = false
+		assert.Equal(t, c.ifRejected, len(plan.Discards("newer", c.pods, 3)) == 1, "undone beside a renewal: "+name)
+		plan.State, plan.Stage, plan.Desired = Progressing, UseDesired, "old"
+		assert.Equal(t, c.ifRejected, len(plan.Discards("old", c.pods, 3)) == 1, "undone: "+name)
 	}
+}
+
+func TestOnlyAnAbortDiscardsASingleGateway(t *testing.T) {
+	pods := []Pod{{Name: "canary", Revision: "new", Ready: true, Soaks: true}}
+	plan := soakingPlan(timed)
+	plan.State, plan.Verdict = Rejected, plan.Policy.Reject(datapower.ReasonRequestFailed, "")
+	assert.Empty(t, plan.Discards("new", pods, 1))
+	plan.Verdict = plan.Policy.Reject(datapower.ReasonAborted, "")
+	assert.Equal(t, []string{"canary"}, plan.Discards("new", pods, 1))
+	assert.Empty(t, plan.Discards("new", pods, 2), "the other gateway is being replaced")
+}
+
+func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
+	plan := soakingPlan(v1beta3.RolloutGate{})
+	plan.Obstacle = Verdict{Reason: datapower.ReasonLintFailed, Message: "a certificate has expired"}
+	promoted := map[string]string{datapower.PromoteRevisionAnnotation: "new"}
+	service := &metav1.ObjectMeta{Namespace: "prod", Name: "gw", Annotations: promoted}
+	reason, message := plan.DescribeSoak(Soak{Pod: "gw-1"}, 2, service)
+	assert.Equal(t, datapower.ReasonAwaitingPromotion, reason)
+	assert.Regexp(t, "a certificate has expired.* rollout accept gw -n prod$", message)
+	assert.True(t, plan.Overrules(Verdict{Passed: true, SoakEnded: 1}, service))
+	assert.Empty(t, plan.ObstacleAdvice(service), "no site change waits")
 }
 
 func TestASecondCanaryDoesNotDisplaceTheSoakingOne(t *testing.T) {

@@ -45,11 +45,15 @@ type Verdict struct {
 // Rejected reports whether the revision must get no traffic.
 func (v Verdict) Rejected() bool { return !v.Passed && v.Reason != "" }
 
+// IsAborted reports whether a person has rejected the revision.
+func (v Verdict) IsAborted() bool { return v.Rejected() && v.Reason == datapower.ReasonAborted }
+
 // MayPassLater reports whether a retry could give another result.
 func (v Verdict) MayPassLater() bool {
 	hasNoGate := v.IsKept && v.Settings == ""
 	isForPeering := v.Reason == datapower.ReasonPeeringIncompatible || v.Reason == datapower.ReasonPeeringUnprotected
-	return !hasNoGate && v.Reason != datapower.ReasonLintFailed && !isForPeering
+	isBlocked := v.Reason == datapower.ReasonLintFailed || v.Reason == datapower.ReasonOnlyGateway || isForPeering
+	return !hasNoGate && !isBlocked
 }
 
 // Command returns a rollout command of the plugin that users can paste.
@@ -72,9 +76,11 @@ func (p Policy) Reject(reason, message string) Verdict {
 // Under returns the verdict as it applies under a policy. A rejection ends with a retry, when the settings of the gate
 // change, when the closed port is no longer exposed, or when an extra pod without room is no longer needed. The
 // revision is then verified again. A verdict holds only for the requests that it was made with, even if the revision
-// has passed.
+// has passed. An abort depends on no check, so only a retry ends it here.
 func (v Verdict) Under(policy Policy) Verdict {
 	switch {
+	case v.IsAborted() && !v.IsRetried(policy):
+		return v
 	case policy.Gate == nil && !v.IsKept, v.Requests != policy.Requests:
 		return Verdict{}
 	case v.Passed:

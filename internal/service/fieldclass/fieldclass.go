@@ -78,6 +78,7 @@ var Annotations = map[string]Class{
 	datapower.AllowPeeringLossAnnotation:  Operation,
 	datapower.RegenerateSecretsAnnotation: Revision,
 	datapower.RetryRolloutAnnotation:      Operation,
+	datapower.AbortRevisionAnnotation:     Operation,
 	datapower.PromoteRevisionAnnotation:   Operation,
 }
 

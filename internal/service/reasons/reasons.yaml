@@ -4,7 +4,9 @@
 # for the labels of its pods with that flag. NUMBER is the number of the soaking revision. A row without "next" needs no
 # action.
 steps:
+  abort: "Or reject the change without an edit: kubectl datapower rollout abort NAME"
   acceptLicense: "Read the licence, and accept it in spec.license.license with: kubectl edit dp NAME"
+  addGateway: "Raise spec.replicas, or the autoscaler's minimum, to 2 with: kubectl edit dp NAME"
   addNode: "Add a node that fits, or change the pods' resources or placement with: kubectl edit dp NAME"
   awaitRestore: Wait for Velero. If the restore has failed, delete the pod to start without its data.
   checkIdentity: "Find out who has replaced the certificate, and then delete the pod. To find the pod, run: kubectl datapower peering NAME"
@@ -33,6 +35,7 @@ steps:
   enableManagement: "Enable rest-mgmt in the default domain, or correct the monitor's port with: kubectl edit dpm NAME"
   endPause: "End the pause: kubectl annotate dp NAME datapower.ibm.com/pause-"
   endStop: "End the stop: kubectl annotate dp NAME datapower.ibm.com/stop-"
+  endTrial: "Finish the newer change, or take it back. For its next step, run: kubectl datapower rollout status NAME"
   enforce: Enforce the policy elsewhere, or remove it from the ExposedAPI.
   followMessage: "Follow the message. For more details, run: kubectl describe dp NAME"
   giveSpace: Give the operator a volume for archives, or delete old DataPowerMustGathers.
@@ -64,13 +67,16 @@ steps:
   wake: "Wake the service: kubectl annotate dp NAME datapower.ibm.com/hibernate-"
 
 service:
+  Aborted:
+    meaning: A person has rejected the change.
+    next: [undo]
   Accepted:
     meaning: The operator has seen the resource.
   Admitted:
     meaning: The rollout gate lets the pod get traffic.
   AwaitingPromotion:
     meaning: The canary serves clients until you promote the change.
-    next: [promote, undo]
+    next: [promote, undo, abort]
   BadAnswer:
     meaning: The operator cannot interpret the gateway's response.
     next: [correctPeering]
@@ -259,6 +265,9 @@ service:
     next: [undo]
   ObjectsUp:
     meaning: The objects that were down have recovered.
+  OnlyGateway:
+    meaning: A scale-down has removed the soaking canary, and the next canary would replace the only gateway.
+    next: [addGateway, undo]
   Outage:
     meaning: No gateway gets traffic, although the user wants gateways.
     next: [describePods]
@@ -497,6 +506,9 @@ warnings:
   PeeringUnhealthy:
     meaning: The monitor has found a problem with a peering.
     next: [correctPeering]
+  GatewaysOutdated:
+    meaning: Some gateways lack the stable revision, because a newer change has interrupted its rollout.
+    next: [endTrial]
   PromotionOverdue:
     meaning: A soak has waited for a person for more than a day.
     next: [promote, undo]

@@ -50,6 +50,9 @@ func (r *run) observeAsClient() {
 	isReported := service.Status.ObservedGeneration == service.Generation
 	if isCurrent && isReported && service.Status.RolloutState == string(rolloutstate.Rejected) {
 		r.checker.Rejected()
+		if rolloutstate.PlanOf(set).Verdict.IsAborted() {
+			r.checker.Aborted()
+		}
 	}
 	budget := &policyv1.PodDisruptionBudget{}
 	view.BlocksDrains = r.cached("gw", budget) && budget.Status.DisruptionsAllowed == 0

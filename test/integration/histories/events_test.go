@@ -143,6 +143,7 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 		histories.WebhookUp:         r.mendWebhook,
 		histories.SurgeOff:          func() { r.setMaxSurge(0) },
 		histories.SurgeOn:           func() { r.setMaxSurge(1) },
+		histories.Abort:             r.abort,
 		histories.Promote:           r.promote,
 		histories.CrashCanary:       r.meetSoak(r.crash),
 		histories.ShortFault:        r.meetSoak(r.failBriefly),

@@ -55,17 +55,30 @@ func (r *run) observeGate(ordinal int, before, pod *corev1.Pod) {
 	}
 }
 
-func (r *run) isVerifying() bool {
+// plan returns the zero value without a StatefulSet.
+func (r *run) plan() rolloutstate.Plan {
 	set := &appsv1.StatefulSet{}
-	return r.cached("gw", set) && rolloutstate.PlanOf(set).State == rolloutstate.Verifying
+	if !r.cached("gw", set) {
+		return rolloutstate.Plan{}
+	}
+	return rolloutstate.PlanOf(set)
 }
+
+func (r *run) isVerifying() bool { return r.plan().State == rolloutstate.Verifying }
 
 // soakEndsByItself reports whether a soak is running that needs no person.
 func (r *run) soakEndsByItself() bool {
 	if !r.checker.HasSoakingPod() || !r.isVerifying() || r.history.Shape.Supervised {
 		return false
 	}
-	return r.service().Annotations[datapower.PauseRolloutAnnotation] != "true"
+	return r.plan().SoakEnding(r.service()) == rolloutstate.EndsByTime
+}
+
+// abort writes the annotation itself, because the command would wait while the operator cannot write.
+func (r *run) abort() {
+	if plan := r.plan(); plan.HasTrial() {
+		r.annotate(datapower.AbortRevisionAnnotation, plan.Desired)
+	}
 }
 
 // meetSoak returns an event that harms the soaking canary, if there is one.
@@ -114,13 +127,18 @@ func (r *run) finishSoaks() {
 	const rounds = 4 // A promotion can lead to a rejection, and a retry to a new soak.
 	for round := 0; round < rounds && r.history.Shape.Soaks() && !r.failed(); round++ {
 		isRejected := func() bool { return r.service().Status.RolloutState == string(rolloutstate.Rejected) }
+		needsAcceptance := func() bool {
+			return r.plan().Verdict.Reason == datapower.ReasonOnlyGateway || r.plan().Obstacle.Rejected()
+		}
 		r.waitFor(func() bool {
-			needsUser := func() bool { return r.checker.HasSoakingPod() || isRejected() }
+			needsUser := func() bool { return r.checker.HasSoakingPod() || isRejected() || needsAcceptance() }
 			return r.checker.Converged() || r.idleFor(patience+admissionWait) || (r.quiet() && needsUser())
 		})
 		switch {
 		case r.checker.Converged():
 			return
+		case needsAcceptance():
+			r.act(histories.Event{Kind: histories.Accept, Wait: histories.NoWait})
 		case r.history.MayNeedRetry() && isRejected():
 			r.act(histories.Event{Kind: r.checker.Remedy(), Wait: histories.NoWait})
 		default:

@@ -45,6 +45,7 @@ func (c *Checker) HoldSiteChanges(isHeld bool) {
 // although they do not change [Version.User].
 func (c *Checker) Expect(kind Kind) {
 	c.expectForUndo(kind)
+	c.expectForInterruptions(kind)
 	switch kind {
 	case Retry, Accept, EditRequests, SurgeOff, SurgeOn, Field, Expose, Ports, BadPorts, OutsideScale, Restore:
 		c.rejected, c.rechecked, c.mustWait, c.isTried, c.actedAt = nil, nil, false, false, c.now
@@ -83,6 +84,7 @@ func (c *Checker) judgeChange(version Version) {
 	isByUser := version.User != c.desired.User
 	if isByUser {
 		c.noteEdit(version.User)
+		c.aborted = ""
 	}
 	takesRejectionBack := isByUser && c.rejected != nil
 	wasAtRest := (c.desired == c.stable || c.mustWait) && c.replicas > 0 && c.allReadyWith(c.stable, 0) &&

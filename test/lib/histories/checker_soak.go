@@ -33,6 +33,10 @@ func (c *Checker) PodSoaks(ordinal int, at time.Time) {
 		c.violate(Undoable, "soaked-return", "pod %d soaks, although %s is a return", ordinal, p.version.Name)
 	}
 	p.hasSoaked = true
+	c.soaksBeside = nil
+	if ordinal > 0 && p.version == c.desired {
+		c.soaksBeside = new(p.version)
+	}
 	if !c.isSoaking(p.version) {
 		c.soaking[p.version] = at
 	}
@@ -58,6 +62,7 @@ func (c *Checker) PodAdmitted(ordinal int, at time.Time) {
 		c.owesSoak = false
 	}
 	if c.isSoaking(p.version) {
+		c.checkWithdrawal(p.version)
 		c.trust(p.version)
 	}
 	delete(c.soaking, p.version)

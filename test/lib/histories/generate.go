@@ -25,6 +25,7 @@ type odds struct {
 
 // allOdds makes a history get into trouble early, and then meet a second event before the correction.
 var allOdds = []odds{
+	{kind: Abort},
 	{kind: Promote},
 	{kind: CrashCanary},
 	{kind: ShortFault},
@@ -136,7 +137,7 @@ func Generate(seed uint64) History {
 	for range 4 + g.random.IntN(4) {
 		h.Events = append(h.Events, g.event())
 	}
-	return withSoak(h, seed)
+	return withInterruption(withSoak(h, seed), seed)
 }
 
 // generator remembers enough of the events so far to draw one that is likely to have an effect.

@@ -363,5 +363,5 @@ func (h History) MayNeedRetry() bool {
 	}
 	mayHaveAcceptedMistake := has(BadValues) && has(Accept)
 	mayHaveFailedInSoak := slices.ContainsFunc(h.Events, Event.harmsCanary)
-	return has(NoRoom) || has(GateValueOff) || mayHaveAcceptedMistake || mayHaveFailedInSoak
+	return has(NoRoom) || has(GateValueOff) || has(Abort) || mayHaveAcceptedMistake || mayHaveFailedInSoak
 }

@@ -41,6 +41,7 @@ var examples = map[string][]string{
 	"rollout accept":  {"rollout accept shop"},
 	"rollout history": {"rollout history shop"},
 	"rollout pause":   {"rollout pause shop"},
+	"rollout abort":   {"rollout abort shop --revision=3"},
 	"rollout promote": {"rollout promote shop --revision=3"},
 	"rollout restart": {"rollout restart shop"},
 	"rollout resume":  {"rollout resume shop"},

@@ -148,6 +148,8 @@ func (s *system) finishSoaks(h histories.History) {
 		switch {
 		case !h.Shape.Soaks(), !s.await(histories.UntilQuiet):
 			return
+		case s.set.plan.Verdict.Reason == datapower.ReasonOnlyGateway, s.set.plan.Obstacle.Rejected():
+			s.carryOut(histories.Event{Kind: histories.Accept})
 		case s.soakingCanary() != nil:
 			s.carryOut(histories.Event{Kind: histories.Promote})
 		case h.MayNeedRetry() && s.set.plan.State == rolloutstate.Rejected:

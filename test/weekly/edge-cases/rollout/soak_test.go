@@ -116,7 +116,7 @@ func TestAnEditOfTheGateEndsASoakWithoutANewCanary(t *testing.T) {
 	s := shared.Start(t, "soak-timed", "rolloutGate: {soakSeconds: 3600}", "replicas: 1",
 		"updateStrategy: {mode: automatic, maxSurge: 1}")
 	revision := s.Change("dp/gw", rollouttest.NewEnv)
-	s.Says("dp/gw", "Reconciling", "True Soaking", "soaking gw-1 until 20")
+	s.Says("dp/gw", "Reconciling", "True Soaking", "soaking gw-1 since 20", " until 20")
 	assert.Contains(t, s.Plugin("status gw --timeout=10m", 3), "outlasts --timeout")
 	soak := s.There("dpr/" + revision).GetAnnotations()[datapower.SoakAnnotation]
 

@@ -145,7 +145,7 @@ func TestADeploymentWaitsForASoakButNotForAPerson(t *testing.T) {
 	f.run("kubectl scale dp shop --replicas=1")
 
 	env.EditFile(t, service, "autoPromote: false", "soakSeconds: 70")
-	assert.Contains(t, f.run(editScript+"shop/deploy.sh --timeout=65s"), "soaking shop-1 until")
+	assert.Contains(t, f.run(editScript+"shop/deploy.sh --timeout=65s"), "soaking shop-1 since")
 }
 
 func TestAHandWrittenFolderThatWasAppliedOnTheServerLosesARemovedField(t *testing.T) {

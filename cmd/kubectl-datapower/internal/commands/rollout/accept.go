@@ -67,6 +67,10 @@ func stopOf(r revisions.Revisions) (acceptable, error) {
 		stop := cmp.Or(plan.Verdict, plan.Obstacle)
 		return acceptable{"The change", plan.Withheld, stop.Reason, stop.Message}, nil
 	}
+	if soaking, stop := soakingRollout(r), rolloutstate.PlanOf(r.Set).Obstacle; soaking != nil && stop.Rejected() {
+		title := fmt.Sprintf("Revision %d", rolloutstate.Number(soaking))
+		return acceptable{title, soaking.Name, stop.Reason, stop.Message}, nil
+	}
 	if current := r.Current(); current != nil {
 		if stop := progressing(current); stop != nil && (slices.Contains(overridable, stop.Reason) || r.Rejected()) {
 			title := fmt.Sprintf("Revision %d", rolloutstate.Number(current))

@@ -75,7 +75,7 @@ func (d *Deployment) approve(ctx context.Context, o cli.Options, c cli.Clients, 
 	if err := d.CheckApproval(ctx, Outcome{r.Service, soaking.Name}); err != nil {
 		return err
 	}
-	promoted, err := promote(ctx, c, r.Service, soaking)
+	promoted, err := promote(ctx, c, r, soaking)
 	if err != nil {
 		return err
 	}

@@ -12,11 +12,9 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
-	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 )
 
 // ErrNotPromotable is returned when no canary soaks, or the canary has another revision than the named one.
@@ -41,7 +39,7 @@ func newPromote(o cli.Options) *cobra.Command {
 			return fmt.Errorf("%w, because revision %d soaks, and not revision %d: to see both changes, run %s",
 				ErrNotPromotable, rolloutstate.Number(soaking), number, rolloutstate.Command("history", r.Service))
 		}
-		promoted, err := promote(ctx, c, r.Service, soaking)
+		promoted, err := promote(ctx, c, r, soaking)
 		if err != nil {
 			return err
 		}
@@ -54,8 +52,12 @@ func newPromote(o cli.Options) *cobra.Command {
 
 // promote ends the soak of exactly one revision, and returns a sentence that says so.
 func promote(
-	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService, soaking *v1beta1.DataPowerRollout,
+	ctx context.Context, c cli.Clients, r revisions.Revisions, soaking *v1beta1.DataPowerRollout,
 ) (string, error) {
+	service := r.Service
+	if plan := rolloutstate.PlanOf(r.Set); plan.Obstacle.Rejected() {
+		return "", fmt.Errorf("%w: %s", ErrStopped, cli.OneLine(plan.WhyNoPromotion(service)))
+	}
 	if err := c.Annotate(ctx, service, datapower.PromoteRevisionAnnotation, soaking.Name); err != nil {
 		return "", err
 	}
@@ -114,9 +116,8 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 
 // soakError ends with the command that continues the rollout. A deployment adds its own command for the promotion.
 func (f statusFlags) soakError(r reading) error {
-	isPaused := operating.Of(r.Service.Annotations).Pause.Active()
-	needsPromotion := rolloutstate.PlanOf(r.Set).Policy.NeedsPromotion() && !isPaused
-	if r.stopName == datapower.ReasonAwaitingPromotion && !needsPromotion { // The reason says how to end the pause.
+	needsPromotion := rolloutstate.PlanOf(r.Set).SoakEnding(r.Service) == rolloutstate.EndsByPromotion
+	if r.stopName == datapower.ReasonAwaitingPromotion && !needsPromotion { // The reason ends with another command.
 		return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
 	}
 	if f.deployment != nil {

@@ -79,6 +79,9 @@ func restartObstacle(r revisions.Revisions, now string) string {
 		return "the rollout is paused: first run " + rolloutstate.Command("resume", r.Service)
 	case r.Rejected():
 		return "the last rollout is rejected or blocked: correct, retry or accept that rollout first; " + seeStatus
+	case rolloutstate.PlanOf(r.Set).NeedsSoak(), soakingRollout(r) != nil:
+		return "a change soaks, and a restart would only replace the canary and begin its soak again: first promote " +
+			"or undo that change; " + seeStatus
 	case r.Set.Spec.Template.Annotations[restartedAtAnnotation] == now:
 		return "a restart began less than a second ago: " + seeStatus
 	}

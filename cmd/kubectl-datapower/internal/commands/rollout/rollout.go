@@ -47,8 +47,9 @@ func progressing(rollout *v1beta1.DataPowerRollout) *metav1.Condition {
 
 func NewCommand(o cli.Options) *cobra.Command {
 	const pause, resume = "Pause the rollout after the current gateway", "Resume a paused rollout"
-	return cli.Group("rollout", "Show, pause, resume, promote, retry, accept or undo a rollout, or restart gateways",
-		newStatus(o), newHistory(o), undo.NewCommand(o), newAccept(o), newRetry(o), newPromote(o), newRestart(o),
+	return cli.Group("rollout", "Show or control a rollout, or restart gateways",
+		newStatus(o), newHistory(o), undo.NewCommand(o), newAccept(o), newRetry(o), newPromote(o), newAbort(o),
+		newRestart(o),
 		o.Command("pause NAME", pause, func(ctx context.Context, c cli.Clients, name string) error {
 			r, err := revisions.Read(ctx, c, name)
 			if err != nil {

@@ -77,6 +77,12 @@ func serviceLines(s Screen) []line {
 // problemLines has each problem with its next steps. A brief problem has only its first sentence, which is the cause.
 // shown has the printed sentences, which later lines must not repeat.
 func problemLines(s Screen, isBrief bool) (lines []line, shown shownText) {
+	var advised []string // The step of a soak has the next steps that its warnings have too.
+	if s.Step != nil {
+		for _, l := range stepLines(s)[1:] {
+			advised = append(advised, l.cells...)
+		}
+	}
 	for _, p := range s.Problems {
 		parts := sentences(p.Message)
 		if isBrief {
@@ -88,7 +94,9 @@ func problemLines(s Screen, isBrief bool) (lines []line, shown shownText) {
 		shown = append(shown, parts...)
 		lines = append(lines, newLine("Problem", red, cli.Explain(p.Reason, strings.Join(parts, "; "))))
 		for step := range strings.SplitSeq(p.NextStep, reasons.Separator) { // Each command ends a line.
-			lines = append(lines, newLine("Next step", 0, step))
+			if !slices.Contains(advised, step) {
+				lines = append(lines, newLine("Next step", 0, step))
+			}
 		}
 	}
 	return lines, shown

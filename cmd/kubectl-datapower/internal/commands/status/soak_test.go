@@ -34,3 +34,12 @@ func TestNoPromotionIsPrintedWithoutItsRevision(t *testing.T) {
 	assert.NotContains(t, steps, "rollout promote")
 	assert.Contains(t, steps, "kubectl datapower rollout status gw -n prod")
 }
+
+func TestAWarningDoesNotRepeatTheNextStepsOfItsSoak(t *testing.T) {
+	s := Screen{Object: Service(), Service: ServiceView{Name: "gw", Namespace: "prod"}, soakingNumber: 7}
+	s.Step = &v1beta3.Step{Reason: datapower.ReasonAwaitingPromotion, Message: "soaking " + rolloutstate.UntilPromotion}
+	s.Object.Status.Warnings = []v1beta3.Warning{{Kind: datapower.WarningRenewalWaits, Message: "a Secret waits"}}
+	s.Problems, _ = diagnose(s)
+	lines, _ := problemLines(s, true)
+	assert.Len(t, lines, 1)
+}

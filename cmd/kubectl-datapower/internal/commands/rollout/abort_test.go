@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	. "github.com/datapower-operator/datapower-operator/test/lib/plugintest"
+)
+
+func supervisedSoak(t *testing.T) *Terminal {
+	t.Helper()
+	return verifying(t, v1beta3.RolloutGate{AutoPromote: new(false)}, datapower.ReasonAwaitingPromotion)
+}
+
+// replan stands in for the helm-operator.
+func replan(t *testing.T, u *Terminal, change func(*rolloutstate.Plan)) {
+	t.Helper()
+	set := &appsv1.StatefulSet{}
+	require.NoError(t, u.Cluster().Get(t.Context(), client.ObjectKey{Namespace: "prod", Name: "gw"}, set))
+	plan := rolloutstate.PlanOf(set)
+	change(&plan)
+	set.Annotations = annotation(t, datapower.RolloutPlanAnnotation, plan)
+	require.NoError(t, u.Cluster().Update(t.Context(), set))
+}
+
+func TestAnAbortReportsWhatTheOperatorHasDecided(t *testing.T) {
+	for wantError, decide := range map[string]func(*rolloutstate.Plan){
+		"": func(p *rolloutstate.Plan) {
+			p.State, p.Verdict = rolloutstate.Rejected, p.Policy.Reject(datapower.ReasonAborted, "")
+		},
+		"revision 2 has passed: .* rollout undo gw -n prod --to-revision=previous$": func(p *rolloutstate.Plan) {
+			p.State, p.Stable, p.WayBack = rolloutstate.Progressing, p.Desired, rolloutstate.ByPrevious
+		},
+		"another change has replaced revision 2": func(p *rolloutstate.Plan) { p.Desired = "gw-3" },
+		"the operator has not confirmed it":      func(*rolloutstate.Plan) {},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			u := supervisedSoak(t)
+			result := make(chan error)
+			go func() { result <- u.Run("rollout", "abort", "gw", "--revision=2") }()
+			time.Sleep(time.Second)
+			assert.Equal(t, "gw-2", ServiceOf(t, u).Annotations[datapower.AbortRevisionAnnotation])
+			replan(t, u, decide)
+			if wantError == "" {
+				require.NoError(t, <-result)
+			} else {
+				assert.Regexp(t, wantError, <-result)
+			}
+		})
+	}
+}
+
+func TestARefusedAbortChangesNothing(t *testing.T) {
+	u := supervisedSoak(t)
+	require.ErrorContains(t, u.Run("rollout", "abort", "gw", "--revision=1"), "revision 2 is on trial")
+
+	replan(t, u, func(p *rolloutstate.Plan) {
+		p.State, p.Stable, p.WayBack = rolloutstate.Stable, p.Desired, rolloutstate.ByPrevious
+	})
+	assert.Regexp(t, "no change is on trial: .* --to-revision=previous$", u.Run("rollout", "abort", "gw"))
+	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.AbortRevisionAnnotation)
+
+	u = supervisedSoak(t)
+	service := ServiceOf(t, u)
+	service.Annotations = map[string]string{datapower.PauseAnnotation: "true"}
+	require.NoError(t, u.Cluster().Update(t.Context(), service))
+	require.ErrorContains(t, u.Run("rollout", "abort", "gw"), "datapower.ibm.com/pause-")
+	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.AbortRevisionAnnotation)
+}
+
+func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
+	const accept = "has expired.* kubectl datapower rollout accept gw -n prod$"
+	u := supervisedSoak(t)
+	replan(t, u, func(p *rolloutstate.Plan) {
+		p.Obstacle = rolloutstate.Verdict{Reason: datapower.ReasonLintFailed, Message: "a certificate has expired"}
+	})
+	assert.Regexp(t, accept, u.Run("rollout", "promote", "gw"))
+	assert.NotContains(t, ServiceOf(t, u).Annotations, datapower.PromoteRevisionAnnotation)
+	err := u.Run("rollout", "status", "gw")
+	require.ErrorIs(t, err, cli.ErrSoaking)
+	assert.Regexp(t, accept, err)
+
+	require.NoError(t, u.Run("rollout", "accept", "gw", "--yes"))
+	assert.Equal(t, "gw-2", ServiceOf(t, u).Annotations[datapower.AcceptRevisionAnnotation])
+}
+
+func TestARestartDuringASoakIsRefused(t *testing.T) {
+	err := supervisedSoak(t).Run("rollout", "restart", "gw")
+	require.ErrorIs(t, err, ErrNotRestartable)
+	assert.ErrorContains(t, err, "would only replace the canary")
+}

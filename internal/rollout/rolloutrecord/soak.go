@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rolloutrecord
+
+import (
+	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
+)
+
+// needsSoak reports whether the candidate must soak.
+func needsSoak(r Record) bool {
+	return r.Policy.AsksForSoak() && r.HasUnstableEdit() && !isReturning(r)
+}
+
+// hasSoaked reports whether a canary of the desired revision has begun to soak since the last retry.
+func hasSoaked(r Record, o Observation) bool {
+	return o.VerdictFor == r.Desired.Name && o.Soak.HasBegunUnder(r.Policy)
+}
+
+// holdsSoak reports whether the end of a soak must promote nothing. The sidecar learns of an obstacle or a refusal only
+// from the next plan, so its verdict may have come first.
+func holdsSoak(r Record, o Observation) bool {
+	mayBeWithdrawn := o.IsSpecRefused && o.Promoted != r.Desired.Name
+	return mayBeWithdrawn || obstacleOf(r, o).Rejected()
+}
+
+// takesOnlyGateway reports whether a scale-down has removed the soaking canary, and has left one gateway. The next
+// canary would cause an outage, and would then get all clients. A canary in pod 0 had that gateway already.
+func takesOnlyGateway(r Record, o Observation) bool {
+	isOnTrial := r.Policy.Gate != nil && r.HasCandidate()
+	hasOneGateway := o.Replicas == 1 && !r.Policy.Surge
+	return isOnTrial && hasOneGateway && hasSoaked(r, o) && gatewaypod.Ordinal(o.Soak.Pod) > 0
+}
+
+// onlyGateway returns the verdict for [takesOnlyGateway].
+func onlyGateway() rolloutstate.Verdict {
+	return rolloutstate.Verdict{
+		Reason: datapower.ReasonOnlyGateway,
+		Message: "a scale-down has removed the soaking canary, and the next canary would replace the only gateway; " +
+			"the soak begins again when the service has two gateways",
+	}
+}
