@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -24,11 +25,17 @@ func supervisedSoak(t *testing.T) *Terminal {
 	return verifying(t, v1beta3.RolloutGate{AutoPromote: new(false)}, datapower.ReasonAwaitingPromotion)
 }
 
-// replan stands in for the helm-operator.
-func replan(t *testing.T, u *Terminal, change func(*rolloutstate.Plan)) {
+func setOf(t *testing.T, u *Terminal) *appsv1.StatefulSet {
 	t.Helper()
 	set := &appsv1.StatefulSet{}
 	require.NoError(t, u.Cluster().Get(t.Context(), client.ObjectKey{Namespace: "prod", Name: "gw"}, set))
+	return set
+}
+
+// replan stands in for the helm-operator.
+func replan(t *testing.T, u *Terminal, change func(*rolloutstate.Plan)) {
+	t.Helper()
+	set := setOf(t, u)
 	plan := rolloutstate.PlanOf(set)
 	change(&plan)
 	set.Annotations = annotation(t, datapower.RolloutPlanAnnotation, plan)
@@ -97,7 +104,12 @@ func TestOnlyAnAcceptanceEndsASoakWithAnObstacle(t *testing.T) {
 }
 
 func TestARestartDuringASoakIsRefused(t *testing.T) {
-	err := supervisedSoak(t).Run("rollout", "restart", "gw")
+	u := supervisedSoak(t)
+	set := setOf(t, u)
+	kind := v1beta3.GroupVersion.WithKind("DataPowerService")
+	set.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(ServiceOf(t, u), kind)}
+	require.NoError(t, u.Cluster().Update(t.Context(), set))
+	err := u.Run("rollout", "restart", "gw")
 	require.ErrorIs(t, err, ErrNotRestartable)
 	assert.ErrorContains(t, err, "would only replace the canary")
 }
