@@ -48,7 +48,7 @@ var (
 	linkedGuides = []page{
 		{path: backendGuide, skipped: []string{"--backend-ca"}}, // The reader brings the CA.
 		{path: "docs/guides/domains-and-certificates.md"},
-		{path: "docs/guides/gitops.md", skipped: []string{"argocd", "application.yaml", "helm upgrade"}},
+		{path: "docs/guides/gitops.md", skipped: []string{"argocd", "application.yaml", "helm upgrade", "abort"}},
 		// The test of the preview runs the command with Helm.
 		{path: "docs/guides/change-running-gateways.md", skipped: []string{"helm template"}},
 		{path: "docs/observability.md", skipped: []string{"/log-level"}}, // The operator runs in no pod here.
@@ -68,7 +68,7 @@ var (
 )
 
 func TestEachGuideThatTheMainPagesLinkToIsFollowed(t *testing.T) {
-	var followed []string
+	followed := []string{pipelineGuide} // That guide has a project and a test of its own.
 	for _, p := range slices.Concat(mainPages, linkedGuides) {
 		followed = append(followed, p.path)
 		for _, text := range p.skipped {

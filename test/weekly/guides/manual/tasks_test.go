@@ -13,7 +13,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/yaml"
 
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 	"github.com/datapower-operator/datapower-operator/test/lib/guide"
@@ -95,10 +94,10 @@ func TestAnOnboardedPipelineDeploysWithinItsRoleAndQuota(t *testing.T) {
 		_, err := admin.TryKubectl("", "get", "datapowerservices", "--as=member", "--as-group=payments")
 		return err
 	})
-	member.run(admin.exports + guide.FirstBlock(t, teamGuide, "Add the CI job"))
+	member.run(admin.exports + guide.FirstBlock(t, teamGuide, "Write the project"))
 	member.run("git init -q; git add pay; " + commit)
 
-	job := "export RUNNER_TEMP=$PWD CREDENTIALS=$(cat pipeline.kubeconfig)\n" + commandsOfJob(t)
+	const job = "KUBECONFIG=pipeline.kubeconfig pay/deploy.sh"
 	runAllowed := func(commands string) string {
 		printed := admin.run("exec 2>&1\n" + commands)
 		t.Log(printed)
@@ -117,6 +116,8 @@ func TestAnOnboardedPipelineDeploysWithinItsRoleAndQuota(t *testing.T) {
 	assert.Contains(t, printed, "extra pod, gate")
 	assert.Regexp(t, `configmap "pay-pay-scripts-\w+" deleted`, printed)
 
+	releaseWithThePipeline(admin, member)
+
 	t.Log("The Role covers an Ingress and an autoscaler. A route needs the further rule.")
 	const plan = "KUBECONFIG=pipeline.kubeconfig kubectl datapower plan -k pay --fail-on outage"
 	const ingress = "ingress: {host: pay.example.com}"
@@ -133,17 +134,4 @@ func TestAnOnboardedPipelineDeploysWithinItsRoleAndQuota(t *testing.T) {
 	env.EditFile(t, filepath.Join(admin.folder, "pay/domains/pay/pay.cfg"), "8080", "8081")
 	assert.Contains(t, admin.refusal("KUBECONFIG=pipeline.kubeconfig pay/deploy.sh"), "closes port 8080")
 	assert.Contains(t, admin.refusal("KUBECONFIG=pipeline.kubeconfig kubectl get configmaps -n default"), "Forbidden")
-}
-
-// commandsOfJob returns the commands of the guide's CI job.
-func commandsOfJob(t *testing.T) (commands string) {
-	var workflow struct {
-		Jobs map[string]struct{ Steps []struct{ Run string } }
-	}
-	require.NoError(t, yaml.Unmarshal([]byte(env.Shown(t, teamGuide, ".github/workflows/deploy.yaml")), &workflow))
-	for _, step := range workflow.Jobs["deploy"].Steps {
-		commands += step.Run
-	}
-	require.Contains(t, commands, "deploy.sh")
-	return commands
 }
