@@ -80,7 +80,7 @@ func releaseWithThePipeline(runner *follower, member reader) {
 	assert.False(runner, soaks())
 
 	runner.Log("In an emergency, a person returns to the previous release without an approval.")
-	member.run(`kubectl datapower rollout undo pay --to-revision=previous --yes
-		kubectl datapower rollout status pay --timeout=5m`)
+	member.run(`kubectl datapower rollout undo pay -n payments --to-revision=previous --yes
+		kubectl datapower rollout status pay -n payments --timeout=5m`)
 	assert.Equal(runner, "Stable", state())
 }
