@@ -74,6 +74,27 @@ func TestAChangeIsBlockedOnlyIfItWouldDiscardTheDataOfAPeering(t *testing.T) {
 	}
 }
 
+func TestAfterALostRecordAnotherPasswordIsBlockedAndNoSiteChange(t *testing.T) {
+	for _, isGated := range []bool{true, false} {
+		for _, isUnlimited := range []bool{true, false} {
+			known, o := newPassword(isGated)
+			o.SkipsQueue = isUnlimited
+			o.Set = &Set{Replicas: 2, Current: known.Stable.Name, Update: known.Stable.Name}
+			recovered := Revision{Name: known.Stable.Name, Hash: known.Stable.Hash, Peerings: known.Stable.Peerings}
+			change := Change{Revision: known.Desired, Policy: known.Policy, PreviousReplicas: 2}
+			r := Next(Record{Stable: &recovered}, o, &change)
+			plan := Decide(r, o)
+			assert.Equal(t, Blocked, plan.State)
+			assert.Equal(t, datapower.ReasonPeeringIncompatible, plan.Verdict.Reason)
+			assert.Equal(t, NoPlace, r.Place)
+
+			change.Revision.Peerings = recovered.Peerings
+			r = Next(Record{Stable: &recovered}, o, &change)
+			assert.Equal(t, !isUnlimited, r.Place == PlaceAwaited, "a harmless change may be a site change, and waits")
+		}
+	}
+}
+
 func TestAGroupStaysGivenUpUntilTheChangeEnds(t *testing.T) {
 	r, o := newPassword(false)
 	accepted, original := o, *r.Stable

@@ -102,15 +102,19 @@ func awaitObstacle(r Record, o Observation) Record {
 }
 
 // leavePlace ends a wait that has lost its purpose, and frees the place of a finished rollout. A site change with an
-// obstacle waits also if the places are unlimited.
+// obstacle waits also if the places are unlimited. After a lost record, the obstacle may come from the user's change,
+// so that change is blocked instead.
 func leavePlace(r Record, o Observation) Record {
 	var leaves bool
 	switch r.Place {
 	case rolloutstate.PlaceHeld:
 		leaves = !r.HasCandidate() && o.allServe(r.Desired.Name)
 	case rolloutstate.PlaceAwaited:
-		mayGoOn := !needsPlace(r, o) && !obstacleOf(r, o).Rejected()
-		leaves = !r.HasCandidate() || mayGoOn || cannotStart(r, o)
+		hasObstacle := obstacleOf(r, o).Rejected()
+		mayGoOn := !needsPlace(r, o) && !hasObstacle
+		isBlocked := hasObstacle && !haveSpecs(*r.Stable, r.Desired)
+		stopsWaiting := mayGoOn || isBlocked
+		leaves = !r.HasCandidate() || stopsWaiting || cannotStart(r, o)
 	}
 	if leaves {
 		r.Place = rolloutstate.NoPlace
