@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/config"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutrecord"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // This file lets a fallback work whatever the present chart values say about the pod. A fallback deploys the spec and
@@ -74,12 +74,11 @@ func resourcesOf(revision rolloutrecord.Revision) *corev1.ResourceRequirements {
 	if err != nil {
 		return nil
 	}
-	for _, container := range template.Spec.Containers {
-		if container.Name == datapower.ContainerName {
-			return &container.Resources
-		}
+	gateway := gatewaypod.ContainerSpec(template.Spec)
+	if gateway.Name == "" {
+		return nil
 	}
-	return nil
+	return &gateway.Resources
 }
 
 // overrideQuantities returns a value that replaces the requests or the limits of an effective spec with a list. Helm

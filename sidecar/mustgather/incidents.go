@@ -13,6 +13,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta2"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/util/delay"
 )
 
@@ -82,22 +83,20 @@ func restartIncidents(c corev1.ContainerStatus, id, where string, since time.Tim
 // untilBooted returns how much longer an archive waits for the restarted gateway of a pod, or 0. A second crash or the
 // deletion of the pod ends the wait, because the logs of the first crash would be lost.
 func untilBooted(pod *corev1.Pod, now time.Time) time.Duration {
-	for _, c := range pod.Status.ContainerStatuses {
-		last := c.LastTerminationState.Terminated
-		if c.Name != datapower.ContainerName || last == nil {
-			continue
-		}
-		hasCrashedAgain := c.State.Terminated != nil || isCrashLooping(c)
-		if c.Ready || hasCrashedAgain || pod.DeletionTimestamp != nil {
-			return 0
-		}
-		started := last.FinishedAt
-		if c.State.Running != nil { // The kubelet may have paused before the restart.
-			started = c.State.Running.StartedAt
-		}
-		return max(0, started.Add(bootTime).Sub(now))
+	c := gatewaypod.Container(pod)
+	last := c.LastTerminationState.Terminated
+	if last == nil {
+		return 0
 	}
-	return 0
+	hasCrashedAgain := c.State.Terminated != nil || isCrashLooping(c)
+	if c.Ready || hasCrashedAgain || pod.DeletionTimestamp != nil {
+		return 0
+	}
+	started := last.FinishedAt
+	if c.State.Running != nil { // The kubelet may have paused before the restart.
+		started = c.State.Running.StartedAt
+	}
+	return max(0, started.Add(bootTime).Sub(now))
 }
 
 func isCrashLooping(c corev1.ContainerStatus) bool {

@@ -99,14 +99,11 @@ func accessOf(annotations map[string]string, spec corev1.PodSpec) map[string]str
 			found[key] = hash
 		}
 	}
-	for _, container := range spec.Containers {
-		if container.Name != datapower.ContainerName {
-			continue
-		}
-		found["image"] = container.Image
-		if slices.ContainsFunc(container.Env, func(env corev1.EnvVar) bool { return env.Name == "DATAPOWER_OPERATOR_PEERS" }) {
-			found["peering"] = "true"
-		}
+	gateway := gatewaypod.ContainerSpec(spec)
+	found["image"] = gateway.Image
+	namesPeers := func(env corev1.EnvVar) bool { return env.Name == "DATAPOWER_OPERATOR_PEERS" }
+	if slices.ContainsFunc(gateway.Env, namesPeers) {
+		found["peering"] = "true"
 	}
 	return found
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
-	"github.com/datapower-operator/datapower-operator/internal/service/foreign"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 var (
@@ -69,7 +69,8 @@ func (c comparison) oldFirmware() (found []firmware) {
 func (c comparison) firmwareOfPod(pod corev1.Pod, reconciled string) firmware {
 	found := firmwareOf(c.old.ImageOf(&pod), pod.Labels[datapower.VersionLabel], reconciled)
 	if c.old.Set != nil {
-		found.repository = firmwareOf(foreign.GatewayOf(c.old.Set.Spec.Template.Spec).Image, "", "").repository
+		image := gatewaypod.ContainerSpec(c.old.Set.Spec.Template.Spec).Image
+		found.repository = firmwareOf(image, "", "").repository
 	}
 	return found
 }
@@ -80,7 +81,7 @@ func (c comparison) newFirmware() firmware {
 	if c.service.Spec.Image != "" {
 		label = ""
 	}
-	return firmwareOf(foreign.GatewayOf(c.Set.Spec.Template.Spec).Image, label, "")
+	return firmwareOf(gatewaypod.ContainerSpec(c.Set.Spec.Template.Spec).Image, label, "")
 }
 
 // otherFirmware reports a change of the firmware. One old pod with the new firmware shows that the user wants it.

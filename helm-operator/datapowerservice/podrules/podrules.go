@@ -18,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply"
 	"github.com/datapower-operator/datapower-operator/helm-operator/apply/driftrule"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/service/revision"
 	"github.com/datapower-operator/datapower-operator/internal/util/text"
 )
@@ -71,12 +72,7 @@ func Everything(template *corev1.PodTemplateSpec) string { return template.Strin
 
 // Image is the [Aspect] with the image of the gateway's container.
 func Image(template *corev1.PodTemplateSpec) string {
-	for _, container := range template.Spec.Containers {
-		if container.Name == datapower.ContainerName {
-			return container.Image
-		}
-	}
-	return ""
+	return gatewaypod.ContainerSpec(template.Spec).Image
 }
 
 // OtherImages returns the [Aspect] with the images of the other containers of a template, such as its sidecars. The

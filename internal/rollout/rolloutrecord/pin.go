@@ -7,12 +7,12 @@ import (
 	"reflect"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/internal/service/fieldclass"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // copiedFields are the fields of the spec that the pod or the gateway's container has under the same name.
@@ -119,11 +119,8 @@ func copiedFieldsOf(r Revision) map[string]any {
 	if err != nil {
 		return nil
 	}
-	parts := []any{&template.ObjectMeta, &template.Spec}
-	isGateway := func(container corev1.Container) bool { return container.Name == datapower.ContainerName }
-	if at := slices.IndexFunc(template.Spec.Containers, isGateway); at >= 0 {
-		parts = append(parts, &template.Spec.Containers[at])
-	}
+	gateway := gatewaypod.ContainerSpec(template.Spec)
+	parts := []any{&template.ObjectMeta, &template.Spec, &gateway}
 	values := map[string]any{}
 	for _, part := range parts {
 		fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(part) // The template came from JSON.

@@ -17,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/datapower-operator/datapower-operator/internal/util/denial"
 )
 
 // ErrRefused means that the namespace does not admit the pods of a template.
@@ -49,8 +51,9 @@ func Check(ctx context.Context, live client.Reader, writer client.Writer, set *a
 
 // isInconclusive reports whether an error is about the dry run itself, and so says nothing about the pod.
 func isInconclusive(err error) bool {
-	return strings.Contains(err.Error(), `cannot create resource "pods"`) ||
-		strings.Contains(err.Error(), "does not support dry run")
+	denied, _ := denial.Find(err.Error())
+	mayNotCreate := denied.Verb == "create" && denied.Resource == "pods"
+	return mayNotCreate || strings.Contains(err.Error(), "does not support dry run")
 }
 
 // Objection returns why the namespace forbids one more pod of a StatefulSet, or "" if a dry run shows no reason.

@@ -100,23 +100,17 @@ func IsAdopted(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
 }
 
 // RunsGateway reports whether a pod has the container that both operators use for the gateway.
-func RunsGateway(pod corev1.PodSpec) bool { return GatewayOf(pod).Name != "" }
+func RunsGateway(pod corev1.PodSpec) bool { return gatewaypod.ContainerSpec(pod).Name != "" }
 
 // GatewayOf returns the gateway's container. It is empty for a pod without one.
-func GatewayOf(pod corev1.PodSpec) corev1.Container {
-	isGateway := func(c corev1.Container) bool { return c.Name == datapower.ContainerName }
-	if at := slices.IndexFunc(pod.Containers, isGateway); at >= 0 {
-		return pod.Containers[at]
-	}
-	return corev1.Container{}
-}
+func GatewayOf(pod corev1.PodSpec) corev1.Container { return gatewaypod.ContainerSpec(pod) }
 
 // ImageOf returns the image that the other operator has asked for. A policy may have rewritten that of the pod.
 func (g Gateways) ImageOf(pod *corev1.Pod) string {
 	if g.Set != nil && gatewaypod.Revision(pod) == g.Set.Status.UpdateRevision {
-		return GatewayOf(g.Set.Spec.Template.Spec).Image
+		return gatewaypod.ContainerSpec(g.Set.Spec.Template.Spec).Image
 	}
-	return cmp.Or(pod.Annotations[ImageAnnotation], GatewayOf(pod.Spec).Image)
+	return cmp.Or(pod.Annotations[ImageAnnotation], gatewaypod.ContainerSpec(pod.Spec).Image)
 }
 
 // Exist reports whether anything was found.

@@ -94,6 +94,16 @@ func Lost(pod *corev1.Pod) bool {
 // Revision returns the name of the revision that a pod was created from.
 func Revision(pod *corev1.Pod) string { return pod.Labels[appsv1.ControllerRevisionHashLabelKey] }
 
+// ContainerSpec returns the gateway's container. It is empty for a pod without one.
+func ContainerSpec(pod corev1.PodSpec) corev1.Container {
+	isGateway := func(container corev1.Container) bool { return container.Name == datapower.ContainerName }
+	at := slices.IndexFunc(pod.Containers, isGateway)
+	if at < 0 {
+		return corev1.Container{}
+	}
+	return pod.Containers[at]
+}
+
 // Container returns the status of the gateway's container. It is empty before the node reports one.
 func Container(pod *corev1.Pod) corev1.ContainerStatus {
 	at := slices.IndexFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == datapower.ContainerName })

@@ -14,7 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 )
 
 // preStop is the time from the deletion of a pod until its gateway gets SIGTERM.
@@ -26,29 +26,24 @@ type preStop struct {
 
 // Containers returns as much of a pod's containers as a cache must keep for this package.
 func Containers(pod *corev1.Pod) []corev1.Container {
-	for _, container := range pod.Spec.Containers {
-		if pod.DeletionTimestamp != nil && container.Name == datapower.ContainerName {
-			return []corev1.Container{{Name: container.Name, Lifecycle: container.Lifecycle}}
-		}
+	gateway := gatewaypod.ContainerSpec(pod.Spec)
+	if pod.DeletionTimestamp == nil || gateway.Name == "" {
+		return nil
 	}
-	return nil
+	return []corev1.Container{{Name: gateway.Name, Lifecycle: gateway.Lifecycle}}
 }
 
 func preStopWait(pod *corev1.Pod) preStop {
-	for _, container := range pod.Spec.Containers {
-		hook := ptr.Deref(container.Lifecycle, corev1.Lifecycle{}).PreStop
-		if container.Name != datapower.ContainerName || hook == nil {
-			continue
-		}
-		if seconds, sleeps := sleepOf(hook); sleeps {
-			return preStop{time.Duration(min(seconds, gracePeriod(pod).Seconds()) * float64(time.Second)), true}
-		}
+	lifecycle := ptr.Deref(gatewaypod.ContainerSpec(pod.Spec).Lifecycle, corev1.Lifecycle{})
+	seconds, sleeps := sleepOf(ptr.Deref(lifecycle.PreStop, corev1.LifecycleHandler{}))
+	if !sleeps {
+		return preStop{duration: gracePeriod(pod)}
 	}
-	return preStop{duration: gracePeriod(pod)}
+	return preStop{time.Duration(min(seconds, gracePeriod(pod).Seconds()) * float64(time.Second)), true}
 }
 
 // sleepOf returns the seconds of a hook that does nothing but sleep.
-func sleepOf(hook *corev1.LifecycleHandler) (seconds float64, sleeps bool) {
+func sleepOf(hook corev1.LifecycleHandler) (seconds float64, sleeps bool) {
 	if hook.Sleep != nil {
 		return float64(hook.Sleep.Seconds), true
 	}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/project/manifest"
+	"github.com/datapower-operator/datapower-operator/internal/util/denial"
 )
 
 // useServerSide has --force-conflicts, because rollout undo becomes the manager of the fields that it restores.
@@ -87,9 +88,6 @@ func withoutQuotes(message string) string {
 // only where the message has it in quotes.
 const minSecretLength = 4
 
-// denial matches the message of Kubernetes' authorizer, which never sees the content of an object.
-var denial = regexp.MustCompile(`^\S+ ("\S+" )?is forbidden: User ".*" cannot \w+ resource .*`)
-
 // publicParts returns the parts of a message that a reader knows. A gap in such a part would show the hidden value:
 // the name "shop-(hidden)" of the Secret shop-admin gives the password admin away.
 func publicParts(file *unstructured.Unstructured, message string) []string {
@@ -98,7 +96,11 @@ func publicParts(file *unstructured.Unstructured, message string) []string {
 	for key := range data {
 		parts = append(parts, "["+key+"]")
 	}
-	return append(parts, denial.FindAllString(message, 1)...)
+	denied, isDenied := denial.Find(message)
+	if isDenied && strings.HasPrefix(message, denied.Text) { // A later denial may be a value that a policy quotes.
+		parts = append(parts, denied.Text)
+	}
+	return parts
 }
 
 // without hides values in a message, because a policy or a validation rule can quote any field.
