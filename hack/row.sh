@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs the row of test-rows.txt that the variable NAME names. make row calls this script.
+# Runs each command of the row of test-rows.txt that the variable NAME names, also after a failure. make row calls this
+# script.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 wanted=${NAME:-}
@@ -10,11 +11,25 @@ flags=${MAKEFLAGS:-}
 export MAKEFLAGS=${flags/ NAME=$wanted/}
 
 listed=$(hack/test-rows.sh)
-arguments=$(awk -v wanted="$wanted" '$1 == wanted { $1 = ""; print }' <<<"$listed")
-if [ -z "$arguments" ]; then
+commands=()
+while read -r name arguments; do
+  if [ "$name" = "$wanted" ]; then commands+=("$arguments"); fi
+done <<<"$listed"
+if [ ${#commands[@]} = 0 ]; then
   echo "NAME is '$wanted'. Set it to one of these rows, which test/README.md describes:" >&2
-  cut -d' ' -f1 <<<"$listed" | paste -s -d' ' - | fold -s -w 100 >&2
+  cut -d' ' -f1 <<<"$listed" | uniq | paste -s -d' ' - >&2
   exit 2
 fi
-# shellcheck disable=SC2086 # the arguments are words
-exec make $arguments
+
+table=() status=0
+for arguments in "${commands[@]}"; do
+  printf '\n==== make %s\n' "$arguments"
+  begin=$SECONDS result=passed
+  # shellcheck disable=SC2086 # the arguments are words
+  make $arguments || result=FAILED
+  [ $result = passed ] || status=1
+  table+=("$(printf '%-6s %5d s  make %s' $result $((SECONDS - begin)) "$arguments")")
+done
+echo
+printf '%s\n' "${table[@]}"
+exit $status

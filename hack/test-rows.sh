@@ -1,22 +1,29 @@
 #!/usr/bin/env bash
-# test-rows.sh [PLACE...]: prints the name and the arguments of make for each row of test-rows.txt, or for the rows of
-# some places.
+# test-rows.sh [OCCASION...]: prints the row's name and the arguments of make for each line of test-rows.txt, or for the
+# lines of some occasions. The lines of the occasion long are left out, unless LONG is 1 or an argument names it.
 set -euo pipefail
-known='ci release weekly local'
-wanted=${*:-$known}
+ordinary='ci release publish weekly local'
+known="$ordinary long"
+wanted=${*:-$ordinary}
 
-need_place() {
+case ${LONG:-} in
+  '') ;;
+  1) wanted+=' long' ;;
+  *) echo "LONG is '$LONG'. Set it to 1, or leave it out." >&2 && exit 2 ;;
+esac
+
+need_occasion() {
   [[ " $known " != *" $1 "* ]] || return 0
-  echo "hack/test-rows.txt defines no place '$1'. Use one of these places: $known." >&2
+  echo "hack/test-rows.txt defines no occasion '$1'. Use one of these occasions: $known." >&2
   exit 2
 }
 
-for place in $wanted; do need_place "$place"; done
-grep -vE '^[[:space:]]*(#|$)' "$(dirname "$0")/test-rows.txt" | while read -r place name arguments; do
-  need_place "$place"
+for occasion in $wanted; do need_occasion "$occasion"; done
+grep -vE '^[[:space:]]*(#|$)' "$(dirname "$0")/test-rows.txt" | while read -r occasion name arguments; do
+  need_occasion "$occasion"
   if [ -z "$arguments" ]; then
-    echo "The line '$place $name' of hack/test-rows.txt needs a place, a name and the arguments of make." >&2
+    echo "The line '$occasion $name' of hack/test-rows.txt needs an occasion, a name and the arguments of make." >&2
     exit 2
   fi
-  if [[ " $wanted " == *" $place "* ]]; then echo "$name $arguments"; fi
+  if [[ " $wanted " == *" $occasion "* ]]; then echo "$name $arguments"; fi
 done

@@ -20,10 +20,10 @@ jobs:
           tag=v$(project_version)
           [[ $GITHUB_REF_NAME =~ ^"$tag"(-[0-9A-Za-z.-]+)?$ ]] ||
             fail "The tag $GITHUB_REF_NAME does not match VERSION in the Makefile. Push $tag, or a tag such as $tag-rc.1."
-  # A release does not wait for the other weekly rows, because some of them draw random cases.
+  # The CI gate, the rows of make test-release, and the installation from the files of make release.
   rows:
     uses: ./.github/workflows/rows.yaml
-    with: {places: ci release}
+    with: {occasions: ci release publish}
   vulncheck:
     uses: ./.github/workflows/vulncheck.yaml
   release:

@@ -12,7 +12,7 @@ concurrency:
 jobs:
   gate:
     uses: ./.github/workflows/rows.yaml
-    with: {places: ci}
+    with: {occasions: ci}
 
   dockerfiles:
     name: make docker-build bundle-build, DOCKER_BUILDKIT=${{ matrix.buildkit }}

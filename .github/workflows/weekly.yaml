@@ -1,4 +1,4 @@
-# The rows of make test-all and the search for known vulnerabilities, each week.
+# The rows of make test-all LONG=1, and the search for known vulnerabilities, each week.
 name: Weekly
 on:
   schedule:
@@ -9,7 +9,7 @@ permissions:
 jobs:
   rows:
     uses: ./.github/workflows/rows.yaml
-    with: {places: ci release weekly}
+    with: {occasions: ci release publish weekly, long: true}
 
   vulncheck:
     uses: ./.github/workflows/vulncheck.yaml
@@ -24,5 +24,5 @@ jobs:
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: ./.github/actions/setup
       - shell: bash
-        run: hack/test-rows.sh local | cut -d' ' -f1 | xargs -I {} make row NAME={}
+        run: hack/test-rows.sh local | cut -d' ' -f2- | xargs -L 1 make
       - run: make e2e KUBERNETES=source

@@ -10,10 +10,9 @@ e2e-programs: $(BIN)/cluster image-olm ## Download and compile the programs of m
 e2e: $(BIN)/gotestsum $(BIN)/image $(BIN)/helm $(BIN)/cluster $(BIN)/kubectl-datapower ## Install by manifests, Helm and OLM in real pods: on the real node, in kind, or with CLUSTER=existing. E2E_ONLY=ci|manifests|olm|sdk|extra-containers|traefik|migrate|soak|conformance|release
 	hack/e2e.sh $(CLUSTER)
 
-# The upgrade begins with a release without revisions. Only that upgrade has hand-written peerings and the known faults.
 .PHONY: e2e-full
-e2e-full: ## make e2e with all conformance steps, the previous version's faults, and requests through Traefik
-	E2E_FULL=1 E2E_UPGRADE_FROM=$(or $(E2E_UPGRADE_FROM),0.0.2) $(MAKE) e2e
+e2e-full: ## make e2e with all conformance steps, sequences of events, and requests through Traefik
+	E2E_FULL=1 $(MAKE) e2e
 
 .PHONY: image-gateway
 image-gateway: $(BIN)/image ## Build the simulator's image, named as the images of all channels or GATEWAY_IMAGE=name:tag

@@ -20,7 +20,7 @@ progress_for = $(if $(filter -v,$(1)),,$(CURDIR)/hack/with-progress.sh Testing)
 go_list = $(patsubst $(shell $(GO) list -m)/%,./%,$(shell $(GO) list -find $(1)))
 HAS_TESTS = '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}'
 
-# $(call expanded,PATTERNS,TAGS) lists the packages of a row that have tests and that the variable PACKAGES names.
+# $(call expanded,PATTERNS,TAGS) lists the packages of the patterns that have tests and that the variable PACKAGES names.
 # An empty list is an error, and so is a folder in PACKAGES that does not exist.
 expanded = $(or $(filter $(call go_list,-tags=$(TEST_TAGS) $(PACKAGES)),$(call go_list,-e -tags=$(2) -f $(HAS_TESTS) $(1))), \
 	$(error $(strip make $@ $(SLOW_ONLY:%=SLOW_ONLY=%)) has no test in $(PACKAGES). $(PACKAGES_ADVICE)))
@@ -32,9 +32,12 @@ expanded_if_narrowed = $(if $(filter ./...,$(PACKAGES)),$(1),$(call expanded,$(1
 # $(call folders_of,FILES) lists the packages of the files.
 folders_of = $(sort $(dir $(addprefix ./,$(1))))
 
-# $(call one_of,VARIABLE,VALUES) is the value of the variable, or all values if the variable is empty.
-one_of = $(if $(filter-out $(2),$($(1))),$(error $(1) is '$($(1))'. Set it to one of $(2), or leave it out), \
-	$(or $($(1)),$(2)))
+# $(call selected,VARIABLE,VALUES) lists the values that the variable names, or all values if the variable is empty.
+selected = $(if $(filter-out $(2),$(call items_of,$(1))), \
+	$(error $(1) is '$($(1))'. Set it to one of $(2), or to several with commas, or leave it out), \
+	$(or $(call items_of,$(1)),$(2)))
+items_of = $(subst $(COMMA), ,$($(1)))
+COMMA := ,
 
 $(BIN)/killgroup: $(wildcard hack/internal/killgroup/*.go test/cluster/process/*.go)
 	@hack/quietly.sh "Building killgroup" env $(BUILD) -v -o $@ ./hack/internal/killgroup

@@ -1,7 +1,7 @@
 ##@ Tests
 
-# Each row of hack/test-rows.txt runs all tests of a list of packages. test/README.md says which path is in which row,
-# and gotestsum.mk has the call that the rows share.
+# The rows of hack/test-rows.txt call these targets. A target runs all tests of a list of packages. test/README.md says
+# which path is in which row, and gotestsum.mk has the call that the targets share.
 
 PRODUCT_FOLDERS = api cmd helm-operator internal sidecar webhooks
 UNIT_PACKAGES   = $(PRODUCT_FOLDERS:%=./%/...) ./test/chart ./test/exposedapichart ./test/gitops ./test/guides \
@@ -10,49 +10,51 @@ UNIT_PACKAGES   = $(PRODUCT_FOLDERS:%=./%/...) ./test/chart ./test/exposedapicha
 # The slow row ci runs these packages whole, including their unit tests.
 CI_PACKAGES = $(patsubst %/,%,$(call folders_of,$(shell find $(PRODUCT_FOLDERS) test -name '*_ci_test.go')))
 
-# SLOW_ONLY selects one of these rows. The longest packages come first, so that no package runs alone at the end.
-SLOW_ROWS = ci guides edge-cases operators fault-samples sentinel prometheus clusters harness
-SLOW_ci   = $(addprefix ./test/integration/,rollout faults monitor product takeover exposedapi histories ...) \
+# SLOW_ONLY selects some of these parts. The longest packages come first, so that no package runs alone at the end.
+SLOW_PARTS = ci guides edge-cases operators fault-samples histories sentinel prometheus clusters harness
+SLOW_ci   = $(addprefix ./test/integration/,rollout monitor product takeover releases ...) \
 	$(CI_PACKAGES)
 SLOW_guides        = ./test/weekly/guides/... ./cmd/kubectl-datapower/internal/weekly/guides
-SLOW_edge-cases    = ./test/weekly/edge-cases/...
+SLOW_edge-cases    = $(addprefix ./test/weekly/edge-cases/,rollout ...)
 SLOW_operators     = ./test/weekly/operators/...
 SLOW_fault-samples = ./test/weekly/fault-samples/...
+SLOW_histories     = ./test/weekly/histories
 SLOW_sentinel      = ./sidecar/monitor ./test/gateway/peering
 SLOW_prometheus    = ./test/weekly/prometheus/...
 SLOW_clusters      = ./test/weekly/clusters/...
 SLOW_harness       = ./hack/... ./test/cluster/... ./test/e2e/gateways ./test/lib/env ./test/gateway/...
 
-# The row sentinel has a build tag of its own, because the row harness also runs the package test/gateway/peering.
+# The part sentinel has a build tag of its own, because the part harness also runs the package test/gateway/peering.
 # The same tag adds the backend with real Redis to the simulator.
 ALL_SLOW_TAGS = slow,sentinel
 
-# These packages have leases, certificates or elections of seconds, so they run after the other packages of their row.
+# These packages have leases, certificates or elections of seconds, so they run after the other packages.
 TIMED_PACKAGES = $(SLOW_sentinel) ./test/weekly/prometheus/live ./test/weekly/clusters/webhooks
 # A selection with -run needs a single call, because a call without a matching test fails.
 TIMED = $(if $(filter -run -run=%,$(TEST_FLAGS)),,$(TIMED_PACKAGES))
 
-# EXTENDED_ONLY selects one of these rows. Their tests are too long for test-slow, or need a further program.
-EXTENDED_ROWS         = takeover plan volumes uploads kubescore cluster-tool
+# EXTENDED_ONLY selects some of these parts. Their tests are too long for test-slow, or need a further program.
+EXTENDED_PARTS        = takeover plan model volumes uploads kubescore cluster-tool
 EXTENDED_takeover     = ./test/weekly/extended/takeover
 EXTENDED_plan         = ./test/weekly/extended/plan
+EXTENDED_model        = ./test/lib/histories/model
 EXTENDED_volumes      = ./helm-operator/datapowerservice
 EXTENDED_uploads      = ./sidecar/mustgather
 EXTENDED_kubescore    = ./test/weekly/extended/kubescore
 EXTENDED_cluster-tool = ./test/weekly/extended/cluster-tool ./test/cluster/binaries ./test/cluster/cmd/cluster
 
-# Only these rows need a further program, and each program takes minutes to compile.
+# Only these parts need a further program, and each program takes minutes to compile.
 PROGRAM_uploads   = $(BIN)/versitygw
 PROGRAM_kubescore = $(BIN)/kube-score
-EXTENDED_PROGRAMS = $(foreach row,$(or $(EXTENDED_ONLY),$(EXTENDED_ROWS)),$(PROGRAM_$(row)))
+EXTENDED_PROGRAMS = $(foreach part,$(call selected,EXTENDED_ONLY,$(EXTENDED_PARTS)),$(PROGRAM_$(part)))
 
 # The race detector tests each package that starts goroutines or synchronises with them.
 CONCURRENT_PACKAGES = $(call folders_of,$(shell grep -rlE --include='*.go' --exclude='*_test.go' \
 	'^[[:space:]]+go [a-z]|"(golang.org/x/)?sync(/[a-z]+)?"$$' $(PRODUCT_FOLDERS) hack test))
 
 # Each package runs one cluster at a time, and two cores carry two clusters.
-SLOW = -tags=slow -p=2
-LONG = $(SLOW) -v -timeout=120m
+SLOW     = -tags=slow -p=2
+LONG_RUN = $(SLOW) -v -timeout=120m
 
 .PHONY: core-programs
 core-programs: build cluster-build _test-runner
@@ -82,17 +84,21 @@ test: core-programs ## Run the unit tests and the journeys; PACKAGES=./api/... T
 test-unit: _test-runner ## Run the part of make test that needs no cluster
 	$(call run_tests,,$(call expanded_if_narrowed,$(UNIT_PACKAGES)))
 
+# The CI gate plays two of the eight histories of a team. These two differ in each option of a team's project.
+CI_HISTORIES = HISTORIES_SEED=$(or $(HISTORIES_SEED),3) HISTORIES_COUNT=$(or $(HISTORIES_COUNT),2)
+
 .PHONY: test-slow
-test-slow: TAGS = $(if $(filter sentinel,$(or $(SLOW_ONLY),sentinel)),$(ALL_SLOW_TAGS),slow)
-test-slow: ROW = $(call expanded,$(foreach row,$(call one_of,SLOW_ONLY,$(SLOW_ROWS)),$(SLOW_$(row))),$(TAGS))
+test-slow: TEST_ENV += $(if $(filter ci,$(SLOW_ONLY)),$(CI_HISTORIES))
+test-slow: TAGS = $(if $(filter sentinel,$(call selected,SLOW_ONLY,$(SLOW_PARTS))),$(ALL_SLOW_TAGS),slow)
+test-slow: TESTED = $(call expanded,$(foreach part,$(call selected,SLOW_ONLY,$(SLOW_PARTS)),$(SLOW_$(part))),$(TAGS))
 test-slow: slow-programs ## Run the slow tests; installs Debian packages as root; SLOW_ONLY=ci selects those of CI
-	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))
-	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(TESTED)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(TESTED)))
 
 .PHONY: test-extended
-test-extended: ROW = $(foreach row,$(call one_of,EXTENDED_ONLY,$(EXTENDED_ROWS)),$(EXTENDED_$(row)))
-test-extended: slow-programs $(EXTENDED_PROGRAMS) ## The longest tests; EXTENDED_ONLY=takeover|plan|volumes|uploads|kubescore|cluster-tool
-	$(call run_tests,-tags=extended -p=2 -timeout=120m,$(call expanded_if_narrowed,$(ROW),extended))
+test-extended: TESTED = $(foreach part,$(call selected,EXTENDED_ONLY,$(EXTENDED_PARTS)),$(EXTENDED_$(part)))
+test-extended: slow-programs $(EXTENDED_PROGRAMS) ## The longest tests; EXTENDED_ONLY=takeover|plan|model|volumes|uploads|kubescore|cluster-tool
+	$(call run_tests,-tags=extended -p=2 -timeout=120m,$(call expanded_if_narrowed,$(TESTED),extended))
 
 .PHONY: test-tools
 test-tools: override TEST_FLAGS =
@@ -102,10 +108,10 @@ test-tools: _test-runner ## Tests of the modules in tools/
 
 .PHONY: test-go
 test-go: TAGS = integration,$(ALL_SLOW_TAGS)
-test-go: ROW = $(call expanded,$(foreach row,$(SLOW_ROWS),$(SLOW_$(row))) ./test/journeys $(UNIT_PACKAGES),$(TAGS))
+test-go: TESTED = $(call expanded,$(foreach part,$(SLOW_PARTS),$(SLOW_$(part))) ./test/journeys $(UNIT_PACKAGES),$(TAGS))
 test-go: slow-programs $(if $(filter ./...,$(PACKAGES)),test-tools) ## make test, test-slow and test-tools in one run
-	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(ROW)))
-	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(ROW)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter-out $(TIMED),$(TESTED)))
+	$(call run_tests,-tags=$(TAGS) -p=2,$(filter $(TIMED),$(TESTED)))
 
 # The detector recompiles every package. Kubernetes' libraries compile faster without inlining.
 RACE = -race -gcflags='k8s.io/...=-dwarf=false -l'
@@ -142,7 +148,7 @@ test-versions: test-programs $(BIN)/helm4/helm ## The demo on Kubernetes 1.30, 1
 		for version in source 1.30 1.34; do $(MAKE) demo cluster-down CLUSTER=local KUBERNETES=$$version; done
 	$(BIN)/helm4/helm lint --strict $(CHARTS)
 	DATAPOWER_HELM=$(BIN)/helm4/helm $(call run_tests,$(SLOW) -run='^(TestTheChartOnARealAPIServer|TestHelm)',$(HELM_PACKAGES))
-HELM_PACKAGES = ./test/integration/product ./test/integration/exposedapi ./test/weekly/clusters/delivery
+HELM_PACKAGES = ./test/integration/product ./test/weekly/clusters/exposedapi ./test/weekly/clusters/delivery
 
 .PHONY: test-istio
 test-istio: test-programs $(BIN)/istio/follow ## Compare Routed of ExposedAPIs with a real istiod; TEST_FLAGS='-cases=50 -seed=7'
@@ -165,8 +171,12 @@ test-node: need-node cluster-build-node _test-runner ## The real node of the clu
 
 # With the plus sign, make --dry-run prints the commands of the row.
 .PHONY: row
-row: ## Run one row of hack/test-rows.txt: NAME=peering; without NAME, list the names
+row: ## Run one row of hack/test-rows.txt: NAME=manual; LONG=1 adds its longer runs; without NAME, list the names
 	+@hack/row.sh
+
+.PHONY: test-release
+test-release: ## The five rows that each release needs, in about 140 minutes; root on Debian. RESUME=1 skips what has passed
+	@hack/test-all.sh release
 
 .PHONY: test-all
 test-all: ## Every row of hack/test-rows.txt, also after a failure, and a table of the results; root on Debian. RESUME=1 skips what has passed
@@ -179,17 +189,17 @@ update-golden: ## Rewrite the golden files; read the diff before committing it
 
 ##@ Long runs
 
-# FAULTS_ONLY selects one of these rows. Each row repeats tests of test-slow with all their cases.
+# FAULTS_ONLY selects some of these parts. Each part repeats tests of test-slow with all their cases.
 FAULT_PARTS          = crashes kills writes sidecar-kills
-FAULTS_crashes       = ./test/integration/faults -skip=TestAProgramThatEnds
-FAULTS_kills         = ./test/integration/faults -run=TestAProgramThatEnds
+FAULTS_crashes       = ./test/weekly/fault-samples/reconciler -skip=TestAProgramThatEnds
+FAULTS_kills         = ./test/weekly/fault-samples/reconciler -run=TestAProgramThatEnds
 FAULTS_writes        = ./test/weekly/fault-samples/writes
 FAULTS_sidecar-kills = ./test/weekly/fault-samples/sidecar
 
 .PHONY: test-faults
 test-faults: override TEST_FLAGS =
 test-faults: test-programs ## Every crash point, every failed write and 20 rounds of kill -9; FAULTS_ONLY=crashes|kills|writes|sidecar-kills, FAULTS_SEED=n
-	$(foreach part,$(call one_of,FAULTS_ONLY,$(FAULT_PARTS)),FAULTS=full $(call run_tests,$(LONG),$(FAULTS_$(part))) &&) true
+	$(foreach part,$(call selected,FAULTS_ONLY,$(FAULT_PARTS)),FAULTS=full $(call run_tests,$(LONG_RUN),$(FAULTS_$(part))) &&) true
 
 .PHONY: test-fuzz
 test-fuzz: ## Fuzz each fuzz function of PACKAGES; FUZZ_TIME=20s
@@ -199,12 +209,12 @@ test-fuzz: ## Fuzz each fuzz function of PACKAGES; FUZZ_TIME=20s
 test-histories: export HISTORIES_COUNT ?= 1000000
 test-histories: export HISTORIES_SHRINK ?= $(if $(HISTORY),0,12)
 test-histories: test-programs ## An hour of random histories of rollouts (make test-slow runs a sample); see CONTRIBUTING.md
-	$(call run_tests,$(SLOW) -v -timeout=0,./test/integration/histories)
+	$(call run_tests,$(SLOW) -v -timeout=0,./test/weekly/histories)
 
 .PHONY: test-idle
 test-idle: test-programs ## Check in the API server's audit log that the idle operator sends no request for ten minutes
-	IDLE=10m $(call run_tests,$(LONG),./test/weekly/clusters/idle)
+	IDLE=10m $(call run_tests,$(LONG_RUN),./test/weekly/clusters/idle)
 
 .PHONY: test-alerts
 test-alerts: test-programs need-slow ## The alerts in a real Prometheus, with those that take minutes to fire
-	OBSERVABILITY_LONG=1 $(call run_tests,$(LONG),./test/weekly/prometheus/live)
+	OBSERVABILITY_LONG=1 $(call run_tests,$(LONG_RUN),./test/weekly/prometheus/live)

@@ -1,4 +1,4 @@
-# All that the helm-operator may do, and has to, where it works on APIs only. The tests in test/integration/exposedapi run it
+# All that the helm-operator may do, and has to, where it works on APIs only. The tests in test/weekly/clusters/exposedapi run it
 # with nothing else.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

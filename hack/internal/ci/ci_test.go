@@ -51,7 +51,7 @@ func callsIn(output []byte) []string {
 
 // A pull request takes its commands from the list of rows, so that list and .ci/run must agree.
 func TestTheRowsOfCIRunInOrderAndEndAtAFailure(t *testing.T) {
-	want := append([]string{"need-slow"}, rows(t, "ci")...)
+	want := append([]string{"need-slow"}, commands(t, "ci")...)
 	assert.Equal(t, "check", want[1], "a lint error must fail the run early")
 	output, err := stubbedMake(t, ".ci/run", "none").Output()
 	require.NoError(t, err)
@@ -100,11 +100,27 @@ func TestMakeRowRunsTheNamedRowWithAllVariablesButTheName(t *testing.T) {
 	assert.Error(t, err, "a failing row must fail make row")
 }
 
+func TestMakeRowAddsTheLongerRunsOnRequestAndGoesOnAfterAFailure(t *testing.T) {
+	const failsFirst = `echo "called: $*"; [ "$*" != test-race ]`
+	output, err := makeRow(t, failsFirst, "NAME=race")
+	require.Error(t, err)
+	assert.NotContains(t, output, "test-race-rollouts")
+
+	output, err = makeRow(t, failsFirst, "NAME=race", "LONG=1")
+	require.Error(t, err)
+	assert.Regexp(t, `(?m)^FAILED +\d+ s  make test-race\npassed +\d+ s  make test-race-rollouts$`, output)
+
+	output, err = makeRow(t, failsFirst, "NAME=race", "LONG=0")
+	require.Error(t, err)
+	assert.Contains(t, output, "LONG is '0'. Set it to 1")
+	assert.NotContains(t, output, "called")
+}
+
 func TestMakeRowListsTheNamesUnlessItKnowsTheName(t *testing.T) {
 	for _, args := range [][]string{nil, {"NAME=peer"}, {"NAME=weekly"}, {"NAME=race fuzz"}} {
 		output, err := makeRow(t, "echo called", args...)
 		require.Error(t, err, args)
-		assert.Subset(t, strings.Fields(output), rowNames(t), args)
+		assert.Subset(t, strings.Fields(output), rowNames(t, everyOccasion), args)
 		assert.NotContains(t, output, "called", args)
 	}
 }
@@ -123,7 +139,7 @@ func TestTestAllGoesOnAfterAFailureAndEndsWithATable(t *testing.T) {
 	output, err := stubbedMake(t, "hack/test-all.sh", "none").Output()
 	require.NoError(t, err)
 	rows := callsIn(output)
-	require.Len(t, rows, len(rowNames(t)))
+	require.Len(t, rows, len(rowNames(t, everyOccasion)))
 
 	output, err = stubbedMake(t, "hack/test-all.sh", rows[0]).Output()
 	require.Error(t, err)
@@ -134,9 +150,20 @@ func TestTestAllGoesOnAfterAFailureAndEndsWithATable(t *testing.T) {
 	}
 }
 
+func TestTestReleaseRunsTheFiveRowsOfARelease(t *testing.T) {
+	call := strings.Fields(printed(t, "make", "--dry-run", "test-release"))
+	cmd := stubbedMake(t, call[0], "none")
+	cmd.Args = append(cmd.Args, call[1:]...)
+	cmd.Env = append(cmd.Env, "LONG=1") // The switch adds commands, but no row.
+	output, err := cmd.Output()
+	require.NoError(t, err)
+	want := []string{"row NAME=cluster", "row NAME=manual", "row NAME=pods", "row NAME=neighbours", "row NAME=random"}
+	assert.Equal(t, want, callsIn(output))
+}
+
 func TestTestAllResumesOnlyForTheSameCode(t *testing.T) {
 	for setting, resumes := range map[string]bool{
-		"COMMIT=first": true, "COMMIT=second": false, "CHANGES=main.go": false, "RESUME=": false,
+		"COMMIT=first": true, "COMMIT=second": false, "CHANGES=main.go": false, "RESUME=": false, "LONG=1": false,
 	} {
 		first := stubbedMake(t, "hack/test-all.sh", "row NAME=check")
 		output, err := first.Output()

@@ -65,7 +65,7 @@ func TestTheGateStopsAtOnceWithoutRealPodsAndNamesTheOtherRows(t *testing.T) {
 	output, err := cmd.CombinedOutput()
 	require.Error(t, err)
 	assert.Empty(t, callsIn(output))
-	gate := rows(t, "ci")
+	gate := commands(t, "ci")
 	assert.Contains(t, string(output), "make "+strings.Join(gate[:len(gate)-1], " ")+"\n")
 }
 

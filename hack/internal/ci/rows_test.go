@@ -29,6 +29,7 @@ var paths = []struct{ pattern, command string }{
 	{`(?:^|/)weekly/([^/]+)/`, "test-slow SLOW_ONLY=$1"},
 	{`^helm-operator/.*_extended_test.go$`, "test-extended EXTENDED_ONLY=volumes"},
 	{`^sidecar/.*_extended_test.go$`, "test-extended EXTENDED_ONLY=uploads"},
+	{`^test/lib/.*_extended_test.go$`, "test-extended EXTENDED_ONLY=model"},
 	{`_extended_test.go$`, "test-extended EXTENDED_ONLY=cluster-tool"},
 	{`_sentinel_test.go$`, "test-slow SLOW_ONLY=sentinel"},
 	{`^test/e2e/gateways/conformance_test.go$`, "e2e E2E_ONLY=conformance"},
@@ -51,6 +52,7 @@ const notRun = "By its path, %s belongs to make %s, which does not run the file.
 	"Correct the file's path or build tag, or add its package to hack/make/tests.mk."
 
 func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
+	t.Parallel()
 	files := map[string][]string{}
 	listed := printed(t, "git", "ls-files", "--cached", "--others", "--exclude-standard", "*_test.go")
 	for file := range strings.FieldsSeq(listed) {
@@ -59,19 +61,19 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 		}
 	}
 	require.NotEmpty(t, files["test"])
-	known := rows(t)
+	known := singleParts(commands(t, everyOccasion))
 	for command, promised := range files {
-		isCommand := func(row string) bool { return strings.HasPrefix(row+" ", command+" ") }
+		isCommand := func(listed string) bool { return strings.HasPrefix(listed+" ", command+" ") }
 		needsRow := command != "test" && !strings.HasPrefix(command, "bench-") // The next test covers make test.
 		if needsRow && !slices.ContainsFunc(known, isCommand) {
-			t.Errorf("%s needs the row %q in hack/test-rows.txt.", promised[0], command)
+			t.Errorf("%s needs the command %q in hack/test-rows.txt.", promised[0], command)
 			continue
 		}
 		compiled := filesOf(t, command)
 		for _, file := range promised {
 			assert.True(t, slices.Contains(compiled, file), notRun, file, command)
 		}
-		// A row may repeat the untagged tests of its packages, but not the slow tests of another row.
+		// A command may repeat the untagged tests of its packages, but not the slow tests of another command.
 		for _, file := range compiled {
 			isPromisedOrUntagged := slices.Contains(promised, file) || !hasBuildTag(t, file)
 			assert.True(t, isPromisedOrUntagged, "make %s runs %s, whose path says otherwise.", command, file)
@@ -80,9 +82,10 @@ func TestTheRowsRunEachTestFileWhenItsPathSays(t *testing.T) {
 }
 
 func TestTheRowsOfCIRunEachFileOfMakeTestOnce(t *testing.T) {
+	t.Parallel()
 	runs := map[string]int{}
 	for _, command := range []string{"test SLOW_FOLLOWS=1", "test-slow SLOW_ONLY=ci"} {
-		require.Contains(t, rows(t, "ci"), command)
+		require.Contains(t, commands(t, "ci"), command)
 		for _, file := range filesOf(t, command) {
 			runs[file]++
 		}
@@ -164,6 +167,7 @@ func parseCall(words []string) call {
 }
 
 func TestTheRowsRunAtMostTwoClustersAndTimedPackagesLast(t *testing.T) {
+	t.Parallel()
 	timed := []string{"./sidecar/monitor", "./test/weekly/clusters/webhooks", "./test/weekly/prometheus/live"}
 	for _, command := range []string{"test-slow", "test-go"} {
 		calls := callsOf(t, command)
@@ -179,14 +183,16 @@ func TestTheRowsRunAtMostTwoClustersAndTimedPackagesLast(t *testing.T) {
 // Some targets and parts only run more cases of the test functions that other rows run too.
 func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 	var needed []string
-	coveredByOtherRows := []string{"test", "test-all", "test-go", "test-programs", "test-unit"}
+	coveredByOtherRows := []string{"test", "test-all", "test-go", "test-programs", "test-release", "test-unit"}
 	for _, match := range regexp.MustCompile(`(?m)^  (test\S*)`).FindAllStringSubmatch(printed(t, "make", "help"), -1) {
 		if !slices.Contains(coveredByOtherRows, match[1]) {
 			needed = append(needed, match[1])
 		}
 	}
 	require.NotEmpty(t, needed)
-	lists := map[string]string{"SLOW_ONLY": "SLOW_ROWS", "FAULTS_ONLY": "FAULT_PARTS", "EXTENDED_ONLY": "EXTENDED_ROWS"}
+	lists := map[string]string{
+		"SLOW_ONLY": "SLOW_PARTS", "FAULTS_ONLY": "FAULT_PARTS", "EXTENDED_ONLY": "EXTENDED_PARTS",
+	}
 	for variable, list := range lists {
 		values := printed(t, "sed", "-n", "s/^"+list+" *=//p", "hack/make/tests.mk")
 		require.NotEmpty(t, values, list)
@@ -194,47 +200,82 @@ func TestTheRowsHaveEachTestTargetAndEachPart(t *testing.T) {
 			needed = append(needed, variable+"="+value)
 		}
 	}
-	words := strings.Fields(strings.Join(rows(t), " "))
+	words := strings.Fields(strings.Join(singleParts(commands(t, everyOccasion)), " "))
 	for _, word := range needed {
-		assert.True(t, slices.Contains(words, word), "Add a row with %s to hack/test-rows.txt.", word)
+		assert.True(t, slices.Contains(words, word), "Add a command with %s to hack/test-rows.txt.", word)
 	}
 }
 
 // make accepts any variable, so a row with a mistyped variable would run other tests than it should.
 func TestTheRowsSetOnlyDocumentedVariables(t *testing.T) {
 	manual := printed(t, "make", "help") + printed(t, "cat", "CONTRIBUTING.md")
-	for _, match := range regexp.MustCompile(`(\w+)=`).FindAllStringSubmatch(printed(t, "hack/test-rows.sh"), -1) {
+	listed := printed(t, "hack/test-rows.sh", everyOccasion)
+	for _, match := range regexp.MustCompile(`(\w+)=`).FindAllStringSubmatch(listed, -1) {
 		isDocumented := regexp.MustCompile(`\b` + match[1] + `\b`).MatchString(manual)
 		assert.True(t, isDocumented, "A row sets %s, which neither make help nor CONTRIBUTING.md names.", match[1])
 	}
 }
 
-func TestTheRowsHaveUniqueNamesAndADescription(t *testing.T) {
-	names := slices.Sorted(slices.Values(rowNames(t)))
-	assert.Equal(t, slices.Compact(slices.Clone(names)), names, "Two rows of hack/test-rows.txt have the same name.")
+func TestTheRowsAreFewAndHaveADescription(t *testing.T) {
+	names := rowNames(t, everyOccasion)
+	assert.Len(t, slices.Compact(slices.Sorted(slices.Values(names))), len(names),
+		"Keep the lines of a row together in hack/test-rows.txt.")
+	outside := names[len(rowNames(t, "ci")):]
+	assert.LessOrEqual(t, len(outside), 9, "Add the command to the row of its subject instead of adding a row.")
 	described := printed(t, "sed", "-nE", `s/^\| ([a-z0-9-]+) \| [0-9]+ \|.*/\1/p`, "test/README.md")
-	assert.ElementsMatch(t, rowNames(t, "release", "weekly", "local"), strings.Fields(described),
+	assert.Equal(t, outside, strings.Fields(described),
 		"The table in test/README.md needs one line for each row outside the CI gate.")
 }
 
-// rows returns the arguments of make for the rows of some places, or for all rows.
-func rows(t *testing.T, places ...string) []string {
-	t.Helper()
-	var commands []string
-	for line := range strings.Lines(printed(t, "hack/test-rows.sh", places...)) {
-		commands = append(commands, strings.Join(strings.Fields(line)[1:], " "))
+// make test-release runs whole rows, and the workflow of a release runs single lines.
+func TestTheRowsOfAReleaseHaveNoLineOfAnotherOccasion(t *testing.T) {
+	others := rowNames(t, "ci publish weekly local")
+	for _, name := range rowNames(t, "release") {
+		assert.NotContains(t, others, name)
 	}
-	return commands
 }
 
-// rowNames returns the names of the rows of some places, or of all rows.
-func rowNames(t *testing.T, places ...string) []string {
+func TestTheRowsPlayMoreHistoriesOfATeamThanTheGate(t *testing.T) {
+	t.Parallel()
+	const whole = "test-slow PACKAGES=./test/integration/releases"
+	require.Contains(t, commands(t, "release"), whole)
+	assert.Contains(t, callsOf(t, "test-slow SLOW_ONLY=ci")[0].words, "HISTORIES_COUNT=2")
+	assert.NotRegexp(t, "HISTORIES_", strings.Join(callsOf(t, whole)[0].words, " "))
+}
+
+// everyOccasion selects all lines of hack/test-rows.txt.
+const everyOccasion = "ci release publish weekly local long"
+
+// commands returns the arguments of make for the lines of some occasions.
+func commands(t *testing.T, occasions string) []string {
+	t.Helper()
+	var found []string
+	for line := range strings.Lines(printed(t, "hack/test-rows.sh", occasions)) {
+		found = append(found, strings.Join(strings.Fields(line)[1:], " "))
+	}
+	return found
+}
+
+// singleParts replaces a command that ends with several parts, such as SLOW_ONLY=a,b, by one command for each part.
+func singleParts(commands []string) []string {
+	var single []string
+	for _, command := range commands {
+		afterName := strings.LastIndex(command, "=") + 1
+		for part := range strings.SplitSeq(command[afterName:], ",") {
+			single = append(single, command[:afterName]+part)
+		}
+	}
+	return single
+}
+
+// rowNames returns the names of the rows that have a line of some occasions.
+func rowNames(t *testing.T, occasions string) []string {
 	t.Helper()
 	var names []string
-	for line := range strings.Lines(printed(t, "hack/test-rows.sh", places...)) {
+	for line := range strings.Lines(printed(t, "hack/test-rows.sh", occasions)) {
 		names = append(names, strings.Fields(line)[0])
 	}
-	return names
+	return slices.Compact(names)
 }
 
 // plainEnvironment has Go's settings, but no variable of the make that has started this test, such as PACKAGES.

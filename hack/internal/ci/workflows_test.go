@@ -5,10 +5,12 @@
 package ci_test
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
-	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,7 +21,10 @@ import (
 // job is a job of a GitHub workflow.
 type job struct {
 	Needs []string
-	With  struct{ Places string }
+	With  struct {
+		Occasions string
+		Long      bool
+	}
 	Steps []struct{ Run string }
 }
 
@@ -32,25 +37,46 @@ func jobsOf(t *testing.T, workflow string) map[string]job {
 	return parsed.Jobs
 }
 
-func TestTheRowsOfAReleaseAreTheGateAndTheInstallationOfItsFiles(t *testing.T) {
+func TestTheRowsOfAReleaseFollowTheGateAndEndWithTheInstallationOfItsFiles(t *testing.T) {
 	jobs := jobsOf(t, "release.yaml")
 	assert.ElementsMatch(t, []string{"tag", "rows", "vulncheck"}, jobs["release"].Needs)
-	want := append(rows(t, "ci"), "e2e E2E_ONLY=release")
-	assert.Equal(t, want, rows(t, jobs["rows"].With.Places))
+	want := append(commands(t, "ci release"), "e2e E2E_ONLY=release")
+	assert.Equal(t, want, commands(t, jobs["rows"].With.Occasions))
 }
 
 func TestTheRowsAllRunEachWeek(t *testing.T) {
-	hosted := rows(t, jobsOf(t, "weekly.yaml")["rows"].With.Places)
-	assert.ElementsMatch(t, rows(t), slices.Concat(hosted, rows(t, "local")))
+	hosted := jobsOf(t, "weekly.yaml")["rows"].With
+	assert.True(t, hosted.Long)
+	assert.Equal(t, commands(t, everyOccasion), commands(t, hosted.Occasions+" long local"))
 }
 
-func TestTheRowsThatAWorkflowSelectsByNameExist(t *testing.T) {
+func TestTheRowsHaveEachCommandThatAWorkflowNames(t *testing.T) {
 	workflow := printed(t, "cat", ".github/workflows/rows.yaml")
-	selections := regexp.MustCompile(`matrix\.row [!=]= '([^']*)'`).FindAllStringSubmatch(workflow, -1)
+	selections := regexp.MustCompile(`matrix\.arguments [!=]= '([^']*)'`).FindAllStringSubmatch(workflow, -1)
 	require.NotEmpty(t, selections)
 	for _, selection := range selections {
-		assert.Contains(t, rowNames(t), selection[1])
+		assert.Contains(t, commands(t, everyOccasion), selection[1])
 	}
+}
+
+func TestAWorkflowGetsOneJobForEachCommand(t *testing.T) {
+	steps := jobsOf(t, "rows.yaml")["list"].Steps
+	require.NotEmpty(t, steps)
+	outputs := filepath.Join(t.TempDir(), "outputs")
+	cmd := exec.Command("bash", "-eo", "pipefail", "-c", steps[len(steps)-1].Run)
+	cmd.Dir = root
+	cmd.Env = append(plainEnvironment(), "OCCASIONS=release", "LONG=1", "GITHUB_OUTPUT="+outputs)
+	output, err := cmd.CombinedOutput()
+	require.NoError(t, err, string(output))
+
+	var matrix []struct{ Row, Arguments string }
+	list := strings.TrimPrefix(printed(t, "cat", outputs), "commands=")
+	require.NoError(t, yaml.Unmarshal([]byte(list), &matrix))
+	var lines strings.Builder
+	for _, job := range matrix {
+		fmt.Fprintln(&lines, job.Row, job.Arguments)
+	}
+	assert.Equal(t, printed(t, "hack/test-rows.sh", "release long"), lines.String())
 }
 
 func TestAReleaseNeedsTheTagOfItsVersion(t *testing.T) {

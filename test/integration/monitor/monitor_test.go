@@ -22,8 +22,8 @@ func TestADeletedPodLeavesNoTrace(t *testing.T) {
 	s := shared.Peered(t, "deleted-pod")
 	s.Lose("gw-2")()
 	s.Healed(3)
-	checkWork(s, monitortest.Debounce)
-	checkPrimariesLast(s)
+	s.CheckWork(monitortest.Debounce)
+	s.CheckPrimariesLast()
 	assert.Equal(t, "Healed 4 4", s.Field("dpm/gw", "{.status.lastWork.result} {.status.lastWork.stalePeersFound} {.status.lastWork.resetsDone}"),
 		"two gateways, two peerings each")
 	assert.Equal(t, "gw-0 gw-1 gw-2", s.Field("dpm/gw", ".status.gateways[*].name"))
@@ -57,7 +57,7 @@ func TestScalingDownAndUpHeals(t *testing.T) {
 		s.Kubectl("scale", "dp/gw", fmt.Sprintf("--replicas=%d", replicas))
 		s.Healed(replicas)
 	}
-	checkWork(s, monitortest.Debounce)
+	s.CheckWork(monitortest.Debounce)
 }
 
 func TestAnUpdateReplacesTheGatewaysOneByOneAndNoPrimaryEnds(t *testing.T) {
@@ -67,7 +67,7 @@ func TestAnUpdateReplacesTheGatewaysOneByOneAndNoPrimaryEnds(t *testing.T) {
 	s.Patch("dp/gw", `{"spec":{"env":[{"name":"TZ","value":"Europe/Berlin"}]}}`)
 	s.RolledOut()
 	s.Healed(3)
-	checkWork(s, monitortest.Debounce)
+	s.CheckWork(monitortest.Debounce)
 	for name, member := range s.Instance("gw-0").Members() {
 		assert.True(t, member.IsPrimary(), "the lowest gateway is the primary of %s in the end", name)
 	}
@@ -86,7 +86,7 @@ func TestAllPodsAtOnceHeal(t *testing.T) {
 	s := shared.Peered(t, "all-pods")
 	deleteAllPods(s)
 	s.Healed(3)
-	checkWork(s, monitortest.Debounce)
+	s.CheckWork(monitortest.Debounce)
 }
 
 func deleteAllPods(s *monitortest.Service) {
@@ -186,7 +186,7 @@ func TestTheSettingsOfV1beta1GiveTheSameTimings(t *testing.T) {
 	s.Delete("pod/gw-0")
 	s.Becomes("dpm/gw", ".status.workPending", "true")
 	s.Becomes("dpm/gw", work, "false false NotMonitored")
-	checkWork(s, 4*time.Second)
+	s.CheckWork(4 * time.Second)
 	assert.Empty(t, shared.Fleet.Resets(s.Namespace, "gw"))
 
 	s.Patch("dpm/gw", `{"spec":{"lifecycleDebounceMs":2000}}`)

@@ -19,27 +19,6 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
-func gatewayPod(s *env.Env, name string) *corev1.Pod {
-	s.Helper()
-	pod := &corev1.Pod{}
-	s.Until(name+" exists", func() error {
-		return s.Kube.Get(s.Context(), client.ObjectKey{Namespace: s.Namespace, Name: name}, pod)
-	})
-	return pod
-}
-
-// revisionOf returns the objects that a pod names, as "kind/name". The login Secret is the first.
-func revisionOf(s *env.Env, name string) []string {
-	s.Helper()
-	pod := gatewayPod(s, name)
-	var objects []string
-	for _, ref := range revision.NamedBy(pod.Annotations, &pod.Spec) {
-		objects = append(objects, strings.ToLower(ref.Kind)+"/"+ref.Name)
-	}
-	require.NotEmpty(s, objects)
-	return objects
-}
-
 const shopDomain = "domains: [{name: shop, dpApp: {config: [shop]}}]"
 
 func shopFile(text string) string {

@@ -64,7 +64,7 @@ func addedFields(path string, fields, live, owned map[string]any) (changed []str
 // editedFields compares the Helm release, which has the objects as the chart has rendered them, with the live objects.
 func editedFields(s *rollouttest.Service) (changed []string) {
 	s.Helper()
-	deploys(s)
+	s.Becomes("dp/gw", ".status.deployedRelease.revision", s.Field("dp/gw", ".metadata.generation"))
 	for _, rendered := range env.Objects(s, s.Helm("", "get", "manifest", "gw")) {
 		live := s.Get(strings.ToLower(rendered.GetKind()) + "/" + rendered.GetName())
 		if rendered.GetKind() == "DataPowerMonitor" { // The release lacks the monitor's settings.

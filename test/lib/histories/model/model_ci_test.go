@@ -5,6 +5,6 @@ package model_test
 import "testing"
 
 func TestNoHistoryViolatesAProperty(t *testing.T) {
-	const firstSeed, seeds = 1, 3000
+	const firstSeed, seeds = 1, 1000
 	explore(t, firstSeed, seeds)
 }

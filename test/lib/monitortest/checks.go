@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build slow
-
-package monitor_test
+package monitortest
 
 import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/datapower-operator/datapower-operator/test/lib/monitortest"
 )
 
-// lists reports whether a gateway lists an address among its peers.
-func lists(s *monitortest.Service, pod, address string) bool {
+// Lists reports whether a gateway lists an address among its peers.
+func (s *Service) Lists(pod, address string) bool {
 	for _, member := range s.Instance(pod).Members() {
 		for _, row := range member.Rows() {
 			if row.Address == address {
@@ -25,9 +21,9 @@ func lists(s *monitortest.Service, pod, address string) bool {
 	return false
 }
 
-// checkWork requires that each work followed an event, but not before the pods were quiet for the debounce, and
+// CheckWork requires that each work followed an event, but not before the pods were quiet for the debounce, and
 // that no gateway without stale peers was reset.
-func checkWork(s *monitortest.Service, debounce time.Duration) {
+func (s *Service) CheckWork(debounce time.Duration) {
 	s.Helper()
 	works, states := 0, s.States()
 	for i, now := range states {
@@ -43,17 +39,17 @@ func checkWork(s *monitortest.Service, debounce time.Duration) {
 		}
 	}
 	assert.Positive(s, works)
-	for _, reset := range shared.Fleet.Resets(s.Namespace, "gw") {
+	for _, reset := range s.fleet.Resets(s.Namespace, "gw") {
 		assert.NotEmpty(s, reset.Stale, "needless: %+v", reset)
 	}
 }
 
-// checkPrimariesLast requires that no primary was reset while another gateway of its peering listed stale peers.
+// CheckPrimariesLast requires that no primary was reset while another gateway of its peering listed stale peers.
 // It holds for sure only if no more than one pod goes: another one's address may become stale in the moment of the
 // reset.
-func checkPrimariesLast(s *monitortest.Service) {
+func (s *Service) CheckPrimariesLast() {
 	s.Helper()
-	for _, reset := range shared.Fleet.Resets(s.Namespace, "gw") {
+	for _, reset := range s.fleet.Resets(s.Namespace, "gw") {
 		if reset.Primary {
 			assert.Empty(s, reset.Others, "another could have been reset first: %+v", reset)
 		}

@@ -32,6 +32,7 @@ func TestAFailingCanaryIsNoMemberOfTheServiceAndIsNotRepeatedOnTheLastGateway(t 
 	s.Kubectl("scale", "dp/gw", "--replicas=1")
 	s.Rejects(bad, good, "ObjectsDown", "shop/partner")
 	assert.Equal(t, first, s.UIDs("pod/gw-0"))
+	const route = "{range .spec.ports[*]}{.port}>{.targetPort} {end}{.spec.selector.controller-revision-hash}"
 	s.Becomes("service/gw", route, "80>8080 ")
 }
 

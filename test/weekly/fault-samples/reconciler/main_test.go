@@ -1,8 +1,8 @@
 //go:build slow
 
-// Package faults_test kills the helm-operator at every moment that matters. The result must be that of an undisturbed
-// run. By default a sample of the cases runs, and FAULTS=full runs all cases.
-package faults_test
+// Package reconciler_test kills the helm-operator at every moment that matters. The result must be that of an
+// undisturbed run. By default a sample of the cases runs, and FAULTS=full runs all cases.
+package reconciler_test
 
 import (
 	"context"
@@ -27,12 +27,14 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 )
 
+const testdata = "test/weekly/fault-samples/reconciler/testdata/"
+
 // shared has no controllers, which would make two undisturbed runs differ.
 var shared = env.Share(func(t testing.TB) *env.Env {
 	e := env.New(t, cluster.Options{AuditLog: true,
 		ControllerManagerArgs: []string{"--controllers=serviceaccount-controller"}},
-		env.File(t, "test/integration/faults/testdata/crd.yaml"))
-	e.Kubectl("apply", "-f", env.File(t, "test/integration/faults/testdata/policy.yaml"))
+		env.File(t, testdata+"crd.yaml"))
+	e.Kubectl("apply", "-f", env.File(t, testdata+"policy.yaml"))
 	probe := e.At("default")
 	probe.Eventually("the policy refuses Services that are broken", func() bool {
 		_, err := probe.TryKubectl("", "create", "service", "clusterip", "probe-broken", "--tcp=80")

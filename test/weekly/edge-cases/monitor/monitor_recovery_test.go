@@ -23,8 +23,8 @@ func TestALostNodeHeals(t *testing.T) {
 	})
 	s.Lose("gw-1")()
 	s.Healed(3)
-	checkWork(s, monitortest.Debounce)
-	checkPrimariesLast(s)
+	s.CheckWork(monitortest.Debounce)
+	s.CheckPrimariesLast()
 }
 
 // The inspection of a silent gateway takes longer than the debounce of the events that come meanwhile.
@@ -34,7 +34,7 @@ func TestAPodThatEndsDuringASlowInspectionMakesWorkPendingFirst(t *testing.T) {
 	s.Kubectl("annotate", "dpm", "gw", "datapower.ibm.com/inspect=now")
 	s.Lose("gw-1")()
 	s.Healed(3)
-	checkWork(s, monitortest.Debounce)
+	s.CheckWork(monitortest.Debounce)
 }
 
 func TestHealingGoesOnAfterARestartedContainerAndAKilledOperator(t *testing.T) {

@@ -8,18 +8,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/watch"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/test/lib/env"
 	"github.com/datapower-operator/datapower-operator/test/lib/rollouttest"
 )
@@ -29,48 +22,9 @@ const (
 	withoutSurge = `{"spec":{"updateStrategy":{"maxSurge":0}}}`
 )
 
-// watchOutage returns a value that becomes true if a change of a pod leaves no gateway that serves.
-func watchOutage(s *rollouttest.Service) *atomic.Bool {
-	s.Helper()
-	pods, err := env.Client(s, s.Config).Watch(s.Context(), &corev1.PodList{}, client.InNamespace(s.Namespace),
-		&client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
-	require.NoError(s, err)
-	wasDown := &atomic.Bool{}
-	go func() {
-		serving := map[string]bool{}
-		for event := range pods.ResultChan() {
-			if pod, isPod := event.Object.(*corev1.Pod); isPod {
-				if delete(serving, pod.Name); event.Type != watch.Deleted && gatewaypod.Serves(pod) {
-					serving[pod.Name] = true
-				}
-				wasDown.CompareAndSwap(false, len(serving) == 0)
-			}
-		}
-	}()
-	return wasDown
-}
-
-func TestOneGatewayServesThroughAWrongAndAGoodChange(t *testing.T) {
-	s := shared.Start(t, "surge-gated", rollouttest.QuickGate, "replicas: 1", rollouttest.ExposedWeb)
-	good, first, wasDown := s.Desired(), s.UIDs("pod/gw-0"), watchOutage(s)
-	s.Promotes(good)
-	s.Patch("dp/gw", `{"spec":{"updateStrategy":{"mode":"automatic","maxSurge":1}}}`)
-	bad := s.Edit("shop", "b.cfg", rollouttest.MissingFile)
-	s.Says("dpr/"+bad, "Progressing", "False ObjectsDown", "pod gw-1")
-	s.Gone("pod/gw-1")
-	s.Becomes("dp/gw", rollouttest.Counts, "1/1 1 1 Rejected")
-	assert.Equal(t, first, s.UIDs("pod/gw-0"))
-
-	corrected := s.Edit("shop", "b.cfg", "logging category new\n")
-	s.Becomes("pod/gw-0", rollouttest.PodRevision, corrected)
-	s.Ready("gw")
-	assert.Nil(t, s.Get("pod/gw-1"))
-	assert.False(t, wasDown.Load())
-}
-
 func TestAnExtraPodWithoutANodeKeepsTheGatewayUntilTheUndo(t *testing.T) {
 	s := shared.Start(t, "surge-no-node", surging, "replicas: 1")
-	first, wasDown := s.UIDs("pod/gw-0"), watchOutage(s)
+	first, wasDown := s.UIDs("pod/gw-0"), s.WatchOutage()
 	s.Patch("dp/gw", `{"spec":{"nodeSelector":{"pool":"absent"}}}`)
 	s.Says("dp/gw", "Ready", "False", "cannot be scheduled", "maxSurge: 0")
 	s.Becomes("dp/gw", rollouttest.Counts, "1/1 1 1 Progressing")

@@ -1,6 +1,6 @@
 //go:build slow
 
-package faults_test
+package reconciler_test
 
 import (
 	"errors"
