@@ -34,7 +34,7 @@ jobs:
 
   make:
     name: "${{ matrix.row }}: make ${{ matrix.arguments }}"
-    needs: list
+    needs: [list]
     strategy:
       fail-fast: false
       matrix:

@@ -11,11 +11,11 @@ bench-unit: ## Run the benchmarks of PACKAGES that need no cluster; BENCH_FLAGS=
 
 .PHONY: bench-storm
 bench-storm: test-programs ## Measure the monitors when all pods of 1,000 services are deleted at once; MONITOR_STORM=n
-	$(call run_tests,$(LONG) -run=TestStorm,./test/bench/monitor)
+	$(call run_tests,$(LONG_RUN) -run=TestStorm,./test/bench/monitor)
 
 .PHONY: bench-metrics
 bench-metrics: test-programs need-slow ## Measure the metrics of 300 gateways, one of which hangs; METRICS_FLEET=n (services of three)
-	$(call run_tests,$(LONG) -run=TestFleet,./test/bench/monitor)
+	$(call run_tests,$(LONG_RUN) -run=TestFleet,./test/bench/monitor)
 
 .PHONY: bench-inputs
 bench-inputs: test-programs ## Measure helm-operator with inputs at the limits, and lint and deploy.sh beside kubectl; BENCH_FLAGS=-bench=Lint
