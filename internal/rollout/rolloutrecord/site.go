@@ -112,7 +112,7 @@ func leavePlace(r Record, o Observation) Record {
 	case rolloutstate.PlaceAwaited:
 		hasObstacle := obstacleOf(r, o).Rejected()
 		mayGoOn := !needsPlace(r, o) && !hasObstacle
-		isBlocked := hasObstacle && !haveSpecs(*r.Stable, r.Desired)
+		isBlocked := hasObstacle && len(r.Stable.Spec) == 0 // A recovered revision has no spec.
 		stopsWaiting := mayGoOn || isBlocked
 		leaves = !r.HasCandidate() || stopsWaiting || cannotStart(r, o)
 	}
