@@ -28,4 +28,7 @@ func TestOnlyAnOpenAndPublicAPIWithAFreePathIsRouted(t *testing.T) {
 
 	e.Patch("exposedapi/admin", `{"spec":{"apiKeyVerification":null,"segment":"securityFunction"}}`)
 	e.Gone("virtualservice/admin")
+
+	e.Delete("exposedapi/admin")
+	e.Gone("exposedapi/admin")
 }
