@@ -26,8 +26,6 @@ var (
 )
 
 const (
-	// record is the first record of the release gw.
-	record = "secret/sh.helm.release.v1.gw.v1"
 	// storage has claims that go with the service, and claims that stay.
 	storage = "storage: [{type: persistent, path: /goes, size: 1Gi, deleteClaim: true}, " +
 		"{type: persistent, path: /stays, size: 1Gi}]"
