@@ -19,6 +19,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli/interrupt"
+	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/commands/rollout"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/plugin"
 	"github.com/datapower-operator/datapower-operator/internal/program/version"
 )
@@ -46,7 +47,7 @@ func run() int {
 	plugin.AddConnectionFlags(cmd, flags)
 	cmd.SetArgs(plugin.Arguments(os.Args))
 	if err := interrupt.Run(context.Background(), signals, cmd.ExecuteContext); err != nil {
-		if errors.Is(err, cli.ErrSoaking) { // Nothing has failed.
+		if errors.Is(err, cli.ErrSoaking) || errors.Is(err, rollout.ErrInDoubt) { // Nothing has failed.
 			fmt.Fprintln(target.Writer(os.Stderr), "Waiting:", err)
 			return 3
 		}

@@ -29,7 +29,7 @@ const (
 	RequestsPrevented RequestState = "Prevented"
 	// RequestsFailing means that a request has not passed, and is sent again.
 	RequestsFailing RequestState = "Failing"
-	// RequestsFailed means that a request has still not passed at the end of the gate's timeout.
+	// RequestsFailed means that a request has still not passed at the end of the gate's timeout, or has failed too often.
 	RequestsFailed RequestState = "Failed"
 	// RequestsPassed means that every request has passed on this run of the container.
 	RequestsPassed RequestState = "Passed"
@@ -58,6 +58,10 @@ type RequestCheck struct {
 	Comparison string `json:"comparison,omitempty"`
 	// Problems says for each request that has not passed what is wrong.
 	Problems map[string]string `json:"problems,omitempty"`
+	// Excused has the problems that do not count, because an old gateway fails the request in the same way.
+	Excused map[string]string `json:"excused,omitempty"`
+	// Tallies has the requests that the soaking canary has ever failed in its own way.
+	Tallies map[string]Tally `json:"tallies,omitempty"`
 }
 
 // RequestCheckOf returns the check that the rollout has stored, as far as the check applies to the canary now. A gate
@@ -69,12 +73,15 @@ func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
 	subject := string(canary.UID) + subjectSuffix(o.Plan.Policy)
 	check := o.storedRequestCheck()
 	isSoaking := o.SoakOf(canary).HasBegun()
+	hasSamePod := strings.HasPrefix(check.Subject, string(canary.UID)+"/")
 	hasSameRequests := strings.HasPrefix(check.Subject, string(canary.UID)+"/"+o.Plan.Policy.Requests+"/")
 	switch {
 	case check.Subject == subject:
 	case isSoaking && hasSameRequests && check.State != RequestsFailed: // An edit that ends the soak hides no failure.
 		check.Subject = subject
 		check.IsAfterSoak = false
+	case isSoaking && hasSamePod && check.State != RequestsFailed: // A further request clears no tally.
+		check = RequestCheck{Subject: subject, Tallies: check.Tallies}
 	default:
 		check = RequestCheck{Subject: subject}
 	}
@@ -84,7 +91,7 @@ func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
 	}
 	run := gatewaypod.Run(canary)
 	if check.Run != run && check.State != RequestsFailed {
-		return RequestCheck{Subject: subject, Run: run, State: RequestsPending, Since: check.Since}
+		return RequestCheck{Subject: subject, Run: run, State: RequestsPending, Since: check.Since, Tallies: check.Tallies}
 	}
 	return check
 }
@@ -129,24 +136,4 @@ func (c RequestCheck) Prevented(err error) RequestCheck {
 // lacksPass reports whether a request of a soaking canary has never passed, or has not passed since its last failure.
 func (c RequestCheck) lacksPass() bool {
 	return c.State != RequestsPassed && (!c.HasPassed || !c.Since.IsZero())
-}
-
-// Shared returns the check with a timeout that stands still from now on if isShared is true, and that runs otherwise.
-func (c RequestCheck) Shared(isShared bool, now time.Time) RequestCheck {
-	switch {
-	case isShared && c.SharedSince.IsZero():
-		c.SharedSince = now
-	case !isShared && !c.SharedSince.IsZero():
-		c.Since = c.Since.Add(now.Sub(c.SharedSince))
-		c.SharedSince = time.Time{}
-	}
-	return c
-}
-
-// StateAfterFailure returns the state that a check gets if a request fails now.
-func (o Observation) StateAfterFailure(c RequestCheck) RequestState {
-	if !c.Since.IsZero() && c.SharedSince.IsZero() && o.Now.Sub(c.Since) >= o.timeout() {
-		return RequestsFailed
-	}
-	return RequestsFailing
 }

@@ -5,7 +5,9 @@ package gate
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -36,7 +38,7 @@ func Status(o Observation) *v1beta3.Canary {
 		var requests RequestCheck // It stays empty without requests.
 		_ = json.Unmarshal([]byte(o.Rollout.Annotations[RequestsAnnotation]), &requests)
 		objects := objectsCheck(verdict.Reason, verdict.Message, verdict.ObjectsUp)
-		return &v1beta3.Canary{Checks: concluded(checksOf(o.Service, o.Plan, objects, requests))}
+		return &v1beta3.Canary{Checks: concluded(o.checksOf(objects, requests))}
 	case t.canary == nil || !o.Plan.AwaitsVerdict():
 		return nil
 	}
@@ -44,9 +46,7 @@ func Status(o Observation) *v1beta3.Canary {
 	wasClean := t.shown.Reason == datapower.ReasonRequestFailed || t.shown.Reason == datapower.ReasonSoaking
 	areUp := wasClean && o.wasManageable()
 	objects := objectsCheck(t.shown.Reason, t.shown.Message, areUp)
-	return &v1beta3.Canary{
-		Pod: t.canary.Name, Deadline: t.deadline(), Checks: checksOf(o.Service, o.Plan, objects, t.requests),
-	}
+	return &v1beta3.Canary{Pod: t.canary.Name, Deadline: t.deadline(), Checks: o.checksOf(objects, t.requests)}
 }
 
 // deadline returns when the canary is rejected if nothing changes, or nil.
@@ -86,29 +86,39 @@ func objectsCheck(reason, message string, areUp bool) v1beta3.Check {
 }
 
 // checksOf returns the checks that the plan has. A first installation has no check of the objects.
-func checksOf(
-	service *v1beta3.DataPowerService, plan rolloutstate.Plan, objects v1beta3.Check, requests RequestCheck,
-) (checks []v1beta3.Check) {
-	if !plan.FirstInstallation {
-		checks = append(checks, objects)
+func (o Observation) checksOf(objects v1beta3.Check, requests RequestCheck) (checks []v1beta3.Check) {
+	if !o.Plan.FirstInstallation {
+		checks = append([]v1beta3.Check{objects}, o.errorsChecks()...)
 	}
-	specs := ptr.Deref(service.Spec.RolloutGate, v1beta3.RolloutGate{}).Requests
-	if rolloutstate.RequestsDigest(specs) != plan.Policy.Requests {
+	specs := ptr.Deref(o.Service.Spec.RolloutGate, v1beta3.RolloutGate{}).Requests
+	if rolloutstate.RequestsDigest(specs) != o.Plan.Policy.Requests {
 		return checks // The spec is not deployed.
 	}
 	for _, spec := range specs {
-		check := v1beta3.Check{Name: "request " + spec.Name, Result: v1beta3.CheckPending}
-		problem := requests.Problems[spec.Name]
-		switch {
-		case problem != "":
-			check.Result = v1beta3.CheckRetrying
-			check.Message = text.OneLine(problem, maxCheckMessage)
-		case requests.State == RequestsPassed, len(requests.Problems) > 0:
-			check.Result = v1beta3.CheckPassed
-		}
-		checks = append(checks, check)
+		checks = append(checks, requests.checkOf(spec.Name))
 	}
 	return checks
+}
+
+// checkOf returns the result of one request.
+func (c RequestCheck) checkOf(name string) v1beta3.Check {
+	check := v1beta3.Check{Name: "request " + name, Result: v1beta3.CheckPending}
+	var remarks []string
+	switch {
+	case c.Problems[name] != "":
+		check.Result = v1beta3.CheckRetrying
+		remarks = append(remarks, c.Problems[name])
+	case c.Excused[name] != "":
+		check.Result = v1beta3.CheckSkipped
+		remarks = append(remarks, "an old gateway fails in the same way: "+c.Excused[name])
+	case c.State == RequestsPassed, len(c.Problems) > 0:
+		check.Result = v1beta3.CheckPassed
+	}
+	if rounds := c.Tallies[name].Rounds; rounds > 0 {
+		remarks = append(remarks, fmt.Sprintf("failures of only the canary: %d of at most %d", rounds, MaxFailedRounds))
+	}
+	check.Message = text.OneLine(strings.Join(remarks, "; "), maxCheckMessage)
+	return check
 }
 
 // concluded returns the checks after the verdict, when no check is open any more.

@@ -101,6 +101,9 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		is, after := e.ObjectNew.(*v1beta1.DataPowerRollout)
 		return !before || !after || rollout.Actionable(was, is) || rollout.RequestsProgressed(was, is)
 	}}
+	counts := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		return rollout.ErrorsCounted(e.ObjectOld, e.ObjectNew)
+	}}
 	ofService := handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1beta3.DataPowerService{})
 	options := controller.Options{MaxConcurrentReconciles: r.Policy.Workers, ReconciliationTimeout: reconcileTime}
 	options.RateLimiter = repeated.RateLimiter()
@@ -109,7 +112,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		For(&v1beta2.DataPowerMonitor{}, builder.WithPredicates(settings)).
 		Watches(&v1beta3.DataPowerService{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(settings)).
 		Watches(&appsv1.StatefulSet{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(revisions)).
-		Watches(&v1beta1.DataPowerRollout{}, ofService, builder.WithPredicates(verdicts)).
+		Watches(&v1beta1.DataPowerRollout{}, ofService, builder.WithPredicates(predicate.Or(verdicts, counts))).
 		Watches(&corev1.Pod{}, r.podEvents()).
 		WithOptions(options).
 		Complete(r)

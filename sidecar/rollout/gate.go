@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
@@ -17,6 +18,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/errorlog"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/requestsender"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/verifier"
@@ -26,7 +28,7 @@ import (
 func (r *Roller) verifier() verifier.Verifier {
 	return verifier.Verifier{
 		Client: r.Client, Inspector: r.Inspector, Clock: r.Clock, StartTimeout: r.StartTimeout, Evidence: r.evidence,
-		Recorder: r.Recorder,
+		Recorder: r.Recorder, Logs: r.logs,
 	}
 }
 
@@ -60,9 +62,10 @@ func (r *Roller) SetUpRequests(mgr ctrl.Manager, sets, rollouts predicate.Predic
 	r.evidence = &evidencekeeper.Keeper{
 		Writer: r.Client, Inspector: r.Inspector, OpenLog: evidencekeeper.LogsOf(core), Log: r.Log,
 	}
+	r.logs = &errorlog.Reader{OpenLog: r.evidence.OpenLog, Log: r.Log}
 	sender := &requestsender.Sender{
 		Client: r.Client, Live: r.Inspector.Live, Clock: r.Clock, Config: r.Config,
-		Dial: gaterequest.Through(r.Inspector.Options.Proxy), Evidence: r.evidence,
+		Dial: gaterequest.Through(r.Inspector.Options.Proxy), Evidence: r.evidence, Logs: r.logs, Recorder: r.Recorder,
 	}
 	return sender.SetupWithManager(mgr, sets, rollouts)
 }
@@ -72,6 +75,11 @@ func (r *Roller) SetUpRequests(mgr ctrl.Manager, sets, rollouts predicate.Predic
 func RequestsProgressed(before, after *v1beta1.DataPowerRollout) bool {
 	return before.Annotations[gate.RequestsAnnotation] != after.Annotations[gate.RequestsAnnotation] ||
 		before.Annotations[datapower.SoakAnnotation] != after.Annotations[datapower.SoakAnnotation]
+}
+
+// ErrorsCounted reports whether the update of a rollout brings numbers that its status has to show.
+func ErrorsCounted(before, after client.Object) bool {
+	return before.GetAnnotations()[gate.ErrorsAnnotation] != after.GetAnnotations()[gate.ErrorsAnnotation]
 }
 
 // Readable reports whether the update of a pod changes whether [Roller.Gate] can read its objects. Behind the gate the

@@ -31,6 +31,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/util/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/errorlog"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/verifier"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -58,8 +59,9 @@ type Roller struct {
 	// StartTimeout is how long a gateway may take to start. 0 means the time of the chart's own startup probe.
 	StartTimeout time.Duration
 
-	// evidence is nil until [Roller.SetUpRequests] has run.
+	// evidence and logs are nil until [Roller.SetUpRequests] has run.
 	evidence *evidencekeeper.Keeper
+	logs     *errorlog.Reader
 }
 
 // Idle says that a service has no rollout any more, or was deleted.

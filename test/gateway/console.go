@@ -14,10 +14,12 @@ import (
 	"time"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
+	"github.com/datapower-operator/datapower-operator/test/gateway/config"
+	"github.com/datapower-operator/datapower-operator/test/gateway/internal/processing"
 )
 
 const (
-	// maxConsoleLines bounds the log of a simulated pod.
+	// maxConsoleLines bounds the log of a simulated pod, as the rotation of a node does.
 	maxConsoleLines = 1000
 	// consoleTime is the format of the time with which a gateway begins each line.
 	consoleTime = "20060102T150405.000Z"
@@ -63,10 +65,21 @@ func (c *console) after(count int) (lines []consoleLine, next int) {
 }
 
 // logOf returns a function that prints the messages of a domain's transactions.
-func (i *Instance) logOf(domain string) func(category, level, message string) {
-	return func(category, level, message string) {
-		i.console.print(i.host.clock.Now(), fmt.Sprintf("[%s][%s][%s] %s", domain, category, level, message))
+func (i *Instance) logOf(domain string) processing.Log {
+	tag := "[" + domain + "]"
+	if domain == config.DefaultDomain {
+		tag = ""
 	}
+	return func(line processing.Line) { i.console.print(i.host.clock.Now(), tag+line.String()) }
+}
+
+// logEmptyConnection logs a connection that has ended before a request, as issue 10 of ibm-datapower/datapower-tutorials
+// shows it. The line has no direction.
+func (i *Instance) logEmptyConnection(handler service) {
+	i.logOf(handler.domain)(processing.Line{
+		ID: "0x80e00161", Category: "mpgw", Level: "error", Source: "source-http(" + handler.name + "): tid(1)[127.0.0.1]",
+		Message: "The connection has ended before the headers of a request",
+	})
 }
 
 // serveLog responds as a kubelet does to a request for the log of a container. The API server has checked the request.
@@ -89,6 +102,9 @@ func (f *Fleet) serveLog(w http.ResponseWriter, r *http.Request) {
 	lines = selectLines(lines, query, f.host.clock.Now())
 	for {
 		for _, line := range lines {
+			if query.Get("timestamps") == "true" {
+				_, _ = io.WriteString(w, line.at.UTC().Format(time.RFC3339Nano)+" ")
+			}
 			_, _ = io.WriteString(w, line.text)
 		}
 		if query.Get("follow") != "true" || running() != instance {

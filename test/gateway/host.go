@@ -12,6 +12,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/utils/clock"
@@ -86,6 +87,8 @@ type target struct {
 	// http is the HTTP handler that it was made to; nil for the REST management interface.
 	http   *service
 	forget func()
+	// isUsed is true once a request has arrived, or the connection has ended.
+	isUsed atomic.Bool
 }
 
 // service names an HTTP handler.
@@ -94,6 +97,9 @@ type service struct{ domain, name string }
 // Close implements [net.Conn].
 func (t *target) Close() error {
 	t.forget()
+	if t.http != nil && !t.isUsed.Swap(true) {
+		t.instance.logEmptyConnection(*t.http)
+	}
 	return t.Conn.Close()
 }
 
@@ -114,6 +120,7 @@ func (h *Host) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer h.serving.Done()
 	t := r.Context().Value(connKey{}).(*target) // set for every connection by NewHost
 	if t.http != nil {
+		t.isUsed.Store(true)
 		t.instance.serveHTTP(w, r, *t.http)
 		return
 	}

@@ -15,7 +15,8 @@ func (i *Instance) process(w http.ResponseWriter, r *http.Request, running *conf
 	log := i.logOf(handler.domain)
 	gatewayService := running.Domain(handler.domain).ServiceBehind(handler.name)
 	if gatewayService == nil {
-		log(processing.Simulator, "warn", "The simulator runs only services of the class mpgw, so it responds with ok")
+		const message = "The simulator runs only services of the class mpgw, so it responds with ok"
+		log(processing.Line{Category: processing.Simulator, Level: "warn", Message: message})
 		_, _ = io.WriteString(w, "ok")
 		return
 	}

@@ -75,7 +75,8 @@ func TestScriptsChangeTheRequestAndTheResponseOfABackend(t *testing.T) {
 	assert.Equal(t, http.StatusCreated, response.Code)
 	assert.Equal(t, `got PUT orders/b?c private {"a":1}`, response.Body.String())
 	assert.Equal(t, fmt.Sprint(response.Body.Len()), response.Header().Get("Content-Length"))
-	assert.Contains(t, log, " [apiconnect][gatewayscript-user][info] 200\n")
+	assert.Regexp(t, ` \[apiconnect]\[0x8580005c]\[gatewayscript-user]\[info] mpgw\(shop\): `+
+		`tid\(\d+\)\[response]\[192.0.2.1] gtid\(\w+\): 200\n`, log)
 }
 
 func TestOnlyAScriptThatRunsDecidesAboutTheBackend(t *testing.T) {

@@ -44,26 +44,26 @@ type Canary struct {
 	// +optional
 	Deadline *metav1.Time `json:"deadline,omitempty"`
 
-	// Checks are the check of the objects, followed by the requests of spec.rolloutGate.
+	// Checks are the checks of the objects and of the errors in a soak, followed by the requests of spec.rolloutGate.
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=11
+	// +kubebuilder:validation:MaxItems=22
 	Checks []Check `json:"checks,omitempty"`
 }
 
 // Check is one check of the rollout gate.
 type Check struct {
-	// Name is "objects", or "request" followed by the name of a request.
+	// Name is "objects", "errors", or "request" followed by the name of a request.
 	// +required
 	// +kubebuilder:validation:MaxLength=80
 	Name string `json:"name"`
 
 	// Result is Pending, Retrying, Passed, Failed or Skipped. A check that is Retrying may still pass before the
-	// deadline. A check is Skipped if the verdict came without its result.
+	// deadline. A check is Skipped if it has no result, or if an old gateway fails the request in the same way.
 	// +required
 	Result CheckResult `json:"result"`
 
-	// Message says why the check has not passed.
+	// Message says why the check has not passed, and has the numbers that the check has counted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=300
 	Message string `json:"message,omitempty"`

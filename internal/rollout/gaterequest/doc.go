@@ -16,7 +16,7 @@ import "time"
 // The limits of the requests of one service.
 const (
 	// MaxRequests is the number of requests.
-	MaxRequests = 10
+	MaxRequests = 20
 	// MaxSize is the size in bytes of all requests as JSON. Each DataPowerRollout has the spec in an annotation, and
 	// the rollout record has three specs in one ConfigMap.
 	MaxSize = 100 << 10

@@ -132,6 +132,8 @@ service:
     meaning: The operator restored an object that was changed or deleted.
   ErrorCleared:
     meaning: The last error is resolved.
+  ErrorsNotCounted:
+    meaning: A soak cannot compare the logs of the gateways, so it does not notice the errors of clients.
   Expired:
     meaning: The retention time of the archive has passed.
   FailedCreate:
@@ -408,6 +410,9 @@ service:
     next: [correctTrust]
   TooLate:
     meaning: The event that asked for the archive is more than an hour old.
+  TransactionsFailed:
+    meaning: The soaking canary has logged far more exceptions or unreachable backends than the old gateways.
+    next: [undo]
   UninstallSuccessful:
     meaning: The objects of a hibernating resource were deleted.
   Unschedulable:

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"sync"
 
@@ -43,14 +44,26 @@ func requestsIn(attempts []attempt) []gaterequest.Request {
 	return requests
 }
 
+func resultsIn(attempts []attempt) (results []gaterequest.Result) {
+	for _, one := range attempts {
+		results = append(results, one.result)
+	}
+	return results
+}
+
+func exchangesIn(attempts []attempt) (exchanges []gaterequest.Exchange) {
+	for _, one := range attempts {
+		exchanges = append(exchanges, one.request.Describe(one.result))
+	}
+	return exchanges
+}
+
 // round sends the planned requests to the canary, and returns the new state of the check. After the gate's timeout, it
 // also sends the requests that have failed to an old gateway.
 func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	check := j.check
-	if j.IsSoakInterrupted(j.canary) { // Earlier failures may have the same cause.
-		return gate.RequestCheck{
-			Subject: check.Subject, Run: check.Run, State: gate.RequestsPending, HasPassed: check.HasPassed,
-		}, nil
+	if j.IsSoakInterrupted(j.canary) {
+		return check.Interrupted(), nil
 	}
 	live := &notingReader{Reader: s.Live}
 	specs, err := s.planned(ctx, live, j)
@@ -61,59 +74,43 @@ func (s *Sender) round(ctx context.Context, j job) (gate.RequestCheck, error) {
 	if err != nil {
 		return check, err
 	}
-	var failed []attempt
-	for pass := 0; pass < requiredPasses && len(failed) == 0; pass++ {
-		if failed, err = s.send(ctx, j.canary, requests); err != nil {
-			return check, err
-		}
-	}
-	failed, isShared, err := s.withoutSharedFailures(ctx, j, failed)
+	failed, round, err := s.sendPasses(ctx, j, requests)
 	if err != nil {
 		return check, err
 	}
-	var exchanges []gaterequest.Exchange
-	check.Problems, exchanges = describe(failed)
-	s.Evidence.Remember(client.ObjectKeyFromObject(j.Service), check.Subject, exchanges)
-	check = check.Shared(isShared, j.Now)
-	check.State = j.StateAfterFailure(check)
-	switch {
-	case len(specs) == 0:
-		check.Message = "no request was sent, because spec.rolloutGate.requests differs from the deployed requests"
-	case len(failed) == 0:
-		check.State = gate.RequestsPassed
-		check.Message = ""
-		check.IsAfterSoak = j.IsSoakOver(j.soak)
-		return check, nil
-	case check.State == gate.RequestsFailed:
+	round.LacksRequests = len(specs) == 0
+	check = j.AfterRound(check, round)
+	failed = slices.DeleteFunc(failed, func(one attempt) bool { return check.Excused[one.result.Name] != "" })
+	s.Evidence.Remember(client.ObjectKeyFromObject(j.Service), check.Subject, exchangesIn(failed))
+	if check.State == gate.RequestsFailed && check.Comparison == "" && len(failed) > 0 {
 		check.Message, check.Comparison = s.compare(ctx, j, failed)
-	default:
-		check.Message = failed[0].result.Message()
-	}
-	if check.Since.IsZero() {
-		check.Since = s.Clock.Now()
 	}
 	return check, nil
 }
 
-// withoutSharedFailures drops the failures of a soaking canary that an old gateway has too, as during an outage of the
-// backend. Such a failure is no evidence, so a request that has already failed stays until it passes. areAllShared is
-// true if only such requests stay. Every failure counts until the soaking canary has passed the requests once.
-func (s *Sender) withoutSharedFailures(
-	ctx context.Context, j job, failed []attempt,
-) (_ []attempt, areAllShared bool, _ error) {
+// sendPasses sends the requests to the canary until one fails, or until the canary has passed often enough. During a
+// soak, an old gateway gets each pass after the canary.
+func (s *Sender) sendPasses(
+	ctx context.Context, j job, requests []gaterequest.Request,
+) (failed []attempt, round gate.Round, err error) {
 	old := gate.OldGateways(j.Set, j.Pods)
-	if !j.check.HasPassed || len(failed) == 0 || len(old) == 0 {
-		return failed, false, nil
+	round.IsCompared = j.soak.HasBegun() && len(old) > 0
+	for pass := 0; pass < requiredPasses && len(failed) == 0; pass++ {
+		if failed, err = s.send(ctx, j.canary, requests); err != nil {
+			return nil, round, err
+		}
+		if !round.IsCompared {
+			continue
+		}
+		failedOnOld, err := s.send(ctx, old[0], requests)
+		if err != nil {
+			return nil, round, err
+		}
+		round.FailedOnOld = append(round.FailedOnOld, resultsIn(failedOnOld)...)
 	}
-	failedOnOld, err := s.send(ctx, old[0], requestsIn(failed))
-	counts := func(one attempt) bool {
-		return one.wasNotSent() || !slices.ContainsFunc(failedOnOld, one.hasSameRequest)
-	}
-	failed = slices.DeleteFunc(failed, func(one attempt) bool {
-		_, hasFailedBefore := j.check.Problems[one.result.Name]
-		return !counts(one) && !hasFailedBefore
-	})
-	return failed, len(failed) > 0 && !slices.ContainsFunc(failed, counts), err
+	round.Failed = resultsIn(failed)
+	round.Ended = s.Clock.Now()
+	return failed, round, nil
 }
 
 // notingReader remembers the first read that has failed. An absent object is no failure of the API server.
@@ -129,19 +126,6 @@ func (r *notingReader) Get(ctx context.Context, key client.ObjectKey, o client.O
 		r.failure = fmt.Errorf("read %s: %w", key.Name, err)
 	}
 	return err
-}
-
-// describe returns the problem of each failed request, and the exchanges for the evidence.
-func describe(failed []attempt) (problems map[string]string, exchanges []gaterequest.Exchange) {
-	if len(failed) == 0 {
-		return nil, nil
-	}
-	problems = map[string]string{}
-	for _, one := range failed {
-		problems[one.result.Name] = one.result.Problem
-		exchanges = append(exchanges, one.request.Describe(one.result))
-	}
-	return problems, exchanges
 }
 
 // planned returns the requests that the plan names, or nil. They are normally those of the spec. While the spec cannot
@@ -191,7 +175,12 @@ func (s *Sender) send(ctx context.Context, pod *corev1.Pod, requests []gatereque
 	sent := make([]attempt, len(requests))
 	var group sync.WaitGroup
 	for i, request := range requests {
-		group.Go(func() { sent[i] = attempt{request, request.Send(ctx, live, s.Dial)} })
+		group.Go(func() {
+			sent[i] = attempt{request, request.Send(ctx, live, s.Dial)}
+			if sent[i].result.Status >= http.StatusBadRequest {
+				s.Logs.NoteOwnError(pod, s.Clock.Now())
+			}
+		})
 	}
 	group.Wait()
 	return slices.DeleteFunc(sent, func(one attempt) bool { return one.result.Passed() }), ctx.Err()

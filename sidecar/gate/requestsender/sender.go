@@ -8,12 +8,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
+	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -22,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/config"
@@ -29,7 +34,9 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/util/repeated"
+	"github.com/datapower-operator/datapower-operator/internal/util/text"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/errorlog"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
 	"github.com/datapower-operator/datapower-operator/sidecar/internal/owned"
 )
@@ -37,8 +44,8 @@ import (
 const (
 	// controllerName is the name of the [Sender] in metrics and logs.
 	controllerName = "gaterequests"
-	// roundTimeout limits a round, which waits at most twice for the canary, and twice for an old gateway.
-	roundTimeout = (requiredPasses+2)*gaterequest.MaxTimeout + 30*time.Second
+	// roundTimeout limits a round, which waits for two gateways in each pass, and once more before a rejection.
+	roundTimeout = (2*requiredPasses+1)*gaterequest.MaxTimeout + 30*time.Second
 )
 
 // Sender is a controller with its own workers, so a gateway that hangs delays no monitor, not even the failover of its
@@ -52,6 +59,9 @@ type Sender struct {
 	Config   *config.Service
 	Dial     gaterequest.Dial
 	Evidence *evidencekeeper.Keeper
+	// Logs learns of the errors that the requests cause, and may be nil.
+	Logs     *errorlog.Reader
+	Recorder events.EventRecorder
 
 	turns turns
 }
@@ -102,9 +112,7 @@ func (s *Sender) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, 
 	defer func() { s.turns.end(req.NamespacedName, s.Clock.Now()) }()
 	check, err := s.round(ctx, *j)
 	if err == nil && !reflect.DeepEqual(check, j.check) {
-		// The write needs no lock, because a check names its pod and its policy, and counts for no others.
-		_, err = owned.Annotate(ctx, s.Client, j.Rollout, gate.RequestsAnnotation, check)
-		err = client.IgnoreNotFound(err)
+		err = s.store(ctx, *j, check)
 	}
 	if err != nil && !errors.Is(err, gatewaypod.ErrGone) {
 		return ctrl.Result{}, err
@@ -113,6 +121,27 @@ func (s *Sender) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, 
 		return ctrl.Result{RequeueAfter: j.UntilSoakCheck(j.soak)}, nil
 	}
 	return ctrl.Result{RequeueAfter: RoundPause}, nil
+}
+
+// store writes a check, and warns about each request that the soaking canary has failed for the first time. The write
+// needs no lock, because a check names its pod and its policy, and counts for no others.
+func (s *Sender) store(ctx context.Context, j job, check gate.RequestCheck) error {
+	if _, err := owned.Annotate(ctx, s.Client, j.Rollout, gate.RequestsAnnotation, check); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	var failures []string
+	for _, name := range slices.Sorted(maps.Keys(check.Tallies)) {
+		if _, isKnown := j.check.Tallies[name]; !isKnown {
+			failures = append(failures, "request "+name+": "+check.Problems[name])
+		}
+	}
+	if len(failures) > 0 {
+		message := "the soaking canary " + j.canary.Name + " has a failure that the old gateway does not share: " +
+			strings.Join(failures, "; ")
+		s.Recorder.Eventf(j.Service, nil, corev1.EventTypeWarning, datapower.ReasonRequestFailed, "Rollout",
+			"%s", text.OneLine(message, text.MaxNote))
+	}
+	return nil
 }
 
 // find returns the job of a service, or nil. It reads only from caches. It forgets the responses of a service that

@@ -21,6 +21,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/errorlog"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
 	"github.com/datapower-operator/datapower-operator/sidecar/inspection"
@@ -37,8 +38,9 @@ type Verifier struct {
 	Recorder  events.EventRecorder
 	// StartTimeout is [gate.Observation.StartTimeout].
 	StartTimeout time.Duration
-	// Evidence may be nil.
+	// Evidence and Logs may be nil.
 	Evidence *evidencekeeper.Keeper
+	Logs     *errorlog.Reader
 }
 
 // Gateways are the pods of a service, and the way to their REST management interface.
@@ -82,6 +84,13 @@ func (v Verifier) Verify(
 	before := memory.gate
 	var decision gate.Decision
 	memory.gate, decision = gate.Decide(o, before)
+	if count := gate.DueErrorCount(o, decision); count != nil {
+		o.Rollout, err = v.countErrors(ctx, o, *count)
+		if err != nil {
+			return 0, err
+		}
+		memory.gate, decision = gate.Decide(o, before)
+	}
 	if decision.Result == gate.Rejected {
 		o.Details, err = v.details(ctx, g, decision, found)
 		if err != nil {

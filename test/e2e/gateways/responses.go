@@ -104,7 +104,10 @@ func (r *Run) pluginSendsRequests() {
 }
 
 func (r *Run) setShopResponse(body string) {
-	script := "session.output.write(" + body + ");\n"
+	r.setShopScript("session.output.write(" + body + ");\n")
+}
+
+func (r *Run) setShopScript(script string) {
 	r.Patch("configmap/shop-local", fmt.Sprintf(`{"binaryData": null, "data": {"hello.js": %q}}`, script))
 }
 

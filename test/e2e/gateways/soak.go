@@ -31,29 +31,39 @@ rolloutGate:
     port: 8080
     headers: [{name: X-Mood, valueFrom: {secretKeyRef: {name: mood, key: mood}}}]
     expect: {bodyContains: shop}`
-	// forwarder has the commands of a second gateway service, which only the gate's request backend uses.
-	forwarder = `source-http "forward"
-  port 8082
-  allowed-features "HTTP-1.1+GET"
-exit
-mpgw "forward"
-  front-protocol "forward"
-  type static-backend
-  backend-url "` + plainBackend + `"
-  request-type preprocessed
-  response-type preprocessed
-exit
-`
 	// moodyResponse is right until the mood turns bad.
 	moodyResponse = `require("header-metadata").current.get("X-Mood") === "bad" ? {"error": "late"} : ` + shopResponse
+
+	// clientsGate has no request, so only the logs can show that clients are harmed.
+	clientsGate = `
+replicas: 2
+expose: {ports: [{name: http, port: 8080}, {name: backend, port: 8082}]}
+rolloutGate: {soakSeconds: %.0f}`
+	// refusingScript refuses the clients that lack a token. Its argument runs for the other clients.
+	refusingScript = `if (require("header-metadata").current.get("X-Token") === "none") session.reject("no token");
+else { %s; session.output.write(` + shopResponse + `); }
+`
+	// unluckyClients sends a request without a token and a request for the backend, several times a second.
+	unluckyClients = `send() {
+  { printf 'GET / HTTP/1.1\r\nHost: shop\r\nX-Token: none\r\nConnection: close\r\n\r\n' >&3 &&
+    while read -r -t 2 _ <&3; do :; done; } 3<>"/dev/tcp/$SHOP_SERVICE_HOST/$1"
+}
+while sleep 0.2; do send 8080; send 8082; done`
+	// clientsSoak is long enough for a rejection.
+	clientsSoak = 4*gate.SoakPause + gate.SoakPause/2
 )
 
-// Soaks lets a bad and a good change soak under load, with three peered gateways and with one gateway.
+// Soaks lets a bad and a good change soak under load, with three peered gateways and with one gateway. Two further
+// services have no requests in their gate, so their clients decide.
 func Soaks(t *testing.T, cluster *env.Env, options Options) {
 	t.Helper()
-	for name, shape := range map[string]struct{ canary, fields string }{
-		"soak-peered":    {"shop-2", "{replicas: 3, peering: [{name: sessions, domain: shop}]}"},
-		"soak-extra-pod": {"shop-1", "{replicas: 1, updateStrategy: {mode: automatic, maxSurge: 1}}"},
+	for name, run := range map[string]func(*Run){
+		"soak-peered": func(r *Run) { soak(r, "shop-2", "{replicas: 3, peering: [{name: sessions, domain: shop}]}") },
+		"soak-extra-pod": func(r *Run) {
+			soak(r, "shop-1", "{replicas: 1, updateStrategy: {mode: automatic, maxSurge: 1}}")
+		},
+		"soak-harmed-clients":  harmedClients,
+		"soak-unlucky-clients": unharmedClients,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -61,7 +71,7 @@ func Soaks(t *testing.T, cluster *env.Env, options Options) {
 			r := newRun(t, cluster.At(name), unwritten, step{name: name})
 			t.Cleanup(func() { r.Kubectl("delete", "namespace", r.Namespace) })
 			r.prepare()
-			soak(r, shape.canary, shape.fields)
+			run(r)
 			t.Log(unwritten.text())
 		})
 	}
@@ -72,7 +82,7 @@ func soak(r *Run, canary, fields string) {
 	r.createShopInputs()
 	r.setMood("good")
 	r.setShopResponse(shopResponse)
-	r.Patch(shopFiles, fmt.Sprintf(`{"data": {"with-backend.cfg": %q}}`, forwarder))
+	r.Patch(shopFiles, fmt.Sprintf(`{"data": {"with-backend.cfg": %q}}`, forwarding(8082, plainBackend)))
 	r.createShopService(fields, fmt.Sprintf(soakingGate, soakTimeout.Seconds()))
 	r.Ready("shop")
 	r.startLoad()
@@ -127,4 +137,49 @@ func (r *Run) outlastsOutage(canary string) {
 	time.Sleep(gate.SoakPause + 2*soakTimeout)
 	assert.Equal(r, before, r.Field("pod/"+canary, gateState))
 	assert.Equal(r, rolloutstate.Soaking, r.state())
+}
+
+// startWithClients starts two gateways under load, and returns their revision.
+func (r *Run) startWithClients() (stable string) {
+	r.createShopInputs()
+	r.setShopScript(fmt.Sprintf(refusingScript, "0"))
+	r.Patch(shopFiles, fmt.Sprintf(`{"data": {"with-backend.cfg": %q}}`, forwarding(8082, plainBackend)))
+	r.createShopService(fmt.Sprintf(clientsGate, clientsSoak.Seconds()))
+	r.Ready("shop")
+	r.startLoad()
+	return r.Field("pod/shop-0", podRevision)
+}
+
+func harmedClients(r *Run) {
+	stable := r.startWithClients()
+	r.Check("a script that throws for a tenth of the clients is rolled back within five minutes", func() {
+		r.setShopScript(fmt.Sprintf(refusingScript, `if (Math.random() < 0.1) throw new Error("a tenth")`))
+		r.Becomes("dp/shop", ".status.rolloutState", string(rolloutstate.Soaking))
+		began := time.Now()
+		r.stopped(rolloutstate.Rejected, datapower.ReasonTransactionsFailed, "old gateway 0 (0)")
+		r.serves("shop-1", stable)
+		r.Note("the stable revision was back after %s", time.Since(began).Round(time.Second))
+		assert.Less(r, time.Since(began), 5*time.Minute)
+		evidence, err := r.plugin("logs", "shop", "--rejected")
+		require.NoError(r, err)
+		assert.Contains(r, evidence, "a tenth")
+	})
+}
+
+func unharmedClients(r *Run) {
+	r.startBackend()
+	stable := r.startWithClients()
+	r.script("unlucky", 1000, "bash", unluckyClients)
+	r.checkUnderLoad("a good change with refused clients and an outage of the backend", func() {
+		r.setShopScript(fmt.Sprintf(refusingScript, "1"))
+		r.Becomes("dp/shop", ".status.rolloutState", string(rolloutstate.Soaking))
+		r.Delete("pod/backend")
+		_, err := r.plugin("rollout", "status", "shop", "--timeout=10m")
+		require.NoError(r, err)
+		revision := r.Field("pod/shop-0", podRevision)
+		assert.NotEqual(r, stable, revision)
+		counted := r.Field("dpr/"+revision, `.status.canary.checks[?(@.name=="errors")]`)
+		r.Note("%s", counted)
+		assert.Regexp(r, `canary \d{3,} \(\d{2,} faults\).*"Passed"`, counted)
+	})
 }

@@ -36,6 +36,7 @@ var steps = []step{
 	{"update", "an update fails no request, and the gateways report their load", update},
 	{"ports", "a listener moves to another port, and no request fails", ports},
 	{"responses", "the requests of the rollout gate keep wrong responses from clients", responses},
+	{"errors", "the log shows the failed transactions that a soak counts", loggedErrors},
 	{"surge", "one gateway with an extra pod takes good and bad changes, and no request fails", surge},
 	{"proxy", "the project of init --backend forwards, and a wrong backend fails no request", proxy},
 	{"founder", "a peering that is added together with replicas has one group", founder},
@@ -52,7 +53,7 @@ var simulatorSteps = []step{
 
 // fullOnly names the steps that make e2e leaves to make e2e-full.
 var fullOnly = []string{
-	"image", "questions", "chain", "mistakes", "renewals", "persistence", "packages", "rotation", "proxy",
+	"image", "questions", "chain", "mistakes", "renewals", "persistence", "packages", "rotation", "proxy", "errors",
 }
 
 // Options say what is tested.

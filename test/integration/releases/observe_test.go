@@ -26,6 +26,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/internal/service/observed"
+	"github.com/datapower-operator/datapower-operator/internal/service/operating"
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 	"github.com/datapower-operator/datapower-operator/test/lib/guide"
 )
@@ -188,7 +189,7 @@ func (o observation) isAtRest() bool {
 	case len(o.pods) == 0 || !serves(0, o.plan.Stable):
 		return false
 	case o.isSoaking():
-		isPromoted := o.service.Annotations[datapower.PromoteRevisionAnnotation] == o.plan.Desired
+		isPromoted := operating.Of(o.service.Annotations).PromoteRevision == o.plan.Desired
 		hasCanary := len(o.pods) == 2 && serves(1, o.plan.Desired) && gatewaypod.Soaks(o.pods[1])
 		return o.plan.State == rolloutstate.Verifying && hasCanary && !isPromoted
 	case len(o.pods) > 1 || !o.is(o.plan.State):

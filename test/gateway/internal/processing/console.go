@@ -38,7 +38,7 @@ func (s *script) console(category string) *goja.Object {
 	}
 	for method, level := range levels {
 		members[method] = constant(func(args ...goja.Value) {
-			s.transaction.log(category, level, fmt.Sprintf("%.*s", maxLogMessage, s.format(args)))
+			s.transaction.logAs(idConsole, category, level, fmt.Sprintf("%.*s", maxLogMessage, s.format(args)))
 		})
 	}
 	return s.newAPI("console", members)

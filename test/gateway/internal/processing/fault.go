@@ -69,21 +69,27 @@ func (t *Transaction) Fail(ctx context.Context, cause error) Message {
 
 // report logs an error, and returns its fault. The fault of an exception does not name the cause.
 func (t *Transaction) report(cause error) Message {
-	category, contentType, body := "mpgw", "text/xml", fmt.Sprintf(soapFault, "Internal Error")
-	if _, isException := errors.AsType[scriptError](cause); isException {
-		category = "gatewayscript"
+	contentType, body := "text/xml", fmt.Sprintf(soapFault, "Internal Error")
+	ours, isOurs := errors.AsType[simulatorError](cause)
+	failure, isBackend := errors.AsType[BackendError](cause)
+	_, isException := errors.AsType[scriptError](cause)
+	switch {
+	case isOurs:
+		contentType, body = "text/plain; charset=utf-8", fmt.Sprintln(ours)
+		t.log(Line{Category: Simulator, Level: "error", Message: ours.Error()})
+	case isBackend:
+		contentType, body = "text/plain; charset=utf-8", fmt.Sprintln("failed to reach the backend:", failure.Cause)
+		t.direction = errorRule
+		t.logAs(idNoBackend, "mpgw", "error", cause.Error())
+	case isException: // One failure logs several lines.
+		t.logAs(idActionFailed, "multistep", "error", "An action of the rule has failed")
+		t.logAs(idException, "gatewayscript", "error", cause.Error())
+	default:
+		t.logAs(idActionFailed, "multistep", "error", cause.Error())
 	}
 	if reason, isRejection := errors.AsType[rejection](cause); isRejection {
-		category, body = "gatewayscript", fmt.Sprintf(soapFault, html.EscapeString(string(reason)))
+		body = fmt.Sprintf(soapFault, html.EscapeString(string(reason)))
 	}
-	if failure, isBackend := errors.AsType[BackendError](cause); isBackend {
-		contentType, body = "text/plain; charset=utf-8", fmt.Sprintln("failed to reach the backend:", failure.Cause)
-	}
-	if ours, isOurs := errors.AsType[simulatorError](cause); isOurs {
-		cause = ours
-		category, contentType, body = Simulator, "text/plain; charset=utf-8", fmt.Sprintln(ours)
-	}
-	t.log(category, "error", cause.Error())
 	header := http.Header{"Content-Type": {contentType}}
 	return Message{Status: http.StatusInternalServerError, Header: header, Body: []byte(body)}
 }

@@ -62,10 +62,10 @@ func (s shop) sendWith(ctx context.Context, t *testing.T) outcome {
 
 	var mutex sync.Mutex
 	var lines strings.Builder
-	log := func(category, level, message string) {
+	log := func(line Line) {
 		mutex.Lock()
 		defer mutex.Unlock()
-		fmt.Fprintf(&lines, "[%s][%s] %s\n", category, level, message)
+		fmt.Fprintf(&lines, "[%s][%s] %s\n", line.Category, line.Level, line.Message)
 		if s.onLog != nil {
 			s.onLog()
 		}

@@ -41,7 +41,7 @@ func (t *Transaction) runRule(ctx context.Context, rule *config.Object, d direct
 	for _, name := range rule.Texts("Actions") {
 		action := t.domain.Object(config.ClassAction, name)
 		if action == nil {
-			t.log(Simulator, "warn", "The simulator has skipped the firmware's action "+name)
+			t.warn("The simulator has skipped the firmware's action " + name)
 			continue
 		}
 		if err := t.runAction(ctx, action); err != nil {
@@ -78,7 +78,7 @@ func (t *Transaction) passOn(action *config.Object, output string) {
 // skip logs an action that the simulator cannot run. The action's output gets the unchanged input.
 func (t *Transaction) skip(action *config.Object, what string) {
 	const format = "The simulator has skipped the action %s, because it does not support %s"
-	t.log(Simulator, "warn", fmt.Sprintf(format, action.Name, what))
+	t.warn(fmt.Sprintf(format, action.Name, what))
 	t.passOn(action, cmp.Or(action.Text("Output"), nullContext))
 }
 

@@ -140,7 +140,7 @@ func TestAnExceptionGivesTheFaultAndALogLine(t *testing.T) {
 		local := map[string]string{"broken.js": "\n\nthrow TypeError('wrong');"}
 		got := shop{script: greeting + c.script, local: local}.send(t)
 		assert.Equal(t, fault, got.response, c.script)
-		assert.Regexp(t, `^\[gatewayscript]\[error] GatewayScript processing Error '.*\n$`, got.log, c.script)
+		assert.Regexp(t, `^\[multistep]\[error] .*\n\[gatewayscript]\[error] GatewayScript processing Error '.*\n$`, got.log, c.script)
 		assert.Contains(t, got.log, c.want, c.script)
 	}
 }
@@ -148,7 +148,7 @@ func TestAnExceptionGivesTheFaultAndALogLine(t *testing.T) {
 func TestARejectionTakesEffectAtTheEndOfTheScript(t *testing.T) {
 	got := shop{script: `session.reject('a < b'); console.log('end');`}.send(t)
 	assert.Regexp(t, "(?s)^500 .*<faultstring>a &lt; b<", got.response)
-	assert.Equal(t, "[gatewayscript-user][info] end\n[gatewayscript][error] a < b\n", got.log)
+	assert.Equal(t, "[gatewayscript-user][info] end\n[multistep][error] a < b\n", got.log)
 }
 
 func TestConsoleWritesToTheLog(t *testing.T) {

@@ -25,17 +25,11 @@ import (
 	"github.com/datapower-operator/datapower-operator/test/gateway/config"
 )
 
-// Simulator is the log category of the lines that a real gateway would not print.
-const Simulator = "simulator"
-
 // maxBody is the size of the largest request or response, in bytes.
 const maxBody = 64 << 20
 
 // lastID is the ID of the latest transaction.
 var lastID atomic.Int64
-
-// Log prints a line to the gateway's log.
-type Log func(category, level, message string)
 
 // Message is a request or a response. A request has no status.
 type Message struct {
@@ -122,16 +116,20 @@ const (
 // requestHeader returns the client's headers, and the further headers that a script has logged in
 // gatewayscript/gatewayscript-101.md of ibm-datapower/datapower-tutorials.
 func requestHeader(r *http.Request, id int64) http.Header {
-	clientIP := "127.0.0.1" // A connection in memory has no address.
-	if address, err := netip.ParseAddrPort(r.RemoteAddr); err == nil {
-		clientIP = address.Addr().String()
-	}
 	header := r.Header.Clone()
 	header.Set("Host", r.Host)
 	header.Add("Via", "1.1 simulator")
-	header.Set(clientIPHeader, cmp.Or(header.Get(clientIPHeader), clientIP))
+	header.Set(clientIPHeader, cmp.Or(header.Get(clientIPHeader), clientAddress(r)))
 	header.Set(globalIDHeader, cmp.Or(header.Get(globalIDHeader), strconv.FormatInt(id, 10)))
 	return header
+}
+
+func clientAddress(r *http.Request) string {
+	address, err := netip.ParseAddrPort(r.RemoteAddr)
+	if err != nil {
+		return "127.0.0.1" // A connection in memory has no address.
+	}
+	return address.Addr().String()
 }
 
 // HasPolicy reports whether the service has a processing policy other than the firmware's default.
@@ -167,7 +165,7 @@ func (t *Transaction) processRequest(ctx context.Context, body io.Reader) (err e
 		return err
 	}
 	if rule == nil {
-		t.log(Simulator, "warn", "No request rule matches, so the simulator leaves the request unchanged")
+		t.warn("No request rule matches, so the simulator leaves the request unchanged")
 		return nil
 	}
 	return t.runRule(ctx, rule, requestRule, &t.Request)
@@ -200,6 +198,6 @@ func (t *Transaction) replaceStatus() {
 		return
 	}
 	const format = "The client gets the status 200 instead of %d, because the mpgw %s lacks proxy-http-response"
-	t.log(Simulator, "warn", fmt.Sprintf(format, t.response.Status, t.Service.Name))
+	t.warn(fmt.Sprintf(format, t.response.Status, t.Service.Name))
 	t.response.Status = http.StatusOK
 }

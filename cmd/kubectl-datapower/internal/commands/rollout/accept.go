@@ -67,6 +67,10 @@ func stopOf(r revisions.Revisions) (acceptable, error) {
 		stop := cmp.Or(plan.Verdict, plan.Obstacle)
 		return acceptable{"The change", plan.Withheld, stop.Reason, stop.Message}, nil
 	}
+	if doubted := doubtedRollout(r); doubted != nil {
+		title, doubt := fmt.Sprintf("Revision %d", rolloutstate.Number(doubted)), rolloutstate.SoakOf(doubted)
+		return acceptable{title, doubted.Name, datapower.ReasonAwaitingPromotion, doubt.DescribeDoubt()}, nil
+	}
 	if current := r.Current(); current != nil {
 		if stop := progressing(current); stop != nil && (slices.Contains(overridable, stop.Reason) || r.Rejected()) {
 			title := fmt.Sprintf("Revision %d", rolloutstate.Number(current))

@@ -6,6 +6,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
@@ -56,7 +57,7 @@ func (d Deployment) Watch(ctx context.Context, o cli.Options, c cli.Clients, nam
 // awaitsApproval reports whether a revision soaks that the deployment has to check and to promote. d may be nil.
 func (d *Deployment) awaitsApproval(r reading) bool {
 	soaking := soakingRollout(r.Revisions)
-	if d == nil || d.CheckApproval == nil || soaking == nil {
+	if d == nil || d.CheckApproval == nil || soaking == nil || doubtedRollout(r.Revisions) != nil {
 		return false
 	}
 	isPromoted := operating.Of(r.Service.Annotations).PromoteRevision == soaking.Name
@@ -75,7 +76,8 @@ func (d *Deployment) approve(ctx context.Context, o cli.Options, c cli.Clients, 
 	if err := d.CheckApproval(ctx, Outcome{r.Service, soaking.Name}); err != nil {
 		return err
 	}
-	promoted, err := promote(ctx, c, r.Service, soaking)
+	// Only the last check has the final count of the errors, so the operator decides whether there is a doubt.
+	promoted, err := promote(ctx, c, r.Service, soaking, datapower.UnlessInDoubt)
 	if err != nil {
 		return err
 	}

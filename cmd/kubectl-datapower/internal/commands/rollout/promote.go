@@ -41,10 +41,11 @@ func newPromote(o cli.Options) *cobra.Command {
 			return fmt.Errorf("%w, because revision %d soaks, and not revision %d: to see both changes, run %s",
 				ErrNotPromotable, rolloutstate.Number(soaking), number, rolloutstate.Command("history", r.Service))
 		}
-		promoted, err := promote(ctx, c, r.Service, soaking)
+		promoted, err := promote(ctx, c, r.Service, soaking, "")
 		if err != nil {
 			return err
 		}
+		printOverriddenErrors(o.Out, soaking)
 		fmt.Fprintln(o.Out, promoted, revisions.NextStep(r.Service))
 		return nil
 	})
@@ -52,11 +53,13 @@ func newPromote(o cli.Options) *cobra.Command {
 	return cmd
 }
 
-// promote ends the soak of exactly one revision, and returns a sentence that says so.
+// promote ends the soak of exactly one revision, and returns a sentence that says so. The proviso is empty, or
+// [datapower.UnlessInDoubt].
 func promote(
 	ctx context.Context, c cli.Clients, service *v1beta3.DataPowerService, soaking *v1beta1.DataPowerRollout,
+	proviso string,
 ) (string, error) {
-	if err := c.Annotate(ctx, service, datapower.PromoteRevisionAnnotation, soaking.Name); err != nil {
+	if err := c.Annotate(ctx, service, datapower.PromoteRevisionAnnotation, soaking.Name+proviso); err != nil {
 		return "", err
 	}
 	return fmt.Sprintf("Revision %d of %s/%s is promoted if its canary passes a last check.",
@@ -115,6 +118,9 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 // soakError ends with the command that continues the rollout. A deployment adds its own command for the promotion.
 func (f statusFlags) soakError(r reading) error {
 	isPaused := operating.Of(r.Service.Annotations).Pause.Active()
+	if doubted := doubtedRollout(r.Revisions); doubted != nil && !isPaused {
+		return f.doubtError(r.Service, doubted)
+	}
 	needsPromotion := rolloutstate.PlanOf(r.Set).Policy.NeedsPromotion() && !isPaused
 	if r.stopName == datapower.ReasonAwaitingPromotion && !needsPromotion { // The reason says how to end the pause.
 		return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
