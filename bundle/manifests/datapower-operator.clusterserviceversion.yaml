@@ -598,19 +598,22 @@ spec:
           rollout gate has not checked the revision.
         displayName: Canary
         path: canary
-      - description: Checks are the check of the objects, followed by the requests
-          of spec.rolloutGate.
+      - description: Checks are the checks of the objects and of the errors in a soak,
+          followed by the requests of spec.rolloutGate.
         displayName: Checks
         path: canary.checks
-      - description: Message says why the check has not passed.
+      - description: Message says why the check has not passed, and has the numbers
+          that the check has counted.
         displayName: Message
         path: canary.checks[0].message
-      - description: Name is "objects", or "request" followed by the name of a request.
+      - description: Name is "objects", "errors", or "request" followed by the name
+          of a request.
         displayName: Name
         path: canary.checks[0].name
       - description: Result is Pending, Retrying, Passed, Failed or Skipped. A check
           that is Retrying may still pass before the deadline. A check is Skipped
-          if the verdict came without its result.
+          if it has no result, or if an old gateway fails the request in the same
+          way.
         displayName: Result
         path: canary.checks[0].result
       - description: Deadline is when the rollout gate rejects the change, unless
@@ -2340,19 +2343,22 @@ spec:
           the rollout is complete.
         displayName: Canary
         path: canary
-      - description: Checks are the check of the objects, followed by the requests
-          of spec.rolloutGate.
+      - description: Checks are the checks of the objects and of the errors in a soak,
+          followed by the requests of spec.rolloutGate.
         displayName: Checks
         path: canary.checks
-      - description: Message says why the check has not passed.
+      - description: Message says why the check has not passed, and has the numbers
+          that the check has counted.
         displayName: Message
         path: canary.checks[0].message
-      - description: Name is "objects", or "request" followed by the name of a request.
+      - description: Name is "objects", "errors", or "request" followed by the name
+          of a request.
         displayName: Name
         path: canary.checks[0].name
       - description: Result is Pending, Retrying, Passed, Failed or Skipped. A check
           that is Retrying may still pass before the deadline. A check is Skipped
-          if the verdict came without its result.
+          if it has no result, or if an old gateway fails the request in the same
+          way.
         displayName: Result
         path: canary.checks[0].result
       - description: Deadline is when the rollout gate rejects the change, unless

@@ -100,24 +100,25 @@ spec:
                   if the rollout gate has not checked the revision.
                 properties:
                   checks:
-                    description: Checks are the check of the objects, followed by
-                      the requests of spec.rolloutGate.
+                    description: Checks are the checks of the objects and of the errors
+                      in a soak, followed by the requests of spec.rolloutGate.
                     items:
                       description: Check is one check of the rollout gate.
                       properties:
                         message:
-                          description: Message says why the check has not passed.
+                          description: Message says why the check has not passed,
+                            and has the numbers that the check has counted.
                           maxLength: 300
                           type: string
                         name:
-                          description: Name is "objects", or "request" followed by
-                            the name of a request.
+                          description: Name is "objects", "errors", or "request" followed
+                            by the name of a request.
                           maxLength: 80
                           type: string
                         result:
                           description: |-
                             Result is Pending, Retrying, Passed, Failed or Skipped. A check that is Retrying may still pass before the
-                            deadline. A check is Skipped if the verdict came without its result.
+                            deadline. A check is Skipped if it has no result, or if an old gateway fails the request in the same way.
                           enum:
                           - Pending
                           - Retrying
@@ -129,7 +130,7 @@ spec:
                       - name
                       - result
                       type: object
-                    maxItems: 11
+                    maxItems: 22
                     type: array
                     x-kubernetes-list-type: atomic
                   deadline:

@@ -131,9 +131,9 @@ func TestATerminatingGatewayIsNoBaseline(t *testing.T) {
 
 func TestARequestHasFailedOnlyAfterTheTimeout(t *testing.T) {
 	s := newScene(t)
-	assert.Equal(t, RequestsFailing, s.StateAfterFailure(RequestCheck{}))
-	assert.Equal(t, RequestsFailing, s.StateAfterFailure(RequestCheck{Since: s.ago(119)}))
-	assert.Equal(t, RequestsFailed, s.StateAfterFailure(RequestCheck{Since: s.ago(120)}))
+	assert.Equal(t, RequestsFailing, s.stateAfterFailure(RequestCheck{}))
+	assert.Equal(t, RequestsFailing, s.stateAfterFailure(RequestCheck{Since: s.ago(119)}))
+	assert.Equal(t, RequestsFailed, s.stateAfterFailure(RequestCheck{Since: s.ago(120)}))
 }
 
 func TestOnlyOpenRequestsAreSentAgain(t *testing.T) {

@@ -116,14 +116,14 @@ func (c ErrorCount) Check(logs []Log) ErrorCheck {
 		return check.skipped("the logs have no time in common")
 	}
 	span := c.now.Sub(from)
-	onCanary, onOld := canary.count(from, c.now), check.Average.times(span.Minutes())
+	counted := Totals{Canary: canary.count(from, c.now), Usual: check.Average.times(span.Minutes())}
 	for _, log := range old {
-		onOld = onOld.orMore(log.count(from, c.now))
+		counted.Old = counted.Old.orMore(log.count(from, c.now))
 	}
 	if c.now.Sub(c.Before.Until) >= SoakPause { // The last count of a soak has only a part of a minute.
-		check.Series = nextInSeries(check.Series, onCanary, onOld, span)
+		check.Series = nextInSeries(check.Series, counted, span)
 	}
-	check.Totals = Totals{IsCompared: true, Canary: check.Canary.plus(onCanary), Old: check.Old.plus(onOld)}
+	check.Totals = check.plus(counted)
 	check.WhySkipped = ""
 	return check
 }

@@ -48,22 +48,31 @@ type Totals struct {
 	IsCompared bool   `json:"isCompared,omitempty"`
 	Canary     Errors `json:"canary,omitzero"`
 	Old        Errors `json:"old,omitzero"`
+	// Usual is what the average before the soak gives for those times.
+	Usual Errors `json:"usual,omitzero"`
 }
+
+func (t Totals) plus(other Totals) Totals {
+	return Totals{true, t.Canary.plus(other.Canary), t.Old.plus(other.Old), t.Usual.plus(other.Usual)}
+}
+
+// baseline returns what the canary is compared with.
+func (t Totals) baseline() Errors { return t.Old.orMore(t.Usual) }
 
 func (t Totals) describe() string {
 	return fmt.Sprintf("canary %.0f (%.0f faults), old gateway %.0f (%.0f)",
-		t.Canary.All, t.Canary.Faults, t.Old.All, t.Old.Faults)
+		t.Canary.All, t.Canary.Faults, t.baseline().All, t.baseline().Faults)
 }
 
 func (t Totals) areDoubtful() bool {
 	exceeds := func(canary, old float64) bool { return canary >= leastErrors && canary > doubtfulRatio*old }
-	return exceeds(t.Canary.All, t.Old.All) || exceeds(t.Canary.Faults, t.Old.Faults)
+	return exceeds(t.Canary.All, t.baseline().All) || exceeds(t.Canary.Faults, t.baseline().Faults)
 }
 
 // nextInSeries returns [ErrorCheck.Series] after a count. The span has several minutes if the operator was down.
-func nextInSeries(series int, canary, old Errors, span time.Duration) int {
+func nextInSeries(series int, counted Totals, span time.Duration) int {
 	least := leastErrors * float64(max(1, span/time.Minute))
-	if canary.Faults >= least && canary.Faults > rejectingRatio*old.Faults {
+	if counted.Canary.Faults >= least && counted.Canary.Faults > rejectingRatio*counted.baseline().Faults {
 		return series + 1
 	}
 	return 0

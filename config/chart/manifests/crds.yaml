@@ -1123,24 +1123,25 @@ spec:
                   if the rollout gate has not checked the revision.
                 properties:
                   checks:
-                    description: Checks are the check of the objects, followed by
-                      the requests of spec.rolloutGate.
+                    description: Checks are the checks of the objects and of the errors
+                      in a soak, followed by the requests of spec.rolloutGate.
                     items:
                       description: Check is one check of the rollout gate.
                       properties:
                         message:
-                          description: Message says why the check has not passed.
+                          description: Message says why the check has not passed,
+                            and has the numbers that the check has counted.
                           maxLength: 300
                           type: string
                         name:
-                          description: Name is "objects", or "request" followed by
-                            the name of a request.
+                          description: Name is "objects", "errors", or "request" followed
+                            by the name of a request.
                           maxLength: 80
                           type: string
                         result:
                           description: |-
                             Result is Pending, Retrying, Passed, Failed or Skipped. A check that is Retrying may still pass before the
-                            deadline. A check is Skipped if the verdict came without its result.
+                            deadline. A check is Skipped if it has no result, or if an old gateway fails the request in the same way.
                           enum:
                           - Pending
                           - Retrying
@@ -1152,7 +1153,7 @@ spec:
                       - name
                       - result
                       type: object
-                    maxItems: 11
+                    maxItems: 22
                     type: array
                     x-kubernetes-list-type: atomic
                   deadline:
@@ -8296,7 +8297,7 @@ spec:
                       - name
                       - port
                       type: object
-                    maxItems: 10
+                    maxItems: 20
                     type: array
                     x-kubernetes-list-map-keys:
                     - name
@@ -8908,24 +8909,25 @@ spec:
                   once the rollout is complete.
                 properties:
                   checks:
-                    description: Checks are the check of the objects, followed by
-                      the requests of spec.rolloutGate.
+                    description: Checks are the checks of the objects and of the errors
+                      in a soak, followed by the requests of spec.rolloutGate.
                     items:
                       description: Check is one check of the rollout gate.
                       properties:
                         message:
-                          description: Message says why the check has not passed.
+                          description: Message says why the check has not passed,
+                            and has the numbers that the check has counted.
                           maxLength: 300
                           type: string
                         name:
-                          description: Name is "objects", or "request" followed by
-                            the name of a request.
+                          description: Name is "objects", "errors", or "request" followed
+                            by the name of a request.
                           maxLength: 80
                           type: string
                         result:
                           description: |-
                             Result is Pending, Retrying, Passed, Failed or Skipped. A check that is Retrying may still pass before the
-                            deadline. A check is Skipped if the verdict came without its result.
+                            deadline. A check is Skipped if it has no result, or if an old gateway fails the request in the same way.
                           enum:
                           - Pending
                           - Retrying
@@ -8937,7 +8939,7 @@ spec:
                       - name
                       - result
                       type: object
-                    maxItems: 11
+                    maxItems: 22
                     type: array
                     x-kubernetes-list-type: atomic
                   deadline:

@@ -30,6 +30,7 @@ import (
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta1"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
+	"github.com/datapower-operator/datapower-operator/sidecar/gate/errorlog"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/evidencekeeper"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate/requestsender"
 	"github.com/datapower-operator/datapower-operator/sidecar/gateway"
@@ -62,6 +63,8 @@ type bench struct {
 	status func(ip, path string, n int) int
 	// received has the paths of the requests by address.
 	received map[string][]string
+	// logs has what the count of errors reads, by address.
+	logs map[string]string
 }
 
 func newBench(t *testing.T, status func(ip, path string, n int) int) *bench {
@@ -73,6 +76,8 @@ func newBench(t *testing.T, status func(ip, path string, n int) int) *bench {
 		require.NoError(t, add(scheme))
 	}
 	b := &bench{T: t, status: status, received: map[string][]string{}}
+	booted := logLine(time.Now().Add(-time.Hour), bootLine)
+	b.logs = map[string]string{oldIP: booted, canaryIP: booted}
 	b.Client = fake.NewClientBuilder().WithScheme(scheme).Build()
 	b.problem = peering.Problem{Reason: inspection.ReasonCredentialsMissing}
 	b.restart()
@@ -86,10 +91,11 @@ func (b *bench) restart() {
 	}
 	inspector := &inspection.Inspector{Live: b.Client}
 	keeper := &evidencekeeper.Keeper{Writer: b.Client, Inspector: inspector, OpenLog: open}
+	logs := &errorlog.Reader{OpenLog: b.openLog}
 	b.sender = &requestsender.Sender{
-		Client: b.Client, Live: b.Client, Clock: clock.RealClock{}, Dial: b.dial, Evidence: keeper,
+		Client: b.Client, Live: b.Client, Clock: clock.RealClock{}, Dial: b.dial, Evidence: keeper, Logs: logs,
 	}
-	b.verifier = Verifier{Client: b.Client, Inspector: inspector, Clock: clock.RealClock{}, Evidence: keeper}
+	b.verifier = Verifier{Client: b.Client, Inspector: inspector, Clock: clock.RealClock{}, Evidence: keeper, Logs: logs}
 	b.memory = Memory{}
 }
 

@@ -35,7 +35,7 @@ func newSoakBench(t *testing.T) *soakBench {
 	s.bench = newBench(t, func(ip, _ string, _ int) int {
 		return map[bool]int{false: http.StatusOK, true: http.StatusBadGateway}[s.fails[ip]]
 	})
-	s.verifier.Recorder = s.recorder
+	s.verifier.Recorder, s.sender.Recorder = s.recorder, s.recorder
 	s.key = s.verifying("shop", "gw", get("/orders"))
 	s.editPlan(func(plan *rolloutstate.Plan) { plan.IsEdit, plan.Policy.Gate.AutoPromote = true, new(false) })
 	s.setReady(corev1.ConditionFalse, "ReadinessGatesNotReady")
@@ -82,13 +82,13 @@ func TestOnlyALastingFailureOfTheSoakingCanaryAloneRejects(t *testing.T) {
 			s.fails = nil
 			assert.Equal(t, datapower.ReasonSoaking, s.after(benchTimeout))
 		}
-		assert.Len(t, s.recorder.Events, 1)
+		assert.Len(t, s.recorder.Events, 2, "the start of the soak, and the first failure")
 
 		s.fails = map[string]bool{canaryIP: true}
 		s.promote()
 		verdict, took := s.decide(s.key)
 		assert.Equal(t, datapower.ReasonRequestFailed, verdict.Reason, "the requests run before the promotion")
-		assert.GreaterOrEqual(t, took, benchTimeout)
+		assert.Less(t, took, benchTimeout, "the failures have added up")
 	})
 }
 
@@ -115,7 +115,7 @@ func TestARestartOfTheOperatorKeepsTheSoakAndAPromotionAdmitsTheCanary(t *testin
 		s.restart()
 		s.after(2 * time.Minute)
 		_, after := s.read(s.key)
-		assert.Equal(t, before, after)
+		assert.Equal(t, rolloutstate.SoakOf(before), rolloutstate.SoakOf(after))
 		assert.Equal(t, version, s.canary().ResourceVersion)
 
 		s.editPlan(func(plan *rolloutstate.Plan) { plan.State, plan.Stable = rolloutstate.Progressing, "gw-new" })

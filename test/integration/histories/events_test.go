@@ -147,6 +147,7 @@ func (r *run) commands(event histories.Event) map[histories.Kind]func() {
 		histories.CrashCanary:       r.meetSoak(r.crash),
 		histories.ShortFault:        r.meetSoak(r.failBriefly),
 		histories.LastingFault:      r.meetSoak(r.failForGood),
+		histories.RecurringFault:    r.meetSoak(r.failTwice),
 		histories.Accept:            r.accept,
 		histories.Undo:              r.undo,
 		histories.Scale:             func() { r.Patch("dp/gw", fmt.Sprintf(`{"spec":{"replicas":%d}}`, number)) },

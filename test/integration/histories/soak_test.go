@@ -109,6 +109,11 @@ func (r *run) failBriefly(pod *corev1.Pod) {
 	time.AfterFunc(gateTimeout/2, func() { r.setFaults(pod, gateway.Faults{}) })
 }
 
+func (r *run) failTwice(pod *corev1.Pod) {
+	r.failBriefly(pod)
+	time.AfterFunc(gateTimeout, func() { r.failBriefly(pod) })
+}
+
 // finishSoaks does what the status asks for, until no change waits or is rejected.
 func (r *run) finishSoaks() {
 	const rounds = 4 // A promotion can lead to a rejection, and a retry to a new soak.

@@ -29,6 +29,7 @@ var allOdds = []odds{
 	{kind: CrashCanary},
 	{kind: ShortFault},
 	{kind: LastingFault},
+	{kind: RecurringFault},
 	{kind: GoodSpec, calm: 5, troubled: 2},
 	{kind: Field, calm: 30, troubled: 12},
 	{kind: GoodFile, calm: 5, troubled: 2},

@@ -16,6 +16,8 @@ const (
 	// ShortFault makes a check fail for less than the gate's timeout. With LastingFault, it fails until the pod ends.
 	ShortFault   Kind = "short-fault"
 	LastingFault Kind = "lasting-fault"
+	// RecurringFault is a short fault that comes and goes.
+	RecurringFault Kind = "recurring-fault"
 )
 
 // Soaks reports whether the canary of an edit serves clients before the verdict.
@@ -23,7 +25,7 @@ func (s Shape) Soaks() bool { return s.Gate && !s.Manual() && (s.Soak || s.Super
 
 // harmsCanary reports whether an event can make the gate reject a correct change.
 func (e Event) harmsCanary() bool {
-	return e.Kind == CrashCanary || e.Kind == ShortFault || e.Kind == LastingFault
+	return e.Kind == CrashCanary || e.Kind == ShortFault || e.Kind == LastingFault || e.Kind == RecurringFault
 }
 
 // goodEdits are the events whose canary is likely to soak.
@@ -49,7 +51,7 @@ func withSoak(h History, seed uint64) History {
 			continue
 		}
 		event.Wait = UntilReady
-		kind := oneOf(g, Promote, Promote, CrashCanary, ShortFault, LastingFault)
+		kind := oneOf(g, Promote, Promote, CrashCanary, ShortFault, LastingFault, RecurringFault)
 		h.Events = append(h.Events, event, Event{Kind: kind, Wait: oneOf(g, NoWait, Briefly, UntilQuiet)})
 	}
 	return h

@@ -15,6 +15,7 @@ import (
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
+	"github.com/datapower-operator/datapower-operator/internal/rollout/gaterequest"
 	"github.com/datapower-operator/datapower-operator/internal/rollout/rolloutstate"
 	"github.com/datapower-operator/datapower-operator/internal/service/gatewaypod"
 	"github.com/datapower-operator/datapower-operator/sidecar/gate"
@@ -26,6 +27,8 @@ const (
 	soakTime = 16 * tickTime
 	// shortFaultTicks is longer than the pause between two checks, and shorter than the gate's timeout.
 	shortFaultTicks = 5
+	// A recurring fault is a short fault in each of recurrences periods. That is enough to reject a change.
+	periodTicks, recurrences = 8, 8
 )
 
 // lateFault is a fault that begins during the soak.
@@ -34,6 +37,8 @@ type lateFault struct {
 	until int
 	// isInRequests is true if only the gate's requests notice the fault. Otherwise an object is down.
 	isInRequests bool
+	// recurs is true if the fault comes and goes.
+	recurs bool
 }
 
 // withSoak adds the soak of the shape to a gate.
@@ -51,7 +56,8 @@ func (s *system) withSoak(settings *v1beta3.RolloutGate) *v1beta3.RolloutGate {
 func (s *system) annotatedService() *v1beta3.DataPowerService {
 	service := &v1beta3.DataPowerService{}
 	service.Annotations = map[string]string{
-		datapower.PromoteRevisionAnnotation: s.promoted, datapower.PauseRolloutAnnotation: fmt.Sprint(s.paused),
+		datapower.PromoteRevisionAnnotation: s.promoted + s.trial.proviso,
+		datapower.PauseRolloutAnnotation:    fmt.Sprint(s.paused),
 	}
 	return service
 }
@@ -78,14 +84,16 @@ func (s *system) meetSoak(event histories.Event) {
 	isInRequests := s.requests != histories.NoRequests && s.now%2 == 0
 	switch event.Kind {
 	case histories.Promote:
-		s.promoted = canary.revision()
+		s.promoted, s.trial.proviso = canary.revision(), s.nextProviso()
 		s.checker.Promote()
 	case histories.CrashCanary:
 		s.crash(canary)
 	case histories.ShortFault:
-		canary.fault = lateFault{s.now + shortFaultTicks, isInRequests}
+		canary.fault = lateFault{until: s.now + shortFaultTicks, isInRequests: isInRequests}
 	case histories.LastingFault:
-		canary.fault = lateFault{math.MaxInt, isInRequests}
+		canary.fault = lateFault{until: math.MaxInt, isInRequests: isInRequests}
+	case histories.RecurringFault:
+		canary.fault = lateFault{s.now + recurrences*periodTicks, s.requests != histories.NoRequests, true}
 	default:
 	}
 }
@@ -102,21 +110,29 @@ func (s *system) crash(p *pod) {
 func ordinalOf(p *pod) int { return int(gatewaypod.Ordinal(p.Name)) }
 
 func (s *system) hasLateFault(p *pod, isInRequests bool) bool {
-	return s.now < p.fault.until && p.fault.isInRequests == isInRequests
+	pauses := p.fault.recurs && (p.fault.until-s.now)%periodTicks >= shortFaultTicks
+	return s.now < p.fault.until && !pauses && p.fault.isInRequests == isInRequests
 }
 
-// failsRound reports whether a round of requests fails. During a soak, a failure of an old gateway excuses the canary,
-// or suspends the timeout of a canary that already fails.
-func (s *system) failsRound(o gate.Observation, canary *pod, check gate.RequestCheck) (isFailure, isShared bool) {
-	fails := func(p *pod) bool { return failsRequests(p.inputs, o.Plan.Policy) || s.hasLateFault(p, true) }
+// round returns the results of the canary, and during a soak those of an old gateway.
+func (s *system) round(o gate.Observation, canary *corev1.Pod) gate.Round {
+	failures := func(object *corev1.Pod) []gaterequest.Result {
+		if p := s.podOf(object); failsRequests(p.inputs, o.Plan.Policy) || s.hasLateFault(p, true) {
+			return []gaterequest.Result{{Name: "greeting", Outcome: gaterequest.WrongBody, Problem: "a wrong body"}}
+		}
+		return nil
+	}
 	old := gate.OldGateways(o.Set, o.Pods)
-	isShared = check.HasPassed && len(old) > 0 && fails(s.podOf(old[0]))
-	isFailure = fails(canary) && (!isShared || check.State == gate.RequestsFailing)
-	return isFailure, isFailure && isShared
+	round := gate.Round{Failed: failures(canary), IsCompared: o.SoakOf(canary).HasBegun() && len(old) > 0, Ended: o.Now}
+	if round.IsCompared {
+		round.FailedOnOld = failures(old[0])
+	}
+	return round
 }
 
 // checkPass judges a canary that has passed.
 func (s *system) checkPass(o gate.Observation, canary *pod) {
+	s.checkDoubt(o)
 	soak := o.SoakOf(&canary.Pod)
 	if soak.HasBegun() {
 		require.Equal(s.t, soak.Run, gatewaypod.Run(&canary.Pod), "the gate has passed a canary that has crashed")
@@ -143,7 +159,7 @@ func (s *system) waitsForPerson() bool {
 
 // finishSoaks does what the status asks for, until no change waits or is rejected.
 func (s *system) finishSoaks(h histories.History) {
-	const rounds = 4 // A promotion can lead to a rejection, and a retry to a new soak.
+	const rounds = 6 // A promotion can lead to a doubt or a rejection, and a retry to a new soak.
 	for range rounds {
 		switch {
 		case !h.Shape.Soaks(), !s.await(histories.UntilQuiet):
@@ -204,6 +220,14 @@ func TestASoakEndsAsItsEventsDemand(t *testing.T) {
 				assert.Equal(t, want == soaking, soaks, "seed %d of %s", seed, shape+events)
 			}
 		}
+	}
+}
+
+func TestOnlyTheRecurringFailuresOfRequestsAddUp(t *testing.T) {
+	const events = "supervised: good-file/quiet recurring-fault/quiet"
+	for seed := range uint64(3) {
+		assert.Equal(t, datapower.ReasonRequestFailed, play(t, "replicas=2 gate requests "+events, seed).verdict.Reason)
+		assert.NotNil(t, play(t, "replicas=2 gate "+events, seed).soakingCanary())
 	}
 }
 

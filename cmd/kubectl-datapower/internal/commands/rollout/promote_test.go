@@ -102,7 +102,7 @@ func TestADeploymentPromotesOnlyAnApprovedChangeThatTheOperatorHasSeen(t *testin
 		checks   int
 		promoted string
 	}{
-		"the approved change":           {checks: 1, promoted: "gw-2"},
+		"the approved change":           {checks: 1, promoted: "gw-2" + datapower.UnlessInDoubt},
 		"another change":                {refusal: assert.AnError, checks: 1},
 		"an earlier change still soaks": {isUnseen: true},
 	} {
