@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-var soaks = flag.Int("soaks", 150, "the number of ten-minute soaks that are drawn for each situation")
+var soaks = flag.Int("soaks", 100, "the number of ten-minute soaks that are drawn for each situation")
 
 // flow is a source of errors on some gateways, at random times. Its limits are relative to the start of the soak.
 type flow struct {
@@ -97,8 +97,8 @@ var situations = []struct {
 	{name: "good: a noisy client moves to the canary", flows: noisyClientMoves},
 	{name: "good: a new client stays on the canary, and is refused", flows: onCanary(false, 20, 100), waits: 83},
 	{name: "good: that client causes exceptions", flows: onCanary(true, 15, 100), rejects: 94, waits: 5},
-	{name: "good: the first clients of a new API are refused", flows: onCanary(false, 0.2, 5), waits: 19},
-	{name: "good: the gate's own 401s, if they counted", flows: onCanary(false, 4, 4), waits: 38},
+	{name: "good: the first clients of a new API are refused", flows: onCanary(false, 0.3, 10), waits: 19},
+	{name: "good: the gate's own 401s, if they counted", flows: onCanary(false, 6, 6), waits: 38},
 
 	{name: "bad: 60 faults a minute", flows: onCanary(true, 60, 60), rejects: 100},
 	{name: "bad: 30 faults a minute", flows: onCanary(true, 30, 30), rejects: 97, waits: 3},

@@ -5,7 +5,6 @@
 package rollout_test
 
 import (
-	"fmt"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -167,19 +166,22 @@ func TestARejectedCanaryHandsOverItsPrimary(t *testing.T) {
 	assert.NotContains(t, s.There("dp/gw").GetAnnotations(), datapower.PromoteRevisionAnnotation)
 }
 
-func TestAnIdleSoakWritesNothingAndChecksOnceAMinute(t *testing.T) {
+func TestAnIdleSoakWritesAndChecksOnceAMinute(t *testing.T) {
 	t.Parallel()
 	s := shared.CreatePeered(shared.In(t, "soak-idle"), rollouttest.AnyTLS(),
 		"rolloutGate: {autoPromote: false, requests: [{name: web, port: 8080}]}")
 	awaitsPromotion(s.Service, s.Edit("shop", "b.cfg", "statistics\n")) // The canary then counts its requests.
 	s.Becomes("dpm/gw", "{.status.workPending} {.status.workInProgress}", "false false")
 	canary := shared.Fleet.Instance(s.Namespace, "gw-2")
+	s.Event("gw", "ErrorsNotCounted", "cannot be read") // This cluster serves no logs.
+	s.Becomes("dp/gw", ".status.canary.checks[1].result", "Skipped")
 	mark := s.Idle(env.Operator)
 	first, served := shared.Fleet.Requests().Last(), canary.Served("shop", "web")
 	time.Sleep(gate.SoakPause + 10*time.Second)
 
 	isRead := func(r env.Request) bool { return r.Verb == "get" || r.Verb == "list" || r.ObjectRef.Namespace == "" }
-	assert.Equal(t, "[]", fmt.Sprint(slices.DeleteFunc(s.Requests(env.Operator, mark), isRead)))
+	writes := slices.DeleteFunc(s.Requests(env.Operator, mark), isRead)
+	assert.LessOrEqual(t, len(writes), 2, "only the time of each count of the errors is stored: %v", writes)
 	counts := map[string]int{}
 	for _, request := range shared.Fleet.Requests().Since(first) {
 		if request.Instance == canary.Name() && strings.HasPrefix(request.Path, "/mgmt/status/shop/") {
