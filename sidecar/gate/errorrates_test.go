@@ -123,7 +123,9 @@ func TestTheRatesOfRejectionsAndDoubts(t *testing.T) {
 			percent[s.soakUntil(length, d.logs(s.Now, flows))] += 100 / float64(count)
 		}
 		t.Logf("%-55s %5d soaks: %6.2f%% rejected, %6.2f%% wait", situation.name, count, percent[Rejected], percent[isHeld])
-		tolerance := func(want float64) float64 { return 1 + min(9, want) }
+		tolerance := func(want float64) float64 { // That is a few points, and twice the error of the sample.
+			return 1 + min(5, want) + 2*math.Sqrt(want*(100-want)/float64(count))
+		}
 		assert.InDelta(t, situation.rejects, percent[Rejected], tolerance(situation.rejects), situation.name)
 		assert.InDelta(t, situation.waits, percent[isHeld], tolerance(situation.waits), situation.name)
 		assert.Equal(t, situation.rejects == 0, percent[Rejected] == 0, situation.name)

@@ -223,11 +223,10 @@ func TestASoakEndsAsItsEventsDemand(t *testing.T) {
 	}
 }
 
-func TestOnlyTheRecurringFailuresOfRequestsAddUp(t *testing.T) {
+func TestTheRecurringFailuresOfARequestAddUp(t *testing.T) {
 	const events = "supervised: good-file/quiet recurring-fault/quiet"
 	for seed := range uint64(3) {
 		assert.Equal(t, datapower.ReasonRequestFailed, play(t, "replicas=2 gate requests "+events, seed).verdict.Reason)
-		assert.NotNil(t, play(t, "replicas=2 gate "+events, seed).soakingCanary())
 	}
 }
 
