@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// MaxFailedRounds is the [Tally] that rejects a change.
-	MaxFailedRounds = 20
+	// maxFailedRounds is the [Tally] that rejects a change.
+	maxFailedRounds = 20
 	// maxRoundsInRow limits what one fault adds to a [Tally], because a failed round is repeated every two seconds.
 	maxRoundsInRow = 5
 )
@@ -68,7 +68,7 @@ func (o Observation) AfterRound(before RequestCheck, round Round) RequestCheck {
 	check = check.shared(areAllShared, o.Now)
 	check.State = o.stateAfterFailure(check)
 	tooOften := slices.IndexFunc(failed, func(result gaterequest.Result) bool {
-		return check.Tallies[result.Name].Rounds >= MaxFailedRounds
+		return check.Tallies[result.Name].Rounds >= maxFailedRounds
 	})
 	switch {
 	case round.LacksRequests:
@@ -81,7 +81,7 @@ func (o Observation) AfterRound(before RequestCheck, round Round) RequestCheck {
 	case tooOften >= 0:
 		check.State = RequestsFailed
 		check.Message = failed[tooOften].Message()
-		check.Comparison = fmt.Sprintf("only the canary has failed the request, in %d rounds", MaxFailedRounds)
+		check.Comparison = fmt.Sprintf("only the canary has failed the request, in %d rounds", maxFailedRounds)
 	default:
 		check.Message = failed[0].Message()
 	}

@@ -85,7 +85,7 @@ func TestFailuresOfOnlyTheCanaryAddUp(t *testing.T) {
 		for range 3 {
 			fault(s, 30)
 		}
-		assert.Equal(t, "failures of only the canary: 19 of at most 20", fault(s, 4).checkOf("a").Message)
+		assert.Equal(t, "the canary's own failures: 19, and 20 reject the change", fault(s, 4).checkOf("a").Message)
 		c.between(s)
 		assert.Equal(t, c.want, s.round(failure, nil).State, name)
 	}

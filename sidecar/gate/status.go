@@ -115,7 +115,8 @@ func (c RequestCheck) checkOf(name string) v1beta3.Check {
 		check.Result = v1beta3.CheckPassed
 	}
 	if rounds := c.Tallies[name].Rounds; rounds > 0 {
-		remarks = append(remarks, fmt.Sprintf("failures of only the canary: %d of at most %d", rounds, MaxFailedRounds))
+		const format = "the canary's own failures: %d, and %d reject the change"
+		remarks = append(remarks, fmt.Sprintf(format, rounds, maxFailedRounds))
 	}
 	check.Message = text.OneLine(strings.Join(remarks, "; "), maxCheckMessage)
 	return check

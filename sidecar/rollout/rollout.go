@@ -302,6 +302,9 @@ func (r *Roller) report(ctx context.Context, service *v1beta3.DataPowerService, 
 			return fmt.Errorf("update the status of rollout %s: %w", current.Name, err)
 		}
 	}
+	if err := r.expireApproval(ctx, service, current, state.Plan); err != nil {
+		return err
+	}
 	if err := r.expirePromotion(ctx, service, state.Plan); err != nil {
 		return err
 	}

@@ -41,6 +41,7 @@ func TestAnApprovalFailsOnADoubtUntilAPersonOverridesIt(t *testing.T) {
 
 			r.Says("dp/shop", "Reconciling", "True AwaitingPromotion", doubtNumbers)
 			r.Becomes("dp/shop", `.status.canary.checks[?(@.name=="errors")].message`, doubtNumbers)
+			r.Becomes("dp/shop", `.metadata.annotations.datapower\.ibm\.com/promote-revision`, "")
 			waiting := r.run("shop/deploy.sh 2>&1 && exit 1 || [ $? = 3 ]; kubectl datapower status shop")
 			t.Log(waiting)
 			assert.NotContains(t, waiting, "--promote")
