@@ -30,16 +30,16 @@ func (c *container) Boot(loaded *config.Config, root string, log io.Writer) func
 	create := func(folders []string) {
 		for _, folder := range folders {
 			if err := os.MkdirAll(filepath.Join(root, folder), 0o770); err != nil {
-				_, _ = fmt.Fprintln(log, "[cli][error] :", err)
+				c.console.print(time.Now(), fmt.Sprint("[cli][error] : ", err))
 			}
 		}
 	}
 	finish := func(domain *config.Domain) {
 		c.loading.Delete(domain.Name)
 		create(domain.Folders)
-		_, _ = fmt.Fprintf(log, "[0x8100003b][mgmt][notice] domain(%s): Domain configured successfully.\n", domain.Name)
+		c.console.print(time.Now(), "[0x8100003b][mgmt][notice] domain("+domain.Name+"): Domain configured successfully.")
 	}
-	_, _ = io.WriteString(log, loaded.Log())
+	c.console.print(time.Now(), loaded.Log())
 	finish(loaded.Domains[0])
 	applications := loaded.Domains[1:]
 	for _, domain := range applications {

@@ -16,7 +16,7 @@ const (
 		>>shop/domains/shop/scripts/hello.js
 		` + commitAll + "\n"
 	// harmedClients waits until the errors of a soak count, and then sends twelve requests to the canary.
-	harmedClients = `kubectl port-forward pod/shop-1 8080:8080 & sleep 31
+	harmedClients = `kubectl port-forward pod/shop-1 8080 & sleep 31
 		for _ in $(seq 12); do curl --silent --retry 20 --retry-connrefused --output /dev/null localhost:8080 || exit
 			[ $(curl --silent --output /dev/null --write-out '%{http_code}' -H 'X-Order: 1' localhost:8080) = 500 ]
 		done
