@@ -10,8 +10,8 @@
 //  3. It carries out the [Decision]: it shows the reason of a wait on the canary, or it writes the verdict.
 //
 // The file checks.go lists all checks in their order, so it has every cause of a rejection. The soak is the last
-// check, and soak.go has its rules. During a soak, the verifier also compares the logs whenever [DueErrorCount] says so,
-// and then decides again. errors.go has the thresholds of that comparison.
+// check, and soak.go has its rules. During a soak, the verifier also compares the logs whenever [DueErrorCount] says
+// so, and then decides again. errors.go has the thresholds of that comparison.
 //
 // # Example: a change takes an object down
 //

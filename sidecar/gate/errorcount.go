@@ -66,7 +66,8 @@ func DueErrorCount(o Observation, decision Decision) *ErrorCount {
 	if !o.IsOnTrial() || canary == nil || decision.Result == Rejected {
 		return nil
 	}
-	soak, check := o.SoakOf(canary), o.errorCheck()
+	soak := o.SoakOf(canary)
+	check := o.errorCheck()
 	isFirst := !soak.HasBegun() || check.Subject != soak.Subject
 	if !soak.HasBegun() {
 		soak = decision.NewSoak
@@ -92,7 +93,8 @@ func DueErrorCount(o Observation, decision Decision) *ErrorCount {
 // Check returns the check after the count. logs has the log of each of [ErrorCount.Pods]. A minute that cannot be
 // compared neither counts nor ends a series.
 func (c ErrorCount) Check(logs []Log) ErrorCheck {
-	check, canary := c.Before, logs[0]
+	check := c.Before
+	canary := logs[0]
 	old := slices.DeleteFunc(slices.Clone(logs[1:]), func(log Log) bool { return !log.IsUnderstood })
 	if check.Average == nil && len(old) > 0 {
 		check.Average = new(c.average(old))

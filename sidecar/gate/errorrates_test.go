@@ -49,7 +49,8 @@ func (d dice) logs(start time.Time, flows []flow) logSource {
 			next := func(at time.Duration) time.Duration {
 				return at + time.Duration(d.ExpFloat64()/f.perMinute*float64(time.Minute))
 			}
-			for at := next(max(f.from, from.Sub(start))); f.pod == pod && at < min(f.to, s.Now.Sub(start)); at = next(at) {
+			end := min(f.to, s.Now.Sub(start))
+			for at := next(max(f.from, from.Sub(start))); f.pod == pod && at < end; at = next(at) {
 				log.Errors = append(log.Errors, LoggedError{start.Add(at), f.isFault})
 			}
 		}
@@ -122,7 +123,8 @@ func TestTheRatesOfRejectionsAndDoubts(t *testing.T) {
 			s.Plan.Policy.Gate.SoakSeconds = new(int32(length.Seconds()))
 			percent[s.soakUntil(length, d.logs(s.Now, flows))] += 100 / float64(count)
 		}
-		t.Logf("%-55s %5d soaks: %6.2f%% rejected, %6.2f%% wait", situation.name, count, percent[Rejected], percent[isHeld])
+		t.Logf("%-55s %5d soaks: %6.2f%% rejected, %6.2f%% wait",
+			situation.name, count, percent[Rejected], percent[isHeld])
 		tolerance := func(want float64) float64 { // That is a few points, and twice the error of the sample.
 			return 1 + min(5, want) + 2*math.Sqrt(want*(100-want)/float64(count))
 		}

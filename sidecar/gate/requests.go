@@ -29,7 +29,7 @@ const (
 	RequestsPrevented RequestState = "Prevented"
 	// RequestsFailing means that a request has not passed, and is sent again.
 	RequestsFailing RequestState = "Failing"
-	// RequestsFailed means that a request has still not passed at the end of the gate's timeout, or has failed too often.
+	// RequestsFailed means that a request has failed until the end of the gate's timeout, or too often.
 	RequestsFailed RequestState = "Failed"
 	// RequestsPassed means that every request has passed on this run of the container.
 	RequestsPassed RequestState = "Passed"
@@ -91,7 +91,9 @@ func (o Observation) RequestCheckOf(canary *corev1.Pod) RequestCheck {
 	}
 	run := gatewaypod.Run(canary)
 	if check.Run != run && check.State != RequestsFailed {
-		return RequestCheck{Subject: subject, Run: run, State: RequestsPending, Since: check.Since, Tallies: check.Tallies}
+		return RequestCheck{
+			Subject: subject, Run: run, State: RequestsPending, Since: check.Since, Tallies: check.Tallies,
+		}
 	}
 	return check
 }

@@ -47,7 +47,8 @@ type Tally struct {
 // excused until the soaking canary has passed the requests once.
 func (o Observation) AfterRound(before RequestCheck, round Round) RequestCheck {
 	check := before
-	check.Problems, check.Excused = nil, nil
+	check.Problems = nil
+	check.Excused = nil
 	check.Tallies = round.addTo(before.Tallies)
 	var failed []gaterequest.Result
 	for _, result := range round.Failed {
@@ -61,7 +62,8 @@ func (o Observation) AfterRound(before RequestCheck, round Round) RequestCheck {
 	// Among many requests, an unreliable backend fails some request in most rounds. That is no lasting failure.
 	isNewFailure := before.HasPassed && len(failed) > 0 && !slices.ContainsFunc(failed, before.hasProblem)
 	if isNewFailure {
-		check.Since, check.SharedSince = time.Time{}, time.Time{}
+		check.Since = time.Time{}
+		check.SharedSince = time.Time{}
 	}
 	isOwn := func(result gaterequest.Result) bool { return !round.isShared(result) }
 	areAllShared := before.HasPassed && len(failed) > 0 && !slices.ContainsFunc(failed, isOwn)

@@ -78,7 +78,7 @@ func TestFailuresOfOnlyTheCanaryAddUp(t *testing.T) {
 		"nothing":                   {func(*scene) {}, RequestsFailed},
 		"a further request":         {func(s *scene) { s.Plan.Policy.Requests = "more" }, RequestsFailed},
 		"an edit of the timeout":    {timeout(60), RequestsFailed},
-		"a failure on the old side": {func(s *scene) { s.round(nil, []gaterequest.Result{withStatus(404)}) }, RequestsFailing},
+		"a failure on the old side": {func(s *scene) { s.round(nil, failure) }, RequestsFailing},
 		"another canary":            {recreated, RequestsFailing},
 	} {
 		s := soakWithRequests(t)

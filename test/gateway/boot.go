@@ -37,7 +37,8 @@ func (c *container) Boot(loaded *config.Config, root string, log io.Writer) func
 	finish := func(domain *config.Domain) {
 		c.loading.Delete(domain.Name)
 		create(domain.Folders)
-		c.console.print(time.Now(), "[0x8100003b][mgmt][notice] domain("+domain.Name+"): Domain configured successfully.")
+		const format = "[0x8100003b][mgmt][notice] domain(%s): Domain configured successfully."
+		c.console.print(time.Now(), fmt.Sprintf(format, domain.Name))
 	}
 	c.console.print(time.Now(), loaded.Log())
 	finish(loaded.Domains[0])

@@ -73,11 +73,12 @@ func (i *Instance) logOf(domain string) processing.Log {
 	return func(line processing.Line) { i.console.print(i.host.clock.Now(), tag+line.String()) }
 }
 
-// logEmptyConnection logs a connection that has ended before a request, as issue 10 of ibm-datapower/datapower-tutorials
-// shows it. The line has no direction.
+// logEmptyConnection logs a connection that has ended before a request, as a public log in the issues of
+// ibm-datapower/datapower-tutorials shows it. The line has no direction.
 func (i *Instance) logEmptyConnection(handler service) {
 	i.logOf(handler.domain)(processing.Line{
-		ID: "0x80e00161", Category: "mpgw", Level: "error", Source: "source-http(" + handler.name + "): tid(1)[127.0.0.1]",
+		ID: "0x80e00161", Category: "mpgw", Level: "error",
+		Source:  "source-http(" + handler.name + "): tid(1)[127.0.0.1]",
 		Message: "The connection has ended before the headers of a request",
 	})
 }

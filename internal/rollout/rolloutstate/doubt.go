@@ -28,6 +28,12 @@ func (s Soak) DescribeDoubt() string {
 	return "the canary has logged errors for too many transactions: " + s.Doubt
 }
 
+// describeHold returns the message of the rollout's step while a doubt holds the soak.
+func (s Soak) describeHold(number int64, service metav1.Object) string {
+	return fmt.Sprintf("%s; soaking %s %s: run %s, or reject the change with %s",
+		s.DescribeDoubt(), s.Pod, UntilPromotion, PromoteCommand(number, service), AbortCommand(number, service))
+}
+
 // AbortCommand returns the command that rejects the revision with a [Number], and no later revision.
 func AbortCommand(number int64, service metav1.Object) string {
 	return fmt.Sprintf("%s --revision=%d", Command("abort", service), number)

@@ -32,8 +32,8 @@ func parse(t *testing.T, text string) gate.Log {
 // The heads are those of public logs: IBM's APAR IT44591, its support page on backside connections, and the issues 10
 // and 12 of ibm-datapower/datapower-tutorials. The ID of an exception is from the firmware's catalogue.
 const (
-	failedCall   = "[apiconnect][0x88c00232][apigw][error] apigw(apiconnect): tid(1009104)[request][192.0.2.1] gtid(9): a"
-	failedAction = "[apiconnect][0x80c00009][multistep][error] apigw(apiconnect): tid(1009104)[request][192.0.2.1] gtid(9): a"
+	failedCall   = "[apiconnect][0x88c00232][apigw][error] apigw(api): tid(1009104)[request][192.0.2.1] gtid(9): a"
+	failedAction = "[apiconnect][0x80c00009][multistep][error] apigw(api): tid(1009104)[request][192.0.2.1]: a"
 	noBackend    = "[0x01130006][mpgw][error] mpgw(shop): tid(38886775)[error][192.0.2.1]: a"
 	exception    = "[shop][0x85800007][gatewayscript][error] mpgw(shop): tid(1009104)[response][192.0.2.1] gtid(9): a"
 )
@@ -62,7 +62,7 @@ func TestOtherLinesAreUnderstoodButDoNotCount(t *testing.T) {
 	const notice = "[0x8100006e][system][notice] : "
 	for _, line := range []string{
 		"[apiconnect][0x88c001db][apigw][debug] apigw(apiconnect): tid(1009104)[error][192.0.2.1] gtid(9): a",
-		"[apiconnect][0x8580005c][gatewayscript-user][error] apigw(apiconnect): tid(26192)[request][192.0.2.1] gtid(a): a",
+		"[apiconnect][0x8580005c][gatewayscript-user][error] apigw(api): tid(26192)[request][192.0.2.1] gtid(a): a",
 		"[0x80000001][audit][error] mpgw(shop): tid(364594903)[error][192.0.2.1] gtid(364594903): a",
 		"[apiconnect][0x80e00161][mpgw][error] source-https(webapi-https): tid(17696)[192.0.2.1]: a",
 		"[0x80e00160][mpgw][error] source-http(web): tid(4305)[192.0.2.1]: a",
@@ -88,7 +88,8 @@ func TestAnotherFormatIsNotUnderstood(t *testing.T) {
 }
 
 func TestALogThatBreaksOffIsNotUsed(t *testing.T) {
-	log, err := Parse(io.MultiReader(strings.NewReader(stamped(noon, noBackend)), iotest.ErrReader(assert.AnError)), noon)
+	stream := io.MultiReader(strings.NewReader(stamped(noon, noBackend)), iotest.ErrReader(assert.AnError))
+	log, err := Parse(stream, noon)
 	require.ErrorIs(t, err, assert.AnError)
 	assert.Zero(t, log)
 }

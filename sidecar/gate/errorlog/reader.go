@@ -72,8 +72,8 @@ func (r *Reader) Read(ctx context.Context, pods []*corev1.Pod, from time.Time) [
 		group.Go(func() {
 			log, err := r.read(ctx, pod, from)
 			if err != nil {
-				r.Log.Info("Failed to read the log of a gateway during a soak",
-					"Pod.Name", pod.Name, "Pod.Namespace", pod.Namespace, "error", text.OneLine(err.Error(), text.MaxNote))
+				r.Log.Info("Failed to read the log of a gateway during a soak", "Pod.Name", pod.Name,
+					"Pod.Namespace", pod.Namespace, "error", text.OneLine(err.Error(), text.MaxNote))
 			}
 			logs[i] = r.withoutOwnErrors(log, pod, from)
 		})

@@ -98,7 +98,7 @@ func TestADoubtIsStoredAndAnnouncedWithoutTheTextOfTheLog(t *testing.T) {
 			s.logRefusal(canaryIP)
 		}
 		edit(s.bench, "gw", &v1beta3.DataPowerService{}, func(service *v1beta3.DataPowerService) {
-			service.Annotations = map[string]string{datapower.PromoteRevisionAnnotation: "gw-new" + datapower.UnlessInDoubt}
+			service.Annotations = map[string]string{datapower.PromoteRevisionAnnotation: "gw-new/unless-in-doubt"}
 		})
 		assert.Equal(t, datapower.ReasonSoaking, s.after(10*time.Second), "the canary keeps serving")
 		_, rollout := s.read(s.key)
@@ -144,10 +144,11 @@ func TestACanaryThatFailsNowAndThenIsAnnouncedOnceAndRejected(t *testing.T) {
 			return map[bool]int{false: http.StatusOK, true: http.StatusBadGateway}[ip == canaryIP && n%4 > 1]
 		}
 		verdict, _ := s.decide(s.key)
-		assert.Equal(t, "request orders failed: the status is 502 instead of 2xx; the rollout gate found this in pod gw-1; "+
-			"only the canary has failed the request, in 20 rounds", verdict.Message)
+		assert.Equal(t, "request orders failed: the status is 502 instead of 2xx; "+
+			"the rollout gate found this in pod gw-1; only the canary has failed the request, in 20 rounds",
+			verdict.Message)
 		assert.Len(t, s.received[oldIP], len(s.received[canaryIP]), "the old gateway gets each pass")
-		assert.Equal(t, []string{"RequestFailed the soaking canary gw-1 has a failure that the old gateway does not share: " +
-			"request orders: the status is 502 instead of 2xx"}, s.warnings())
+		assert.Equal(t, []string{"RequestFailed the soaking canary gw-1 has a failure " +
+			"that the old gateway does not share: request orders: the status is 502 instead of 2xx"}, s.warnings())
 	})
 }

@@ -95,7 +95,9 @@ func (b *bench) restart() {
 	b.sender = &requestsender.Sender{
 		Client: b.Client, Live: b.Client, Clock: clock.RealClock{}, Dial: b.dial, Evidence: keeper, Logs: logs,
 	}
-	b.verifier = Verifier{Client: b.Client, Inspector: inspector, Clock: clock.RealClock{}, Evidence: keeper, Logs: logs}
+	b.verifier = Verifier{
+		Client: b.Client, Inspector: inspector, Clock: clock.RealClock{}, Evidence: keeper, Logs: logs,
+	}
 	b.memory = Memory{}
 }
 

@@ -108,7 +108,7 @@ func loggedErrors(r *Run) {
 	}
 	r.Note("%d requests with a backend's status 500: %+v", all, r.loggedBy(r.requests(failingBackendPort, "status")))
 	r.Note("%d requests with a stylesheet that stops: %+v", all, r.loggedBy(r.requests(stylesheetPort, "good")))
-	r.REST("shop-0", "admin", password, "GET /mgmt/status/", "") // Newer firmware may have a provider that counts errors.
+	r.REST("shop-0", "admin", password, "GET /mgmt/status/", "") // A newer provider may count errors.
 }
 
 // loggedBy returns what an action adds to the log of the first gateway.
@@ -134,7 +134,7 @@ func (r *Run) logged() (counted logged) {
 	return counted
 }
 
-// requests returns an action that sends the requests of a case to the first gateway, on one connection if it stays open.
+// requests returns an action that sends the requests of a case, on one connection if it stays open.
 func (r *Run) requests(port int, kind string) func() {
 	return func() {
 		stop := make(chan struct{})

@@ -140,7 +140,8 @@ func TestAnExceptionGivesTheFaultAndALogLine(t *testing.T) {
 		local := map[string]string{"broken.js": "\n\nthrow TypeError('wrong');"}
 		got := shop{script: greeting + c.script, local: local}.send(t)
 		assert.Equal(t, fault, got.response, c.script)
-		assert.Regexp(t, `^\[multistep]\[error] .*\n\[gatewayscript]\[error] GatewayScript processing Error '.*\n$`, got.log, c.script)
+		const lines = `^\[multistep]\[error] .*\n\[gatewayscript]\[error] GatewayScript processing Error '.*\n$`
+		assert.Regexp(t, lines, got.log, c.script)
 		assert.Contains(t, got.log, c.want, c.script)
 	}
 }

@@ -60,7 +60,8 @@ func TestADoubtHoldsASoakUntilAPersonPromotes(t *testing.T) {
 		"supervised: good-file/quiet promote/quiet promote/quiet": rolloutstate.Stable,
 	} {
 		for _, seed := range []uint64{6, 7} {
-			assert.Equal(t, want, play(t, "replicas=2 gate "+events, seed).set.plan.State, "seed %d of %s", seed, events)
+			s := play(t, "replicas=2 gate "+events, seed)
+			assert.Equal(t, want, s.set.plan.State, "seed %d of %s", seed, events)
 		}
 	}
 }

@@ -68,8 +68,9 @@ func stopOf(r revisions.Revisions) (acceptable, error) {
 		return acceptable{"The change", plan.Withheld, stop.Reason, stop.Message}, nil
 	}
 	if doubted := doubtedRollout(r); doubted != nil {
-		title, doubt := fmt.Sprintf("Revision %d", rolloutstate.Number(doubted)), rolloutstate.SoakOf(doubted)
-		return acceptable{title, doubted.Name, datapower.ReasonAwaitingPromotion, doubt.DescribeDoubt()}, nil
+		title := fmt.Sprintf("Revision %d", rolloutstate.Number(doubted))
+		doubt := rolloutstate.SoakOf(doubted).DescribeDoubt()
+		return acceptable{title, doubted.Name, datapower.ReasonAwaitingPromotion, doubt}, nil
 	}
 	if current := r.Current(); current != nil {
 		if stop := progressing(current); stop != nil && (slices.Contains(overridable, stop.Reason) || r.Rejected()) {

@@ -57,12 +57,14 @@ func (d Deployment) Watch(ctx context.Context, o cli.Options, c cli.Clients, nam
 // awaitsApproval reports whether a revision soaks that the deployment has to check and to promote. d may be nil.
 func (d *Deployment) awaitsApproval(r reading) bool {
 	soaking := soakingRollout(r.Revisions)
-	if d == nil || d.CheckApproval == nil || soaking == nil || doubtedRollout(r.Revisions) != nil {
+	if d == nil || d.CheckApproval == nil || soaking == nil {
 		return false
 	}
 	isPromoted := operating.Of(r.Service.Annotations).PromoteRevision == soaking.Name
 	isRunning := r.state == stateSoaking || r.state == stateInProgress
-	return isRunning && !isPromoted && r.Applied()
+	needsPerson := doubtedRollout(r.Revisions) != nil
+	isOpen := !isPromoted && !needsPerson
+	return isRunning && isOpen && r.Applied()
 }
 
 // approve promotes the soaking revision if that revision is the approved change. It does nothing while an earlier
