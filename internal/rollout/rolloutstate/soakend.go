@@ -27,6 +27,8 @@ const (
 	EndsByPromotion Ending = "Promotion"
 	// EndsByAcceptance means that the plan has an obstacle, which no promotion overrides.
 	EndsByAcceptance Ending = "Acceptance"
+	// EndsAfterDoubt means that a person has to judge the canary's errors. See [Plan.HeedsDoubt].
+	EndsAfterDoubt Ending = "Doubt"
 	// EndsAfterResume means that the rollout is paused. A promotion still ends the soak.
 	EndsAfterResume Ending = "Resume"
 	// EndsAfterPause means that reconciliation is paused. The helm-operator would not act on a verdict, so the checks
@@ -35,13 +37,15 @@ const (
 )
 
 // SoakEnding returns what the soak of the desired revision waits for.
-func (p Plan) SoakEnding(service metav1.Object) Ending {
+func (p Plan) SoakEnding(soak Soak, service metav1.Object) Ending {
 	asked := operating.Of(service.GetAnnotations())
 	switch {
 	case asked.Pause.Active():
 		return EndsAfterPause
 	case p.Obstacle.Rejected():
 		return EndsByAcceptance
+	case p.IsInDoubt(soak, service):
+		return EndsAfterDoubt
 	case asked.PromoteRevision != "" && asked.PromoteRevision == p.Desired:
 		return EndsNow
 	case p.Policy.NeedsPromotion(), p.IsSpecRefused:
@@ -55,7 +59,7 @@ func (p Plan) SoakEnding(service metav1.Object) Ending {
 // SoakEnd returns when a soak ends. isKnown is false while the soak waits for a person. If a promotion or an edit of
 // the gate has ended the soak, the end equals the start.
 func (p Plan) SoakEnd(soak Soak, service metav1.Object) (end time.Time, isKnown bool) {
-	switch p.SoakEnding(service) {
+	switch p.SoakEnding(soak, service) {
 	case EndsNow:
 		return soak.Since, true
 	case EndsByTime:
@@ -69,27 +73,33 @@ func (p Plan) SoakEnd(soak Soak, service metav1.Object) (end time.Time, isKnown 
 // a refusal has come first. The soak then goes on.
 func (p Plan) Overrules(verdict Verdict, service metav1.Object) bool {
 	isHeld := p.Obstacle.Rejected() || p.IsSpecRefused
-	return verdict.SoakEnded != 0 && isHeld && p.SoakEnding(service) != EndsNow
+	return verdict.SoakEnded != 0 && isHeld && p.SoakEnding(Soak{}, service) != EndsNow
 }
 
 // DescribeSoak returns the reason and the message of the rollout's step during a soak. The message has the end and not
 // the remaining time, so that an idle soak writes nothing. number is the [Number] of the rollout.
 func (p Plan) DescribeSoak(soak Soak, number int64, service metav1.Object) (reason, message string) {
-	soaking := "soaking " + soak.Pod + " since " + soak.Since.UTC().Format(time.RFC3339)
 	end, isKnown := p.SoakEnd(soak, service)
 	switch {
 	case !isKnown:
-		return datapower.ReasonAwaitingPromotion, p.describeWait(soaking, number, service)
+		return datapower.ReasonAwaitingPromotion, p.describeWait(soak, number, service)
 	case end.Equal(soak.Since):
 		return datapower.ReasonSoaking, "checking " + soak.Pod + " before the promotion"
 	}
-	return datapower.ReasonSoaking, soaking + " until " + end.UTC().Format(time.RFC3339)
+	return datapower.ReasonSoaking, soak.describe() + " until " + end.UTC().Format(time.RFC3339)
 }
 
-// describeWait completes the message of a soak that waits for a person.
-func (p Plan) describeWait(soaking string, number int64, service metav1.Object) string {
+func (s Soak) describe() string {
+	return "soaking " + s.Pod + " since " + s.Since.UTC().Format(time.RFC3339)
+}
+
+// describeWait returns the message of a soak that waits for a person.
+func (p Plan) describeWait(soak Soak, number int64, service metav1.Object) string {
 	const paused = " at least until the pause ends: "
-	switch p.SoakEnding(service) {
+	soaking := soak.describe()
+	switch p.SoakEnding(soak, service) {
+	case EndsAfterDoubt:
+		return soak.describeHold(number, service)
 	case EndsAfterPause:
 		return soaking + paused + "remove the annotation " + datapower.PauseAnnotation
 	case EndsAfterResume:

@@ -67,9 +67,8 @@ func stopOf(r revisions.Revisions) (acceptable, error) {
 		stop := cmp.Or(plan.Verdict, plan.Obstacle)
 		return acceptable{"The change", plan.Withheld, stop.Reason, stop.Message}, nil
 	}
-	if soaking, stop := soakingRollout(r), rolloutstate.PlanOf(r.Set).Obstacle; soaking != nil && stop.Rejected() {
-		title := fmt.Sprintf("Revision %d", rolloutstate.Number(soaking))
-		return acceptable{title, soaking.Name, stop.Reason, stop.Message}, nil
+	if held := holdOfSoak(r); held.message != "" {
+		return held, nil
 	}
 	if current := r.Current(); current != nil {
 		if stop := progressing(current); stop != nil && (slices.Contains(overridable, stop.Reason) || r.Rejected()) {
@@ -79,4 +78,25 @@ func stopOf(r revisions.Revisions) (acceptable, error) {
 	}
 	p := progressOf(r)
 	return acceptable{}, fmt.Errorf("%w: the rollout is %s: %s", ErrNotAcceptable, p.state, cli.OneLine(p.reason))
+}
+
+// holdOfSoak returns the obstacle and the doubt that hold a soak. Accepting overrides both, so the message names both.
+// The message is empty if neither holds a soak.
+func holdOfSoak(r revisions.Revisions) acceptable {
+	soaking := soakingRollout(r)
+	if soaking == nil {
+		return acceptable{}
+	}
+	obstacle := rolloutstate.PlanOf(r.Set).Obstacle
+	var causes []string
+	if obstacle.Rejected() {
+		causes = append(causes, obstacle.Message)
+	}
+	if doubtedRollout(r) != nil {
+		causes = append(causes, rolloutstate.SoakOf(soaking).DescribeDoubt())
+	}
+	return acceptable{
+		title: fmt.Sprintf("Revision %d", rolloutstate.Number(soaking)), revision: soaking.Name,
+		reason: cmp.Or(obstacle.Reason, datapower.ReasonAwaitingPromotion), message: strings.Join(causes, "; also, "),
+	}
 }

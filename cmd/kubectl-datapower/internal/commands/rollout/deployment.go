@@ -6,6 +6,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/datapower-operator/datapower-operator/api/datapower"
 	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cli"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/revisions"
@@ -61,7 +62,9 @@ func (d *Deployment) awaitsApproval(r reading) bool {
 	}
 	isPromoted := operating.Of(r.Service.Annotations).PromoteRevision == soaking.Name
 	isRunning := r.state == stateSoaking || r.state == stateInProgress
-	return isRunning && !isPromoted && r.Applied()
+	needsPerson := doubtedRollout(r.Revisions) != nil
+	isOpen := !isPromoted && !needsPerson
+	return isRunning && isOpen && r.Applied()
 }
 
 // approve promotes the soaking revision if that revision is the approved change. It does nothing while an earlier
@@ -75,7 +78,8 @@ func (d *Deployment) approve(ctx context.Context, o cli.Options, c cli.Clients, 
 	if err := d.CheckApproval(ctx, Outcome{r.Service, soaking.Name}); err != nil {
 		return err
 	}
-	promoted, err := promote(ctx, c, r, soaking)
+	// Only the last check has the final count of the errors, so the operator decides whether there is a doubt.
+	promoted, err := promote(ctx, c, r, soaking, datapower.UnlessInDoubt)
 	if err != nil {
 		return err
 	}

@@ -39,10 +39,11 @@ func newPromote(o cli.Options) *cobra.Command {
 			return fmt.Errorf("%w, because revision %d soaks, and not revision %d: to see both changes, run %s",
 				ErrNotPromotable, rolloutstate.Number(soaking), number, rolloutstate.Command("history", r.Service))
 		}
-		promoted, err := promote(ctx, c, r, soaking)
+		promoted, err := promote(ctx, c, r, soaking, "")
 		if err != nil {
 			return err
 		}
+		printOverriddenErrors(o.Out, soaking)
 		fmt.Fprintln(o.Out, promoted, revisions.NextStep(r.Service))
 		return nil
 	})
@@ -50,15 +51,16 @@ func newPromote(o cli.Options) *cobra.Command {
 	return cmd
 }
 
-// promote ends the soak of exactly one revision, and returns a sentence that says so.
+// promote ends the soak of exactly one revision, and returns a sentence that says so. The proviso is empty, or
+// [datapower.UnlessInDoubt].
 func promote(
-	ctx context.Context, c cli.Clients, r revisions.Revisions, soaking *v1beta1.DataPowerRollout,
+	ctx context.Context, c cli.Clients, r revisions.Revisions, soaking *v1beta1.DataPowerRollout, proviso string,
 ) (string, error) {
 	service := r.Service
 	if plan := rolloutstate.PlanOf(r.Set); plan.Obstacle.Rejected() {
 		return "", fmt.Errorf("%w: %s", ErrStopped, cli.OneLine(plan.WhyNoPromotion(service)))
 	}
-	if err := c.Annotate(ctx, service, datapower.PromoteRevisionAnnotation, soaking.Name); err != nil {
+	if err := c.Annotate(ctx, service, datapower.PromoteRevisionAnnotation, soaking.Name+proviso); err != nil {
 		return "", err
 	}
 	return fmt.Sprintf("Revision %d of %s/%s is promoted if its canary passes a last check.",
@@ -116,14 +118,19 @@ func withLongSoak(ctx context.Context, r revisions.Revisions, p progress) progre
 
 // soakError ends with the command that continues the rollout. A deployment adds its own command for the promotion.
 func (f statusFlags) soakError(r reading) error {
-	needsPromotion := rolloutstate.PlanOf(r.Set).SoakEnding(r.Service) == rolloutstate.EndsByPromotion
-	if r.stopName == datapower.ReasonAwaitingPromotion && !needsPromotion { // The reason ends with another command.
+	soaking := soakingRollout(r.Revisions)
+	ending := rolloutstate.PlanOf(r.Set).SoakEnding(rolloutstate.SoakOf(soaking), r.Service)
+	if ending == rolloutstate.EndsAfterDoubt {
+		return f.doubtError(r.Service, soaking)
+	}
+	hasOwnCommand := ending != rolloutstate.EndsByPromotion // The reason then ends with that command.
+	if r.stopName == datapower.ReasonAwaitingPromotion && hasOwnCommand {
 		return fmt.Errorf("%w, and waits for you: %s", cli.ErrSoaking, cli.OneLine(r.reason))
 	}
 	if f.deployment != nil {
 		return fmt.Errorf("%w, and waits for your approval", cli.ErrSoaking)
 	}
-	command := rolloutstate.PromoteCommand(rolloutstate.Number(soakingRollout(r.Revisions)), r.Service)
+	command := rolloutstate.PromoteCommand(rolloutstate.Number(soaking), r.Service)
 	if r.stopName == datapower.ReasonAwaitingPromotion {
 		return fmt.Errorf("%w, and waits for you: to continue, run %s", cli.ErrSoaking, command)
 	}
