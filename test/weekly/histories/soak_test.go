@@ -71,7 +71,7 @@ func (r *run) soakEndsByItself() bool {
 	if !r.checker.HasSoakingPod() || !r.isVerifying() || r.history.Shape.Supervised {
 		return false
 	}
-	return r.plan().SoakEnding(r.service()) == rolloutstate.EndsByTime
+	return r.plan().SoakEnding(rolloutstate.Soak{}, r.service()) == rolloutstate.EndsByTime
 }
 
 // abort writes the annotation itself, because the command would wait while the operator cannot write.
