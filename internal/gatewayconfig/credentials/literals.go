@@ -9,36 +9,27 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // reach is the number of bytes before and after a name in which its value is searched.
 const reach = 400
 
-// quoted matches a string literal. The end of a long literal may be out of reach.
-const quoted = `(?:"([^"\n]*)(?:"|$)|'([^'\n]*)(?:'|$)|` + "`([^`\n]*)`)"
+// quoted matches a string literal. The end of a long literal may be out of reach. An escaped quote is part of a literal
+// without blanks. Otherwise the quote ends the literal, as it does in XML.
+const quoted = `(?:"((?:\\\S|[^"\s])*)"|"([^"\n]*)(?:"|$)|'((?:\\\S|[^'\s])*)'|'([^'\n]*)(?:'|$)|` + "`([^`\n]*)`)"
 
-const laterWords = `(/[a-z]{1,15}|/?[A-Z][a-z]{2,15}|Id|In|Is|Of|To|By|Or)*`
-
-// identifier matches a path or a name of several words, such as invalidClientCredentials. It may have one acronym.
-var identifier = regexp.MustCompile(`^[a-z]{0,15}` + laterWords + `[A-Z]{0,5}` + laterWords + `/?$`)
+// endOfProperty matches the end of a line, or the start of a comment.
+const endOfProperty = `(?:[ \t]*(?:[\r\n#]|$)|[ \t]+(?:;|/[/*]))`
 
 // All patterns are for lower-case text. The groups of a pattern are the candidates for the value.
 var (
 	loginToken = regexp.MustCompile(`access|auth|api|bearer|refresh|session|secret|security|jwt|admin|vault`)
-	// randomValue matches a login, a long word, or a word in which letters and digits alternate.
-	randomValue = regexp.MustCompile(`^[\w.@-]+:\S+$|^[a-z0-9+/]{20,}=*$|^\S*(\d[a-z]+\d|[a-z]\d{3}|\d{6})\S*$`)
-	// algorithm matches a word whose digits are not random, such as aes256.
-	algorithm = regexp.MustCompile(`(\b|_|hmac)(aes|a|sha|rsa|[hrep]s)-?(128|192|256|384|512|1024|2048|4096)`)
-	// qualifiedName matches a name that has the form of a login, such as wsse:Password or group:gold.
-	qualifiedName = regexp.MustCompile(
-		`^(ws[a-z]{0,3}|samlp?|xs[dil]?|ds|dsig|xenc|soap|soapenv|dp|t?ns|` +
-			`oauth|group|role|scope|read|write):[a-z_.:/-]+$`)
-	// exampleLogin matches the logins with which comments and messages explain a syntax.
-	exampleLogin = regexp.MustCompile(`^\s*["']?[\w.-]*:(pass(word|wd)?|pwd?|x+|\*+|%s)["'@]`)
 
 	// afterName has the forms in which a value follows its name.
 	afterName = []*regexp.Regexp{
 		regexp.MustCompile(`^["']?\]?\s*(?::=?|!?=+>?|\|\|)\s*` + quoted),         // password = "x"
+		regexp.MustCompile(`^"\s*:\s*(\d{6,})\s*[,}]`),                            // a long number in JSON
 		regexp.MustCompile(`^\\"\s*:\s*\\"([^"\\]*)\\"`),                          // JSON within a string
 		regexp.MustCompile(`^["']\s*,\s*` + quoted + `\s*\)`),                     // set("password", "x")
 		regexp.MustCompile(`^["']?,?\s*["']?value["']?\s*:\s*` + quoted),          // {name: "password", value: "x"}
@@ -46,11 +37,17 @@ var (
 		regexp.MustCompile(`^\r?\n\s*value:[ \t]*([^\s"']\S*)[ \t]*(?:\r?\n|\z)`), // the same in YAML
 	}
 	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
-	queryValue    = regexp.MustCompile(`^=([\w%.!@#~-]+)(?:[&;"'<\s]|$)`)
 	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?[\w.-]*$`)
-	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*([^\s"']\S*)[ \t]*(?:[\r\n#]|$)`)
+	propertyValue = regexp.MustCompile(`^[ \t]*[:=][ \t]*(\S+)` + endOfProperty)
 	// spacedValue follows its name after a blank, which only a .properties file permits.
-	spacedValue = regexp.MustCompile(`^[ \t]+([^\s"':=]\S*)[ \t]*(?:[\r\n]|$)`)
+	spacedValue = regexp.MustCompile(`^[ \t]+([^\s:=]\S*)` + endOfProperty)
+	wholeString = regexp.MustCompile(`^("[^"]*"|'[^']*')[^\pL\pN]*$`)
+
+	// parameterStart matches the text before a parameter of a URL or of a connection string.
+	parameterStart = regexp.MustCompile(`([?&;"'>]|; +|=\S+ +)$`)
+	queryValue     = regexp.MustCompile(`^=([^&;<"'\x60\s]+?)(?:[&;<\x60\s]|\\?["']|$)`)
+	// connectionValue may contain "&", which separates nothing in a connection string.
+	connectionValue = regexp.MustCompile(`^=([^;<"'\x60\s]+?)(?:[;<\x60\s]|\\?["']|$)`)
 
 	// pagingName matches the name of a position in a list of results.
 	pagingName = regexp.MustCompile(`(page|paging|pagination|next|continuation)[_-]?token$`)
@@ -64,12 +61,8 @@ var (
 	valueAttribute = regexp.MustCompile(`\s(?:value|select|default)\s*=\s*` + quoted)
 	xpathLiteral   = regexp.MustCompile(`^\s*(?:string\(|concat\(\s*'(?:basic|bearer) ',\s*)?` + quoted + `\)?\s*$`)
 	elementText    = regexp.MustCompile(
-		`^\s*(?:<(?:xsl:text|value)>)?(?:<!\[cdata\[([^\]]*)|<xsl:value-of select="'([^']*)'"|([^<]*)(?:</|$))`)
-
-	// placeholder matches values that are empty, computed, a keyword or a location.
-	placeholder = regexp.MustCompile(`^((basic|bearer)\s*)?([^\pL\pN]*$|\$[({]|\{|%\w+%$|<|&lt;)|^\s*[+,]|` +
-		`^(on|off|true|false|yes|no|none|null|undefined|string|object|function|required|optional|[01])$|` +
-		`^(\w+://|urn:|(name|alias):|\\[0-9a-f]{4}$|\w+\(\)$|%s\W*$)`)
+		`^\s*(?:<(?:xsl:text|value)>)?(?:<!\[cdata\[([^\]]*)|<xsl:value-of select="'([^']*)'"|` +
+			`([^<]*)(?:</|<!--)|([^<"\\][^<]*)$)`)
 
 	// anywhere has the forms that are a credential under any name, by the text that precedes them.
 	anywhere = map[string]*regexp.Regexp{
@@ -93,7 +86,8 @@ func SecretLines(name string, data []byte) []int {
 }
 
 // CredentialLines returns those [SecretLines] that need no person: the form of the value shows a credential, or a
-// secret name has a random value. isProgram says that the file is a script or a stylesheet, whatever its name.
+// secret name has a value that may be a password. isProgram says that the file is a script or a stylesheet, whatever
+// its name.
 func CredentialLines(name string, data []byte, isProgram bool) []int {
 	return linesWith(name, data, isProgram, true)
 }
@@ -104,7 +98,8 @@ func hasProgramExtension(name string) bool {
 
 func linesWith(name string, data []byte, isProgram, needsProof bool) []int {
 	isProgram = isProgram || hasProgramExtension(name)
-	inProperties := strings.Contains(strings.ToLower(path.Base(name)), ".properties")
+	base := strings.ToLower(path.Base(name))
+	inProperties := strings.Contains(base, ".properties")
 	lower := make([]byte, len(data))
 	for i, c := range data { // bytes.ToLower is slow on binary files, and moves offsets
 		if c >= 'A' && c <= 'Z' {
@@ -116,6 +111,9 @@ func linesWith(name string, data []byte, isProgram, needsProof bool) []int {
 	offsets, known := unnamedCredentials(text, data), map[string]bool{}
 	if needsProof {
 		offsets = slices.DeleteFunc(offsets, func(at int) bool { return exampleLogin.MatchString(text[at:]) })
+	}
+	if !isProgram && strings.Contains(base, ".csv") {
+		offsets = append(offsets, secretColumns(text)...)
 	}
 	for _, part := range nameParts {
 		for at := range endsOf(text, part) {
@@ -171,7 +169,7 @@ type mention struct {
 	before, name, after string
 	// original has before, name and after in the case of the file.
 	original []byte
-	// needsProof is true if only a random value counts.
+	// needsProof is true if only a value that may be a password counts.
 	needsProof bool
 	// inProperties is true in a .properties file.
 	inProperties bool
@@ -201,15 +199,12 @@ func (m mention) isCredential(known map[string]bool) bool {
 
 func (m mention) hasLiteral(isProgram bool) bool {
 	line := m.before[strings.LastIndexAny(m.before, "\r\n")+1:]
-	inQuery := line != "" && strings.ContainsAny(line[len(line)-1:], "?&;")
 	switch {
-	case inQuery && strings.HasPrefix(m.after, "=") && strings.ContainsAny(line, `"'?=`):
-		if m.isLiteral(valueOf(queryValue, m.after)) {
-			return true
-		}
+	case m.isLiteral(m.parameterValue(line, isProgram)):
+		return true
 	case strings.HasPrefix(m.name, "set") && m.isLiteral(valueOf(setterValue, m.after)):
 		return true
-	case !isProgram && propertyStart.MatchString(line) && m.isLiteral(valueOf(propertyValue, m.after)):
+	case !isProgram && propertyStart.MatchString(line) && m.isLiteral(bareValueOf(propertyValue, m.after)):
 		return true
 	case m.inProperties && propertyStart.MatchString(line) && m.hasSpacedLiteral(line):
 		return true
@@ -218,11 +213,36 @@ func (m mention) hasLiteral(isProgram bool) bool {
 		slices.ContainsFunc(afterName, func(form *regexp.Regexp) bool { return m.isLiteral(valueOf(form, m.after)) })
 }
 
+// parameterValue returns the value of a parameter of a URL or of a connection string, or "".
+func (m mention) parameterValue(line string, isProgram bool) string {
+	if !strings.HasPrefix(m.after, "=") || !parameterStart.MatchString(line) {
+		return ""
+	}
+	form := queryValue
+	if strings.HasSuffix(strings.TrimRight(line, " "), ";") && !strings.HasSuffix(line, "&amp;") {
+		form = connectionValue
+	}
+	value := valueOf(form, m.after)
+	isInString := strings.Count(line, `"`)%2 == 1 || strings.Count(line, "'")%2 == 1 || strings.Count(line, "`")%2 == 1
+	if isExpression := isProgram && !isInString && strings.ContainsAny(value, "()[,"); isExpression {
+		return ""
+	}
+	return value
+}
+
+// bareValueOf returns the value of a property. It leaves a value in quotes to [afterName].
+func bareValueOf(pattern *regexp.Regexp, text string) string {
+	if value := valueOf(pattern, text); !wholeString.MatchString(value) {
+		return value
+	}
+	return ""
+}
+
 // hasSpacedLiteral inspects a property without "=". Two words of a comment have that form too.
 func (m mention) hasSpacedLiteral(line string) bool {
 	value := valueOf(spacedValue, m.after)
 	isComment := strings.Contains(line, "#")
-	return m.isLiteral(value) && (!isComment || m.isRandom(value))
+	return m.isLiteral(value) && (!isComment || m.mayBePassword(value))
 }
 
 // hasLiteralInTag inspects an XML element that has the name as its tag or in an attribute.
@@ -255,19 +275,27 @@ func (m mention) isLiteral(value string) bool {
 	}
 	if m.needsProof {
 		isMessage := messageKey.MatchString(m.before) || messageCode.MatchString(value)
-		return !isMessage && !pagingName.MatchString(m.name) && m.isRandom(value)
+		return !isMessage && !pagingName.MatchString(m.name) && m.mayBePassword(value)
 	}
 	// Parsers have tokens too, and browsers have the option credentials.
 	isAmbiguous := strings.Contains(m.name, "token") || m.name == "credentials"
-	return !isAmbiguous || loginToken.MatchString(m.name) || randomValue.MatchString(value)
+	return !isAmbiguous || loginToken.MatchString(m.name) || !isPlain(m.inOriginalCase(value))
 }
 
-// isRandom reports whether a value matches randomValue, and is neither a name nor an example.
-func (m mention) isRandom(value string) bool {
+// mayBePassword reports whether a value has no blanks, and is neither plain, nor a name, nor an example.
+func (m mention) mayBePassword(value string) bool {
 	isExplained := qualifiedName.MatchString(value) || exampleLogin.MatchString(value+`"`)
-	if isExplained || !randomValue.MatchString(algorithm.ReplaceAllString(value, "")) {
-		return false
+	return !isExplained && !strings.ContainsFunc(value, unicode.IsSpace) && !isPlain(m.inOriginalCase(value))
+}
+
+// inOriginalCase returns a value as the file spells it. Only an attribute can precede its name.
+func (m mention) inOriginalCase(value string) string {
+	at := strings.LastIndex(m.before, value)
+	if later := strings.Index(m.after, value); later >= 0 {
+		at = len(m.before) + len(m.name) + later
 	}
-	at := strings.LastIndex(m.before+m.name+m.after, value)
-	return at < 0 || !identifier.Match(m.original[at:at+len(value)])
+	if at < 0 { // The file has the value with entities.
+		return value
+	}
+	return string(m.original[at : at+len(value)])
 }

@@ -73,7 +73,7 @@ func TestOnlySecretPropertiesAreFound(t *testing.T) {
 	}
 }
 
-func TestOnlyARandomValueOrAKnownFormIsMoreThanASuspicion(t *testing.T) {
+func TestWordsNamesAndExamplesAreOnlyASuspicion(t *testing.T) {
 	for text, isProven := range map[string]bool{
 		`password = "Zq81vTx0"`: true, `credentials = "shop:s3cret"`: true, `x = "Basic dXNlcjpodXNo"`: true,
 		`ftp://u:hush@host`: true, `dp:encode('u:hush', 'base-64')`: true,

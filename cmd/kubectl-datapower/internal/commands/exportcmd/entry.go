@@ -98,5 +98,8 @@ func writeRemaining(w io.Writer, entry *v1beta3.Domain, secrets []export.Secret,
 			fmt.Fprintln(w, "  "+cli.OneLine(what))
 		}
 	}
+	if line := export.FilesToRead(notes); line != "" {
+		fmt.Fprint(w, "\n"+line)
+	}
 	return nil
 }

@@ -35,7 +35,8 @@ Each PATH is a backup, an export of objects, a .cfg file, or a folder with these
 Write DOMAIN=PATH to state the domain of an export or of .cfg files.
 
 The folder has a DataPowerService, the files of its domains, a script that creates the Secrets, and a report of what
-you have to check. Passwords and private keys are left out, and a file with a credential is replaced by a marker.`,
+you have to check. Passwords and private keys are left out, and a file with a credential is replaced by a marker.
+A password that is a plain word stays in its file, so read the files that the report lists before you commit.`,
 		Example: "  kubectl datapower import backup.zip --name shop\n" +
 			"  kubectl datapower import backup.zip shop=orders.xml default=web-mgmt.cfg",
 		Args: cobra.MinimumNArgs(1),

@@ -48,7 +48,7 @@ type Options struct {
 	// AppendHash gives the ConfigMaps names with a hash of their content. Each edit then changes the service's
 	// generation, so that Flux and Argo CD wait for the rollout.
 	AppendHash bool
-	// Progress gets a line for each domain.
+	// Progress gets a line for each domain, and the number of files that a person must read.
 	Progress io.Writer
 }
 
@@ -128,7 +128,15 @@ func (im *importer) run(ctx context.Context, from *backup.Backup) error {
 	if err := im.addManagement(defaultFolder); err != nil {
 		return err
 	}
-	return im.writeTop()
+	if err := im.writeTop(); err != nil {
+		return err
+	}
+	var notes []export.Notes
+	for _, domain := range im.report.Domains {
+		notes = append(notes, domain.Notes)
+	}
+	fmt.Fprint(im.Progress, export.FilesToRead(notes...))
+	return nil
 }
 
 func (im *importer) addUser(user v1beta3.User) {

@@ -60,6 +60,8 @@ func TestARemovedValueReachesNoFileAndFailsLint(t *testing.T) {
 		"XML":                            withLocalFile("a.xml", "<a><password>"+randomKey+"</password></a>"),
 		"properties":                     withLocalFile("a.properties", "url=b\r\nclient_secret="+randomKey+"\r\n"),
 		"YAML":                           withLocalFile("a.yaml", "backend:\n  api-key: "+randomKey+"\n"),
+		"a table in UTF-16":              withLocalFile("a.csv", utf16("user;password\r\nshop;"+randomKey)),
+		"a connection string":            withLocalFile("a.json", `{"db": "Name=a;AccountKey=+/`+randomKey+`=="}`),
 		"properties named like commands": withLocalFile("a.cfg", "db.password="+randomKey+"\n"),
 		"a file without an extension":    withLocalFile("login", "https://shop:"+randomKey+"@orders/"),
 		"an AAA file": withLocalFile("a.xml", `<AAAInfo xmlns="http://www.datapower.com/AAAInfo"><Authenticate>`+
@@ -109,6 +111,7 @@ func TestTheReportNamesTheOriginalOfAStubAndASuspectedFileStays(t *testing.T) {
 	require.NoError(t, u.Run("import", "shop.cfg", "orders.xml"))
 	written := FilesOf(t, "gateway")
 	assert.Regexp(t, "Replaced by markers.*\n\n- `local:///a.js in orders.xml: line 2`\n", written["REPORT.md"])
+	assert.Contains(t, u.Problem.String(), "1 file may still contain a password.")
 	assert.Regexp(t, "may contain a password:\n\n- `local:///b.js: line 1`\n", written["REPORT.md"])
 	assert.Contains(t, written["domains/shop/local/a.js"], "\nthrow ")
 	assert.Equal(t, suspected, written["domains/shop/local/b.js"])

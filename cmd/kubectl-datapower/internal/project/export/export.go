@@ -103,6 +103,21 @@ func (n Notes) Add(remedy, what string) {
 	}
 }
 
+// FilesToRead returns a line that counts the files which may still contain a password. It returns "" if no file does.
+func FilesToRead(domains ...Notes) string {
+	count := 0
+	for _, notes := range domains {
+		count += len(notes[check])
+	}
+	switch count {
+	case 0:
+		return ""
+	case 1:
+		return "1 file may still contain a password. Read that file before you commit.\n"
+	}
+	return fmt.Sprintf("%d files may still contain a password. Read these files before you commit.\n", count)
+}
+
 // Make makes the ConfigMaps of a domain.
 func Make(from Source) (Result, error) {
 	text, err := textfile.Decode(from.Config)
