@@ -45,6 +45,9 @@ const (
 // that another operator has named need this label.
 const StorageLabel = "datapower.ibm.com/storage"
 
+// StorageUnused is the value of the [StorageLabel] for a PVC that no service needs. No service can have this name.
+const StorageUnused = "Unused"
+
 // StorageMark returns the service's name, a dot and a hash of a path of spec.storage.
 func StorageMark(service, mountPath string) string {
 	return service + "." + ShortHash(path.Clean(mountPath))

@@ -33,6 +33,8 @@ const (
 	ReasonClaimOfAnotherService = "ClaimOfAnotherService"
 	// ReasonClaimsOfDeletedService says that a PVC of a deleted service with the same name still exists.
 	ReasonClaimsOfDeletedService = "ClaimsOfDeletedService"
+	// ReasonClaimUnassigned says that a new service would start with empty volumes beside a PVC that may have its data.
+	ReasonClaimUnassigned = "ClaimUnassigned"
 )
 
 // Reasons of the conditions Ready, Pending, Error, Reconciling and Stalled of a DataPowerService. The reason can also

@@ -31,6 +31,8 @@ var (
 type service struct {
 	name string
 	uid  types.UID
+	// paths are those of the persistent entries of spec.storage, in sorted order.
+	paths []string
 	// deletes says for each claim template whether its claims are deleted with the service.
 	deletes map[string]bool
 	// storage has the entry of spec.storage for each claim template.

@@ -265,13 +265,14 @@ func (r *Reconciler) serviceWith(
 		return service{}, fmt.Errorf("read storage: %w", err)
 	}
 	deletions := deletionsOf(merged["storage"])
-	names, err := NamesOf(cr.GetName(), slices.Sorted(maps.Keys(deletions)), record, list)
+	paths := slices.Sorted(maps.Keys(deletions))
+	names, err := NamesOf(cr.GetName(), paths, record, list)
 	if _, isContradiction := errors.AsType[*kind.BlockedError](err); err != nil && !isContradiction {
 		return service{}, err
 	}
 	s := service{
 		name: cr.GetName(), uid: cr.GetUID(), deleted: !cr.GetDeletionTimestamp().IsZero(),
-		names: names, deletes: map[string]bool{}, storage: storageOf(merged["storage"], names),
+		paths: paths, names: names, deletes: map[string]bool{}, storage: storageOf(merged["storage"], names),
 	}
 	for path, deletes := range deletions {
 		s.deletes[names.Of(path)] = deletes

@@ -55,6 +55,9 @@ func (r *Reconciler) Check(
 	if found, err := standing(); err != nil || found != foreign.New {
 		return err
 	}
+	if err := r.waitForUnknown(ctx, client.ObjectKeyFromObject(cr), s); err != nil {
+		return err
+	}
 	return r.waitForShared(ctx, cr, s, d)
 }
 

@@ -67,15 +67,16 @@ func (m *Move) Compare(ctx context.Context, next Successor) (Result, error) {
 	names, namesErr := c.endingNames(ctx)
 	autoscalers, autoscalersErr := c.secondAutoscalers(ctx)
 	policies, policiesErr := c.policyNotes(ctx)
+	volumes, volumesErr := c.unknownVolumes(ctx)
 	return Result{
 		Obstacles: slices.Concat(
-			c.otherFirmware(), c.secretObstacles, c.otherVolumes(), c.unknownVolumes(), c.lostClass(), c.lostMetering(),
+			c.otherFirmware(), c.secretObstacles, c.otherVolumes(), volumes, c.lostClass(), c.lostMetering(),
 			c.unmonitoredPeering(), c.unreadyGateway(), c.scaleDown(), autoscalers, c.lostFIPS(), c.lostReadOnlyRoot(),
 			c.mistakes(), c.expiredCertificates(), names,
 		),
 		Notes:  slices.Concat(c.notes(), c.secretNotes, c.volumeNotes(), policies),
 		Writes: c.writes,
-	}, errors.Join(namesErr, autoscalersErr, policiesErr)
+	}, errors.Join(namesErr, autoscalersErr, policiesErr, volumesErr)
 }
 
 // stranger reports a pod that only has the name of a gateway.

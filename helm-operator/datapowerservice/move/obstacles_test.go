@@ -254,6 +254,7 @@ func TestOtherFirmwareIsAnObstacleWhoseRemedyPinsAsLittleAsPossible(t *testing.T
 		}, "the repository from mirror/dp to ibm/dp", false},
 		"the version in the status": {func(s *scene) {
 			s.old = foreign.Gateways{}
+			s.objects = nil
 			s.edit("status: {versions: {reconciled: 10.6.0.3}}")
 		}, `{"spec":{"version":"10.6.0.3"}}`, false},
 		"an edit of spec.image": {func(s *scene) {

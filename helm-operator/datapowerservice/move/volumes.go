@@ -170,35 +170,24 @@ func (c comparison) hasNoData(uses map[string]use) bool {
 
 // unknownVolumes reports each path that would start with empty volumes, although unused PVCs have names that fit the
 // service. After a hibernation, nothing says at which paths those PVCs were mounted.
-func (c comparison) unknownVolumes() (found []Obstacle) {
+func (c comparison) unknownVolumes(ctx context.Context) (found []Obstacle, _ error) {
 	if len(c.samples()) > 0 {
-		return nil
+		return nil, nil
 	}
-	uses := usesOf(*successor.PodOf(&c.Set, 0))
-	var unused []string
-	for _, claim := range c.claims {
-		template := claims.TemplateOf(claim.Name, c.service.Name)
-		_, isUsed := uses[template]
-		isTaken := claim.Labels[datapower.ServiceLabel]+claim.Labels[datapower.StorageLabel] != ""
-		isOfFirstPod := template != "" && strings.HasSuffix(claim.Name, "-0")
-		if isOfFirstPod && !isUsed && !isTaken {
-			unused = append(unused, claim.Name)
-		}
+	unknown, err := claims.UnknownVolumes(ctx, c.cluster, client.ObjectKeyFromObject(c.service),
+		claims.PersistentPaths(&c.service.Spec), claims.MetadataOf(c.claims))
+	for _, mountPath := range unknown.Paths {
+		found = append(found, c.unknownVolume(mountPath, unknown.Candidates))
 	}
-	for _, volume := range slices.Sorted(maps.Keys(uses)) {
-		if mounts := uses[volume].mounts; len(unused) > 0 && len(mounts) > 0 && len(c.claimsOf(volume)) == 0 {
-			found = append(found, c.unknownVolume(mounts[0].path, unused))
-		}
-	}
-	return found
+	return found, err
 }
 
 func (c comparison) unknownVolume(mountPath string, candidates []string) Obstacle {
 	mark := datapower.StorageMark(c.service.Name, mountPath)
 	var remedies []string
 	for _, claim := range candidates {
-		remedies = append(remedies, fmt.Sprintf("If PVC %[1]s has that data, run: kubectl label pvc %[1]s -n %s %s=%s",
-			claim, c.service.Namespace, datapower.StorageLabel, mark))
+		command := claims.LabelCommand(c.service.Namespace, claim, mark)
+		remedies = append(remedies, fmt.Sprintf("If PVC %s has that data, run: %s", claim, command))
 	}
 	return Obstacle{
 		Cause:  fmt.Sprintf("the path %q would get empty volumes, because no old pod shows its PVCs", mountPath),
