@@ -65,9 +65,7 @@ func (r *run) awaitMove(ctx context.Context) error {
 	// A new StatefulSet keeps the number of the pods that the cache has.
 	cachedPods, err := gatewaypod.List(ctx, r.stager.Cached, svc.Namespace, svc.Name)
 	arePodsKnown := origin.IsAdoptable() && len(cachedPods) >= len(origin.Pods)
-	// Release 0.7.0 has labelled the pods, but has written no annotation.
-	isChecked := origin.IsHandedOver || len(origin.Pods) > 0
-	mayStart := isChecked && arePodsKnown && len(missing) == 0
+	mayStart := origin.IsHandedOver && arePodsKnown && len(missing) == 0
 	if err != nil || mayStart {
 		return err
 	}

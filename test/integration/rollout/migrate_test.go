@@ -83,6 +83,10 @@ func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
 	}
 	e.Gone("statefulset/gw")
 	require.Equal(t, "PATCH datapowerservices/gw", migrateOneStep(e))
+	assert.Equal(t, "true", e.Get("dp/gw").GetAnnotations()[datapower.PauseAnnotation], "the pause ends last")
+	// Flux removes the annotations of each manager whose name begins with kubectl.
+	assert.Contains(t, e.Kubectl("get", "dp/gw", "--show-managed-fields", "--output=yaml"),
+		"manager: datapower-plugin-handed-over")
 	out, err := rollouttest.Migrate(e, "")
 	require.NoError(t, err)
 	assert.Contains(t, out, "gw: complete")

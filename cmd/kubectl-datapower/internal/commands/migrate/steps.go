@@ -142,16 +142,16 @@ func (m migration) awaitDeletion(ctx context.Context, set *appsv1.StatefulSet) e
 	return nil
 }
 
-// endPause also records on the service that the check has passed.
+// endPause first records that the check has passed, because the operator deploys no moving service without that
+// annotation. The pause may have ended by itself meanwhile.
 func (m migration) endPause(ctx context.Context, found state) error {
-	if !found.isPaused() {
-		return nil
-	}
 	service := found.service.DeepCopy()
-	delete(service.Annotations, datapower.PauseAnnotation)
-	service.Annotations[foreign.HandedOverAnnotation] = string(service.UID)
-	if err := m.Objects.Patch(ctx, service, client.MergeFrom(found.service)); err != nil {
-		return fmt.Errorf("end the pause: %w", err)
+	err := m.Annotate(ctx, service, foreign.HandedOverAnnotation, string(service.UID))
+	if err != nil || !found.isPaused() {
+		return err
+	}
+	if err := m.Annotate(ctx, service, datapower.PauseAnnotation, nil); err != nil {
+		return err
 	}
 	fmt.Fprintln(m.Out, "Ended the pause.")
 	return nil
