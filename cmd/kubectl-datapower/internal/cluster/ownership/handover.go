@@ -24,7 +24,6 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/datapower-operator/datapower-operator/api/datapower"
-	"github.com/datapower-operator/datapower-operator/api/datapower/v1beta3"
 	"github.com/datapower-operator/datapower-operator/cmd/kubectl-datapower/internal/cluster/dryrun"
 )
 
@@ -81,12 +80,6 @@ func handedOver(live *unstructured.Unstructured, to dryrun.Method) (*unstructure
 	return after, err
 }
 
-// keepsAnnotations reports whether an object's annotations stay with the plugin. The command migrate annotates services
-// under the same name as the undo, and the next apply must not remove that annotation.
-func keepsAnnotations(live *unstructured.Unstructured) bool {
-	return live.GetKind() != v1beta3.KindConfigMap
-}
-
 // withRestoredFields moves the fields of the undo's entry to the entry of a tool.
 func withRestoredFields(live *unstructured.Unstructured, to dryrun.Method) []metav1.ManagedFieldsEntry {
 	entries := live.GetManagedFields()
@@ -98,12 +91,8 @@ func withRestoredFields(live *unstructured.Unstructured, to dryrun.Method) []met
 	if to.Strategy == dryrun.ServerSide {
 		operation = metav1.ManagedFieldsOperationApply
 	}
-	written := fieldsOf(entries[from])
-	restored := written
-	if keepsAnnotations(live) {
-		restored = written.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations")))
-	}
-	entries[from] = withFields(entries[from], written.Difference(restored)) // The API server drops an empty entry.
+	restored := fieldsOf(entries[from])
+	entries[from] = withFields(entries[from], fieldpath.NewSet()) // The API server drops an empty entry.
 
 	if at := indexOf(entries, to.FieldManager(), operation); at >= 0 {
 		entries[at] = withFields(entries[at], fieldsOf(entries[at]).Union(restored))
@@ -119,9 +108,6 @@ func withRestoredFields(live *unstructured.Unstructured, to dryrun.Method) []met
 // only the keys, and the values could exceed the size of an annotation.
 func restoredContent(live *unstructured.Unstructured) []byte {
 	restored := dryrun.OwnedBy(datapower.UndoFieldManager, live.DeepCopy())
-	if keepsAnnotations(live) {
-		unstructured.RemoveNestedField(restored, "metadata", "annotations")
-	}
 	for _, field := range []string{"data", "binaryData"} {
 		values, _ := restored[field].(map[string]any)
 		for key := range values {

@@ -29,22 +29,19 @@ func fieldsByManager(u *unstructured.Unstructured) map[string]string {
 	return fields
 }
 
-func TestTheAnnotationThatMigrateHasWrittenIsNotHandedOver(t *testing.T) {
+func TestTheFieldsOfAnUndoJoinThoseOfTheDeployer(t *testing.T) {
 	after, err := handedOver(parse(t, `
 metadata:
-  annotations: {handed-over: "true", kubectl.kubernetes.io/last-applied-configuration: '{"spec":{"replicas":1}}'}
+  annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec":{"replicas":1}}'}
   managedFields:
     - {manager: kubectl, operation: Apply, fieldsV1: {"f:spec": {"f:replicas": {}}}}
-    - manager: kubectl-datapower
-      operation: Update
-      fieldsV1: {"f:spec": {"f:debug": {}}, "f:metadata": {"f:annotations": {"f:handed-over": {}}}}
+    - {manager: kubectl-datapower, operation: Update, fieldsV1: {"f:spec": {"f:debug": {}}}}
 spec: {replicas: 1, debug: true}`), dryrun.Method{Strategy: dryrun.ServerSide})
 	require.NoError(t, err)
 	assert.Equal(t, map[string]string{
-		"kubectl/Apply":            `{"f:spec":{"f:debug":{},"f:replicas":{}}}`,
-		"kubectl-datapower/Update": `{"f:metadata":{"f:annotations":{"f:handed-over":{}}}}`,
+		"kubectl/Apply": `{"f:spec":{"f:debug":{},"f:replicas":{}}}`, "kubectl-datapower/Update": `{}`,
 	}, fieldsByManager(after))
-	assert.JSONEq(t, `{"metadata": {}, "spec": {"replicas": 1, "debug": true}}`,
+	assert.JSONEq(t, `{"spec": {"replicas": 1, "debug": true}}`,
 		after.GetAnnotations()[corev1.LastAppliedConfigAnnotation])
 }
 
