@@ -58,7 +58,7 @@ func TestAtMostOnePercentOfDrawnPasswordsStay(t *testing.T) {
 func TestAPasswordThatAPersonHasChosenIsACredentialInEachForm(t *testing.T) {
 	for _, password := range []string{
 		"Passw0rd!", "Summer24!", "dpadmin01", "Xk#pQ!vRzLm$wT", "sEcReTpAsS", "Grün3rTee", "{xor}Lz4sLCgwLTs=",
-		"$ecret123", "%Winter9", "+a8/Qx0Lm4pZ==", "ab(cd,ef",
+		"$ecret123", "%Winter9", "+a8/Qx0Lm4pZ==", "ab(cd,ef", "[Zq81vTx0]",
 	} {
 		for form, name := range map[string]string{
 			`{"password": "VALUE", "hint": "secretpass"}`: "a.json",

@@ -41,7 +41,7 @@ var (
 
 const (
 	// substitution has the forms of templates. A blank or a quote within ${...} can cut a value short.
-	substitution = `[$#@]?(\{.*\}|\[.*\])|[$@]\(.*\)|\$\{[^}]*|\$\d|%[\w.]+%|%s|<.*>|&lt;.*(>|&gt;)`
+	substitution = `[$#@]?\{.*\}|[$@]\(.*\)|#\[.*\]|\[[a-z_ -]*\]|\$\{[^}]*|\$\d|%[\w.]+%|%s|<.*>|&lt;.*(>|&gt;)`
 	// concatenation is the code between two strings of a program, as in "password: " + p + "!".
 	concatenation = `[+,](\s.*|.*[+,(\[:?])`
 )
