@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -45,10 +46,13 @@ func UnknownVolumes(
 			found.Paths = append(found.Paths, path)
 		}
 	}
+	if len(found.Paths) == 0 {
+		return Unknown{}, nil
+	}
 	for _, claim := range claims {
 		template := TemplateOf(claim.Name, service.Name)
 		isOfFirstPod := isVolumeName(template) && strings.HasSuffix(claim.Name, "-0")
-		if len(found.Paths) == 0 || !isOfFirstPod || used[template] || !isUnassigned(&claim, service.Name) {
+		if !isOfFirstPod || used[template] || !isUnassigned(&claim, service.Name) {
 			continue
 		}
 		isOfOther, err := fitsLongerName(ctx, live, service, template)
@@ -84,11 +88,10 @@ func fitsLongerName(ctx context.Context, live client.Reader, service client.Obje
 		for _, gvk := range []schema.GroupVersionKind{serviceGVK, statefulSetGVK} {
 			other := &metav1.PartialObjectMetadata{}
 			other.SetGroupVersionKind(gvk)
-			err := live.Get(ctx, key, other)
-			if err == nil {
+			switch err := live.Get(ctx, key, other); {
+			case err == nil:
 				return true, nil
-			}
-			if client.IgnoreNotFound(err) != nil {
+			case !apierrors.IsNotFound(err):
 				return false, fmt.Errorf("read %s %s: %w", gvk.Kind, key.Name, err)
 			}
 		}

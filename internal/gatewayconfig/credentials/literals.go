@@ -28,13 +28,13 @@ var (
 
 	// afterName has the forms in which a value follows its name.
 	afterName = []*regexp.Regexp{
-		regexp.MustCompile(`^["']?\]?\s*(?::=?|!?=+>?|\|\|)\s*` + quoted),         // password = "x"
-		regexp.MustCompile(`^"\s*:\s*(\d{6,})\s*[,}]`),                            // a long number in JSON
-		regexp.MustCompile(`^\\"\s*:\s*\\"([^"\\]*)\\"`),                          // JSON within a string
-		regexp.MustCompile(`^["']\s*,\s*` + quoted + `\s*\)`),                     // set("password", "x")
-		regexp.MustCompile(`^["']?,?\s*["']?value["']?\s*:\s*` + quoted),          // {name: "password", value: "x"}
-		regexp.MustCompile(`^\s*</[\w:]+>\s*<[\w:]*value>([^<]*)`),                // <name>password</name><value>x
-		regexp.MustCompile(`^\r?\n\s*value:[ \t]*([^\s"']\S*)[ \t]*(?:\r?\n|\z)`), // the same in YAML
+		regexp.MustCompile(`^["']?\]?\s*(?::=?|!?=+>?|\|\|)\s*` + quoted),       // password = "x"
+		regexp.MustCompile(`^"\s*:\s*(\d{6,})\s*[,}]`),                          // a long number in JSON
+		regexp.MustCompile(`^\\"\s*:\s*\\"([^"\\]*)\\"`),                        // JSON within a string
+		regexp.MustCompile(`^["']\s*,\s*` + quoted + `\s*\)`),                   // set("password", "x")
+		regexp.MustCompile(`^["']?,?\s*["']?value["']?\s*:\s*` + quoted),        // {name: "password", value: "x"}
+		regexp.MustCompile(`^\s*</[\w:]+>\s*<[\w:]*value>([^<]*)`),              // <name>password</name><value>x
+		regexp.MustCompile(`^\r?\n\s*value:[ \t]*([^\s"']\S*)` + endOfProperty), // the same in YAML
 	}
 	setterValue   = regexp.MustCompile(`^\(\s*` + quoted + `\s*\)`)
 	propertyStart = regexp.MustCompile(`^[\s\x{feff}#-]*(export |set )?[\w.-]*$`)

@@ -26,31 +26,39 @@ func loginAsJSON(t *testing.T, password string) string {
 	return text.String()
 }
 
+// keptOf draws passwords, and returns those that stay in each kind of file.
+func keptOf(t *testing.T, draws int, draw func() string) map[string][]string {
+	t.Helper()
+	kept := map[string][]string{}
+	for range draws {
+		password := draw()
+		files := map[string]string{"a.json": loginAsJSON(t, password), "a.properties": "db.password=" + password + "\n"}
+		for name, text := range files {
+			if !becomesMarker(name, text) {
+				kept[name] = append(kept[name], password)
+			}
+		}
+	}
+	return kept
+}
+
 func TestAtMostOnePercentOfDrawnPasswordsStay(t *testing.T) {
-	const letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+	const lettersAndDigits = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 	const draws, shortest = 1000, 12
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, symbols := range []string{"", "+/", "!@#$%^&*", "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"} {
+		alphabet := lettersAndDigits + symbols
 		for _, longest := range []int{shortest, 32} {
-			alphabet := letters + symbols
-			stay := map[string][]string{}
-			for range draws {
+			kept := keptOf(t, draws, func() string {
 				drawn := make([]byte, shortest+random.IntN(longest-shortest+1))
 				for i := range drawn {
 					drawn[i] = alphabet[random.IntN(len(alphabet))]
 				}
-				password := string(drawn)
-				files := map[string]string{"a.json": loginAsJSON(t, password), "a.properties": "db.password=" + password}
-				for name, text := range files {
-					if !becomesMarker(name, text+"\n") {
-						stay[name] = append(stay[name], password)
-					}
-				}
-			}
-			t.Logf("with %q and up to %d characters, these stay: %q", symbols, longest, stay)
-			for name, passwords := range stay {
-				assert.LessOrEqual(t, len(passwords), draws/100, name)
-			}
+				return string(drawn)
+			})
+			t.Logf("with %q and up to %d characters, these stay: %q", symbols, longest, kept)
+			assert.LessOrEqual(t, len(kept["a.json"]), draws/100)
+			assert.LessOrEqual(t, len(kept["a.properties"]), draws/100)
 		}
 	}
 }
@@ -70,6 +78,7 @@ func TestAPasswordThatAPersonHasChosenIsACredentialInEachForm(t *testing.T) {
 			"password=VALUE # of May\n":                   "a.properties",
 			"password VALUE # of May\n":                   "a.properties",
 			"password = VALUE ; of May\n":                 "a.ini",
+			"- name: password\n  value: VALUE # of May\n": "a.yaml",
 			"password: VALUE // of May\n":                 "a.conf",
 			"db=Server=a; Password=VALUE; User=b\n":       "a.properties",
 			"db=host=a password=VALUE user=b\n":           "a.properties",

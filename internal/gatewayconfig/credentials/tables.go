@@ -36,7 +36,8 @@ func secretColumns(table string) []int {
 func cellsOf(line string) (cells []string) {
 	isSeparator := func(r rune) bool { return strings.ContainsRune(cellSeparators, r) }
 	for cell := range strings.FieldsFuncSeq(line, isSeparator) {
-		if cell = strings.Trim(cell, cellPadding); cell != "" {
+		cell = strings.Trim(cell, cellPadding)
+		if cell != "" {
 			cells = append(cells, strings.ReplaceAll(cell, " ", "_"))
 		}
 	}
