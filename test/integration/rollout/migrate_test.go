@@ -87,6 +87,7 @@ func TestAMoveContinuesAfterAKillAtEachStep(t *testing.T) {
 	// Flux removes the annotations of each manager whose name begins with kubectl.
 	assert.Contains(t, e.Kubectl("get", "dp/gw", "--show-managed-fields", "--output=yaml"),
 		"manager: datapower-plugin-handed-over")
+	require.Equal(t, "PATCH datapowerservices/gw", migrateOneStep(e))
 	out, err := rollouttest.Migrate(e, "")
 	require.NoError(t, err)
 	assert.Contains(t, out, "gw: complete")

@@ -146,9 +146,13 @@ func (m migration) awaitDeletion(ctx context.Context, set *appsv1.StatefulSet) e
 // annotation. The pause may have ended by itself meanwhile.
 func (m migration) endPause(ctx context.Context, found state) error {
 	service := found.service.DeepCopy()
-	err := m.Annotate(ctx, service, foreign.HandedOverAnnotation, string(service.UID))
-	if err != nil || !found.isPaused() {
-		return err
+	if !foreign.IsHandedOver(service) {
+		if err := m.Annotate(ctx, service, foreign.HandedOverAnnotation, string(service.UID)); err != nil {
+			return err
+		}
+	}
+	if !found.isPaused() {
+		return nil
 	}
 	if err := m.Annotate(ctx, service, datapower.PauseAnnotation, nil); err != nil {
 		return err
